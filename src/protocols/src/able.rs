@@ -6,7 +6,7 @@
 use sim::{Event, EventKind, ProcessId, Time};
 
 use crate::record::Lane;
-use crate::shown::{Coordinates, Deciders, Deciding, Readers, Shown};
+use crate::shown::{Coordinates, Deciders, Deciding, Readers, Shown, Turn};
 use crate::view::{Able, AbleSide, Stance, Status};
 
 /// What is known of the servers and their links up to now.
@@ -92,7 +92,7 @@ impl Ability {
                     self.decide(event.process, latest);
                 }
                 // A note may say that somebody leads now, or no longer.
-                None if event.process.is_some_and(|who| P::note_turn(who, note).is_some()) => {}
+                None if matches!(event.process.and_then(|who| P::note_turn(who, note)), Some(Turn::Part(..))) => {}
                 None => return,
             },
             // These change neither who runs nor who reaches whom.

@@ -64,7 +64,7 @@ impl<T: Clone> Chunked<T> {
     /// The last item.
     #[must_use]
     pub fn last(&self) -> Option<&T> {
-        self.get(self.len().checked_sub(1)?)
+        self.chunks.last()?.last()
     }
 
     /// The last item, to be changed.
@@ -120,7 +120,7 @@ impl<T: Clone> Chunked<T> {
 
 /// A chunk to be changed: copied if anybody else holds it, with room for the items to come.
 fn own<T: Clone>(chunk: &mut Arc<Vec<T>>) -> &mut Vec<T> {
-    if Arc::get_mut(chunk).is_none() {
+    if Arc::strong_count(chunk) > 1 {
         let mut copy = Vec::with_capacity(WIDTH);
         copy.extend_from_slice(chunk);
         *chunk = Arc::new(copy);

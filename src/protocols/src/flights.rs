@@ -12,6 +12,8 @@ const BLOCK: usize = 256;
 /// All messages of a branch, by number: numbers have no gaps.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Flights {
+    /// How many events of the trace are in it.
+    events: usize,
     flights: Vec<Flight>,
     /// One for each [`BLOCK`] messages.
     blocks: Vec<Block>,
@@ -37,8 +39,15 @@ struct Block {
 }
 
 impl Flights {
-    /// Takes in an event that has to do with a message.
-    pub(crate) fn take<P: Protocol>(&mut self, event: &Event<P>, trace: &Trace<P>) {
+    /// Takes in what has happened since it was last called.
+    pub(crate) fn follow<P: Protocol>(&mut self, trace: &Trace<P>) {
+        for event in trace.since(self.events) {
+            self.take(event, trace);
+        }
+        self.events = trace.len();
+    }
+
+    fn take<P: Protocol>(&mut self, event: &Event<P>, trace: &Trace<P>) {
         match event.kind {
             EventKind::Sent { id, .. } => self.begin(id, event.id, event.at),
             EventKind::Duplicated { copy, sent, due, .. } => {

@@ -64,14 +64,14 @@ impl Machine {
     fn execute(&mut self, op: &Op) -> Outcome {
         match op {
             Op::Put { key, value } => {
-                self.set(key, value.clone());
+                self.set(key, value);
                 Outcome::Written
             }
             Op::Get { key } | Op::Read { key, .. } => self.read(key),
             Op::Append { key, value } => {
                 match self.values.get_mut(key) {
                     Some(there) => there.push_str(value),
-                    None => self.set(key, value.clone()),
+                    None => self.set(key, value),
                 }
                 Outcome::Written
             }
@@ -79,7 +79,7 @@ impl Machine {
                 if self.value(key) != expected.as_deref() {
                     return Outcome::Mismatch(self.value(key).map(str::to_owned));
                 }
-                self.set(key, value.clone());
+                self.set(key, value);
                 Outcome::Written
             }
             Op::Delete { key } => {
@@ -88,7 +88,7 @@ impl Machine {
             }
             Op::Take { key, count } => match taken(self.value(key), *count) {
                 Some(rest) => {
-                    self.set(key, rest);
+                    self.set(key, &rest);
                     Outcome::Written
                 }
                 None => Outcome::Mismatch(self.value(key).map(str::to_owned)),
@@ -98,11 +98,14 @@ impl Machine {
         }
     }
 
-    fn set(&mut self, key: &str, value: String) {
+    fn set(&mut self, key: &str, value: &str) {
         match self.values.get_mut(key) {
-            Some(there) => *there = value,
+            Some(there) => {
+                there.clear();
+                there.push_str(value);
+            }
             None => {
-                self.values.insert(key.to_owned(), value);
+                self.values.insert(key.to_owned(), value.to_owned());
             }
         }
     }

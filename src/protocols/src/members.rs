@@ -6,6 +6,8 @@ use sim::ProcessId;
 
 /// A set of servers. Servers have the ids below [`Members::LIMIT`], so one word holds it.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
+// With the alignment of its number, every event of a protocol that notes such a set would be 16 bytes longer.
+#[repr(Rust, packed(8))]
 pub struct Members(u128);
 
 impl Members {

@@ -34,14 +34,15 @@ pub(crate) struct Record {
     pub(crate) history: Vec<OpRecord>,
     /// For each client, the same as the timeline shows it.
     pub(crate) spans: Vec<Chunked<OpSpan>>,
-    ops: LiteMap<OpId, usize>,
+    /// For each process, where its operations stand in the history, by their numbers.
+    ops: Vec<LiteMap<u32, usize>>,
     /// For each promise, when it was first broken, and by which event.
     pub(crate) broken: Vec<Option<(Time, EventId)>>,
     /// The events by which servers began new epochs, and which.
     pub(crate) epochs: Vec<(EventId, u64)>,
-    pub(crate) flights: Flights,
     pub(crate) ability: Ability,
-    /// Made when they are asked for.
+    /// Made when they are asked for, as the headlines are.
+    pub(crate) flights: RefCell<Flights>,
     pub(crate) headlines: RefCell<Headlines>,
 }
 
@@ -59,6 +60,7 @@ impl Record {
         Self {
             lanes: vec![Lane::default(); usize::from(servers)],
             spans: vec![Chunked::default(); usize::from(protocol.population() - servers)],
+            ops: vec![LiteMap::new(); usize::from(protocol.population())],
             ability: Ability::new(protocol),
             broken: vec![None; P::PROMISES.len()],
             ..Self::default()
@@ -67,10 +69,12 @@ impl Record {
 
     /// Takes in what has happened since it was last called.
     pub(crate) fn follow<P: Shown>(&mut self, protocol: &P, trace: &Trace<P>) {
-        for index in self.events..trace.len() {
-            let id = EventId(u32::try_from(index).expect("events are numbered by a u32"));
-            let event = trace.get(id).expect("the trace is as long as it says");
-            self.flights.take(event, trace);
+        for event in trace.since(self.events) {
+            // Four events in five are of these kinds, and nothing is kept of them.
+            if matches!(event.kind, EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::TimerFired { .. })
+            {
+                continue;
+            }
             self.ability.before(event, &self.lanes);
             self.take(event);
             self.ability.take(protocol, event);
@@ -81,7 +85,16 @@ impl Record {
 
     /// What an operation asked for, and what came of it.
     pub(crate) fn op(&self, id: OpId) -> Option<&OpRecord> {
-        self.history.get(*self.ops.get(&id)?)
+        self.history.get(self.place_of(id)?)
+    }
+
+    fn op_mut(&mut self, id: OpId) -> Option<&mut OpRecord> {
+        let place = self.place_of(id)?;
+        self.history.get_mut(place)
+    }
+
+    fn place_of(&self, id: OpId) -> Option<usize> {
+        self.ops.get(id.client.index())?.get(&id.seq).copied()
     }
 
     /// The last operation that a client had begun by a moment.
@@ -92,8 +105,7 @@ impl Record {
 
     /// The operation that a client waits for at a moment.
     pub(crate) fn waiting(&self, client: ProcessId, at: Time) -> Option<&OpRecord> {
-        let begun = self.history.partition_point(|record| record.invoked <= at);
-        let latest = self.history[..begun].iter().rev().find(|record| record.id.client == client)?;
+        let latest = self.latest(client, at)?;
         let open = latest.completed.as_ref().is_none_or(|(end, _)| *end > at);
         open.then_some(latest)
     }
@@ -135,7 +147,7 @@ impl Record {
                 }
                 Some(Turn::Settled) => self.settle(event.process, at),
                 Some(Turn::TakenIn { id, index, epoch }) => {
-                    if let Some(record) = self.ops.get(&id).and_then(|&place| self.history.get_mut(place)) {
+                    if let Some(record) = self.op_mut(id) {
                         record.entries.push((index, epoch));
                     }
                 }
@@ -147,7 +159,7 @@ impl Record {
             }
             EventKind::Healed { links, .. } => self.heal(at, links),
             EventKind::Invoked { id, op } => {
-                self.ops.insert(*id, self.history.len());
+                self.ops[id.client.index()].insert(id.seq, self.history.len());
                 self.history.push(OpRecord {
                     id: *id,
                     op: op.clone(),
@@ -162,7 +174,7 @@ impl Record {
                 }
             }
             EventKind::Completed { id, outcome } => {
-                if let Some(record) = self.ops.get(id).and_then(|&place| self.history.get_mut(place)) {
+                if let Some(record) = self.op_mut(*id) {
                     record.completed = Some((at, outcome.clone()));
                     record.ended = Some(event.id);
                 }

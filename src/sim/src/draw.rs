@@ -64,6 +64,10 @@ impl Chance {
 /// Maps 64 random bits onto `0..width` (Lemire 2019, without the rejection step).
 #[must_use]
 pub const fn scale(bits: u64, width: u64) -> u64 {
+    // The same number for nearly all widths, without what is a call into a library in WASM.
+    if width >> 32 == 0 {
+        return ((bits >> 32) * width + (((bits & 0xffff_ffff) * width) >> 32)) >> 32;
+    }
     ((bits as u128 * width as u128) >> 64) as u64
 }
 
@@ -89,6 +93,15 @@ mod tests {
         assert_ne!(a, chance.bits(Purpose::Latency, 2, Time(1_000), 0));
         assert_ne!(a, chance.bits(Purpose::Loss, 1, Time(1_000), 0));
         assert_ne!(a, Chance::new(8).bits(Purpose::Latency, 1, Time(1_000), 0));
+    }
+
+    #[test]
+    fn scaling_is_the_upper_half_of_the_whole_product() {
+        for bits in (0..1_000).map(mix).chain([0, u64::MAX]) {
+            for width in [0, 1, 10_001, mix(bits) >> 32, (1 << 32) - 1, 1 << 32, u64::MAX] {
+                assert_eq!(u128::from(scale(bits, width)), (u128::from(bits) * u128::from(width)) >> 64);
+            }
+        }
     }
 
     #[test]

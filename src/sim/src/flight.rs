@@ -55,9 +55,12 @@ impl<M> Flights<M> {
     /// Adds the next message, or leaves its place empty if it was lost at once.
     pub(crate) fn push(&mut self, id: MsgId, flight: Option<InFlight<M>>) {
         debug_assert_eq!(id.0 as usize, self.first as usize + self.ring.len(), "messages come in order");
-        self.count += u32::from(flight.is_some());
+        let flies = flight.is_some();
+        self.count += u32::from(flies);
         self.ring.push_back(flight);
-        self.trim();
+        if !flies {
+            self.trim();
+        }
     }
 
     /// A message, if it is still on its way.

@@ -62,7 +62,9 @@ impl Queue {
 /// By key alone, the earliest greatest, because the standard heap gives out the greatest.
 impl Ord for Entry {
     fn cmp(&self, other: &Self) -> Ordering {
-        other.key.cmp(&self.key)
+        // As one number, keys are compared without a branch, which the processor would guess wrong every other time.
+        let number = |(at, nth): Key| u128::from(at.0) << 64 | u128::from(nth);
+        number(other.key).cmp(&number(self.key))
     }
 }
 

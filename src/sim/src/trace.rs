@@ -69,6 +69,11 @@ impl<P: Protocol> Trace<P> {
         self.range(0, self.len())
     }
 
+    /// All events but the first `count`.
+    pub fn since(&self, count: usize) -> impl DoubleEndedIterator<Item = &Event<P>> + Clone {
+        self.range(count, self.len())
+    }
+
     /// The events from `from` up to and with `to`.
     pub fn between(&self, from: Time, to: Time) -> impl DoubleEndedIterator<Item = &Event<P>> + Clone {
         let start = self.count_before(from);
@@ -111,7 +116,7 @@ impl<P: Protocol> Trace<P> {
 
     /// The events after this one.
     pub(crate) fn after(&self, id: EventId) -> impl DoubleEndedIterator<Item = &Event<P>> + Clone {
-        self.range(id.0 as usize + 1, self.len())
+        self.since(id.0 as usize + 1)
     }
 
     /// The event, the event that caused it, the one that caused that, and so on to what came from outside.

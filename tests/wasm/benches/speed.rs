@@ -12,7 +12,7 @@ use protocols::Run;
 use sim::Time;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
-use wasm_tests::speed::{a_lab, crowd, first_frame, in_frames, played, shards, steady, year};
+use wasm_tests::speed::{a_lab, busy, crowd, first_frame, in_frames, played, shards, steady, year};
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test_configure!(run_in_browser);
@@ -35,12 +35,17 @@ fn simulate(c: &mut Criterion) {
     brief(c);
     let near = [60, 120, 240, 600].map(|seconds| (5, seconds, steady(seconds)));
     let far = [3, 10, 25, 50, 100].map(|servers| (servers, 10, crowd(servers, 10)));
-    for (servers, seconds, scenario) in near.into_iter().chain(far) {
+    let asked = [10, 100].map(|clients| (5, 10, busy(clients)));
+    for (servers, seconds, scenario) in near.into_iter().chain(far).chain(asked) {
         let run = played(&scenario);
         let (flying, memory) = (run.view().messages.len(), run.memory());
         drop(run);
         let (events, kilobytes) = (memory.events, (memory.checkpoint_bytes + memory.trace_bytes) / 1_000);
-        let name = format!("{servers} servers, {flying} in flight, {seconds} s, {events} events; {kilobytes} KB");
+        let clients = match scenario.clients.len() {
+            1 => format!("{flying} in flight"),
+            many => format!("{many} clients"),
+        };
+        let name = format!("{servers} servers, {clients}, {seconds} s, {events} events; {kilobytes} KB");
         c.bench_function(&name, |b| b.iter(|| played(&scenario).frontier()));
     }
 }

@@ -26,6 +26,14 @@ pub fn crowd(servers: u8, seconds: u64) -> Scenario {
     cluster(servers, network, RaftConfig { election_timeout, ..RaftConfig::default() }, seconds)
 }
 
+/// Five servers and so many clients, each of which writes each 100 ms, for ten seconds.
+#[must_use]
+pub fn busy(clients: u8) -> Scenario {
+    let base = steady(10);
+    let client = |nth| ClientConfig { name: format!("c{nth}"), ..base.clients[0].clone() };
+    Scenario { clients: (0..clients).map(client).collect(), ..base }
+}
+
 fn cluster(servers: u8, network: Network, config: RaftConfig, seconds: u64) -> Scenario {
     let client = ClientConfig {
         name: "c1".to_owned(),

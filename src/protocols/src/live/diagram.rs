@@ -2,6 +2,7 @@
 
 use sim::{Event, EventId, EventKind as Kind, MsgId, Time};
 
+use crate::flights::Flights;
 use crate::shown::{Shown, kind};
 use crate::view::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, EventKind, Point};
 
@@ -13,8 +14,10 @@ impl<P: Shown> Live<P> {
         if from > to {
             return Diagram::default();
         }
-        let flights = self.record().flights.between(from, to, self.timeline.trace());
-        let arrows = flights.iter().take(ARROWS_MAX).filter_map(|&(sent, id)| self.arrow(sent, id)).collect();
+        let mut all = self.record().flights.borrow_mut();
+        all.follow(self.timeline.trace());
+        let flights = all.between(from, to, self.timeline.trace());
+        let arrows = flights.iter().take(ARROWS_MAX).filter_map(|&(sent, id)| self.arrow(&all, sent, id)).collect();
         let mut diagram = Diagram { arrows, points: Vec::new(), more: flights.len() > ARROWS_MAX };
         for point in self.timeline.trace().between(from, to).filter_map(|event| self.point(event)) {
             if diagram.points.len() == ARROWS_MAX {
@@ -26,11 +29,11 @@ impl<P: Shown> Live<P> {
         diagram
     }
 
-    fn arrow(&self, sent: EventId, id: MsgId) -> Option<Arrow> {
+    fn arrow(&self, flights: &Flights, sent: EventId, id: MsgId) -> Option<Arrow> {
         let trace = self.timeline.trace();
         let sending = trace.get(sent)?;
         let Kind::Sent { to, message, .. } = &sending.kind else { return None };
-        let end = match self.record().flights.end_of(id, trace) {
+        let end = match flights.end_of(id, trace) {
             (None, due) => ArrowEnd::Flying(due),
             (Some(end), at) if matches!(trace.get(end)?.kind, Kind::Dropped { .. }) => ArrowEnd::Lost(end, at),
             (Some(end), at) => ArrowEnd::Arrived(end, at),

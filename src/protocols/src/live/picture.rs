@@ -35,8 +35,7 @@ impl<P: Shown> Live<P> {
         let nodes: Vec<NodeView> = self.servers().map(|id| self.node(id, server(id))).collect();
         let drawn =
             |a: ProcessId, b: ProcessId| [a, b].iter().all(|id| nodes.get(id.index()).is_none_or(|node| !node.hidden));
-        let mut links = self.links();
-        links.retain(|link| drawn(link.a, link.b));
+        let links = self.links(&self.everyone().filter(|&id| drawn(id, id)).collect::<Vec<_>>());
         let lost = self.timeline.trace().between(now - LOSS_SHOWN, now);
         let (messages, streams, mut losses) = if self.is_flooded() {
             (Vec::new(), self.streams(message), self.latest_losses(lost, message))
@@ -180,15 +179,19 @@ impl<P: Shown> Live<P> {
         process.map_or_else(String::new, |process| self.timeline.protocol().stamp(process))
     }
 
-    fn links(&self) -> Vec<LinkView> {
+    /// The links among those who are drawn.
+    fn links(&self, drawn: &[ProcessId]) -> Vec<LinkView> {
         let world = self.timeline.world();
         let untouched = world.has_untouched_links();
         let way = |from, to| {
             if untouched { (false, None) } else { (world.is_cut(from, to), world.changed(from, to).map(Box::new)) }
         };
         let mut links = Vec::new();
-        for a in self.everyone() {
-            for b in self.everyone().skip(a.index() + 1).filter(|&b| world.is_linked(a, b)) {
+        for (nth, &a) in drawn.iter().enumerate() {
+            for &b in &drawn[nth + 1..] {
+                if !world.is_linked(a, b) {
+                    continue;
+                }
                 let ((ab_cut, ab_shape), (ba_cut, ba_shape)) = (way(a, b), way(b, a));
                 links.push(LinkView { a, b, ab_cut, ba_cut, ab_shape, ba_shape });
             }

@@ -13,7 +13,7 @@ impl ClientProtocol for Member {
     const GIVE_UP: Timer = Timer::GiveUp;
 
     fn request(pending: &Pending, _carried: &Carried<'_>) -> Message {
-        Message::Request { id: pending.id, op: pending.op.clone() }
+        Message::Request { id: pending.id, op: pending.op.clone().into() }
     }
 
     fn reply(message: Message) -> Option<(OpId, ServerReply)> {

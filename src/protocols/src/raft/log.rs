@@ -128,6 +128,12 @@ impl Log {
         Position { term, index: self.last_index() }
     }
 
+    /// A digest of the whole log: [`Log::digest_at`] its end.
+    #[must_use]
+    pub fn digest(&self) -> u64 {
+        self.links.last().map_or(self.base_digest, |link| link.digest)
+    }
+
     /// The entry at an index.
     #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {
@@ -165,8 +171,7 @@ impl Log {
     /// Adds an entry at the end.
     pub fn push(&mut self, entry: Entry) {
         debug_assert!(entry.term >= self.last().term, "terms never fall along a log");
-        let before = self.links.last().map_or(self.base_digest, |link| link.digest);
-        let digest = digest_of(&(before, entry.digest));
+        let digest = digest_of(&(self.digest(), entry.digest));
         self.links.push(Link { entry, digest });
     }
 

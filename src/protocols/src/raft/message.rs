@@ -86,8 +86,8 @@ pub enum Message {
     Request {
         /// Which, so that a second sending is known as such (§8).
         id: OpId,
-        /// What it asks for.
-        op: Op,
+        /// What it asks for. It is shared, so that it makes no other message longer, and the trace needs no copy.
+        op: Arc<Op>,
     },
     /// The operation has been committed and applied.
     Reply {

@@ -2,6 +2,8 @@
 //!
 //! Notes stay typed; [`super::words`] makes sentences of them.
 
+use std::sync::Arc;
+
 use sim::{OpId, ProcessId, Span};
 
 use crate::members::Members;
@@ -121,7 +123,7 @@ pub enum Note {
         /// Which operation.
         id: OpId,
         /// What it asks for.
-        op: Op,
+        op: Arc<Op>,
     },
     /// A leader began its term with an entry that holds nothing (§8).
     BeginsTerm {

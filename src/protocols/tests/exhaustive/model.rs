@@ -247,7 +247,7 @@ impl Cluster {
             Step::Ask(_, nth) => {
                 let client = ProcessId(self.raft.servers);
                 let op = Op::Put { key: "x".to_owned(), value: nth.to_string() };
-                let request = Message::Request { id: OpId { client, seq: u32::from(*nth) }, op };
+                let request = Message::Request { id: OpId { client, seq: u32::from(*nth) }, op: op.into() };
                 node.step(id, |node, ctx| node.member.on_message(client, request, ctx))
             }
             Step::Remove(_, other) => {

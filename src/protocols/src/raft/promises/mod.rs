@@ -98,6 +98,7 @@ impl Monitor<Member> for Promises {
     fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], breaches: &mut Vec<Breach>) {
         match &processes[who.index()] {
             Some(Member::Client(client)) => self.note_asking(who, client),
+            Some(Member::Server(server)) if self.is_as_seen(server) => {}
             Some(Member::Server(server)) => self.check(server, processes, breaches),
             None => self.forget(who),
         }
@@ -115,6 +116,16 @@ impl Promises {
         if let Some(seen) = self.seen.get_mut(who.index()) {
             *seen = Seen { commit: 0, applied: 0, led: None, ..*seen };
         }
+    }
+
+    /// Whether a step has changed nothing that any check looks at, as a heartbeat and its answer do.
+    fn is_as_seen(&self, server: &Server) -> bool {
+        let (seen, disk, memory) = (&self.seen[server.id().index()], &server.persistent, &server.volatile);
+        (seen.commit, seen.applied, seen.digest) == (memory.commit, memory.applied, disk.log.digest())
+            && seen.end == disk.log.last()
+            && seen.led == server.leads().then_some(disk.term)
+            && disk.voted_for.is_none_or(|vote| seen.voted == Some((disk.term, vote)))
+            && memory.served.is_empty()
     }
 
     fn check(&mut self, server: &Server, processes: &[Option<Member>], breaches: &mut Vec<Breach>) {
@@ -190,8 +201,7 @@ impl Promises {
     fn check_log(&mut self, server: &Server, found: &mut Vec<Breach>) {
         let (leader, log, term) = (server.id(), &server.persistent.log, server.persistent.term);
         let before = self.seen[leader.index()];
-        let end = log.last();
-        let digest = log.digest_at(end.index).unwrap_or_default();
+        let (end, digest) = (log.last(), log.digest());
         if (before.end, before.digest) != (end, digest) {
             let kept = before.end.index < log.base().index || log.digest_at(before.end.index) == Some(before.digest);
             if before.led == Some(term) && !kept {

@@ -1,5 +1,7 @@
 //! Replication, as a leader (§5.3, §5.4.2, §8).
 
+use std::sync::Arc;
+
 use sim::{OpId, ProcessId};
 
 use super::send::Batch;
@@ -19,7 +21,7 @@ pub const UNCOMMITTED_MAX: u64 = 1_024;
 /// Clients (§8).
 impl Server {
     /// A client's operation. Only reads that may be stale are served by whoever is asked.
-    pub(super) fn on_operation(&mut self, id: OpId, op: Op, ctx: &mut Ctx<'_>) {
+    pub(super) fn on_operation(&mut self, id: OpId, op: Arc<Op>, ctx: &mut Ctx<'_>) {
         let reads = op.read(self.config.reads);
         if let Some((key, Reads::Local)) = reads {
             self.serve_read(id, key, Reads::Local, ctx);
@@ -53,7 +55,7 @@ impl Server {
     }
 
     /// One that was applied already is answered, not applied again (§8).
-    fn take_operation(&mut self, id: OpId, op: Op, ctx: &mut Ctx<'_>) {
+    fn take_operation(&mut self, id: OpId, op: Arc<Op>, ctx: &mut Ctx<'_>) {
         if !self.config.rules.apply_retries {
             if let Some(outcome) = self.volatile.machine.outcome(id).cloned() {
                 ctx.note(Note::AnswersAgain { id });
@@ -68,8 +70,9 @@ impl Server {
         if let Some(leadership) = self.leadership_mut() {
             leadership.waiting.insert(id.client, id.seq);
         }
-        ctx.note(Note::TakesIn { index, term, id, op: op.clone() });
-        self.take_in(Entry::client(term, id, op), ctx);
+        let entry = Entry::client(term, id, Op::clone(&op));
+        ctx.note(Note::TakesIn { index, term, id, op });
+        self.take_in(entry, ctx);
     }
 
     /// Whether the client of this operation waits for the leader's answer to it.

@@ -291,9 +291,9 @@ impl Server {
     /// Adds an entry to its log. "Once a given server adds the new configuration entry to its log, it uses that
     /// configuration for all future decisions" (§6).
     fn append(&mut self, entry: Entry, ctx: &mut Ctx<'_>) {
-        let command = Arc::clone(&entry.command);
+        let membership = if let Command::Configuration(membership) = *entry.command { Some(membership) } else { None };
         self.write(Write::Append(entry), ctx);
-        if let Command::Configuration(membership) = *command {
+        if let Some(membership) = membership {
             let index = self.persistent.log.last_index();
             self.volatile.configurations.append(index, membership);
             ctx.note(Note::Reconfigures { index, membership });

@@ -15,7 +15,7 @@ fn behind(config: RaftConfig, keys: u8) -> Cluster {
     cluster.cut_off = members("C");
     for key in 0..keys {
         let op = Op::Put { key: char::from(b'a' + key).to_string(), value: key.to_string() };
-        cluster.act(A, |bench| bench.hear(CLIENT, Message::Request { id: id(u32::from(key) + 1), op }));
+        cluster.act(A, |bench| bench.hear(CLIENT, Message::Request { id: id(u32::from(key) + 1), op: op.into() }));
         cluster.settle();
     }
     cluster.beats(A, 2);
@@ -31,7 +31,7 @@ fn values(bench: &Bench) -> Vec<(String, String)> {
 fn a_server_takes_a_snapshot_of_what_it_applied_and_drops_that_from_its_log_s7() {
     let mut a = Bench::leader_with(compacting(3), 3, 1, &[]);
     a.hear(CLIENT, request(1, "7"));
-    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8") });
+    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8").into() });
     let digests: Vec<_> = (0..=3).map(|index| a.server().persistent.log.digest_at(index)).collect();
     a.acknowledges(B, 2);
     assert_eq!(a.server().persistent.snapshot, None);
@@ -104,7 +104,7 @@ fn pieces() -> Vec<Arc<Part>> {
     let mut cluster = Bench::leader_with(RaftConfig { snapshot_chunk: 2, ..RaftConfig::default() }, 3, 2, &[1]);
     for seq in 1..=3 {
         let op = Op::Put { key: seq.to_string(), value: "7".into() };
-        cluster.hear(CLIENT, Message::Request { id: id(seq), op });
+        cluster.hear(CLIENT, Message::Request { id: id(seq), op: op.into() });
     }
     cluster.acknowledges(B, 5);
     cluster.asked(Admin::Compact);

@@ -45,7 +45,7 @@ fn the_commit_index_is_what_a_majority_has_in_whatever_order_they_answer_s5_3() 
     for seq in 1..=3 {
         a.hear(
             ProcessId(90 + seq),
-            Message::Request { id: OpId { client: ProcessId(90 + seq), seq: 1 }, op: put("7") },
+            Message::Request { id: OpId { client: ProcessId(90 + seq), seq: 1 }, op: put("7").into() },
         );
     }
     let commits: Vec<u64> = answers
@@ -182,7 +182,7 @@ fn unacknowledged_entries_are_sent_again_with_the_second_heartbeat_s5_3() {
     a.acknowledges(B, 1);
     assert_eq!(carried(&a.beat(), B), [0], "a heartbeat is empty");
     a.hear(CLIENT, request(1, "7"));
-    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8") });
+    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8").into() });
     assert_eq!([a.beat(), a.beat(), a.beat(), a.beat()].map(|effects| carried(&effects, B)), [[0], [2], [0], [2]]);
 }
 
@@ -203,7 +203,7 @@ fn entries_follow_each_other_without_waiting_up_to_the_window_s10_2_2() {
     a.acknowledges(B, 1);
     let asked = |a: &mut Bench, seq: u8| {
         let client = ProcessId(80 + seq);
-        carried(&a.hear(client, Message::Request { id: OpId { client, seq: 1 }, op: put("7") }), B)
+        carried(&a.hear(client, Message::Request { id: OpId { client, seq: 1 }, op: put("7").into() }), B)
     };
     let sent: Vec<_> = (1..=6).map(|seq| asked(&mut a, seq)).collect();
     assert_eq!(sent, [vec![1], vec![1], vec![1], vec![], vec![], vec![]], "the window is full");
@@ -220,7 +220,7 @@ fn a_leader_without_answers_sends_and_keeps_no_more_and_no_more_s5_3() {
     let mut a = Bench::leader_with(config, 3, 1, &[]);
     a.acknowledges(B, 1);
     for seq in 1..=2 * u32::try_from(UNCOMMITTED_MAX).unwrap() {
-        let effects = a.hear(CLIENT, Message::Request { id: id(seq), op: put("7") });
+        let effects = a.hear(CLIENT, Message::Request { id: id(seq), op: put("7").into() });
         let uncommitted = a.server().persistent.log.last_index() - a.commit();
         assert!(uncommitted <= UNCOMMITTED_MAX);
         let put_off = Note::PutsOff { id: id(seq), why: PutOff::TooManyUncommitted };
@@ -239,7 +239,7 @@ fn a_message_that_overtakes_another_costs_one_refusal_s5_3() {
     let mut a = Bench::leader(3, 1, &[]);
     a.acknowledges(B, 1);
     a.hear(CLIENT, request(1, "7"));
-    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8") });
+    a.hear(OTHER, Message::Request { id: OpId { client: OTHER, seq: 1 }, op: put("8").into() });
     let short = Answer::Differs { prev: 2, conflict: None, first: 2 };
     let again = a.hear(B, Message::Appended { term: 1, answer: short, round: 0 });
     assert_eq!((carried(&again, B), a.progress(B).stage.clone()), (vec![2], Stage::Probe));
@@ -294,7 +294,7 @@ fn a_late_copy_of_what_a_client_has_given_up_does_not_stand_in_the_way_of_what_i
 /// A client appends to a key; its answer is lost with the leader; it asks the next leader again.
 fn ask_again_after_a_change_of_leader(config: RaftConfig) -> Cluster {
     let mut cluster = Cluster::new(3, config, &[]);
-    let append = || Message::Request { id: id(1), op: Op::Append { key: "x".into(), value: "7".into() } };
+    let append = || Message::Request { id: id(1), op: Op::Append { key: "x".into(), value: "7".into() }.into() };
     cluster.elect(A);
     cluster.act(A, |bench| bench.hear(CLIENT, append()));
     cluster.settle();
@@ -337,7 +337,7 @@ fn a_leader_that_steps_down_sends_its_clients_to_the_next_one_s8() {
         OTHER,
         Message::Request {
             id: OpId { client: OTHER, seq: 4 },
-            op: Op::Read { key: "x".into(), how: crate::scenario::Reads::Index },
+            op: Op::Read { key: "x".into(), how: crate::scenario::Reads::Index }.into(),
         },
     );
     let append =

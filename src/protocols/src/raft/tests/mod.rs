@@ -258,11 +258,11 @@ fn put(value: &str) -> Op {
 }
 
 fn request(seq: u32, value: &str) -> Message {
-    Message::Request { id: id(seq), op: put(value) }
+    Message::Request { id: id(seq), op: put(value).into() }
 }
 
 fn read(seq: u32, how: crate::scenario::Reads) -> Message {
-    Message::Request { id: id(seq), op: Op::Read { key: "x".into(), how } }
+    Message::Request { id: id(seq), op: Op::Read { key: "x".into(), how }.into() }
 }
 
 fn members(letters: &str) -> Members {

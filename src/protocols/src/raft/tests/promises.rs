@@ -80,7 +80,7 @@ impl Cluster {
 
     fn is_asked(&mut self, who: ProcessId, seq: u32) {
         let op = Op::Put { key: "x".into(), value: seq.to_string() };
-        let message = Message::Request { id: OpId { client: CLIENT, seq }, op };
+        let message = Message::Request { id: OpId { client: CLIENT, seq }, op: op.into() };
         self.step(who, |member, ctx| member.on_message(CLIENT, message, ctx));
     }
 

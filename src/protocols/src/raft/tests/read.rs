@@ -88,7 +88,7 @@ fn reads_that_come_while_a_round_is_on_its_way_share_the_next_s6_4() {
     let others = [70, 71, 72].map(|client| OpId { client: ProcessId(client), seq: 1 });
     for id in others {
         let op = Op::Read { key: "x".into(), how: Reads::Index };
-        assert!(sent(&a.hear(id.client, Message::Request { id, op })).is_empty());
+        assert!(sent(&a.hear(id.client, Message::Request { id, op: op.into() })).is_empty());
     }
     let first = a.acknowledges_round(B, 2, before + 1);
     assert_eq!((outcomes(&first), round(&a)), (vec![seven(2)], before + 2));
@@ -192,7 +192,7 @@ fn a_follower_answers_a_local_read_from_what_it_has_applied_and_turns_others_awa
 
 #[test]
 fn a_read_that_does_not_say_how_is_served_as_the_scenario_says_s6_4() {
-    let get = || Message::Request { id: id(2), op: Op::Get { key: "x".into() } };
+    let get = || Message::Request { id: id(2), op: Op::Get { key: "x".into() }.into() };
     let mut a = leader(RaftConfig { reads: Reads::Local, ..careful() });
     assert_eq!(outcomes(&a.hear(CLIENT, get())), [seven(2)]);
     let mut a = leader(careful());
