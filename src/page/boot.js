@@ -1,5 +1,5 @@
-// Brings labs to life. Nothing of the app is fetched before a lab nears the viewport, and then once for all. Each plate
-// says in `data-code` which part of the app runs its protocol.
+// Brings labs to life, each when it nears the viewport. The app is fetched once for all; each plate says in `data-code`
+// which part of it runs its protocol.
 document.documentElement.dataset.boot = '';   // page.js says what is wrong if this never runs
 
 const address = name => new URL(document.querySelector(`meta[name="${name}"]`).content, document.baseURI).href;
@@ -7,9 +7,9 @@ const address = name => new URL(document.querySelector(`meta[name="${name}"]`).c
 let app;
 let exported;
 let glued;
-const load = () => app ??= import(address('app-js'))
-  .then(async glue => {
-    exported = await glue.default({ module_or_path: address('app-wasm') });
+const load = () => app ??= Promise.all([import(address('app-js')), fetch(address('app-wasm'))])
+  .then(async ([glue, answer]) => {
+    exported = await glue.default({ module_or_path: answer });
     glue.more_by(part => (part === 'details' ? unfold : complete)());
     glued = glue;
     return glue;
@@ -24,6 +24,21 @@ const equipped = new Promise(done => {
   addEventListener('DOMContentLoaded', () => { if (!document.documentElement.hasAttribute('data-still')) done(); });
 });
 
+const BUSY_MS = 5;
+/** Does piece after piece until there is no other, and lets the page answer its reader in between. */
+const inPieces = async piece => {
+  for (let nth = 0, since = -Infinity; ;) {
+    if (performance.now() - since > BUSY_MS) {
+      // Timers would wait 4 ms each time.
+      const { port1, port2 } = new MessageChannel();
+      await new Promise(done => { port1.onmessage = done; port2.postMessage(0); });
+      port1.close();
+      since = performance.now();
+    }
+    if (!piece(nth++)) return;
+  }
+};
+
 // Other parts of the app are modules of their own, which share the first one's memory. A file holds one module or more,
 // each after its number and its length. It is fetched once, and again if that failed. A small module can lie in several
 // files, and is instantiated once.
@@ -33,11 +48,15 @@ const file = url => files[url] ??= fetch(url)
     if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
     const bytes = await answer.arrayBuffer();
     const modules = [];
-    for (let at = 0, length; at < bytes.byteLength; at += 8 + length) {
+    let at = 0;
+    await inPieces(() => {
       const head = new DataView(bytes, at);
-      length = head.getUint32(4, true);
-      modules.push(Promise.all([head.getUint32(0, true), WebAssembly.compile(bytes.slice(at + 8, at + 8 + length))]));
-    }
+      const code = bytes.slice(at + 8, at += 8 + head.getUint32(4, true));
+      const compiled = Promise.all([head.getUint32(0, true), WebAssembly.compile(code)]);
+      compiled.catch(() => {});   // it is told below
+      modules.push(compiled);
+      return at < bytes.byteLength;
+    });
     return Promise.all(modules);
   })
   .catch(error => {
@@ -64,6 +83,8 @@ const complete = () => more ??= load().then(async glue => {
     await Promise.all([part('more'), draws && part('drawings'), ...[...codes].map(code => part(`${code}_rest`))]);
     for (const code of codes) glue.rest_came(code);
     if (draws) glue.drawings_came();
+    const first = document.querySelector('[data-mounted][data-lab]');
+    if (first) await inPieces(nth => glue.rehearse(first, nth)).catch(gaveUp);
     glue.more_came();
   } catch (error) {
     console.error(error);
@@ -122,6 +143,7 @@ const mount = async plate => {
     const { code } = plate.dataset;
     const glue = await part(code);
     glue.part_came(code);
+    await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
     recall(plate);
     glue.mount_lab(plate);
@@ -181,6 +203,18 @@ const near = new IntersectionObserver(entries => {
   }
 }, { rootMargin: '300px' });
 for (const plate of document.querySelectorAll('[data-lab], [data-board]')) near.observe(plate);
+
+// A first lab that stands a few screens down will be reached soon, so its code is asked for now: the text and its styles
+// have come, and the line would be idle while they are laid out. To measure the page would have that done first.
+const NEAR_LETTERS = 5_000;
+const soon = document.querySelector('main [data-lab]');
+if (soon && !navigator.connection?.saveData) {
+  const before = new Range();
+  before.setStart(soon.closest('main'), 0);
+  before.setEndBefore(soon);
+  // If that fails, it is tried again, and told, when the lab is mounted.
+  if (before.toString().length < NEAR_LETTERS) part(soon.dataset.code).catch(() => {});
+}
 
 /** A link to a run or to a moment names its plate, which is brought to life first, and into view. */
 const land = async () => {

@@ -28,9 +28,12 @@ pub use {
 };
 #[cfg(feature = "csr")]
 pub use {
-    live::chunks::{details_came, more_by, more_came, more_failed, part_came, rest_came, run_link, scenario_file},
+    live::chunks::{
+        details_came, more_by, more_came, more_failed, part_came, rehearse, rest_came, run_link, scenario_file,
+    },
     live::drawings::drawings_came,
     live::guard::stopped,
     live::mount::{mount_lab, unmount_lab},
+    live::opening::open_lab,
     panels::history::mount_history,
 };

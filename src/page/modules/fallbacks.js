@@ -9,8 +9,8 @@ if (!root.matches('.has-script, [data-still]')) {
 // Boxes that styles ask for with :has(), which not every browser knows.
 const boxes = () => {
   for (const { id, checked } of document.querySelectorAll('#notes, #print-answers, #print-words')) {
-    root.classList.toggle(`has-${id}`, checked);
-    root.classList.toggle(`no-${id}`, !checked);
+    // No class as the page opens: any change of the root's has the whole page styled again.
+    if (id === 'notes') root.classList.toggle('has-notes', checked); else root.classList.toggle(`no-${id}`, !checked);
   }
 };
 document.addEventListener('change', boxes);

@@ -6,8 +6,9 @@
 
 mod bench;
 mod browser;
+mod code;
 mod doctor;
-mod frames;
+mod early;
 mod package;
 mod problem;
 mod project;
@@ -45,8 +46,10 @@ cargo xtask <task>
   package [--url https://example.org/course/] [--target aarch64-unknown-linux-gnu]
           for hosts, in target/packaged/: the site as a zip, `cutset` with the site inside, and their digests; the
           target is a machine like this one unless it is given
-  bench [--frames]
-          how fast the simulator is, and the frames of a lab that plays; with --frames, only those
+  bench [--only PART] [--beside COMMAND]
+          what people wait for, and which goals it misses, in over an hour. The parts are `simulator`, `visit` (a first
+          visit on a slow phone), `frames` (also --frames), `edits` and `setup` (a new machine); --beside compares the
+          simulator with another (tests/README.md)
   doctor  what is installed, what is missing, and how to get it
 ";
 
@@ -55,7 +58,7 @@ enum Task {
     Test { only: Option<String> },
     Build(site::Options),
     Package(package::Options),
-    Bench { frames_only: bool },
+    Bench(bench::Options),
     Doctor,
     Help,
 }
@@ -81,12 +84,7 @@ fn run(task: Task) -> Result<bool, Problem> {
         Task::Serve(options) => serve::run(&project, &options)?,
         Task::Build(options) => site::build(&project, &options)?,
         Task::Package(options) => package::run(&project, &options)?,
-        Task::Bench { frames_only } => {
-            if !frames_only {
-                bench::run(&project)?;
-            }
-            return frames::run(&project);
-        }
+        Task::Bench(options) => return bench::run(&project, &options),
         Task::Doctor => doctor::run(&project)?,
         Task::Help => print!("{HELP}"),
     }
@@ -101,7 +99,7 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             "test" => Task::Test { only: None },
             "build" => Task::Build(site::Options::release()),
             "package" => Task::Package(package::Options { url: None, target: None }),
-            "bench" => Task::Bench { frames_only: false },
+            "bench" => Task::Bench(bench::Options::default()),
             "doctor" => Task::Doctor,
             "help" => Task::Help,
             other => return Err(format!("there is no task `{other}`").into()),
@@ -115,7 +113,9 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (Task::Serve(options), Arg::Long("bind")) => options.bind = parser.value()?.parse()?,
             (Task::Serve(options), Arg::Long("watch")) => options.watch = true,
             (Task::Test { only }, Arg::Long("only")) => *only = Some(parser.value()?.string()?),
-            (Task::Bench { frames_only }, Arg::Long("frames")) => *frames_only = true,
+            (Task::Bench(options), Arg::Long("frames")) => options.only = Some("frames".into()),
+            (Task::Bench(options), Arg::Long("only")) => options.only = Some(parser.value()?.string()?),
+            (Task::Bench(options), Arg::Long("beside")) => options.beside = Some(parser.value()?.string()?),
             (Task::Build(options), Arg::Long("url")) => options.url = Some(parser.value()?.string()?),
             (Task::Build(options), Arg::Long("fast")) => options.smallest = false,
             (Task::Build(options), Arg::Long("cutset")) => options.cutset = Some(parser.value()?.into()),
@@ -154,9 +154,14 @@ mod tests {
     }
 
     #[test]
-    fn bench_takes_frames() {
-        assert!(matches!(read("bench"), Ok(Task::Bench { frames_only: false })));
-        assert!(matches!(read("bench --frames"), Ok(Task::Bench { frames_only: true })));
+    fn bench_measures_all_unless_a_part_is_named() {
+        let part = |words| match read(words) {
+            Ok(Task::Bench(options)) => options.only,
+            _ => panic!("`{words}` was not understood"),
+        };
+        assert_eq!(part("bench --beside ./other"), None);
+        assert_eq!(part("bench --only visit").as_deref(), Some("visit"));
+        assert_eq!(part("bench --frames").as_deref(), Some("frames"));
     }
 
     #[test]

@@ -49,7 +49,15 @@ impl Project {
 
     /// The same toolchain's cargo that started this.
     pub(crate) fn cargo(&self) -> Command {
-        self.command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+        self.command(cargo())
+    }
+
+    /// The same, for work that others go before, where the system has a way to say so.
+    pub(crate) fn cargo_aside(&self) -> Command {
+        let Some(nice) = self.find("nice") else { return self.cargo() };
+        let mut command = self.command(nice);
+        command.args(["-n", "19"]).arg(cargo());
+        command
     }
 
     /// The first program of that name on the path, the project's own tools first.
@@ -63,4 +71,8 @@ impl Project {
         let theirs = env::var_os("PATH").unwrap_or_default();
         env::join_paths(ours.into_iter().chain(env::split_paths(&theirs))).unwrap_or(theirs)
     }
+}
+
+fn cargo() -> OsString {
+    env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
 }

@@ -3,8 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 use std::time::Instant;
 
+use crate::code::Code;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::{shell, tools};
@@ -16,6 +18,8 @@ pub(crate) struct Options {
     pub(crate) release: bool,
     /// Whether Binaryen is installed if it is missing. Without, the page's code is larger, and there sooner.
     pub(crate) smallest: bool,
+    /// Whether `cutset` may be built without what only a release needs, unless Binaryen is there to be used.
+    pub(crate) lean: bool,
     /// Where the site will be found, for the sitemap, for previews of links, and for the page for what is not found.
     pub(crate) url: Option<String>,
     /// The program that writes the pages, unless a new one is built.
@@ -25,19 +29,44 @@ pub(crate) struct Options {
 impl Options {
     /// The site as readers get it.
     pub(crate) fn release() -> Self {
-        Self { release: true, smallest: true, url: None, cutset: None }
+        Self { release: true, smallest: true, lean: false, url: None, cutset: None }
+    }
+
+    /// The site as `serve` builds it: live labs soon matter more there than their last bytes.
+    pub(crate) fn served() -> Self {
+        Self { smallest: false, lean: true, ..Self::release() }
     }
 
     /// The site as its authors see it while they change it.
     pub(crate) fn draft() -> Self {
-        Self { release: false, smallest: false, url: None, cutset: None }
+        Self { release: false, smallest: false, lean: true, url: None, cutset: None }
     }
+}
+
+/// What a build waits for once `cutset` is there, in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Stage {
+    /// The page's code is compiled.
+    Code,
+    /// Trunk and wasm-bindgen are still being installed.
+    Tools,
+    /// Trunk makes the site of it.
+    Pages,
 }
 
 /// Builds the whole site in `dist/`, and what it needs for that.
 pub(crate) fn build(project: &Project, options: &Options) -> Result<(), Problem> {
+    build_and_tell(project, options, &mut |_| Ok(()))
+}
+
+/// The same, and tells each stage as it begins.
+pub(crate) fn build_and_tell(
+    project: &Project,
+    options: &Options,
+    tell: &mut dyn FnMut(Stage) -> Result<(), Problem>,
+) -> Result<(), Problem> {
     let started = Instant::now();
-    tools::ready(project)?;
+    tools::ready_target(project, tools::WASM)?;
     let binaryen = match options {
         Options { release: false, .. } => None,
         Options { smallest: true, .. } => tools::install_binaryen(project),
@@ -49,19 +78,40 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<(), Problem>
     if !tools::install_pagefind(project) {
         println!("There is no pagefind (npm would bring it): the site has no search");
     }
-    match &options.cutset {
-        Some(program) => place(project, program)?,
-        None => cutset(project)?,
-    }
-    trunk(project, options, binaryen.as_deref())?;
+    let code = thread::scope(|scope| {
+        // They are needed last, and take the processor that the rest leaves idle.
+        let installed = scope.spawn(|| tools::ready(project));
+        match &options.cutset {
+            Some(program) => place(project, program)?,
+            None => cutset(project, options.lean && binaryen.is_none())?,
+        }
+        tell(Stage::Code)?;
+        let code = Code::compile(project, options, binaryen.is_some())?;
+        tell(Stage::Tools)?;
+        installed.join().expect("installing returns its problems").map(|()| code)
+    })?;
+    tell(Stage::Pages)?;
+    trunk(project, options, &code, binaryen.as_deref())?;
     println!("Built dist/ in {}", shell::spoken(started.elapsed()));
     Ok(())
 }
 
-/// Builds the native `cutset`, which writes the pages and serves them.
-pub(crate) fn cutset(project: &Project) -> Result<(), Problem> {
+/// Builds a draft again after a change of its code: `cutset` and the page's WASM at once.
+pub(crate) fn again(project: &Project) -> Result<(), Problem> {
+    let options = Options::draft();
+    let code = thread::scope(|scope| {
+        let native = scope.spawn(|| cutset(project, options.lean));
+        let code = Code::compile(project, &options, false);
+        native.join().expect("building returns its problems").and(code)
+    })?;
+    trunk(project, &options, &code, None)
+}
+
+/// Builds the native `cutset`, which writes the pages and serves them; if `lean`, without what only a release needs.
+pub(crate) fn cutset(project: &Project, lean: bool) -> Result<(), Problem> {
     println!("Building cutset");
-    shell::run(project.cargo().args(["build", "--locked", "--package", "cutset"]))
+    let features = lean.then_some("--no-default-features");
+    shell::run(project.cargo().args(["build", "--locked", "--package", "cutset"]).args(features))
 }
 
 /// Puts a program in the place of the built `cutset`, where Trunk finds it.
@@ -82,25 +132,13 @@ pub(crate) fn pages(project: &Project) -> Result<(), Problem> {
     shell::run(give_pagefind(project, &mut prerender).arg("prerender").arg("--out").arg(project.dist()).arg("--quick"))
 }
 
-/// Builds the page's WASM and, in Trunk's hook, the pages.
-pub(crate) fn trunk(project: &Project, options: &Options, binaryen: Option<&Path>) -> Result<(), Problem> {
-    println!("Building the page's code");
-    let small = binaryen.is_some();
-    // Trunk is held offline, so that it can't download other tools than ours, and holds cargo offline with it.
-    // What runs during the build, such as macros, is for this machine.
-    let targets = ["--target", tools::WASM, "--target", "host-tuple"];
-    shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets))?;
-    let own_std = small && tools::install_std_source(project);
-    if own_std {
-        shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets).envs(OWN_STD))?;
-    }
+/// Has Trunk make the site of the page's code and, in its hook, the pages.
+fn trunk(project: &Project, options: &Options, code: &Code, binaryen: Option<&Path>) -> Result<(), Problem> {
+    println!("Writing the site");
     let mut trunk = project.command("trunk");
-    // Trunk refuses the usual value of NO_COLOR.
+    // Trunk refuses the usual value of NO_COLOR. It is held offline, so that it can't download other tools than ours.
     trunk.arg("build").env_remove("NO_COLOR").env("TRUNK_OFFLINE", "true").env("TRUNK_SKIP_VERSION_CHECK", "true");
-    trunk.env("TRUNK_LOG", "warn").env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags(small, own_std));
-    if own_std {
-        trunk.envs(OWN_STD);
-    }
+    code.give(trunk.args(["--log", "warn"]));
     if options.release {
         trunk.arg("--release");
     } else {
@@ -114,44 +152,6 @@ pub(crate) fn trunk(project: &Project, options: &Options, binaryen: Option<&Path
         give_tools(project, binaryen, &mut trunk);
     }
     shell::run(&mut trunk)
-}
-
-/// Builds the standard library with the page's code, for size, and without the sentences of panics: a tenth of the
-/// whole. A panic is a trap then, which the page catches as it catches any other (`app::guard`). The pinned compiler
-/// calls this unstable; where it can't be done, the page's code is larger, and that is all.
-const OWN_STD: [(&str, &str); 3] = [
-    ("RUSTC_BOOTSTRAP", "1"),
-    ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
-    ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
-];
-
-/// The compiler's flags for the page's code.
-fn flags(small: bool, own_std: bool) -> String {
-    let mut flags = without_local_paths();
-    if small {
-        // The page's code is parted in two along its relocations (`app::more`).
-        flags.push_str(" --cfg split -Clink-args=--emit-relocs");
-    }
-    if own_std {
-        flags.push_str(" -Zunstable-options -Cpanic=immediate-abort -Zlocation-detail=none -Zfmt-debug=none");
-    }
-    flags
-}
-
-/// Flags that keep this machine's folders out of the page's code: panics name their file, and the same code
-/// has the same bytes wherever it is built.
-fn without_local_paths() -> String {
-    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
-    let registries = fs::read_dir(home.join("registry").join("src")).into_iter().flatten().flatten();
-    let folders = registries.map(|registry| format!("{}{}", registry.path().display(), std::path::MAIN_SEPARATOR));
-    // Cargo parts the flags at spaces.
-    let mut flags: Vec<_> = folders
-        .filter(|folder| !folder.contains(char::is_whitespace))
-        .map(|folder| format!("--remap-path-prefix={folder}="))
-        .collect();
-    flags.sort();
-    flags.join(" ")
 }
 
 /// What `cutset prerender` indexes the pages with, if it is there.

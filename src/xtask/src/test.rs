@@ -120,7 +120,7 @@ fn wasm(project: &Project) -> Result<String, Problem> {
     hear(
         project
             .cargo()
-            .args(["test", "--locked", "--package", "wasm-tests", "--target", tools::WASM])
+            .args(["test", "--locked", "--package", "wasm-tests", "--profile", "wasm-dev", "--target", tools::WASM])
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
             // In seconds. All labs of the course are run in one go, which takes longer than the usual 20.
             .env("WASM_BINDGEN_TEST_TIMEOUT", "600")

@@ -141,12 +141,12 @@ fn has_target(project: &Project, target: &str) -> bool {
 /// Without optimisation and without TLS, which they need to download tools only: that is the shortest way to a first page.
 fn install(project: &Project, tool: &Pinned) -> Result<(), Problem> {
     let package = format!("{}@{}", tool.package, tool.version);
-    println!("Installing {package} into .tools/ (once; a minute or a few)");
+    println!("Installing {package} into .tools/ (once; some minutes, beside other work)");
     let started = Instant::now();
     let install = |locked: &[&str]| {
-        shell::run(
+        shell::hear(
             project
-                .cargo()
+                .cargo_aside()
                 .args(["install", "--debug", "--force", "--no-default-features", "--root"])
                 .arg(project.tools())
                 .args(locked)

@@ -111,8 +111,8 @@ fn rebuild(project: &Project, need: Need) -> Result<(), Problem> {
     match need {
         Need::Nothing => Ok(()),
         Need::Pages => site::pages(project),
-        Need::Cutset => site::cutset(project).and_then(|()| site::pages(project)),
-        Need::Site => site::cutset(project).and_then(|()| site::trunk(project, &site::Options::draft(), None)),
+        Need::Cutset => site::cutset(project, site::Options::draft().lean).and_then(|()| site::pages(project)),
+        Need::Site => site::again(project),
     }
 }
 

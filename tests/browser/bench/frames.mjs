@@ -1,59 +1,27 @@
-// How long the script of a frame takes while a lab plays, in Chromium: run by `cargo xtask bench --frames`.
+// How long the script of a frame takes while a lab plays, in Chromium: run by `cargo xtask bench --only frames`.
 //
 // A frame's script time is what the trace says of it: the time within the animation frame's callback, and within
 // every other piece of script (observers, events) until the next one begins. Layout and painting are not in it, nor
 // is the time in which the thread had to wait for a processor.
 
-import { pageFunctions } from 'lighthouse/core/lib/page-functions.js';
 import { launch, until, visit } from '../lib/browser.js';
 import { Plate } from '../lib/plate.js';
 import { serveBench } from './page.js';
+import { DESKTOP, TASK_BUDGET_MS, at, longestTask, ofPage, speed, took, traced } from './trace.js';
 
 /**
- * How fast a machine is that the budgets are for, in Lighthouse's benchmark: where fast desktops begin. On another, what is
- * measured is converted to that before it is compared.
- */
-const DESKTOP = 1_500;
-
-/**
- * What is measured, and how long a frame's script may take. With `faster`: how many times faster than life it has to
+ * What is measured, and how long a frame's script may take in one of twenty, and in the median. With `faster`: how many times faster than life it has to
  * play, with a frame for each of the screen's.
  */
 const labs = [
-  { name: 'steady', what: '5 nodes, steady traffic', budget_ms: 2 },
-  { name: 'crowd', what: '100 nodes, 500 messages in flight', budget_ms: 8 },
+  { name: 'steady', what: '5 nodes, steady traffic', budget_ms: 2, median_ms: 1 },
+  { name: 'crowd', what: '100 nodes, 500 messages in flight', budget_ms: 6, median_ms: 2.5 },
   { name: 'load', what: '10 servers, 2,000 requests a second', budget_ms: 8, faster: 5, like: 'scaling/one-big-box-first/' },
 ];
-const TASK_BUDGET_MS = 50;
 /** How long each is played, in ms. */
 const PLAYED_MS = 10_000;
 
 const script = new Set(['FireAnimationFrame', 'FunctionCall', 'EvaluateScript', 'EventDispatch', 'TimerFire', 'RunMicrotasks']);
-const categories = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'toplevel', 'v8'];
-
-/** Records a trace while `work` is done; gives its events. */
-async function traced(browser, work) {
-  const session = await browser.newBrowserCDPSession();
-  const events = [];
-  session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
-  await session.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: categories } });
-  await work();
-  const complete = new Promise((done) => session.once('Tracing.tracingComplete', done));
-  await session.send('Tracing.end');
-  await complete;
-  await session.detach();
-  return events;
-}
-
-/** The events of the thread that fires the page's animation frames, in order. */
-function ofPage(events) {
-  const frame = events.find(({ name }) => name === 'FireAnimationFrame') ?? events.find(({ name }) => name === 'EvaluateScript');
-  if (!frame) throw new Error('the trace has no script of the page');
-  return events.filter(({ pid, tid }) => pid === frame.pid && tid === frame.tid).sort((a, b) => a.ts - b.ts);
-}
-
-/** How long an event took its thread, in ms; the trace has µs. */
-const took = ({ dur, tdur }) => (tdur ?? dur) / 1_000;
 
 /** The outermost pieces of script: what runs within another is in its time already. */
 function pieces(events) {
@@ -74,13 +42,6 @@ function frames(events) {
   }
   return times;
 }
-
-/** The longest task of the page's thread, in ms. */
-const longestTask = (events) => Math.max(0, ...ofPage(events)
-  .filter(({ ph, name }) => ph === 'X' && /RunTask$/.test(name))
-  .map(took));
-
-const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
 
 async function measure(browser, bench, { name, faster }) {
   const { page, context, record } = await visit(browser, 'about:blank');
@@ -122,14 +83,6 @@ async function measure(browser, bench, { name, faster }) {
   return { frames: sorted.length, speed, messages, streams, shifts, shift: shifts.reduce((sum, { value }) => sum + value, 0), longest: longestTask(playing), mount: longestTask(mounting), median: at(sorted, 0.5), p95: at(sorted, 0.95), max: at(sorted, 1) };
 }
 
-/** Lighthouse's benchmark of this machine, as it is now. */
-async function speed(browser) {
-  const { page, context } = await visit(browser, 'about:blank');
-  const index = await page.evaluate(pageFunctions.computeBenchmarkIndex);
-  await context.close();
-  return index;
-}
-
 const bench = await serveBench(labs);
 const browser = await launch();
 const over = [];
@@ -147,6 +100,7 @@ try {
     console.log(`${`  on a machine of ${DESKTOP}, not ${index.toFixed(0)}`.padEnd(36)} ${[found.median, found.p95, found.max].map((value) => ms(there(value))).join(' ')} ${' '.repeat(10)} ${ms(there(found.longest))} ${ms(there(found.mount))}`);
     console.log(`  ${found.frames} frames, ${found.messages.join(' to ')} messages in flight, ${found.streams} streams, ${found.speed.toFixed(2)} times as fast as life`);
     if (lab.faster && found.speed < lab.faster * 0.95) over.push(`${lab.what}: ${found.speed.toFixed(2)} times as fast as life, and it should be ${lab.faster} times`);
+    if (there(found.median) > lab.median_ms) over.push(`${lab.what}: a median of ${ms(there(found.median)).trim()}, and ${lab.median_ms} ms may be`);
     if (there(found.p95) > lab.budget_ms) over.push(`${lab.what}: p95 ${ms(there(found.p95)).trim()}, and ${lab.budget_ms} ms may be`);
     if (there(found.longest) > TASK_BUDGET_MS) over.push(`${lab.what}: a task of ${ms(there(found.longest)).trim()} while it plays, and ${TASK_BUDGET_MS} ms may be`);
     // To three decimals, as browsers' tools tell it: a clock that gets one more digit moves the "ms" after it.
@@ -156,5 +110,5 @@ try {
   await browser.close();
   await bench.close();
 }
-for (const line of over) console.log(`over budget: ${line}`);
+for (const line of over) console.log(`misses its goal:  ${line}`);
 process.exitCode = over.length > 0 ? 1 : 0;

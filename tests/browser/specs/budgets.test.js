@@ -90,7 +90,7 @@ describe('the first lesson over the wire, with brotli', () => {
     }
   });
   test('the modules of the WASM that come unasked, the glue and the scripts stay within 390 KB', (t) => {
-    assert.equal(code.filter(({ url }) => url.endsWith('.wasm')).length, 5);
+    assert.equal(code.filter(({ url }) => url.endsWith('.wasm')).length, 4);
     within(t, 390 * KB, code);
   });
   test('what comes when Details and settings are asked for stays within 70 KB', (t) => within(t, 70 * KB, details));

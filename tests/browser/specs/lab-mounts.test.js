@@ -18,8 +18,35 @@ describe('a lab', () => {
     return record.requests.filter((url) => all.includes(url) || url.endsWith('.wasm')).sort();
   };
 
-  test('fetches nothing of the simulator until it nears the viewport, then mounts', async () => {
-    const { page, record, context } = await visit(browser, site.at(pages.lesson), { viewport: narrow });
+  test('a few screens down has its code fetched at once, WASM beside glue, and mounts when it nears the viewport', async () => {
+    const { page, record, context } = await visit(browser, 'about:blank', { viewport: narrow });
+    const wasm = page.waitForRequest(/\.wasm$/);
+    await page.route(/\/app-[0-9a-f]+\.js$/, async (route) => { await wasm; await route.continue(); });
+    await page.goto(site.at(pages.lesson));
+    await wasm;
+    await page.waitForLoadState('networkidle');
+    const first = await page.locator('meta[name="app-js"], meta[name="app-wasm"]').evaluateAll((all) => all.map(({ content }) => new URL(content, document.baseURI).href));
+    assert.deepEqual(await fetched(page, record), first.sort(), 'what makes it live, and no more');
+    assert.equal(await page.locator('[data-mounted]').count(), 0);
+    await mount(page, labs[0]);
+    assert.deepEqual(await fetched(page, record), await named(page, 'app-details'), 'nothing a second time');
+    await context.close();
+  });
+
+  test('whose code could not be fetched ahead tries again when it is reached', async () => {
+    const { page, context } = await visit(browser, 'about:blank', { viewport: narrow });
+    await page.route('**/*.wasm', (route) => route.abort(), { times: 1 });
+    await Promise.all([page.waitForEvent('requestfailed'), page.goto(site.at(pages.lesson))]);
+    await page.waitForLoadState('networkidle');
+    await mount(page, labs[0]);
+    assert.equal(await page.locator('.plate-note').count(), 0);
+    await context.close();
+  });
+
+  test('fetches nothing of the simulator until it nears the viewport, where the reader saves data', async () => {
+    const { page, record, context } = await visit(browser, 'about:blank', { viewport: narrow });
+    await page.addInitScript(() => Object.defineProperty(navigator.connection, 'saveData', { value: true }));
+    await page.goto(site.at(pages.lesson));
     const first = page.locator(`figure.plate[data-plate="${labs[0]}"]`);
     assert.ok((await first.boundingBox()).y > narrow.height * 2, 'the first lab lies far below the fold');
     await page.waitForLoadState('networkidle');

@@ -3,6 +3,7 @@
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlElement;
 
+use crate::ink::hear::within;
 use crate::live::more::{self, FETCH, MORE};
 use crate::live::mount::{state_of, states};
 use crate::live::{details, frame};
@@ -27,6 +28,17 @@ pub fn scenario_file(figure: &HtmlElement) -> String {
 #[wasm_bindgen]
 pub fn more_by(fetch: js_sys::Function) {
     FETCH.set(Some(fetch));
+}
+
+/// The second module is there, and no lab knows yet: does the `nth` piece of what makes completing this one quick (see
+/// [`crate::live::opening`]). Says whether there is another.
+#[wasm_bindgen]
+#[must_use]
+pub fn rehearse(figure: &HtmlElement, nth: usize) -> bool {
+    let (Some(state), Some(more)) = (state_of(figure), protocols::parts::ready(more_tables::tables())) else {
+        return false;
+    };
+    within(figure, || (more.rehearse)(&state, nth))
 }
 
 /// The second module is there: each lab is completed in its next frame.

@@ -11,5 +11,6 @@ pub(crate) mod input;
 pub(crate) mod more;
 pub(crate) mod motion;
 pub(crate) mod mount;
+pub(crate) mod opening;
 pub(crate) mod prose;
 pub(crate) mod turns;

@@ -20,6 +20,8 @@ use crate::stage::handle::{Handler, LabHandle};
 pub(crate) struct More {
     /// Draws and hears what the first module does not.
     pub(crate) complete: fn(&LabHandle) -> Complete,
+    /// Does one of the things that completing a lab takes, only to have it compiled. Says whether there is another.
+    pub(crate) rehearse: fn(&LabState, usize) -> bool,
     /// The commands that the first module does not know.
     pub(crate) handlers: &'static [Handler],
     /// What goes with each frame, while the lab is awake or not. Says whether there has to be another.

@@ -88,6 +88,11 @@ fn inside(el: &Element, selector: &str) -> Option<Element> {
 impl Stage {
     /// Draws the whole stage, into what stands there, and takes hold of its pieces.
     fn adopt(place: &Element, picture: Picture) -> Option<Self> {
+        // A poster has a drawing for each width. The one that is shown is nearly this one, and need not be laid out again.
+        if let Some(other) = inside(place, if picture.scene.frame.is_narrow() { ".only-wide" } else { ".only-narrow" })
+        {
+            other.remove();
+        }
         patch(place, picture.svg("is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
@@ -251,8 +256,8 @@ impl Hand {
                 let _ = left.set_attribute("d", left_d);
             }
         } else if let (Some(timer), Some(path)) = (node.timer, &self.timer) {
-            // A step is less than a tenth of a unit on the ring.
-            let come = (left_of(timer, now) * radius * 40.0) as usize;
+            // A step is less than half a unit on the ring.
+            let come = (left_of(timer, now) * radius * 16.0) as usize;
             if come != self.shown {
                 self.shown = come;
                 let _ = path.set_attribute("d", &arc(timer, now, radius));

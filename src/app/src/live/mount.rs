@@ -17,7 +17,7 @@ use web_sys::{Element, HtmlElement, IntersectionObserver, IntersectionObserverEn
 
 use crate::ink::hear::{Listener, within};
 use crate::ink::markup::Tree;
-use crate::ink::page::{bytes_of, document, evidence, window};
+use crate::ink::page::{document, evidence, window};
 use crate::ink::patch::patch_from;
 use crate::lab::room::{Frame, Width};
 use crate::lab::state::LabState;
@@ -26,11 +26,11 @@ use crate::live::frame;
 use crate::live::heads::Found;
 use crate::live::input;
 use crate::live::more;
-use crate::live::motion;
+use crate::live::opening;
 use crate::live::turns::{self, RenderTask};
 use crate::panels::logs;
 use crate::stage::handle::LabHandle;
-use crate::stage::parts::{PARTS, Part};
+use crate::stage::parts::{Part, SAID};
 use crate::stage::picture::{narrow_of, wide_of};
 
 /// How long a window keeps its size before the labs take notice.
@@ -107,37 +107,16 @@ fn taken(figure: &HtmlElement) -> Option<Mounted> {
 }
 
 fn mount(figure: &HtmlElement) -> Result<Mounted, JsValue> {
-    let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
-    let (mut lab, sealed) = lesson::decode_own(&bytes_of(&code)?).map_err(|problem| problem.to_string())?;
-    let caption = figure.query_selector("[data-caption]").ok().flatten();
-    lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
-    let mut run = lab.start();
-    run.seek(lab.poster);
-    let size = lab.size;
-    let still = matches("(prefers-reduced-motion: reduce)");
-    let mut state = LabState::new(lab, run);
-    state.come_to_life();
-    state.sealed = Some(sealed);
-    state.still.set(still);
-    state.frame.set(frame_for(state.lab()));
-    state.width.set(width_for());
-    if let Some(telling) = figure.get_attribute("data-telling") {
-        state.telling = lesson::decode_telling(&bytes_of(&telling)?).map_err(|problem| problem.to_string())?;
-    }
-    let state = Rc::new(state);
-    state.refresh();
+    let (state, mut effects) = opening::finish(figure)?;
     let handle = LabHandle { state: Rc::clone(&state), figure: figure.clone(), run: input::command };
-    let mut effects = keep_drawn(figure, &state, PARTS);
-    effects.extend(motion::keep(figure, &state, frame::wake));
+    effects.extend(keep_drawn(figure, &state, SAID));
     effects.extend(buttons::keep(figure, &state));
     let mut listeners = input::listen(&handle);
     let beside = evidence(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
     state.expect_questions(&beside);
-    let alone = size == Size::Hero && !still;
-    state.playing.set(alone);
-    fit(&handle);
+    state.playing.set(state.lab().size == Size::Hero && !state.still.get());
     listeners.extend(follow_window(&handle));
     // A click anywhere in the plate brings the keys to it.
     figure.set_tab_index(-1);
@@ -208,7 +187,8 @@ fn follow_window(handle: &LabHandle) -> [Listener; 2] {
     [
         handle.on(&window(), "resize", move |handle, _| {
             let handle = handle.clone();
-            let rests = Timeout::new(RESIZE_RESTS_MS, move || within(&handle.figure, || fit(&handle)));
+            let rests =
+                Timeout::new(RESIZE_RESTS_MS, move || within(&handle.figure, || fit(&handle.figure, &handle.state)));
             settled.replace(Some(rests));
         }),
         handle.on(&document(), "visibilitychange", |_, _| frame::wake()),
@@ -216,8 +196,7 @@ fn follow_window(handle: &LabHandle) -> [Listener; 2] {
 }
 
 /// Draws the lab in the layout that the window has room for.
-fn fit(handle: &LabHandle) {
-    let state = &handle.state;
+pub(super) fn fit(figure: &HtmlElement, state: &LabState) {
     let frame = frame_for(state.lab());
     if state.frame.get_untracked() != frame {
         state.frame.set(frame);
@@ -225,7 +204,7 @@ fn fit(handle: &LabHandle) {
     if state.width.get_untracked() != width_for() {
         state.width.set(width_for());
     }
-    let line = handle.figure.query_selector("[data-timeline=line]").ok().flatten();
+    let line = figure.query_selector("[data-timeline=line]").ok().flatten();
     let px = line.map_or(0.0, |line| line.get_bounding_client_rect().width() as f32);
     if px > 0.0 && (px - state.line_px.get_untracked()).abs() > 1.0 {
         state.line_px.set(px);
@@ -260,7 +239,7 @@ impl Drop for Sight {
     }
 }
 
-fn matches(query: &str) -> bool {
+pub(super) fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|m| m.matches())
 }
 

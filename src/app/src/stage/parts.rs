@@ -13,15 +13,12 @@ use crate::stage::words;
 /// A part that changes: its name in `data-part`, and how it is drawn.
 pub(crate) type Part = (&'static str, fn(&LabState) -> Markup);
 
-/// The parts of a plate that change and are drawn from the first; the others are in [`crate::live::chunks`].
-pub(crate) const PARTS: &[Part] = &[
-    ("now", transport::now),
-    ("line", line::line),
-    ("playhead", line::playhead),
-    ("heard", heard),
-    ("alarm", alarm),
-    ("leads", leads),
-];
+/// The parts of a plate that are drawn while its lab opens.
+pub(crate) const TIMELINE: &[Part] = &[("line", line::line), ("playhead", line::playhead)];
+
+/// Those that are drawn as it is mounted: the page writes to some of them until then. All others are in
+/// [`crate::live::chunks`].
+pub(crate) const SAID: &[Part] = &[("now", transport::now), ("heard", heard), ("alarm", alarm), ("leads", leads)];
 
 /// What a screen reader hears: of the run as it goes on, and what was just said to the reader.
 pub(crate) fn heard(state: &LabState) -> Markup {

@@ -46,6 +46,8 @@ pub(crate) struct Picture {
     pub(crate) can_cut: bool,
     /// The links that have elements of their own, as places in the scene's list. In a crowd all others are one path.
     apart: Vec<usize>,
+    /// The looks of that path.
+    mesh: u64,
 }
 
 /// One layer of the drawing.
@@ -86,8 +88,11 @@ impl Picture {
         let same = last.filter(|last| last.scene.frame == frame && Scene::is_same(&last.shot.view, &shot.view));
         let scene = same.map_or_else(|| Arc::new(Scene::of(&shot.view, frame)), |last| Arc::clone(&last.scene));
         let picked = state.picked.get();
-        let apart = apart(&scene, picked);
+        // A crowd has thousands of links to go through.
+        let links = same.filter(|last| last.picked == picked);
+        let (apart, mesh) = links.map_or_else(|| links_of(&scene, picked), |last| (last.apart.clone(), last.mesh));
         Self {
+            mesh,
             lab: format!("{}-{}", state.lab().id, if frame.is_narrow() { "n" } else { "w" }),
             names: words::names(&shot.view),
             cells: if state.telling.stake.is_of_machines() { frame.cells() } else { 0 },
@@ -107,8 +112,9 @@ impl Picture {
     /// A picture to be looked at and not acted on.
     fn still(view: &View, frame: Frame) -> Self {
         let scene = Arc::new(Scene::of(view, frame));
-        let apart = apart(&scene, Picked::Nothing);
+        let (apart, mesh) = links_of(&scene, Picked::Nothing);
         Self {
+            mesh,
             lab: String::new(),
             names: words::names(view),
             cells: frame.cells(),
@@ -233,12 +239,17 @@ impl Picture {
     }
 }
 
-/// The links that have elements of their own, as places in the scene's list.
-fn apart(scene: &Scene, picked: Picked) -> Vec<usize> {
+/// The links that have elements of their own, as places in the scene's list, and the looks of all others.
+fn links_of(scene: &Scene, picked: Picked) -> (Vec<usize>, u64) {
     let own = |l: &LinkMark| {
         !scene.is_crowd() || l.ab_cut != l.ba_cut || l.shapes != (None, None) || picked == Picked::Link(l.a, l.b)
     };
-    scene.links.iter().enumerate().filter(|(_, l)| own(l)).map(|(i, _)| i).collect()
+    let apart: Vec<usize> = scene.links.iter().enumerate().filter(|(_, l)| own(l)).map(|(i, _)| i).collect();
+    let mut mesh = apart.len() as u64;
+    for l in &scene.links {
+        mesh = looks(&[mesh, pair(l).into(), u64::from(l.ab_cut), u64::from(l.crossing.to_bits()), spot(l.from)]);
+    }
+    (apart, mesh)
 }
 
 /// The stage as the page holds it before anything runs: the drawing for a wide page and that for a phone. The page's
@@ -298,11 +309,7 @@ fn link_looks(pic: &Picture, l: &LinkMark) -> u64 {
 fn link_pieces(pic: &Picture) -> Vec<(u32, u64)> {
     let mut all = Vec::new();
     if pic.scene.is_crowd() {
-        let mut whole = pic.apart.len() as u64;
-        for l in &pic.scene.links {
-            whole = looks(&[whole, pair(l).into(), u64::from(l.ab_cut), u64::from(l.crossing.to_bits()), spot(l.from)]);
-        }
-        all.push((u32::MAX, whole));
+        all.push((u32::MAX, pic.mesh));
     }
     all.extend(pic.apart.iter().map(|&i| &pic.scene.links[i]).map(|l| (pair(l), link_looks(pic, l))));
     all

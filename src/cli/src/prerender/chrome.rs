@@ -83,7 +83,13 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                 title { (about.title) }
                 // It stands before the script that may need it at once.
                 @if !shell.search_js.is_empty() { meta name="search" content=(links.to(&shell.search_js)); }
+                // Chromium looks no further than a script before that has come, if a page has a policy of its own.
+                link rel="preload" href=(links.to(&shell.style_css)) as="style";
+                @if about.lesson.is_none() { link rel="preload" href=(links.to(&shell.pages_css)) as="style"; }
+                @if about.live { script type="module" src=(links.to(&shell.boot_js)) {} }
+                script src=(links.to(&shell.page_js)) defer {}
                 script src=(links.to(&shell.theme_js)) {}
+                // After it: on a slow line they would hold up the styles, and with them the text.
                 @for font in PRELOADED {
                     link rel="preload" href=(links.to(font)) as="font" type="font/woff2" crossorigin;
                 }
@@ -117,7 +123,7 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                 link rel="icon" href=(links.to("icons/icon-32.png")) sizes="32x32" type="image/png";
                 link rel="apple-touch-icon" href=(links.to("icons/icon-180.png"));
                 link rel="manifest" href=(links.to("manifest.webmanifest"));
-                @if about.live {
+                @if about.live && !shell.app_js.is_empty() {
                     meta name="app-js" content=(links.to(&shell.app_js));
                     meta name="app-wasm" content=(links.to(&shell.app_wasm));
                     @let needs = |part: &str| matches!(part, "more" | "details") || about.parts.contains(part.trim_end_matches("_rest"));
@@ -127,8 +133,6 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                     meta name="share-js" content=(links.to(&shell.share_js));
                 }
                 @if about.lesson.is_some() { meta name="presenter-js" content=(links.to(&shell.presenter_js)); }
-                @if about.live { script type="module" src=(links.to(&shell.boot_js)) {} }
-                script src=(links.to(&shell.page_js)) defer {}
                 script type="module" src=(links.to(&shell.offline_js)) {}
             }
             body class=[about.class] data-lesson=[about.lesson] {

@@ -82,14 +82,15 @@ pub(super) fn walk(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
     Ok(found)
 }
 
-/// Puts a `.br` and a `.gz` beside every file that gains by it and does not have them yet.
-pub(super) fn compress(folder: &Path) -> Result<(), Problem> {
+/// Puts a `.br` and a `.gz` beside every file that gains by it and does not have them yet. `hardest` takes a tenth more off,
+/// in fifty times as long.
+pub(super) fn compress(folder: &Path, hardest: bool) -> Result<(), Problem> {
     let due: Vec<PathBuf> = walk(folder)?
         .into_iter()
         .filter(|path| path.extension().is_some_and(|e| COMPRESSED.iter().any(|known| e == *known)))
         .filter(|path| sidecars(path).iter().any(|sidecar| !sidecar.exists()))
         .collect();
-    each(&due, |path| compress_one(path))
+    each(&due, |path| compress_one(path, hardest))
 }
 
 /// Does the work for each item, for as many at once as there are processors.
@@ -111,20 +112,19 @@ pub(super) fn each<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), Problem
     })
 }
 
-fn compress_one(path: &Path) -> Result<(), Problem> {
+fn compress_one(path: &Path, hardest: bool) -> Result<(), Problem> {
     let content = fs::read(path).map_err(|source| Problem::io(path, source))?;
     if content.len() < WORTH_COMPRESSING {
         return Ok(());
     }
     let [br, gz] = sidecars(path);
-    fs::write(&br, brotli(&content)).map_err(|source| Problem::io(&br, source))?;
+    fs::write(&br, brotli(&content, hardest)).map_err(|source| Problem::io(&br, source))?;
     fs::write(&gz, gzip(&content)).map_err(|source| Problem::io(&gz, source))
 }
 
-/// Brotli at its slowest and smallest.
-pub(super) fn brotli(content: &[u8]) -> Vec<u8> {
+fn brotli(content: &[u8], hardest: bool) -> Vec<u8> {
     let params = BrotliEncoderParams {
-        quality: 11,
+        quality: if hardest { 11 } else { 6 },
         lgwin: 24,
         // The mode for fonts takes a few bytes off all else, too.
         mode: BrotliEncoderMode::BROTLI_MODE_FONT,
@@ -159,12 +159,12 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let page = folder.path().join("index.html");
         write(&page, "a".repeat(1000).as_bytes()).unwrap();
-        compress(folder.path()).unwrap();
+        compress(folder.path(), true).unwrap();
         let packed = fs::read(folder.path().join("index.html.br")).unwrap();
 
         write(&page, "b".repeat(1000).as_bytes()).unwrap();
         assert!(!folder.path().join("index.html.br").exists());
-        compress(folder.path()).unwrap();
+        compress(folder.path(), true).unwrap();
         assert_ne!(fs::read(folder.path().join("index.html.br")).unwrap(), packed);
     }
 
@@ -172,7 +172,7 @@ mod tests {
     fn a_compressed_copy_unpacks_to_the_file() {
         let text = "The same line again and again.\n".repeat(40);
         let mut unpacked = Vec::new();
-        brotli::BrotliDecompress(&mut &brotli(text.as_bytes())[..], &mut unpacked).unwrap();
+        brotli::BrotliDecompress(&mut &brotli(text.as_bytes(), true)[..], &mut unpacked).unwrap();
         assert_eq!(unpacked, text.as_bytes());
     }
 
@@ -180,7 +180,7 @@ mod tests {
     fn pictures_and_fonts_get_no_compressed_copies() {
         let folder = tempfile::tempdir().unwrap();
         write(&folder.path().join("serif.woff2"), &[7; 4000]).unwrap();
-        compress(folder.path()).unwrap();
+        compress(folder.path(), true).unwrap();
         assert_eq!(walk(folder.path()).unwrap().len(), 1);
     }
 }

@@ -6,17 +6,18 @@
 //! It never draws a lab itself (`app` does) and never judges one (`lesson` does).
 
 mod address;
-mod bundles;
 mod chrome;
 mod contents_page;
+mod early;
 mod files;
 mod glossary_page;
 mod glyph;
 mod home_page;
 mod lesson_page;
 mod moved;
-mod names;
 mod offline;
+#[cfg(feature = "finish")]
+mod optimise;
 mod outline;
 mod paper;
 mod plate;
@@ -27,9 +28,8 @@ mod search;
 mod shell;
 mod sitemap;
 mod social;
-mod split;
-mod streams;
 mod styles;
+mod tool;
 mod verify;
 mod whole_page;
 mod worksheet;
@@ -71,10 +71,24 @@ pub(crate) struct Options {
     #[arg(long, env = "CUTSET_PAGEFIND")]
     pagefind: Option<PathBuf>,
     #[command(flatten)]
-    split: split::Tools,
+    parting: Parting,
     /// Leave out smaller WASM, new pictures and compressed copies, which take the longest: for a site that is still being written
     #[arg(long, env = "CUTSET_QUICK")]
     quick: bool,
+    /// Write a site from this project's folder alone, before Trunk has built anything: its labs are pictures that wait
+    #[arg(long, value_name = "PROJECT", requires = "quick")]
+    early: Option<PathBuf>,
+}
+
+/// What it takes to part the page's code.
+#[derive(Clone, Debug, clap::Args)]
+struct Parting {
+    /// The linked WASM, with its relocations, to part
+    #[arg(long, env = "CUTSET_LINKED", requires = "wasm_bindgen")]
+    linked: Option<PathBuf>,
+    /// The `wasm-bindgen` that makes the first part's glue
+    #[arg(long, env = "CUTSET_WASM_BINDGEN")]
+    wasm_bindgen: Option<PathBuf>,
 }
 
 /// Why a site could not be finished.
@@ -120,10 +134,14 @@ impl std::error::Error for Problem {}
 /// What is wrong with the course, with what was built, or with the pages as written.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     let course = Course::read(&options.content).map_err(Problem::Course)?;
-    let mut shell = Shell::read(&options.out)?;
+    let mut shell = match &options.early {
+        Some(project) => early::shell(project, &options.out)?,
+        None => Shell::read(&options.out)?,
+    };
     shell.join_page_script(&options.out)?;
+    #[cfg(feature = "finish")]
     if let Some(binaryen) = options.binaryen.as_ref().filter(|_| !options.quick) {
-        shell.optimise(&options.out, binaryen, &options.split)?;
+        optimise::site(&mut shell, &options.out, binaryen, &options.parting)?;
     }
     write_styles(&options.style, &options.out, &mut shell)?;
     if let Some(pagefind) = &options.pagefind {
@@ -148,7 +166,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     }
     verify::site(&options.out, &options.url, &pages)?;
     if !options.quick {
-        files::compress(&options.out)?;
+        files::compress(&options.out, cfg!(feature = "finish"))?;
     }
     offline::write(&options.out, options.quick)?;
     out::line(format_args!("{} pages in {}", pages.len(), options.out.display()));

@@ -12,7 +12,7 @@ use maud::{DOCTYPE, PreEscaped, html};
 use super::chrome::lower_figures;
 use super::shell::without_comments;
 use super::styles::squeeze;
-use super::{Problem, files, outline, split};
+use super::{Problem, files, outline, tool};
 
 /// What of Pagefind's own the page needs besides the index: the interface is ours, and the index is small enough to be
 /// searched without a worker.
@@ -82,7 +82,7 @@ fn index(course: &Course, pagefind: &Path, work: &Path) -> Result<Vec<(String, V
         };
         files::write(&pages.join(format!("{nth}.html")), page.into_string().as_bytes())?;
     }
-    split::run(Command::new(pagefind).arg("--site").arg(&pages).arg("--output-path").arg(&made).args(SETTINGS))?;
+    tool::run(Command::new(pagefind).arg("--site").arg(&pages).arg("--output-path").arg(&made).args(SETTINGS))?;
     let mut content = Vec::new();
     for path in files::walk(&made)? {
         let name = path.strip_prefix(&made).unwrap_or(&path).to_string_lossy().replace('\\', "/");

@@ -3,21 +3,19 @@
 //! They are read from `index.html`, whether that is still Trunk's shell or already the home page,
 //! so that pages can be written again without building again.
 
-use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
-use std::{fs, thread};
 
 use html5gum::{Token, Tokenizer};
 
 use super::social::Picture;
-use super::{Problem, bundles, files, names, scripts, split};
+use super::{Problem, files, scripts};
 
 /// Files of the site, by their names at its root.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Shell {
-    /// The app's glue, an ES module.
+    /// The app's glue, an ES module. Empty while it is not built yet.
     pub(super) app_js: String,
     /// The app's WASM.
     pub(super) app_wasm: String,
@@ -119,42 +117,6 @@ impl Shell {
         fs::remove_dir_all(&modules).map_err(|source| Problem::io(&modules, source))
     }
 
-    /// Makes the WASM smaller with npm's package `binaryen`, and the scripts with the `terser` that is installed beside it.
-    /// Both get names of their new content. What an earlier run made small is left alone.
-    pub(super) fn optimise(&mut self, out: &Path, binaryen: &Path, parting: &split::Tools) -> Result<(), Problem> {
-        if self.app_wasm.contains("-opt-") {
-            return Ok(());
-        }
-        let whole = out.join(&self.app_wasm);
-        if let Some(parted) = split::part(parting, out)? {
-            prune(binaryen, &parted.glue, &parted.shared, &parted.first)?;
-            shrink(binaryen, parted.others.iter().chain([&parted.first]))?;
-            self.parts = bundles::write(out, &parted)?;
-            files::write(&out.join(&self.app_js), files::read(&parted.glue)?.as_bytes())?;
-            self.app_wasm = rename(out, &parted.first, "app-opt", "wasm")?;
-            files::remove_all(&whole)?;
-            fs::remove_dir_all(&parted.folder).map_err(|source| Problem::io(&parted.folder, source))?;
-        } else {
-            prune(binaryen, &out.join(&self.app_js), &[], &whole)?;
-            shrink(binaryen, [&whole])?;
-            self.app_wasm = rename(out, &whole, "app-opt", "wasm")?;
-        }
-        let scripts = [
-            (&mut self.app_js, "app", true),
-            (&mut self.boot_js, "boot", true),
-            // Not "share": ad blockers have lists of such names.
-            (&mut self.share_js, "sheet", true),
-            (&mut self.page_js, "page", false),
-            (&mut self.theme_js, "theme", false),
-        ];
-        for (name, stem, module) in scripts {
-            let script = out.join(&*name);
-            shorten(&binaryen.with_file_name(".bin").join("terser"), &script, module)?;
-            *name = rename(out, &script, stem, "js")?;
-        }
-        Ok(())
-    }
-
     /// Trunk names files before its tools have changed them; a name must change exactly when the content does.
     fn name_app_by_content(&mut self, out: &Path) -> Result<(), Problem> {
         self.app_js = rename(out, &out.join(&self.app_js), "app", "js")?;
@@ -162,66 +124,6 @@ impl Shell {
         self.app_wasm = rename(out, &out.join(&self.app_wasm), stem, "wasm")?;
         Ok(())
     }
-}
-
-/// Takes out of a WASM what neither the glue nor `others` reach through its exports, and shortens the names that it shares
-/// with the glue.
-fn prune(binaryen: &Path, glue: &Path, others: &[String], module: &Path) -> Result<(), Problem> {
-    let graph = module.with_extension("graph.json");
-    let script = files::read(glue)?;
-    files::write(&graph, export_graph(&script, others).as_bytes())?;
-    let mut metadce = Command::new(binaryen.join("bin").join("wasm-metadce"));
-    // Without it, the WASM is larger, and that is all.
-    let _ = split::run(metadce.arg(module).arg("-f").arg(&graph).arg("-g").arg("-o").arg(module));
-    files::remove_all(&graph)?;
-    let code = fs::read(module).map_err(|source| Problem::io(module, source))?;
-    let (script, code) = names::shortened(&script, &code)?;
-    files::write(glue, script.as_bytes())?;
-    files::write(module, &code)
-}
-
-/// Makes WASM smaller, each file in its place, in as many shares at once as there are processors.
-fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>) -> Result<(), Problem> {
-    let size = |module: &PathBuf| fs::metadata(module).map_or(0, |about| about.len());
-    let mut modules: Vec<(u64, &PathBuf)> = modules.into_iter().map(|module| (size(module), module)).collect();
-    modules.sort_unstable_by_key(|(size, _)| Reverse(*size));
-    let mut shares = vec![(0, Vec::new()); thread::available_parallelism().map_or(1, usize::from)];
-    for (size, module) in modules {
-        if let Some((all, share)) = shares.iter_mut().min_by_key(|(all, _)| *all) {
-            *all += size;
-            share.push(module);
-        }
-    }
-    files::each(&shares, |(_, share)| {
-        let mut node = Command::new("node");
-        node.args(["--input-type=module", "--eval", include_str!("smaller.mjs")]);
-        split::run(node.arg(binaryen.join("index.js")).args(share))
-    })
-}
-
-/// The exports that the glue and others use, but for the streams of Leptos' server functions, as wasm-metadce takes
-/// them.
-fn export_graph(glue: &str, others: &[String]) -> String {
-    let mut names: Vec<&str> = glue
-        .split("wasm.")
-        .skip(1)
-        .map(|rest| rest.split(|c: char| !(c.is_ascii_alphanumeric() || c == '_')).next().unwrap_or_default())
-        .chain(others.iter().map(String::as_str))
-        .filter(|name| !name.is_empty() && !name.contains("intounderlying"))
-        .collect();
-    names.sort_unstable();
-    names.dedup();
-    let root = serde_json::json!({ "name": "the page", "root": true, "reaches": names });
-    let exports = names.iter().map(|name| serde_json::json!({ "name": name, "export": name }));
-    serde_json::Value::Array(std::iter::once(root).chain(exports).collect()).to_string()
-}
-
-/// Says the same in a script with shorter names, or at least without comments if there is no `terser`.
-fn shorten(terser: &Path, script: &Path, module: bool) -> Result<(), Problem> {
-    let module = module.then_some("--module");
-    let mut whole = Command::new(terser);
-    whole.arg(script).args(module).args(["--compress", "--mangle", "--output"]).arg(script);
-    split::run(&mut whole).or_else(|_| files::write(script, without_comments(&files::read(script)?).as_bytes()))
 }
 
 /// A script without its comments, which stand on lines of their own, and without what its lines begin with: no text of

@@ -3,16 +3,17 @@
 //! A picture is drawn in the page's own styles and fonts. It is named by what is in it, so that one that an earlier
 //! build has drawn is drawn no more.
 
+#[cfg(feature = "finish")]
+mod paint;
+
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use lesson::Course;
 use lesson::course::{LabBlock, Lesson};
 use lesson::lab::Size;
 use maud::{PreEscaped, html};
-use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Font, FontData, FontFamily, FontKey, FontResolver, FontStyle, Options, Resolvers, Tree};
 
 use super::{Problem, files, styles};
 
@@ -40,12 +41,14 @@ pub(super) struct Place<'a> {
     /// The folder of the stylesheets.
     pub(super) style: &'a Path,
     /// Whether only pictures that are there already are taken.
+    #[cfg_attr(not(feature = "finish"), expect(dead_code, reason = "this program paints none"))]
     pub(super) quick: bool,
 }
 
 /// The picture of each lesson that has a lab, by the lesson's id. Those of earlier versions are removed.
 pub(super) fn pictures(course: &Course, place: &Place<'_>) -> Result<BTreeMap<String, Picture>, Problem> {
     let css = styles::still(place.style)?;
+    #[cfg(feature = "finish")]
     let mut fonts = None;
     let mut all = BTreeMap::new();
     for lesson in course.lessons() {
@@ -58,14 +61,15 @@ pub(super) fn pictures(course: &Course, place: &Place<'_>) -> Result<BTreeMap<St
             let earlier = place.last.map(|last| last.join(&picture.file)).filter(|path| path.is_file());
             let png = match earlier {
                 Some(earlier) => fs::read(&earlier).map_err(|source| Problem::io(&earlier, source))?,
-                None if place.quick => continue,
-                None => {
+                #[cfg(feature = "finish")]
+                None if !place.quick => {
                     let fonts = match &mut fonts {
                         Some(fonts) => fonts,
-                        none => none.insert(Fonts::read(place.out)?),
+                        none => none.insert(paint::Fonts::read(place.out)?),
                     };
-                    paint(&svg, fonts).map_err(|why| Problem::Lab(block.lab.id.clone(), why))?
+                    paint::paint(&svg, fonts).map_err(|why| Problem::Lab(block.lab.id.clone(), why))?
                 }
+                None => continue,
             };
             files::write(&path, &png)?;
         }
@@ -138,97 +142,14 @@ fn valued(svg: &str) -> String {
 const STYLE: &str = ".eyebrow{font:500 22px \"Cutset Sans\"}.title,.name{font-family:\"Cutset Display\"}\
     .name{font-size:52px}.stage-svg{overflow:visible}";
 
-/// Draws SVG as PNG.
-fn paint(svg: &str, fonts: &Fonts) -> Result<Vec<u8>, String> {
-    let resolvers = Resolvers { font: fonts, ..Resolvers::default() };
-    let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(|bad| bad.to_string())?;
-    let (width, height) = SIZE;
-    let mut pixels = Pixmap::new(width, height).expect("the size is not zero");
-    resvg::render(&tree, Transform::identity(), &mut pixels.as_mut());
-    pixels.encode_png().map_err(|bad| bad.to_string())
-}
-
-/// The site's own fonts.
-struct Fonts(Vec<FontData>);
-
-/// Their families and whether they are italic, in the order of [`Fonts`]; the first is used where a name is unknown.
-const FONTS: [(&str, bool, &str); 5] = [
-    ("Cutset Sans", false, "sans"),
-    ("Cutset Display", false, "serif-display"),
-    ("Cutset Serif", false, "serif-text"),
-    ("Cutset Serif", true, "serif-italic"),
-    ("IBM Plex Mono", false, "ibm-plex-mono-latin-500-normal"),
-];
-
-impl Fonts {
-    fn read(site: &Path) -> Result<Self, Problem> {
-        let unpack = |(_, _, name): &(_, _, &str)| {
-            let path: PathBuf = site.join(format!("fonts/{name}.woff2"));
-            let packed = fs::read(&path).map_err(|source| Problem::io(&path, source))?;
-            let font = wuff::decompress_woff2_with_custom_brotli(&packed, &mut |bytes, _| {
-                let mut plain = Vec::new();
-                brotli::BrotliDecompress(&mut &*bytes, &mut plain)?;
-                Ok(plain)
-            });
-            font.map(|font| FontData::new(font, 0))
-                .map_err(|bad| Problem::Style(format!("{}: {bad:?}", path.display())))
-        };
-        FONTS.iter().map(unpack).collect::<Result<_, _>>().map(Self)
-    }
-}
-
-impl FontResolver for Fonts {
-    fn select_font(&self, font: &Font) -> Option<FontKey> {
-        let italic = font.style() != FontStyle::Normal;
-        let named = |name: &str| {
-            let fits = |style: bool| FONTS.iter().position(|(family, is, _)| *family == name && *is == style);
-            fits(italic).or_else(|| fits(!italic))
-        };
-        let found = font.families().iter().find_map(|family| match family {
-            FontFamily::Named(name) => named(name),
-            _ => None,
-        });
-        Some(FontKey(found.unwrap_or(0) as u64))
-    }
-
-    fn select_fallback(&self, _: char, _: &Font, used: &[FontKey]) -> Option<FontKey> {
-        (0..self.0.len() as u64).map(FontKey).find(|key| !used.contains(key))
-    }
-
-    fn load(&self, key: FontKey) -> Option<FontData> {
-        self.0.get(usize::try_from(key.0).ok()?).cloned()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn here(path: &str) -> PathBuf {
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
-    }
 
     #[test]
     fn an_attribute_without_a_value_gets_one() {
         let html = r#"<g class="a b"  data-heal d="M0 0"><text data-x>a b = c</text></g>"#;
         let xml = r#"<g class="a b"  data-heal="" d="M0 0"><text data-x="">a b = c</text></g>"#;
         assert_eq!(valued(html), xml);
-    }
-
-    #[test]
-    fn a_node_s_name_is_drawn_in_the_italic_serif_of_the_pages() {
-        let css = styles::still(&here("style")).unwrap();
-        let fonts = Fonts::read(&here("public")).unwrap();
-        let svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\"><style>{css}</style><text class=\"pt\" y=\"40\">A</text></svg>"
-        );
-        let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
-        let tree = Tree::from_str(&svg, &Options::default(), &resolvers).unwrap();
-        let resvg::usvg::Node::Text(text) = &tree.root().children()[0] else { panic!("a text is drawn") };
-        let span = &text.chunks()[0].spans()[0];
-        assert_eq!(fonts.select_font(span.font()), Some(FontKey(3)));
-        assert_eq!(span.font_size().get() as u32, 28);
-        let png = paint(&svg, &fonts).unwrap();
-        assert_eq!(png[16..24], [0, 0, 4, 176, 0, 0, 2, 118], "1200 by 630");
     }
 }

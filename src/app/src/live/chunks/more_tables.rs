@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use leptos::reactive::effect::ImmediateEffect;
 use send_wrapper::SendWrapper;
+use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
@@ -15,8 +16,8 @@ use crate::live::{buttons, details, drawings, input, prose};
 use crate::panels::{challenge, compare, menu, share, sheets, sides, twin, why};
 use crate::stage::handle::{Handler, LabHandle};
 use crate::stage::parts::Part;
-use crate::stage::stakes;
 use crate::stage::timeline::line;
+use crate::stage::{stakes, transport};
 
 /// The parts of a plate that neither the first module draws nor a sheet shows.
 const PARTS: &[Part] = &[
@@ -45,6 +46,7 @@ const HANDLERS: &[Handler] = &[
 
 static MORE: More = More {
     complete,
+    rehearse,
     handlers: HANDLERS,
     frame,
     rest: Rest::telling(LabState::tell),
@@ -61,6 +63,25 @@ pub(super) fn tables() -> &'static More {
 
 /// How long a frame may look for the shortest trace that passes a challenge, in ms of real time.
 const SEARCH_MS: f64 = 6.0;
+
+fn rehearse(state: &LabState, nth: usize) -> bool {
+    const ASKED: [fn(&LabState); 6] = [
+        |state| drop(state.with_run(|run| run.deeds(Time::ZERO, run.now().min(Time(500_000))))),
+        |state| drop(state.with_run(|run| run.headline_at(run.now()))),
+        |state| drop(state.whole_shot()),
+        |state| drop(state.sealed.as_ref().map(lesson::Sealed::open)),
+        |state| drop(transport::now(state)),
+        |state| drop(state.with_run(|run| run.scenario())),
+    ];
+    match nth.checked_sub(ASKED.len()) {
+        None => ASKED[nth](state),
+        Some(nth) => {
+            let Some((_, draw)) = PARTS.iter().chain(drawings::parts()).nth(nth) else { return false };
+            drop(draw(state));
+        }
+    }
+    true
+}
 
 fn complete(handle: &LabHandle) -> Complete {
     let (figure, state) = (&handle.figure, &handle.state);

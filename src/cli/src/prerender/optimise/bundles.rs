@@ -7,7 +7,7 @@ use std::fs;
 use std::path::Path;
 
 use super::split::Parted;
-use super::{Problem, files, shell};
+use crate::prerender::{Problem, files, shell};
 
 /// The largest module that lies in one file with others that other parts need.
 const SHARED_MAX: usize = 32 * 1024;
@@ -50,8 +50,8 @@ pub(super) fn write(out: &Path, parted: &Parted) -> Result<BTreeMap<String, Vec<
 /// The file in which a part finds a module that all these `users` need.
 ///
 /// What every live lab fetches soon lies in one place, and so does what the drawings share with later parts: most pages
-/// have both. Any other small module is copied into the file of each of its users, so that no lab pays for what other
-/// protocols share among themselves.
+/// have both. Any other small module is copied into the file of each of its users, so that a lab waits for nothing that
+/// only others need.
 fn file_of(part: &str, users: &[&str], size: usize) -> String {
     let soon = users.contains(&"more");
     // Details and drawings come after what is fetched soon.
@@ -63,7 +63,7 @@ fn file_of(part: &str, users: &[&str], size: usize) -> String {
         _ if users.iter().all(|user| user.trim_end_matches("_rest") == protocol) => protocol.to_owned(),
         _ if size > SHARED_MAX && (!soon || users.contains(&"history")) => users.join("-"),
         _ if (soon || users.contains(&"drawings")) && users.iter().all(|part| comes_later(part)) => "later".to_owned(),
-        _ if soon => "shared".to_owned(),
+        _ if soon && comes_later(part) => "later".to_owned(),
         _ => (if users.contains(&protocol) { protocol } else { part }).to_owned(),
     }
 }
@@ -93,6 +93,10 @@ mod tests {
         assert_eq!(files(&["details", "more"], 100), ["more", "more"]);
         assert_eq!(files(&["load_rest", "more"], 100), ["later", "later"]);
         assert_eq!(files(&["details", "drawings"], 100), ["later", "later"]);
-        assert_eq!(files(&["load", "more"], 100), ["shared", "shared"]);
+    }
+
+    #[test]
+    fn what_brings_a_lab_to_life_has_its_own_copy() {
+        assert_eq!(files(&["load", "more", "quorum_rest"], 100), ["load", "later", "later"]);
     }
 }

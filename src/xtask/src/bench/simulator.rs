@@ -1,5 +1,6 @@
 //! How fast the simulator is: the same measurements natively and in WASM in Chromium, as one table.
 
+use super::Options;
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::{browser, shell, tools};
@@ -11,10 +12,16 @@ struct Measured {
     ns: f64,
 }
 
-/// Measures, and prints the table.
-pub(crate) fn run(project: &Project) -> Result<(), Problem> {
+/// The run that has goals: what an event of it may take, natively and in WASM, in ns.
+const GOALS: (&str, [f64; 2]) = ("5 servers, 5 in flight, 60 s", [100.0, 150.0]);
+/// How many times as fast as another simulator it is to be played, natively.
+const TIMES_AS_FAST: f64 = 20.0;
+
+/// Measures, and prints the table. Returns the goals that are missed.
+pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, Problem> {
     println!("Measuring natively, about three minutes");
     let native = read(&shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?);
+    let peer = options.beside.as_deref().map(|command| beside(project, command)).transpose()?;
     println!("Measuring in WASM, built as for the page, in Chromium");
     tools::ready(project)?;
     browser::ready(project)?;
@@ -27,7 +34,47 @@ pub(crate) fn run(project: &Project) -> Result<(), Problem> {
             .env("CHROMEDRIVER", driver),
     )?);
     print!("{}", table(&native, &wasm));
-    Ok(())
+    let mut missed = misses([&native, &wasm])?;
+    if let Some(times) = peer {
+        println!("A minute of five servers, natively: {times:.1} times as fast as the other simulator");
+        if times < TIMES_AS_FAST {
+            missed.push(format!("{times:.1} times as fast as the other simulator, and the goal is {TIMES_AS_FAST}"));
+        }
+    }
+    Ok(missed)
+}
+
+/// How many times as fast the run with goals is as a command says it is elsewhere: the median of pairs, one after the other.
+fn beside(project: &Project, command: &str) -> Result<f64, Problem> {
+    let mut ratios = Vec::new();
+    for _ in 0..5 {
+        let said = shell::hear(project.command("sh").args(["-c", command]))?;
+        let ms = said.split_whitespace().next().and_then(|word| word.parse::<f64>().ok());
+        let ms =
+            ms.ok_or_else(|| Problem::new(format!("`{command}` has to print milliseconds, not `{}`", said.trim())))?;
+        let brief = ["--", GOALS.0, "--noplot", "--warm-up-time", "0.5", "--measurement-time", "1.5"];
+        ratios.push(ms * 1e6 / with_goals(&read(&shell::hear(bench(project, "bench").args(brief))?))?.ns);
+    }
+    ratios.sort_by(f64::total_cmp);
+    Ok(ratios[ratios.len() / 2])
+}
+
+fn with_goals(all: &[Measured]) -> Result<&Measured, Problem> {
+    let found = all.iter().find(|measured| measured.name.starts_with(GOALS.0));
+    found.ok_or_else(|| Problem::new(format!("no run called `{}` was measured", GOALS.0)))
+}
+
+/// Where an event takes too long, of what was measured natively and in WASM.
+fn misses(both: [&[Measured]; 2]) -> Result<Vec<String>, Problem> {
+    let mut missed = Vec::new();
+    for ((all, goal), place) in both.into_iter().zip(GOALS.1).zip(["natively", "in WASM"]) {
+        let Measured { name, ns } = with_goals(all)?;
+        let each = ns / count(name, " events").unwrap_or(1.0);
+        if each > goal {
+            missed.push(format!("an event of five servers, {place}: {each:.0} ns, and the goal is {goal} ns"));
+        }
+    }
+    Ok(missed)
 }
 
 fn bench(project: &Project, profile: &str) -> std::process::Command {
@@ -96,13 +143,14 @@ fn table(native: &[Measured], wasm: &[Measured]) -> String {
 
 /// Simulated seconds per second, if the name has `, N s`, with the nanoseconds an event takes, if it has `, N events`.
 fn rate(name: &str, ns: f64) -> Option<String> {
-    let number = |unit: &str| {
-        let part = what(name).split(", ").find_map(|part| part.strip_suffix(unit))?;
-        part.trim().parse::<f64>().ok()
-    };
-    let seconds = number(" s")?;
-    let events = number(" events").map_or_else(String::new, |events| format!(" ({:.0} ns)", ns / events));
+    let seconds = count(name, " s")?;
+    let events = count(name, " events").map_or_else(String::new, |events| format!(" ({:.0} ns)", ns / events));
     Some(format!("{:.0}×{events}", seconds / (ns / 1e9)))
+}
+
+/// How many of a unit a name says are simulated.
+fn count(name: &str, unit: &str) -> Option<f64> {
+    what(name).split(", ").find_map(|part| part.strip_suffix(unit))?.trim().parse().ok()
 }
 
 /// A name without the memory that it tells of, which is not the same everywhere.
@@ -130,6 +178,14 @@ mod tests {
         let read = read(&format!("Benchmarking\n{plain}\nFound 1 outlier\n{coloured}\n"));
         let wanted = [("5 servers, 60 s", 9_575_900.0), ("the picture at 600 s", 2_700.0)];
         assert_eq!(read, wanted.map(|(name, ns)| Measured { name: name.to_owned(), ns }));
+    }
+
+    #[test]
+    fn each_place_is_held_to_its_own_goal() {
+        let run = [Measured { name: format!("{}, 1000 events; 9 KB", GOALS.0), ns: 120_000.0 }];
+        let missed = misses([&run, &run]).expect("both have the run");
+        assert_eq!(missed, ["an event of five servers, natively: 120 ns, and the goal is 100 ns"]);
+        assert!(misses([&run, &[]]).is_err());
     }
 
     #[test]

@@ -10,18 +10,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{Problem, files, streams};
-
-/// What it takes to part the page's code.
-#[derive(Clone, Debug, clap::Args)]
-pub(super) struct Tools {
-    /// The linked WASM, with its relocations, to part
-    #[arg(long, env = "CUTSET_LINKED", requires = "wasm_bindgen")]
-    pub(super) linked: Option<PathBuf>,
-    /// The `wasm-bindgen` that makes the first part's glue
-    #[arg(long, env = "CUTSET_WASM_BINDGEN")]
-    wasm_bindgen: Option<PathBuf>,
-}
+use super::streams;
+use crate::prerender::{Parting, Problem, files, tool};
 
 /// The modules as files in a folder of their own, before they are made small.
 pub(super) struct Parted {
@@ -43,7 +33,7 @@ pub(super) struct Parted {
 const LOADER: &str = "./__wasm_split.js";
 
 /// Parts what the linker wrote, in a folder within `out`. `None` where there is no such thing.
-pub(super) fn part(tools: &Tools, out: &Path) -> Result<Option<Parted>, Problem> {
+pub(super) fn part(tools: &Parting, out: &Path) -> Result<Option<Parted>, Problem> {
     let (Some(linked), Some(wasm_bindgen)) = (&tools.linked, &tools.wasm_bindgen) else { return Ok(None) };
     let wasm = fs::read(linked).map_err(|source| Problem::io(linked, source))?;
     let wasm = streams::without(&wasm)?;
@@ -61,22 +51,13 @@ pub(super) fn part(tools: &Tools, out: &Path) -> Result<Option<Parted>, Problem>
     bind.args(["--target", "web", "--no-typescript", "--keep-lld-exports", "--out-name", "app", "--out-dir"])
         .arg(&folder)
         .arg(&first);
-    run(&mut bind)?;
+    tool::run(&mut bind)?;
     let glue = folder.join("app.js");
-    files::write(&glue, own_loader(&caught_in_place(&files::read(&glue)?), lines.keys())?.as_bytes())?;
+    let made = with_quick_words(&caught_in_place(&files::read(&glue)?));
+    files::write(&glue, own_loader(&own_start(&made)?)?.as_bytes())?;
     let shared = shared(&files::read(&folder.join(LOADER))?);
     let first = folder.join("app_bg.wasm");
     Ok(Some(Parted { glue, first, others: parted.split_modules, lines, shared, folder }))
-}
-
-/// Runs a tool; what it says is told if it fails.
-pub(super) fn run(tool: &mut Command) -> Result<(), Problem> {
-    let name = PathBuf::from(tool.get_program());
-    let ran = tool.output().map_err(|source| Problem::io(&name, source))?;
-    if ran.status.success() {
-        return Ok(());
-    }
-    Err(Problem::Shell(format!("{} failed: {}", name.display(), String::from_utf8_lossy(&ran.stderr))))
 }
 
 /// The glue with calls into the page that are made where they stand. wasm-bindgen has each that may throw made by a helper
@@ -96,19 +77,36 @@ fn caught_in_place(glue: &str) -> String {
     lines
 }
 
+/// The glue with a quicker way for the short ASCII texts that a frame writes by the dozen: names of attributes, and numbers.
+/// A `TextDecoder` takes longer to begin than these take to copy.
+fn with_quick_words(glue: &str) -> String {
+    let begins = "function decodeText(bytes) {";
+    let quick =
+        "if (bytes.length < 32 && bytes.every(byte => byte < 128)) return String.fromCharCode.apply(null, bytes);";
+    glue.replacen(begins, &format!("{begins}\n{quick}"), 1)
+}
+
+/// The glue with the one way to start that `boot.js` takes, in the place of wasm-bindgen's many.
+fn own_start(glue: &str) -> Result<String, Problem> {
+    let Some((kept, _)) = glue.split_once("async function __wbg_load(") else {
+        return Err(Problem::Shell("wasm-bindgen's glue does not end as it did".to_owned()));
+    };
+    Ok([kept, include_str!("start.js")].concat())
+}
+
 /// The glue with a loader of its own, in the place of the module that it imports, once for each part: a part is there by
 /// the time that it is asked for, which is all that there is to say.
-fn own_loader<'a>(glue: &str, parts: impl Iterator<Item = &'a String>) -> Result<String, Problem> {
+fn own_loader(glue: &str) -> Result<String, Problem> {
     let from = format!(" from \"{LOADER}\"");
     let is_import = |line: &&str| line.starts_with("import * as import") && line.trim_end_matches(';').ends_with(&from);
     let first = glue.lines().find(is_import);
     let Some(name) = first.and_then(|line| line.split_whitespace().nth(3)) else {
         return Err(Problem::Shell("wasm-bindgen's glue imports no loader for the other modules".to_owned()));
     };
-    let own: Vec<String> = parts.map(|part| format!("__wasm_split_load_{part}: there")).collect();
+
     let mut lines = vec![
         "const there = (then, what) => wasm.__indirect_function_table.get(then)(what, 1);".to_owned(),
-        format!("const {name} = {{ {} }};", own.join(", ")),
+        format!("const {name} = new Proxy({{}}, {{ get: () => there }});"),
     ];
     // The loader stands in the table of imports once for each part: one line of these is enough.
     let named = format!("\"{LOADER}\": ");
@@ -147,13 +145,22 @@ mod tests {
     }
 
     #[test]
+    fn the_glue_starts_in_one_way_or_the_build_says_that_it_has_changed() {
+        let glue = own_start("let wasm;\nasync function __wbg_load(module) {}\nexport { initSync };\n").unwrap();
+        assert!(
+            glue.starts_with("let wasm;\n") && glue.contains("export default") && !glue.contains("initSync"),
+            "{glue}"
+        );
+        assert!(own_start("let wasm;\n").is_err());
+    }
+
+    #[test]
     fn the_glue_gets_a_loader_of_its_own() {
-        let parts = ["backup".to_owned(), "more".to_owned()];
         let glue = "import * as import1 from \"./__wasm_split.js\"\nimport * as import2 from \"./__wasm_split.js\"\nlet wasm;\n\"./__wasm_split.js\": import1,\n\"./__wasm_split.js\": import2,\n";
-        let glue = own_loader(glue, parts.iter()).unwrap();
-        assert!(glue.contains("__wasm_split_load_backup: there, __wasm_split_load_more: there"), "{glue}");
+        let glue = own_loader(glue).unwrap();
+        assert!(glue.contains("const import1 = new Proxy({}, { get: () => there });"), "{glue}");
         assert!(!glue.contains("import *") && !glue.contains("import2"), "{glue}");
         assert!(glue.contains("\"./__wasm_split.js\": import1,"), "{glue}");
-        assert!(own_loader("let wasm;\n", parts.iter()).is_err());
+        assert!(own_loader("let wasm;\n").is_err());
     }
 }

@@ -1,0 +1,127 @@
+//! Opening a lab: all that comes before it listens, in pieces between which the page can answer its reader.
+//!
+//! Most of that time is not the work itself: Chromium compiles each function when it is first called, on the page's
+//! thread, and a lab calls two thousand. So a piece may do something only to have it compiled.
+
+use core::cell::RefCell;
+use core::pin::Pin;
+use core::task::{Context, Poll, Waker};
+use std::rc::Rc;
+
+use leptos::reactive::effect::ImmediateEffect;
+use sim::Time;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+use web_sys::HtmlElement;
+
+use crate::ink::hear::within;
+use crate::ink::markup::Tree;
+use crate::ink::page::bytes_of;
+use crate::lab::state::LabState;
+use crate::live::mount::{fit, keep_drawn, matches};
+use crate::live::{frame, motion};
+use crate::stage::parts::{SAID, TIMELINE};
+use crate::stage::picture::{LAYERS, Picture};
+
+/// In how many pieces a run is played up to its poster's moment.
+const SLICES: u64 = 64;
+
+/// A lab whose stage and timeline are drawn, with what keeps them drawn; or why it can't be run.
+pub(super) type Opened = Result<(Rc<LabState>, Vec<ImmediateEffect>), JsValue>;
+
+type Opening = Pin<Box<dyn Future<Output = Opened>>>;
+
+thread_local! {
+    static BEGUN: RefCell<Vec<(HtmlElement, Opening)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Does the next piece of opening the lab in a plate that is not mounted. Says whether there is another.
+/// [`crate::mount_lab`] does whatever is left.
+#[wasm_bindgen]
+#[must_use]
+pub fn open_lab(figure: &HtmlElement) -> bool {
+    let mut opening = taken(figure);
+    let opened = within(figure, || next(&mut opening));
+    let more = opened.is_none();
+    if let Some(opened) = opened {
+        opening = Box::pin(core::future::ready(opened));
+    }
+    BEGUN.with_borrow_mut(|all| all.push((figure.clone(), opening)));
+    more
+}
+
+/// Does all pieces that are left.
+pub(super) fn finish(figure: &HtmlElement) -> Opened {
+    let mut opening = taken(figure);
+    loop {
+        if let Some(opened) = next(&mut opening) {
+            return opened;
+        }
+    }
+}
+
+fn taken(figure: &HtmlElement) -> Opening {
+    let begun = BEGUN.with_borrow_mut(|all| Some(all.swap_remove(all.iter().position(|(of, _)| of == figure)?).1));
+    begun.unwrap_or_else(|| Box::pin(open(figure.clone())))
+}
+
+fn next(opening: &mut Opening) -> Option<Opened> {
+    match opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(opened) => Some(opened),
+        Poll::Pending => None,
+    }
+}
+
+/// The end of a piece.
+fn pause() -> impl Future<Output = ()> {
+    let mut paused = false;
+    core::future::poll_fn(move |_| if core::mem::replace(&mut paused, true) { Poll::Ready(()) } else { Poll::Pending })
+}
+
+async fn open(figure: HtmlElement) -> Opened {
+    let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
+    let (mut lab, sealed) = lesson::decode_own(&bytes_of(&code)?).map_err(|problem| problem.to_string())?;
+    let caption = figure.query_selector("[data-caption]").ok().flatten();
+    lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
+    pause().await;
+    let mut run = lab.start();
+    for slice in 1..=SLICES {
+        pause().await;
+        run.seek(Time(lab.poster.0 * slice / SLICES));
+    }
+    drop(run.glance());
+    pause().await;
+    let mut state = LabState::new(lab, run);
+    pause().await;
+    state.come_to_life();
+    state.sealed = Some(sealed);
+    state.still.set(matches("(prefers-reduced-motion: reduce)"));
+    if let Some(telling) = figure.get_attribute("data-telling") {
+        state.telling = lesson::decode_telling(&bytes_of(&telling)?).map_err(|problem| problem.to_string())?;
+    }
+    let state = Rc::new(state);
+    // Before anything is written to the page, which would have to be laid out to be measured.
+    fit(&figure, &state);
+    state.refresh();
+    pause().await;
+    let picture = Picture::of(&state, state.frame.get_untracked(), None);
+    for layer in &LAYERS {
+        pause().await;
+        if !(layer.pieces)(&picture).is_empty() {
+            drop((layer.draw)(&picture, 0));
+        }
+    }
+    pause().await;
+    drop(Tree::of(picture.svg("").into_string()).pieces());
+    pause().await;
+    let mut effects = motion::keep(&figure, &state, frame::wake);
+    for part in TIMELINE.chunks(1) {
+        pause().await;
+        effects.extend(keep_drawn(&figure, &state, part));
+    }
+    for (_, draw) in SAID {
+        pause().await;
+        drop(draw(&state));
+    }
+    Ok((state, effects))
+}

@@ -1,0 +1,96 @@
+//! Compiles the page's code as Trunk would, before Trunk does: that needs no tool but cargo, so it need not wait for one.
+
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+use crate::problem::Problem;
+use crate::project::Project;
+use crate::site::Options;
+use crate::{shell, tools};
+
+/// How the page's code was compiled.
+pub(crate) struct Code {
+    /// To be parted and made small.
+    small: bool,
+    own_std: bool,
+}
+
+impl Code {
+    /// Compiles it, with the profile and the features that `src/index.html` names.
+    pub(crate) fn compile(project: &Project, options: &Options, small: bool) -> Result<Self, Problem> {
+        println!("Building the page's code");
+        // Trunk holds cargo offline. What runs during the build, such as macros, is for this machine.
+        let targets = ["--target", tools::WASM, "--target", "host-tuple"];
+        shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets))?;
+        let code = Self { small, own_std: small && tools::install_std_source(project) };
+        if code.own_std {
+            shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets).envs(OWN_STD))?;
+        }
+        let mut cargo = project.cargo();
+        cargo.args(["build", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM]);
+        shell::run(code.give(&mut cargo).args(["--profile", profile(options)]))?;
+        Ok(code)
+    }
+
+    /// Gives a command the variables with which cargo finds the code compiled.
+    pub(crate) fn give<'a>(&self, command: &'a mut Command) -> &'a mut Command {
+        command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags(self.small, self.own_std));
+        if self.own_std { command.envs(OWN_STD) } else { command }
+    }
+}
+
+const fn profile(options: &Options) -> &'static str {
+    if options.release { "wasm-release" } else { "wasm-dev" }
+}
+
+/// Builds the standard library with the page's code, for size, and without the sentences of panics: a tenth of the
+/// whole. A panic is a trap then, which the page catches as it catches any other (`app::guard`). The pinned compiler
+/// calls this unstable; where it can't be done, the page's code is larger, and that is all.
+const OWN_STD: [(&str, &str); 3] = [
+    ("RUSTC_BOOTSTRAP", "1"),
+    ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
+    ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
+];
+
+/// The compiler's flags for the page's code.
+fn flags(small: bool, own_std: bool) -> String {
+    let mut flags = without_local_paths();
+    if small {
+        // The page's code is parted in two along its relocations (`app::more`).
+        flags.push_str(" --cfg split -Clink-args=--emit-relocs");
+    }
+    if own_std {
+        flags.push_str(" -Zunstable-options -Cpanic=immediate-abort -Zlocation-detail=none -Zfmt-debug=none");
+    }
+    flags
+}
+
+/// Flags that keep this machine's folders out of the page's code: panics name their file, and the same code
+/// has the same bytes wherever it is built.
+fn without_local_paths() -> String {
+    let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
+    let home = home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
+    let registries = fs::read_dir(home.join("registry").join("src")).into_iter().flatten().flatten();
+    let folders = registries.map(|registry| format!("{}{}", registry.path().display(), std::path::MAIN_SEPARATOR));
+    // Cargo parts the flags at spaces.
+    let mut flags: Vec<_> = folders
+        .filter(|folder| !folder.contains(char::is_whitespace))
+        .map(|folder| format!("--remap-path-prefix={folder}="))
+        .collect();
+    flags.sort();
+    flags.join(" ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn trunk_asks_for_what_was_compiled() {
+        let shell = fs::read_to_string(Project::here().at("src/index.html")).expect("Trunk's shell is there");
+        let [dev, release] = [Options::draft(), Options::release()].map(|options| profile(&options));
+        let asked = format!(r#"features="csr" data-cargo-profile-dev="{dev}" data-cargo-profile-release="{release}""#);
+        assert!(shell.contains(&asked), "the page's code would be compiled twice");
+    }
+}

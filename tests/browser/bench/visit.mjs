@@ -1,0 +1,88 @@
+// How long a first visit waits, on a phone with a slow line, in Chromium: run by `cargo xtask bench --only visit`.
+//
+// The reader goes to the first lab as soon as the text is painted. Times count from the click, and are medians.
+
+import { launch, visit } from '../lib/browser.js';
+import { pages, serve } from '../lib/site.js';
+import { DESKTOP, TASK_BUDGET_MS, at, speed } from './trace.js';
+
+const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+const line = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 750e3 / 8 };
+/** How many times slower the phone is than a fast desktop. What that makes of this machine is found before each visit. */
+const SLOWER = 4;
+const VISITS = Number(process.env.VISITS ?? 5);
+
+/** What is visited, with its goals in ms. */
+const visited = [
+  { what: 'home', path: pages.home, goals: { lives: 4_000, task: TASK_BUDGET_MS } },
+  { what: 'lesson 14', path: 'consistency/partition/', goals: { painted: 1_800, lives: 3_000 } },
+  { what: 'a lesson on Raft', path: pages.lesson, goals: { painted: 1_800, lives: 3_000 } },
+];
+const columns = { painted: 'text painted', lives: 'lab lives', complete: 'is complete', task: 'longest task' };
+
+/** Runs in the page: resolves `window.visited` once the first lab is complete. */
+function watch() {
+  const times = { task: 0 };
+  new PerformanceObserver((list) => {
+    // The first paint is the browser's work; what follows it is ours.
+    for (const { startTime, duration } of list.getEntries()) if (startTime > times.painted) times.task = Math.max(times.task, duration);
+  }).observe({ type: 'longtask' });
+  new PerformanceObserver((list) => {
+    const [paint] = list.getEntriesByName('first-contentful-paint');
+    if (!paint) return;
+    times.painted = paint.startTime;
+    const go = () => {
+      const plate = document.querySelector('[data-lab]');
+      if (!plate) requestAnimationFrame(go);
+      else if (!plate.closest('.home')) plate.scrollIntoView({ behavior: 'instant' });
+    };
+    go();
+  }).observe({ type: 'paint' });
+  window.visited = new Promise((done) => {
+    new MutationObserver(() => {
+      const { dataset } = document.querySelector('[data-lab]');
+      if ('mounted' in dataset) times.lives ??= performance.now();
+      if (!('complete' in dataset)) return;
+      times.complete ??= performance.now();
+      setTimeout(done, 1_000, times);
+    }).observe(document, { subtree: true, attributeFilter: ['data-mounted', 'data-complete'] });
+  });
+}
+
+async function measure(browser, address) {
+  const rate = Math.max(1, SLOWER * await speed(browser) / DESKTOP);
+  const { page, context, record } = await visit(browser, 'about:blank', phone);
+  const session = await context.newCDPSession(page);
+  await session.send('Network.enable');
+  await session.send('Network.emulateNetworkConditions', line);
+  await session.send('Emulation.setCPUThrottlingRate', { rate });
+  await page.addInitScript(watch);
+  await page.goto(address);
+  const times = await page.evaluate(() => window.visited);
+  await context.close();
+  if (record.errors.length > 0) throw new Error(record.errors.join('\n'));
+  return times;
+}
+
+const [site, browser] = await Promise.all([serve(), launch()]);
+const missed = [];
+try {
+  const ms = (value) => (value > 0 ? `${value.toFixed(0)} ms` : `<= ${TASK_BUDGET_MS} ms`);
+  const row = (name, cells) => console.log(`${name.padEnd(36)}${cells.map((cell) => cell.padStart(14)).join('')}`);
+  console.log();
+  row('a first visit', Object.values(columns));
+  for (const { what, path, goals } of visited) {
+    const all = [];
+    while (all.length < VISITS) all.push(await measure(browser, site.at(path)));
+    const median = (name) => at(all.map((times) => times[name]).sort((a, b) => a - b), 0.5);
+    row(what, Object.keys(columns).map((name) => ms(median(name))));
+    for (const [name, goal] of Object.entries(goals)) {
+      if (median(name) > goal) missed.push(`${what}, ${columns[name]}: ${ms(median(name))}, and the goal is ${ms(goal)}`);
+    }
+  }
+} finally {
+  await browser.close();
+  await site.close();
+}
+for (const line of missed) console.log(`misses its goal: ${line}`);
+process.exitCode = missed.length > 0 ? 1 : 0;
