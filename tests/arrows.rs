@@ -1,11 +1,11 @@
-//! The order of the crates: `sim <- protocols <- check <- lesson <- app <- cutset`, and no arrow the other way.
+//! The order of the crates: `sim <- protocols <- check <- lesson <- app <- html <- cutset`, and no arrow the other way.
 //!
 //! Read from what cargo itself knows, so that no edit of a manifest can get round it.
 
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 6] = ["sim", "protocols", "check", "lesson", "app", "cutset"];
+const ORDER: [&str; 7] = ["sim", "protocols", "check", "lesson", "app", "html", "cutset"];
 
 /// Crates beside the order, with how many of its crates they may use: the tasks and the packer handle the others
 /// from outside, and the tests in WASM take what the page takes.

@@ -90,26 +90,26 @@ pub(super) fn compress(folder: &Path, hardest: bool) -> Result<(), Problem> {
         .filter(|path| path.extension().is_some_and(|e| COMPRESSED.iter().any(|known| e == *known)))
         .filter(|path| sidecars(path).iter().any(|sidecar| !sidecar.exists()))
         .collect();
-    each(&due, |path| compress_one(path, hardest))
+    each(&due, |path| compress_one(path, hardest)).map(drop)
 }
 
-/// Does the work for each item, for as many at once as there are processors.
-pub(super) fn each<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), Problem> + Sync) -> Result<(), Problem> {
+/// Does the work for each item, for as many at once as there are processors. What it gives is in the order of the items.
+pub(super) fn each<T: Sync, R: Send>(
+    items: &[T],
+    work: impl Fn(&T) -> Result<R, Problem> + Sync,
+) -> Result<Vec<R>, Problem> {
     let next = AtomicUsize::new(0);
     let workers = thread::available_parallelism().map_or(1, usize::from).min(items.len());
-    thread::scope(|scope| {
-        let workers: Vec<_> = (0..workers)
-            .map(|_| {
-                scope.spawn(|| {
-                    while let Some(item) = items.get(next.fetch_add(1, Ordering::Relaxed)) {
-                        work(item)?;
-                    }
-                    Ok(())
-                })
-            })
-            .collect();
-        workers.into_iter().try_for_each(|worker| worker.join().expect("the work does not panic"))
-    })
+    let take = || {
+        let places = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        places.map_while(|nth| Some((nth, work(items.get(nth)?)))).collect::<Vec<_>>()
+    };
+    let mut done: Vec<_> = thread::scope(|scope| {
+        let workers: Vec<_> = (0..workers).map(|_| scope.spawn(take)).collect();
+        workers.into_iter().flat_map(|worker| worker.join().expect("the work does not panic")).collect()
+    });
+    done.sort_by_key(|(nth, _)| *nth);
+    done.into_iter().map(|(_, result)| result).collect()
 }
 
 fn compress_one(path: &Path, hardest: bool) -> Result<(), Problem> {
@@ -166,6 +166,15 @@ mod tests {
         assert!(!folder.path().join("index.html.br").exists());
         compress(folder.path(), true).unwrap();
         assert_ne!(fs::read(folder.path().join("index.html.br")).unwrap(), packed);
+    }
+
+    #[test]
+    fn work_that_is_shared_out_comes_back_in_order_or_as_its_first_problem() {
+        let numbers: Vec<u32> = (0..1_000).collect();
+        assert_eq!(each(&numbers, |&number| Ok(number)).unwrap(), numbers);
+        let failed =
+            each(&numbers, |&number| if number < 500 { Ok(()) } else { Err(Problem::Shell(number.to_string())) });
+        assert_eq!(failed.unwrap_err().to_string(), "500");
     }
 
     #[test]

@@ -190,11 +190,11 @@ fn render(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, 
         let context = context(workshops_page::PATH.to_owned(), Links::from_page(workshops_page::PATH));
         pages.push((format!("{}index.html", workshops_page::PATH), workshops_page::render(&context, workshops)));
     }
-    for lesson in course.lessons() {
+    pages.extend(files::each(&course.lessons().collect::<Vec<_>>(), |lesson| {
         let path = lesson.path();
         let page = lesson_page::render(&context(path.clone(), Links::from_page(&path)), lesson)?;
-        pages.push((format!("{path}index.html"), page));
-    }
+        Ok((format!("{path}index.html"), page))
+    })?);
     let whole = context(whole_page::PATH.to_owned(), Links::from_page(whole_page::PATH));
     pages.push((format!("{}index.html", whole_page::PATH), whole_page::render(&whole)?));
     for moved in &course.moved {

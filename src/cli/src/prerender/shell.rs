@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use html5gum::{Token, Tokenizer};
+use html::Token;
 
 use super::social::Picture;
 use super::{Problem, files, scripts};
@@ -79,7 +79,7 @@ impl Shell {
 
     fn parse(html: &str) -> Self {
         let mut shell = Self::default();
-        for Ok(token) in Tokenizer::new(html) {
+        for token in html::tokens(html) {
             let Token::StartTag(tag) = token else { continue };
             let get = |key: &str| {
                 let value = tag.attributes.get(key.as_bytes());

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use html5gum::{StartTag, Token, Tokenizer};
+use html::{StartTag, Token};
 
 use super::address::SiteUrl;
 use super::{Problem, files};
@@ -37,7 +37,8 @@ struct Facts {
 /// # Errors
 /// Everything that is wrong, a line for each, with the page named.
 pub(super) fn site(out: &Path, url: &SiteUrl, pages: &[(String, String)]) -> Result<(), Problem> {
-    let facts: BTreeMap<&str, Facts> = pages.iter().map(|(path, html)| (path.as_str(), Facts::of(html))).collect();
+    let read = files::each(pages, |(_, html)| Ok(Facts::of(html)))?;
+    let facts: BTreeMap<&str, Facts> = pages.iter().map(|(path, _)| path.as_str()).zip(read).collect();
     let mut findings = Vec::new();
     for (page, own) in &facts {
         let mut find = |what: String| findings.push(format!("{page}: {what}"));
@@ -123,7 +124,7 @@ impl Facts {
     fn of(html: &str) -> Self {
         let mut facts = Self::default();
         let mut open: Vec<String> = Vec::new();
-        for Ok(token) in Tokenizer::new(html) {
+        for token in html::tokens(html) {
             match token {
                 Token::StartTag(tag) => {
                     let name = text(&tag.name);

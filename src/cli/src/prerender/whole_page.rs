@@ -4,7 +4,7 @@
 //! Lessons are written once, in `lesson_page`. Here their ids get the lesson's name before them, and links between
 //! lessons stay on the page.
 
-use html5gum::{StartTag, Token, Tokenizer};
+use html::{StartTag, Token};
 use lesson::course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
@@ -12,7 +12,7 @@ use super::address::Links;
 use super::chrome::{self, About, Context, count, roman};
 use super::paper;
 use super::verify::{IDS, VOID};
-use super::{Problem, glossary_page, lesson_page};
+use super::{Problem, files, glossary_page, lesson_page};
 
 /// Its address within the site.
 pub(super) const PATH: &str = "whole-course/";
@@ -45,7 +45,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
         class: Some("whole"),
         ..About::text(context, "The whole course", description)
     };
-    let chapters = course.lessons().map(|lesson| chapter(context, lesson)).collect::<Result<Vec<_>, _>>()?;
+    let chapters = files::each(&course.lessons().collect::<Vec<_>>(), |lesson| chapter(context, lesson))?;
     let body = html! {
         link rel="stylesheet" href=(context.links.to(&context.shell.worksheet_css));
         a.skip href="#text" { "Skip to the text" }
@@ -110,7 +110,7 @@ fn moved(html: &str, name: &str, context: &Context) -> String {
     let mut out = String::with_capacity(html.len());
     // How deep the walk is in something that is left out.
     let mut depth = 0_usize;
-    for Ok(token) in Tokenizer::new(html) {
+    for token in html::tokens(html) {
         match token {
             Token::StartTag(tag) => {
                 let opens = !tag.self_closing && !VOID.iter().any(|void| void.as_bytes() == &**tag.name);

@@ -72,6 +72,8 @@ pub(crate) fn inline_with_controls(
 pub(super) struct Prose<'a, 'p, 'f> {
     pub(super) text: &'a str,
     first_line: usize,
+    /// Where its lines end.
+    line_ends: Vec<usize>,
     pub(super) number: Option<u32>,
     pub(super) site: &'p Site<'p>,
     pub(super) problems: &'p mut Problems<'f>,
@@ -98,6 +100,7 @@ impl<'a, 'p, 'f> Prose<'a, 'p, 'f> {
         problems: &'p mut Problems<'f>,
     ) -> Self {
         Self {
+            line_ends: text.match_indices('\n').map(|(end, _)| end).collect(),
             text,
             first_line,
             number,
@@ -390,7 +393,7 @@ impl<'a, 'p, 'f> Prose<'a, 'p, 'f> {
     }
 
     pub(super) fn line(&self, offset: usize) -> usize {
-        self.first_line + self.text[..offset.min(self.text.len())].bytes().filter(|&byte| byte == b'\n').count()
+        self.first_line + self.line_ends.partition_point(|&end| end < offset)
     }
 }
 

@@ -82,6 +82,7 @@ fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>) -
         node.args(["--input-type=module", "--eval", include_str!("smaller.mjs")]);
         tool::run(node.arg(binaryen.join("index.js")).args(share))
     })
+    .map(drop)
 }
 
 /// The exports that the glue and others use, but for the streams of Leptos' server functions, as wasm-metadce takes
