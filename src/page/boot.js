@@ -202,26 +202,39 @@ const near = new IntersectionObserver(entries => {
     mountAny(target);
   }
 }, { rootMargin: '300px' });
-for (const plate of document.querySelectorAll('[data-lab], [data-board]')) near.observe(plate);
 
-// A first lab that stands a few screens down will be reached soon, so its code is asked for now: the text and its styles
-// have come, and the line would be idle while they are laid out. To measure the page would have that done first.
-const NEAR_LETTERS = 5_000;
-const soon = document.querySelector('main [data-lab]');
-if (soon && !navigator.connection?.saveData) {
+// The text comes first. On a fast line the code would be here before it is painted, and take the processor from it. On a
+// slow one the text and its styles have come by now, and the line would be idle while they are laid out.
+const SLOW_MS = 600;
+const due = new Promise(done => {
+  const left = SLOW_MS - performance.now();
+  if (left <= 0) return done();
+  setTimeout(done, left);
+  new PerformanceObserver(done).observe({ type: 'paint', buffered: true });
+});
+
+/** Whether a lab stands a few screens down at most. To measure that would have the page laid out first. */
+const isSoon = plate => {
   const before = new Range();
-  before.setStart(soon.closest('main'), 0);
-  before.setEndBefore(soon);
+  before.setStart(plate.closest('main'), 0);
+  before.setEndBefore(plate);
+  return before.toString().length < 5_000;
+};
+
+let landing;   // the plate that a link has led to
+due.then(() => {
+  for (const plate of document.querySelectorAll('[data-lab], [data-board]')) if (plate !== landing) near.observe(plate);
+  const first = document.querySelector('main [data-lab]');
   // If that fails, it is tried again, and told, when the lab is mounted.
-  if (before.toString().length < NEAR_LETTERS) part(soon.dataset.code).catch(() => {});
-}
+  if (first && isSoon(first) && !navigator.connection?.saveData) part(first.dataset.code).catch(() => {});
+});
 
 /** A link to a run or to a moment names its plate, which is brought to life first, and into view. */
 const land = async () => {
   const lab = /[#&;]lab(?:=|%3D)([a-z0-9-]+)/i.exec(location.hash)?.[1];
   const plate = lab && document.querySelector(`[data-lab][data-plate="${lab}"]`);
   if (!plate) return;
-  near.unobserve(plate);
+  near.unobserve(landing = plate);
   plate.scrollIntoView({ behavior: 'instant' });
   await complete().catch(() => {});   // if it can't be had, so is told when the lab is mounted
   for (const sheet of plate.querySelectorAll('[data-sheet]')) sheet.hidden = true;

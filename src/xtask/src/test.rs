@@ -63,6 +63,8 @@ fn lint(project: &Project) -> Result<String, Problem> {
         let linted = hear(project.cargo().args(native));
         tools.join().expect("installing returns its problems").and(linted)
     })?;
+    let lean = ["clippy", "--locked", "--package", "cutset", "--no-default-features", "--", "-D", "warnings"];
+    hear(project.cargo().args(lean))?;
     let page = ["clippy", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM];
     hear(project.cargo().args(page).args(["--", "-D", "warnings"]))
 }

@@ -15,8 +15,8 @@ const VISITS = Number(process.env.VISITS ?? 5);
 /** What is visited, with its goals in ms. */
 const visited = [
   { what: 'home', path: pages.home, goals: { lives: 4_000, task: TASK_BUDGET_MS } },
-  { what: 'lesson 14', path: 'consistency/partition/', goals: { painted: 1_800, lives: 3_000 } },
-  { what: 'a lesson on Raft', path: pages.lesson, goals: { painted: 1_800, lives: 3_000 } },
+  { what: 'the lesson on partitions', path: 'consistency/partition/', goals: { painted: 1_800, lives: 3_000 } },
+  { what: 'the lesson on elections', path: pages.lesson, goals: { painted: 1_800, lives: 3_000 } },
 ];
 const columns = { painted: 'text painted', lives: 'lab lives', complete: 'is complete', task: 'longest task' };
 

@@ -84,6 +84,21 @@ describe('a lab', () => {
       assert.deepEqual(await heights(), posters, 'each plate is exactly as high as its poster was');
       await context.close();
     });
+
+    test(`on the home page is drawn before its code has come, and stays in place, ${name} pixels wide`, async () => {
+      const { page, context } = await visit(browser, 'about:blank', { viewport });
+      let release;
+      const held = new Promise((done) => { release = done; });
+      await page.route('**/*.wasm', async (route) => { await held; await route.continue(); });
+      await page.goto(site.at(pages.home));
+      await page.evaluate(() => document.fonts.ready);
+      const drawing = page.locator('.hero .stage-svg:visible');
+      const poster = await drawing.boundingBox();
+      release();
+      await page.locator('.hero[data-mounted]').waitFor();
+      assert.deepEqual(await drawing.boundingBox(), poster);
+      await context.close();
+    });
   }
 
   test('opens at the very moment that its poster shows', async () => {

@@ -77,7 +77,7 @@ describe('presenting', () => {
 
   test('the notes read without a script, and lead to the lessons', async () => {
     const { page, context } = await visit(browser, site.at('presenter/'), { javaScriptEnabled: false });
-    const lesson = page.getByRole('link', { name: '14. Electing a leader' });
+    const lesson = page.getByRole('link', { name: /^\d+\. Electing a leader$/ });
     assert.equal(await lesson.evaluate(({ href }) => href), site.at(pages.lesson));
     assert.ok(await page.getByText('You have heard nothing from a colleague for a minute.').isVisible());
     await context.close();
