@@ -207,10 +207,9 @@ const near = new IntersectionObserver(entries => {
 // slow one the text and its styles have come by now, and the line would be idle while they are laid out.
 const SLOW_MS = 600;
 const due = new Promise(done => {
-  const left = SLOW_MS - performance.now();
-  if (left <= 0) return done();
-  setTimeout(done, left);
+  if (performance.now() > SLOW_MS) return done();
   new PerformanceObserver(done).observe({ type: 'paint', buffered: true });
+  setTimeout(done, 2_000);   // of a page that was opened out of sight, no paint may be told
 });
 
 /** Whether a lab stands a few screens down at most. To measure that would have the page laid out first. */

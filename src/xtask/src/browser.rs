@@ -62,6 +62,10 @@ pub(crate) const WEBKIT: [Needed; 2] = [
     needed("Xvfb", &["Xvfb"], Package::new("xvfb", "xorg-x11-server-Xvfb", "xorg-server-xvfb")),
 ];
 
+/// Chromium's engine without the browser around it, in which the browser tests take half as long. Only Debian has it so.
+const SHELL: Needed =
+    needed("Chromium's headless shell", &["chromium-headless-shell"], Package::new("chromium-headless-shell", "", ""));
+
 /// What the coordination service and the database are compared with. The test looks for ZooKeeper where Debian puts it.
 const REAL: [Needed; 4] = [
     needed("etcd", &["etcd"], Package::new("etcd-server", "etcd", "etcd")),
@@ -99,6 +103,15 @@ pub(crate) fn ready_webkit(project: &Project) {
     if let Err(problem) = install(project, &WEBKIT) {
         println!("{problem}\nUntil then, the tests in WebKit are left out");
     }
+}
+
+/// Chromium's headless shell, if it is there or can be installed.
+pub(crate) fn headless_shell(project: &Project) -> Option<PathBuf> {
+    if System::here() == Some(System::Debian) {
+        // Without it the tests take Chromium itself.
+        let _ = install(project, &[SHELL]);
+    }
+    SHELL.find(project)
 }
 
 fn install(project: &Project, all: &[Needed]) -> Result<(), Problem> {

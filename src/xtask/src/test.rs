@@ -191,12 +191,15 @@ fn browser_specs(project: &Project, script: &str) -> Result<String, Problem> {
     }
     install_browser_tests(project)?;
     browser::ready_webkit(project);
+    let shell =
+        std::env::var_os("CHROMIUM_SHELL").or_else(|| browser::headless_shell(project).map(PathBuf::into_os_string));
     hear(
         project
             .command("npm")
             .args(["run", "--silent", script])
             .current_dir(project.at("tests/browser"))
             .env("CHROMIUM", browser::place_of(project, "Chromium"))
+            .env("CHROMIUM_SHELL", shell.unwrap_or_default())
             .env("FIREFOX", browser::place_of(project, "Firefox"))
             .env("WEBKIT", browser::place_of(project, "WebKitWebDriver"))
             .env("XVFB", browser::place_of(project, "Xvfb"))
