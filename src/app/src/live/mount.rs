@@ -6,35 +6,21 @@
 use core::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use gloo_timers::callback::Timeout;
 use leptos::reactive::effect::ImmediateEffect;
-use lesson::{Lab, Size};
-use send_wrapper::SendWrapper;
+use lesson::Size;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement, IntersectionObserver, IntersectionObserverEntry};
+use web_sys::{HtmlElement, IntersectionObserver, IntersectionObserverEntry};
 
 use crate::ink::hear::{Listener, within};
-use crate::ink::markup::Tree;
-use crate::ink::page::{document, evidence, window};
-use crate::ink::patch::patch_from;
-use crate::lab::room::{Frame, Width};
+use crate::ink::page::evidence;
 use crate::lab::state::LabState;
-use crate::live::buttons;
-use crate::live::frame;
-use crate::live::heads::Found;
-use crate::live::input;
-use crate::live::more;
-use crate::live::opening;
-use crate::live::turns::{self, RenderTask};
-use crate::panels::logs;
+use crate::live::fitting::follow_window;
+use crate::live::parts::keep_drawn;
+use crate::live::{buttons, frame, input, more, opening};
 use crate::stage::handle::LabHandle;
-use crate::stage::parts::{Part, SAID};
-use crate::stage::picture::{narrow_of, wide_of};
-
-/// How long a window keeps its size before the labs take notice.
-const RESIZE_RESTS_MS: u32 = 100;
+use crate::stage::parts::SAID;
 
 /// A live lab, with all that keeps it alive. Dropping it puts it to rest.
 struct Mounted {
@@ -124,94 +110,6 @@ fn mount(figure: &HtmlElement) -> Result<Mounted, JsValue> {
     Ok(Mounted { handle, _effects: effects, _listeners: listeners, sight: Sight::of(figure) })
 }
 
-/// Draws each of these parts, in its place, and again whenever what it has read of the state changes: at once if the
-/// reader had a hand in that, and in its turn while the lab plays (see [`turns`]). Nothing is drawn in a sheet that is
-/// not open. An immediate effect needs no executor, whose weight the page can do without.
-pub(crate) fn keep_drawn(root: &HtmlElement, state: &Rc<LabState>, parts: &'static [Part]) -> Vec<ImmediateEffect> {
-    let mut effects = Vec::new();
-    for &(name, draw) in parts {
-        let Ok(Some(place)) = root.query_selector(&format!("[data-part=\"{name}\"]")) else { continue };
-        let sheet = place.closest("[data-sheet]").ok().flatten().and_then(|sheet| sheet.get_attribute("data-sheet"));
-        // Words can be read without a live lab, and are kept for paper.
-        let sheet = sheet.filter(|sheet| sheet != "words");
-        let turn = Rc::new(RenderTask::default());
-        let held = SendWrapper::new((place, Rc::clone(state), turn, RefCell::new(None::<Rc<Tree>>)));
-        effects.push(ImmediateEffect::new(move || {
-            let (place, state, turn, last) = &*held;
-            if turns::waits(state, turn) {
-                return;
-            }
-            let shown = sheet.as_ref().is_none_or(|sheet| state.sheet.get() == sheet.as_str());
-            let html = if shown { draw(state).into_string() } else { String::new() };
-            // What tells of events may be on its way: until then the page's own words stand.
-            let unsaid = name == "now" && html.is_empty();
-            if unsaid || last.borrow().as_ref().is_some_and(|last| last.markup() == html) {
-                return;
-            }
-            let wanted = Rc::new(Tree::of(html));
-            let known = last.replace(Some(Rc::clone(&wanted)));
-            let focused = document().active_element().filter(|el| place.contains(Some(el)));
-            if name == "now" && focused.is_none() {
-                // A sentence replaces the last one whole: words that they share would move along the line.
-                place.set_inner_html(wanted.markup());
-            } else {
-                patch_from(place, &known.unwrap_or_else(|| Rc::new(Tree::of(place.inner_html()))), &wanted);
-            }
-            if focused.is_some_and(|el| !el.is_connected()) {
-                keep_focus(place);
-            }
-            if name == "logs" {
-                logs::drawn(place, state);
-            }
-            Found::lose(state, name);
-            frame::wake();
-        }));
-    }
-    effects
-}
-
-/// What had the focus was drawn away: the focus goes to what is around it, and the keys stay with the plate.
-fn keep_focus(part: &Element) {
-    let around = part.parent_element().and_then(|el| el.closest("[tabindex]").ok().flatten());
-    if let Some(around) = around.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {
-        let still = web_sys::FocusOptions::new();
-        still.set_prevent_scroll(true);
-        let _ = around.focus_with_options(&still);
-    }
-}
-
-/// The lab follows its window: how wide it is, and whether anybody looks.
-fn follow_window(handle: &LabHandle) -> [Listener; 2] {
-    // While a window is dragged to its size it is drawn anew once, when the hand rests.
-    let settled = RefCell::new(None);
-    [
-        handle.on(&window(), "resize", move |handle, _| {
-            let handle = handle.clone();
-            let rests =
-                Timeout::new(RESIZE_RESTS_MS, move || within(&handle.figure, || fit(&handle.figure, &handle.state)));
-            settled.replace(Some(rests));
-        }),
-        handle.on(&document(), "visibilitychange", |_, _| frame::wake()),
-    ]
-}
-
-/// Draws the lab in the layout that the window has room for.
-pub(super) fn fit(figure: &HtmlElement, state: &LabState) {
-    let frame = frame_for(state.lab());
-    if state.frame.get_untracked() != frame {
-        state.frame.set(frame);
-    }
-    if state.width.get_untracked() != width_for() {
-        state.width.set(width_for());
-    }
-    let line = figure.query_selector("[data-timeline=line]").ok().flatten();
-    let px = line.map_or(0.0, |line| line.get_bounding_client_rect().width() as f32);
-    if px > 0.0 && (px - state.line_px.get_untracked()).abs() > 1.0 {
-        state.line_px.set(px);
-        Found::lose(state, "playhead");
-    }
-}
-
 impl Sight {
     /// Off-screen labs sleep.
     fn of(figure: &HtmlElement) -> Self {
@@ -237,16 +135,4 @@ impl Drop for Sight {
             observer.disconnect();
         }
     }
-}
-
-pub(super) fn matches(query: &str) -> bool {
-    window().match_media(query).ok().flatten().is_some_and(|m| m.matches())
-}
-
-fn frame_for(lab: &Lab) -> Frame {
-    if matches("(max-width: 40rem)") { narrow_of(lab) } else { wide_of(lab) }
-}
-
-fn width_for() -> Width {
-    if matches("(max-width: 40rem)") { Width::Narrow } else { Width::Column }
 }

@@ -11,7 +11,7 @@ use web_sys::HtmlElement;
 use crate::ink::page::{document, now_ms};
 use crate::lab::state::{LabState, Rest};
 use crate::live::more::{Complete, More};
-use crate::live::mount::keep_drawn;
+use crate::live::parts::keep_drawn;
 use crate::live::{buttons, details, drawings, input, prose};
 use crate::panels::{challenge, compare, menu, share, sheets, sides, twin, why};
 use crate::stage::handle::{Handler, LabHandle};
@@ -64,6 +64,7 @@ pub(super) fn tables() -> &'static More {
 /// How long a frame may look for the shortest trace that passes a challenge, in ms of real time.
 const SEARCH_MS: f64 = 6.0;
 
+/// Asks the run what a complete lab asks it, then draws each part, and keeps none of it.
 fn rehearse(state: &LabState, nth: usize) -> bool {
     const ASKED: [fn(&LabState); 6] = [
         |state| drop(state.with_run(|run| run.deeds(Time::ZERO, run.now().min(Time(500_000))))),

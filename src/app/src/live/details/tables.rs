@@ -6,7 +6,7 @@ use super::{Details, heads};
 use crate::lab::snapshot::closer;
 use crate::live::buttons;
 use crate::live::more::Complete;
-use crate::live::mount::keep_drawn;
+use crate::live::parts::keep_drawn;
 use crate::panels::{HANDLERS, PARTS, logs, share, sheets};
 use crate::stage::handle::LabHandle;
 
