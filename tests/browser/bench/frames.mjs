@@ -110,5 +110,5 @@ try {
   await browser.close();
   await bench.close();
 }
-for (const line of over) console.log(`misses its goal:  ${line}`);
+for (const line of over) console.log(`misses its goal: ${line}`);
 process.exitCode = over.length > 0 ? 1 : 0;

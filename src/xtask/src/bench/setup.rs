@@ -17,7 +17,7 @@ type Wait = (&'static str, Duration, Duration);
 
 /// From a clone with nothing built or installed to the first page, to live labs, and through the tests.
 pub(super) fn new_machine(project: &Project) -> Result<Vec<String>, Problem> {
-    println!("Measuring a new machine, about three quarters of an hour");
+    println!("Measuring a new machine, about an hour");
     let clone = cloned(project)?;
     let (started, mut text) = (Instant::now(), Duration::ZERO);
     site::build_and_tell(&clone, &site::Options::served(), &mut |stage| {
@@ -27,16 +27,17 @@ pub(super) fn new_machine(project: &Project) -> Result<Vec<String>, Problem> {
         }
         Ok(())
     })?;
-    let labs = started.elapsed();
+    // Told now, so that a failing test does not lose them.
+    let mut missed = told(&[
+        ("a new machine: `serve` to the first page", text, 4 * MINUTE),
+        ("a new machine: `serve` to live labs", started.elapsed(), 8 * MINUTE),
+    ]);
     site::build(&clone, &site::Options::release())?;
     let tests =
         timed(|| if test::run(&clone, None)? { Ok(()) } else { Err(Problem::new("the clone's tests failed")) })?;
     remove(&clone);
-    Ok(told(&[
-        ("a new machine: `serve` to the first page", text, 4 * MINUTE),
-        ("a new machine: `serve` to live labs", labs, 8 * MINUTE),
-        ("a new machine: `test`, the site built before", tests, 20 * MINUTE),
-    ]))
+    missed.extend(told(&[("a new machine: `test`, the site built before", tests, 20 * MINUTE)]));
+    Ok(missed)
 }
 
 /// What `serve --watch` takes after an edit.
