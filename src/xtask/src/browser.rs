@@ -114,6 +114,12 @@ pub(crate) fn headless_shell(project: &Project) -> Option<PathBuf> {
     SHELL.find(project)
 }
 
+/// The libraries that drive browsers.
+pub(crate) fn install_drivers(project: &Project) -> Result<(), Problem> {
+    let tests = project.at("tests/browser");
+    shell::hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&tests)).map(drop)
+}
+
 fn install(project: &Project, all: &[Needed]) -> Result<(), Problem> {
     // Steps can run side by side, and a package manager can't.
     static INSTALLS: Mutex<()> = Mutex::new(());

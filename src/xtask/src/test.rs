@@ -156,7 +156,7 @@ fn installed(project: &Project) -> PathBuf {
 /// Runs tests of what hosts get.
 fn with_packaged(project: &Project, tests: &[&str]) -> Result<String, Problem> {
     browser::ready(project)?;
-    install_browser_tests(project)?;
+    browser::install_drivers(project)?;
     let packaged = project.target().join("packaged-for-tests");
     // As it is released but for its speed: a second release build would take minutes.
     hear(&mut package::program(project, &[]))?;
@@ -189,7 +189,7 @@ fn browser_specs(project: &Project, script: &str) -> Result<String, Problem> {
     if !fs::exists(project.dist().join("index.html")).unwrap_or(false) {
         return Err(Problem::new("there is no built site to test: `cargo xtask build`"));
     }
-    install_browser_tests(project)?;
+    browser::install_drivers(project)?;
     browser::ready_webkit(project);
     let shell =
         std::env::var_os("CHROMIUM_SHELL").or_else(|| browser::headless_shell(project).map(PathBuf::into_os_string));
@@ -205,10 +205,4 @@ fn browser_specs(project: &Project, script: &str) -> Result<String, Problem> {
             .env("XVFB", browser::place_of(project, "Xvfb"))
             .env("CUTSET", site::cutset_program(project)),
     )
-}
-
-/// The libraries that drive browsers.
-fn install_browser_tests(project: &Project) -> Result<(), Problem> {
-    let tests = project.at("tests/browser");
-    hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&tests)).map(drop)
 }

@@ -82,8 +82,8 @@ pub(super) fn walk(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
     Ok(found)
 }
 
-/// Puts a `.br` and a `.gz` beside every file that gains by it and does not have them yet. `hardest` takes a tenth more off,
-/// in fifty times as long.
+/// Puts a `.br` and a `.gz` beside every file that gains by it and does not have them yet. `hardest` makes them smaller,
+/// and takes much longer.
 pub(super) fn compress(folder: &Path, hardest: bool) -> Result<(), Problem> {
     let due: Vec<PathBuf> = walk(folder)?
         .into_iter()

@@ -11,12 +11,11 @@ use crate::{browser, shell, site};
 pub(super) fn run(project: &Project, bench: &str) -> Result<Vec<String>, Problem> {
     browser::ready(project)?;
     site::build(project, &site::Options::release())?;
-    let tests = project.at("tests/browser");
-    shell::hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&tests))?;
+    browser::install_drivers(project)?;
     println!("Measuring in Chromium, a minute or two");
     let mut node = project.command("node");
     node.arg(format!("bench/{bench}.mjs"))
-        .current_dir(tests)
+        .current_dir(project.at("tests/browser"))
         .env("CHROMIUM", browser::place_of(project, "Chromium"))
         .env("CUTSET", site::cutset_program(project))
         .stderr(Stdio::inherit());
