@@ -2,7 +2,7 @@
 // tools. They talk through the browser, so both have to be on one machine; no network and no secure address is needed.
 'use strict';
 
-const base = new URL('./', import.meta.url);
+const base = new URL('../', import.meta.url);
 const channel = new BroadcastChannel(`cutset ${base.pathname}`);
 const tell = message => channel.postMessage(message);
 

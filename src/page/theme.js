@@ -30,7 +30,7 @@
   // Where the script is blocked that buttons need, they are not shown, and the page reads as it does without scripts. Of
   // its other scripts page.js says what is missing.
   addEventListener('error', ({ target }) => {
-    if (!/\/(page|presenter)-[^/]*$/.test(target.src)) return;
+    if (!/\/(page-[^/]*|presenter\.js)$/.test(target.src)) return;
     root.classList.remove('has-script');
     root.dataset.still = '';
     addEventListener('load', () => miss('A script of this page could not be fetched, so its buttons and labs are left out.', 'after'));

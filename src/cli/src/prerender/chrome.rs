@@ -132,7 +132,8 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                     }
                     meta name="share-js" content=(links.to(&shell.share_js));
                 }
-                @if about.lesson.is_some() { meta name="presenter-js" content=(links.to(&shell.presenter_js)); }
+                @if about.live { (super::projector::head(context)) }
+                (super::room::head(context))
                 script type="module" src=(links.to(&shell.offline_js)) {}
             }
             body class=[about.class] data-lesson=[about.lesson] {
@@ -196,6 +197,7 @@ pub(super) fn foot(links: &Links) -> Markup {
     html! {
         footer.foot {
             a href=(links.to("contents/")) { "Contents" }
+            a href=(links.to("playground/")) { "Playground" }
             a href=(links.to("glossary/")) { "Glossary" }
             a href=(links.to(super::whole_page::PATH)) { "To print" }
             a href=(links.to("#workshops")) { "For workshops" }

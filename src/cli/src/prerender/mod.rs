@@ -6,9 +6,12 @@
 //! It never draws a lab itself (`app` does) and never judges one (`lesson` does).
 
 mod address;
+mod bundle;
 mod chrome;
 mod contents_page;
+mod dropped;
 mod early;
+mod embed_page;
 mod files;
 mod glossary_page;
 mod glyph;
@@ -21,8 +24,11 @@ mod optimise;
 mod outline;
 mod paper;
 mod plate;
+mod playground_page;
 mod presenter_page;
+mod projector;
 mod regions;
+mod room;
 mod scripts;
 mod search;
 mod shell;
@@ -45,6 +51,10 @@ use chrome::Context;
 use shell::Shell;
 
 use crate::out;
+
+/// The scripts and styles that only some pages fetch.
+const BUNDLES: [bundle::Bundle; 5] =
+    [room::BUNDLE, projector::BUNDLE, playground_page::BUNDLE, dropped::BUNDLE, embed_page::BUNDLE];
 
 /// Write every page of the site.
 #[derive(Clone, Debug, clap::Args)]
@@ -147,7 +157,10 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     if let Some(pagefind) = &options.pagefind {
         shell.search_js = search::write(&course, pagefind, &options.style, &options.out)?;
     }
-    (shell.presenter_js, shell.presenter_css) = presenter_page::write_own(&options.style, &options.out)?;
+    for bundle in BUNDLES {
+        shell.bundles.insert(bundle.stem, bundle.write(&options.style, &options.out)?);
+    }
+    room::write_none(&options.out)?;
     (shell.worksheet_js, shell.worksheet_css) = worksheet::write_own(&options.style, &options.out)?;
     shell.offline_js = offline::write_script(&options.out)?;
     sweep(&options.out, &shell)?;
@@ -195,6 +208,9 @@ fn render(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, 
         let page = lesson_page::render(&context(path.clone(), Links::from_page(&path)), lesson)?;
         Ok((format!("{path}index.html"), page))
     })?);
+    let playground = context(playground_page::PATH.to_owned(), Links::from_page(playground_page::PATH));
+    pages.push((format!("{}index.html", playground_page::PATH), playground_page::render(&playground)?));
+    pages.extend(embed_page::all(course, shell, url)?);
     let whole = context(whole_page::PATH.to_owned(), Links::from_page(whole_page::PATH));
     pages.push((format!("{}index.html", whole_page::PATH), whole_page::render(&whole)?));
     for moved in &course.moved {
@@ -227,8 +243,6 @@ fn sweep(out: &Path, shell: &Shell) -> Result<(), Problem> {
             ("app-", ".wasm"),
             ("part-", ".wasm"),
             ("offline-", ".js"),
-            ("presenter-", ".js"),
-            ("presenter-", ".css"),
             ("worksheet-", ".js"),
             ("worksheet-", ".css"),
         ];
@@ -238,8 +252,6 @@ fn sweep(out: &Path, shell: &Shell) -> Result<(), Problem> {
             &shell.pages_css,
             &shell.print_css,
             &shell.offline_js,
-            &shell.presenter_js,
-            &shell.presenter_css,
             &shell.worksheet_js,
             &shell.worksheet_css,
         ];

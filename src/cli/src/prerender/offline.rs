@@ -20,6 +20,8 @@ const OFF: &str = "sw-off.js";
 
 /// What no page asks for: the workers, what search engines and previews of links are told, and files for hosts.
 const LEFT_OUT: [&str; 7] = [WORKER, OFF, "robots.txt", "sitemap.xml", "social", "plate.png", "hosting/"];
+/// What is only ever asked of the server itself.
+const ROOM: &str = "room";
 
 /// What the worker is told.
 #[derive(Debug, Default, Serialize)]
@@ -95,7 +97,7 @@ fn address(path: &Path) -> Option<String> {
     let address = parts.join("/");
     let packed = [".br", ".gz"].iter().any(|ending| address.ends_with(ending));
     let hidden = parts.iter().any(|part| part.starts_with('.'));
-    if packed || hidden || LEFT_OUT.iter().any(|start| address.starts_with(start)) {
+    if packed || hidden || address == ROOM || LEFT_OUT.iter().any(|start| address.starts_with(start)) {
         return None;
     }
     Some(match address.strip_suffix("index.html") {

@@ -4,7 +4,6 @@
 //! It reads and prints as it stands. `src/page/presenter.js` makes it a window that goes in step with the room's.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
 use lesson::course::{Block, Lesson, SpeakerNotes};
 use lesson::link;
@@ -12,7 +11,8 @@ use maud::{Markup, PreEscaped, html};
 use sim::Time;
 
 use super::chrome::{self, About, Context, lower_figures, named};
-use super::{Problem, files, lesson_page, shell, styles};
+use super::lesson_page;
+use super::room::BUNDLE;
 
 /// Its path within the site.
 pub(super) const PATH: &str = "presenter/";
@@ -20,13 +20,6 @@ pub(super) const PATH: &str = "presenter/";
 const ROOM: &str = "cutset-room";
 /// The name of the presenter's own.
 pub(super) const WINDOW: &str = "cutset-presenter";
-
-/// Writes the script and the stylesheet that only this page and the room's window fetch, and returns their names.
-pub(super) fn write_own(folder: &Path, out: &Path) -> Result<(String, String), Problem> {
-    let js = shell::without_comments(include_str!("../../../page/presenter.js"));
-    let css = styles::layer(folder, "presenter.css", "page")?;
-    Ok((files::write_named(out, "presenter", "js", &js)?, files::write_named(out, "presenter", "css", &css)?))
-}
 
 /// The whole document.
 pub(super) fn render(context: &Context) -> String {
@@ -36,8 +29,8 @@ pub(super) fn render(context: &Context) -> String {
     let about =
         About { indexed: false, class: Some("presenter"), ..About::text(context, "Presenter’s window", description) };
     let body = html! {
-        link rel="stylesheet" href=(context.links.to(&context.shell.presenter_css));
-        script type="module" src=(context.links.to(&context.shell.presenter_js)) {}
+        link rel="stylesheet" href=(BUNDLE.at(context, "presenter.css"));
+        script type="module" src=(BUNDLE.at(context, "presenter.js")) {}
         a.skip href="#text" { "Skip to the notes" }
         (chrome::bar(context))
         main.talks id="text" {

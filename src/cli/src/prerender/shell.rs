@@ -33,8 +33,8 @@ pub(super) struct Shell {
     pub(super) share_js: String,
     /// The module that has the course kept for reading offline.
     pub(super) offline_js: String,
-    /// The module that keeps the room's window and the presenter's in step.
-    pub(super) presenter_js: String,
+    /// The folders of scripts and styles that only some pages fetch, by their stems.
+    pub(super) bundles: BTreeMap<&'static str, String>,
     /// The stylesheet.
     pub(super) style_css: String,
     /// The module of the search, in a folder with all that it needs. Empty if the site has none.
@@ -45,8 +45,6 @@ pub(super) struct Shell {
     pub(super) pictures: BTreeMap<String, Picture>,
     /// The stylesheet of pages that are no lesson.
     pub(super) pages_css: String,
-    /// The stylesheet of the presenter's page alone.
-    pub(super) presenter_css: String,
     /// The module of pages with a worksheet.
     pub(super) worksheet_js: String,
     /// Their stylesheet.

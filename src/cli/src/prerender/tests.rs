@@ -21,13 +21,12 @@ fn shell() -> Shell {
         boot_js: name("boot-1.js"),
         share_js: name("share-1.js"),
         offline_js: name("offline-1.js"),
-        presenter_js: name("presenter-1.js"),
+        bundles: BTreeMap::new(),
         style_css: name("site-1.css"),
         search_js: name("search-1/search.js"),
         print_css: name("print-1.css"),
         pages_css: name("pages-1.css"),
         pictures: BTreeMap::new(),
-        presenter_css: name("presenter-1.css"),
         worksheet_js: name("worksheet-1.js"),
         worksheet_css: name("worksheet-1.css"),
     }
@@ -171,16 +170,19 @@ fn built() -> tempfile::TempDir {
         &shell.boot_js,
         &shell.share_js,
         &shell.offline_js,
-        &shell.presenter_js,
         &shell.style_css,
         &shell.search_js,
         &shell.print_css,
         &shell.pages_css,
-        &shell.presenter_css,
         &shell.worksheet_js,
         &shell.worksheet_css,
     ] {
         files::write(&folder.path().join(name), b"x").unwrap();
+    }
+    for bundle in BUNDLES {
+        for (name, _) in bundle.scripts.iter().chain(bundle.styles) {
+            files::write(&folder.path().join(bundle.stem).join(name), b"x").unwrap();
+        }
     }
     folder
 }

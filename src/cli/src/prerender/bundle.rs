@@ -1,0 +1,67 @@
+//! Scripts and styles that only some pages fetch. Each set lies in a folder that is named after all that is in it, so its
+//! modules import each other by their plain names, and browsers may keep them for ever.
+
+use std::fs;
+use std::path::Path;
+
+use super::chrome::Context;
+use super::{Problem, files, shell, styles};
+
+/// Files that belong together.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Bundle {
+    /// What its folder's name begins with.
+    pub(super) stem: &'static str,
+    /// Its modules: the name of each, and its source.
+    pub(super) scripts: &'static [(&'static str, &'static str)],
+    /// Its stylesheets: the name of each in `style/`, and its layer.
+    pub(super) styles: &'static [(&'static str, &'static str)],
+}
+
+impl Bundle {
+    /// Writes it in the place of its earlier folders, and returns the name of its own.
+    pub(super) fn write(&self, style: &Path, out: &Path) -> Result<String, Problem> {
+        let mut all: Vec<_> = self.scripts.iter().map(|&(name, code)| (name, shell::without_comments(code))).collect();
+        for &(name, layer) in self.styles {
+            all.push((name, styles::layer(style, name, layer)?));
+        }
+        let start = format!("{}-", self.stem);
+        let folder = format!("{start}{}", files::digest(format!("{all:?}").as_bytes()));
+        for entry in fs::read_dir(out).map_err(|source| Problem::io(out, source))?.flatten() {
+            let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
+            let is_digest = |rest: &str| rest.len() == 16 && rest.bytes().all(|byte| byte.is_ascii_hexdigit());
+            if name != folder && name.strip_prefix(&start).is_some_and(is_digest) && path.is_dir() {
+                fs::remove_dir_all(&path).map_err(|source| Problem::io(&path, source))?;
+            }
+        }
+        for (name, content) in all {
+            files::write(&out.join(&folder).join(name), content.as_bytes())?;
+        }
+        Ok(folder)
+    }
+
+    /// The address of one of its files, as a page writes it.
+    pub(super) fn at(&self, context: &Context, file: &str) -> String {
+        let folder = context.shell.bundles.get(self.stem).map_or(self.stem, String::as_str);
+        context.links.to(&format!("{folder}/{file}"))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_of_one_file_moves_them_all_and_leaves_other_folders_alone() {
+        let folder = tempfile::tempdir().unwrap();
+        let out = folder.path();
+        files::write(&out.join("set-theory/index.html"), b"a lesson").unwrap();
+        let write = |scripts| Bundle { stem: "set", scripts, styles: &[] }.write(out, out).unwrap();
+        let first = write(&[("a.js", "// says\na();"), ("b.js", "b();")]);
+        assert_eq!(files::read(&out.join(&first).join("a.js")).unwrap(), "a();\n");
+        let second = write(&[("a.js", "a();"), ("b.js", "other();")]);
+        assert!(!out.join(first).exists());
+        assert!(out.join(second).join("a.js").exists());
+        assert!(out.join("set-theory/index.html").exists());
+    }
+}
