@@ -1,13 +1,16 @@
 //! Serves the site to a room: the one that this binary holds, or a folder.
 //!
-//! It only ever reads, and knows nothing of lessons.
+//! It writes no file, and knows nothing of lessons. All that it remembers is an open `room`, in memory.
 
 mod connections;
 mod course;
 mod embedded;
+mod greeting;
+mod peer;
 mod range;
 mod room;
 mod site;
+mod ways;
 
 use std::io::{ErrorKind, IsTerminal as _};
 use std::net::{IpAddr, SocketAddr};
@@ -22,7 +25,9 @@ use crate::problem::Problem;
 use connections::Limits;
 use course::Course;
 use embedded::Embedded;
+use room::Room;
 use site::Base;
+use ways::Place;
 
 /// Where a site is that was built here.
 const BUILT: &str = "dist";
@@ -44,6 +49,9 @@ pub(crate) struct Options {
     /// The path that the site is served under, such as /a/b/
     #[arg(long, default_value = "/")]
     base: Base,
+    /// Serve the files only: no room can be opened, and no key is printed. For a server whose log others read
+    #[arg(long)]
+    no_room: bool,
 }
 
 /// Serves until Ctrl-C or SIGTERM. Prints the addresses as soon as it answers there.
@@ -53,27 +61,60 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
         // Better told now than after minutes of building.
         drop(std::net::TcpListener::bind(wanted).map_err(|error| refused(wanted, &error))?);
     }
-    let (site, what) = site(options)?;
+    let (files, what) = files(options)?;
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build();
     runtime.map_err(|error| refused(wanted, &error))?.block_on(async {
         let stop = connections::asked_to_stop().map_err(|error| refused(wanted, &error))?;
         let listener = TcpListener::bind(wanted).await.map_err(|error| refused(wanted, &error))?;
         let at = listener.local_addr().map_err(|error| refused(wanted, &error))?;
-        let seen = std::io::stdout().is_terminal();
-        out::print(room::greeting(&what, at, &options.base, &room::addresses(at.ip()), seen));
-        connections::serve(listener, site, Limits::of_this_machine(), stop).await;
+        let place = Place::new(at, &options.base);
+        let room = (!options.no_room && files.knows_of_rooms()).then(|| Room::new(place.clone())).transpose()?;
+        let site = files.router(&options.base, room.as_ref().map(Room::router).unwrap_or_default());
+        let room = room.as_deref();
+        out::print(greeting::greeting(&what, &place, &place.ways(), room, std::io::stdout().is_terminal()));
+        let share = |peer, is_busy| room::connections_for(room, peer, is_busy);
+        let stop = async {
+            stop.await;
+            if let Some(room) = room {
+                room.stop();
+            }
+        };
+        connections::serve(listener, site, Limits::of_this_machine(), share, stop).await;
         Ok(())
     })
 }
 
-/// All answers of the server, and what a person calls the site.
-fn site(options: &Options) -> Result<(Router, String), Problem> {
+/// Where the site's files are.
+enum Files {
+    Embedded(Embedded),
+    Folder(PathBuf),
+}
+
+impl Files {
+    /// Whether the site's pages can use a room: those of an older build can't.
+    fn knows_of_rooms(&self) -> bool {
+        match self {
+            Self::Embedded(site) => site.has(room::PATH),
+            Self::Folder(dir) => dir.join(room::PATH).is_file(),
+        }
+    }
+
+    fn router(&self, base: &Base, room: Router) -> Router {
+        match self {
+            Self::Embedded(site) => site::router(Path::new(""), *site, base, room),
+            Self::Folder(dir) => site::router(dir, TokioBackend, base, room),
+        }
+    }
+}
+
+/// What is served, and what a person calls it.
+fn files(options: &Options) -> Result<(Files, String), Problem> {
     if let (None, Some(site)) = (&options.dir, Embedded::here()) {
-        return Ok((site::router(Path::new(""), site, &options.base), "the course".into()));
+        return Ok((Files::Embedded(site), "the course".into()));
     }
     let dir = options.dir.as_deref().unwrap_or(Path::new(BUILT));
     if dir.join("index.html").is_file() {
-        return Ok((site::router(dir, TokioBackend, &options.base), dir.display().to_string()));
+        return Ok((Files::Folder(dir.to_owned()), dir.display().to_string()));
     }
     if options.dir.is_some() {
         return Err(Problem(format!("{} holds no site: `cargo xtask build` makes one in {BUILT}/", dir.display())));
@@ -83,7 +124,7 @@ fn site(options: &Options) -> Result<(Router, String), Problem> {
         course.build()?;
     }
     let dir = course.site().ok_or_else(|| course.missing())?;
-    Ok((site::router(dir, TokioBackend, &options.base), "the course".into()))
+    Ok((Files::Folder(dir.to_owned()), "the course".into()))
 }
 
 /// Why nothing can be served at an address, and what to do about it.

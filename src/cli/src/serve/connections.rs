@@ -10,6 +10,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::serve::Listener;
 use hyper::server::conn::http1;
+use hyper::service::{Service as _, service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::graceful::GracefulShutdown;
 use hyper_util::service::TowerToHyperService;
@@ -17,6 +18,8 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 use tokio_io_timeout::TimeoutStream;
+
+use super::peer::{Peer, Tally};
 
 /// A request's line and headers together, in bytes. The course's own have a tenth of it.
 const HEAD_SIZE_MAX: usize = 16 << 10;
@@ -50,34 +53,51 @@ impl Limits {
 }
 
 /// Answers everyone who connects, until `stop`. Then it takes no more connections, and lets answers on their way end.
-pub(super) async fn serve(mut listener: TcpListener, site: Router, limits: Limits, stop: impl Future<Output = ()>) {
+///
+/// `share` says how many connections a peer may hold, given whether half of all are taken. One more is closed at once.
+pub(super) async fn serve(
+    mut listener: TcpListener,
+    site: Router,
+    limits: Limits,
+    share: impl Fn(Peer, bool) -> usize,
+    stop: impl Future<Output = ()>,
+) {
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(limits.request).max_header_size(HEAD_SIZE_MAX);
     // Who has said all still wants the answer.
     http.half_close(true);
     let places = Arc::new(Semaphore::new(limits.connections));
+    let tally = Tally::default();
     let open = GracefulShutdown::new();
     let mut stop = pin!(stop);
     loop {
         let next = async {
             let place = Arc::clone(&places).acquire_owned().await;
             // Axum's way to accept: it waits and tries again when the system has no more files to give.
-            (Listener::accept(&mut listener).await.0, place)
+            (Listener::accept(&mut listener).await, place)
         };
-        let (stream, place) = tokio::select! {
+        let ((stream, from), place) = tokio::select! {
             next = next => next,
             () = &mut stop => break,
         };
+        let Ok(to) = stream.local_addr() else { continue };
+        let peer = Peer::new(from.ip(), to.ip());
+        let is_busy = places.available_permits() < limits.connections / 2;
+        let Some(counted) = tally.add(peer.address, share(peer, is_busy)) else { continue };
         // Without it small answers wait for the reader's acknowledgement of those before. It works without, only slower.
         let _ = stream.set_nodelay(true);
         let mut stream = TimeoutStream::new(stream);
         stream.set_write_timeout(Some(limits.stall));
-        let service = TowerToHyperService::new(site.clone());
+        let site = TowerToHyperService::new(site.clone());
+        let service = service_fn(move |mut request: hyper::Request<_>| {
+            request.extensions_mut().insert(peer);
+            site.call(request)
+        });
         let connection = open.watch(http.serve_connection(TokioIo::new(Box::pin(stream)), service));
         tokio::spawn(async move {
             // Readers leave in the middle of things, and send nonsense. Neither is news to the host.
             let _ = connection.await;
-            drop(place);
+            drop((counted, place));
         });
     }
     drop(listener);
@@ -126,12 +146,19 @@ mod tests {
 
     /// A server with these limits. It stops when the sender is used or dropped, and its task ends then.
     async fn start(limits: Limits) -> (SocketAddr, oneshot::Sender<()>, tokio::task::JoinHandle<()>) {
+        start_sharing(limits, |_, _| usize::MAX).await
+    }
+
+    async fn start_sharing(
+        limits: Limits,
+        share: fn(Peer, bool) -> usize,
+    ) -> (SocketAddr, oneshot::Sender<()>, tokio::task::JoinHandle<()>) {
         let site =
             Router::new().route("/", get(|| async { "here" })).route("/large", get(|| async { vec![b'x'; LARGE] }));
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let at = listener.local_addr().unwrap();
         let (stop, stopped) = oneshot::channel();
-        let server = tokio::spawn(serve(listener, site, limits, async { drop(stopped.await) }));
+        let server = tokio::spawn(serve(listener, site, limits, share, async { drop(stopped.await) }));
         (at, stop, server)
     }
 
@@ -184,6 +211,26 @@ mod tests {
         // There is one place only: this is answered once the first reader has lost it.
         assert!(is_answer(&rest(connect(at, ASK_ONCE).await).await));
         assert!(rest(stalled).await.len() < LARGE);
+    }
+
+    #[tokio::test]
+    async fn an_address_that_holds_its_share_gets_no_more_until_it_closes_one() {
+        let (at, _stop, _) = start_sharing(PATIENT, |_, _| 2).await;
+        let (_resting, mut second) = (connect(at, "").await, connect(at, "").await);
+        assert_eq!(rest(connect(at, ASK_ONCE).await).await, b"");
+        second.write_all(ASK_ONCE.as_bytes()).await.unwrap();
+        assert!(is_answer(&rest(second).await));
+        assert!(is_answer(&rest(connect(at, ASK_ONCE).await).await));
+    }
+
+    #[tokio::test]
+    async fn a_server_is_busy_once_half_of_its_connections_are_taken() {
+        let unless_busy = |_, is_busy| if is_busy { 0 } else { usize::MAX };
+        let (at, _stop, _) = start_sharing(Limits { connections: 4, ..PATIENT }, unless_busy).await;
+        let _first = connect(at, "").await;
+        assert!(is_answer(&rest(connect(at, ASK_ONCE).await).await));
+        let _second = connect(at, "").await;
+        assert_eq!(rest(connect(at, ASK_ONCE).await).await, b"");
     }
 
     #[tokio::test]

@@ -39,6 +39,11 @@ impl Embedded {
         (!SITE.entries.is_empty()).then_some(SITE)
     }
 
+    /// Whether the site has a file at this path.
+    pub(super) fn has(&self, path: &str) -> bool {
+        matches!(self.find(Path::new(path)), Ok(Found::Plain(..) | Found::Packed(..)))
+    }
+
     fn entry(&self, path: &str) -> Option<&'static Entry> {
         let nth = self.entries.binary_search_by(|entry| entry.path.cmp(path)).ok()?;
         self.entries.get(nth)
@@ -187,7 +192,8 @@ mod tests {
             Entry { path: "lesson/index.html.gz", bytes: packed("a lesson"), len: 8 },
         ];
         let site = Embedded { entries: entries.leak(), modified_s: 1_700_000_000 };
-        let router = site::router(Path::new(""), site, &"/a/".parse().unwrap());
+        assert!(site.has("icon.png") && site.has("index.html") && !site.has("lesson") && !site.has("room"));
+        let router = site::router(Path::new(""), site, &"/a/".parse().unwrap(), axum::Router::new());
         let request = Request::get(path).header("accept-encoding", accepts).body(Body::empty()).unwrap();
         let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
         runtime.block_on(async {

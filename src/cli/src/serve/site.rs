@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use axum::Router;
-use axum::extract::Request;
+use axum::extract::{Request, State};
 use axum::http::header::{self, HeaderName, HeaderValue};
 use axum::http::{StatusCode, Uri};
 use axum::middleware::{self, Next};
@@ -40,8 +40,8 @@ impl std::fmt::Display for Base {
     }
 }
 
-/// Everything that is answered for the site in a folder of `files`.
-pub(super) fn router<B: Backend>(dir: &Path, files: B, base: &Base) -> Router {
+/// Everything that is answered for the site in a folder of `files`. The routes of `room` go before any file.
+pub(super) fn router<B: Backend>(dir: &Path, files: B, base: &Base, room: Router) -> Router {
     let (page, source, here) = (dir.join("404.html"), files.clone(), base.clone());
     let missing = any(move || async move {
         let mut text = String::new();
@@ -66,7 +66,8 @@ pub(super) fn router<B: Backend>(dir: &Path, files: B, base: &Base) -> Router {
             .nest_service(&base.0, files)
             .fallback(move || async move { (StatusCode::NOT_FOUND, hint) })
     };
-    router.layer(middleware::from_fn(range::answer)).layer(middleware::from_fn(finish))
+    let router = room.merge(router.layer(middleware::from_fn(range::answer)));
+    router.layer(middleware::from_fn_with_state(base.clone(), finish))
 }
 
 /// The page for what is not found, as it is to be where it is served. It is shown at any depth, so its addresses begin
@@ -78,19 +79,26 @@ fn placed(page: &str, base: &Base) -> String {
 }
 
 /// No inline script or style, nothing from other origins. WASM needs its one word.
-const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
-    img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; \
-    base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
+macro_rules! policy {
+    ($framed_by:literal) => {
+        concat!(
+            "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; ",
+            "font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; ",
+            "form-action 'none'; frame-ancestors ",
+            $framed_by
+        )
+    };
+}
 
-const ALWAYS: [(HeaderName, &str); 4] = [
-    (header::CONTENT_SECURITY_POLICY, POLICY),
+const ALWAYS: [(HeaderName, &str); 3] = [
     (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
     (header::REFERRER_POLICY, "no-referrer"),
     (HeaderName::from_static("permissions-policy"), "camera=(), microphone=(), geolocation=()"),
 ];
 
 /// Refuses hidden files, and gives every answer its headers.
-async fn finish(request: Request, next: Next) -> Response {
+async fn finish(State(base): State<Base>, request: Request, next: Next) -> Response {
+    let policy = if is_embed(request.uri(), &base) { policy!("*") } else { policy!("'self'") };
     let hashed = is_hashed(request.uri());
     let mut response =
         if is_hidden(request.uri()) { StatusCode::NOT_FOUND.into_response() } else { next.run(request).await };
@@ -109,12 +117,13 @@ async fn finish(request: Request, next: Next) -> Response {
     {
         headers.insert(header::LAST_MODIFIED, now);
     }
+    headers.insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(policy));
     for (name, value) in ALWAYS {
         headers.insert(name, HeaderValue::from_static(value));
     }
     // A name made from the content never means other content. Everything else is asked for again, by its ETag.
     let cache = if hashed && good { "public, max-age=31536000, immutable" } else { "no-cache" };
-    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static(cache));
+    headers.entry(header::CACHE_CONTROL).or_insert(HeaderValue::from_static(cache));
     let kind = headers.get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
     if let Some(kind) = kind.filter(|kind| kind.starts_with("text/") && !kind.contains("charset"))
         && let Ok(kind) = HeaderValue::from_str(&format!("{kind}; charset=utf-8"))
@@ -122,6 +131,13 @@ async fn finish(request: Request, next: Next) -> Response {
         headers.insert(header::CONTENT_TYPE, kind);
     }
     response
+}
+
+/// Whether the path lies below `embed/`, where any site may frame a page. Those pages have plain names, so a path with
+/// an escape or a part that begins with a dot, which might lead out of the folder, does not count.
+fn is_embed(uri: &Uri, base: &Base) -> bool {
+    let below = uri.path().strip_prefix(&base.0).and_then(|path| path.strip_prefix("embed/"));
+    below.is_some_and(|path| !path.contains(['%', '\\'])) && !is_hidden(uri)
 }
 
 /// Whether the name of the file, or of a folder that it lies in, carries a digest of the content:
@@ -134,8 +150,8 @@ fn is_hashed(uri: &Uri) -> bool {
 /// Whether a part of the path begins with a dot, however it is written: a file that no page refers to. Or it has a
 /// zero byte, as no file's name does; `ServeDir` would take that for a fault of its own when only headers are asked for.
 fn is_hidden(uri: &Uri) -> bool {
-    let parts = uri.path().split('/').map(str::to_ascii_lowercase);
-    parts.into_iter().any(|part| part.starts_with('.') || part.starts_with("%2e") || part.contains("%00"))
+    let path = uri.path().to_ascii_lowercase().replace("%2f", "/");
+    path.split('/').any(|part| part.starts_with('.') || part.starts_with("%2e") || part.contains("%00"))
 }
 
 #[cfg(test)]
@@ -160,6 +176,10 @@ mod tests {
             ("dist/lesson/index.html", PAGE),
             ("dist/404.html", r#"<meta name="base" content="/x/"><a href="/x/">nothing here</a>"#),
             ("dist/.stage/x.txt", "hidden"),
+            ("dist/lesson/.x.txt", "hidden"),
+            ("dist/embed/1/lesson/lab/index.html", PAGE),
+            ("dist/embed/1/frame-00aa11bb22cc33dd.js", "js"),
+            ("dist/embedded/index.html", PAGE),
             ("dist/app-0123456789abcdef.wasm", "plain wasm"),
             ("dist/app-0123456789abcdef.wasm.br", "brotli wasm"),
             ("dist/app-0123456789abcdef.wasm.gz", "gzip wasm"),
@@ -195,7 +215,7 @@ mod tests {
     fn ask(base: &str, path: &str, headers: &[(&str, &str)]) -> Answer {
         let folder = folder();
         let request = headers.iter().fold(Request::get(path), |request, (name, value)| request.header(*name, *value));
-        let router = router(&folder.path().join("dist"), TokioBackend, &base.parse().unwrap());
+        let router = router(&folder.path().join("dist"), TokioBackend, &base.parse().unwrap(), Router::new());
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
             let response = router.oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
@@ -257,7 +277,7 @@ mod tests {
         let folder = folder();
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
         runtime.block_on(async {
-            let router = router(&folder.path().join("dist"), TokioBackend, &"/".parse().unwrap());
+            let router = router(&folder.path().join("dist"), TokioBackend, &"/".parse().unwrap(), Router::new());
             let first = router.clone().oneshot(Request::get("/").body(Body::empty()).unwrap()).await.unwrap();
             assert!(first.headers().contains_key(header::LAST_MODIFIED));
             let etag = first.headers()[header::ETAG].clone();
@@ -272,7 +292,7 @@ mod tests {
         let path = "/app-0123456789abcdef.wasm";
         let file = folder.path().join("dist").join(&path[1..]);
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-        let router = router(&folder.path().join("dist"), TokioBackend, &"/".parse().unwrap());
+        let router = router(&folder.path().join("dist"), TokioBackend, &"/".parse().unwrap(), Router::new());
         let ask = |condition: (&str, &str)| {
             let request = Request::get(path).header(condition.0, condition.1).body(Body::empty()).unwrap();
             let response = runtime.block_on(router.clone().oneshot(request)).unwrap();
@@ -308,6 +328,41 @@ mod tests {
     }
 
     #[test]
+    fn other_sites_may_frame_what_lies_below_embed_and_nothing_else() {
+        let cases = [
+            ("embed/1/lesson/lab/", 200, "*"),
+            ("embed/1/lesson/lab/index.html?theme=dark", 200, "*"),
+            ("embed/1/lesson/lab", 307, "*"),
+            ("embed/1/lesson/gone/", 404, "*"),
+            ("", 200, "'self'"),
+            ("lesson/", 200, "'self'"),
+            ("lesson/?embed/", 200, "'self'"),
+            ("embedded/", 200, "'self'"),
+            ("lesson/embed/", 404, "'self'"),
+            ("embed/../lesson/", 404, "'self'"),
+            ("embed/%2e%2e/lesson/", 404, "'self'"),
+            ("embed/1%2f..%2f..%2flesson/", 404, "'self'"),
+            ("embed/1%5c..%5c..%5clesson/", 404, "'self'"),
+        ];
+        for base in ["/", "/a/b/", "/embed/"] {
+            for (path, status, framed_by) in cases {
+                let answer = ask(base, &format!("{base}{path}"), &[]);
+                let policy = answer.header("content-security-policy").split_once("; frame-ancestors ");
+                assert_eq!((answer.status, policy.unwrap().1), (status, framed_by), "{base}{path}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_frame_is_cached_redirected_and_missed_like_any_page() {
+        let ask = |path| ask("/a/", &format!("/a/embed/1/{path}"), &[]);
+        assert_eq!(ask("lesson/lab/").header("cache-control"), "no-cache");
+        assert!(ask("frame-00aa11bb22cc33dd.js").header("cache-control").ends_with("immutable"));
+        assert_eq!(ask("lesson/lab?theme=dark").header("location"), "/a/embed/1/lesson/lab/?theme=dark");
+        assert!(ask("lesson/gone/").body.contains("<a href=\"/a/\">nothing here</a>"));
+    }
+
+    #[test]
     fn what_is_not_there_is_told_with_a_page_whose_links_lead_into_the_site() {
         for (base, path) in [("/", "/nowhere"), ("/", "/lesson/nowhere/"), ("/a/b/", "/a/b/nowhere")] {
             let answer = ask(base, path, &[]);
@@ -338,6 +393,7 @@ mod tests {
             "/.stage/x.txt",
             "/%2estage/x.txt",
             "/%2Estage/x.txt",
+            "/lesson%2F.x.txt",
         ];
         for path in paths {
             let answer = ask("/", path, &[]);
