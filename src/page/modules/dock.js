@@ -30,6 +30,7 @@ const dock = (plate, pressed) => {
 
 /** Brings a plate into the sight of who pressed something in its text, which stays in sight, too. */
 export const show = (plate, pressed) => {
+  if (plate.classList.contains('is-filling')) return;
   const stage = plate.querySelector('.stage, .board-picture').getBoundingClientRect();
   const play = plate.querySelector('.play, .board-judge, .board-verdicts').getBoundingClientRect();
   // After a question come its lab and the answer, in that order.

@@ -20,5 +20,6 @@ document.addEventListener('click', event => {
   if (event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
   show(plate, link);
+  plate.dispatchEvent(new Event('fill', { bubbles: true }));
   seek(plate, momentOf(link.hash));
 });

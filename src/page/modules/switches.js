@@ -12,8 +12,18 @@ const showSwitch = (name, on) => {
     }
   }
 };
+// What has a lab fill the screen is fetched for a projector or a full screen only, and then hears of each event in its order.
+const address = document.querySelector('meta[name="projector-js"]')?.content;
+let projector;
+const project = event => {
+  if (address && (root.classList.contains('is-projector') || document.fullscreenElement)) projector ??= import(new URL(address, document.baseURI));
+  projector?.then(module => module.default(event)).catch(console.error);
+};
+for (const name of ['fill', 'unfill', 'landed', 'fullscreenchange']) document.addEventListener(name, project);
+project();
+
 const switches = {
-  projector: on => { root.classList.toggle('is-projector', on); store.set('projector', on ? 'on' : null); },
+  projector: on => { root.classList.toggle('is-projector', on); store.set('projector', on ? 'on' : null); project(); },
   keys: on => { root.toggleAttribute('data-keys-off', !on); store.set('keys', on ? null : 'off'); },
 };
 const turn = (name, on) => {
@@ -29,10 +39,11 @@ document.addEventListener('change', ({ target }) => {
 document.addEventListener('click', ({ target }) => {
   if (target.closest?.('button[data-projector]')) turn('projector', !root.classList.contains('is-projector'));
 });
-document.addEventListener('projector', () => turn('projector', !root.classList.contains('is-projector')));
+document.addEventListener('projector', ({ detail }) => turn('projector', detail ?? !root.classList.contains('is-projector')));
 document.addEventListener('keydown', event => {
   const { key, target } = event;
   if (key.toLowerCase() !== 'j' || event.ctrlKey || event.altKey || event.metaKey || event.defaultPrevented) return;
   if (root.hasAttribute('data-keys-off') || !target.closest?.('.plate') || target.matches('input, select, textarea')) return;
   turn('projector', !root.classList.contains('is-projector'));
+  target.dispatchEvent(new Event('fill', { bubbles: true }));
 });

@@ -47,7 +47,8 @@ pub(super) fn fit(figure: &HtmlElement, state: &LabState) {
         state.width.set(width_for());
     }
     let line = figure.query_selector("[data-timeline=line]").ok().flatten();
-    let px = line.map_or(0.0, |line| line.get_bounding_client_rect().width() as f32);
+    // In its own px: in a lab that fills the screen it is enlarged as a whole.
+    let px = line.map_or(0.0, |line| line.client_width() as f32);
     if px > 0.0 && (px - state.line_px.get_untracked()).abs() > 1.0 {
         state.line_px.set(px);
         Found::lose(state, "playhead");

@@ -1,11 +1,28 @@
-//! What a page fetches when it is on a projector.
+//! What has a lab fill the screen. A page fetches it in projector mode, or when a lab goes to full screen.
+
+use maud::{Markup, html};
 
 use super::bundle::Bundle;
+use super::chrome::Context;
 
 /// Its scripts and styles.
-pub(super) const BUNDLE: Bundle = Bundle { stem: "projector", scripts: &[], styles: &[] };
+pub(super) const BUNDLE: Bundle = Bundle {
+    stem: "projector",
+    scripts: &[
+        ("projector.js", include_str!("../../../page/projector/projector.js")),
+        ("filling.js", include_str!("../../../page/projector/filling.js")),
+        ("fit.js", include_str!("../../../page/projector/fit.js")),
+        ("tools.js", include_str!("../../../page/projector/tools.js")),
+    ],
+    styles: &[
+        ("projector/lesson.css", "projector"),
+        ("projector/filling.css", "projector"),
+        ("projector/stage.css", "projector"),
+        ("projector/drawings.css", "projector"),
+    ],
+};
 
-/// What a page with labs says of it in its head.
-pub(super) fn head(_: &super::chrome::Context) -> maud::Markup {
-    maud::html! {}
+/// Where a page with labs finds it.
+pub(super) fn head(context: &Context) -> Markup {
+    html! { meta name="projector-js" content=(BUNDLE.at(context, "projector.js")); }
 }

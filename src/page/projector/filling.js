@@ -1,0 +1,61 @@
+// @ts-check
+// The one lab that fills the screen. It stays where it is in the document, and the page behind it keeps its layout.
+import { keepFitted } from './fit.js';
+import { addTools } from './tools.js';
+
+const root = document.documentElement;
+
+/** @type {{ plate: HTMLElement, opener: Element | null, undo: (() => void)[] } | undefined} */
+let shown;
+
+/** The lab that fills the screen, if one does. */
+export const filling = () => shown?.plate;
+
+/**
+ * Has the lab's place keep its height, so that the text does not move.
+ * @param {HTMLElement} plate
+ */
+const keepRoom = plate => {
+  const place = /** @type {HTMLElement} */ (plate.parentElement);
+  place.style.minHeight = `${place.offsetHeight}px`;
+  return () => { place.style.minHeight = ''; };
+};
+
+/** @param {HTMLElement} plate */
+export const fill = plate => {
+  if (plate === shown?.plate) return;
+  unfill({ byReader: false });
+  const opener = document.activeElement;
+  /** @type {HTMLElement | null} */ (plate.querySelector('.undock'))?.click();
+  const undo = [keepRoom(plate), addTools(plate)];
+  root.classList.add('is-filled');
+  plate.classList.add('is-filling');
+  undo.push(keepFitted(plate));
+  shown = { plate, opener, undo };
+  // The keys go to the lab, also from a control of its own that is now folded away.
+  plate.tabIndex = -1;
+  const isAtHand = opener && plate.contains(opener) && opener.getClientRects().length > 0 && getComputedStyle(opener).visibility === 'visible';
+  if (!isAtHand) plate.focus({ preventScroll: true });
+};
+
+/**
+ * Goes back to the text. A reader who asks for that is back where they were. When the page is led elsewhere, the lab
+ * gives up the keys.
+ * @param {{ byReader: boolean }} how
+ */
+export const unfill = ({ byReader }) => {
+  if (!shown) return;
+  const { plate, opener, undo } = shown;
+  const focused = document.activeElement;
+  shown = undefined;
+  root.classList.remove('is-filled');
+  plate.classList.remove('is-filling');
+  for (const one of undo) one();
+  dispatchEvent(new Event('resize'));
+  if (byReader) {
+    /** @type {HTMLElement | null} */ (opener)?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) plate.focus({ preventScroll: true });
+  } else if (plate.contains(focused)) {
+    /** @type {HTMLElement} */ (focused).blur();
+  }
+};
