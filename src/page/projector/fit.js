@@ -12,13 +12,52 @@ const AT_A_DESK = 0.75;
 /** The size of labels in the page, in px. */
 const LEAST = 12;
 /** How large the stage's labels are at least, and how large they can be before they collide, in the stage's own units. */
-const UNITS = { least: 14, most: 16, onPhone: 12.5 };
+const UNITS = { least: 14, most: 16.5, onPhone: 12.5 };
+/** The sizes that cards, logs and tallies are tried in, in percent of a label. */
+const DRAWN = { most: 150, least: 50, step: 5 };
 
 /** What is drawn in HTML, and so can outgrow its room. */
-const DRAWN = '.drawing, .stakes, .cards, .disks, .traffic, .curves, .board-verdicts';
+const DRAWINGS = '.drawing, [data-part="strip"], .stakes-place, .curves';
+/** What ends in an ellipsis where it is too long. */
+const CLIPPED = '.card > *, .card li, .slip > :not(.vh), .copies li > *, .told li > *, .disks-key';
 
 /** @param {Element} box */
-const overflows = box => box.scrollHeight > box.clientHeight + 2 || box.scrollWidth > box.clientWidth + 2;
+const isTooWide = box => box.scrollWidth > box.clientWidth + 1;
+
+/**
+ * Whether something of the drawings is cut off, or lies outside their room.
+ * @param {HTMLElement} plate
+ */
+const spills = plate => {
+  const room = plate.querySelector('.stage')?.getBoundingClientRect();
+  const stage = plate.querySelector('.stage:not(.is-drawn) > .stage-stack');
+  /** @param {string} selector */
+  const all = selector => [...plate.querySelectorAll(selector)];
+  /** @param {Element} name */
+  const isWiderThanPiece = name => name.getBoundingClientRect().width > (name.previousElementSibling?.getBoundingClientRect().width ?? 0);
+  if (!room) return false;
+  return all('.drawing, .curves').some(box => isTooWide(box) || box.scrollHeight > box.clientHeight + 2)
+    || all('.stakes').some(isTooWide)
+    || all('.stakes, .cards').some(box => box.getBoundingClientRect().bottom > room.bottom + 1)
+    || all(CLIPPED).some(isTooWide)
+    || (!plate.classList.contains('is-tight') && all('.bars text').some(isWiderThanPiece))
+    // What is at stake below the stage leaves it most of the height.
+    || (stage !== null && stage.clientHeight < room.height * 0.66);
+};
+
+/**
+ * Makes the drawings as large as their room allows, but no larger than `most`. They are smaller than other labels only
+ * where they would be cut off. Returns their size.
+ * @param {HTMLElement} plate
+ * @param {number} most
+ */
+const fitDrawings = (plate, most) => {
+  for (let size = most; ; size -= DRAWN.step) {
+    plate.style.setProperty('--drawn', String(size / 100));
+    plate.classList.toggle('is-tight', size <= 100);
+    if (size <= DRAWN.least || !spills(plate)) return size;
+  }
+};
 
 /**
  * Sets the size of the stage's labels, so that they are as large on the screen as the others.
@@ -33,8 +72,21 @@ const fitStage = (plate, px) => {
   plate.style.setProperty('--stage-label', `${Math.ceil(units * 10) / 10}px`);
 };
 
-/** @param {HTMLElement} plate */
-const fit = plate => {
+/**
+ * A sentence that needs more than two lines is set as small as a label.
+ * @param {HTMLElement} plate
+ */
+const fitSentence = plate => {
+  const sentence = plate.querySelector('.now-line');
+  plate.classList.remove('has-long-sentence');
+  if (sentence) plate.classList.toggle('has-long-sentence', sentence.scrollHeight > (sentence.parentElement?.clientHeight ?? 0));
+};
+
+/**
+ * Sets the shape of the room that the lab has, and the size of a label, which it returns.
+ * @param {HTMLElement} plate
+ */
+const fitRoom = plate => {
   plate.classList.toggle('has-aside', plate.querySelector(':scope > .plate-aside') !== null);
   plate.classList.toggle('has-curves', plate.querySelector(':scope > .curves') !== null);
   const style = getComputedStyle(plate);
@@ -45,50 +97,45 @@ const fit = plate => {
   const px = Math.max(Math.min(plate.clientHeight * share / ROWS, width / COLUMNS[shape]), LEAST);
   plate.dataset.shape = shape;
   plate.style.setProperty('--px', String(px));
-  // With the controls unfolded or a question beside it, a drawing is rather smaller than cut off.
-  const boxes = [...plate.querySelectorAll('.drawing, .stage, .curves')];
-  for (let drawn = px; drawn >= LEAST * 0.75; drawn -= 0.5) {
-    plate.style.setProperty('--drawn', `${drawn}px`);
-    if (!boxes.some(box => box.matches('.stage') ? spills(box) : overflows(box))) break;
-  }
-  fitStage(plate, px);
+  return px;
 };
 
 /**
- * Whether what is at stake is higher than its room. Menus and the stage's cuts may reach beyond it.
- * @param {Element} stage
- */
-const spills = stage => {
-  const room = stage.getBoundingClientRect();
-  return [...stage.querySelectorAll('.stakes, .cards')].some(one => one.getBoundingClientRect().bottom > room.bottom + 1);
-};
-
-/**
- * Fits a lab now and whenever its room or its drawings change. Returns what ends that.
+ * Fits a lab now, and whenever its room or what it shows changes. Returns what ends that.
  * @param {HTMLElement} plate
  */
 export const keepFitted = plate => {
   let frame = 0;
+  let drawn = DRAWN.most;
+  let room = '';
   let line = 0;
   const refit = () => {
-    fit(plate);
-    for (const one of plate.querySelectorAll(`.stage-stack, ${DRAWN}`)) sizes.observe(one);
-    // The lab measures its timeline when the window changes.
-    const now = plate.querySelector('.line')?.clientWidth ?? 0;
-    if (now !== line) { line = now; dispatchEvent(new Event('resize')); }
+    frame = 0;
+    const px = fitRoom(plate);
+    // While the room stays the same, drawings only shrink: their size would flicker otherwise.
+    const now = [px, plate.dataset.shape, plate.clientHeight, plate.matches('.has-controls'), plate.querySelector('.stage')?.className].join();
+    drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' || plate.querySelector('.is-drawn') ? DRAWN.most : 100);
+    room = now;
+    fitStage(plate, px);
+    fitSentence(plate);
+    // The lab measures its timeline when it hears that the window has changed.
+    const width = plate.querySelector('.line')?.clientWidth ?? 0;
+    if (width !== line) dispatchEvent(new Event('resize'));
+    line = width;
   };
-  const soon = () => { cancelAnimationFrame(frame); frame = requestAnimationFrame(refit); };
+  const soon = () => { frame ||= requestAnimationFrame(refit); };
   const sizes = new ResizeObserver(soon);
+  for (const one of [plate, ...plate.querySelectorAll('.stage-stack, .drawing')]) sizes.observe(one);
   const parts = new MutationObserver(soon);
-  sizes.observe(plate);
-  for (const one of [plate, ...plate.querySelectorAll('.stage > [data-part]')]) parts.observe(one, { childList: true });
+  parts.observe(plate, { childList: true, attributeFilter: ['data-mounted'] });
   parts.observe(document.documentElement, { attributeFilter: ['class'] });
+  for (const one of plate.querySelectorAll(`${DRAWINGS}, .now-line`)) parts.observe(one, { subtree: true, childList: true, characterData: true });
   refit();
   return () => {
     cancelAnimationFrame(frame);
     sizes.disconnect();
     parts.disconnect();
-    plate.classList.remove('has-aside', 'has-curves');
+    plate.classList.remove('has-aside', 'has-curves', 'has-long-sentence', 'is-tight');
     delete plate.dataset.shape;
     for (const name of ['--px', '--drawn', '--stage-label']) plate.style.removeProperty(name);
   };
