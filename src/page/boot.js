@@ -177,6 +177,7 @@ const mountHistory = async plate => {
   }
 };
 const mountAny = plate => (plate.hasAttribute('data-board') ? mountHistory : mount)(plate);
+addEventListener('mount', ({ target }) => mountAny(target));   // a plate that a script has added
 
 // Loading the page again keeps the runs, for as long as its tab is open.
 const kept = plate => `cutset.run ${location.pathname}#${plate.id}`;
@@ -188,7 +189,7 @@ const recall = plate => {
   } catch { /* storage is off */ }
 };
 addEventListener('pagehide', () => {
-  for (const plate of document.querySelectorAll('[data-complete]')) {
+  for (const plate of document.querySelectorAll('body:not(.frame) [data-complete]')) {
     const run = /[&;]run=([^&]+)/.exec(glued.run_link(plate))?.[1];
     try { if (run) sessionStorage.setItem(kept(plate), run); } catch { /* storage is off or full */ }
   }

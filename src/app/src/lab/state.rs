@@ -105,6 +105,10 @@ pub(crate) struct LabState {
     pub(crate) memory: Memory,
 }
 
+/// The caption that stands in the place of the lab's own.
+#[derive(Default)]
+struct Caption(RefCell<Option<String>>);
+
 /// What was measured over the whole run so far.
 struct Charts {
     /// How many whole windows of counting had been simulated.
@@ -173,6 +177,17 @@ impl LabState {
     #[must_use]
     pub(crate) fn lab(&self) -> &Lab {
         &self.lab
+    }
+
+    /// What the reader should see in it: the lab's own caption, unless it was given another.
+    #[must_use]
+    pub(crate) fn caption(&self) -> String {
+        self.memory.of::<Caption>().0.borrow().clone().unwrap_or_else(|| self.lab.caption.clone())
+    }
+
+    /// Gives it another caption, because its run has become another.
+    pub(crate) fn recaption(&self, caption: String) {
+        self.memory.of::<Caption>().0.replace(Some(caption));
     }
 
     /// Whether the reader can act on it.
