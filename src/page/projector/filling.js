@@ -5,8 +5,10 @@ import { addTools } from './tools.js';
 
 const root = document.documentElement;
 
-/** @type {{ plate: HTMLElement, opener: Element | null, undo: (() => void)[] } | undefined} */
+/** @type {{ plate: HTMLElement, opener: HTMLElement | null, undo: (() => void)[] } | undefined} */
 let shown;
+
+const active = () => /** @type {HTMLElement | null} */ (document.activeElement);
 
 /** The lab that fills the screen, if one does. */
 export const filling = () => shown?.plate;
@@ -25,8 +27,8 @@ const keepRoom = plate => {
 export const fill = plate => {
   if (plate === shown?.plate) return;
   unfill({ byReader: false });
-  const opener = document.activeElement;
-  /** @type {HTMLElement | null} */ (plate.querySelector('.undock'))?.click();
+  const opener = active();
+  plate.querySelector('.undock')?.dispatchEvent(new Event('click'));
   const undo = [keepRoom(plate), addTools(plate)];
   root.classList.add('is-filled');
   plate.classList.add('is-filling');
@@ -46,16 +48,16 @@ export const fill = plate => {
 export const unfill = ({ byReader }) => {
   if (!shown) return;
   const { plate, opener, undo } = shown;
-  const focused = document.activeElement;
+  const focused = active();
   shown = undefined;
   root.classList.remove('is-filled');
   plate.classList.remove('is-filling');
   for (const one of undo) one();
   dispatchEvent(new Event('resize'));
   if (byReader) {
-    /** @type {HTMLElement | null} */ (opener)?.focus({ preventScroll: true });
+    opener?.focus({ preventScroll: true });
     if (document.activeElement === document.body) plate.focus({ preventScroll: true });
   } else if (plate.contains(focused)) {
-    /** @type {HTMLElement} */ (focused).blur();
+    focused?.blur();
   }
 };

@@ -4,7 +4,7 @@
 /** How many labels high the screen is: 20 px at 1280 × 720, and 30 px at 1920 × 1080. */
 const ROWS = 36;
 /** How many labels wide a lab has to be, with what is at stake beside its drawing, and with that below it. */
-const COLUMNS = { wide: 60, tall: 45 };
+const COLUMNS = { wide: 60, tall: 39.5 };
 /** From this ratio of width to height on, what is at stake stands beside the drawing. */
 const WIDE = 1.5;
 /** How much smaller labels are for a reader at a desk. */
