@@ -140,15 +140,19 @@ const excuse = (plate, error) => {
 
 const mount = async plate => {
   try {
-    const { code } = plate.dataset;
+    const { code, opener } = plate.dataset;
+    // The playground decides which lab it holds, and mounts that itself.
+    if (opener) await (await import(new URL(opener, document.baseURI))).open(part, complete);
     const glue = await part(code);
     glue.part_came(code);
     await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
-    recall(plate);
-    glue.mount_lab(plate);
+    if (!opener) {
+      recall(plate);
+      glue.mount_lab(plate);
+    }
     if (plays) playOf(plate).click();
-    // The home page's lab played by itself already, and has stopped.
+    // A lab that played by itself already has stopped.
     if (plays && !playOf(plate).matches('.is-on')) playOf(plate).click();
     complete();
   } catch (error) {

@@ -14,8 +14,8 @@ mod lab;
 #[cfg(feature = "csr")]
 mod live;
 mod panels;
+mod playground;
 mod stage;
-#[cfg(feature = "ssr")]
 mod still;
 
 #[cfg(feature = "ssr")]
@@ -23,6 +23,7 @@ pub use {
     ink::icon::sprite,
     panels::drawings::has_drawings,
     panels::history::{history_challenge, history_plate},
+    playground::poster::{Start, playground_caption, playground_poster},
     still::poster::{figure, poster},
     still::skeleton::{Inserts, templates},
 };
@@ -36,4 +37,5 @@ pub use {
     live::mount::{mount_lab, unmount_lab},
     live::opening::open_lab,
     panels::history::mount_history,
+    playground::part::playground,
 };

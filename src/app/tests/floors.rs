@@ -1,4 +1,5 @@
-//! The floors of the app: `ink <- lab <- stage <- panels <- live`, `still` above `panels`, and no arrow the other way.
+//! The floors of the app: `ink <- lab <- stage <- panels <- live`, `still` above `panels`, `playground` above all,
+//! and no arrow the other way.
 //!
 //! Read from the sources, without what stands in comments, in texts and in tests.
 
@@ -9,13 +10,14 @@ use std::path::Path;
 use source::{bare, sources, uses, without_tests};
 
 /// The floors from the ground up, each with those that it may use besides itself.
-const FLOORS: [(&str, &[&str]); 6] = [
+const FLOORS: [(&str, &[&str]); 7] = [
     ("ink", &[]),
     ("lab", &["ink"]),
     ("stage", &["ink", "lab"]),
     ("panels", &["ink", "lab", "stage"]),
     ("live", &["ink", "lab", "stage", "panels"]),
     ("still", &["ink", "lab", "stage", "panels"]),
+    ("playground", &["ink", "lab", "stage", "panels", "live", "still"]),
 ];
 
 /// What a lab must never name: it is the same without a page. Of the ground floor it takes what tells of changes, and

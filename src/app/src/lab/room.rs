@@ -17,13 +17,17 @@ pub(crate) enum Frame {
     Hero,
     /// The home page on a phone.
     HeroNarrow,
+    /// The playground, where distance is delay.
+    Map,
+    /// The playground on a phone.
+    MapNarrow,
 }
 
 impl Frame {
     /// Whether there is only room for the last cells of a log, and none for remarks.
     #[must_use]
     pub(crate) const fn is_narrow(self) -> bool {
-        matches!(self, Self::Narrow | Self::LowNarrow | Self::HeroNarrow)
+        matches!(self, Self::Narrow | Self::LowNarrow | Self::HeroNarrow | Self::MapNarrow)
     }
 }
 

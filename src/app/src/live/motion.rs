@@ -76,6 +76,14 @@ pub(crate) fn keep(figure: &HtmlElement, state: &Rc<LabState>, wake: fn()) -> Ve
     vec![drawn, named]
 }
 
+/// Draws the stage with everything where it stands now, after a process was moved.
+pub(crate) fn rearrange(state: &LabState) {
+    let picture = Picture::of(state, state.frame.get_untracked(), None);
+    if let Some(stage) = stage_of(state).borrow_mut().as_mut() {
+        stage.draw(picture);
+    }
+}
+
 /// The stage of a lab, once it is drawn.
 fn stage_of(state: &LabState) -> Rc<RefCell<Option<Stage>>> {
     state.memory.of()

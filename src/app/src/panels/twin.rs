@@ -2,6 +2,7 @@
 
 use core::cell::RefCell;
 
+use lesson::Lab;
 use maud::{Markup, html};
 use protocols::view::{EventKind, EventView, Stance};
 use protocols::{Run, View};
@@ -17,9 +18,6 @@ use crate::lab::state::{LabState, Picked};
 use crate::stage::handle::LabHandle;
 use crate::stage::words;
 use crate::stage::work;
-
-#[cfg(feature = "ssr")]
-use lesson::Lab;
 
 /// How many lines the log shows at first, and how many more each time it is asked for earlier ones.
 const LINES: usize = 50;
@@ -270,7 +268,6 @@ fn write(handle: &LabHandle, printed: bool) {
 }
 
 /// Every act as a form: no pointer and no drawing is needed for any of them. Without a running lab none can be sent.
-#[cfg(feature = "ssr")]
 #[must_use]
 pub(crate) fn forms(lab: &Lab) -> Markup {
     let until = lab.scenario.until.0 / 1_000;
@@ -288,12 +285,10 @@ pub(crate) fn forms(lab: &Lab) -> Markup {
     }
 }
 
-#[cfg(feature = "ssr")]
 fn send(label: &str) -> Markup {
     html! { button.btn type="submit" data-do="send" disabled { (label) } }
 }
 
-#[cfg(feature = "ssr")]
 fn cut_form(lab: &Lab) -> Markup {
     html! {
         form data-send="cut-off" {
@@ -309,7 +304,6 @@ fn cut_form(lab: &Lab) -> Markup {
     }
 }
 
-#[cfg(feature = "ssr")]
 fn node_form(lab: &Lab) -> Markup {
     const ACTS: [(&str, &str); 5] =
         [("crash", "Crash"), ("restart", "Restart"), ("pause", "Pause"), ("resume", "Resume"), ("isolate", "Isolate")];
@@ -324,7 +318,6 @@ fn node_form(lab: &Lab) -> Markup {
     }
 }
 
-#[cfg(feature = "ssr")]
 fn client_form(lab: &Lab) -> Markup {
     let first = lab.scenario.nodes.len();
     html! {

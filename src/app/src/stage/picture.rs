@@ -19,7 +19,7 @@ use crate::lab::state::{LabState, Picked};
 use crate::stage::looks::{letters, looks, spot};
 use crate::stage::message;
 use crate::stage::node;
-use crate::stage::scene::{CutMark, LinkMark, P, Scene, Side, p, stroke};
+use crate::stage::scene::{CutMark, LinkMark, MAP, P, Scene, Side, p, stroke};
 use crate::stage::stream;
 use crate::stage::words;
 
@@ -273,6 +273,7 @@ pub(crate) fn frames(state: &LabState) -> Vec<(Frame, &'static str)> {
 pub(crate) fn wide_of(lab: &Lab) -> Frame {
     match lab.size {
         Size::Hero => Frame::Hero,
+        _ if MAP.get().is_some() => Frame::Map,
         _ if is_low(lab) => Frame::Low,
         _ => Frame::Wide,
     }
@@ -283,6 +284,7 @@ pub(crate) fn wide_of(lab: &Lab) -> Frame {
 pub(crate) fn narrow_of(lab: &Lab) -> Frame {
     match lab.size {
         Size::Hero => Frame::HeroNarrow,
+        _ if MAP.get().is_some() => Frame::MapNarrow,
         _ if is_low(lab) => Frame::LowNarrow,
         _ => Frame::Narrow,
     }

@@ -1,6 +1,7 @@
 //! Where everything stands on the stage: pure geometry made from a [`View`]. It knows no element,
 //! no colour and no protocol.
 
+use core::cell::Cell;
 use core::f32::consts::PI;
 
 use protocols::View;
@@ -57,6 +58,14 @@ const CLIENT: f32 = 20.0;
 /// How many servers are drawn with all that they hold. More are a crowd: small rings, and the rest in the panels.
 pub(crate) const FEW: usize = 9;
 
+/// Moves the processes of a scene, and the words beside its servers, to where a reader has put them.
+pub(crate) type Arrange = fn(Frame, &mut [P], &mut [Beside]);
+
+thread_local! {
+    /// Set on the playground, whose lab is drawn as a map.
+    pub(crate) static MAP: Cell<Option<Arrange>> = const { Cell::new(None) };
+}
+
 impl Frame {
     /// Width and height of the drawing.
     #[must_use]
@@ -68,6 +77,8 @@ impl Frame {
             Self::Narrow => (354.0, 330.0),
             Self::Hero => (800.0, 566.0),
             Self::HeroNarrow => (354.0, 540.0),
+            Self::Map => (920.0, 440.0),
+            Self::MapNarrow => (354.0, 440.0),
         }
     }
 
@@ -80,6 +91,8 @@ impl Frame {
             Self::Narrow => (p(177.0, 167.0), 116.0, 115.0),
             Self::Hero => (p(306.0, 366.0), 254.0, 128.0),
             Self::HeroNarrow => (p(170.0, 330.0), 112.0, 152.0),
+            Self::Map => (p(460.0, 226.0), 220.0, 128.0),
+            Self::MapNarrow => (p(177.0, 220.0), 116.0, 140.0),
         }
     }
 
@@ -88,9 +101,9 @@ impl Frame {
     pub(crate) const fn cells(self) -> usize {
         match self {
             Self::Hero => 7,
-            Self::Wide | Self::Low => 5,
+            Self::Wide | Self::Low | Self::Map => 5,
             Self::LowNarrow | Self::HeroNarrow => 3,
-            Self::Narrow => 0,
+            Self::Narrow | Self::MapNarrow => 0,
         }
     }
 
@@ -103,7 +116,7 @@ impl Frame {
     /// Whether there is room for rings alone.
     #[must_use]
     pub(crate) const fn is_bare(self) -> bool {
-        matches!(self, Self::Narrow)
+        matches!(self, Self::Narrow | Self::MapNarrow)
     }
 
     /// Where the word stands on the home page: left end of its baseline, and its size.
@@ -217,8 +230,12 @@ impl Scene {
     pub(crate) fn of(view: &View, frame: Frame) -> Self {
         let servers = view.nodes.len();
         let room = Room::beside(view, frame);
-        let (mut at, beside, ring) = if servers > FEW { crowd(servers, frame, room) } else { few(view, frame, room) };
+        let (mut at, mut beside, ring) =
+            if servers > FEW { crowd(servers, frame, room) } else { few(view, frame, room) };
         at.extend(clients(view, &at, frame, room));
+        if let Some(arrange) = MAP.get() {
+            arrange(frame, &mut at, &mut beside);
+        }
         let parts = pieces(view);
         let cuts = cut_lines(view, &at, &parts, frame, ring);
         let mut scene =
@@ -414,7 +431,7 @@ fn is_chain(view: &View) -> bool {
 fn ring(count: usize, frame: Frame, logs: bool, alone: bool) -> (Vec<P>, Vec<Beside>, f32) {
     let (mut centre, rx, mut ry) = frame.ring();
     let step = 2.0 * PI / count.max(1) as f32;
-    let turned = if frame == Frame::Narrow && count > 2 && alone { PI / 2.0 } else { 0.0 };
+    let turned = if frame.is_bare() && count > 2 && alone { PI / 2.0 } else { 0.0 };
     let first = turned + if count == 2 { PI } else { PI - step / 2.0 };
     if logs && (3..=5).contains(&count) && frame == Frame::Wide {
         let ((top, low), (sin, _)) = (frame.room_for_logs(), sin_cos(step / 2.0));
@@ -564,7 +581,7 @@ fn clients(view: &View, servers: &[P], frame: Frame, room: Room) -> Vec<P> {
         return (0..view.clients.len()).map(place).collect();
     }
     let few = room.gap > 40.0;
-    if few && frame == Frame::Narrow && !is_chain(view) && view.nodes.iter().all(|node| !node.background) {
+    if few && frame.is_bare() && !is_chain(view) && view.nodes.iter().all(|node| !node.background) {
         return in_corners(view, servers, frame);
     }
     let on_right: Vec<bool> = view

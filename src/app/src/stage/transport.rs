@@ -28,7 +28,6 @@ pub(crate) fn slowness(state: &LabState) -> f64 {
 }
 
 /// The speeds as a list: how much slower than life, or faster.
-#[cfg(feature = "ssr")]
 pub(crate) fn speeds(state: &LabState) -> Markup {
     let slowed = state.slowed.get();
     html! {

@@ -13,7 +13,7 @@ use crate::stage::work;
 use crate::still::skeleton::{Inserts, class_of, plate};
 
 /// What a drawing tells of its run. There is nobody to hear it.
-static REST: Rest = Rest::telling(|_, _, _| {});
+pub(crate) static REST: Rest = Rest::telling(|_, _, _| {});
 
 /// The whole figure of a lab at its poster's moment, with the lab itself in `data-lab` for the script that
 /// mounts it, but for its caption, which stands in the figure; `data-code` names the part of the page's code that runs

@@ -2,8 +2,7 @@
 //! timeline, a few controls, and one way to everything deeper. Drawn natively, once; the live lab changes the parts in
 //! it ([`crate::stage::parts`]) and the standing of its buttons ([`crate::live::buttons`]).
 
-use lesson::lab::Drawing;
-use lesson::{Control, Lab, Size};
+use lesson::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
 
 use crate::ink::icon::mark;
@@ -12,6 +11,7 @@ use crate::panels::{curves, drawings, share, twin};
 use crate::stage::parts::{heard, leads};
 use crate::stage::{picture, stakes, timeline, transport, words, work};
 use crate::still::closer;
+use crate::still::rows::{controls, deeper, play, rows, stage, unseen};
 
 /// The figure's class.
 #[must_use]
@@ -26,24 +26,29 @@ pub(crate) fn plate(state: &LabState, inserts: Inserts<'_>) -> Markup {
     if lab.size == Size::Hero {
         return hero(state, inserts);
     }
-    let now = html! { p.now-line data-part="now" { (transport::now(state)) } div.why-place data-part="why-short" {} };
     html! {
         (head(lab))
         @if let Some(challenge) = &lab.challenge { p.trial data-part="trial" { (words::caption(&challenge.goal)) } }
-        @if state.telling.stake.picture == Some(Drawing::Load) {
-            // A chart stands on the timeline, so the sentence is its headline.
-            div.now.is-headline { (now) }
-            (stage(state))
-        } @else {
-            (stage(state))
-            div.now { (now) }
-            @if state.with_run(|run| run.measures().is_some()) { div.curves data-part="curves" { (curves::curves(state)) } }
-        }
-        (play(state))
-        div.row role="group" aria-label="Controls" { @if inserts.row.is_empty() { (controls(lab)) } @else { (PreEscaped(inserts.row)) } }
-        (foot(state))
-        (deeper(state, inserts.leaves_out))
-        (unseen(state))
+        (rows(state, drawn, inserts.row, inserts.leaves_out))
+    }
+}
+
+/// Draws a part of a lab, by its name.
+pub(crate) fn drawn(state: &LabState, part: &str) -> Markup {
+    match part {
+        "now" => transport::now(state),
+        "curves" => curves::curves(state),
+        "drawing" => drawings::picture(state),
+        "stage" => picture::stage(state),
+        "work" => work::work(state),
+        "strip" => drawings::strip(state),
+        "stakes" => stakes::stakes(state),
+        "line" => timeline::line::line(state),
+        "acts" => timeline::line::acts(state),
+        "playhead" => timeline::line::playhead(state),
+        "words" => twin::in_words(state),
+        "heard" => heard(state),
+        _ => html! {},
     }
 }
 
@@ -61,149 +66,10 @@ fn head(lab: &Lab) -> Markup {
     }
 }
 
-/// The picture, with what is at stake.
-fn stage(state: &LabState) -> Markup {
-    let works = !state.work().is_empty();
-    let stake = &state.telling.stake;
-    html! {
-        div.stage.is-drawn[stake.picture.is_some()] {
-            @if stake.picture.is_some() { div.drawing data-part="drawing" { (drawings::picture(state)) } }
-            div.stage-stack {
-                div data-part="stage" { (picture::stage(state)) }
-                @if works { div.work-over data-part="work" { (work::work(state)) } }
-            }
-            @if state.lab().size != Size::Hero { (key(state)) }
-            div.chosen-place data-part="chosen" {}
-            @if stake.has_strip() { div data-part="strip" { (drawings::strip(state)) } }
-            div.stakes-place data-part="stakes" { (stakes::stakes(state)) }
-            div.sides-place data-part="sides" {}
-            div.menu-place data-part="menu" {}
-        }
-    }
-}
-
-/// One line that says what the marks mean which do not speak for themselves.
-fn key(state: &LabState) -> Markup {
-    let shot = state.shot.get();
-    let nodes = &shot.view.nodes;
-    let of_machines = state.telling.stake.people.named.is_empty();
-    let timer = nodes.iter().find_map(|node| node.timer).filter(|_| of_machines);
-    let beat = nodes.iter().find_map(|node| node.beat).filter(|_| of_machines);
-    html! {
-        p.stage-key {
-            @if !state.work().is_empty() {
-                span { "Arcs: requests at work" } span { "Dots: the queue" }
-            } @else {
-                @if let Some(timer) = timer { span { "Arc: " (timer.name) " timer" } }
-                @if let Some(beat) = beat { span.is-minor { "Ticks: " (beat.name) " timer" } }
-                @if state.telling.stake.is_of_machines() && nodes.iter().any(|node| node.keeps_log) { span.only-wide { "Cells: entries by term, solid once known committed" } }
-            }
-            @if !of_machines && state.telling.stake.holdings.is_none() { span { "People are solid when served, crossed out when refused, dashed if unanswered" } }
-            @if state.cuts() { span.needs-script { span.only-wide { "Drag across links to cut" } span.only-narrow { "Swipe sideways across links to cut" } } }
-        }
-    }
-}
-
-fn play(state: &LabState) -> Markup {
-    html! {
-        div.play {
-            button.btn.is-play type="button" data-do="play" aria-label="Play" data-name-on="Pause" data-name-off="Play" disabled {
-                span.if-off { (mark("play")) } span.if-on { (mark("pause")) }
-            }
-            div.line data-timeline="line" data-clock data-us=(state.shot.get().view.at.0) {
-                div data-part="line" { (timeline::line::line(state)) }
-                div.line-over data-part="acts" { (timeline::line::acts(state)) }
-                div.line-over data-part="playhead" { (timeline::line::playhead(state)) }
-            }
-        }
-    }
-}
-
-/// What the lab's own controls ask for, where the lesson has not written any.
-fn controls(lab: &Lab) -> Markup {
-    let has = |control| lab.controls.contains(&control);
-    let button = |name: &str, icon: &str, label: &str| {
-        html! { button.btn type="button" data-do=(name) disabled { (mark(icon)) (label) } }
-    };
-    let machines = |does: &str, label: &str, prompt: &str| {
-        html! {
-            select.pick data-on=(does) data-when="change" aria-label=(label) disabled {
-                option value="" { (prompt) }
-                @for (id, name) in lab.scenario.nodes.iter().enumerate() { option value=(id) { (name) } }
-            }
-        }
-    };
-    let in_menu = [Control::Pause, Control::Isolate, Control::Clock, Control::Disk, Control::Luck, Control::Network];
-    html! {
-        @if has(Control::Cut) { span.group { (button("cut", "cut", "Cut")) (button("heal", "heal", "Heal")) } }
-        @if in_menu.into_iter().any(has) {
-            (machines("menu-machine", "Choose a machine to act on", "Act on…"))
-        } @else if has(Control::Crash) {
-            (machines("power", "Crash or restart a machine", "Crash, restart…"))
-        }
-        @if has(Control::Write) || has(Control::Read) {
-            span.group {
-                @if has(Control::Write) { (button("write", "write", if lab.scenario.protocol.stores() { "Write" } else { "Change the load" })) }
-                @if has(Control::Read) { (button("read", "read", "Read")) }
-            }
-        }
-        @if lab.controls.iter().all(|control| matches!(control, Control::Rules | Control::Compare)) {
-            (button("dials", "all", "Change the settings"))
-        }
-    }
-}
-
-/// The way to everything deeper, and the speed.
-fn foot(state: &LabState) -> Markup {
-    html! {
-        div.plate-foot {
-            button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (mark("all")) "Details and settings" }
-            @if state.telling.stake.picture.is_some() {
-                button.btn.is-quiet type="button" data-network aria-pressed="false" title="Show the machines, their links and the messages" { "Network" }
-            }
-            (transport::speeds(state))
-        }
-    }
-}
-
-/// What unfolds over the text. Most of it comes with the live lab ([`closer`]); what is said in words is here for those
-/// who have no live lab, and for paper.
-fn deeper(state: &LabState, leaves_out: &str) -> Markup {
-    let lab = state.lab();
-    html! {
-        div.closer {
-            div.sheet.words-sheet data-sheet="words" tabindex="-1" role="group" aria-label="In words" {
-                p.caption data-caption=(lab.caption) { (words::caption(&lab.caption)) }
-                @if !leaves_out.is_empty() { p.leaves-out { b { "Left out of this model." } " " (PreEscaped(leaves_out)) } }
-                details.alt {
-                    summary { "This lab in words" }
-                    div.alt-text {
-                        h3 { "This moment" }
-                        ul.alt-lines data-part="words" { (twin::in_words(state)) }
-                    }
-                    (twin::forms(lab))
-                    div.alt-run.needs-script {
-                        h3 { "The run so far" }
-                        ol.alt-log data-part="log" {}
-                    }
-                }
-            }
-        }
-    }
-}
-
-/// What is heard of the lab, and not seen.
-fn unseen(state: &LabState) -> Markup {
-    html! {
-        div.vh data-part="heard" role="log" aria-live="polite" aria-label="Events" { (heard(state)) }
-        div.vh data-part="alarm" role="alert" {}
-    }
-}
-
 fn hero(state: &LabState, inserts: Inserts<'_>) -> Markup {
     let lab = state.lab();
     html! {
-        div.hero-stage { (stage(state)) }
+        div.hero-stage { (stage(state, drawn)) }
         div.hero-text {
             p.promise id={ (lab.id) "-title" } { "Learn how distributed systems work by cutting them in two and watching what they do." }
             p.hero-now data-part="leads" { (leads(state)) }
@@ -211,7 +77,7 @@ fn hero(state: &LabState, inserts: Inserts<'_>) -> Markup {
             div.hero-go { (PreEscaped(inserts.links)) }
         }
         div.hero-time {
-            (play(state))
+            (play(state, drawn))
             div.row role="group" aria-label="Controls" {
                 (controls(lab))
                 button.btn.is-quiet type="button" data-do="reset" disabled { (mark("reset")) "Start again" }
@@ -219,8 +85,8 @@ fn hero(state: &LabState, inserts: Inserts<'_>) -> Markup {
             }
             div.now { p.now-line data-part="now" { (transport::now(state)) } }
         }
-        (deeper(state, inserts.leaves_out))
-        (unseen(state))
+        (deeper(state, drawn, inserts.leaves_out))
+        (unseen(state, drawn))
     }
 }
 

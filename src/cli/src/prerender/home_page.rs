@@ -5,7 +5,7 @@ use lesson::course::{Block, Entry, Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, About, Context, count, lower_figures, roman};
-use super::{Problem, glyph, plate, whole_page, workshops_page};
+use super::{Problem, glyph, plate, playground_page, whole_page, workshops_page};
 
 /// The whole document.
 pub(super) fn render(context: &Context) -> Result<String, Problem> {
@@ -26,6 +26,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
             span.bar-where { "Distributed systems, in your browser" }
             nav.site aria-label="Site" {
                 a href=(context.links.to("contents/")) { "Contents" }
+                a href=(context.links.to(playground_page::PATH)) { "Playground" }
                 a href="#workshops" { "For workshops" }
             }
             div.bar-tools { (chrome::tools(context.shell)) }
@@ -102,7 +103,8 @@ fn contents(context: &Context) -> Markup {
                     } @else {
                         "Read in order or not. Each lesson names the ones it builds on."
                     }
-                    " There is also " a href=(context.links.to(whole_page::PATH)) { "the whole course on one page" } ", to print or to keep."
+                    " There is also " a href=(context.links.to(whole_page::PATH)) { "the whole course on one page" } ", to print or to keep, and "
+                    a href=(context.links.to(playground_page::PATH)) { "a playground" } " for clusters of your own."
                 }
             }
             @for (i, part) in course.parts.iter().enumerate() { (row(context, i + 1, part, &|_| html! {})) }

@@ -3,15 +3,17 @@
 use lesson::Course;
 
 use super::address::SiteUrl;
-use super::workshops_page;
+use super::{playground_page, workshops_page};
 
-/// `sitemap.xml`: the home page, every written lesson, the contents, the glossary and the page for hosts.
+/// `sitemap.xml`: the home page, every written lesson, the contents, the glossary, the playground and the page for hosts.
 pub(super) fn sitemap(course: &Course, url: &SiteUrl) -> String {
     let mut out = String::from(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n",
     );
     let lessons = course.lessons().map(lesson::course::Lesson::path);
-    let paths = std::iter::once(String::new()).chain(lessons).chain(["contents/", "glossary/"].map(str::to_owned));
+    let paths = std::iter::once(String::new())
+        .chain(lessons)
+        .chain(["contents/", "glossary/", playground_page::PATH].map(str::to_owned));
     let paths = paths.chain(course.workshops.iter().map(|_| workshops_page::PATH.to_owned()));
     for path in paths {
         out.push_str(&format!("<url><loc>{}</loc></url>\n", url.of(&path).replace('&', "&amp;")));

@@ -125,7 +125,7 @@ fn ms(span: Span) -> String {
 }
 
 /// How a dial stands, in words.
-fn told(dial: &Dial) -> String {
+pub(crate) fn told(dial: &Dial) -> String {
     match dial {
         Dial::Switch(on) => if *on { "on" } else { "off" }.to_owned(),
         Dial::Span { value, .. } => value.map_or_else(|| "never".to_owned(), |span| span.to_string()),

@@ -52,8 +52,18 @@ pub(super) fn write(out: &Path, parted: &Parted) -> Result<BTreeMap<String, Vec<
 /// What every live lab fetches soon lies in one place, and so does what the drawings share with later parts: most pages
 /// have both. Any other small module is copied into the file of each of its users, so that a lab waits for nothing that
 /// only others need.
+///
+/// The playground moves nothing: it finds what it shares with *More* where that has it, and has its own copy of all else.
 fn file_of(part: &str, users: &[&str], size: usize) -> String {
     let soon = users.contains(&"more");
+    if users.contains(&"playground") {
+        let others: Vec<&str> = users.iter().copied().filter(|user| *user != "playground").collect();
+        return match part {
+            "playground" if soon => file_of("more", &others, size),
+            "playground" => part.to_owned(),
+            _ => file_of(part, &others, size),
+        };
+    }
     // Details and drawings come after what is fetched soon.
     let users: Vec<&str> =
         users.iter().copied().filter(|part| !soon || !matches!(*part, "details" | "drawings")).collect();
@@ -93,6 +103,12 @@ mod tests {
         assert_eq!(files(&["details", "more"], 100), ["more", "more"]);
         assert_eq!(files(&["load_rest", "more"], 100), ["later", "later"]);
         assert_eq!(files(&["details", "drawings"], 100), ["later", "later"]);
+    }
+
+    #[test]
+    fn the_playground_changes_nothing_for_other_pages() {
+        assert_eq!(files(&["details", "more", "playground"], 2 * SHARED_MAX), ["more", "more", "more"]);
+        assert_eq!(files(&["details", "playground"], 100), ["details", "playground"]);
     }
 
     #[test]

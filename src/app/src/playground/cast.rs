@@ -1,0 +1,198 @@
+//! More or fewer nodes and clients: a scenario's cast changes, and all that names a process follows it.
+//!
+//! Nodes come and go at the end of the first group of nodes that are named alike (`A`, `B`, `C` before a monitor `M`), and a
+//! new one is wherever the last of that group is: in its tier, its region, among the voters.
+
+use protocols::op::Admin;
+use protocols::scenario::{CLIENTS_MAX, ClientConfig, NODES_MAX};
+use protocols::settings::{Place, Table};
+use protocols::{Op, Scenario};
+use sim::{Action, Pick, ProcessId, Span, Target};
+
+/// A scenario with another cast.
+pub(super) struct Recast {
+    pub(super) scenario: Scenario,
+    /// For each of its processes, which one it was.
+    pub(super) was: Vec<Option<usize>>,
+    /// How many acts were left out because they named a process or a message that is gone.
+    pub(super) left_out: usize,
+}
+
+/// The same scenario with so many nodes, or why there can't be.
+pub(super) fn with_nodes(scenario: &Scenario, count: usize) -> Result<Recast, String> {
+    let (group, mut next) = (alike(&scenario.nodes), scenario.clone());
+    let others = scenario.nodes.len() - group;
+    if count <= others || count > NODES_MAX {
+        return Err(format!("Choose from {} to {NODES_MAX} nodes.", others + 1));
+    }
+    let wanted = count - others;
+    let fresh = (0..).map(|nth| nth_name(&scenario.nodes[0], nth)).filter(|name| !is_taken(scenario, name));
+    next.nodes.splice(wanted.min(group)..group, fresh.take(wanted.saturating_sub(group)));
+    let own = (0..wanted).map(|nth| (nth < group).then_some(nth));
+    let was = own.chain((group..scenario.nodes.len() + scenario.clients.len()).map(Some)).collect();
+    recast(next, was, group - 1)
+}
+
+/// The same scenario with so many clients, or why there can't be. New ones are like the last, or else like `usual`.
+pub(super) fn with_clients(scenario: &Scenario, count: usize, usual: Option<&ClientConfig>) -> Result<Recast, String> {
+    if count > CLIENTS_MAX {
+        return Err(format!("Choose from 0 to {CLIENTS_MAX} clients."));
+    }
+    let plain = ClientConfig {
+        name: String::new(),
+        near: Vec::new(),
+        write_every: usual.and_then(|usual| usual.write_every),
+        does: usual.map_or_else(Vec::new, |usual| usual.does.clone()),
+        timeout: usual.map_or(Span::from_secs(2), |usual| usual.timeout),
+    };
+    let (mut next, model) = (scenario.clone(), scenario.clients.last().unwrap_or(&plain));
+    next.clients.truncate(count);
+    let kept = next.nodes.len() + next.clients.len();
+    let fresh = (next.clients.len() + 1..).map(|nth| format!("c{nth}")).filter(|name| !is_taken(scenario, name));
+    let fresh = fresh.take(count - next.clients.len()).map(|name| ClientConfig { name, ..model.clone() });
+    next.clients.extend(fresh);
+    let was = (0..next.nodes.len() + count).map(|nth| (nth < kept).then_some(nth)).collect();
+    recast(next, was, 0)
+}
+
+fn is_taken(scenario: &Scenario, name: &str) -> bool {
+    scenario.nodes.iter().chain(scenario.clients.iter().map(|client| &client.name)).any(|taken| taken == name)
+}
+
+/// The `nth` name, from 0, of a group that begins with this one: `A`, `B` … `Z`, `A2`; `S1`, `S2`; `Shop`, `Shop2`.
+fn nth_name(first: &str, nth: usize) -> String {
+    match (first, nth) {
+        (_, 0) => first.to_owned(),
+        ("A", _) => {
+            let letter = char::from(b'A' + (nth % 26) as u8);
+            if nth < 26 { letter.to_string() } else { format!("{letter}{}", nth / 26 + 1) }
+        }
+        _ => format!("{}{}", first.trim_end_matches(|c: char| c.is_ascii_digit()), nth + 1),
+    }
+}
+
+/// How many of the first nodes are named alike. Names may be left out, as long as the order is kept.
+fn alike(nodes: &[String]) -> usize {
+    let (mut group, mut missed) = (0, 0);
+    for name in (0..2 * NODES_MAX).map(|nth| nth_name(&nodes[0], nth)) {
+        if nodes.get(group) == Some(&name) {
+            (group, missed) = (group + 1, 0);
+        } else if missed == 0 && group > 7 {
+            missed += 1;
+        } else {
+            break;
+        }
+    }
+    group
+}
+
+/// Who has which id now.
+struct Ids<'a> {
+    was: &'a [Option<usize>],
+    /// The new nodes.
+    fresh: Vec<ProcessId>,
+    /// The node that they are like, by its old id.
+    model: usize,
+}
+
+/// Has everything in a scenario name the processes by their new ids.
+fn recast(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize) -> Result<Recast, String> {
+    let fresh = (0..=u8::MAX).zip(&was).take(scenario.nodes.len()).filter(|(_, was)| was.is_none());
+    let ids = Ids { fresh: fresh.map(|(id, _)| ProcessId(id)).collect(), was: &was, model };
+    if scenario.protocol.settings().is_some_and(|table| ids.table(table).is_none()) {
+        return Err("That would remove a node that the settings name.".to_owned());
+    }
+    for client in &mut scenario.clients {
+        let had_links = !client.near.is_empty();
+        client.near.retain_mut(|id| ids.one(id).is_some());
+        if had_links && client.near.is_empty() {
+            client.near.push(ProcessId(0));
+        }
+    }
+    scenario.network.links.retain_mut(|(from, to, _)| ids.one(from).and(ids.one(to)).is_some());
+    let acts = scenario.script.len();
+    scenario.script.retain_mut(|act| ids.action(&mut act.action).is_some());
+    scenario.validate().map_err(|invalid| ["This system can’t run that way: ", &invalid.problem, "."].concat())?;
+    Ok(Recast { left_out: acts - scenario.script.len(), scenario, was })
+}
+
+/// Each method changes ids in their place, and gives `None` if the thing makes no sense without a process that is gone.
+impl Ids<'_> {
+    fn one(&self, id: &mut ProcessId) -> Option<()> {
+        *id = ProcessId(u8::try_from(self.was.iter().position(|was| *was == Some(id.index()))?).ok()?);
+        Some(())
+    }
+
+    fn table(&self, table: &mut dyn Table) -> Option<()> {
+        table.places().into_iter().try_for_each(|place| match place {
+            Place::Node(id) | Place::MaybeNode(Some(id)) => self.one(id),
+            Place::Nodes(ids) => {
+                let has_model = ids.iter().any(|id| id.index() == self.model);
+                ids.retain_mut(|id| self.one(id).is_some());
+                ids.extend(self.fresh.iter().filter(|_| has_model));
+                Some(())
+            }
+            Place::Table(table) => self.table(table),
+            Place::List(list, _) => list.items().into_iter().try_for_each(|item| self.table(item)),
+            _ => Some(()),
+        })
+    }
+
+    fn target(&self, target: &mut Target) -> Option<()> {
+        match target {
+            Target::Process(id) => self.one(id),
+            Target::Role { .. } => Some(()),
+        }
+    }
+
+    fn ends(&self, from: &mut Option<Target>, to: &mut Option<Target>) -> Option<()> {
+        from.iter_mut().chain(to).try_for_each(|end| self.target(end))
+    }
+
+    fn action(&self, action: &mut Action<Op>) -> Option<()> {
+        match action {
+            Action::Partition { groups } | Action::PartitionOneWay { groups } => {
+                for side in groups.iter_mut() {
+                    let has_model =
+                        side.iter().any(|one| matches!(one, Target::Process(id) if id.index() == self.model));
+                    side.retain_mut(|one| self.target(one).is_some());
+                    side.extend(self.fresh.iter().filter(|_| has_model).map(|id| Target::from(*id)));
+                }
+                groups.retain(|side| !side.is_empty());
+                (groups.len() > 1).then_some(())
+            }
+            Action::Cut { from, to, .. } | Action::Heal { from, to, .. } => self.target(from).and(self.target(to)),
+            Action::HealAll => Some(()),
+            Action::Shape { from, to, .. } => self.ends(from, to),
+            Action::DropMessage(pick) | Action::DuplicateMessage(pick) | Action::DelayMessage { pick, .. } => {
+                match pick {
+                    // Another cast sends other messages.
+                    Pick::Id(_) => None,
+                    Pick::Fitting { from, to, .. } => self.ends(from, to),
+                }
+            }
+            Action::Request { to, op: Op::Admin(admin) } => self.target(to).and(self.admin(admin)),
+            Action::Isolate(who)
+            | Action::Crash(who)
+            | Action::Restart(who)
+            | Action::Wipe(who)
+            | Action::Pause(who)
+            | Action::Resume(who)
+            | Action::Request { to: who, .. }
+            | Action::CrashTorn { who, .. }
+            | Action::SetFsync { who, .. }
+            | Action::Slow { who, .. }
+            | Action::SetClock { who, .. }
+            | Action::Expire { who, .. } => self.target(who),
+        }
+    }
+
+    fn admin(&self, admin: &mut Admin) -> Option<()> {
+        match admin {
+            Admin::Transfer(id) | Admin::AddLearner(id) | Admin::AddVoter(id) | Admin::Remove(id) => self.one(id),
+            Admin::Reconfigure(ids) => ids.iter_mut().try_for_each(|id| self.one(id)),
+            Admin::Of(_, whom) => whom.iter_mut().try_for_each(|one| self.target(one)),
+            Admin::Compact => Some(()),
+        }
+    }
+}

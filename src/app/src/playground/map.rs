@@ -1,0 +1,232 @@
+//! The stage as a map: how places are fitted into a frame, and what is drawn over it: the scale, and a process's delays.
+
+use core::cell::RefCell;
+
+use maud::{Markup, html};
+use protocols::Scenario;
+use sim::{ProcessId, Span};
+
+use super::places::{self, MIDDLE, Places, STEP, Spot};
+use crate::ink::num::N;
+use crate::lab::room::Frame;
+use crate::stage::scene::{Beside, GROUND, MAP, P, Scene, p, stroke};
+
+/// How far a client's middle keeps from other things.
+const CLIENT: f32 = 16.0;
+/// How large a map is on a phone at most.
+const NARROW_ZOOM: f32 = 0.7;
+
+/// The map of the page's lab.
+#[derive(Clone, Debug)]
+pub(super) struct Map {
+    pub(super) places: Places,
+    /// How many of them are nodes.
+    pub(super) nodes: usize,
+    /// While a process is held the map stays as it lay, so that nothing moves under the hand.
+    pub(super) held: Option<Fit>,
+}
+
+thread_local! {
+    static SHOWN: RefCell<Option<Map>> = const { RefCell::new(None) };
+}
+
+/// From now on labs are drawn in the playground's frames: as this map, or without one as in a lesson.
+pub(super) fn show(map: Option<Map>) {
+    MAP.set(Some(arrange));
+    SHOWN.set(map);
+}
+
+/// The map that is shown.
+pub(super) fn shown() -> Option<Map> {
+    SHOWN.with_borrow(Clone::clone)
+}
+
+fn arrange(frame: Frame, at: &mut [P], beside: &mut [Beside]) {
+    let Some(map) = shown().filter(|map| matches!(frame, Frame::Map | Frame::MapNarrow) && map.nodes == beside.len())
+    else {
+        return;
+    };
+    let (fit, (_, height)) = (map.fit(frame), frame.size());
+    for (at, spot) in at.iter_mut().zip(&map.places.spots) {
+        *at = fit.show(*spot);
+    }
+    // By its own place alone: the words of a node that is not moved are not drawn anew.
+    for (beside, at) in beside.iter_mut().zip(at) {
+        *beside = match at.y {
+            y if frame.is_narrow() && y > height - 70.0 => Beside::Above,
+            _ if frame.is_narrow() => Beside::Below,
+            y if y < 107.0 || y > height - 101.0 => Beside::Right,
+            y if y < height / 2.0 - 10.0 => Beside::Above,
+            _ => Beside::Below,
+        };
+    }
+}
+
+/// How a map lies in a frame. On a phone it is turned by a quarter, so that its long side is upright.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Fit {
+    frame: Frame,
+    /// The point of the map that is in the frame's middle.
+    centre: P,
+    zoom: f32,
+}
+
+impl Fit {
+    /// At full size, around the map's middle.
+    fn plain(frame: Frame) -> Self {
+        Self { frame, centre: MIDDLE, zoom: if frame.is_narrow() { NARROW_ZOOM } else { 1.0 } }
+    }
+
+    fn show(self, spot: Spot) -> P {
+        let ((width, height), at) = (self.frame.size(), spot.point());
+        let (x, y) = ((at.x - self.centre.x) * self.zoom, (at.y - self.centre.y) * self.zoom);
+        let (x, y) = if self.frame.is_narrow() { (-y, x) } else { (x, y) };
+        p(width / 2.0 + x, height / 2.0 + y)
+    }
+
+    fn spot(self, at: P) -> Spot {
+        let (width, height) = self.frame.size();
+        let (x, y) = self.unturned(p((at.x - width / 2.0) / self.zoom, (at.y - height / 2.0) / self.zoom));
+        Spot::near(p(self.centre.x + x, self.centre.y + y))
+    }
+
+    /// A way on the screen as one on the map.
+    const fn unturned(self, way: P) -> (f32, f32) {
+        if self.frame.is_narrow() { (way.y, -way.x) } else { (way.x, way.y) }
+    }
+}
+
+impl Map {
+    /// The map of these places in a scenario.
+    pub(super) const fn of(places: Places, scenario: &Scenario) -> Self {
+        Self { places, nodes: scenario.nodes.len(), held: None }
+    }
+
+    /// The map on which everything stands where it does in a scene, and is held there. A crowd has none.
+    pub(super) fn traced(scene: &Scene, scenario: &Scenario) -> Option<Self> {
+        let fit = Fit::plain(scene.frame);
+        let spots: Vec<Spot> = scene.at.iter().take(places::placed(scenario)).map(|at| fit.spot(*at)).collect();
+        (!spots.is_empty()).then(|| Self { held: Some(fit), ..Self::of(Places::of(scenario, spots), scenario) })
+    }
+
+    /// How it lies in a frame: at full size where that shows all of it.
+    pub(super) fn fit(&self, frame: Frame) -> Fit {
+        if let Some(held) = self.held.filter(|held| held.frame == frame) {
+            return held;
+        }
+        let (plain, spots) = (Fit::plain(frame), &self.places.spots);
+        let is_within = |(nth, spot): (usize, &Spot)| {
+            let at = plain.show(*spot);
+            within(frame, at, self.radius(nth)).distance(at) < 2.0
+        };
+        if !frame.is_narrow() && spots.iter().enumerate().all(is_within) {
+            return plain;
+        }
+        let (mut low, mut high) = (p(f32::MAX, f32::MAX), p(0.0, 0.0));
+        for at in spots.iter().map(|spot| spot.point()) {
+            (low, high) = (p(low.x.min(at.x), low.y.min(at.y)), p(high.x.max(at.x), high.y.max(at.y)));
+        }
+        let (width, height) = frame.size();
+        let (along, across) = plain.unturned(p(width - 2.0 * GROUND, height - 2.0 * GROUND));
+        let zoom = (along / (high.x - low.x).max(1.0)).min(across.abs() / (high.y - low.y).max(1.0));
+        Fit { frame, centre: low.toward(high, 0.5), zoom: zoom.min(plain.zoom) }
+    }
+
+    const fn radius(&self, nth: usize) -> f32 {
+        if nth < self.nodes { GROUND } else { CLIENT }
+    }
+
+    /// Takes a process to a point of the frame, or as near to it as the others let it. The map is held from now on.
+    pub(super) fn drag(&mut self, id: ProcessId, frame: Frame, to: P) {
+        let fit = *self.held.insert(self.fit(frame));
+        // A phone's map fills its frame. It makes room when a node is let go at the very edge.
+        let edge = if frame.is_narrow() { CLIENT } else { self.radius(id.index()) };
+        let mut to = within(frame, to, edge);
+        for (other, spot) in self.places.spots.iter().enumerate().filter(|(other, _)| *other != id.index()) {
+            let (there, least) = (fit.show(*spot), self.least(id, other) * fit.zoom + 2.0);
+            if there.distance(to) < least {
+                to = there.toward(to, least / there.distance(to).max(1.0));
+            }
+        }
+        self.put(id, fit.spot(within(frame, to, edge)));
+    }
+
+    /// Moves a process by so many steps, to the right and down on the screen. Says whether there was room.
+    pub(super) fn nudge(&mut self, id: ProcessId, frame: Frame, steps: P) -> bool {
+        let Some(from) = self.places.spots.get(id.index()).map(|spot| spot.point()) else { return false };
+        let ((x, y), step) = (Fit::plain(frame).unturned(steps), f32::from(STEP));
+        self.put(id, Spot::near(p(from.x + x * step, from.y + y * step)))
+    }
+
+    /// How near a process may come to another, on the map.
+    fn least(&self, id: ProcessId, other: usize) -> f32 {
+        self.radius(id.index()) + self.radius(other) + 10.0
+    }
+
+    /// Puts a process on a spot, unless that takes it too near to another. Says whether it has moved.
+    fn put(&mut self, id: ProcessId, to: Spot) -> bool {
+        let Some(&from) = self.places.spots.get(id.index()) else { return false };
+        let has_room = |(other, spot): (usize, &Spot)| {
+            let away = |one: Spot| one.point().distance(spot.point());
+            other == id.index() || away(to) >= self.least(id, other).min(away(from))
+        };
+        let moves = to != from && self.places.spots.iter().enumerate().all(has_room);
+        if moves {
+            self.places.spots[id.index()] = to;
+        }
+        moves
+    }
+}
+
+/// The nearest point that keeps so far from a frame's edges.
+fn within(frame: Frame, at: P, edge: f32) -> P {
+    let (width, height) = frame.size();
+    p(at.x.max(edge).min(width - edge), at.y.max(edge).min(height - edge))
+}
+
+/// The delay from a process to each that it has a link to: by the map while that is held, else as the run has it.
+pub(super) fn delays(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId, Span)> {
+    let held = shown().filter(|map| map.held.is_some());
+    let others = places::pairs(scenario).into_iter().filter(|(a, b)| *a == from || *b == from);
+    let others = others.map(|(a, b)| if a == from { b } else { a });
+    let delay = |to| {
+        let by_map = held.as_ref().and_then(|map| map.places.delay(from, to));
+        (to, by_map.unwrap_or_else(|| places::typical(places::latency(scenario, from, to))))
+    };
+    others.filter(|to| to.index() < places::placed(scenario)).map(delay).collect()
+}
+
+/// What lies over one drawing of the stage: the scale, where distance is delay, and the delays of one process.
+pub(super) fn over(scenario: &Scenario, scene: &Scene, about: Option<ProcessId>, which: &str) -> Markup {
+    let map = shown().filter(|map| map.held.is_some() || map.places.gives(scenario));
+    let inside = html! {
+        @if let Some(map) = map { (scale(&map, scene.frame)) }
+        @if let Some(from) = about.filter(|from| from.index() < places::placed(scenario)) {
+            @for (to, delay) in delays(scenario, from) {
+                // A client is drawn with a link only to the node that it asks.
+                @if from.max(to).index() >= scenario.nodes.len() {
+                    path.map-guide d=(stroke(scene.along(from, to, 0.0), scene.along(from, to, 1.0))) {}
+                }
+                @let at = scene.along(from, to, 0.5);
+                text.map-delay x=(N(at.x)) y=(N(at.y + 4.0)) data-delay=(to.0) { (delay) }
+            }
+        }
+    };
+    drawing(scene.frame, which, &inside)
+}
+
+/// A drawing that lies exactly over the stage.
+pub(super) fn drawing(frame: Frame, which: &str, inside: &Markup) -> Markup {
+    let (width, height) = frame.size();
+    html! { svg.map-svg.(which) viewBox={ "0 0 " (N(width)) " " (N(height)) } aria-hidden="true" translate="no" { (inside) } }
+}
+
+fn scale(map: &Map, frame: Frame) -> Markup {
+    const UNITS: u16 = 10 * STEP;
+    let (length, y) = (f32::from(UNITS) * map.fit(frame).zoom, frame.size().1 - 64.0);
+    // The count of a side stands in the corner below it.
+    html! {
+        path.map-scale d={ "M1 " (N(y - 6.0)) "v6h" (N(length)) "v-6" } {}
+        text.map-scale-n x=(N(1.0 + length / 2.0)) y=(N(y - 10.0)) data-scale { (map.places.span(UNITS.into())) }
+    }
+}

@@ -1,0 +1,154 @@
+//! The playground as it stands in the page before anything runs, with the start of each protocol.
+
+use lesson::Lab;
+use maud::{Markup, html};
+use protocols::Scenario;
+use sim::Time;
+
+use super::map::{self, Map};
+use super::places::Places;
+use super::sentence::{self, Sentence};
+use super::shown::{self, ID};
+use crate::ink::icon::mark;
+use crate::ink::num::N;
+use crate::lab::room::Frame;
+use crate::lab::state::LabState;
+use crate::stage::picture::frames;
+use crate::stage::scene::{MAP, Scene};
+use crate::still::poster::REST;
+use crate::still::rows::{OVER_STAGE, rows};
+use crate::still::skeleton;
+
+/// What the playground offers of a protocol at first.
+#[derive(Clone, Debug)]
+pub struct Start {
+    /// Its title names the protocol in the sentence, and its caption says in a few words what that is.
+    pub lab: Lab,
+    /// Where its processes stand, as in a link; empty unless they have places of their own.
+    places: String,
+}
+
+impl Start {
+    /// A lab as a start. `places` is empty, `ring`, or as in a link; the lab's links get the delays that follow from them.
+    /// `None` if they are not the places of this lab's processes.
+    #[must_use]
+    pub fn new(mut lab: Lab, places: &str) -> Option<Self> {
+        match places {
+            "" => {}
+            "ring" => Places::ring(&lab.scenario)?.write(&mut lab.scenario),
+            own => Places::read(own, &lab.scenario)?.write(&mut lab.scenario),
+        }
+        Some(Self { lab, places: places.replace("ring", "") })
+    }
+}
+
+/// The sentence about a valid scenario, as its caption.
+#[must_use]
+pub fn playground_caption(start: &Start, scenario: &Scenario) -> String {
+    Sentence::of(scenario, &start.lab).caption()
+}
+
+/// The whole figure, with a valid scenario at a moment. `opener` is the address of the playground's script. `None` if there
+/// is no start for the scenario's protocol.
+#[must_use]
+pub fn playground_poster(starts: &[Start], scenario: &Scenario, at: Time, opener: &str) -> Option<Markup> {
+    let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name())?;
+    let lab = shown::lab(&start.lab, scenario.clone(), at);
+    let mut run = lab.start();
+    let telling = shown::telling(&lab, run.as_ref());
+    run.seek(at);
+    let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let mut state = LabState::new(lab, run);
+    state.telling = telling;
+    state.rest.set(Some(&REST));
+    let ring = Places::ring(scenario).filter(|ring| ring.gives(scenario));
+    map::show(ring.map(|ring| Map::of(ring, scenario)));
+    let rows = rows(&state, drawn, "", "");
+    MAP.set(None);
+    Some(html! {
+        figure.plate.playground id=(ID) data-plate=(ID) aria-labelledby={ (ID) "-title" } data-code=(scenario.protocol.name())
+            data-opener=(opener) data-telling=(lesson::encode_telling(&state.telling)) data-lab=(code) {
+            (head(&Sentence::of(scenario, &start.lab), starts))
+            (note())
+            (rows)
+        }
+    })
+}
+
+fn drawn(state: &LabState, part: &str) -> Markup {
+    if part != OVER_STAGE {
+        return skeleton::drawn(state, part);
+    }
+    let (shot, scenario) = (state.shot.get(), &state.lab().scenario);
+    html! {
+        div.map-over data-map { @for (frame, which) in frames(state) { (map::over(scenario, &Scene::of(&shot.view, frame), None, which)) } }
+        @if map::shown().is_some() { div.map-over.needs-script data-hints { (hints(&Scene::of(&shot.view, Frame::Map))) } }
+    }
+}
+
+/// What a first-time reader would not guess, each with a line to where it can be tried.
+fn hints(scene: &Scene) -> Markup {
+    let [_, second, third, fourth, ..] = scene.at[..] else { return html! {} };
+    let link = second.toward(third, 0.5);
+    let inside = html! {
+        text.map-hint x=(N(link.x - 66.0)) y=(N(link.y - 92.0)) { "drag across links" tspan x=(N(link.x - 66.0)) dy="18" { "to cut them" } }
+        path.map-hint-line d={ "M" (N(link.x - 12.0)) " " (N(link.y - 64.0)) "q-8 26 6 54" } {}
+        text.map-hint x=(N(fourth.x + 66.0)) y=(N(fourth.y - 92.0)) { "drag a node:" tspan x=(N(fourth.x + 66.0)) dy="18" { "the farther, the slower" } }
+        path.map-hint-line d={ "M" (N(fourth.x + 58.0)) " " (N(fourth.y - 86.0)) "q-28 8-36 38" } {}
+    };
+    map::drawing(Frame::Map, "only-wide", &inside)
+}
+
+/// The sentence, its lists, and what is done with the whole playground.
+fn head(sentence: &Sentence, starts: &[Start]) -> Markup {
+    html! {
+        div.says data-own {
+            h1 id={ (ID) "-title" } data-sentence { (sentence.markup(false)) }
+            div.says-list data-list role="dialog" tabindex="-1" hidden {
+                div.list-head { b data-list-title {} button.btn.is-quiet type="button" data-close { "Close" } }
+                p.list-why data-list-why role="alert" {}
+                div data-list-of="other" {}
+                div data-list-of="protocol" {
+                    @for Start { lab, places } in starts {
+                        button.list-row type="button" data-protocol=(lab.scenario.protocol.name()) data-start=(lesson::encode(&Lab { caption: String::new(), ..lab.clone() }))
+                            data-start-places=(places) aria-pressed="false" {
+                            span { (sentence::capital(&lab.title)) } small { (lab.caption) }
+                        }
+                    }
+                }
+            }
+            div.plate-acts {
+                button.btn.is-quiet type="button" data-do="share" disabled { (mark("share")) "Share" }
+                button.btn.is-quiet type="button" data-open-file { "Open a file" }
+                button.btn.is-quiet type="button" data-again disabled { (mark("reset")) "Start again" }
+                button.btn.is-quiet.is-icon type="button" data-do="full-screen" aria-label="Full screen" title="Full screen" disabled { (mark("full")) }
+            }
+        }
+    }
+}
+
+/// What the last change did, the way back from it, and what can be done to the selected process without dragging.
+fn note() -> Markup {
+    const WAYS: [(&str, &str); 4] = [("left", "-5 0"), ("up", "0 -5"), ("down", "0 5"), ("right", "5 0")];
+    html! {
+        div.says-note.needs-script data-own {
+            p data-note role="status" {}
+            p.says-hint {
+                span.only-wide { "Click an underlined word to change it. Click a node to crash or move it." }
+                span.only-narrow { "Tap a word to change it, or a node to crash it. Drag a node away to slow its links." }
+            }
+            button.btn type="button" data-undo hidden { "Undo" }
+            div.says-chosen data-chosen role="group" aria-labelledby="chosen-name" hidden {
+                b.nd id="chosen-name" data-chosen-name translate="no" {}
+                button.btn type="button" data-do="crash" disabled { "Crash" }
+                button.btn type="button" data-do="restart" disabled { "Restart" }
+                span.group data-movable {
+                    span.group-label { "Move" }
+                    @for (way, steps) in WAYS {
+                        button.btn.is-icon.{ "is-" (way) } type="button" data-request={ "nudge " (steps) } aria-label={ "Move " (way) } title={ "Move " (way) " (Alt and an arrow key)" } { (mark("right")) }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,290 @@
+//! The sentence that says what runs. Its words are the playground's form, and as plain text it is the scenario's caption.
+//!
+//! It is made from the scenario alone, so it is true of any run. It names what differs from the start of the same protocol.
+
+use lesson::Lab;
+use maud::{Markup, html};
+use protocols::Scenario;
+use protocols::scenario::OpKind;
+use protocols::settings::{self, Dial, Place, Setting, Table, entries};
+use protocols::words::grouped;
+use sim::{Action, Latency, ProcessId, Span};
+
+use super::places::{self, Places};
+use crate::panels::dials::told;
+use crate::stage::scene::FEW;
+
+/// The most settings that are named. Any others are counted.
+const NAMED_MAX: usize = 3;
+
+enum Piece {
+    Text(String),
+    /// A node's name.
+    Name(String),
+    /// A word that opens a list, by the list's name.
+    Word(&'static str, String),
+    /// The end of the first sentence.
+    Break,
+}
+
+/// What runs, in two sentences.
+pub(super) struct Sentence(Vec<Piece>);
+
+impl Sentence {
+    /// Of a valid scenario. `start` is the playground's start for its protocol, whose title names that.
+    pub(super) fn of(scenario: &Scenario, start: &Lab) -> Self {
+        let (mut all, nodes) = (Self(Vec::new()), scenario.nodes.len());
+        let dials = settings::settings(scenario);
+        all.word("nodes", capital(&counted(nodes, "node")));
+        all.text(if nodes == 1 { " runs " } else { " run " });
+        all.word("protocol", start.title.clone());
+        all.text(" with ");
+        all.settings(&dials, &settings::settings(&start.scenario));
+        all.delays(scenario, &start.scenario);
+        all.text(".");
+        all.0.push(Piece::Break);
+        all.clients(scenario, &dials);
+        all.text(".");
+        all
+    }
+
+    fn text(&mut self, text: &str) {
+        self.0.push(Piece::Text(text.to_owned()));
+    }
+
+    fn word(&mut self, list: &'static str, text: String) {
+        self.0.push(Piece::Word(list, text));
+    }
+
+    /// Pieces with commas and an "and" between them.
+    fn listed(&mut self, pieces: Vec<Piece>) {
+        let last = pieces.len().saturating_sub(1);
+        for (nth, piece) in pieces.into_iter().enumerate() {
+            if nth > 0 {
+                self.text(if nth == last { " and " } else { ", " });
+            }
+            self.0.push(piece);
+        }
+    }
+
+    fn settings(&mut self, dials: &[Setting], usual: &[Setting]) {
+        let differs = |one: &&Setting| usual.iter().all(|other| other.key != one.key || other.dial != one.dial);
+        let (known, unknown): (Vec<&Setting>, Vec<&Setting>) = dials
+            .iter()
+            .filter(|one| !is_told_elsewhere(one))
+            .filter(differs)
+            .partition(|one| usual.iter().any(|other| other.key == one.key));
+        // What is switched or chosen says more than a figure, and a broken rule says most.
+        let weights: [fn(&Setting) -> bool; 3] = [
+            |one| one.key.contains(".rules."),
+            |one| !one.key.contains(".rules.") && matches!(one.dial, Dial::Switch(_) | Dial::Choice { .. }),
+            |one| !matches!(one.dial, Dial::Switch(_) | Dial::Choice { .. }) && !one.key.contains(".rules."),
+        ];
+        let ordered = weights.into_iter().flat_map(|is| known.iter().filter(move |one| is(one)));
+        let shown = if known.len() + unknown.len() > NAMED_MAX { NAMED_MAX - 1 } else { NAMED_MAX };
+        let mut words: Vec<String> = ordered.take(shown).map(|one| setting(one)).collect();
+        match (words.len(), known.len() + unknown.len() - words.len()) {
+            (0, 0) => words.push("the usual settings".to_owned()),
+            (0, _) => words.push("settings of their own".to_owned()),
+            (_, 0) => {}
+            (_, more) => words.push(counted(more, "other setting")),
+        }
+        self.listed(words.into_iter().map(|word| Piece::Word("settings", word)).collect());
+    }
+
+    fn delays(&mut self, scenario: &Scenario, start: &Scenario) {
+        let (own, usual) = (&scenario.network, &start.network);
+        let is_ring = |of: &Scenario| Places::ring(of).is_some_and(|ring| ring.gives(of));
+        let is_level = |of: &Scenario| of.network.links.iter().all(|link| link.2.latency.is_none());
+        let is_usual = is_level(scenario) && is_level(start) || is_ring(scenario) && is_ring(start);
+        if is_usual && own.quality.latency == usual.quality.latency {
+            return;
+        }
+        if let Some((far, away)) = far_nodes(scenario) {
+            self.text("; ");
+            let verb = if far.len() == 1 { " is about " } else { " are about " };
+            self.listed(far.into_iter().map(|id| Piece::Name(scenario.nodes[id.index()].clone())).collect());
+            return self.text(&[verb, &roughly(away).to_string(), " away"].concat());
+        }
+        let level = is_level(scenario);
+        let ends = |latency| match latency {
+            Latency::Uniform(low, high) if level => [low, high],
+            Latency::LongTail { usual, most } => [usual, most],
+            other => [places::typical(other); 2],
+        };
+        let pairs = places::pairs(scenario).into_iter().flat_map(|(a, b)| [(a, b), (b, a)]);
+        let all: Vec<Span> = pairs.flat_map(|(from, to)| ends(places::latency(scenario, from, to))).collect();
+        let (Some(&low), Some(&high)) = (all.iter().min(), all.iter().max()) else { return };
+        let range =
+            if low == high { low.to_string() } else { told(&Dial::Range { low, high, least: low, most: high }) };
+        self.text(&["; messages take ", if level { "" } else { "about " }, &range].concat());
+    }
+
+    fn clients(&mut self, scenario: &Scenario, dials: &[Setting]) {
+        let clients = &scenario.clients;
+        let Some(first) = clients.first() else {
+            self.text("There are ");
+            return self.word("clients", "no clients".to_owned());
+        };
+        self.word("clients", capital(&counted(clients.len(), "client")));
+        let verb = |one: &str, many: &str| [" ", if clients.len() == 1 { one } else { many }, " "].concat();
+        if let Some((dial, value)) = load(dials) {
+            let is_rate = dial.key.ends_with(".rate");
+            let what = counted(value as usize, if is_rate { "request" } else { "user" });
+            self.text(&if is_rate { verb("sends", "each send") } else { verb("stands for", "each stand for") });
+            self.word("rate", if is_rate { what + " a second" } else { what });
+            let turned = scenario.script.iter().any(|act| matches!(act.action, Action::Request { .. }));
+            if turned || scenario.protocol.clone().settings().is_some_and(|table| has_steps(table)) {
+                self.text(" at first");
+            }
+        } else if !scenario.protocol.stores() {
+            self.text(&(verb("acts", "act") + "only when asked"));
+        } else if clients.iter().any(|client| client.write_every != first.write_every) {
+            self.text(" send requests ");
+            self.word("rate", "at different rates".to_owned());
+        } else if let Some(every) = first.write_every {
+            let reads = clients.iter().filter(|client| client.does.contains(&OpKind::Get)).count();
+            let only_reads = |does: &[OpKind]| !does.is_empty() && does.iter().all(|kind| *kind == OpKind::Get);
+            self.text(&match clients.iter().filter(|client| only_reads(&client.does)).count() {
+                _ if reads == 0 => verb("writes", "each write"),
+                all if all == clients.len() => verb("reads", "each read"),
+                _ => verb("reads or writes", "each read or write"),
+            });
+            self.word("rate", rate(Some(every)));
+        } else {
+            self.text(&verb("sends requests", "send requests"));
+            self.word("rate", rate(None));
+        }
+    }
+
+    /// As the page's heading. Its words can be pressed once the lab is `live`.
+    pub(super) fn markup(&self, live: bool) -> Markup {
+        // A sign stays on the line of the word before it.
+        let sign = |nth: usize| match self.0.get(nth) {
+            Some(Piece::Text(text)) if text.starts_with(['.', ',', ';']) => text.split_at(1),
+            Some(Piece::Text(text)) => ("", text.as_str()),
+            _ => ("", ""),
+        };
+        html! {
+            @for (nth, piece) in self.0.iter().enumerate() {
+                @match piece {
+                    Piece::Text(_) if nth > 0 && matches!(self.0[nth - 1], Piece::Word(..)) => (sign(nth).1),
+                    Piece::Text(text) => (text),
+                    Piece::Name(name) => span.nd translate="no" { (name) },
+                    Piece::Word(list, text) => span.says-kept {
+                        button.says-word type="button" data-word=(list) aria-haspopup="dialog" aria-expanded="false" disabled[!live] { (text) }
+                        (sign(nth + 1).0)
+                    },
+                    Piece::Break => { " " br; },
+                }
+            }
+        }
+    }
+
+    /// As a lab's caption, in which `*A*` sets a node's name.
+    pub(super) fn caption(&self) -> String {
+        let mut all = String::new();
+        for piece in &self.0 {
+            match piece {
+                Piece::Text(text) | Piece::Word(_, text) => all.push_str(text),
+                Piece::Name(name) => all.extend(["*", name, "*"]),
+                Piece::Break => all.push(' '),
+            }
+        }
+        all
+    }
+}
+
+/// Whether another part of the sentence speaks of a setting, or it says nothing of the system.
+fn is_told_elsewhere(setting: &Setting) -> bool {
+    let key = setting.key.as_str();
+    matches!(key, "seed" | "network.latency")
+        || key.starts_with("clients.")
+        || is_load(setting)
+        || setting.label == "Machines"
+}
+
+fn is_load(setting: &Setting) -> bool {
+    setting.key.ends_with(".client.rate") || setting.key.ends_with(".client.users")
+}
+
+/// The dial that says how much load each client puts on a system, and how it stands.
+pub(super) fn load(dials: &[Setting]) -> Option<(&Setting, u64)> {
+    dials.iter().filter(|one| is_load(one)).find_map(|one| match one.dial {
+        Dial::Number { value: Some(value), .. } => Some((one, value)),
+        _ => None,
+    })
+}
+
+/// Whether the load changes by itself as the run goes on.
+fn has_steps(table: &mut dyn Table) -> bool {
+    entries(table).any(|(row, place)| match place {
+        Place::Table(table) => has_steps(table),
+        Place::List(list, _) => row.key == "step" && !list.items().is_empty(),
+        _ => false,
+    })
+}
+
+/// A setting as it follows "with".
+fn setting(setting: &Setting) -> String {
+    let label = &setting.label;
+    match &setting.dial {
+        Dial::Switch(true) if !label.contains(' ') => label.clone(),
+        Dial::Switch(_) => ["“", label, "” ", &told(&setting.dial)].concat(),
+        dial => ["“", label, "” set to ", &told(dial)].concat(),
+    }
+}
+
+/// The smaller of two groups of nodes that are much farther from each other than any are within them, and how far.
+fn far_nodes(scenario: &Scenario) -> Option<(Vec<ProcessId>, Span)> {
+    let nodes = Some(scenario.nodes.len()).filter(|nodes| (3..=FEW).contains(nodes))?;
+    let delay = |from, to| places::typical(places::latency(scenario, from, to)).0;
+    let between = places::pairs(scenario).into_iter().filter(|(_, b)| b.index() < nodes);
+    let links: Vec<_> = between.map(|(a, b)| (a, b, delay(a, b), delay(b, a))).collect();
+    // Each number stands for a group, with a bit for each node in it.
+    (1_u32..1 << nodes).filter(|group| 2 * group.count_ones() as usize <= nodes).rev().find_map(|group| {
+        let has = |id: ProcessId| group >> id.0 & 1 == 1;
+        let across = || links.iter().filter(|link| has(link.0) != has(link.1)).flat_map(|link| [link.2, link.3]);
+        let within = links.iter().filter(|link| has(link.0) == has(link.1)).map(|link| link.2.max(link.3)).max()?;
+        let (least, most) = (across().min()?, across().max()?);
+        let members = || (0..=u8::MAX).map(ProcessId).take(nodes).filter(|id| has(*id)).collect();
+        let mean = Span(across().sum::<u64>() / across().count() as u64);
+        (4 * least > 5 * within && most < 2 * least).then(|| (members(), mean))
+    })
+}
+
+/// A span with two figures at most, the second a 0 or a 5.
+fn roughly(Span(us): Span) -> Span {
+    let step = (10_u64.pow(us.max(1).ilog10()) / 2).max(1);
+    Span((us + step / 2) / step * step)
+}
+
+/// How often a client acts by itself.
+pub(super) fn rate(every: Option<Span>) -> String {
+    let Some(Span(us)) = every else { return "only when asked".to_owned() };
+    match 1_000_000 / us.max(1) {
+        times if times == 0 || 1_000_000 / times != us => format!("every {}", Span(us)).replace("000 ms", " s"),
+        1 => "once a second".to_owned(),
+        2 => "twice a second".to_owned(),
+        times => number(times) + " times a second",
+    }
+}
+
+fn number(number: u64) -> String {
+    const WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+    WORDS.get(number as usize).map_or_else(|| grouped(number), |word| (*word).to_owned())
+}
+
+/// `one node`, `five nodes`, `25 nodes`.
+pub(super) fn counted(count: usize, noun: &str) -> String {
+    [&*number(count as u64), " ", noun, if count == 1 { "" } else { "s" }].concat()
+}
+
+/// With a capital first letter.
+pub(super) fn capital(text: &str) -> String {
+    let mut text = text.to_owned();
+    if let Some(first) = text.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    text
+}

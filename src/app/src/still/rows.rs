@@ -1,0 +1,178 @@
+//! The rows of a lab under its head, apart from what fills them: a poster has each part drawn, and the playground, which
+//! makes labs in the page, leaves them to the live lab.
+
+use lesson::lab::Drawing;
+use lesson::{Control, Lab, Size};
+use maud::{Markup, PreEscaped, html};
+
+use crate::ink::icon::mark;
+use crate::lab::state::LabState;
+use crate::panels::twin;
+use crate::stage::{transport, words};
+
+/// Draws what stands in a part at first, by the part's name.
+pub(crate) type Draw = fn(&LabState, &str) -> Markup;
+
+/// The name by which [`Draw`] is asked for whatever else lies over the stage.
+pub(crate) const OVER_STAGE: &str = "over";
+
+/// All rows. `row` has the lesson's own controls and `leaves_out` what the model leaves out, as trusted HTML or empty.
+pub(crate) fn rows(state: &LabState, draw: Draw, row: &str, leaves_out: &str) -> Markup {
+    let now = html! { p.now-line data-part="now" { (draw(state, "now")) } div.why-place data-part="why-short" {} };
+    html! {
+        @if state.telling.stake.picture == Some(Drawing::Load) {
+            // A chart stands on the timeline, so the sentence is its headline.
+            div.now.is-headline { (now) }
+            (stage(state, draw))
+        } @else {
+            (stage(state, draw))
+            div.now { (now) }
+            @if state.with_run(|run| run.measures().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
+        }
+        (play(state, draw))
+        div.row role="group" aria-label="Controls" { @if row.is_empty() { (controls(state.lab())) } @else { (PreEscaped(row)) } }
+        (foot(state))
+        (deeper(state, draw, leaves_out))
+        (unseen(state, draw))
+    }
+}
+
+/// The picture, with what is at stake.
+pub(super) fn stage(state: &LabState, draw: Draw) -> Markup {
+    let works = !state.work().is_empty();
+    let stake = &state.telling.stake;
+    html! {
+        div.stage.is-drawn[stake.picture.is_some()] {
+            @if stake.picture.is_some() { div.drawing data-part="drawing" { (draw(state, "drawing")) } }
+            div.stage-stack {
+                div data-part="stage" { (draw(state, "stage")) }
+                @if works { div.work-over data-part="work" { (draw(state, "work")) } }
+                (draw(state, OVER_STAGE))
+            }
+            @if state.lab().size != Size::Hero { (key(state)) }
+            div.chosen-place data-part="chosen" {}
+            @if stake.has_strip() { div data-part="strip" { (draw(state, "strip")) } }
+            div.stakes-place data-part="stakes" { (draw(state, "stakes")) }
+            div.sides-place data-part="sides" {}
+            div.menu-place data-part="menu" {}
+        }
+    }
+}
+
+/// One line that says what the marks mean which do not speak for themselves.
+fn key(state: &LabState) -> Markup {
+    let shot = state.shot.get();
+    let nodes = &shot.view.nodes;
+    let of_machines = state.telling.stake.people.named.is_empty();
+    let timer = nodes.iter().find_map(|node| node.timer).filter(|_| of_machines);
+    let beat = nodes.iter().find_map(|node| node.beat).filter(|_| of_machines);
+    html! {
+        p.stage-key {
+            @if !state.work().is_empty() {
+                span { "Arcs: requests at work" } span { "Dots: the queue" }
+            } @else {
+                @if let Some(timer) = timer { span { "Arc: " (timer.name) " timer" } }
+                @if let Some(beat) = beat { span.is-minor { "Ticks: " (beat.name) " timer" } }
+                @if state.telling.stake.is_of_machines() && nodes.iter().any(|node| node.keeps_log) { span.only-wide { "Cells: entries by term, solid once known committed" } }
+            }
+            @if !of_machines && state.telling.stake.holdings.is_none() { span { "People are solid when served, crossed out when refused, dashed if unanswered" } }
+            @if state.cuts() { span.needs-script { span.only-wide { "Drag across links to cut" } span.only-narrow { "Swipe sideways across links to cut" } } }
+        }
+    }
+}
+
+pub(super) fn play(state: &LabState, draw: Draw) -> Markup {
+    html! {
+        div.play {
+            button.btn.is-play type="button" data-do="play" aria-label="Play" data-name-on="Pause" data-name-off="Play" disabled {
+                span.if-off { (mark("play")) } span.if-on { (mark("pause")) }
+            }
+            div.line data-timeline="line" data-clock data-us=(state.shot.get().view.at.0) {
+                div data-part="line" { (draw(state, "line")) }
+                div.line-over data-part="acts" { (draw(state, "acts")) }
+                div.line-over data-part="playhead" { (draw(state, "playhead")) }
+            }
+        }
+    }
+}
+
+/// What the lab's own controls ask for, where the lesson has not written any.
+pub(super) fn controls(lab: &Lab) -> Markup {
+    let has = |control| lab.controls.contains(&control);
+    let button = |name: &str, icon: &str, label: &str| {
+        html! { button.btn type="button" data-do=(name) disabled { (mark(icon)) (label) } }
+    };
+    let machines = |does: &str, label: &str, prompt: &str| {
+        html! {
+            select.pick data-on=(does) data-when="change" aria-label=(label) disabled {
+                option value="" { (prompt) }
+                @for (id, name) in lab.scenario.nodes.iter().enumerate() { option value=(id) { (name) } }
+            }
+        }
+    };
+    let in_menu = [Control::Pause, Control::Isolate, Control::Clock, Control::Disk, Control::Luck, Control::Network];
+    html! {
+        @if has(Control::Cut) { span.group { (button("cut", "cut", "Cut")) (button("heal", "heal", "Heal")) } }
+        @if in_menu.into_iter().any(has) {
+            (machines("menu-machine", "Choose a machine to act on", "Act on…"))
+        } @else if has(Control::Crash) {
+            (machines("power", "Crash or restart a machine", "Crash, restart…"))
+        }
+        @if has(Control::Write) || has(Control::Read) {
+            span.group {
+                @if has(Control::Write) { (button("write", "write", if lab.scenario.protocol.stores() { "Write" } else { "Change the load" })) }
+                @if has(Control::Read) { (button("read", "read", "Read")) }
+            }
+        }
+        @if lab.controls.iter().all(|control| matches!(control, Control::Rules | Control::Compare)) {
+            (button("dials", "all", "Change the settings"))
+        }
+    }
+}
+
+/// The way to everything deeper, and the speed.
+fn foot(state: &LabState) -> Markup {
+    html! {
+        div.plate-foot {
+            button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (mark("all")) "Details and settings" }
+            @if state.telling.stake.picture.is_some() {
+                button.btn.is-quiet type="button" data-network aria-pressed="false" title="Show the machines, their links and the messages" { "Network" }
+            }
+            (transport::speeds(state))
+        }
+    }
+}
+
+/// What unfolds over the text. Most of it comes with the live lab (`closer`); what is said in words is here for those
+/// who have no live lab, and for paper.
+pub(super) fn deeper(state: &LabState, draw: Draw, leaves_out: &str) -> Markup {
+    let lab = state.lab();
+    html! {
+        div.closer {
+            div.sheet.words-sheet data-sheet="words" tabindex="-1" role="group" aria-label="In words" {
+                p.caption data-caption=(lab.caption) { (words::caption(&lab.caption)) }
+                @if !leaves_out.is_empty() { p.leaves-out { b { "Left out of this model." } " " (PreEscaped(leaves_out)) } }
+                details.alt {
+                    summary { "This lab in words" }
+                    div.alt-text {
+                        h3 { "This moment" }
+                        ul.alt-lines data-part="words" { (draw(state, "words")) }
+                    }
+                    (twin::forms(lab))
+                    div.alt-run.needs-script {
+                        h3 { "The run so far" }
+                        ol.alt-log data-part="log" {}
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What is heard of the lab, and not seen.
+pub(super) fn unseen(state: &LabState, draw: Draw) -> Markup {
+    html! {
+        div.vh data-part="heard" role="log" aria-live="polite" aria-label="Events" { (draw(state, "heard")) }
+        div.vh data-part="alarm" role="alert" {}
+    }
+}

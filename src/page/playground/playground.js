@@ -1,0 +1,56 @@
+// @ts-check
+// The playground: opens the run that is asked for, and has the sentence and the map follow whatever is done to the lab.
+import { closest, connect, find, plate, protocols, root, say } from './lab.js';
+import './moving.js';
+import { ask, inAddress, openRun, recall, undo } from './runs.js';
+import { start } from './words.js';
+
+/** After this long without another change of the window's size, the lab has been fitted to it. */
+const RESIZE_RESTS_MS = 150;
+
+/** @type {(value?: unknown) => void} */
+let lives;
+const alive = new Promise(done => { lives = done; });
+
+/**
+ * Called by boot.js in the place of mounting the plate: when the page opens, and when its address changes.
+ * @param {import('./lab.js').Part} part @param {() => Promise<void>} complete
+ */
+export async function open(part, complete) {
+  await connect(part, complete);
+  const isFirst = !plate().hasAttribute('data-mounted');
+  const run = (isFirst && recall()) || inAddress();
+  const refusal = run && await openRun(run);
+  if (!plate().hasAttribute('data-mounted')) {
+    const failure = ask('wake');
+    if (failure) throw failure;
+    if (!run) ask('play');
+  }
+  if (refusal) say(`This link’s run can’t be opened: ${refusal}.`);
+  else if (run && !isFirst) say('Opened the link’s run.');
+  find('[data-again]').removeAttribute('disabled');
+  lives();
+}
+
+// The lab has heard these before they come here, and may have changed its run or what is selected.
+for (const kind of ['click', 'dblclick', 'contextmenu', 'change', 'submit', 'keydown', 'pointerup']) {
+  document.addEventListener(kind, () => ask('follow'));
+}
+let resized = 0;
+addEventListener('resize', () => {
+  clearTimeout(resized);
+  resized = setTimeout(() => ask('follow'), RESIZE_RESTS_MS);
+});
+
+root.addEventListener('click', async event => {
+  if (closest(event, '[data-undo]')) undo();
+  if (closest(event, '[data-again]')) say(await start(protocols[0]) ?? 'Back at the start.');
+});
+
+// A scenario file was read. It may have been dropped before the lab lived.
+document.addEventListener('scenario', async event => {
+  const { code, name } = /** @type {CustomEvent<{ code: string, name: string }>} */ (event).detail;
+  await alive;
+  const refusal = await openRun({ code, places: '' }) ?? ask('play');
+  say(refusal ? `${name} can’t be opened: ${refusal}.` : `Opened ${name}.`);
+});
