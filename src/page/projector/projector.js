@@ -79,6 +79,17 @@ const onClick = ({ target }) => {
   show(plateOf(document.getElementById(evidence ?? challenge ?? '')));
 };
 
+/**
+ * Where the whole page is in full screen already, a lab's own button would end that.
+ * @param {MouseEvent} event
+ */
+const onFullScreenButton = event => {
+  const { target } = event;
+  if (!isProjector() || document.fullscreenElement !== root || !(target instanceof Element) || !target.closest('[data-do="full-screen"]')) return;
+  event.stopPropagation();
+  if (filling()) leave({ byReader: true }); else show(plateOf(target));
+};
+
 /** A lab that starts to play is what the room should look at, whatever started it. */
 const playing = new MutationObserver(changes => {
   for (const { target, oldValue } of changes) {
@@ -98,6 +109,7 @@ const onAddress = () => {
 const ready = styled.then(() => {
   addEventListener('keydown', onKey, { capture: true });
   addEventListener('click', onClick);
+  addEventListener('click', onFullScreenButton, { capture: true });
   addEventListener('hashchange', onAddress);
   for (const play of document.querySelectorAll('.lesson .is-play')) playing.observe(play, { attributeFilter: ['class'], attributeOldValue: true });
   for (const board of document.querySelectorAll('.plate.board')) offerToFill(board);

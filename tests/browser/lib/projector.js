@@ -1,6 +1,6 @@
 // A lab on a projector, and what the last row can read of it.
 
-import { visit } from './browser.js';
+import { until, visit } from './browser.js';
 
 /** The screens, each with the size that a label has at least, in px. */
 export const screens = [
@@ -73,4 +73,34 @@ export function faults(root, least) {
   const play = root.querySelector('.is-play')?.getBoundingClientRect();
   if (play && !document.elementFromPoint(play.x + play.width / 2, play.bottom - 2)?.closest('.is-play')) found.push('Play is hidden');
   return [...new Set(found)];
+}
+
+/** The ids of a page's labs and histories. */
+export const plates = (page) => page.locator('figure.plate[id]').evaluateAll((all) => all.map(({ id }) => id));
+
+/** The id of the lab that fills the screen, or null. */
+export const filling = (page) => page.evaluate(() => document.querySelector('.is-filling')?.id ?? null);
+
+/** Waits until this lab fills the screen, or with null until none does. */
+export const fills = (page, id) => until(`${id ?? 'no lab'} to fill the screen`, () => filling(page), (seen) => seen === id);
+
+/** The moments of a lab that its lesson speaks of, in µs. */
+export const moments = (root) => root.evaluate(({ id }) => {
+  const all = (selector, read) => [...document.querySelectorAll(selector)].map(read);
+  return [...new Set([
+    ...all(`[data-evidence="${id}"] [data-at-us]`, ({ dataset }) => Number(dataset.atUs)),
+    ...all(`[data-evidence="${id}"][data-asks]`, ({ dataset }) => Number(dataset.asks)),
+    ...all(`a[href*="#lab=${id}&ms="]`, ({ hash }) => 1_000 * Number(/ms=(\d+)/.exec(hash)[1])),
+  ])].sort((a, b) => a - b);
+});
+
+/** Takes a lab to a moment of the lesson's run, as a link in the text does. */
+export async function revisit(root, us) {
+  await root.evaluate((plate, atUs) => {
+    const link = plate.appendChild(document.createElement('button'));
+    Object.assign(link.dataset, { atUs, lessonsOwn: '' });
+    link.click();
+    link.remove();
+  }, us);
+  await fitted(root);
 }

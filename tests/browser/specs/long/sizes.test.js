@@ -107,6 +107,7 @@ describe('a plate', () => {
         };
         await press();
         await until('the whole screen', () => isWhole(page), (lab) => lab === 'two-leaders');
+        await page.locator('.is-filling').waitFor();
         const { left, top, width: across, height: down } = await box(plate, ':scope');
         assert.deepEqual([left, top, across, down], [0, 0, width, height]);
         const inSight = async (when) => {
@@ -169,6 +170,9 @@ describe('a plate', () => {
         const press = async (one) => {
           if (how === 'J') { await one.root.focus(); await page.keyboard.press('j'); } else await (await one.open('keys')).locator('[data-projector]').click();
           await one.shut();
+          // The key has the lab fill the screen besides (projector.test.js).
+          if (how === 'J' && (await look(one)).on) await one.root.getByRole('button', { name: 'Back to text' }).click();
+          await until('the lab beside its text', () => page.locator('.is-filling').count(), (count) => count === 0);
         };
         const plain = await look(plate);
         await press(plate);
