@@ -6,7 +6,7 @@ import './modules/print.js';
 import './modules/lab-errors.js';
 import './modules/moments.js';
 import './modules/load-share.js';
-import './modules/load-presenter.js';
+import './modules/load-room.js';
 import './modules/terms.js';
 import './modules/predictions.js';
 import './modules/prose-controls.js';

@@ -13,7 +13,8 @@ for (const section of document.querySelectorAll('[data-challenge]')) {
   const verdict = section.querySelector('[data-part="verdict"]');
   if (!verdict) continue;
   new MutationObserver(() => {
-    if (!verdict.querySelector('[data-passed]')) return;
+    // A run that the presenter has sent is not the reader's.
+    if (!verdict.querySelector('[data-passed]') || document.querySelector(`[data-presenters][id="${section.dataset.challenge}"]`)) return;
     progress.put('passed', key, true);
     pass();
   }).observe(verdict, { childList: true, subtree: true });

@@ -29,9 +29,11 @@ const parse = text => {
   }
   return clean;
 };
-const load = () => parse(store.get('progress') ?? '') ?? empty();
+/** The projector's window starts afresh with each page, and keeps nothing: a rehearsal leaves no trace. */
+const isShown = () => Reflect.get(globalThis, 'name') === 'cutset-room';
+const load = () => (!isShown() && parse(store.get('progress') ?? '')) || empty();
 /** @param {Progress} all */
-const save = all => store.set('progress', JSON.stringify(all));
+const save = all => !isShown() && store.set('progress', JSON.stringify(all));
 
 export const progress = {
   load, parse,

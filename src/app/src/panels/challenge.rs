@@ -73,7 +73,7 @@ fn verdict(state: &LabState) -> Markup {
     html! {
         @if trial.progress.is_none() { "You’ve changed the lab’s setup. Start again to attempt the challenge." }
         @else if passed && trial.shown { "The solution has reached every goal." }
-        @else if passed { span data-passed { "Challenge passed." } }
+        @else if passed { span data-passed=(trial.used) { "Challenge passed." } }
         @else if lost { "A goal is lost in this run. Rewind to before that, or start again." }
     }
 }

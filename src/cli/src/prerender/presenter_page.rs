@@ -1,11 +1,13 @@
 //! The presenter's page: for each lesson what to ask, show and mind, section by section, with links that open each plate
 //! at its moment.
 //!
-//! It reads and prints as it stands. `src/page/presenter.js` makes it a window that goes in step with the room's.
+//! It reads and prints as it stands. `src/page/room/presenter.js` makes it the window that leads the projector's.
+
+mod desk;
 
 use std::collections::BTreeSet;
 
-use lesson::course::{Block, Lesson, SpeakerNotes};
+use lesson::course::{Block, Lesson, Predict, SpeakerNotes};
 use lesson::link;
 use maud::{Markup, PreEscaped, html};
 use sim::Time;
@@ -29,7 +31,7 @@ pub(super) fn render(context: &Context) -> String {
     let about =
         About { indexed: false, class: Some("presenter"), ..About::text(context, "Presenter’s window", description) };
     let body = html! {
-        link rel="stylesheet" href=(BUNDLE.at(context, "presenter.css"));
+        @for style in ["room.css", "presenter.css"] { link rel="stylesheet" href=(BUNDLE.at(context, style)); }
         script type="module" src=(BUNDLE.at(context, "presenter.js")) {}
         a.skip href="#text" { "Skip to the notes" }
         (chrome::bar(context))
@@ -38,7 +40,7 @@ pub(super) fn render(context: &Context) -> String {
                 h1 { "Presenter’s window" }
                 p.deck { "Choose a lesson. It opens in a window of its own, for the projector, and this one goes with it." }
             }
-            (desk())
+            (desk::render(context))
             @for lesson in course.lessons() { (talk(context, lesson)) }
         }
         (chrome::foot(&context.links))
@@ -46,38 +48,13 @@ pub(super) fn render(context: &Context) -> String {
     chrome::document(context, &about, &body)
 }
 
-/// The time and the tools, which need a script.
-fn desk() -> Markup {
-    let button = |act: &str, label: &str| html! { button.btn type="button" data-desk=(act) { (label) } };
-    html! {
-        section.desk.needs-script aria-label="Time and tools" {
-            div.desk-time {
-                output role="timer" data-clock { "0:00" }
-                p data-plan {}
-                div.group { (button("time", "Start timer")) (button("zero", "Reset timer")) }
-            }
-            div.desk-next hidden data-next {
-                p { "Next section: " b data-next-section {} }
-                p { "Next lab: " b data-next-plate {} }
-                div.group { (button("back", "Back")) (button("on", "Next section")) }
-                p.desk-keys { kbd { "Page Up" } " " kbd { "Page Down" } ", or a clicker" }
-            }
-            div.desk-room hidden data-room {
-                (button("reset", "Reset the room"))
-                (button("projector", "For a projector"))
-                (button("all", "All lessons"))
-                p data-said role="status" {}
-            }
-        }
-    }
-}
-
 /// A lesson as it is presented.
 fn talk(context: &Context, lesson: &Lesson) -> Markup {
     let address = context.links.to(&lesson.path());
     let title = format!("{}-title", lesson.id);
     html! {
-        section.talk id=(lesson.id) aria-labelledby=(title) data-minutes=(lesson.meta.minutes) {
+        section.talk id=(lesson.id) aria-labelledby=(title) data-minutes=(lesson.meta.minutes)
+            data-page=(lesson.path()) data-title=(lesson.meta.title) {
             h2 id=(title) {
                 a href=(address) target=(ROOM) { (lesson.meta.number) ". " (lesson.meta.title) }
                 small { (lesson.meta.minutes) " min" }
@@ -96,6 +73,19 @@ pub(super) struct Step<'a> {
     title: &'a str,
     notes: Vec<&'a SpeakerNotes>,
     plates: Vec<Plate<'a>>,
+    questions: Vec<&'a Predict>,
+    tasks: Vec<Task<'a>>,
+}
+
+/// A challenge, as the room's board shows it.
+#[derive(Debug)]
+struct Task<'a> {
+    plate: &'a str,
+    goal: &'a str,
+    /// How many faults may be used.
+    budget: u32,
+    /// How many the lesson's own solution uses.
+    solved: usize,
 }
 
 /// A plate with the links that open it, each with its moment in milliseconds.
@@ -129,15 +119,26 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
                 let links =
                     moments.into_iter().map(|at| (link::to("", &lab.id, &lab.scenario, at), Some(at.0 / 1_000)));
                 step.plates.push(Plate { number: &lab.number, title: &lab.title, links: links.collect() });
+                step.tasks.extend(lab.challenge.iter().map(|challenge| Task {
+                    plate: &lab.id,
+                    goal: &challenge.goal,
+                    budget: challenge.fault_budget,
+                    solved: challenge.solution.iter().filter(|act| act.action.does_harm()).count(),
+                }));
             }
             Block::Board(block) => {
                 let links = vec![(format!("#{}", block.board.id), None)];
                 step.plates.push(Plate { number: &block.board.number, title: &block.board.title, links });
+                let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0 };
+                step.tasks.extend(block.board.aim.iter().map(|aim| task(&aim.goal)));
             }
-            Block::Html(_) | Block::Predict(_) | Block::Worksheet(_) => {}
+            Block::Predict(predict) => step.questions.push(predict),
+            Block::Html(_) | Block::Worksheet(_) => {}
         }
     }
-    steps.retain(|step| !step.number.is_empty() || !step.notes.is_empty() || !step.plates.is_empty());
+    steps.retain(|step| {
+        !step.number.is_empty() || !(step.notes.is_empty() && step.plates.is_empty() && step.questions.is_empty())
+    });
     steps
 }
 
@@ -156,6 +157,12 @@ impl Step<'_> {
                         (self.title)
                     }
                 }
+                @for predict in &self.questions { (poll(predict, lesson)) }
+                @for task in &self.tasks {
+                    div.poll hidden data-done={ (lesson.id) "/" (task.plate) } data-budget=(task.budget) data-solved=(task.solved) {
+                        p.poll-head { b { (named(task.goal)) } }
+                    }
+                }
                 @for notes in &self.notes { (moved(&lesson_page::speaker(notes).into_string(), lesson)) }
                 @for plate in &self.plates {
                     p.show {
@@ -169,6 +176,18 @@ impl Step<'_> {
                     }
                 }
             }
+        }
+    }
+}
+
+/// A question for a room, with its choices as the lesson shows them, and the lesson's run at the moment that answers it.
+fn poll(predict: &Predict, lesson: &Lesson) -> Markup {
+    let lab = lesson.page.labs().find(|block| block.lab.id == predict.plate);
+    let run = lab.zip(predict.at).map(|(block, at)| lesson::encode_run(&block.lab.scenario, at));
+    html! {
+        div.poll hidden data-ask={ (lesson.id) "/" (predict.id) } data-plate=(predict.plate) data-answer=(predict.answer_shown()) data-run=[run] {
+            p.poll-head tabindex="-1" { b data-question { (moved(&predict.question, lesson)) } }
+            ol { @for &index in &predict.order { li { (moved(&predict.choices[index], lesson)) } } }
         }
     }
 }

@@ -6,13 +6,33 @@ use maud::{Markup, html};
 
 use super::bundle::Bundle;
 use super::chrome::Context;
-use super::{Problem, files};
+use super::{Problem, files, presenter_page};
 
 /// Its scripts and styles.
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "room",
-    scripts: &[("presenter.js", include_str!("../../../page/presenter.js"))],
-    styles: &[("presenter.css", "page")],
+    scripts: &[
+        ("boards.js", include_str!("../../../page/room/boards.js")),
+        ("following.js", include_str!("../../../page/room/following.js")),
+        ("guest.js", include_str!("../../../page/room/guest.js")),
+        ("labs.js", include_str!("../../../page/room/labs.js")),
+        ("lead.js", include_str!("../../../page/room/lead.js")),
+        ("marks.js", include_str!("../../../page/room/marks.js")),
+        ("notes.js", include_str!("../../../page/room/notes.js")),
+        ("overlays.js", include_str!("../../../page/room/overlays.js")),
+        ("passed.js", include_str!("../../../page/room/passed.js")),
+        ("people.js", include_str!("../../../page/room/people.js")),
+        ("polls.js", include_str!("../../../page/room/polls.js")),
+        ("presenter.js", include_str!("../../../page/room/presenter.js")),
+        ("question.js", include_str!("../../../page/room/question.js")),
+        ("runs.js", include_str!("../../../page/room/runs.js")),
+        ("screen.js", include_str!("../../../page/room/screen.js")),
+        ("seat.js", include_str!("../../../page/room/seat.js")),
+        ("state.js", include_str!("../../../page/room/state.js")),
+        ("timer.js", include_str!("../../../page/room/timer.js")),
+        ("wire.js", include_str!("../../../page/room/wire.js")),
+    ],
+    styles: &[("room.css", "lab"), ("presenter.css", "lab")],
 };
 
 /// Writes what pages ask about a room. On any host but `cutset serve`, it says that there is none.
@@ -20,7 +40,7 @@ pub(super) fn write_none(out: &Path) -> Result<(), Problem> {
     files::write(&out.join("room"), b"{}")
 }
 
-/// What a page says of it in its head.
+/// Where a page finds the scripts. The presenter's has its own, and takes no seat.
 pub(super) fn head(context: &Context) -> Markup {
-    html! { meta name="presenter-js" content=(BUNDLE.at(context, "presenter.js")); }
+    html! { @if context.path != presenter_page::PATH { meta name="room-js" content=(BUNDLE.at(context, "guest.js")); } }
 }

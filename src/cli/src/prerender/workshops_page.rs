@@ -2,6 +2,7 @@
 
 use lesson::course::{Block, Lesson, Track, Workshops};
 use maud::{Markup, PreEscaped, html};
+use serde::Serialize;
 
 use super::chrome::{self, About, Context, lower_figures};
 use super::presenter_page;
@@ -42,46 +43,72 @@ fn with_tracks(prose: &str, tracks: &Markup) -> String {
 }
 
 fn tracks(context: &Context, tracks: &[Track]) -> Markup {
-    html! { @for track in tracks { (table(context, track)) } }
+    html! { @for (nth, track) in tracks.iter().enumerate() { (table(context, nth, track)) } }
 }
 
-/// A line of a track's timetable.
-struct Slot {
-    what: Markup,
+/// What the presenter's window calls a track.
+pub(super) fn track_id(nth: usize) -> String {
+    format!("track-{}", nth + 1)
+}
+
+/// A lesson in a track's timetable.
+#[derive(Serialize)]
+pub(super) struct Slot<'a> {
+    lesson: &'a str,
+    /// The minute that it begins at.
+    from: u32,
     minutes: u32,
+    /// The sections that are left out.
+    without: &'a [String],
+    /// The minutes of the break after it.
+    pause: u32,
 }
 
-fn slots(context: &Context, track: &Track) -> Vec<Slot> {
-    let mut slots = vec![Slot { what: html! { "Arrive, join the network, open the course" }, minutes: track.arrival }];
-    for (id, without) in &track.lessons {
-        let Some(lesson) = context.course.lesson(id) else { continue };
-        let what = html! {
-            a href=(context.links.to(&lesson.path())) { (lesson.meta.number) ". " (lesson.meta.title) }
-            @if !without.is_empty() { br; small { "Skip: " (left_out(lesson, without)) } }
-        };
-        slots.push(Slot { what, minutes: minutes(lesson, without) });
-        slots.extend(track.breaks.get(id).map(|&minutes| Slot { what: html! { "Break" }, minutes }));
-    }
-    slots.retain(|slot| slot.minutes > 0);
-    slots
+/// When each lesson of a track begins, counted from when people arrive.
+pub(super) fn timetable<'a>(context: &Context, track: &'a Track) -> Vec<Slot<'a>> {
+    let mut next = track.arrival;
+    let slots = track.lessons.iter().filter_map(|(id, without)| {
+        let minutes = minutes(context.course.lesson(id)?, without);
+        let (from, pause) = (next, track.breaks.get(id).copied().unwrap_or_default());
+        next += minutes + pause;
+        Some(Slot { lesson: id, from, minutes, without, pause })
+    });
+    slots.collect()
 }
 
-fn table(context: &Context, track: &Track) -> Markup {
-    let slots = slots(context, track);
-    let before = |nth: usize| slots[..nth].iter().map(|slot| slot.minutes).sum::<u32>();
+fn table(context: &Context, nth: usize, track: &Track) -> Markup {
+    let slots = timetable(context, track);
     let clock = |minutes: u32| format!("{}:{:02}", minutes / 60, minutes % 60);
-    let all = before(slots.len());
+    let row = |from: u32, what: Markup, minutes: u32| {
+        html! { @if minutes > 0 { tr { td { (clock(from)) } td { (what) } td { (minutes) } } } }
+    };
+    let name = |slot: &Slot| {
+        html! {
+            @if let Some(lesson) = context.course.lesson(slot.lesson) {
+                a href=(context.links.to(&lesson.path())) { (lesson.meta.number) ". " (lesson.meta.title) }
+                @if !slot.without.is_empty() { br; small { "Skip: " (left_out(lesson, slot.without)) } }
+            }
+        }
+    };
+    let all = slots.last().map_or(track.arrival, |last| last.from + last.minutes + last.pause);
     html! {
         h3 { (track.title) }
         div.table tabindex="0" {
             table {
                 thead { tr { th scope="col" { "At" } th scope="col" { "What" } th scope="col" { "Minutes" } } }
                 tbody {
-                    @for (nth, slot) in slots.iter().enumerate() {
-                        tr { td { (clock(before(nth))) } td { (slot.what) } td { (slot.minutes) } }
+                    (row(0, html! { "Arrive, join the network, open the course" }, track.arrival))
+                    @for slot in &slots {
+                        (row(slot.from, name(slot), slot.minutes))
+                        (row(slot.from + slot.minutes, html! { "Break" }, slot.pause))
                     }
                     tr { td { (clock(all)) } th scope="row" { "End, and total" } td { b { (all) } } }
                 }
+            }
+        }
+        p {
+            a href=(context.links.to(&format!("{}#{}", presenter_page::PATH, track_id(nth)))) {
+                "Open this track in the presenter’s window" span.vh { ": " (track.title) }
             }
         }
     }

@@ -1,0 +1,123 @@
+// @ts-check
+// A reader's page while a room is open: one line under the bar says where the room is, and whether this page goes along.
+import { following } from './following.js';
+import { button, make, one, put, ring, styled } from './marks.js';
+import { attendAll, tell } from './passed.js';
+import { question } from './question.js';
+import { receive, restore } from './runs.js';
+import { keep, leave, seat } from './seat.js';
+import { kept, token } from './state.js';
+import { watch } from './wire.js';
+
+/** @typedef {import('./state.js').Room} Room */
+
+/** For so long after a room has closed, its pages wait for the server to be started again. */
+const LINGERS_MS = 10 * 60_000;
+
+/** @type {Room | undefined} */
+let room;
+/** @type {'open' | 'quiet' | 'closed'} */
+let standing = 'open';
+let closedAt = 0;
+/** What this seat was when its room closed. @type {import('./seat.js').Seat | undefined} */
+let left;
+/** Whether a reader who does not follow has asked for the question. */
+let peeks = false;
+/** The run that a follower was last taken to, and where the room was then. */
+const detour = kept('sessionStorage', 'detour', { sent: 0, from: '' });
+
+const [mark, says] = [make('span'), make('p', { role: 'status' })];
+const answer = button('Answer', () => { peeks = true; draw(); }, 'is-main');
+const act = button('', () => {
+  if (standing === 'closed') return show(false);
+  if (follower.is()) return follower.stop();
+  follower.start();
+  wake();
+  draw();
+});
+const line = make('div', { class: 'room-line', role: 'group', 'aria-label': 'The room' }, mark, says, answer, act);
+const follower = following(() => { wake(); draw(); });
+const asked = question(() => draw(), () => { peeks = false; follower.stop(); draw(); });
+
+/** @param {boolean} shown */
+const show = shown => {
+  if (shown === line.isConnected) return;
+  if (shown) one('.bar').append(line); else line.remove();
+  document.documentElement.classList.toggle('has-room', shown);
+  dispatchEvent(new Event('resize'));   // the labs see how much room they have
+};
+
+/** @returns {import('./marks.js').Child[]} */
+const words = () => {
+  const bold = (/** @type {string} */ text) => make('b', {}, text);
+  if (standing === 'closed') return [bold('The room has closed.'), ' What you did is still here.'];
+  if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
+  if (room?.ask && !follower.is() && !peeks) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
+  const place = room?.place;
+  const where = place && [place.number || place.title, place.number !== '' && make('span', { class: 'room-more' }, `, ${place.title}`)];
+  if (follower.is()) return [bold('Following the room'), ...where ? [' at ', ...where] : ['. It hasn’t started yet.']];
+  if (!where) return [bold('You’re in the room.'), ' It hasn’t started yet.'];
+  if (asked.late() && !room?.ask) return ['The room has moved on. Your answer is kept here.'];
+  return [follower.has() && bold('On your own. '), 'The room is at ', ...where];
+};
+
+/** A follower is where the room is; a run that was sent takes it to its lab, until the room moves. @param {Room} room */
+const go = ({ place, run, ask, said }) => {
+  const from = place ? `${place.page}#${place.anchor}` : '';
+  if (run && run.sent !== detour.get().sent) detour.set({ sent: run.sent, from });
+  // A page that loads would take the question from under the reader's finger.
+  if (ask && !said) return;
+  if (run && detour.get().from === from) follower.go(run.page, run.plate);
+  else if (place) follower.go(place.page, place.anchor);
+};
+
+const draw = () => {
+  const open = standing !== 'closed' ? room : undefined;
+  if (!open?.ask) peeks = false;
+  put(mark, ring(standing !== 'open' ? 'quiet' : follower.is() ? 'follows' : 'own'));
+  put(says, ...words());
+  answer.hidden = !open?.ask || follower.is() || peeks;
+  answer.textContent = open?.said ? 'See them' : asked.answered() ? 'Change answer' : 'Answer';
+  act.textContent = standing === 'closed' ? 'Hide' : follower.is() ? 'Stop following' : 'Follow';
+  act.classList.toggle('is-quiet', standing === 'closed' || follower.is());
+  asked.show(open, standing === 'quiet', follower.is() || peeks);
+  if (open?.run) receive(open.run, follower.is());
+  if (open) go(open);
+};
+
+const hasLeft = () => window.name === 'cutset-room' || (standing === 'closed' && Date.now() - closedAt > LINGERS_MS);
+const fresh = token();
+const wake = watch({
+  asks: () => document.hidden || hasLeft() ? undefined
+    : { query: `seat=${left?.id ?? (seat().heard ? seat().id : fresh)}&follows=${Number(follower.is())}` },
+  /** @param {Room} now */
+  heard(now) {
+    const first = !room;
+    keep(own => { if (!seat().heard) Object.assign(own, left ?? { id: fresh }); });
+    [room, standing, left] = [now, 'open', undefined];
+    show(true);
+    tell(now.room);
+    if (first) { attendAll(); restore(); }
+    draw();
+  },
+  lost(why) {
+    if (standing === 'closed') return;
+    standing = why === 'quiet' ? 'quiet' : 'closed';
+    if (standing === 'closed') {
+      [left, closedAt] = [seat(), room ? Date.now() : 0];
+      leave();
+      tell('');
+    } else if (seat().heard) show(true);
+    draw();
+  },
+});
+
+// The projector's window is not one of the room.
+addEventListener('presenting', () => {
+  standing = 'closed';
+  wake();
+  draw();
+  show(false);
+});
+await styled('room.css');
+wake();

@@ -1,0 +1,53 @@
+// @ts-check
+// What a room does to the lesson of a page: it goes to places, and reads and opens the runs of labs.
+import { all, make } from './marks.js';
+
+/** @typedef {{ run_link(plate: HTMLElement): string, mount_lab(plate: HTMLElement): void }} Glue */
+
+/** The labs' code, which a lab that lives has fetched already. @returns {Promise<Glue>} */
+const glue = () => import(new URL(document.querySelector('meta[name="app-js"]')?.getAttribute('content') ?? '', document.baseURI).href);
+
+/** @param {string} id */
+export const plateOf = id => all('.plate').find(plate => plate.id === id);
+
+/** Waits until an element's attributes are as wanted. @param {Element} element @param {string} selector @returns {Promise<void>} */
+export const becomes = (element, selector) => new Promise(done => {
+  const observer = new MutationObserver(() => {
+    if (!element.matches(selector)) return;
+    observer.disconnect();
+    done();
+  });
+  if (element.matches(selector)) done(); else observer.observe(element, { attributes: true });
+});
+
+/** Brings a place of the page to the top, even one that waits for an answer. @param {Element} place */
+export const goTo = place => {
+  place.dispatchEvent(new Event('reveal', { bubbles: true }));
+  place.scrollIntoView({ behavior: 'instant' });
+};
+
+/** Waits for a lab that is in sight. Says whether it lives. @param {HTMLElement} plate */
+export const lives = async plate => {
+  await becomes(plate, '[data-complete]:not([data-run]), [data-failed], [data-stopped]');
+  return plate.matches('[data-mounted]:not([data-stopped])');
+};
+
+/** A live lab's run at its moment, as a code. @param {HTMLElement} plate */
+export const runOf = async plate => /[&;]run=([\w-]+)/.exec((await glue()).run_link(plate))?.[1] ?? '';
+
+/** Starts a live lab anew: with a run, or as the lesson has it. A run that can't be opened leaves a note. @param {HTMLElement} plate @param {string} [code] */
+export const restart = async (plate, code) => {
+  const app = await glue();
+  if (code) Object.assign(plate.dataset, { run: code, runSent: '' });
+  plate.removeAttribute('data-complete');
+  app.mount_lab(plate);
+  await lives(plate);
+  return !plate.querySelector('.link-note');
+};
+
+/** Has a live lab look at a moment of the lesson's own run. @param {HTMLElement} plate @param {string} us */
+export const revisit = (plate, us) => {
+  const moment = plate.appendChild(make('button', { 'data-lessons-own': '', 'data-at-us': us }));
+  moment.click();
+  moment.remove();
+};

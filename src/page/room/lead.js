@@ -1,0 +1,163 @@
+// @ts-check
+// What those who lead share: the presenter's windows, the presenter's phone and the projector's window.
+//
+// There are two records, the desk and the screen, and of each the newest holds. Windows of one browser pass them on
+// directly, so they need no server. With the room's key they also go through the server, and what is public with them.
+// Whoever sees that the server is behind tells it again: that is all it takes to come back after a restart.
+import { base, kept } from './state.js';
+import { request, watch } from './wire.js';
+
+/** @typedef {import('./state.js').Desk} Desk */
+/** @typedef {import('./state.js').Screen} Screen */
+/** @typedef {import('./state.js').Room & import('./state.js').Counts} View */
+/** @typedef {{ address: string, name: string, code: string[], lead: string[] }} Way */
+/** @typedef {'none' | 'open' | 'quiet' | 'closed' | 'refused'} Standing */
+
+/** How long a window leaves it to the one that wrote a record to tell the server. */
+const COURTESY_MS = 700;
+/** Between two of its pages, the projector's window is away for a moment. */
+const AWAY_MS = 2_500;
+
+const stored = kept('sessionStorage', 'lead', { key: '', desk: /** @type {Desk} */ ({ n: 0 }), screen: /** @type {Screen} */ ({ n: 0 }) });
+export const channel = new BroadcastChannel(`cutset ${base.pathname}`);
+
+export const lead = {
+  ...stored.get(),
+  standing: /** @type {Standing} */ ('none'),
+  view: /** @type {View | undefined} */ (undefined),
+  /** The addresses under which the room reaches the server; not known at first. */
+  ways: /** @type {Way[] | undefined} */ (undefined),
+};
+
+/** @type {(() => void)[]} */
+const listeners = [];
+/** @param {() => void} listener */
+export const onChange = listener => { listeners.push(listener); };
+let leftAt = 0;
+const changed = () => {
+  leftAt = lead.screen.closed ? leftAt || Date.now() : 0;
+  stored.set({ key: lead.key, desk: lead.desk, screen: lead.screen });
+  for (const listener of listeners) listener();
+};
+
+/** Whether there is a room to lead, reachable or not. */
+export const hasRoom = () => lead.standing === 'open' || lead.standing === 'quiet';
+/** Whether the projector has a window. */
+export const hasScreen = () => Boolean(lead.screen.id) && (!lead.screen.closed || Date.now() - leftAt < AWAY_MS);
+/** The address that the room is given. */
+export const way = () => lead.ways?.find(({ address }) => address === lead.desk.way) ?? lead.ways?.[0];
+
+const publicOf = {
+  desk: () => ({ desk: lead.desk, ask: lead.desk.ask ?? null, said: lead.desk.said ?? null, run: lead.desk.run ?? null }),
+  screen: () => ({ screen: lead.screen, place: lead.screen.place ?? null }),
+};
+const RECORDS = /** @type {const} */ (['desk', 'screen']);
+const sending = { desk: false, screen: false };
+
+/** One request at a time for each record, so that they arrive in order. @param {'desk' | 'screen'} name */
+const publish = async name => {
+  if (!hasRoom() || sending[name]) return;
+  sending[name] = true;
+  for (let sent = 0; sent < lead[name].n;) {
+    sent = lead[name].n;
+    const { status } = await request('PUT', { key: lead.key, body: publicOf[name]() });
+    // The server takes no run that is too long, or that it can't read.
+    if (name === 'desk' && (status === 413 || status === 422) && lead.desk.run) decide({ run: undefined });
+    else if (status === 0) setTimeout(catchUp, COURTESY_MS);
+  }
+  sending[name] = false;
+};
+const catchUp = () => {
+  for (const name of RECORDS) if (lead.standing === 'open' && (lead.view?.[name]?.n ?? 0) < lead[name].n) publish(name);
+};
+
+/** @param {{ desk?: Desk, screen?: Screen }} others */
+const adopt = ({ desk, screen }) => {
+  if (desk && desk.n > lead.desk.n) lead.desk = desk;
+  if (screen && screen.n > lead.screen.n) lead.screen = screen;
+};
+
+/** @param {{ n: number }} record */
+const after = ({ n }) => Math.max(n + 1, Date.now());
+
+/** @param {'desk' | 'screen'} name */
+const spread = name => {
+  channel.postMessage({ [name]: lead[name] });
+  publish(name);
+  changed();
+};
+
+/** Changes the desk. @param {Partial<Desk>} change */
+export const decide = change => {
+  lead.desk = { ...lead.desk, ...change, n: after(lead.desk) };
+  spread('desk');
+};
+
+/** Has the projector's window do something, if there is one. @param {import('./state.js').Order} order @param {Partial<Desk>} [change] */
+export const cue = (order, change) => decide({ ...change, cue: { ...order, id: after(lead.desk), to: lead.screen.id ?? '' } });
+
+/** Says what the projector shows. @param {Omit<Screen, 'n'>} screen @param {boolean} [leaves] This page is going away. */
+export const report = (screen, leaves) => {
+  lead.screen = { ...screen, n: after(lead.screen) };
+  if (leaves && hasRoom()) request('PUT', { key: lead.key, body: publicOf.screen(), keepalive: true });
+  spread('screen');
+};
+
+/** All of the desk that belongs to a question, to a run that was sent, or to the address. */
+export const CLEAR = { ask: undefined, before: undefined, said: undefined, run: undefined, invites: undefined };
+
+/** A request with the key. @param {string} method @param {{ query?: string, body?: unknown }} [parts] */
+export const asLeader = (method, parts) => request(method, { ...parts, key: lead.key });
+
+export const findWays = async () => {
+  lead.ways = (await asLeader('GET', { query: 'ways' })).body.ways ?? lead.ways;
+  changed();
+};
+
+const wake = watch({
+  asks: () => lead.key && lead.standing !== 'refused' ? { key: lead.key } : undefined,
+  /** @param {View} view */
+  heard(view) {
+    const isNew = view.room !== lead.view?.room;
+    Object.assign(lead, { view, standing: 'open' });
+    adopt(view);
+    if (isNew) { findWays(); catchUp(); } else setTimeout(catchUp, COURTESY_MS);
+    changed();
+  },
+  lost(why) {
+    // A server that was stopped says that its room has closed. Its pages go on asking, and so learn of the next one.
+    if (why !== 'quiet' || lead.standing !== 'closed') lead.standing = why;
+    changed();
+  },
+});
+
+/** @param {string} key */
+const useKey = key => {
+  Object.assign(lead, { key, standing: 'none' });
+  changed();
+  wake();
+};
+
+/** Opens the room, or joins its leaders if it is open. @param {string} key */
+export const open = async (key = lead.key) => {
+  const { status } = await request('PUT', { key, body: { open: true } });
+  // An address from an earlier start must not cost this browser the key that it has.
+  if (status === 401 && hasRoom()) return;
+  useKey(key);
+  if (status !== 401) channel.postMessage({ key, isNew: true });
+};
+
+export const close = async () => {
+  decide(CLEAR);
+  return (await asLeader('DELETE')).status === 204;
+};
+
+channel.addEventListener('message', ({ data }) => {
+  if (data.hello) channel.postMessage({ key: lead.standing === 'refused' ? '' : lead.key, desk: lead.desk, screen: lead.screen });
+  if (data.key && data.key !== lead.key && (data.isNew || !lead.key || lead.standing === 'refused')) useKey(data.key);
+  if (!data.desk && !data.screen) return;
+  adopt(data);
+  changed();
+});
+channel.postMessage({ hello: true });
+wake();

@@ -1,0 +1,62 @@
+// @ts-check
+// What a room lays over the lesson on the projector: its address, and the question that is open.
+import { hasRoom, lead, way } from './lead.js';
+import { counted, letter, make, put, qr, rings, sum, written } from './marks.js';
+
+const sheet = make('main', { class: 'room-wall', hidden: '' });
+const corner = make('aside', { class: 'room-corner', 'aria-label': 'The room’s address', hidden: '' });
+document.body.append(sheet, corner);
+
+/** An address as it is typed. @param {string} address */
+const typed = address => address.replace(/^http:\/\/|\/$/g, '');
+
+const invitation = () => {
+  const { wifi, password } = lead.desk;
+  const here = lead.view?.here ?? [0, 0, 0];
+  const found = way();
+  const address = found && make('b', { class: 'room-address' }, typed(found.address));
+  address?.style.setProperty('--letters', String(address.textContent?.length));
+  return make('div', { class: 'room-invite' },
+    found && qr(found.code, 'The address as a QR code'),
+    make('div', {},
+      make('h1', {}, 'Join the room'),
+      found
+        ? make('ol', {},
+          make('li', {}, ...wifi ? ['Join the Wi-Fi ', make('b', {}, wifi)] : ['Join this room’s Wi-Fi'],
+            ...password ? [', password ', make('b', {}, password)] : [], '. Mobile data won’t work.'),
+          make('li', {}, 'Scan the code, or open ', address),
+          make('li', {}, 'Press ', make('b', {}, 'Follow'), '.'))
+        : make('p', {}, 'Nobody else can reach this server yet. Start it with ', make('code', {}, 'cutset serve --bind 0.0.0.0'), ', on the room’s network.'),
+      make('p', { class: 'room-rings' }, ...rings(here)),
+      make('p', {}, `${counted(sum(here), 'is', 'are')} here`)));
+};
+
+/** @param {import('./state.js').Ask} ask */
+const question = ask => make('div', { class: 'room-posed' },
+  make('h1', {}, ask.again ? 'Talk to your neighbour, then answer again' : 'Question for everyone'),
+  make('p', { class: 'room-question' }, ...written(ask.question)),
+  make('ol', {}, ...ask.options.map((option, nth) => make('li', {}, make('b', {}, letter(nth)), make('span', {}, ...written(option))))),
+  make('p', {}, `${lead.view?.answered ?? 0} of ${Math.max(sum(lead.view?.here ?? []), lead.view?.answered ?? 0)} have answered`));
+
+/** Makes type smaller until all of it is on the screen. @param {HTMLElement} box */
+export const fit = box => {
+  for (let size = 100; size >= 50; size -= 4) {
+    box.style.setProperty('--fit', String(size / 100));
+    if (box.scrollHeight <= box.clientHeight + 1) return;
+  }
+};
+
+export const draw = () => {
+  const { invites, ask, said } = lead.desk;
+  const shown = hasRoom() && (invites ? invitation() : ask && !said && question(ask));
+  // Nothing is seen beside a lab that has the browser's full screen.
+  if (shown && document.fullscreenElement?.matches('.plate')) document.dispatchEvent(new Event('unfill'));
+  sheet.hidden = !shown;
+  put(sheet, shown || undefined);
+  if (shown) fit(sheet);
+  corner.textContent = typed(way()?.address ?? '');
+  corner.hidden = !hasRoom() || Boolean(invites) || !way();
+  document.documentElement.classList.toggle('is-asked', Boolean(shown));
+  document.documentElement.classList.toggle('has-corner', !corner.hidden);
+};
+addEventListener('resize', draw);

@@ -1,0 +1,116 @@
+// @ts-check
+// The room's question on a reader's page. It stands alone, so that no lab gives it away; a tap is an answer.
+import { all, button, letter, make, outcome, put, tally, written } from './marks.js';
+import { keep, messenger, seat } from './seat.js';
+
+/** @typedef {import('./state.js').Room} Room */
+/** @typedef {import('./state.js').Ask} Ask */
+
+const FATES = {
+  waits: 'Sending your answer…',
+  in: 'Your answer is in, without your name. You can change it until the room moves on.',
+  late: 'The room has moved on. Your answer is kept here.',
+  refused: 'The room can’t count this page. Your answer is kept here.',
+};
+
+/** What was answered in the room is also the guess of the lesson's own question, which the run then settles. */
+export const guess = () => {
+  const { answers } = seat();
+  for (const form of all('.predict[id]:not([data-state])')) {
+    const answer = answers[`${document.body.dataset.lesson}/${form.id}`];
+    if (!answer) continue;
+    all('input', form).find(input => input.dataset.letter === answer.letters[0] && !input.matches(':checked'))?.click();
+    if (answer.shown) form.setAttribute('data-met', '');
+  }
+};
+
+/** @param {() => void} changed @param {() => void} dismissed */
+export const question = (changed, dismissed) => {
+  const [body, status] = [make('div'), make('p', { class: 'room-fate', role: 'status' })];
+  const title = make('h1', { tabindex: '-1' });
+  const second = button('Two at this screen? Add the other answer', () => { pair = !pair; choose(); draw(); }, 'is-quiet');
+  const sheet = make('main', { class: 'room-ask', hidden: '' },
+    make('div', {}, title, body, status, make('div', { class: 'room-do' }, second, button('Back to the page', dismissed, 'is-quiet'))));
+  sheet.addEventListener('keydown', ({ key }) => { if (key === 'Escape') dismissed(); });
+  document.body.append(sheet);
+  const post = messenger(changed);
+  /** @type {Room | undefined} */
+  let room;
+  let quiet = false;
+  let pair = false;
+  let drawn = '';
+  /** @type {Element | null} */
+  let focused = null;
+
+  const mine = () => {
+    const answer = room?.ask && seat().answers[room.ask.id];
+    return answer && answer.round === room?.ask?.round ? answer.letters : '';
+  };
+  const send = () => {
+    if (!room?.ask || room.said || !mine()) return;
+    post.tell({ ask: room.ask.id, round: room.ask.round, answers: mine() }, `${room.room}.${room.at}`);
+  };
+  const choose = () => {
+    const ask = room?.ask;
+    const letters = all('input:checked', body).slice(0, pair ? 2 : 1).map(input => input.getAttribute('value')).join('');
+    if (!ask || !letters) return;
+    keep(({ answers }) => { answers[ask.id] = { round: ask.round, letters }; });
+    guess();
+    send();
+    changed();
+  };
+  body.addEventListener('change', choose);
+
+  /** @param {Ask} ask @param {number} person */
+  const choices = (ask, person) => make('fieldset', { class: 'predict' },
+    make('legend', {}, person ? make('b', {}, 'The other answer') : make('span', {}, ...written(ask.question))),
+    make('ul', { class: 'choices' }, ...ask.options.map((option, nth) => make('li', {}, make('label', { class: 'choice' },
+      make('input', { type: 'radio', name: `room-${person}`, value: letter(nth), ...mine()[person] === letter(nth) && { checked: '' } }),
+      make('i', {}, letter(nth)), make('span', {}, ...written(option)))))));
+
+  const draw = () => {
+    const { ask, said } = room ?? {};
+    if (!ask) return;
+    const state = JSON.stringify([ask.id, ask.round, said, pair]);
+    const had = body.contains(document.activeElement);
+    title.textContent = said ? 'What the room answered' : ask.again ? 'Talk to your neighbour, then answer again' : 'Question for everyone';
+    second.hidden = Boolean(said);
+    second.textContent = pair ? 'Remove the other answer' : 'Two at this screen? Add the other answer';
+    if (state !== drawn) {
+      const yours = (/** @type {number} */ nth) => mine().includes(letter(nth)) ? 'your answer' : '';
+      body.replaceChildren(...said
+        ? [make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said, yours)]
+        : [choices(ask, 0), ...pair ? [choices(ask, 1)] : []]);
+      drawn = state;
+      if (had) title.focus();
+    }
+    const fate = post.fate() === 'waits' && quiet ? 'No connection. Your answer is kept, and sent when the room is back.' : FATES[post.fate()];
+    if (said) put(status, ...outcome(said), mine() !== '' && post.fate() === 'late' && ` ${FATES.late}`);
+    else put(status, mine() ? fate : 'Tap an answer. Only the presenter sees the counts, and nothing is scored.');
+  };
+
+  return {
+    /** Whether this reader has answered what is asked now. */
+    answered: () => mine() !== '',
+    /** Whether the last answer came when the room had moved on. */
+    late: () => post.fate() === 'late',
+    /** @param {Room | undefined} now @param {boolean} isQuiet @param {boolean} shown */
+    show(now, isQuiet, shown) {
+      if (now?.ask?.id !== room?.ask?.id && now?.ask) post.drop();
+      [room, quiet] = [now, isQuiet];
+      const { ask, said } = room ?? {};
+      if (mine()) pair ||= mine().length > 1 && drawn === '';
+      if (ask && said?.answer !== undefined && mine()) keep(({ answers }) => { answers[ask.id].shown = true; });
+      guess();
+      send();
+      draw();
+      const open = shown && Boolean(ask);
+      if (open === !sheet.hidden) return;
+      const had = sheet.contains(document.activeElement);
+      if (open) focused = document.activeElement;
+      sheet.hidden = !open;
+      document.documentElement.classList.toggle('is-asked', open);
+      if (open) title.focus(); else if (had && focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+    },
+  };
+};

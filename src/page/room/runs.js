@@ -1,0 +1,70 @@
+// @ts-check
+// The presenter's run in a reader's lab, and the switch between it and the reader's own.
+import { lives, plateOf, restart, runOf } from './labs.js';
+import { button, make } from './marks.js';
+import { kept, page } from './state.js';
+
+/** @typedef {import('./state.js').Run} Run */
+/** @typedef {{ theirs: string, sent: number, mine?: string, opened?: number }} Both With `mine`, the lab shows theirs. */
+
+/** By the lab's id. It outlives a reload, as the lab's run does. */
+const stored = kept('sessionStorage', `runs ${page}`, /** @type {Record<string, Both>} */ ({}));
+/** @param {string} id @param {Partial<Both>} change */
+const note = (id, change) => stored.set({ ...stored.get(), [id]: { ...stored.get()[id], ...change } });
+
+/** @param {HTMLElement} plate */
+const switchOf = plate => {
+  let work = Promise.resolve();
+  const draw = () => {
+    const theirs = stored.get()[plate.id].mine !== undefined;
+    for (const [side, on] of /** @type {const} */ ([[sides[0], theirs], [sides[1], !theirs]])) side.setAttribute('aria-pressed', String(on));
+    plate.toggleAttribute('data-presenters', theirs);
+    says.textContent = theirs ? 'Changes here affect only you. Yours is kept.' : 'The presenter’s run has arrived.';
+  };
+  /** @param {boolean} theirs */
+  const turn = theirs => work = work.then(async () => {
+    if (!await lives(plate)) return;
+    const both = stored.get()[plate.id];
+    if (!theirs && both.mine === undefined) return;
+    const mine = both.mine ?? await runOf(plate);
+    if (theirs) {
+      note(plate.id, { mine, opened: both.sent });
+      draw();
+      if (await restart(plate, both.theirs)) return;
+    }
+    const complaint = theirs && plate.querySelector('.link-note');
+    await restart(plate, mine);
+    if (complaint) plate.prepend(complaint);
+    note(plate.id, { mine: undefined });
+    draw();
+  }).catch(console.error);
+  const sides = [button('The presenter’s run', () => turn(true)), button('Mine', () => turn(false))];
+  const says = make('span', { role: 'status' });
+  const row = make('div', { class: 'room-runs' }, make('span', { class: 'group', role: 'group', 'aria-label': 'Whose run' }, ...sides), says);
+  plate.querySelector('.plate-head')?.after(row);
+  draw();
+  dispatchEvent(new Event('resize'));   // the lab sees how much room it has left
+  return turn;
+};
+
+/** @type {Map<HTMLElement, (theirs: boolean) => Promise<void>>} */
+const switches = new Map();
+/** @param {string} id */
+const turnOf = id => {
+  const plate = plateOf(id);
+  if (plate?.dataset.lab && !switches.has(plate)) switches.set(plate, switchOf(plate));
+  return plate && switches.get(plate);
+};
+
+/** After a reload, labs have their switches again. */
+export const restore = () => Object.keys(stored.get()).forEach(turnOf);
+
+/** Gives a run's lab its switch, if it is on this page; a follower's lab opens the run, once. @param {Run} run @param {boolean} follows */
+export const receive = (run, follows) => {
+  if (run.page !== page || !plateOf(run.plate)) return;
+  note(run.plate, { theirs: run.code, sent: run.sent });
+  const turn = turnOf(run.plate);
+  if (!follows || stored.get()[run.plate].opened === run.sent) return;
+  note(run.plate, { opened: run.sent });
+  turn?.(true);
+};

@@ -1,0 +1,212 @@
+// @ts-check
+// The projector's window: it does what the presenter cues, and says what it shows.
+import { becomes, goTo, lives, plateOf, restart, revisit, runOf } from './labs.js';
+import { channel, hasRoom, lead, onChange, report } from './lead.js';
+import { all, make, outcome, put, styled, tally, written } from './marks.js';
+import { draw, fit } from './overlays.js';
+import { addressOf, kept, page, token } from './state.js';
+
+const NAME = 'cutset-room';
+const LOOKS_MS = 250;
+/** Without a presenter for so long, this is a reader's window again. */
+const ALONE_MS = 8_000;
+
+const root = document.documentElement;
+const { lesson } = document.body.dataset;
+const headings = all('main > h2[id], main > .beside h2[id]');
+/** This window's name; the last cue that it began and the last that it finished; where a reset takes it back to. */
+const self = kept('sessionStorage', 'screen', { id: '', began: 0, did: 0, back: '', large: false });
+/** @param {Partial<ReturnType<typeof self.get>>} change */
+const note = change => self.set({ ...self.get(), ...change });
+note({ id: self.get().id || token() });
+
+/** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
+let asked;
+/** The cue for which this window is on its way to another page. */
+let bound = 0;
+let leaves = false;
+let resets = false;
+
+/** The section that the room reads: the last one that has reached the upper half. Those at the end may never do. */
+const section = () => {
+  const plate = filling();
+  if (plate) return headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING)?.id ?? 'text';
+  if (asked?.y === scrollY) return asked.id;
+  return headings.findLast(heading => heading.offsetParent && heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
+};
+const filling = () => all('.plate.is-filling, .plate:fullscreen')[0];
+
+/** The lab of which the room sees the most. */
+const inSight = () => {
+  const seen = (/** @type {Element} */ plate) => {
+    const { top, bottom } = plate.getBoundingClientRect();
+    return Math.min(bottom, innerHeight) - Math.max(top, 0);
+  };
+  return filling() ?? all('.plate[data-lab]').filter(plate => seen(plate) > innerHeight / 4).sort((a, b) => seen(b) - seen(a))[0];
+};
+
+/** @param {string} id @returns {import('./state.js').Place} */
+const placeOf = id => {
+  const heading = headings.find(one => one.id === id) ?? all('h1')[0];
+  const number = heading?.querySelector('.no')?.textContent ?? '';
+  return { page, anchor: filling()?.id ?? id, number, title: heading?.textContent?.replace(number, '').trim() ?? '' };
+};
+
+let told = '';
+let pictured = '';
+const look = async () => {
+  const plate = inSight();
+  const code = plate?.matches('[data-complete]') ? await runOf(plate) : '';
+  if (leaves || resets || window.name !== NAME) return;
+  const { id, did } = self.get();
+  const ms = Math.floor(Number(plate?.querySelector('[data-clock]')?.getAttribute('data-us')) / 1_000);
+  const now = {
+    id, did, lesson, section: section(), large: root.classList.contains('is-projector'),
+    place: lesson || page === 'playground/' ? placeOf(section()) : undefined,
+    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms } : undefined,
+  };
+  if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
+  told = JSON.stringify(now);
+  // The picture is for a window of this browser only.
+  const drawing = plate && all('.drawing svg, .stage-svg', plate).find(svg => svg.getBoundingClientRect().width > 0 && getComputedStyle(svg).visibility === 'visible');
+  const picture = drawing?.outerHTML.replace(/ (style|tabindex|id)="[^"]*"/g, '') ?? '';
+  if (picture !== pictured) channel.postMessage({ picture: pictured = picture });
+};
+
+/** @param {boolean} on */
+const enlarge = on => document.dispatchEvent(new CustomEvent('projector', { detail: on }));
+const unfill = () => {
+  document.querySelector('.plate-aside')?.remove();
+  document.dispatchEvent(new Event('unfill'));
+};
+/** Has a lab fill the screen, with something beside it. @param {HTMLElement} plate @param {HTMLElement} aside */
+const stage = (plate, aside) => {
+  unfill();
+  enlarge(true);
+  goTo(plate);
+  plate.append(aside);
+  plate.dispatchEvent(new Event('fill', { bubbles: true }));
+  new ResizeObserver(() => fit(aside)).observe(aside);
+};
+
+/** The room's answers beside the lab, for as long as the presenter stays with them. */
+const answers = make('div', { class: 'plate-aside room-said' });
+const drawAnswers = () => {
+  const { ask, said } = lead.desk;
+  if (!ask || !said) return answers.remove();
+  put(answers, make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said), make('p', {}, ...outcome(said)));
+  fit(answers);
+};
+
+/** Plays the lesson's run up to the moment that answers a question. @param {string} id */
+const reveal = async id => {
+  const form = all('.predict').find(one => one.id === id);
+  const plate = form && plateOf(form.dataset.evidence ?? '');
+  if (!form || !plate) return;
+  form.dispatchEvent(new Event('reveal', { bubbles: true }));
+  stage(plate, answers);
+  drawAnswers();
+  const us = form.dataset.asks;
+  if (!us) return form.setAttribute('data-met', '');
+  if (!await lives(plate)) return;
+  // A lab stops for each question that is open and has been read, and for each only once.
+  for (const other of all('.predict')) if (other.dataset.evidence === plate.id) other.dataset.unread = '';
+  await restart(plate);
+  revisit(plate, us);
+  for (const name of ['data-state', 'data-unread']) form.removeAttribute(name);
+  all('[data-do="play-on"]', form)[0].click();
+  await becomes(form, '[data-state]');
+};
+
+/** Starts the page afresh: no lab, question or challenge remembers anything. */
+const reset = () => {
+  note({ back: section() });
+  resets = true;
+  for (const input of all('.predict input')) Object.assign(input, { checked: false, disabled: false });
+  location.replace(location.pathname + location.search);
+};
+
+/** @param {string} id */
+const visit = id => {
+  const place = document.getElementById(id);
+  if (!place) return false;
+  goTo(place);
+  if (place.matches('.plate')) place.dispatchEvent(new Event('fill', { bubbles: true })); else asked = { id, y: scrollY };
+  return true;
+};
+
+/** @param {import('./state.js').Order} order */
+const carryOut = async order => {
+  if (order.act === 'projector') return enlarge(order.on);
+  if (order.act === 'reset') return reset();
+  if (order.act === 'reveal') return reveal(order.question);
+  if (order.act === 'show') {
+    const plate = plateOf(order.plate);
+    if (!plate) return;
+    stage(plate, make('div', { class: 'plate-aside room-said' }, make('p', { class: 'room-question' }, order.by), make('p', {}, order.says)));
+    return await lives(plate) && restart(plate, order.code);
+  }
+  const hash = addressOf(order.address)?.hash ?? '';
+  unfill();
+  if (visit(decodeURIComponent(hash.slice(1)) || 'text') || !hash.startsWith('#lab=')) return;
+  // A moment that was opened before is opened again only from another address.
+  location.replace(`${hash}&shown=${self.get().began}`);
+};
+
+const obey = async () => {
+  const { cue } = lead.desk;
+  if (!cue || cue.to !== self.get().id || cue.id === self.get().began || leaves) return;
+  const to = addressOf('address' in cue ? cue.address.split('#')[0] : 'page' in cue ? cue.page : page);
+  if (!to) return;
+  // The page that it is for carries it out.
+  if (to.href !== addressOf(page)?.href) {
+    if (bound !== cue.id) location.assign(to);
+    bound = cue.id;
+    return;
+  }
+  note({ began: cue.id });
+  await carryOut(cue);
+  if (self.get().began === cue.id) note({ did: cue.id });
+  look();
+};
+
+let alone = 0;
+const attended = () => {
+  window.name = NAME;
+  clearTimeout(alone);
+};
+channel.addEventListener('message', ({ data }) => {
+  if (data.ping || data.presenter) attended();
+  if (data.ping) channel.postMessage({ pong: true });
+  if (data.presenter) pictured = '';
+  if (data.bye) alone = setTimeout(() => { if (!hasRoom()) window.name = ''; }, ALONE_MS);
+});
+alone = setTimeout(() => { if (!hasRoom()) window.name = ''; }, ALONE_MS);
+
+addEventListener('pagehide', () => {
+  leaves = true;
+  if (window.name === NAME) report({ ...lead.screen, closed: true }, true);
+  try {
+    for (const key of resets ? Object.keys(sessionStorage) : []) if (key.startsWith('cutset.run ')) sessionStorage.removeItem(key);
+  } catch { /* storage is off: nothing was kept */ }
+});
+addEventListener('pageshow', () => { leaves = false; });
+
+// What the presenter did as a reader is not for the room to see.
+if (document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])') && root.hasAttribute('data-read')) reset();
+
+const dressed = styled('room.css');
+const update = () => {
+  if (hasRoom() && !self.get().large) { note({ large: true }); enlarge(true); }
+  if (answers.isConnected) drawAnswers();
+  dressed.then(draw);
+  obey();
+};
+onChange(update);
+if (self.get().back && !resets) {
+  visit(self.get().back);
+  note({ back: '' });
+}
+update();
+look();
+setInterval(look, LOOKS_MS);

@@ -1,0 +1,104 @@
+// @ts-check
+// What a room's pages tell each other, and where a page keeps it. `src/cli/src/serve/room/README.md` has the protocol.
+
+/** @typedef {string | { tag: string, words: Words[] }} Words A lesson's text with its emphasis, and nothing else of HTML. */
+/** @typedef {{ page: string, anchor: string, number: string, title: string }} Place */
+/** @typedef {{ id: string, round: number, again: boolean, choices: number, question: Words[], options: Words[][] }} Ask `id` is `LESSON/QUESTION`. */
+/** @typedef {{ id: string, counts: number[], before?: number[], answer?: number }} Said `answer` comes once the run has shown it. */
+/** @typedef {{ sent: number, page: string, plate: string, code: string }} Run */
+/** @typedef {{ plate: string, faults: number, name?: string, run?: number, says?: string }} Done */
+
+/**
+ * @typedef {object} Room What everybody is told.
+ * @property {string} room
+ * @property {number} at
+ * @property {Place} [place]
+ * @property {Ask} [ask]
+ * @property {Said} [said]
+ * @property {Run} [run]
+ * @property {boolean} [unseated]
+ */
+
+/**
+ * @typedef {object} Counts What the key is told besides.
+ * @property {[number, number, number]} here Following, on their own, quiet.
+ * @property {number[]} [answers]
+ * @property {number} [answered]
+ * @property {Done[]} [done]
+ * @property {string[]} [crowded]
+ * @property {Desk} [desk]
+ * @property {Screen} [screen]
+ */
+
+/**
+ * @typedef {{ act: 'open', address: string } | { act: 'reset' } | { act: 'projector', on: boolean }
+ *   | { act: 'reveal', page: string, question: string }
+ *   | { act: 'show', page: string, plate: string, code: string, by: string, says: string }} Order
+ */
+
+/**
+ * @typedef {object} Desk What the presenter has decided, on the laptop or on the phone.
+ * @property {number} n The higher one holds.
+ * @property {Order & { id: number, to: string }} [cue] What the projector's window is to do, once.
+ * @property {Ask} [ask]
+ * @property {number[]} [before] The answers before the discussion.
+ * @property {Said} [said]
+ * @property {Run} [run]
+ * @property {boolean} [invites] Whether the projector shows the address.
+ * @property {string} [way] The address that it shows, of a machine that has several.
+ * @property {string} [wifi]
+ * @property {string} [password]
+ * @property {string} [track]
+ * @property {{ spent: number, since: number }} [time]
+ */
+
+/**
+ * @typedef {object} Screen What the projector's window shows.
+ * @property {number} n The higher one holds.
+ * @property {string} [id] The window, if there has been one.
+ * @property {boolean} [closed] Whether it has left its page.
+ * @property {string} [lesson]
+ * @property {string} [section]
+ * @property {Place} [place]
+ * @property {{ plate: string, name: string, code: string, ms: number }} [lab]
+ * @property {boolean} [large] Whether it is in projector mode.
+ * @property {number} [did] The last cue that it has carried out to the end.
+ */
+
+/** The site's own address. */
+export const base = new URL('../', import.meta.url);
+/** This page's path within the site. */
+export const page = location.pathname.slice(base.pathname.length).replace(/index\.html$/, '');
+
+/** The address of a page of this site; nothing for any other. @param {string} path */
+export const addressOf = path => {
+  const address = new URL(path, base);
+  return address.href.startsWith(base.href) ? address : undefined;
+};
+
+/**
+ * A value that outlives a reload, unless storage is off: then it lasts as long as the page.
+ * @template T
+ * @param {'localStorage' | 'sessionStorage'} where @param {string} name @param {T} initial
+ */
+export const kept = (where, name, initial) => {
+  const key = `cutset.room.${name} ${base.pathname}`;
+  let last = initial;
+  let stored = true;
+  return {
+    /** @returns {T} */
+    get() {
+      try { return stored ? JSON.parse(window[where].getItem(key) ?? 'null') ?? initial : last; } catch { return last; }
+    },
+    /** @param {T} [value] Nothing erases it. */
+    set(value) {
+      last = value ?? initial;
+      try {
+        if (value === undefined) window[where].removeItem(key); else window[where].setItem(key, JSON.stringify(value));
+      } catch { stored = false; }
+    },
+  };
+};
+
+/** Sixteen random hexadecimal digits. */
+export const token = () => [...crypto.getRandomValues(new Uint8Array(8))].map(byte => byte.toString(16).padStart(2, '0')).join('');
