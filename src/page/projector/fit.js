@@ -113,7 +113,7 @@ export const keepFitted = plate => {
     frame = 0;
     const px = fitRoom(plate);
     // While the room stays the same, drawings only shrink: their size would flicker otherwise.
-    const now = [px, plate.dataset.shape, plate.clientHeight, plate.matches('.has-controls'), plate.querySelector('.stage')?.className].join();
+    const now = [px, plate.dataset.shape, plate.clientWidth, plate.clientHeight, plate.matches('.has-controls'), plate.querySelector('.stage')?.className].join();
     drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' || plate.querySelector('.is-drawn') ? DRAWN.most : 100);
     room = now;
     fitStage(plate, px);

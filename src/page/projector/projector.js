@@ -72,7 +72,7 @@ const onKey = event => {
 const onClick = ({ target }) => {
   if (!(target instanceof Element)) return;
   if (target.closest('[data-unfill]')) return leave({ byReader: true });
-  if (target.closest('[data-fill]')) return show(plateOf(target));
+  if (target.closest('[data-enlarge]')) return show(plateOf(target));
   // What the text has a lab show without playing: a moment, or a history's solution.
   if (plateOf(target) || !target.closest('[data-at-us], [data-do="board-solution"]')) return;
   const { evidence, challenge } = /** @type {HTMLElement | null} */ (target.closest('[data-evidence], [data-challenge]'))?.dataset ?? {};

@@ -15,7 +15,7 @@ const button = (words, attribute) => {
  * A history has neither Play nor a button for the full screen.
  * @param {Element} board
  */
-export const offerToFill = board => board.querySelector('.plate-acts')?.append(button('Enlarge', 'data-fill'));
+export const offerToFill = board => board.querySelector('.plate-acts')?.append(button('Enlarge', 'data-enlarge'));
 
 /**
  * Whether the timeline and the controls are unfolded.

@@ -158,6 +158,7 @@ onProjector('by mouse: a cut by a drag, a crash from the menu, a place on the ti
   await plate.node('C').click({ button: 'right' });
   const menu = await plate.root.locator('.menu').boundingBox();
   assert.ok(menu.y >= 0 && menu.y + menu.height <= viewport.height && menu.x > c.x, JSON.stringify(menu));
+  assert.equal(await plate.root.locator('.menu-title:visible').textContent(), 'Node C');
   await plate.root.locator('.menu [data-act="crash"]').click();
   await plate.until('a crash', ({ nodes }) => nodes.C.role === 'down');
 
