@@ -1,72 +1,15 @@
 //! `cutset serve` as a host meets it: started, asked for nonsense ten thousand times, and ended.
 #![cfg(unix)]
 
+mod served;
+
 use std::ffi::OsStr;
 use std::fs;
-use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
-use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::process::{Child, Command, Stdio};
+use std::net::TcpListener;
+use std::process::Command;
 use std::thread;
-use std::time::Duration;
 
-const PAGE: &str = "<!doctype html><title>a page</title>";
-const SECRET: &str = "nobody outside may read this";
-
-/// A running server of a small site, which lies beside a file that is none of it.
-struct Server {
-    child: Child,
-    at: SocketAddr,
-    _folder: tempfile::TempDir,
-}
-
-impl Server {
-    fn start() -> io::Result<Self> {
-        let folder = tempfile::tempdir()?;
-        let site = folder.path().join("site");
-        fs::create_dir_all(site.join("lesson"))?;
-        fs::write(folder.path().join("secret.txt"), SECRET)?;
-        fs::write(site.join("index.html"), PAGE)?;
-        fs::write(site.join("lesson/index.html"), PAGE)?;
-        let mut command = Command::new(env!("CARGO_BIN_EXE_cutset"));
-        command.arg("serve").arg(site).args(["--port", "0"]).stdout(Stdio::piped()).stderr(Stdio::piped());
-        let mut child = command.spawn()?;
-        let mut line = String::new();
-        BufReader::new(child.stdout.as_mut().expect("it is piped")).read_line(&mut line)?;
-        let (_, address) = line.trim().split_once(" at http://").expect("it says where it serves");
-        let at = address.trim_end_matches('/').parse().expect("an address with its port");
-        Ok(Self { child, at, _folder: folder })
-    }
-
-    /// Sends bytes and no more, and returns all that is answered.
-    fn ask(&self, bytes: &[u8]) -> io::Result<Vec<u8>> {
-        let mut stream = TcpStream::connect(self.at)?;
-        stream.set_read_timeout(Some(Duration::from_secs(60)))?;
-        // The server may have heard enough before all is said, and close.
-        let _ = stream.write_all(bytes).and_then(|()| stream.shutdown(Shutdown::Write));
-        let mut answer = Vec::new();
-        match stream.read_to_end(&mut answer) {
-            Err(error) if error.kind() != io::ErrorKind::ConnectionReset => Err(error),
-            _ => Ok(answer),
-        }
-    }
-
-    /// Ends it as a system does, and returns whether it ended well, and what it complained of.
-    fn end(mut self) -> io::Result<(bool, String)> {
-        Command::new("kill").arg(self.child.id().to_string()).status()?;
-        let well = self.child.wait()?.success();
-        let mut said = String::new();
-        self.child.stderr.take().expect("it is piped").read_to_string(&mut said)?;
-        Ok((well, said))
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        // After a failed test it still runs.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
+use served::{PAGE, SECRET, Server};
 
 /// Numbers that look like chance and are the same in every run (SplitMix64).
 struct Chance(u64);
@@ -89,8 +32,14 @@ impl Chance {
     }
 }
 
-const METHODS: [&str; 8] = ["GET", "HEAD", "POST", "get", "CONNECT", "OPTIONS", "G\0T", ""];
-const PATHS: [&str; 14] = [
+const METHODS: [&str; 9] = ["GET", "HEAD", "POST", "PUT", "get", "CONNECT", "OPTIONS", "G\0T", ""];
+const PATHS: [&str; 20] = [
+    "/room",
+    "/room?seat=0123456789abcdef&follows=1",
+    "/room?seen=.&seat=%00&&=",
+    "/room?run=18446744073709551616",
+    "/room?ways&address",
+    "/embed/..%2f..%2fsecret.txt",
     "/",
     "/lesson",
     "/../secret.txt",
@@ -107,7 +56,10 @@ const PATHS: [&str; 14] = [
     "",
 ];
 const VERSIONS: [&str; 5] = ["HTTP/1.1", "HTTP/1.0", "HTTP/2.0", "HTTP/9", ""];
-const HEADERS: [&str; 14] = [
+const HEADERS: [&str; 17] = [
+    "authorization: Bearer",
+    "authorization: Bearer \u{1f980}",
+    "content-type: application/json",
     "host: x",
     "host:",
     "range: bytes=0-",
@@ -152,9 +104,33 @@ fn nonsense(chance: &mut Chance) -> Vec<u8> {
     bytes
 }
 
+const PUTS: [&str; 3] = [
+    r#"{"place":"a/b/#c","cue":[1,{"d":null}],"all":true}"#,
+    r#"{"ask":{"id":"q","round":1,"choices":3},"said":null}"#,
+    r#"{"run":{"plate":"a/b","code":"AwEAAAAA"}}"#,
+];
+const POSTS: [&str; 3] = [
+    r#"{"seat":"0123456789abcdef","ask":"q","round":1,"answers":"ac"}"#,
+    r#"{"seat":"0123456789abcdef","done":"a/b","faults":1}"#,
+    r#"{"seat":"0123456789abcdef","done":"a/b","faults":1,"run":"AwEAAAAA","name":"\u202eAda"}"#,
+];
+
+/// A request that reaches the room, with a message that is damaged.
+fn nonsense_for_the_room(chance: &mut Chance, server: &Server) -> Vec<u8> {
+    let (method, bodies) = [("PUT", PUTS), ("POST", POSTS)][chance.below(2)];
+    let mut body = chance.pick(&bodies).as_bytes().to_vec();
+    for _ in 0..=chance.below(2) {
+        let (at, from) = (chance.below(body.len()), chance.below(body.len()));
+        body[at] = if chance.below(4) == 0 { chance.below(256) as u8 } else { body[from] };
+    }
+    server.with_key(method, &body)
+}
+
 #[test]
 fn ten_thousand_malformed_requests_are_answered_or_refused_and_nothing_breaks() {
-    let server = Server::start().unwrap();
+    let server = Server::start(true, &[]).unwrap();
+    let opened = server.ask(&server.with_key("PUT", br#"{"open":true}"#)).unwrap();
+    assert!(opened.starts_with(b"HTTP/1.1 200 "), "{}", String::from_utf8_lossy(&opened));
     let (threads, each) = (4, 2500);
     let answered: usize = thread::scope(|scope| {
         let workers: Vec<_> = (0..threads)
@@ -163,14 +139,20 @@ fn ten_thousand_malformed_requests_are_answered_or_refused_and_nothing_breaks() 
                 scope.spawn(move || {
                     let mut chance = Chance(seed);
                     let mut answered = 0;
-                    for _ in 0..each {
-                        let asked = nonsense(&mut chance);
+                    for nth in 0..each {
+                        let is_for_room = nth % 5 == 0;
+                        let asked = if is_for_room {
+                            nonsense_for_the_room(&mut chance, server)
+                        } else {
+                            nonsense(&mut chance)
+                        };
                         let answer = server.ask(&asked).unwrap_or_else(|error| panic!("{asked:?}: {error}"));
                         let [asked, answer] = [&asked, &answer].map(|bytes| String::from_utf8_lossy(bytes));
                         assert!(!answer.contains(SECRET), "{asked:?}");
                         assert!(answer.is_empty() || answer.starts_with("HTTP/1."), "{asked:?}: {answer}");
                         assert!(!answer.contains("HTTP/1.1 5"), "{asked:?}: {answer}");
-                        answered += usize::from(!answer.is_empty());
+                        assert!(!is_for_room || answer.contains("no-store"), "{asked:?}: {answer}");
+                        answered += usize::from(!is_for_room && !answer.is_empty());
                     }
                     answered
                 })
@@ -181,6 +163,8 @@ fn ten_thousand_malformed_requests_are_answered_or_refused_and_nothing_breaks() 
     assert!(answered > 1000, "only {answered} were near enough to a request to be answered");
     let good = server.ask(b"GET / HTTP/1.1\r\nhost: x\r\n\r\n").unwrap();
     assert!(good.ends_with(PAGE.as_bytes()), "{}", String::from_utf8_lossy(&good));
+    let view = String::from_utf8(server.ask(&server.with_key("GET", b"")).unwrap()).unwrap();
+    assert!(view.contains(r#""done":[{"#), "the room is still open, and some nonsense made sense: {view}");
     assert_eq!(server.end().unwrap(), (true, String::new()), "it complains of nothing, and ends when it is asked to");
 }
 

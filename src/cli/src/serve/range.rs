@@ -146,7 +146,7 @@ mod tests {
                 fs::write(&path, text).unwrap();
                 set_modified(&path, SystemTime::now() - Duration::from_secs(3600));
             }
-            let router = site::router(folder.path(), TokioBackend, &"/".parse().unwrap());
+            let router = site::router(folder.path(), TokioBackend, &"/".parse().unwrap(), Router::new());
             let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
             Self { _folder: folder, router, runtime }
         }

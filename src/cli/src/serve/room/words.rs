@@ -21,7 +21,8 @@ pub(super) fn says(run: &Scenario) -> String {
     if let more @ 1.. = acts.count() {
         rest.push(format!("and {}", count(more as u64, "more action")));
     }
-    if rest.is_empty() { format!("At {first}.") } else { format!("At {first}. Then {}.", rest.join("; ")) }
+    let text = if rest.is_empty() { format!("At {first}.") } else { format!("At {first}. Then {}.", rest.join("; ")) };
+    text.replace("….", "…")
 }
 
 /// The text without control characters, and without the marks that break or turn around the text next to it. They are
