@@ -65,7 +65,7 @@ async fn an_address_has_four_seats_until_the_presenter_counts_them_all() {
 
 #[tokio::test]
 async fn the_room_has_four_hundred_seats_however_they_come() {
-    let crowds: [(fn(u32) -> Peer, bool); 3] = [(phone, false), (|_| HERE, false), (|_| phone(1), true)];
+    let crowds = [(phone as fn(u32) -> Peer, false), (|_| HERE, false), (|_| phone(1), true)];
     for (from, all) in crowds {
         let server = Server::open().await;
         server.set(json!({ "all": all })).await;
