@@ -42,6 +42,16 @@ addEventListener('resize', () => {
   resized = setTimeout(() => ask('follow'), RESIZE_RESTS_MS);
 });
 
+// Details and settings take room from the lab, which is fitted to it as to a window.
+new MutationObserver(() => {
+  if (plate().hasAttribute('data-closer') && matchMedia('(min-width: 61.01rem)').matches) scrollTo({ top: 0 });
+  dispatchEvent(new Event('resize'));
+}).observe(root, { subtree: true, attributeFilter: ['data-closer'] });
+
+// There is no lesson here whose values the settings could go back to.
+const sheets = /** @type {HTMLTemplateElement | null} */ (document.querySelector('template[data-for-labs="closer"]'));
+sheets?.content.querySelector('[data-do="dials-own"]')?.replaceChildren('Reset to the first values');
+
 root.addEventListener('click', async event => {
   if (closest(event, '[data-undo]')) undo();
   if (closest(event, '[data-again]')) say(await start(protocols[0]) ?? 'Back at the start.');

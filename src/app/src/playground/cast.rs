@@ -71,15 +71,14 @@ fn nth_name(first: &str, nth: usize) -> String {
     }
 }
 
-/// How many of the first nodes are named alike. Names may be left out, as long as the order is kept.
+/// How many of the first nodes are named alike.
 fn alike(nodes: &[String]) -> usize {
-    let (mut group, mut missed) = (0, 0);
+    let mut group = 0;
     for name in (0..2 * NODES_MAX).map(|nth| nth_name(&nodes[0], nth)) {
         if nodes.get(group) == Some(&name) {
-            (group, missed) = (group + 1, 0);
-        } else if missed == 0 && group > 7 {
-            missed += 1;
-        } else {
+            group += 1;
+        } else if !nodes[group..].contains(&name) && !matches!(name.as_str(), "I" | "O") {
+            // A name is skipped only if a later node has it, or if it would be taken for a digit.
             break;
         }
     }

@@ -46,7 +46,7 @@ fn arrange(frame: Frame, at: &mut [P], beside: &mut [Beside]) {
     else {
         return;
     };
-    let (fit, (_, height)) = (map.fit(frame), frame.size());
+    let (fit, (width, height)) = (map.fit(frame), frame.size());
     for (at, spot) in at.iter_mut().zip(&map.places.spots) {
         *at = fit.show(*spot);
     }
@@ -55,8 +55,8 @@ fn arrange(frame: Frame, at: &mut [P], beside: &mut [Beside]) {
         *beside = match at.y {
             y if frame.is_narrow() && y > height - 70.0 => Beside::Above,
             _ if frame.is_narrow() => Beside::Below,
-            y if y < 107.0 || y > height - 101.0 => Beside::Right,
-            y if y < height / 2.0 - 10.0 => Beside::Above,
+            y if (y < 107.0 || y > height - 101.0) && at.x < width - 150.0 => Beside::Right,
+            y if (107.0..height / 2.0 - 10.0).contains(&y) || y > height - 101.0 => Beside::Above,
             _ => Beside::Below,
         };
     }

@@ -75,11 +75,11 @@ impl Places {
     /// The nodes on a ring, and the clients beside it.
     pub(super) fn ring(scenario: &Scenario) -> Option<Self> {
         const CLIENTS: [(f32, f32); CLIENTS_MAX] =
-            [(-350.0, 0.0), (-350.0, 90.0), (-350.0, -90.0), (390.0, 0.0), (390.0, 90.0), (390.0, -90.0)];
+            [(-330.0, 0.0), (-330.0, 90.0), (-330.0, -90.0), (370.0, 0.0), (370.0, 90.0), (370.0, -90.0)];
         let (nodes, all) = (scenario.nodes.len(), placed(scenario));
         let step = 2.0 * PI / nodes as f32;
         let first = if nodes == 2 { PI } else { PI - step / 2.0 };
-        let (rx, ry) = if nodes > 6 { (240.0, 172.0) } else { (220.0, 135.0) };
+        let (rx, ry) = if nodes > 5 { (230.0, 172.0) } else { (205.0, 165.0) };
         let spot = |nth: usize| {
             let (sin, cos) = sin_cos(first + step * nth as f32);
             let (x, y) = nth.checked_sub(nodes).map_or((20.0 + rx * cos, ry * sin), |client| CLIENTS[client]);
@@ -141,13 +141,14 @@ impl Places {
         let kept: Vec<Option<Spot>> =
             (0..placed(scenario)).map(|nth| was(nth).and_then(|old| self.spots.get(old).copied())).collect();
         let mut taken: Vec<Spot> = kept.iter().flatten().copied().collect();
-        let place = |spot: Option<Spot>| {
+        let place = |(nth, spot): (usize, Option<Spot>)| {
             spot.unwrap_or_else(|| {
-                taken.push(free(&taken));
+                let aside = if nth < scenario.nodes.len() { 0.0 } else { 360.0 };
+                taken.push(free(&taken, Spot::near(p(MIDDLE.x - aside, MIDDLE.y))));
                 taken[taken.len() - 1]
             })
         };
-        let spots: Vec<Spot> = kept.into_iter().map(place).collect();
+        let spots: Vec<Spot> = kept.into_iter().enumerate().map(place).collect();
         (!spots.is_empty()).then_some(Self { scale: self.scale, spots })
     }
 }
@@ -159,13 +160,12 @@ impl fmt::Display for Places {
     }
 }
 
-/// A spot with room around it, as near to the middle as there is one.
-fn free(taken: &[Spot]) -> Spot {
-    const ROOM: u64 = 170;
+/// A spot with room around it, as near to the wanted one as there is.
+fn free(taken: &[Spot], wanted: Spot) -> Spot {
+    const ROOM: u64 = 150;
     let grid = (0..37).flat_map(|x| (0..17).map(move |y| Spot(640 + 20 * x, 840 + 20 * y)));
     let room = |spot: Spot| taken.iter().map(|other| other.distance(spot)).min().unwrap_or(ROOM).min(ROOM);
-    let middle = Spot::near(MIDDLE);
-    grid.min_by_key(|spot| (ROOM - room(*spot), spot.distance(middle))).unwrap_or(middle)
+    grid.min_by_key(|spot| (ROOM - room(*spot), spot.distance(wanted))).unwrap_or(wanted)
 }
 
 /// Gives every link the network's usual latency.

@@ -159,7 +159,9 @@ impl Page {
         let telling = shown::telling(&lab, run.as_ref());
         let code = lesson::encode(&lab);
         // The key under the stage explains the marks that there are once the system is at work.
-        run.seek(at.min(start.poster));
+        if scenario.protocol.stores() {
+            run.seek(at.min(start.poster));
+        }
         let mut sketch = LabState::new(lab, run);
         sketch.telling = telling;
         let rows = rows(&sketch, undrawn, "", "").into_string();

@@ -1,1 +1,250 @@
 //! The playground without a page.
+
+use lesson::{Lab, Size};
+use protocols::scenario::{OpKind, ProtocolConfig, Scheduled};
+use protocols::{Scenario, random, settings};
+use sim::{Action, By, Change, Latency, ProcessId, Share, Span, Target, Time};
+
+use super::cast::{with_clients, with_nodes};
+use super::map::{self, Map};
+use super::places::{self, Places};
+use super::sentence::Sentence;
+use crate::lab::fixture;
+use crate::lab::room::Frame;
+use crate::stage::scene::{P, RING, Scene, p};
+
+const A: ProcessId = ProcessId(0);
+const B: ProcessId = ProcessId(1);
+const D: ProcessId = ProcessId(3);
+
+/// Five nodes on a ring at 10 units a millisecond, one client, and no acts.
+fn start() -> Lab {
+    let mut lab = Lab { title: "Raft".to_owned(), ..fixture::lab(Size::Small) };
+    let scenario = &mut lab.scenario;
+    scenario.script.clear();
+    scenario.clients.truncate(1);
+    scenario.clients[0].near.clear();
+    scenario.clients[0].write_every = Some(Span::from_millis(200));
+    scenario.network = sim::Network::uniform(Span::from_millis(20), Span::from_millis(30));
+    Places::ring(scenario).unwrap().write(scenario);
+    lab
+}
+
+/// *D* and *E* far to the right. Links hold this text, so it has to mean the same for ever.
+const FAR: &str = "100_700-1100_700-900_600-1000_1380-900_1380-1100_500-1000";
+
+fn far() -> (Scenario, Places) {
+    let mut scenario = start().scenario;
+    let places = Places::read(FAR, &scenario).unwrap();
+    places.write(&mut scenario);
+    (scenario, places)
+}
+
+#[test]
+fn places_in_a_link_mean_what_they_always_meant() {
+    let (scenario, places) = far();
+    assert_eq!(places.to_string(), FAR);
+    assert_eq!([places.delay(A, B), places.delay(A, D)], [20, 71].map(|ms| Some(Span::from_millis(ms))));
+    assert_eq!(places::latency(&scenario, D, A), Latency::Uniform(Span(67_450), Span(74_550)));
+    assert!(places.gives(&scenario) && !places.gives(&start().scenario));
+}
+
+/// A link without places is known for a ring by its delays alone.
+#[test]
+fn the_ring_stands_where_it_always_stood() {
+    let ring = Places::ring(&start().scenario).unwrap();
+    assert_eq!(ring.to_string(), "100_854-1097_854-903_1083-843_1225-1000_1083-1157_670-1000");
+}
+
+#[test]
+fn places_that_do_not_fit_are_not_read() {
+    let scenario = start().scenario;
+    let wrong = [
+        String::new(),
+        "100".to_owned(),
+        FAR.replacen("100_", "0_", 1),
+        FAR.replacen("100_", "100001_", 1),
+        FAR.replace("500-1000", "2001-1000"),
+        FAR.replace("500-1000", "-5-1000"),
+        FAR.replace("500-1000", "500"),
+        FAR.replace("_500-1000", ""),
+        [FAR, "_1-1"].concat(),
+        [FAR, &"_1-1".repeat(100_000)].concat(),
+    ];
+    for text in wrong {
+        assert_eq!(Places::read(&text, &scenario), None, "{text:.80}");
+    }
+}
+
+#[test]
+fn the_nearest_and_the_farthest_places_give_a_valid_run() {
+    for text in ["1_0-0_0-0_0-0_0-0_0-0_0-0", "100000_0-0_2000-2000_0-2000_2000-0_1-1_9-9"] {
+        let mut scenario = start().scenario;
+        Places::read(text, &scenario).unwrap().write(&mut scenario);
+        assert_eq!(scenario.validate(), Ok(()), "{text}");
+    }
+}
+
+#[test]
+fn a_link_that_loses_messages_still_does_when_a_node_is_moved() {
+    let mut scenario = start().scenario;
+    scenario.network.links[0].2.loss = Some(Share(50_000));
+    far().1.write(&mut scenario);
+    assert_eq!(scenario.network.links[0].2.loss, Some(Share(50_000)));
+    places::level(&mut scenario);
+    assert_eq!(scenario.network.links, [(A, B, Change { loss: Some(Share(50_000)), ..Change::default() })]);
+}
+
+/// Where everything is drawn on a map.
+fn drawn(map: &Map, scenario: &Scenario, frame: Frame) -> Vec<P> {
+    map::show(Some(map.clone()));
+    Scene::of(&scenario.start().unwrap().glance(), frame).at
+}
+
+#[test]
+fn on_every_screen_distance_is_delay_and_all_of_the_map_is_in_sight() {
+    let (scenario, far) = far();
+    let huge = Places::read("100_0-0_2000-2000_0-2000_2000-0_1000-1000_500-900", &scenario).unwrap();
+    for (places, frame) in [far, huge].iter().flat_map(|places| [(places, Frame::Map), (places, Frame::MapNarrow)]) {
+        let (at, (width, height)) = (drawn(&Map::of(places.clone(), &scenario), &scenario, frame), frame.size());
+        let pace = |(a, b): (ProcessId, ProcessId)| {
+            places.delay(a, b).unwrap().0 as f32 / at[a.index()].distance(at[b.index()])
+        };
+        for pair in places::pairs(&scenario) {
+            assert!((pace(pair) / pace((A, D)) - 1.0).abs() < 0.05, "{frame:?}, {pair:?}");
+        }
+        assert!(at.iter().all(|at| (15.0..width - 15.0).contains(&at.x) && (15.0..height - 15.0).contains(&at.y)));
+    }
+}
+
+#[test]
+fn a_node_follows_the_hand_and_keeps_off_the_others() {
+    let scenario = start().scenario;
+    for frame in [Frame::Map, Frame::MapNarrow] {
+        let mut map = Map::of(Places::ring(&scenario).unwrap(), &scenario);
+        let before = drawn(&map, &scenario, frame);
+        let to = p(before[3].x + 60.0, before[3].y - 5.0);
+        map.drag(D, frame, to);
+        let after = drawn(&map, &scenario, frame);
+        assert!(after[3].distance(to) < 2.0, "{frame:?}: {:?} is not at {to:?}", after[3]);
+        assert_eq!(after[..3], before[..3]);
+        map.drag(D, frame, p(before[0].x + 3.0, before[0].y));
+        assert!(drawn(&map, &scenario, frame)[3].distance(before[0]) > 2.0 * RING - 4.0, "{frame:?}");
+    }
+}
+
+#[test]
+fn a_lab_becomes_a_map_without_anything_moving() {
+    let scenario = fixture::lab(Size::Small).scenario;
+    for frame in [Frame::Map, Frame::MapNarrow] {
+        map::show(None);
+        let scene = Scene::of(&scenario.start().unwrap().glance(), frame);
+        let after = drawn(&Map::traced(&scene, &scenario).unwrap(), &scenario, frame);
+        assert!(scene.at.iter().zip(after).all(|(before, after)| before.distance(after) < 1.0), "{frame:?}");
+    }
+}
+
+#[test]
+fn acts_follow_the_processes_that_they_name() {
+    let mut scenario = start().scenario;
+    let ids = |ids: &[u8]| ids.iter().map(|id| Target::from(ProcessId(*id))).collect::<Vec<_>>();
+    let acts =
+        [Action::Crash(ProcessId(4).into()), Action::Partition { groups: vec![ids(&[0, 5]), ids(&[1, 2, 3, 4])] }];
+    scenario.script = acts.map(|action| Scheduled { at: Time(1), by: By::Reader, action }).into();
+    let more = with_nodes(&scenario, 6).unwrap();
+    assert_eq!(more.scenario.nodes, ["A", "B", "C", "D", "E", "F"]);
+    assert_eq!(more.scenario.script[1].action, Action::Partition { groups: vec![ids(&[0, 6]), ids(&[1, 2, 3, 4, 5])] });
+    let fewer = with_nodes(&scenario, 3).unwrap();
+    assert_eq!((more.left_out, fewer.left_out), (0, 1));
+    assert_eq!(fewer.scenario.script[0].action, Action::Partition { groups: vec![ids(&[0, 3]), ids(&[1, 2])] });
+}
+
+#[test]
+fn a_monitor_stays_the_last_node_however_many_come_and_go() {
+    let mut scenario = start().scenario;
+    scenario.nodes[4] = "M".to_owned();
+    for count in [40, 3, 100, 5] {
+        scenario = with_nodes(&scenario, count).unwrap().scenario;
+        assert_eq!((scenario.nodes.len(), scenario.nodes.last().unwrap().as_str()), (count, "M"));
+    }
+    assert_eq!(scenario.nodes, ["A", "B", "C", "D", "M"]);
+    assert_eq!(with_nodes(&scenario, 1).err().unwrap(), "Choose from 2 to 100 nodes.");
+}
+
+#[test]
+fn any_cast_of_any_protocol_runs_or_is_refused_with_a_reason() {
+    for (name, seed) in ProtocolConfig::NAMES.iter().flat_map(|name| (0..4).map(move |seed| (name, seed))) {
+        let scenario = random::scenario(name, seed);
+        for count in [0, 1, 2, 4, 9, 12, 101] {
+            let nodes = with_nodes(&scenario, count).inspect(|new| assert_eq!(new.scenario.nodes.len(), count));
+            let clients =
+                with_clients(&scenario, count, None).inspect(|new| assert_eq!(new.scenario.clients.len(), count));
+            for recast in [nodes, clients] {
+                match recast {
+                    Ok(new) => new.scenario.start().unwrap().seek(Time(300_000)),
+                    Err(why) => assert!(why.ends_with('.'), "{why}"),
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_new_node_gets_a_free_spot_and_the_others_keep_theirs() {
+    let (scenario, places) = far();
+    let more = with_nodes(&scenario, 9).unwrap();
+    let after = places.recast(&more.scenario, |nth| more.was[nth]).unwrap();
+    assert_eq!((&after.spots[..5], after.spots[9]), (&places.spots[..5], places.spots[5]));
+    for new in &after.spots[5..9] {
+        assert_eq!(after.spots.iter().filter(|other| other.point().distance(new.point()) < 100.0).count(), 1);
+    }
+}
+
+#[test]
+fn the_sentence_names_what_differs_from_the_start() {
+    type Change = fn(&mut Scenario);
+    fn set(scenario: &mut Scenario, keys: &[(&str, &str)]) {
+        keys.iter().for_each(|(key, value)| settings::set(scenario, key, value).unwrap());
+    }
+    let cases: [(Change, &str); 10] = [
+        (|_| {}, "Five nodes run Raft with the usual settings. One client writes five times a second."),
+        (|all| *all = far().0, "usual settings; *D* and *E* are about 75 ms away. One"),
+        (|all| set(all, &[("raft.pre_vote", "true")]), "Raft with PreVote. One"),
+        (
+            |all| set(all, &[("raft.reads", "lease"), ("network.loss", "2%")]),
+            "with “Reads” set to lease and “Messages lost” set to 2 %.",
+        ),
+        (
+            |all| {
+                set(
+                    all,
+                    &[
+                        ("raft.batch", "1"),
+                        ("raft.window", "1"),
+                        ("raft.no_op", "false"),
+                        ("raft.rules.forget_vote", "true"),
+                    ],
+                )
+            },
+            "with “Forget votes” on, “No-op at the start of a term” off and two other settings.",
+        ),
+        (places::level, "usual settings; messages take 20 to 30 ms. One"),
+        (|all| all.clients[0].write_every = Some(Span::from_secs(2)), "One client writes every 2 s."),
+        (|all| all.clients[0].does = vec![OpKind::Put, OpKind::Get], "One client reads or writes five times a second."),
+        (|all| all.clients[0].write_every = None, "One client sends requests only when asked."),
+        (|all| *all = with_clients(all, 0, None).unwrap().scenario, "There are no clients."),
+    ];
+    for (change, said) in cases {
+        let mut scenario = start().scenario;
+        change(&mut scenario);
+        let caption = Sentence::of(&scenario, &start()).caption();
+        assert!(caption.contains(said), "{caption}");
+    }
+}
+
+#[test]
+fn a_name_from_a_link_stays_text() {
+    let (mut scenario, _) = far();
+    scenario.nodes[3] = "<img/src=x>".to_owned();
+    assert!(Sentence::of(&scenario, &start()).markup(true).into_string().contains("&lt;img/src=x&gt;"));
+}

@@ -43,7 +43,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
         link rel="stylesheet" href=(BUNDLE.at(context, "playground.css"));
         @for (name, _) in &BUNDLE.scripts[1..] { link rel="modulepreload" href=(BUNDLE.at(context, name)); }
         script type="module" src=(script) {}
-        header.bar {
+        header.bar.playground-bar {
             (chrome::wordmark(&context.links))
             span.playground-where { "Playground" }
             div.bar-tools {
@@ -70,4 +70,78 @@ fn starts() -> Result<Vec<Start>, Problem> {
         start.ok_or_else(|| Problem::Lab(id, format!("its places in {FILE} are not one for each node and client")))
     };
     include_str!("../../../page/playground/starts.toml").split("\n# ---").map(start).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use lesson::Course;
+    use lesson::lab::{Drawing, Holdings};
+    use lesson::write::{Heading, lab_toml};
+    use protocols::Scenario;
+    use protocols::scenario::ProtocolConfig;
+
+    use super::*;
+
+    /// The page's script finds a run's protocol by its place in this list.
+    #[test]
+    fn every_protocol_has_a_start_in_the_order_of_links() {
+        let names: Vec<&str> = starts().unwrap().iter().map(|start| start.lab.scenario.protocol.name()).collect();
+        assert_eq!(names, ProtocolConfig::NAMES);
+    }
+
+    #[test]
+    fn no_start_warns_of_its_own_settings_or_breaks_a_promise_at_once() {
+        for Start { lab, .. } in starts().unwrap() {
+            let mut run = lab.scenario.start().unwrap();
+            run.seek(lab.poster);
+            assert!(run.view().promises.iter().all(|promise| promise.broken.is_none()), "{}", lab.id);
+            assert_eq!(protocols::settings::warnings(&lab.scenario), [""; 0], "{}", lab.id);
+        }
+    }
+
+    /// The number that a sentence begins with.
+    fn number(sentence: &str) -> usize {
+        let word = sentence.split(' ').next().unwrap().to_lowercase();
+        word.parse().ok().or_else(|| (0..=10).find(|number| chrome::count(*number) == word)).unwrap_or(0)
+    }
+
+    fn hash(scenario: &Scenario, at: sim::Time) -> u64 {
+        let mut run = scenario.start().unwrap();
+        run.seek(at);
+        run.hash()
+    }
+
+    #[test]
+    fn every_lab_of_the_course_opens_with_a_true_sentence_and_leaves_as_a_block_of_the_same_run() {
+        let course = Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
+        let (starts, blocks) = (starts().unwrap(), course.pages().flat_map(|page| page.labs()).collect::<Vec<_>>());
+        assert!(blocks.len() > 90);
+        let open = |block: &&lesson::course::LabBlock| {
+            let (Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
+            let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name());
+            let caption = app::playground_caption(start.unwrap(), scenario);
+            println!("CAP {id}: {caption}");
+            let (nodes, clients) = caption.rsplit_once(". ").unwrap();
+            assert_eq!((number(nodes), number(clients)), (scenario.nodes.len(), scenario.clients.len()), "{caption}");
+
+            let at = sim::Time(poster.0.min(2_000_000));
+            let html = app::playground_poster(&starts, scenario, at, "").unwrap().into_string();
+            let has_cards = stake.picture == Some(Drawing::Cards) || stake.holdings == Some(Holdings::Cards);
+            let drawn = match stake.picture {
+                _ if has_cards => "class=\"cards\"",
+                Some(Drawing::Load) => "load-figures",
+                Some(Drawing::Traffic) => "data-traffic",
+                _ => "data-node",
+            };
+            assert!(html.contains(drawn), "{id} lacks {drawn}");
+
+            let heading = Heading { id: "playground", title: "A run", caption: &caption, poster: at, remark: "" };
+            let (read, _) = Lab::parse(id, &lab_toml(scenario, &heading)).unwrap();
+            assert_eq!((read.caption, hash(&read.scenario, at)), (caption, hash(scenario, at)), "{id}");
+            Ok(())
+        };
+        super::super::files::each(&blocks, open).unwrap();
+    }
 }

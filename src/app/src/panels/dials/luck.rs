@@ -45,8 +45,8 @@ pub(crate) fn luck(state: &LabState) -> Markup {
             button.btn type="button" data-do="new-seed" { "New seed" }
             span.luck-seed {
                 label { "Seed " input.dial-field type="text" inputmode="numeric" autocomplete="off" value=(seed) data-on="seed" data-when="change"; }
-                @if seed == own { "The lesson's own. " } @else {
-                    "The lesson has " (own) ". "
+                @if seed != own {
+                    (super::first(state)) ": " (own) ". "
                     button.btn type="button" data-do="own-seed" { "Back to it" }
                     button.btn type="button" data-do="beside" { "Compare with the run before" }
                 }

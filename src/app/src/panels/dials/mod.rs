@@ -36,12 +36,17 @@ pub(crate) fn dials(state: &LabState) -> Markup {
         div.dial-warnings role="status" {
             @for warning in settings::warnings(&scenario) { p { (mark("warn")) span { (warning) } } }
         }
-        (rows(&settings::settings(&scenario), &own))
+        (rows(&settings::settings(&scenario), &own, first(state)))
     }
 }
 
-/// Every setting under its heading. `own` is how the lesson has them.
-fn rows(all: &[Setting], own: &[Setting]) -> Markup {
+/// Where the settings come from that a lab began with. One without a number is in no lesson.
+fn first(state: &LabState) -> &'static str {
+    if state.lab().number.is_empty() { "At first" } else { "In the lesson" }
+}
+
+/// Every setting under its heading. `own` is how they stood at `first`.
+fn rows(all: &[Setting], own: &[Setting], first: &str) -> Markup {
     let mut groups: Vec<&str> = all.iter().map(|setting| setting.group).collect();
     groups.dedup();
     // What a lesson is about comes before what every lab has.
@@ -52,14 +57,14 @@ fn rows(all: &[Setting], own: &[Setting]) -> Markup {
             fieldset.dial-group {
                 legend { (group) }
                 @for setting in all.iter().filter(|setting| setting.group == group) {
-                    (row(setting, own.iter().find(|other| other.key == setting.key)))
+                    (row(setting, own.iter().find(|other| other.key == setting.key), first))
                 }
             }
         }
     }
 }
 
-fn row(setting: &Setting, own: Option<&Setting>) -> Markup {
+fn row(setting: &Setting, own: Option<&Setting>, first: &str) -> Markup {
     let changed = own.filter(|own| own.dial != setting.dial);
     html! {
         div.dial.is-changed[changed.is_some()] data-key=(setting.key) {
@@ -67,7 +72,7 @@ fn row(setting: &Setting, own: Option<&Setting>) -> Markup {
             span.dial-set { (field(setting)) }
             span.dial-help {
                 (setting.help)
-                @if let Some(own) = changed { b.dial-own { "In the lesson: " (told(&own.dial)) "." } }
+                @if let Some(own) = changed { b.dial-own { (first) ": " (told(&own.dial)) "." } }
             }
         }
     }
@@ -265,7 +270,7 @@ mod tests {
 
     #[test]
     fn every_kind_of_dial_has_its_field() {
-        let html = rows(&all(), &all()).into_string();
+        let html = rows(&all(), &all(), "In the lesson").into_string();
         for part in [
             "<legend>Timing</legend>",
             "role=\"switch\" aria-label=\"raft.pre_vote\" aria-checked=\"true\" data-do=\"dial\" data-value=\"false\">On",
@@ -302,7 +307,7 @@ mod tests {
     fn what_differs_from_the_lessons_own_is_marked_and_said() {
         let mut turned = all();
         turned[1].dial = Dial::Span { value: None, least: Span(1), most: Span::from_secs(1) };
-        let html = rows(&turned, &all()).into_string();
+        let html = rows(&turned, &all(), "In the lesson").into_string();
         assert_eq!(html.matches("is-changed").count(), 1);
         assert!(html.contains("In the lesson: 12.5 ms."), "{html}");
     }
