@@ -10,12 +10,15 @@ use protocols::settings::{self, Dial, Place, Setting, Table, entries};
 use protocols::words::grouped;
 use sim::{Action, Latency, ProcessId, Span};
 
+use super::cast::with_nodes;
 use super::places::{self, Places};
 use crate::panels::dials::told;
 use crate::stage::scene::FEW;
 
 /// The most settings that are named. Any others are counted.
 const NAMED_MAX: usize = 3;
+/// How long their words may be together, so that the sentence stays one that can be read.
+const NAMED_BYTES: usize = 72;
 
 enum Piece {
     Text(String),
@@ -39,7 +42,7 @@ impl Sentence {
         all.text(if nodes == 1 { " runs " } else { " run " });
         all.word("protocol", start.title.clone());
         all.text(" with ");
-        all.settings(&dials, &settings::settings(&start.scenario));
+        all.settings(scenario, &dials, &start.scenario);
         all.delays(scenario, &start.scenario);
         all.text(".");
         all.0.push(Piece::Break);
@@ -67,7 +70,8 @@ impl Sentence {
         }
     }
 
-    fn settings(&mut self, dials: &[Setting], usual: &[Setting]) {
+    fn settings(&mut self, scenario: &Scenario, dials: &[Setting], start: &Scenario) {
+        let usual = settings::settings(start);
         let differs = |one: &&Setting| usual.iter().all(|other| other.key != one.key || other.dial != one.dial);
         let (known, unknown): (Vec<&Setting>, Vec<&Setting>) = dials
             .iter()
@@ -83,9 +87,12 @@ impl Sentence {
         let ordered = weights.into_iter().flat_map(|is| known.iter().filter(move |one| is(one)));
         let shown = if known.len() + unknown.len() > NAMED_MAX { NAMED_MAX - 1 } else { NAMED_MAX };
         let mut words: Vec<String> = ordered.take(shown).map(|one| setting(one)).collect();
+        while words.len() > 1 && words.concat().len() > NAMED_BYTES {
+            words.pop();
+        }
         match (words.len(), known.len() + unknown.len() - words.len()) {
-            (0, 0) => words.push("the usual settings".to_owned()),
-            (0, _) => words.push("settings of their own".to_owned()),
+            (0, 0) if is_alike(scenario, dials, start) => words.push("the usual settings".to_owned()),
+            (0, _) => words.push("custom settings".to_owned()),
             (_, 0) => {}
             (_, more) => words.push(counted(more, "other setting")),
         }
@@ -195,6 +202,19 @@ impl Sentence {
     }
 }
 
+/// Whether a scenario is set like the start also in what has no dial, such as programs, or a link that loses messages.
+fn is_alike(scenario: &Scenario, dials: &[Setting], start: &Scenario) -> bool {
+    let Ok(mut usual) = with_nodes(start, scenario.nodes.len()).map(|recast| recast.scenario) else { return false };
+    if let Some((dial, value)) = load(dials) {
+        // If it can't be set, they differ.
+        let _ = settings::set(&mut usual, &dial.key, &value.to_string());
+    }
+    let mut own = scenario.clone();
+    places::level(&mut own);
+    own.network.quality.latency = usual.network.quality.latency;
+    own.protocol == usual.protocol && own.network.quality == usual.network.quality && own.network.links.is_empty()
+}
+
 /// Whether another part of the sentence speaks of a setting, or it says nothing of the system.
 fn is_told_elsewhere(setting: &Setting) -> bool {
     let key = setting.key.as_str();
@@ -231,6 +251,7 @@ fn setting(setting: &Setting) -> String {
     match &setting.dial {
         Dial::Switch(true) if !label.contains(' ') => label.clone(),
         Dial::Switch(_) => ["“", label, "” ", &told(&setting.dial)].concat(),
+        Dial::Range { low, high, .. } if low == high => format!("“{label}” set to {low}"),
         dial => ["“", label, "” set to ", &told(dial)].concat(),
     }
 }

@@ -206,7 +206,7 @@ fn the_sentence_names_what_differs_from_the_start() {
     fn set(scenario: &mut Scenario, keys: &[(&str, &str)]) {
         keys.iter().for_each(|(key, value)| settings::set(scenario, key, value).unwrap());
     }
-    let cases: [(Change, &str); 10] = [
+    let cases: [(Change, &str); 12] = [
         (|_| {}, "Five nodes run Raft with the usual settings. One client writes five times a second."),
         (|all| *all = far().0, "usual settings; *D* and *E* are about 75 ms away. One"),
         (|all| set(all, &[("raft.pre_vote", "true")]), "Raft with PreVote. One"),
@@ -228,6 +228,8 @@ fn the_sentence_names_what_differs_from_the_start() {
             },
             "with “Forget votes” on, “No-op at the start of a term” off and two other settings.",
         ),
+        (|all| all.network.quality.duplication = Share(10_000), "Raft with custom settings. One"),
+        (|all| *all = with_nodes(all, 1).unwrap().scenario, "One node runs Raft with the usual settings"),
         (places::level, "usual settings; messages take 20 to 30 ms. One"),
         (|all| all.clients[0].write_every = Some(Span::from_secs(2)), "One client writes every 2 s."),
         (|all| all.clients[0].does = vec![OpKind::Put, OpKind::Get], "One client reads or writes five times a second."),

@@ -93,12 +93,15 @@ mod tests {
 
     #[test]
     fn no_start_warns_of_its_own_settings_or_breaks_a_promise_at_once() {
+        let mut warnings = Vec::new();
         for Start { lab, .. } in starts().unwrap() {
             let mut run = lab.scenario.start().unwrap();
             run.seek(lab.poster);
             assert!(run.view().promises.iter().all(|promise| promise.broken.is_none()), "{}", lab.id);
-            assert_eq!(protocols::settings::warnings(&lab.scenario), [""; 0], "{}", lab.id);
+            warnings
+                .extend(protocols::settings::warnings(&lab.scenario).iter().map(|text| format!("{}: {text}", lab.id)));
         }
+        assert_eq!(warnings, [""; 0]);
     }
 
     /// The number that a sentence begins with.
@@ -122,7 +125,6 @@ mod tests {
             let (Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
             let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name());
             let caption = app::playground_caption(start.unwrap(), scenario);
-            println!("CAP {id}: {caption}");
             let (nodes, clients) = caption.rsplit_once(". ").unwrap();
             assert_eq!((number(nodes), number(clients)), (scenario.nodes.len(), scenario.clients.len()), "{caption}");
 

@@ -1,0 +1,53 @@
+// The main path through the playground. `long/playground.test.js` has each word and gesture, and each protocol.
+
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { launch } from '../lib/browser.js';
+import { FIRST, REPLAYED, onCommandLine, openPlayground } from '../lib/playground.js';
+import { serve } from '../lib/site.js';
+
+describe('the playground', () => {
+  let site, browser, play;
+  before(async () => {
+    [site, browser] = await Promise.all([serve(), launch()]);
+    play = await openPlayground(browser, site.at('playground/'));
+  });
+  after(async () => { await browser?.close(); await site?.close(); });
+
+  test('a word changes the run at the same moment, and Undo brings it back', async () => {
+    const before = await play.state();
+    await play.says(FIRST);
+    await play.choose('nodes', '[data-request="nodes 3"]');
+    const after = await play.state();
+    assert.deepEqual([Object.keys(after.nodes), after.us, await play.note()], [['A', 'B', 'C'], before.us, REPLAYED]);
+    await play.undo();
+    await play.says(FIRST);
+    assert.deepEqual(await play.state(), before);
+  });
+
+  test('a node that is dragged away gets slower links, and the lesson block is the same run as the page\'s', async () => {
+    await play.node('A').dblclick();
+    await play.drag('D', [170, 0]);
+    const delays = await play.delays();
+    assert.ok(delays[0] > 50, JSON.stringify(delays));
+    const [{ link, block }, { us, nodes }] = [await play.shared(), await play.state()];
+    assert.ok(block.includes(`from = "A"\nto = "D"\nboth = true\nlatency = "${delays[0] * 95 / 100}ms..${delays[0] * 105 / 100}ms"`), block);
+    assert.ok(block.replaceAll('*', '').includes(`caption = "${await play.sentence()}"`), block);
+    const [ofLink, ofBlock] = [link, block].map((run) => onCommandLine(run, us + 2_000_000));
+    assert.equal(ofBlock.hash, ofLink.hash);
+    assert.equal(nodes.A.role, 'down');
+    assert.deepEqual(onCommandLine(block, us).view.nodes.map(({ epoch }) => epoch), Object.values(nodes).map(({ term }) => term));
+  });
+
+  test('a reload loses neither the run, nor the map, nor the way back', async () => {
+    await play.step();
+    const look = async () => [await play.state(), await play.sentence(), await play.places()];
+    const before = await look();
+    await play.page.reload();
+    await play.alive();
+    assert.deepEqual(await look(), before);
+    await play.undo();
+    await play.says(FIRST);
+    assert.deepEqual([play.record.errors, play.record.failed, play.record.breaches], [[], [], []]);
+  });
+});
