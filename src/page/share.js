@@ -1,16 +1,80 @@
-// What a plate's sheet for sharing does: copies the link, saves the run or the figure, prints. Fetched when first used.
-// Nothing here talks to any server.
+// What a plate's sheet for sharing does: offers the run as a link, a frame or a lesson's block and copies that; saves the run
+// or the figure; prints. Fetched when the sheet opens. No run is sent to any server.
 
-/** Copies the link; where that is not allowed, selects it. Says which. */
-const copy = async field => {
-  const opens = `It opens at ${field.dataset.ms} ms.`;
+/** The site's root: this script lies there. */
+const root = new URL('./', import.meta.url);
+
+// ---- addresses ----
+
+const isLoopback = ({ hostname }) => /^(127\.[\d.]+|0\.0\.0\.0|\[::1?\]|(.+\.)?localhost)$/.test(hostname);
+
+/** Where others reach the server that this page came from. */
+let origin = location.origin;
+const forOthers = ({ pathname, search, hash }) => new URL(`${origin}${pathname}${search}${hash}`);
+
+/** On the host's own machine the page's address is of no use to the room. `cutset serve` knows a better one; other hosts say `{}`. */
+const askRoom = async () => {
+  if (location.protocol !== 'http:' || !isLoopback(location)) return;
+  const said = await fetch(new URL('room?address', root)).then(answer => answer.json()).catch(() => null);
+  if (/^http:\/\/[\w.:[\]-]+\//.test(said?.address)) origin = new URL(said.address).origin;
+};
+let roomAsked;
+
+const meta = document.querySelector('meta[name="share-js"]');
+
+/** The site's root at the public address that the build was given, if it was given one. */
+const published = () => {
+  const page = document.querySelector('link[rel="canonical"]')?.href;
+  return page && !isLoopback(new URL(page)) ? new URL('./', new URL(meta.content, page)) : undefined;
+};
+
+/** Who can open an address that is this page's own, if not everybody can. */
+const reach = address => {
+  if (isLoopback(address)) return 'This address works on this machine only. ';
+  return address.protocol === 'http:' && address.origin !== published()?.origin ? 'This address works on this network only. ' : '';
+};
+
+// ---- what a run is offered as ----
+
+const FRAME_HEIGHT_PX = 600;
+const escaped = text => text.replace(/[&"<>]/g, sign => `&${{ '&': 'amp', '"': 'quot', '<': 'lt', '>': 'gt' }[sign]};`);
+
+/** The run of a plate in all its forms. `own` is the link that the lab has made of this page's address. */
+const formsOf = (plate, own, theme, app) => {
+  const { plate: id, places } = plate.dataset;
+  const link = forOthers(new URL(own));
+  if (places) link.hash = link.hash.replace(/&ms=\d+$/, ms => `&places=${places}${ms}`);
+  const run = link.hash.slice(link.hash.indexOf('&') + 1);
+  const lesson = document.body.dataset.lesson ?? 'home';
+  const frame = new URL(`embed/${meta.dataset.embed}/${lesson}/${id}/${theme && `?theme=${theme}`}#${run}`, published() ?? forOthers(root));
+  const title = `${plate.querySelector('.plate-title')?.textContent ?? 'Five machines'}: a live cluster`;
+  const file = () => app.scenario_file(plate).replace(own, () => link.href);
+  return {
+    link,
+    frame,
+    file,
+    playground: new URL(`playground/#lab=playground&${run}`, root),
+    embed: () => `<iframe src="${escaped(frame.href)}" title="${escaped(title)}" loading="lazy" allow="fullscreen" style="width:100%;height:${FRAME_HEIGHT_PX}px;border:0"></iframe>`,
+    // Without the file's opening remarks, which are about the file.
+    block: () => `\`\`\`lab\n${file().replace(/^(#.*\n)+/, '')}\`\`\`\n`,
+  };
+};
+
+// ---- taking it away ----
+
+/** Copies a text, and says whether it could. Over plain http there is no `navigator.clipboard`, but a selection can be copied. */
+const copy = async (text, field) => {
   try {
-    await navigator.clipboard.writeText(field.value);
-    return `Link copied. ${opens}`;
+    await navigator.clipboard.writeText(text);
+    return true;
   } catch {
+    const pressed = document.activeElement;
+    field.value = text;
     field.focus();
     field.select();
-    return `This browser does not let the page copy. The link is selected: copy it from there. ${opens}`;
+    if (!document.execCommand('copy')) return false;
+    pressed.focus();
+    return true;
   }
 };
 
@@ -98,21 +162,113 @@ const figure = (stage, about) => {
   return new XMLSerializer().serializeToString(drawn);
 };
 
-/** Does what one of the sheet's buttons names. `app` is the labs' module. */
-export default async (button, app) => {
-  const plate = button.closest('[data-plate]');
-  const sheet = button.closest('[data-sheet]');
-  const field = sheet.querySelector('.share-url');
-  const { plate: id } = plate.dataset;
-  const at = `${id}-${field.dataset.ms}ms`;
-  const say = text => { sheet.querySelector('[data-share-said]').textContent = text; };
-  switch (button.dataset.share) {
-    case 'copy': return say(await copy(field));
-    case 'file': return say(save(`${id}.toml`, 'application/toml', app.scenario_file(plate)));
-    case 'figure': {
-      const stage = plate.querySelector('[data-part="stage"] svg');
-      return say(save(`${at}.svg`, 'image/svg+xml', figure(stage, `${stage.getAttribute('aria-label')} ${field.value}`)));
+// ---- the sheet ----
+
+const choices = (name, label, all) => `<span class="group" role="group" aria-label="${label}" data-choice="${name}">${
+  Object.entries(all).map(([value, text]) => `<button class="btn" type="button" value="${value}">${text}</button>`).join('')}</span>`;
+
+/** What the sheet says first, what its field is called, and what is copied. The page has these for the link. */
+const WORDS = {
+  link: { name: 'Link' },
+  embed: { name: 'Embed code', lead: 'A live lab for a blog, mdBook or reveal.js. It opens this run at this moment, and stores nothing.' },
+  block: { name: 'Lesson block', lead: 'Paste this into a lesson’s Markdown, and give it its own id, title and caption.' },
+};
+
+/** Adds to a sheet what the page does not hold, keeps it as the run stands, and returns what does its buttons' work. */
+const furnish = (sheet, app) => {
+  const plate = sheet.closest('[data-plate]');
+  const one = selector => sheet.querySelector(selector);
+  const isPlayground = plate.dataset.plate === 'playground';
+  const [lead, part, said] = [one('p'), one('[data-part="share"]'), one('[data-share-said]')];
+  const leadOfLink = lead.textContent;
+  // A frame is the page of a lesson's lab, and opens runs of that lab's machines only.
+  const forms = isPlayground ? { link: 'Link', block: 'Lesson block' } : { link: 'Link', embed: 'Embed', block: 'Lesson block' };
+  lead.insertAdjacentHTML('beforebegin', `<div class="share-more">${choices('form', 'Share as', forms)}${choices('theme', 'Colours', { '': 'As the page', light: 'Light', dark: 'Dark' })}</div>`);
+  part.insertAdjacentHTML('afterend', '<textarea class="share-text" readonly rows="7" spellcheck="false" translate="no"></textarea>');
+  one('.share-link').insertAdjacentHTML('afterend', '<p class="share-says" data-share-note></p>');
+  one('[data-share="copy"]').insertAdjacentHTML('afterend', '<button class="btn" type="button" data-share="address">Copy the address alone</button>');
+  if (!isPlayground) one('[data-share="file"]').insertAdjacentHTML('beforebegin', '<a class="btn" data-to-playground>Open it in the playground</a>');
+  one('[data-choice="theme"]').insertAdjacentHTML('afterbegin', '<span class="group-label" aria-hidden="true">Colours</span>');
+  const text = one('.share-text');
+  const chosen = { form: 'link', theme: '' };
+
+  /** The lab writes its link to the field's attribute, and draws no field while the sheet is shut. */
+  const now = () => {
+    const field = one('.share-url');
+    return field?.defaultValue ? { field, ...formsOf(plate, field.defaultValue, chosen.theme, app) } : undefined;
+  };
+
+  const show = () => {
+    const run = now();
+    if (!run) { said.textContent = ''; return; }
+    if (Object.hasOwn(forms, plate.dataset.shareAs)) chosen.form = plate.dataset.shareAs;
+    delete plate.dataset.shareAs;
+    const { form } = chosen;
+    for (const button of sheet.querySelectorAll('[data-choice] button')) {
+      button.setAttribute('aria-pressed', button.value === chosen[button.parentElement.dataset.choice]);
     }
-    case 'print': return print();
-  }
+    one('[data-choice="theme"]').hidden = one('[data-share="address"]').hidden = form !== 'embed';
+    part.hidden = form !== 'link';
+    text.hidden = form === 'link';
+    lead.textContent = WORDS[form].lead ?? leadOfLink;
+    run.field.value = run.link.href;
+    text.value = form === 'link' ? '' : run[form]();
+    text.setAttribute('aria-label', WORDS[form].name);
+    one('[data-share-note]').textContent = {
+      link: `${origin === location.origin ? '' : reach(run.link)}${run.link.href.length} characters.`,
+      embed: `${reach(run.frame)}Notion and similar tools take the address alone.`,
+    }[form] ?? '';
+    one('[data-to-playground]')?.setAttribute('href', run.playground);
+  };
+  const changes = new MutationObserver(show);
+  changes.observe(part, { subtree: true, childList: true, attributeFilter: ['value'] });
+  changes.observe(plate, { attributeFilter: ['data-places', 'data-share-as'] });
+  show();
+  (roomAsked ??= askRoom()).then(show);
+
+  const take = async (name, value, { field }) => {
+    const opens = `It opens at ${field.dataset.ms} ms.`;
+    if (!await copy(value, chosen.form === 'link' ? field : text)) {
+      return `This browser does not let the page copy. The ${name.toLowerCase()} is selected: copy it from there. ${opens}`;
+    }
+    show();
+    return `${name} copied. ${opens}`;
+  };
+  const { plate: id } = plate.dataset;
+  const deeds = {
+    copy: run => take(WORDS[chosen.form].name, chosen.form === 'link' ? run.link.href : run[chosen.form](), run),
+    address: run => take('Address', run.frame.href, run),
+    file: run => save(`${id}.toml`, 'application/toml', run.file()),
+    figure: ({ field, link }) => {
+      const stage = plate.querySelector('[data-part="stage"] svg');
+      return save(`${id}-${field.dataset.ms}ms.svg`, 'image/svg+xml', figure(stage, `${stage.getAttribute('aria-label')} ${link}`));
+    },
+    print: () => print(),
+  };
+  const press = async target => {
+    const button = target.closest('button');
+    const { choice } = button?.parentElement.dataset ?? {};
+    if (choice) {
+      chosen[choice] = button.value;
+      said.textContent = '';
+      show();
+    } else if (button?.dataset.share) {
+      said.textContent = await deeds[button.dataset.share](now()) ?? '';
+    }
+  };
+  // Heard here, and not through the page: Safari lets a page copy only in the very event of the press.
+  sheet.addEventListener('click', event => {
+    heard.add(event);
+    press(event.target);
+  });
+  return press;
+};
+
+const furnished = new WeakMap();
+const heard = new WeakSet();
+
+/** A sheet has got the focus or a click, perhaps before this script was here. `app` is the labs' module. */
+export default (sheet, event, app) => {
+  if (!furnished.has(sheet)) furnished.set(sheet, furnish(sheet, app));
+  if (event.type === 'click' && !heard.has(event)) furnished.get(sheet)(event.target);
 };

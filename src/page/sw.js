@@ -16,6 +16,9 @@ const LINES = 3;
 /** Names of files and folders that carry a digest of their content. What they mean never changes, whatever version asks for them. */
 const isLasting = path => /[-_.][0-9a-f]{16}[./]/.test(path);
 
+/** Whether an address is a page or file of the course. Frames are none: they belong to other people's pages, and to editions of their own. */
+const isOurs = url => url.startsWith(base.href) && !url.startsWith(`${base.href}embed/`);
+
 // ---- keeping ----
 
 /** Tells the pages that something on the way here changes the course's code, if that is why a file could not be had. */
@@ -108,7 +111,7 @@ const missing = async () => {
 addEventListener('fetch', event => {
   const { request } = event;
   const url = new URL(request.url);
-  if (request.method !== 'GET' || !url.href.startsWith(base.href)) return;
+  if (request.method !== 'GET' || !isOurs(url.href)) return;
   const path = url.pathname.slice(base.pathname.length);
   if (request.mode === 'navigate') {
     event.respondWith(fresh(request, () => page(url)).catch(missing));
@@ -130,7 +133,7 @@ addEventListener('message', event => event.waitUntil((async () => {
   const copy = await page(new URL(event.source.url)) ?? await held('404.html');
   const same = (await copy?.text() ?? '').includes(edition);
   const windows = await clients.matchAll({ type: 'window', includeUncontrolled: true });
-  const alone = windows.filter(({ url }) => url.startsWith(base.href)).length < 2;
+  const alone = windows.filter(({ url }) => isOurs(url)).length < 2;
   event.ports[0].postMessage({ same, alone });
   if (alone && (same || wanted)) await skipWaiting();
 })()));

@@ -1,9 +1,9 @@
 // Before the first paint: the reader's choice of paper, of size and of keys, and the fact that scripts run.
 // And what a reader may want before the page is read to its end: the search.
 (() => {
-  // A page that has moved leads on by itself. What stands after the # comes along only if a script takes it there.
+  // A page that has moved leads on by itself. What stands after the ? and the # comes along only if a script takes it there.
   const moved = document.querySelector('meta[http-equiv="refresh"]')?.content.split('url=')[1];
-  if (moved) return location.replace(moved + location.hash);
+  if (moved) return location.replace(moved + location.search + location.hash);
   const root = document.documentElement;
   root.classList.add('has-script');
   root.classList.toggle('is-bare', !('CSSLayerBlockRule' in window));   // none of the styles reach such a browser

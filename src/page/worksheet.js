@@ -93,15 +93,17 @@ const enliven = form => {
       print();
     },
     async copy() {
+      const copied = 'Link copied. It holds your answers and the name.';
       try {
         await navigator.clipboard.writeText(address());
-        status.textContent = 'Link copied. It holds your answers and the name.';
+        status.textContent = copied;
       } catch {
+        // Over plain http there is no `navigator.clipboard`, but what is selected can be copied.
         link.hidden = false;
         field.value = address();
         field.focus();
         field.select();
-        status.textContent = 'This browser does not let the page copy. The link is selected: copy it from there.';
+        status.textContent = document.execCommand('copy') ? copied : 'This browser does not let the page copy. The link is selected: copy it from there.';
       }
     },
     clear() {

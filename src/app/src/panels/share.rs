@@ -1,6 +1,7 @@
 //! Sharing: a link that holds the run and the moment, the run as a file, the figure as a drawing.
 //!
-//! What the browser does better is in `src/page/share.js`: copying, drawing the figure by itself, starting a download.
+//! What the browser does better is in `src/page/share.js`: copying, drawing the figure by itself, starting a download,
+//! and what is made of the link: the address for a room, the frame for another page, the way to the playground.
 //! Nothing of a run leaves the page but in the link that the reader takes away.
 
 use core::cell::RefCell;
@@ -29,8 +30,7 @@ pub(crate) fn share(state: &LabState) -> Markup {
     html! {
         input.share-url type="text" readonly aria-label="Link to this moment" value=(link) data-ms=(ms(at)) data-us=(at.0);
         p.share-says {
-            "It opens " @if runs > 1 { "run " (letter(branch)) } @else { "this run" } " at " (ms(at)) " ms. "
-            (link.len()) " characters."
+            "It opens " @if runs > 1 { "run " (letter(branch)) } @else { "this run" } " at " (ms(at)) " ms."
         }
         p.share-printed { "This moment: " (link) }
     }
@@ -55,7 +55,7 @@ pub(crate) fn templates() -> Markup {
 #[must_use]
 pub(crate) fn sheet() -> Markup {
     html! {
-        p { "The link holds the whole run: its settings, everything that was done, and the moment. Nothing is stored on a server." }
+        p { "Everything is in the link: the settings, what was done, and the moment. Nothing is stored on a server." }
         div.share-link {
             div data-part="share" {}
             button.btn.is-main type="button" data-share="copy" { "Copy" }
@@ -74,18 +74,23 @@ thread_local! {
     static OPENED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// Opens the run that this lab had before the page was loaded again, or that the page's address asks for, at its moment. If the run can't be had, a note in the
-/// plate says why.
+/// Opens the run in the plate's `data-run`, or the one that the page's address asks for, at its moment. If a run that somebody
+/// sent (`data-run-sent`, or the address) can't be had, a note in the plate says why.
 pub(crate) fn open_asked(handle: &LabHandle) {
     let (figure, lab) = (&handle.figure, handle.state.lab());
     if let Ok(Some(note)) = figure.query_selector(".link-note") {
         note.remove();
     }
     if let Some(code) = figure.get_attribute("data-run") {
-        // The page was loaded again. What can't be read any more is not worth a word.
-        let _ = figure.remove_attribute("data-run");
-        if let Ok((scenario, moment)) = open(lab, &code) {
-            handle.state.restart_as(&scenario, moment);
+        let sent = figure.has_attribute("data-run-sent");
+        for name in ["data-run", "data-run-sent"] {
+            let _ = figure.remove_attribute(name);
+        }
+        match open(lab, &code) {
+            Ok((scenario, moment)) => handle.state.restart_as(&scenario, moment),
+            Err(why) if sent => complain(figure, &why),
+            // The page was loaded again. What can't be read any more is not worth a word.
+            Err(_) => {}
         }
     }
     let address = document().url().unwrap_or_default();

@@ -10,7 +10,7 @@ use super::files;
 use super::shell::Shell;
 
 /// What pages may load, as browsers are told by the page itself. `frame-ancestors` works in headers only.
-const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
+pub(super) const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
     img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; \
     base-uri 'none'; form-action 'none'";
 
@@ -124,13 +124,8 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                 link rel="apple-touch-icon" href=(links.to("icons/icon-180.png"));
                 link rel="manifest" href=(links.to("manifest.webmanifest"));
                 @if about.live && !shell.app_js.is_empty() {
-                    meta name="app-js" content=(links.to(&shell.app_js));
-                    meta name="app-wasm" content=(links.to(&shell.app_wasm));
-                    @let needs = |part: &str| matches!(part, "more" | "details") || about.parts.contains(part.trim_end_matches("_rest"));
-                    @for (part, modules) in shell.parts.iter().filter(|(part, _)| needs(part)) {
-                        meta name={ "app-" (part) } content=(modules.iter().map(|module| links.to(module)).collect::<Vec<_>>().join(" "));
-                    }
-                    meta name="share-js" content=(links.to(&shell.share_js));
+                    (code(context, &about.parts))
+                    meta name="share-js" content=(links.to(&shell.share_js)) data-embed=(super::embed_page::EDITION);
                 }
                 @if about.live { (super::projector::head(context)) }
                 (super::room::head(context))
@@ -144,6 +139,21 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
         }
     };
     with_edition(&markup.into_string(), url)
+}
+
+/// Where `boot.js` finds the app, and those of its parts that a page needs. Nothing while the app is not built yet.
+pub(super) fn code(context: &Context, parts: &BTreeSet<&str>) -> Markup {
+    let Context { links, shell, .. } = context;
+    let needs = |part: &str| matches!(part, "more" | "details") || parts.contains(part.trim_end_matches("_rest"));
+    html! {
+        @if !shell.app_js.is_empty() {
+            meta name="app-js" content=(links.to(&shell.app_js));
+            meta name="app-wasm" content=(links.to(&shell.app_wasm));
+            @for (part, modules) in shell.parts.iter().filter(|(part, _)| needs(part)) {
+                meta name={ "app-" (part) } content=(modules.iter().map(|module| links.to(module)).collect::<Vec<_>>().join(" "));
+            }
+        }
+    }
 }
 
 /// A page that says which edition of its text it is. By this it knows whether a newer version has another text for it, and

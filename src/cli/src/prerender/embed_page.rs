@@ -1,15 +1,186 @@
-//! A page for each lab, for others to frame.
+//! A page for each lab, for others to frame: `embed/EDITION/LESSON/LAB/`. `src/page/embed/README.md` says how frames work.
 
+use lesson::course::{LabBlock, Moved, Page};
+use lesson::{Control, Course, Lab, Size};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+
+use super::address::{Links, SiteUrl};
 use super::bundle::Bundle;
+use super::chrome::{self, Context};
+use super::shell::Shell;
+use super::{Problem, files, moved};
 
-/// Its scripts and styles.
-pub(super) const BUNDLE: Bundle = Bundle { stem: "embed", scripts: &[], styles: &[] };
+/// Its scripts and styles, with the modules of `page.js` that serve a lab by itself and store nothing.
+pub(super) const BUNDLE: Bundle = Bundle {
+    stem: "embed",
+    scripts: &[
+        ("theme.js", include_str!("../../../page/embed/theme.js")),
+        ("frame.js", include_str!("../../../page/embed/frame.js")),
+        ("fit.js", include_str!("../../../page/embed/fit.js")),
+        ("keys.js", include_str!("../../../page/embed/keys.js")),
+        ("common.js", include_str!("../../../page/modules/common.js")),
+        ("dock.js", include_str!("../../../page/modules/dock.js")),
+        ("lab-errors.js", include_str!("../../../page/modules/lab-errors.js")),
+        ("prose-controls.js", include_str!("../../../page/modules/prose-controls.js")),
+    ],
+    styles: &[("embed.css", "lab")],
+};
 
-/// Every such page as (file within the site, HTML).
-pub(super) fn all(
-    _: &lesson::Course,
-    _: &super::shell::Shell,
-    _: &super::address::SiteUrl,
-) -> Result<Vec<(String, String)>, super::Problem> {
-    Ok(Vec::new())
+/// The folder of the frames of all editions.
+pub(super) const FOLDER: &str = "embed/";
+
+/// The edition that is written. Within one, a lab's run never changes: `tests/wasm` sees to that.
+pub(super) const EDITION: &str = include_str!("../../edition.txt").trim_ascii();
+
+/// A page of the course that has labs.
+struct Source<'a> {
+    /// Its name in the addresses of frames.
+    id: &'a str,
+    /// Its address within the site.
+    path: String,
+    /// Its title, if it is a lesson.
+    title: Option<&'a str>,
+    page: &'a Page,
+}
+
+/// Every frame, and every page that leads on to one, as (file within the site, HTML).
+pub(super) fn all(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, String)>, Problem> {
+    let home = Source { id: "home", path: String::new(), title: None, page: &course.home.page };
+    let lessons = course.lessons().map(|lesson| Source {
+        id: &lesson.id,
+        path: lesson.path(),
+        title: Some(&lesson.meta.title),
+        page: &lesson.page,
+    });
+    let sources: Vec<_> = std::iter::once(home).chain(lessons).collect();
+    let labs: Vec<_> = sources.iter().flat_map(|source| source.page.labs().map(move |block| (source, block))).collect();
+    let mut pages = files::each(&labs, |(source, block)| {
+        let path = address(source.id, &block.lab.id);
+        let file = format!("{path}index.html");
+        Ok((file, render(&Context { course, shell, url, links: Links::from_page(&path), path }, source, block)?))
+    })?;
+    for Moved { from, to } in &course.moved {
+        let old_id = from.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        for (source, block) in labs.iter().filter(|(source, _)| source.path == *to) {
+            let frame = Moved { from: address(old_id, &block.lab.id), to: address(source.id, &block.lab.id) };
+            let file = format!("{}index.html", frame.from);
+            // A lesson that only changed its part has the frames that it had.
+            if pages.iter().all(|(taken, _)| *taken != file) {
+                pages.push((file, moved::render(&frame, shell, url)));
+            }
+        }
+    }
+    Ok(pages)
+}
+
+fn address(lesson: &str, lab: &str) -> String {
+    format!("{FOLDER}{EDITION}/{lesson}/{lab}/")
+}
+
+fn render(context: &Context, source: &Source, block: &LabBlock) -> Result<String, Problem> {
+    let Context { course, links, shell, url, .. } = context;
+    let lab = Lab { size: Size::Small, ..block.opening() };
+    let back = links.to(&format!("{}#{}", source.path, lab.id));
+    let drawings = app::has_drawings(&lab, &block.telling).then_some("drawings");
+    let parts = drawings.into_iter().chain([lab.scenario.protocol.name()]).collect();
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(chrome::POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { (lab.title) " · " (course.title) }
+                meta name="robots" content="noindex";
+                meta name="color-scheme" content="light dark";
+                link rel="stylesheet" href=(links.to(&shell.style_css));
+                link rel="stylesheet" href=(BUNDLE.at(context, "embed.css"));
+                // Modules run in this order: the frame names its run before the lab is brought to life.
+                script type="module" src=(BUNDLE.at(context, "frame.js")) {}
+                script type="module" src=(links.to(&shell.boot_js)) {}
+                script type="module" src=(BUNDLE.at(context, "lab-errors.js")) {}
+                script type="module" src=(BUNDLE.at(context, "prose-controls.js")) {}
+                script src=(BUNDLE.at(context, "theme.js")) {}
+                link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
+                (chrome::code(context, &parts))
+            }
+            body.frame {
+                svg.vh width="0" height="0" aria-hidden="true" { (app::sprite()) }
+                (app::templates())
+                main { h1.vh { (lab.title) } (plate(&lab, block)?) }
+                footer.frame-from {
+                    @if let Some(title) = source.title {
+                        "Lab " (lab.number.replace('-', "·")) " of "
+                        a href=(back) target="_blank" data-back { (title) } ", a lesson of "
+                        a href=(links.to("")) target="_blank" { (course.title) }
+                    } @else {
+                        "From " a href=(back) target="_blank" data-back { (course.title) } ", a course on distributed systems"
+                    }
+                }
+            }
+        }
+    };
+    Ok(chrome::with_edition(&page.into_string(), url))
+}
+
+/// The lab with the lesson's controls. Where links can be cut, a frame has buttons for that: no text beside it says how.
+fn plate(lab: &Lab, block: &LabBlock) -> Result<Markup, Problem> {
+    let row = html! {
+        // A lab without controls of the lesson's has these among its own.
+        @if lab.controls.contains(&Control::Cut) && !block.row.is_empty() {
+            span.group {
+                @for (name, label) in [("cut", "Cut"), ("heal", "Heal")] {
+                    button.btn type="button" data-do=(name) disabled { (chrome::icon(name)) (label) }
+                }
+            }
+        }
+        (PreEscaped(&block.row))
+    };
+    let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
+    let inserts = app::Inserts { row: &row.0, ..app::Inserts::default() };
+    let poster = app::poster(lab, &block.telling, &mut *run, inserts);
+    // The title links to its lab. Here that would drop the run from the address, and scroll the page around the frame.
+    Ok(PreEscaped(poster.replacen(&format!("<a href=\"#{}\">", lab.id), "<a>", 1)))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::path::Path;
+
+    use super::*;
+
+    /// The frames of the project's own lesson on elections, which stood at two other addresses once.
+    fn frames() -> Vec<(String, String)> {
+        let mut course = Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
+        for part in &mut course.parts {
+            part.entries.retain(|entry| entry.id == "electing-a-leader");
+        }
+        let moved = |from: &str| Moved { from: from.into(), to: "agreement/electing-a-leader/".into() };
+        course.moved = vec![moved("raft/elections/"), moved("raft/electing-a-leader/")];
+        all(&course, &Shell::default(), &"https://example.org/".parse().unwrap()).unwrap()
+    }
+
+    #[test]
+    fn a_lab_has_one_frame_and_its_lesson_s_old_name_leads_to_it() {
+        let frames = frames();
+        let at = |address: &str| {
+            let file = format!("embed/{EDITION}/{address}/index.html");
+            let found: Vec<_> = frames.iter().filter(|(path, _)| *path == file).collect();
+            assert_eq!(found.len(), 1, "{file}");
+            &found[0].1
+        };
+        let frame = at("electing-a-leader/two-leaders");
+        for needed in [
+            "data-plate=\"two-leaders\"",
+            "data-do=\"heal\"",
+            "<a href=\"../../../../agreement/electing-a-leader/#two-leaders\" target=\"_blank\"",
+            "noindex",
+        ] {
+            assert!(frame.contains(needed), "{needed} is missing");
+        }
+        assert!(!frame.contains("href=\"#two-leaders\""));
+        assert!(!at("home/home").contains("hero"), "the home page's lab is framed as any other");
+        let leads = format!("url=../../../../embed/{EDITION}/electing-a-leader/two-leaders/\"");
+        assert!(at("elections/two-leaders").contains(&leads));
+    }
 }

@@ -83,14 +83,15 @@ pub(super) fn walk(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
 }
 
 /// Puts a `.br` and a `.gz` beside every file that gains by it and does not have them yet. `hardest` makes them smaller,
-/// and takes much longer.
+/// and takes much longer: too long for the frames, which are many, and small beside the code that they fetch.
 pub(super) fn compress(folder: &Path, hardest: bool) -> Result<(), Problem> {
     let due: Vec<PathBuf> = walk(folder)?
         .into_iter()
         .filter(|path| path.extension().is_some_and(|e| COMPRESSED.iter().any(|known| e == *known)))
         .filter(|path| sidecars(path).iter().any(|sidecar| !sidecar.exists()))
         .collect();
-    each(&due, |path| compress_one(path, hardest)).map(drop)
+    let frames = folder.join(super::embed_page::FOLDER);
+    each(&due, |path| compress_one(path, hardest && !path.starts_with(&frames))).map(drop)
 }
 
 /// Does the work for each item, for as many at once as there are processors. What it gives is in the order of the items.

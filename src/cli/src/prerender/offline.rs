@@ -18,8 +18,10 @@ const WORKER: &str = "sw.js";
 /// What a host puts in its place to take back what readers' browsers keep.
 const OFF: &str = "sw-off.js";
 
-/// What no page asks for: the workers, what search engines and previews of links are told, and files for hosts.
-const LEFT_OUT: [&str; 7] = [WORKER, OFF, "robots.txt", "sitemap.xml", "social", "plate.png", "hosting/"];
+/// What no page asks for: the workers, what search engines and previews of links are told, files for hosts, and
+/// the frames for other people's pages with their bundle.
+const LEFT_OUT: [&str; 9] =
+    [WORKER, OFF, "robots.txt", "sitemap.xml", "social", "plate.png", "hosting/", "embed/", "embed-"];
 /// What is only ever asked of the server itself.
 const ROOM: &str = "room";
 
@@ -133,6 +135,8 @@ mod tests {
             "social.png",
             "social/a.png",
             "hosting/nginx.conf",
+            "embed/1/b/lab/index.html",
+            "embed-0123456789abcdef/frame.js",
             ".well-known/x",
             "sw.js",
         ]);
