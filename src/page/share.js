@@ -36,7 +36,7 @@ const reach = address => {
 
 // ---- what a run is offered as ----
 
-const FRAME_HEIGHT_PX = 600;
+const FRAME_HEIGHT_PX = 640;
 const escaped = text => text.replace(/[&"<>]/g, sign => `&${{ '&': 'amp', '"': 'quot', '<': 'lt', '>': 'gt' }[sign]};`);
 
 /** The run of a plate in all its forms. `own` is the link that the lab has made of this page's address. */

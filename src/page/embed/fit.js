@@ -11,8 +11,7 @@ const STEP_PX = 0.5;
 
 const overflows = () => {
   const plate = /** @type {HTMLElement} */ (main.querySelector('.plate'));
-  const foot = plate.querySelector('.plate-foot')?.getBoundingClientRect().bottom ?? 0;
-  return foot + plate.scrollTop > plate.getBoundingClientRect().bottom + 1;
+  return plate.scrollHeight > plate.clientHeight + 1 || plate.scrollWidth > plate.clientWidth + 1;
 };
 
 const shrink = () => {

@@ -61,5 +61,8 @@ for (const key of sheets.querySelectorAll('.key-list kbd')) {
   if (key.textContent === 'Escape') key.closest('div')?.lastElementChild?.append('; then give the keys back to the page');
 }
 
+// There is no text here that a control could stand in, away from its lab.
+for (const control of document.querySelectorAll('[data-away]')) control.removeAttribute('data-away');
+
 // The page around decides whether a frame may fill the screen.
 if (!document.fullscreenEnabled) plate().querySelector('[data-do="full-screen"]')?.remove();

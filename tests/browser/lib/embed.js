@@ -17,7 +17,7 @@ export const frames = () => readdirSync(`${dist}/embed/${edition}`)
   .filter((path) => readFileSync(`${dist}/${path}index.html`, 'utf8').includes('data-lab'));
 
 /** A frame that fills the width of its page. */
-export const iframe = (address, more = '') => `<iframe src="${address}" title="A lab" allow="fullscreen" style="width:100%;height:600px;border:0" ${more}></iframe>`;
+export const iframe = (address, more = '') => `<iframe src="${address}" title="A lab" allow="fullscreen" style="width:100%;height:640px;border:0" ${more}></iframe>`;
 
 /**
  * Starts the other site. Its pages note in `window.keys` the keys that reach them, as slides would act on them.

@@ -65,7 +65,7 @@ describe('sharing a moment', () => {
     });
   }
 
-  test('the link is copied where that is allowed, and selected where it is not', async () => {
+  test('the link is copied, also without a clipboard as over plain http, and selected where nothing may be copied', async () => {
     const { page, context, plate } = await acted({ permissions: ['clipboard-read', 'clipboard-write'] });
     await page.keyboard.press('s');
     await link(plate).waitFor();
@@ -78,11 +78,18 @@ describe('sharing a moment', () => {
     await until('the sheet to close', () => plate.root.locator('.share-sheet').isVisible(), (open) => !open);
     await context.close();
 
-    const bare = await visit(browser, site.at(pages.lesson));
-    await bare.page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined }));
+    const bare = await visit(browser, site.at(pages.lesson), { permissions: ['clipboard-read'] });
+    await bare.page.addInitScript(() => {
+      window.clipboard = navigator.clipboard;
+      Object.defineProperty(Navigator.prototype, 'clipboard', { value: undefined });
+    });
     await bare.page.reload();
     const there = await mount(bare.page, lab);
     await there.open('share');
+    await there.root.locator('[data-share="copy"]').click();
+    await said(there).filter({ hasText: /^Link copied/ }).waitFor();
+    assert.equal(await bare.page.evaluate(() => window.clipboard.readText()), await link(there).inputValue());
+    await bare.page.evaluate(() => { document.execCommand = () => false; });
     await there.root.locator('[data-share="copy"]').click();
     await said(there).filter({ hasText: /The link is selected/ }).waitFor();
     const selected = await link(there).evaluate((field) => field.value.slice(field.selectionStart, field.selectionEnd));

@@ -78,6 +78,10 @@ thread_local! {
 /// sent (`data-run-sent`, or the address) can't be had, a note in the plate says why.
 pub(crate) fn open_asked(handle: &LabHandle) {
     let (figure, lab) = (&handle.figure, handle.state.lab());
+    // The playground reads its own address.
+    if figure.has_attribute("data-opener") {
+        return;
+    }
     if let Ok(Some(note)) = figure.query_selector(".link-note") {
         note.remove();
     }
@@ -142,7 +146,7 @@ pub(crate) fn file_of(state: &LabState) -> String {
     let heading = Heading {
         id: &lab.id,
         title: &lab.title,
-        caption: &lab.caption,
+        caption: &state.caption(),
         poster: state.shot.with_untracked(|s| s.view.at),
         remark: &remark,
     };

@@ -95,11 +95,12 @@ fn render(context: &Context, source: &Source, block: &LabBlock) -> Result<String
                 meta name="color-scheme" content="light dark";
                 link rel="stylesheet" href=(links.to(&shell.style_css));
                 link rel="stylesheet" href=(BUNDLE.at(context, "embed.css"));
-                // Modules run in this order: the frame names its run before the lab is brought to life.
+                // Modules run in this order: the frame has the last word on the controls, and names its run before the
+                // lab is brought to life.
+                script type="module" src=(BUNDLE.at(context, "prose-controls.js")) {}
                 script type="module" src=(BUNDLE.at(context, "frame.js")) {}
                 script type="module" src=(links.to(&shell.boot_js)) {}
                 script type="module" src=(BUNDLE.at(context, "lab-errors.js")) {}
-                script type="module" src=(BUNDLE.at(context, "prose-controls.js")) {}
                 script src=(BUNDLE.at(context, "theme.js")) {}
                 link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
                 (chrome::code(context, &parts))
