@@ -4,7 +4,9 @@
 # 2. In the fork's settings, under Pages, choose "GitHub Actions" as the source.
 #
 # GitHub compresses the files itself and lets browsers keep all of them for ten minutes.
-# It sends no headers of yours: the security policy stands in the pages too.
+# It sends no headers of yours: the security policy stands in the pages too. What only a header can say is missing, so
+# any page may frame all of the course, not only the labs in embed/.
+# Each run replaces the whole site: frames of earlier editions are not kept (README.txt).
 
 name: Publish the course
 on:

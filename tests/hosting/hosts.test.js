@@ -16,7 +16,7 @@ const hosts = {
     const server = await start('python3', args, (said) => /http:[^)\s]+/.exec(said)?.[0], { cwd: folder });
     return { ...server, address: new URL('cutset/', server.address).href };
   },
-  'the binary, in an empty folder': serveBinary,
+  'the binary, in an empty folder': () => serveBinary(),
 };
 
 const types = { css: 'text/css', html: 'text/html', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm', woff2: 'font/woff2' };

@@ -28,7 +28,7 @@ function load(address, agent) {
 test(`${readers} readers load the course at once without an error`, async (t) => {
   const folder = unpack();
   const site = join(folder.path, 'cutset');
-  const all = files(site);
+  const all = files(site).filter((file) => !file.startsWith('embed'));   // no reader of the course fetches frames
   const sizes = new Map(all.filter((file) => !/\.(br|gz)$/.test(file)).map((file) => [file, statSync(join(site, all.includes(`${file}.gz`) ? `${file}.gz` : file)).size]));
   folder.remove();
   const names = [...sizes.keys()];

@@ -68,8 +68,8 @@ export async function start(command, args, answers, options = {}) {
 }
 
 /** `cutset serve` as a host starts it who has nothing else: in an empty folder. */
-export async function serveBinary() {
+export async function serveBinary(more = []) {
   const empty = scratch();
-  const server = await start(join(packaged, 'cutset'), ['serve', '--port', '0'], (said) => /http:\S+/.exec(said)?.[0], { cwd: empty.path });
+  const server = await start(join(packaged, 'cutset'), ['serve', '--port', '0', ...more], (said) => /http:\S+/.exec(said)?.[0], { cwd: empty.path });
   return { ...server, stop: async () => { await server.stop(); empty.remove(); } };
 }

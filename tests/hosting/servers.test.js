@@ -32,7 +32,7 @@ describe('nginx', () => {
     const args = ['-p', folder.path, '-c', join(folder.path, 'nginx.conf'), '-e', 'stderr'];
     [nginx, binary] = await Promise.all([
       start(process.env.NGINX ?? '/usr/sbin/nginx', args, (said) => /start worker|using the "/.test(said) && `http://127.0.0.1:${port}/`),
-      serveBinary(),
+      serveBinary(['--no-room']),   // with a room, the file of that name is not what answers
     ]);
     names = files(join(folder.path, 'cutset')).filter((file) => !/\.(br|gz)$/.test(file));
   });
@@ -88,7 +88,14 @@ describe('nginx', () => {
   });
 
   test('all settings that can name a security policy name the same', async () => {
-    const policy = (await ask(binary, '')).headers.get('content-security-policy');
-    for (const file of ['nginx.conf', 'Caddyfile', 's3-cloudfront.yml']) assert.ok(ours(file).includes(`"${policy}"`), file);
+    const frame = names.find((name) => name.startsWith('embed/')).replace(/index\.html$/, '');
+    for (const [path, framedBy] of [['', "'self'"], [frame, '*']]) {
+      const [policy, theirs] = await Promise.all([binary, nginx].map(async (host) => (await ask(host, path)).headers.get('content-security-policy')));
+      assert.ok(policy.endsWith(`frame-ancestors ${framedBy}`), policy);
+      assert.equal(theirs, policy);
+      for (const file of ['nginx.conf', 'Caddyfile', 's3-cloudfront.yml']) assert.ok(ours(file).includes(`"${policy}"`), file);
+    }
+    assert.match(ours('Caddyfile'), /@frame path \/embed\/\*\n[^]*header @frame .*frame-ancestors \*"/);
+    assert.match(ours('s3-cloudfront.yml'), /FrameHeaders:\n(?: {4}.*\n)+? +Content.*frame-ancestors \*"[^]*PathPattern: \/embed\/\*\n(?: {12}.*\n)+? +ResponseHeadersPolicyId: !Ref FrameHeaders/);
   });
 });
