@@ -72,7 +72,10 @@ export function current() {
  */
 export function send(request) {
   if (!glue) return { refusal: 'One moment: the playground is on its way.' };
+  const lab = plate().dataset.lab;
   const response = glue.playground(request);
+  // Whoever has added something to the plate's rows has to add it again.
+  if (plate().dataset.lab !== lab) plate().dispatchEvent(new Event('rebuilt', { bubbles: true }));
   if (response.startsWith('!')) return { refusal: response.slice(1) };
   const [code, places] = response.split(' ');
   return code ? { before: { code, places } } : {};

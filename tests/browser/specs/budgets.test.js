@@ -4,6 +4,7 @@ import { after, before, describe, test } from 'node:test';
 import { launch, visit } from '../lib/browser.js';
 import { pages, serve } from '../lib/site.js';
 import { mountAll } from '../lib/plate.js';
+import { openPlayground } from '../lib/playground.js';
 
 const KB = 1000;
 
@@ -100,6 +101,13 @@ describe('the first lesson over the wire, with brotli', () => {
     const more = record.requests.filter((url) => url.endsWith('.wasm') && code.every((known) => known.url !== url));
     await context.close();
     within(t, 15 * KB, await Promise.all(more.map(transfer)));
+  });
+  test('what the playground fetches that a lesson on Raft does not stays within 45 KB: its part of the WASM, its scripts and its styles', async (t) => {
+    const { context, record } = await openPlayground(browser, site.at('playground/'));
+    await context.close();
+    const isOwn = (url) => url.endsWith('.wasm') || /\/playground-[0-9a-f]+\//.test(url);
+    const own = new Set(record.requests.filter((url) => isOwn(url) && code.every((known) => known.url !== url)));
+    within(t, 45 * KB, await Promise.all([...own].map(transfer)));
   });
   test('all fonts stay within 155 KB', (t) => within(t, 155 * KB, fonts));
   test('preloaded fonts stay within 90 KB', (t) => {

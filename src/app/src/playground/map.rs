@@ -55,8 +55,8 @@ fn arrange(frame: Frame, at: &mut [P], beside: &mut [Beside]) {
         *beside = match at.y {
             y if frame.is_narrow() && y > height - 70.0 => Beside::Above,
             _ if frame.is_narrow() => Beside::Below,
-            y if (y < 107.0 || y > height - 101.0) && at.x < width - 150.0 => Beside::Right,
-            y if (107.0..height / 2.0 - 10.0).contains(&y) || y > height - 101.0 => Beside::Above,
+            y if (y < 100.0 || y > height - 100.0) && at.x < width - 150.0 => Beside::Right,
+            y if (100.0..height / 2.0 - 10.0).contains(&y) || y > height - 100.0 => Beside::Above,
             _ => Beside::Below,
         };
     }
