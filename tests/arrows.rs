@@ -1,15 +1,15 @@
-//! The order of the crates: `sim <- protocols <- check <- lesson <- app <- html <- cutset`, and no arrow the other way.
+//! The order of the crates: `sim <- protocols <- check <- histories <- lesson <- app <- html <- cutset`, and no arrow the other way.
 //!
 //! Read from what cargo itself knows, so that no edit of a manifest can get round it.
 
 use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 7] = ["sim", "protocols", "check", "lesson", "app", "html", "cutset"];
+const ORDER: [&str; 8] = ["sim", "protocols", "check", "histories", "lesson", "app", "html", "cutset"];
 
 /// Crates beside the order, with how many of its crates they may use: the tasks and the packer handle the others
-/// from outside, and the tests in WASM take what the page takes.
-const BESIDE: [(&str, usize); 3] = [("xtask", 0), ("pack", 0), ("wasm-tests", 4)];
+/// from outside, the tests in WASM take what the page takes, and so does the playground's worker.
+const BESIDE: [(&str, usize); 4] = [("xtask", 0), ("pack", 0), ("wasm-tests", 5), ("dropped", 5)];
 
 /// The crates that decide what a run is, and all that they may use besides each other. No clock, no chance of the
 /// system's, no page.
@@ -85,6 +85,7 @@ fn a_wrong_arrow_is_caught() {
         ("sim", "rand", false),
         ("xtask", "sim", false),
         ("wasm-tests", "app", false),
+        ("dropped", "app", false),
         ("cutset", "xtask", true),
         ("newcomer", "sim", false),
     ];

@@ -11,7 +11,6 @@ pub mod measure;
 pub mod predicate;
 pub mod progress;
 pub mod stop;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod transactions;
 
 pub use clients::ClientHistory;

@@ -13,6 +13,12 @@ impl Problem {
     }
 }
 
+impl From<histories::Problem> for Problem {
+    fn from(problem: histories::Problem) -> Self {
+        Self(problem.0)
+    }
+}
+
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)

@@ -11,12 +11,20 @@ use crate::problem::Problem;
 /// # Errors
 /// Why the file can't be read, or the line from which on it is no text.
 pub fn text(path: &Path) -> Result<String, Problem> {
-    let problem = |line, what, help: &str| Problem { file: path.display().to_string(), line, what, help: help.into() };
-    let bytes = fs::read(path).map_err(|error| problem(0, format!("can't be read: {error}"), ""))?;
-    match decoded(bytes) {
-        Ok(text) => Ok(plain(&text)),
-        Err(line) => Err(problem(line, "this is no text in UTF-8".to_owned(), "save the file again as UTF-8")),
+    let file = path.display().to_string();
+    match fs::read(path) {
+        Ok(bytes) => text_of(&file, bytes),
+        Err(error) => Err(Problem { file, line: 0, what: format!("can't be read: {error}"), help: String::new() }),
     }
+}
+
+/// The same for a file's bytes. `file` is named in what is wrong.
+///
+/// # Errors
+/// The line from which on they are no text.
+pub fn text_of(file: &str, bytes: Vec<u8>) -> Result<String, Problem> {
+    let (what, help) = ("this is no text in UTF-8".to_owned(), "save the file again as UTF-8".to_owned());
+    decoded(bytes).map(|text| plain(&text)).map_err(|line| Problem { file: file.to_owned(), line, what, help })
 }
 
 /// A text without the mark before it, and with plain line ends.

@@ -3,11 +3,15 @@
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::thread;
 
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::site::Options;
-use crate::{shell, tools};
+use crate::{reader, shell, tools};
+
+/// The variable that holds the compiler's flags for WASM.
+pub(crate) const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
 
 /// How the page's code was compiled.
 pub(crate) struct Code {
@@ -17,7 +21,7 @@ pub(crate) struct Code {
 }
 
 impl Code {
-    /// Compiles it, with the profile and the features that `src/index.html` names.
+    /// Compiles it, with the profile and the features that `src/index.html` names, and the reader of files beside it.
     pub(crate) fn compile(project: &Project, options: &Options, small: bool) -> Result<Self, Problem> {
         println!("Building the page's code");
         // Trunk holds cargo offline. What runs during the build, such as macros, is for this machine.
@@ -29,13 +33,17 @@ impl Code {
         }
         let mut cargo = project.cargo();
         cargo.args(["build", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM]);
-        shell::run(code.give(&mut cargo).args(["--profile", profile(options)]))?;
+        thread::scope(|scope| {
+            let reader = scope.spawn(|| reader::compile(project));
+            let app = shell::run(code.give(&mut cargo).args(["--profile", profile(options)]));
+            app.and(reader.join().expect("building returns its problems"))
+        })?;
         Ok(code)
     }
 
     /// Gives a command the variables with which cargo finds the code compiled.
     pub(crate) fn give<'a>(&self, command: &'a mut Command) -> &'a mut Command {
-        command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags(self.small, self.own_std));
+        command.env(FLAGS, flags(self.small, self.own_std));
         if self.own_std { command.envs(OWN_STD) } else { command }
     }
 }
@@ -68,7 +76,7 @@ fn flags(small: bool, own_std: bool) -> String {
 
 /// Flags that keep this machine's folders out of the page's code: panics name their file, and the same code
 /// has the same bytes wherever it is built.
-fn without_local_paths() -> String {
+pub(crate) fn without_local_paths() -> String {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| std::env::home_dir().map(|home| home.join(".cargo"))).unwrap_or_default();
     let registries = fs::read_dir(home.join("registry").join("src")).into_iter().flatten().flatten();

@@ -12,6 +12,7 @@ mod early;
 mod package;
 mod problem;
 mod project;
+mod reader;
 mod serve;
 mod shell;
 mod site;

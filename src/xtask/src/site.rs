@@ -9,7 +9,7 @@ use std::time::Instant;
 use crate::code::Code;
 use crate::problem::Problem;
 use crate::project::Project;
-use crate::{shell, tools};
+use crate::{reader, shell, tools};
 
 /// What kind of site is built.
 #[derive(Clone, Debug)]
@@ -147,6 +147,7 @@ fn trunk(project: &Project, options: &Options, code: &Code, binaryen: Option<&Pa
     if let Some(url) = &options.url {
         trunk.env("CUTSET_URL", url);
     }
+    trunk.env("CUTSET_READER", reader::bind(project)?);
     give_pagefind(project, &mut trunk);
     if let Some(binaryen) = binaryen {
         give_tools(project, binaryen, &mut trunk);

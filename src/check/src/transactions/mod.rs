@@ -2,7 +2,7 @@
 //! rule out the others.
 //!
 //! The anomalies are those of Adya (*Weak Consistency*, 1999), inferred from what clients saw as in Kingsbury & Alvaro
-//! (*Elle*, 2020). It knows no file format, and the page's WASM goes without it.
+//! (*Elle*, 2020). It knows no file format.
 
 mod anomaly;
 mod cycles;

@@ -5,9 +5,8 @@
 mod lanes;
 
 use ::check::history::{Diagnosis, History, Level, ModelKind, Options, Report, Verdict, Witness, diagnose, failures};
+use histories::report::{Listing, asked, listing, sentence, size, strongest};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
-
-use super::report::{Listing, asked, listing, sentence, size, strongest};
 
 const STYLE: &str = include_str!("picture/style.css");
 const SCRIPT: &str = include_str!("picture/jumps.js");

@@ -2,13 +2,15 @@ use ::check::history::{History, Recorder};
 
 use super::*;
 
+mod corpus;
 mod formats;
 mod page;
 mod transactions;
 
 /// Reads a history of single operations.
-fn operations(input: impl std::io::Read, pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), Problem> {
-    match reader::read(input, pairs)? {
+fn operations(input: &[u8], pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), Problem> {
+    corpus::keep(input);
+    match histories::read(input, pairs)? {
         Recorded::Operations(recorder, assumed) => Ok((recorder, assumed)),
         Recorded::Transactions(_) => Err(Problem("has transactions".to_owned())),
     }
@@ -246,6 +248,7 @@ fn the_exit_code_says_whether_it_is_satisfied() {
     let folder = tempfile::tempdir().unwrap();
     let file = |name: &str, text: &str| {
         let path = folder.path().join(name);
+        corpus::keep(text.as_bytes());
         std::fs::write(&path, text).unwrap();
         path
     };

@@ -1,20 +1,19 @@
 //! `cutset check` on a history of transactions: what the flags mean for it, and its exit code.
 
-pub(super) mod event;
-mod report;
+use ::check::transactions::{self, Level, Recorder, Report, Verdict};
+use histories::first;
+use histories::transactions::report;
 
-use ::check::transactions::{self, AnomalyKind, History, KeyKind, Level, Recorder, Report, Verdict};
-
-use super::{Asked, FAILS, Options, UNKNOWN, first};
+use super::{Asked, FAILS, Options, UNKNOWN};
 use crate::problem::Problem;
 
 /// Judges the transactions. Returns what to print, and the exit code.
-pub(super) fn judge(name: &str, mut recorder: Recorder, options: &Options) -> Result<(String, u8), Problem> {
+pub(super) fn judge(name: &str, recorder: Recorder, options: &Options) -> Result<(String, u8), Problem> {
     let asked = asked(options).map_err(|what| Problem(format!("{name}: has transactions, and {what}")))?;
-    first::start_transactions(&mut recorder, &options.initial)?;
-    let history = recorder.finish();
+    let history = first::transactions(recorder, &options.initial)?;
     let report = transactions::judge(&history, options.limits());
-    let notes = notes(&history, &report, options);
+    let mut notes = report::notes(&history, &report, !options.initial.is_empty());
+    notes.extend(options.jobs.map(|_| "`--jobs` had no effect: transactions are judged on one thread.".to_owned()));
     let told = if options.json {
         report::json(&history, &report, &notes).map_err(|error| Problem(error.to_string()))? + "\n"
     } else {
@@ -52,22 +51,4 @@ fn code(report: &Report, asked: &[Level]) -> u8 {
         Verdict::Fails => None,
     };
     asked.iter().find_map(code).unwrap_or(FAILS)
-}
-
-/// What a reader could otherwise misread, and what to try.
-fn notes(history: &History, report: &Report, options: &Options) -> Vec<String> {
-    let holds = |level| report.verdict(level) == Verdict::Holds;
-    let has_unwritten = report.anomalies.iter().any(|anomaly| anomaly.kind == AnomalyKind::UnwrittenValue);
-    let notes = [
-        (
-            holds(Level::Serializable),
-            "Real time and the order within a process were not checked: these levels allow stale reads.",
-        ),
-        (
-            has_unwritten && history.has(KeyKind::Register) && options.initial.is_empty(),
-            "If registers did not start empty, say what they held with `--initial`.",
-        ),
-        (options.jobs.is_some(), "`--jobs` had no effect: transactions are judged on one thread."),
-    ];
-    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned()).collect()
 }

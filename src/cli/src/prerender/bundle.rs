@@ -25,15 +25,8 @@ impl Bundle {
         for &(name, layer) in self.styles {
             all.push((name, styles::layer(style, name, layer)?));
         }
-        let start = format!("{}-", self.stem);
-        let folder = format!("{start}{}", files::digest(format!("{all:?}").as_bytes()));
-        for entry in fs::read_dir(out).map_err(|source| Problem::io(out, source))?.flatten() {
-            let (name, path) = (entry.file_name().to_string_lossy().into_owned(), entry.path());
-            let is_digest = |rest: &str| rest.len() == 16 && rest.bytes().all(|byte| byte.is_ascii_hexdigit());
-            if name != folder && name.strip_prefix(&start).is_some_and(is_digest) && path.is_dir() {
-                fs::remove_dir_all(&path).map_err(|source| Problem::io(&path, source))?;
-            }
-        }
+        let folder = format!("{}-{}", self.stem, files::digest(format!("{all:?}").as_bytes()));
+        remove_others(self.stem, &folder, out)?;
         for (name, content) in all {
             files::write(&out.join(&folder).join(name), content.as_bytes())?;
         }
@@ -45,6 +38,20 @@ impl Bundle {
         let folder = context.shell.bundles.get(self.stem).map_or(self.stem, String::as_str);
         context.links.to(&format!("{folder}/{file}"))
     }
+}
+
+/// The site's folders whose name is this stem and a digest.
+pub(super) fn folders(stem: &str, out: &Path) -> Result<Vec<String>, Problem> {
+    let is_digest = |rest: &str| rest.len() == 16 && rest.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let entries = fs::read_dir(out).map_err(|source| Problem::io(out, source))?.flatten();
+    let names = entries.filter(|entry| entry.path().is_dir()).filter_map(|entry| entry.file_name().into_string().ok());
+    Ok(names.filter(|name| name.strip_prefix(&format!("{stem}-")).is_some_and(is_digest)).collect())
+}
+
+/// Removes all of them but one.
+pub(super) fn remove_others(stem: &str, kept: &str, out: &Path) -> Result<(), Problem> {
+    let mut others = folders(stem, out)?.into_iter().filter(|name| name != kept).map(|name| out.join(name));
+    others.try_for_each(|path| fs::remove_dir_all(&path).map_err(|source| Problem::io(&path, source)))
 }
 
 #[cfg(test)]

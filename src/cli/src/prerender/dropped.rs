@@ -1,11 +1,160 @@
-//! What reads the files that are dropped on the playground.
+//! What the playground has for the files that are dropped on it. `src/dropped/README.md` says how they are read.
 
-use super::bundle::Bundle;
+use std::fs;
+use std::path::Path;
 
-/// Its scripts and styles.
-pub(super) const BUNDLE: Bundle = Bundle { stem: "dropped", scripts: &[], styles: &[] };
+use check::history::{Level, ModelKind};
+use lesson::Board;
+use maud::{Markup, PreEscaped, html};
 
-/// What the playground holds for them, after its lab.
-pub(super) fn render(_: &super::chrome::Context) -> maud::Markup {
-    maud::html! {}
+use super::bundle::{self, Bundle};
+use super::chrome::{Context, icon};
+use super::shell::Shell;
+use super::{Problem, files};
+
+/// Its scripts and styles, and its example.
+pub(super) const BUNDLE: Bundle = Bundle {
+    stem: "dropped",
+    scripts: &[
+        ("dropped.js", include_str!("../../../page/dropped/dropped.js")),
+        ("opening.js", include_str!("../../../page/dropped/opening.js")),
+        ("worker.js", include_str!("../../../page/dropped/worker.js")),
+        ("view.js", include_str!("../../../page/dropped/view.js")),
+        ("verdict.js", include_str!("../../../page/dropped/verdict.js")),
+        ("picture.js", include_str!("../../../page/dropped/picture.js")),
+        ("layout.js", include_str!("../../../page/dropped/layout.js")),
+        ("elements.js", include_str!("../../../page/dropped/elements.js")),
+        ("example.jsonl", include_str!("../../../page/dropped/example.jsonl")),
+    ],
+    styles: &[("dropped.css", "lab")],
+};
+
+/// What the name of the folder with the worker's code begins with, and what wasm-bindgen makes of the crate `dropped`.
+const READER: &str = "reader";
+const READER_FILES: [&str; 2] = ["dropped.js", "dropped_bg.wasm"];
+
+/// Puts the worker's code into the site, in a folder that is named after it. Unless one is `built`, the site keeps the one
+/// that it has, if any.
+pub(super) fn write_reader(built: Option<&Path>, out: &Path, shell: &mut Shell) -> Result<(), Problem> {
+    let Some(built) = built else {
+        shell.bundles.extend(bundle::folders(READER, out)?.pop().map(|folder| (READER, folder)));
+        return Ok(());
+    };
+    let read = |name| fs::read(built.join(name)).map_err(|source| Problem::io(&built.join(name), source));
+    let contents = READER_FILES.into_iter().map(read).collect::<Result<Vec<_>, _>>()?;
+    let folder = format!("{READER}-{}", files::digest(&contents.concat()));
+    bundle::remove_others(READER, &folder, out)?;
+    for (name, content) in READER_FILES.iter().zip(contents) {
+        files::write(&out.join(&folder).join(name), &content)?;
+    }
+    shell.bundles.insert(READER, folder);
+    Ok(())
+}
+
+/// What the playground holds for files, after its lab.
+pub(super) fn render(context: &Context) -> Markup {
+    let reader = context.shell.bundles.get(READER).map(|folder| context.links.to(&format!("{folder}/")));
+    html! {
+        link rel="stylesheet" href=(BUNDLE.at(context, "dropped.css"));
+        script type="module" src=(BUNDLE.at(context, "dropped.js")) {}
+        div.dropped.needs-script data-dropped data-reader=[reader] {
+            p.drops data-offer {
+                "Drop a scenario here to run it, or a client history to check it. No file at hand? "
+                button.drops-example type="button" data-example { "Try an example history" } ". Nothing leaves this page."
+            }
+            input type="file" hidden;
+            p.drops-veil hidden data-veil { span { "Drop the file to open it" small { "Nothing leaves this page." } } }
+            p.vh role="status" data-heard {}
+            template data-view { (view(context)) }
+            template data-board-view { (PreEscaped(app::history_plate(&empty_board(), None))) }
+        }
+    }
+}
+
+/// What stands in the place of the cluster while a file is shown. `view.js` fills it.
+fn view(context: &Context) -> Markup {
+    html! {
+        div.judged data-judged {
+            div.judged-ways {
+                button.btn.is-quiet type="button" data-back { (icon("left")) "Back to the cluster" }
+                button.btn type="button" data-open-file { "Open another file" }
+            }
+            h1 tabindex="-1" {}
+            p.deck data-deck {}
+            div.judged-work data-work {
+                progress aria-label="Progress" {}
+                span data-doing {}
+                button.btn type="button" data-cancel { "Cancel" }
+            }
+            div.judged-found data-found {}
+            details.judged-options data-options {
+                summary { "Options" }
+                form {
+                    label {
+                        span { "Initial values " code { "--initial" } }
+                        textarea name="initial" rows="2" spellcheck="false" autocapitalize="off" placeholder="0, or x=0" {}
+                        small { "What was there before the first event: a value, or key=value on each line." }
+                    }
+                    label data-single {
+                        span { "Model " code { "--model" } }
+                        select name="model" {
+                            option value="" { "detect it" }
+                            @for kind in ModelKind::ALL { option { (kind.word()) } }
+                        }
+                    }
+                    label data-single {
+                        span { "A value [a b] is " code { "--pairs" } }
+                        select name="pairs" {
+                            option value="" { "detect it" }
+                            option value="split" { "a key and its value (split)" }
+                            option value="whole" { "one value (whole)" }
+                        }
+                    }
+                    button.btn { "Check again" }
+                }
+            }
+            p.drops {
+                "Checked in your browser; never uploaded. To see the format, "
+                a href=(BUNDLE.at(context, "example.jsonl")) download="example.jsonl" { "download the example history" } "."
+            }
+        }
+    }
+}
+
+/// The board that the script puts a contradiction on.
+fn empty_board() -> Board {
+    Board {
+        id: "dropped-board".to_owned(),
+        title: "Drag them until they can be ordered".to_owned(),
+        number: String::new(),
+        caption: String::new(),
+        processes: Vec::new(),
+        acts: Vec::new(),
+        until: 100,
+        ask: Level::ALL.to_vec(),
+        aim: None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reader_is_named_by_its_content_and_a_later_run_keeps_it() {
+        let (built, out) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let write = |code: Option<&[u8]>| {
+            for (name, code) in code.iter().flat_map(|code| READER_FILES.map(|name| (name, code))) {
+                files::write(&built.path().join(name), code).unwrap();
+            }
+            let mut shell = Shell::default();
+            write_reader(code.map(|_| built.path()), out.path(), &mut shell).unwrap();
+            shell.bundles.remove(READER)
+        };
+        assert_eq!(write(None), None);
+        let (first, second) = (write(Some(b"one")), write(Some(b"two")));
+        assert!(first.is_some() && first != second);
+        assert_eq!(write(None), second);
+        assert_eq!(files::walk(out.path()).unwrap().len(), READER_FILES.len());
+    }
 }

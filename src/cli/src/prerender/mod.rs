@@ -80,6 +80,9 @@ pub(crate) struct Options {
     /// The `pagefind` to index the pages for the search with; without it, the site keeps the search that it has, if any
     #[arg(long, env = "CUTSET_PAGEFIND")]
     pagefind: Option<PathBuf>,
+    /// The folder with the code that reads the playground's files; without it, the site keeps the code that it has, if any
+    #[arg(long, env = "CUTSET_READER")]
+    reader: Option<PathBuf>,
     #[command(flatten)]
     parting: Parting,
     /// Leave out smaller WASM, new pictures and compressed copies, which take the longest: for a site that is still being written
@@ -160,6 +163,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     for bundle in BUNDLES {
         shell.bundles.insert(bundle.stem, bundle.write(&options.style, &options.out)?);
     }
+    dropped::write_reader(options.reader.as_deref(), &options.out, &mut shell)?;
     room::write_none(&options.out)?;
     (shell.worksheet_js, shell.worksheet_css) = worksheet::write_own(&options.style, &options.out)?;
     shell.offline_js = offline::write_script(&options.out)?;

@@ -124,15 +124,18 @@ impl Shell {
     }
 }
 
-/// A script without its comments, which stand on lines of their own, and without what its lines begin with: no text of
+/// A script without the comments and the spaces that its lines begin with: no text of
 /// ours that spans several lines means its spaces.
 pub(super) fn without_comments(code: &str) -> String {
     let mut within = false;
-    let kept = code.lines().map(str::trim_start).filter(|line| {
-        let starts = !within && line.starts_with("/*");
-        let comment = within || starts || line.starts_with("//");
-        within = (within || starts) && !line.trim_end().ends_with("*/");
-        !comment && !line.is_empty()
+    let kept = code.lines().filter_map(|line| {
+        let mut line = line.trim_start();
+        while within || line.starts_with("/*") {
+            within = true;
+            line = line.split_once("*/")?.1.trim_start();
+            within = false;
+        }
+        (!line.is_empty() && !line.starts_with("//")).then_some(line)
     });
     kept.flat_map(|line| [line, "\n"]).collect()
 }
@@ -170,6 +173,12 @@ mod tests {
         let code = "/**\n * Mounts * a lab.\n */\nexport function f() {\n    // once\n    return 6 / 2; /* three */\n}\n\n/* one line */\nlet a = 2\n    * 3;\n";
         let expected = "export function f() {\nreturn 6 / 2; /* three */\n}\nlet a = 2\n* 3;\n";
         assert_eq!(without_comments(code), expected);
+    }
+
+    #[test]
+    fn what_follows_a_comment_on_its_line_stays() {
+        let code = "/** @type {A} */ (a).b();\nc();\n/* two\n lines */ /* more */ d();\n/* last */ // too\n";
+        assert_eq!(without_comments(code), "(a).b();\nc();\nd();\n");
     }
 
     #[test]

@@ -5,9 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ::check::history::{End, History, Key, Op, Witness};
+use histories::report::{asked, deed};
 use maud::{Markup, html};
-
-use crate::check::report::{asked, deed};
 
 /// The most operations that are drawn of a history in which nothing is wrong, and of a window.
 const DRAWN_MAX: usize = 200;

@@ -7,11 +7,9 @@ use ::check::history::{Answer, Call, Datum, End, Op, Value};
 
 /// What a history comes to, and what is said besides.
 fn told(text: &str, pairs: Option<Pairs>, initial: &[&str]) -> Result<(bool, String), String> {
-    let (mut recorder, assumed) = operations(text.as_bytes(), pairs).map_err(|problem| problem.to_string())?;
+    let (recorder, assumed) = operations(text.as_bytes(), pairs).map_err(|problem| problem.to_string())?;
     let initial: Vec<First> = initial.iter().map(|first| first.parse().unwrap()).collect();
-    first::start(&mut recorder, &initial).map_err(|problem| problem.to_string())?;
-    recorder.join_numbers();
-    let history = recorder.finish();
+    let history = first::history(recorder, &initial).map_err(|problem| problem.to_string())?;
     let report = ::check::history::judge(&history, &[Level::Linearizable], Judging::default()).unwrap();
     let hint = first::hint(&history, &report).unwrap_or_default();
     let words = format!("{}{}\n{hint}", report::words("h", &history, &report), assumed.join("\n"));
@@ -201,8 +199,11 @@ fn read_file(name: &str, bytes: &[u8]) -> Result<usize, String> {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join(name), bytes).unwrap();
     let file = input::file(folder.path()).map_err(|problem| problem.to_string())?;
-    let read = input::open(&file).and_then(|text| operations(text, None));
-    read.map(|(recorder, _)| recorder.finish().ops().len()).map_err(|problem| problem.to_string())
+    corpus::keep(bytes);
+    match input::open(&file).and_then(|text| Ok(histories::read(text, None)?)).map_err(|problem| problem.0)? {
+        Recorded::Operations(recorder, _) => Ok(recorder.finish().ops().len()),
+        Recorded::Transactions(_) => Err("has transactions".to_owned()),
+    }
 }
 
 #[test]

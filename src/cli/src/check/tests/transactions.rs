@@ -17,7 +17,8 @@ struct Command {
 fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
     let command = Command::try_parse_from(["check", "h"].into_iter().chain(flags.split_whitespace()));
     let options = command.map_err(|error| error.to_string())?.options;
-    match reader::read(text.as_bytes(), options.pairs).map_err(|problem| problem.0)? {
+    corpus::keep(text.as_bytes());
+    match histories::read(text.as_bytes(), options.pairs).map_err(|problem| problem.0)? {
         Recorded::Transactions(recorder) => {
             crate::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
         }

@@ -2,16 +2,16 @@
 
 use std::io::Read;
 
-use ::check::history::Recorder;
-use ::check::transactions;
+use check::history::Recorder;
+use check::transactions;
 
-use super::clients::Clients;
-use super::event::{EXPECTED, Fields, event, is_transaction};
-use super::form::{Broken, Text, name};
-use super::log::{self, Style};
-use super::pairs::{Pairs, Taker};
-use super::transactions::event as transaction;
-use crate::problem::Problem;
+use crate::Problem;
+use crate::clients::Clients;
+use crate::event::{EXPECTED, Fields, event, is_transaction};
+use crate::form::{Broken, Text, name};
+use crate::log::{self, Style};
+use crate::pairs::{Pairs, Taker};
+use crate::transactions::event as transaction;
 
 /// How much is read at once.
 const CHUNK: usize = 256 << 10;
@@ -19,14 +19,18 @@ const CHUNK: usize = 256 << 10;
 const LENGTH_MAX: usize = 16 << 20;
 
 /// What a file holds. The first event of a client decides.
-pub(super) enum Recorded {
+pub enum Recorded {
     /// Single operations, and what was assumed of them.
     Operations(Recorder, Vec<String>),
+    /// Transactions.
     Transactions(transactions::Recorder),
 }
 
-/// Reads all events.
-pub(super) fn read(input: impl Read, pairs: Option<Pairs>) -> Result<Recorded, Problem> {
+/// Reads all events of a text in UTF-8.
+///
+/// # Errors
+/// What is wrong with the first line that can't be read, or that there is no event.
+pub fn read(input: impl Read, pairs: Option<Pairs>) -> Result<Recorded, Problem> {
     let mut reader = Reader {
         buffer: Buffer::new(input),
         events: Events { taker: Taker::new(pairs), clients: Clients::default(), transactions: None, count: 0 },

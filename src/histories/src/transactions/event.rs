@@ -1,15 +1,15 @@
 //! What an event says in a history of transactions, whatever format it is written in.
 
-use ::check::history::{Datum, Kind};
-use ::check::transactions::{Event, Request};
+use check::history::{Datum, Kind};
+use check::transactions::{Event, Request};
 
-use crate::check::event::{APART, Fields, function, is_transaction, kind, names_transaction, process};
-use crate::check::form::{datum, name};
+use crate::event::{APART, Fields, function, is_transaction, kind, names_transaction, process};
+use crate::form::{datum, name};
 
 const EXPECTED: &str = r#"expected something like {"process": 0, "type": "invoke", "f": "txn", "value": [["r", "x", null], ["w", "y", 1]]}"#;
 
 /// The event, if it is a client's. `is_open` says whether a process has a transaction to end.
-pub(in crate::check) fn read(fields: &Fields<'_>, is_open: impl Fn(&str) -> bool) -> Result<Option<Event>, String> {
+pub(crate) fn read(fields: &Fields<'_>, is_open: impl Fn(&str) -> bool) -> Result<Option<Event>, String> {
     let kind = fields.kind.map(|form| kind(name(form)));
     if fields.process.is_none() && fields.function.is_none() && !matches!(kind, Some(Ok(_))) {
         return Ok(None);

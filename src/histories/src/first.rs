@@ -2,15 +2,15 @@
 
 use std::str::FromStr;
 
-use ::check::history::{Answer, Call, Datum, End, History, Key, Op, Recorder, Report, StartFault, Value, Verdict};
-use ::check::transactions::{self, InitialFault};
+use check::history::{Answer, Call, Datum, End, History, Key, Op, Recorder, Report, StartFault, Value, Verdict};
+use check::transactions::{self, InitialFault};
 
-use super::form::{Text, datum};
-use crate::problem::Problem;
+use crate::Problem;
+use crate::form::{Text, datum};
 
 /// What a key had at first, or all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct First {
+pub struct First {
     key: Option<Datum>,
     had: Datum,
 }
@@ -40,8 +40,11 @@ fn plain(text: &str) -> Result<Datum, String> {
     if is_form { datum(text.as_bytes()) } else { Ok(Datum::Text(text.to_owned())) }
 }
 
-/// Tells a recorder that has all events what was there before them.
-pub(super) fn start(recorder: &mut Recorder, first: &[First]) -> Result<(), Problem> {
+/// The history of a recorder that has all events, with what was there before them.
+///
+/// # Errors
+/// If that does not go with the events.
+pub fn history(mut recorder: Recorder, first: &[First]) -> Result<History, Problem> {
     // What is said of one key counts more than what is said of all.
     let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
     for First { key, had } in all.into_iter().chain(each) {
@@ -51,11 +54,15 @@ pub(super) fn start(recorder: &mut Recorder, first: &[First]) -> Result<(), Prob
         }
         started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
     }
-    Ok(())
+    recorder.join_numbers();
+    Ok(recorder.finish())
 }
 
 /// The same for the registers of transactions.
-pub(super) fn start_transactions(recorder: &mut transactions::Recorder, first: &[First]) -> Result<(), Problem> {
+///
+/// # Errors
+/// If that does not go with the events.
+pub fn transactions(mut recorder: transactions::Recorder, first: &[First]) -> Result<transactions::History, Problem> {
     let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
     for First { key, had } in all.into_iter().chain(each) {
         let mut started = recorder.start(key.as_ref(), had);
@@ -64,7 +71,7 @@ pub(super) fn start_transactions(recorder: &mut transactions::Recorder, first: &
         }
         started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
     }
-    Ok(())
+    Ok(recorder.finish())
 }
 
 /// A number that may stand there as text, or the other way round.
@@ -78,7 +85,8 @@ fn in_other_words(key: &Datum) -> Option<Datum> {
 
 /// What to try if a history fails only because something was there before it: the first reads of a key agree on a value
 /// that nobody had written by then.
-pub(super) fn hint(history: &History, report: &Report) -> Option<String> {
+#[must_use]
+pub fn hint(history: &History, report: &Report) -> Option<String> {
     let failed = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
         Verdict::Fails(witness) => Some(witness.key),
         _ => None,

@@ -6,11 +6,11 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use ::check::history::{Event, Function, Kind};
+use check::history::{Event, Function, Kind};
 
 /// By the name in the file: as which process a client acts that lost an operation.
 #[derive(Debug, Default)]
-pub(super) struct Clients(BTreeMap<String, Life>);
+pub(crate) struct Clients(BTreeMap<String, Life>);
 
 #[derive(Clone, Copy, Debug)]
 struct Life {
@@ -22,7 +22,7 @@ struct Life {
 
 impl Clients {
     /// The process that a client is now.
-    pub(super) fn process<'n>(&self, name: &'n str) -> Cow<'n, str> {
+    pub(crate) fn process<'n>(&self, name: &'n str) -> Cow<'n, str> {
         match self.0.get(name) {
             Some(Life { number: number @ 2.., .. }) => format!("{name} ({number})").into(),
             _ => name.into(),
@@ -30,7 +30,7 @@ impl Clients {
     }
 
     /// Gives an event to the process that its client is now.
-    pub(super) fn tell(&mut self, event: &mut Event) {
+    pub(crate) fn tell(&mut self, event: &mut Event) {
         // Who may hold a lock can't be another: only they can release it.
         if matches!(event.function, Function::Acquire | Function::Release) {
             return;
@@ -49,7 +49,7 @@ impl Clients {
     }
 
     /// What was assumed, if anybody went on.
-    pub(super) fn note(&self) -> Option<String> {
+    pub(crate) fn note(&self) -> Option<String> {
         let (name, _) = self.0.iter().find(|(_, life)| life.number > 1)?;
         Some(format!(
             "Clients that went on after an operation of unknown end, such as {name}, are told as new processes from there: {name} (2)."

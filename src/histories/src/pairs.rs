@@ -6,13 +6,13 @@
 use std::mem;
 use std::str::FromStr;
 
-use ::check::history::{Call, Datum, Event, Fault, Function, Kind, Recorder};
+use check::history::{Call, Datum, Event, Fault, Function, Kind, Recorder};
 
-use crate::problem::Problem;
+use crate::Problem;
 
 /// What a value `[a b]` is taken for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Pairs {
+pub enum Pairs {
     /// A key and its value.
     Split,
     /// One value.
@@ -33,7 +33,7 @@ impl FromStr for Pairs {
 
 /// Records events, with or without their pairs split.
 #[derive(Debug)]
-pub(super) struct Taker {
+pub(crate) struct Taker {
     /// Empty once pairs are surely to be split.
     whole: Option<Recorder>,
     /// Empty once they are surely not.
@@ -45,12 +45,12 @@ pub(super) struct Taker {
 }
 
 impl Taker {
-    pub(super) fn new(pairs: Option<Pairs>) -> Self {
+    pub(crate) fn new(pairs: Option<Pairs>) -> Self {
         let unless = |other| (pairs != Some(other)).then(Recorder::new);
         Self { whole: unless(Pairs::Split), split: unless(Pairs::Whole), told: pairs.is_some(), only_pairs: None }
     }
 
-    pub(super) fn take(&mut self, line: u32, event: Event) -> Result<(), Problem> {
+    pub(crate) fn take(&mut self, line: u32, event: Event) -> Result<(), Problem> {
         let wrong = |fault: Fault| Problem(fault.to_string());
         if event.kind == Kind::Invoke && writes(event.function) {
             let is_pair = match &event.value {
@@ -89,7 +89,7 @@ impl Taker {
     }
 
     /// What a process has asked and has not been answered.
-    pub(super) fn asked(&self, process: &str) -> Option<Function> {
+    pub(crate) fn asked(&self, process: &str) -> Option<Function> {
         let recorder = self.whole.as_ref().or(self.split.as_ref())?;
         recorder.asked(process).map(|call| match call {
             Call::Read => Function::Read,
@@ -104,7 +104,7 @@ impl Taker {
     }
 
     /// The recorder, and what was assumed, if anything was.
-    pub(super) fn finish(self) -> (Recorder, Option<&'static str>) {
+    pub(crate) fn finish(self) -> (Recorder, Option<&'static str>) {
         let said = |note| if self.told { None } else { Some(note) };
         match (self.split, self.whole) {
             (Some(split), None) => (split, said(SPLIT)),

@@ -1,18 +1,18 @@
-//! What an event says, whatever format it is written in. What each field means is described in [`super`].
+//! What an event says, whatever format it is written in. What each field means is described in [`crate`].
 
-use ::check::history::{Datum, Event, Function, Kind};
+use check::history::{Datum, Event, Function, Kind};
 
-use super::form::{Broken, Text, datum, name};
+use crate::form::{Broken, Text, datum, name};
 
 /// The fields of an event as they stand there: only those that are needed are ever read.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Fields<'t> {
-    pub(super) process: Option<&'t [u8]>,
-    pub(super) kind: Option<&'t [u8]>,
-    pub(super) function: Option<&'t [u8]>,
-    pub(super) key: Option<&'t [u8]>,
-    pub(super) value: Option<&'t [u8]>,
-    pub(super) time: Option<&'t [u8]>,
+pub(crate) struct Fields<'t> {
+    pub(crate) process: Option<&'t [u8]>,
+    pub(crate) kind: Option<&'t [u8]>,
+    pub(crate) function: Option<&'t [u8]>,
+    pub(crate) key: Option<&'t [u8]>,
+    pub(crate) value: Option<&'t [u8]>,
+    pub(crate) time: Option<&'t [u8]>,
     /// Some of the other names.
     others: [&'t [u8]; 4],
     /// A name that is nearly `value` or `key`.
@@ -20,12 +20,12 @@ pub(super) struct Fields<'t> {
 }
 
 /// What an event should look like.
-pub(super) const EXPECTED: &str =
+pub(crate) const EXPECTED: &str =
     r#"expected something like {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}"#;
 
 impl<'t> Fields<'t> {
     /// Reads the map that the text starts with.
-    pub(super) fn of(text: &mut Text<'t>) -> Result<Self, Broken> {
+    pub(crate) fn of(text: &mut Text<'t>) -> Result<Self, Broken> {
         let mut fields = Self::default();
         text.map(|name, value| fields.put(name, value))?;
         Ok(fields)
@@ -64,13 +64,13 @@ impl<'t> Fields<'t> {
     }
 
     /// Its names, for somebody who has to find out what this is.
-    pub(super) fn names(&self) -> String {
+    pub(crate) fn names(&self) -> String {
         let shown = self.others.iter().filter(|name| !name.is_empty());
         shown.map(|name| format!("`{}`", String::from_utf8_lossy(name))).collect::<Vec<_>>().join(", ")
     }
 
     /// A misspelt name must not pass for nothing.
-    pub(super) fn misspelt(&self) -> Option<String> {
+    pub(crate) fn misspelt(&self) -> Option<String> {
         let odd = self.odd?;
         let meant = [("value", self.value), ("key", self.key)];
         let (meant, _) = meant.into_iter().find(|(meant, given)| given.is_none() && is_nearly(odd, meant))?;
@@ -93,7 +93,7 @@ fn is_nearly(name: &[u8], meant: &str) -> bool {
 }
 
 /// The event, if it is one of a client. `asked` tells what a process has asked last: an end need not repeat it.
-pub(super) fn event(fields: &Fields<'_>, asked: impl Fn(&str) -> Option<Function>) -> Result<Option<Event>, String> {
+pub(crate) fn event(fields: &Fields<'_>, asked: impl Fn(&str) -> Option<Function>) -> Result<Option<Event>, String> {
     let kind = fields.kind.map(|form| kind(name(form)));
     if fields.process.is_none() && fields.function.is_none() && !matches!(kind, Some(Ok(_))) {
         return Ok(None);
@@ -132,7 +132,7 @@ pub(super) fn event(fields: &Fields<'_>, asked: impl Fn(&str) -> Option<Function
 }
 
 /// A client's name; `None` for what is no client. A client asks what clients ask.
-pub(super) fn process(form: Option<&[u8]>, is_asked: bool) -> Result<Option<String>, String> {
+pub(crate) fn process(form: Option<&[u8]>, is_asked: bool) -> Result<Option<String>, String> {
     let Some(form) = form else { return Err(format!("has no `process`: {EXPECTED}")) };
     let read = datum(form);
     match &read {
@@ -149,7 +149,7 @@ pub(super) fn process(form: Option<&[u8]>, is_asked: bool) -> Result<Option<Stri
 }
 
 /// What an event's `type` means.
-pub(super) fn kind(word: &[u8]) -> Result<Kind, String> {
+pub(crate) fn kind(word: &[u8]) -> Result<Kind, String> {
     Ok(match word {
         b"invoke" => Kind::Invoke,
         b"ok" => Kind::Ok,
@@ -161,7 +161,7 @@ pub(super) fn kind(word: &[u8]) -> Result<Kind, String> {
 }
 
 /// What an event's `f` means.
-pub(super) fn function(word: &[u8]) -> Result<Function, String> {
+pub(crate) fn function(word: &[u8]) -> Result<Function, String> {
     Ok(match word {
         b"read" | b"get" => Function::Read,
         b"write" | b"put" => Function::Write,
@@ -194,7 +194,7 @@ const UNJUDGED: [(&[u8], &str); 8] = [
 ];
 
 /// What to do about a history that has both transactions and single operations.
-pub(super) const APART: &str = "write each single operation as a transaction, or keep the two in separate histories";
+pub(crate) const APART: &str = "write each single operation as a transaction, or keep the two in separate histories";
 
 /// What an event is about, if that is known and can't be judged here.
 fn unjudged(fields: &Fields<'_>, is_asked: bool) -> Option<String> {
@@ -207,12 +207,12 @@ fn unjudged(fields: &Fields<'_>, is_asked: bool) -> Option<String> {
 }
 
 /// Whether an event is about a transaction, by its `f` or by its value.
-pub(super) fn is_transaction(fields: &Fields<'_>) -> bool {
+pub(crate) fn is_transaction(fields: &Fields<'_>) -> bool {
     fields.function.map(name).is_some_and(names_transaction) || fields.value.is_some_and(lists_operations)
 }
 
 /// Whether an `f` means a transaction.
-pub(super) fn names_transaction(word: &[u8]) -> bool {
+pub(crate) fn names_transaction(word: &[u8]) -> bool {
     word.eq_ignore_ascii_case(b"txn") || word.eq_ignore_ascii_case(b"transaction")
 }
 

@@ -1,8 +1,8 @@
 //! What was found out about a history of transactions, in words and in JSON.
 
-use ::check::history::Bound;
-use ::check::transactions::{
-    Anomaly, Dependency, Evidence, History, KeyKind, Level, Outcome, Report, Verdict, Words, name,
+use check::history::Bound;
+use check::transactions::{
+    Anomaly, AnomalyKind, Dependency, Evidence, History, KeyKind, Level, Outcome, Report, Verdict, Words, name,
 };
 use serde::Serialize;
 
@@ -10,15 +10,13 @@ use serde::Serialize;
 const LISTED_MAX: usize = 12;
 
 /// For a person.
-pub(super) fn words(file: &str, history: &History, report: &Report, notes: &[String]) -> String {
+#[must_use]
+pub fn words(file: &str, history: &History, report: &Report, notes: &[String]) -> String {
     let mut lines = vec![format!("{file}: {}, judged as {}.", size(history), model(history))];
     lines.extend(Level::ALL.map(|level| sentence(report, level)));
     for anomaly in &report.anomalies {
-        lines.extend([String::new(), heading(anomaly)]);
-        let transactions = anomaly.evidence.transactions().into_iter().map(|index| listed(history, index).row());
-        let explanation = explanation(history, anomaly, LISTED_MAX);
-        lines
-            .extend(shortened(transactions, LISTED_MAX).into_iter().chain(explanation).map(|line| format!("  {line}")));
+        lines.extend([String::new(), heading(anomaly) + ":"]);
+        lines.extend(evidence(history, anomaly).into_iter().flatten().map(|line| format!("  {line}")));
     }
     if !report.anomalies.is_empty() && !notes.is_empty() {
         lines.push(String::new());
@@ -26,7 +24,33 @@ pub(super) fn words(file: &str, history: &History, report: &Report, notes: &[Str
     lines.iter().chain(notes).flat_map(|line| [line, "\n"]).collect()
 }
 
-fn size(history: &History) -> String {
+/// The lines that show an anomaly: its transactions, and why they can't be ordered.
+#[must_use]
+pub fn evidence(history: &History, anomaly: &Anomaly) -> [Vec<String>; 2] {
+    let transactions = anomaly.evidence.transactions().into_iter().map(|index| listed(history, index).row());
+    [shortened(transactions, LISTED_MAX), explanation(history, anomaly, LISTED_MAX)]
+}
+
+/// What a reader could otherwise misread, and what to try. `has_initial` is whether they said what was there at first.
+#[must_use]
+pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<String> {
+    let has_unwritten = report.anomalies.iter().any(|anomaly| anomaly.kind == AnomalyKind::UnwrittenValue);
+    let notes = [
+        (
+            report.verdict(Level::Serializable) == Verdict::Holds,
+            "Real time and the order within a process were not checked: these levels allow stale reads.",
+        ),
+        (
+            has_unwritten && history.has(KeyKind::Register) && !has_initial,
+            "If registers did not start empty, say what they held with `--initial`.",
+        ),
+    ];
+    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned()).collect()
+}
+
+/// How long a history is.
+#[must_use]
+pub fn size(history: &History) -> String {
     let many = |count: usize, one: &str, more: &str| format!("{count} {}", if count == 1 { one } else { more });
     let outcomes = match (count(history, Outcome::Failed), count(history, Outcome::Unknown)) {
         (0, 0) => String::new(),
@@ -45,7 +69,8 @@ fn count(history: &History, outcome: Outcome) -> usize {
 }
 
 /// By the names of Jepsen's workloads.
-fn model(history: &History) -> &'static str {
+#[must_use]
+pub fn model(history: &History) -> &'static str {
     match (history.has(KeyKind::List), history.has(KeyKind::Register)) {
         (true, true) => "list-append and rw-register",
         (true, false) => "list-append",
@@ -69,9 +94,11 @@ fn sentence(report: &Report, level: Level) -> String {
     format!("{} {verdict}.", capitalized(level.noun()))
 }
 
-fn heading(anomaly: &Anomaly) -> String {
+/// An anomaly's name, and how many were found.
+#[must_use]
+pub fn heading(anomaly: &Anomaly) -> String {
     let example = if anomaly.count > 1 { format!(", one of {} found", anomaly.count) } else { String::new() };
-    format!("{}{example}:", capitalized(&anomaly.kind.to_string()))
+    format!("{}{example}", capitalized(&anomaly.kind.to_string()))
 }
 
 fn capitalized(text: &str) -> String {
@@ -158,7 +185,10 @@ struct Step {
 }
 
 /// For a program. The strongest level comes first, as it does for single operations.
-pub(super) fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
+///
+/// # Errors
+/// If JSON can't be written.
+pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
     let levels = || Level::ALL.into_iter().rev();
     let judged = |level: Level| Judged {
         consistency: level.word(),

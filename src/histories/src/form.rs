@@ -3,16 +3,16 @@
 //! One reader for both: JSON is EDN with a colon behind each name and other words for nothing. So what is common besides
 //! is read as well: single quotes, names without quotes, `None`, `NaN`, a comma too many, remarks.
 
-use ::check::history::Datum;
+use check::history::Datum;
 
 /// How deep brackets may lie within each other.
-pub(super) const DEPTH_MAX: u32 = 100;
+pub(crate) const DEPTH_MAX: u32 = 100;
 /// How deep lists may lie in a value that is judged.
 const LISTS_MAX: u32 = 16;
 
 /// Why a form can't be told from the text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Broken {
+pub(crate) enum Broken {
     /// The text ends before it does.
     Short,
     /// It can't be one, whatever follows.
@@ -21,7 +21,7 @@ pub(super) enum Broken {
 
 /// What is left of a text.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Text<'t> {
+pub(crate) struct Text<'t> {
     rest: &'t [u8],
     /// Whether more may follow.
     open: bool,
@@ -29,29 +29,29 @@ pub(super) struct Text<'t> {
 
 impl<'t> Text<'t> {
     /// All there is.
-    pub(super) fn new(text: &'t [u8]) -> Self {
+    pub(crate) fn new(text: &'t [u8]) -> Self {
         Self { rest: text, open: false }
     }
 
     /// The beginning of a text, of which there may be more.
-    pub(super) fn part(text: &'t [u8]) -> Self {
+    pub(crate) fn part(text: &'t [u8]) -> Self {
         Self { rest: text, open: true }
     }
 
-    pub(super) fn rest(&self) -> &'t [u8] {
+    pub(crate) fn rest(&self) -> &'t [u8] {
         self.rest
     }
 
-    pub(super) fn peek(&self) -> Option<u8> {
+    pub(crate) fn peek(&self) -> Option<u8> {
         self.rest.first().copied()
     }
 
-    pub(super) fn skip(&mut self, bytes: usize) {
+    pub(crate) fn skip(&mut self, bytes: usize) {
         self.rest = self.rest.get(bytes..).unwrap_or_default();
     }
 
     /// Skips blanks, commas and remarks, and all that `#_` and `^` take out.
-    pub(super) fn blanks(&mut self) -> Result<(), Broken> {
+    pub(crate) fn blanks(&mut self) -> Result<(), Broken> {
         let mut out: u32 = 0;
         loop {
             match self.rest {
@@ -81,7 +81,7 @@ impl<'t> Text<'t> {
     }
 
     /// Skips to the end of the line.
-    pub(super) fn remark(&mut self) -> Result<(), Broken> {
+    pub(crate) fn remark(&mut self) -> Result<(), Broken> {
         match self.rest.iter().position(|&byte| matches!(byte, b'\n' | b'\r')) {
             Some(end) => self.skip(end + 1),
             None if self.open => return Err(Broken::Short),
@@ -91,7 +91,7 @@ impl<'t> Text<'t> {
     }
 
     /// The next form, as it stands there.
-    pub(super) fn form(&mut self) -> Result<&'t [u8], Broken> {
+    pub(crate) fn form(&mut self) -> Result<&'t [u8], Broken> {
         self.blanks()?;
         self.bare()
     }
@@ -173,7 +173,7 @@ impl<'t> Text<'t> {
     }
 
     /// Skips up to the next blank, comma, bracket or quote.
-    pub(super) fn word(&mut self) -> Result<&'t [u8], Broken> {
+    pub(crate) fn word(&mut self) -> Result<&'t [u8], Broken> {
         let end = self.rest.iter().position(|&byte| ends_word(byte));
         if end.is_none() && self.open {
             return Err(Broken::Short);
@@ -221,7 +221,7 @@ impl<'t> Text<'t> {
     }
 
     /// Reads a map: each name with its value, as they stand there.
-    pub(super) fn map(&mut self, mut take: impl FnMut(&'t [u8], &'t [u8])) -> Result<(), Broken> {
+    pub(crate) fn map(&mut self, mut take: impl FnMut(&'t [u8], &'t [u8])) -> Result<(), Broken> {
         self.skip(1);
         while let Some(name) = self.field()? {
             take(name, self.bare()?);
@@ -231,7 +231,7 @@ impl<'t> Text<'t> {
     }
 
     /// The next name in a map, up to its value; `None` at the end of the map.
-    pub(super) fn field(&mut self) -> Result<Option<&'t [u8]>, Broken> {
+    pub(crate) fn field(&mut self) -> Result<Option<&'t [u8]>, Broken> {
         self.blanks()?;
         match self.peek() {
             None => return Err(Broken::Short),
@@ -280,7 +280,7 @@ fn ends_word(byte: u8) -> bool {
 }
 
 /// What a form is, if it can be a value or a key.
-pub(super) fn datum(form: &[u8]) -> Result<Datum, String> {
+pub(crate) fn datum(form: &[u8]) -> Result<Datum, String> {
     // Most are short numbers.
     if (1..=18).contains(&form.len()) && form.iter().all(u8::is_ascii_digit) {
         return Ok(Datum::Int(form.iter().fold(0, |number, digit| number * 10 + i64::from(digit - b'0'))));
@@ -429,7 +429,7 @@ fn unit(rest: &mut &str) -> Option<u16> {
 }
 
 /// The word that a form is: text, a keyword or a symbol, without its namespace.
-pub(super) fn name(form: &[u8]) -> &[u8] {
+pub(crate) fn name(form: &[u8]) -> &[u8] {
     let bare = match form {
         [quote @ (b'"' | b'\''), inner @ .., last] if quote == last => inner.trim_ascii(),
         // As JavaScript has them.

@@ -2,12 +2,12 @@
 
 use std::borrow::Cow;
 
-use super::event::{Fields, function, names_transaction};
-use super::form::{Text, name};
+use crate::event::{Fields, function, names_transaction};
+use crate::form::{Text, name};
 
 /// How a log tells of events. The first one says it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Style {
+pub(crate) enum Style {
     /// As Jepsen does: `… 0 :invoke :write 5`.
     Columns,
     /// A map at the end of the line.
@@ -15,7 +15,7 @@ pub(super) enum Style {
 }
 
 /// A line with plain blanks. Pages that show a log put others in their place, and so does who copies from there.
-pub(super) fn plain(line: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn plain(line: &[u8]) -> Cow<'_, [u8]> {
     const HARD: &str = "\u{a0}";
     match std::str::from_utf8(line) {
         Ok(text) if line.contains(&HARD.as_bytes()[0]) => text.replace(HARD, " ").into_bytes().into(),
@@ -24,7 +24,7 @@ pub(super) fn plain(line: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// The event that a line tells of, if there is one.
-pub(super) fn event(line: &[u8], style: Option<Style>) -> Option<(Fields<'_>, Style)> {
+pub(crate) fn event(line: &[u8], style: Option<Style>) -> Option<(Fields<'_>, Style)> {
     let columns = || columns(line).map(|fields| (fields, Style::Columns));
     let map = || map(line).map(|fields| (fields, Style::Maps));
     match style {

@@ -2,14 +2,15 @@
 
 use std::fmt::Write as _;
 
-use ::check::history::{Answer, Call, Cause, Diagnosis, End, History, Level, Op, Report, Verdict, Witness, diagnose};
+use check::history::{Answer, Call, Cause, Diagnosis, End, History, Level, Op, Report, Verdict, Witness, diagnose};
 use serde::Serialize;
 
 /// The most operations of a window that are listed.
 const LISTED_MAX: usize = 12;
 
 /// For a person.
-pub(super) fn words(name: &str, history: &History, report: &Report) -> String {
+#[must_use]
+pub fn words(name: &str, history: &History, report: &Report) -> String {
     let mut words = String::new();
     let mut line = |text: std::fmt::Arguments<'_>| writeln!(words, "{text}").expect("writing to memory does not fail");
     line(format_args!("{name}: {}, judged as {}.", size(history), report.kind));
@@ -39,21 +40,24 @@ pub(super) fn words(name: &str, history: &History, report: &Report) -> String {
 }
 
 /// What is known of a failure beyond its window. Only of linearizability there is more.
-fn diagnosis(history: &History, report: &Report, level: Level, witness: &Witness) -> Diagnosis {
+#[must_use]
+pub fn diagnosis(history: &History, report: &Report, level: Level, witness: &Witness) -> Diagnosis {
     if level == Level::Linearizable { diagnose(history, report.kind, witness) } else { Diagnosis::default() }
 }
 
 /// The operations of a window that are listed, with those that the cause is about.
-pub(super) struct Listing {
-    pub(super) shown: Vec<u32>,
+pub struct Listing {
+    /// As places in the history.
+    pub shown: Vec<u32>,
     /// How many of unknown outcome are not.
-    pub(super) unknown: usize,
+    pub unknown: usize,
     /// How many others are not, all before those that are.
-    pub(super) before: usize,
+    pub before: usize,
 }
 
 /// If there are many, the newest are listed, and those of which something is known.
-pub(super) fn listing(history: &History, witness: &Witness, known: &Diagnosis) -> Listing {
+#[must_use]
+pub fn listing(history: &History, witness: &Witness, known: &Diagnosis) -> Listing {
     let mut shown = witness.core.clone();
     if shown.len() > LISTED_MAX {
         shown.retain(|&op| history.ops()[op as usize].answer().is_some());
@@ -68,7 +72,8 @@ pub(super) fn listing(history: &History, witness: &Witness, known: &Diagnosis) -
 }
 
 /// How long a history is.
-pub(super) fn size(history: &History) -> String {
+#[must_use]
+pub fn size(history: &History) -> String {
     let many = |count: usize, one: &str, more: &str| format!("{count} {}", if count == 1 { one } else { more });
     format!(
         "{} of {} on {}",
@@ -79,7 +84,8 @@ pub(super) fn size(history: &History) -> String {
 }
 
 /// A verdict in a sentence.
-pub(super) fn sentence(level: Level, verdict: &Verdict) -> String {
+#[must_use]
+pub fn sentence(level: Level, verdict: &Verdict) -> String {
     let phrase = level.phrase();
     match verdict {
         Verdict::Holds => format!("It is {phrase}."),
@@ -94,7 +100,8 @@ pub(super) fn sentence(level: Level, verdict: &Verdict) -> String {
 }
 
 /// The strongest models that are satisfied, in a sentence.
-pub(super) fn strongest(report: &Report) -> String {
+#[must_use]
+pub fn strongest(report: &Report) -> String {
     let names: Vec<&str> = report.strongest().into_iter().map(Level::phrase).collect();
     match &names[..] {
         [] => "It satisfies none of these models, as far as is known.".to_owned(),
@@ -104,12 +111,14 @@ pub(super) fn strongest(report: &Report) -> String {
 }
 
 /// Who did what, and how it ended.
-pub(super) fn deed(history: &History, op: &Op) -> String {
+#[must_use]
+pub fn deed(history: &History, op: &Op) -> String {
     format!("{} {}", history.processes()[op.process as usize], asked(history, op))
 }
 
 /// What was asked, and how it ended: `read 3`.
-pub(super) fn asked(history: &History, op: &Op) -> String {
+#[must_use]
+pub fn asked(history: &History, op: &Op) -> String {
     let value = |value| history.value(value).to_string();
     let asked = match (op.call, op.answer()) {
         (Call::Read, Some(Answer::Found(found))) => format!("read {}", value(found)),
@@ -181,7 +190,10 @@ struct Listed {
 }
 
 /// For a program.
-pub(super) fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
+///
+/// # Errors
+/// If JSON can't be written.
+pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
     let judged = |(level, verdict): &(Level, Verdict)| Judged {
         consistency: level.word(),
         verdict: match verdict {

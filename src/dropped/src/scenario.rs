@@ -1,0 +1,68 @@
+//! A scenario: what `cutset run` reads, by itself or as a `lab` block among other text.
+
+use lesson::{Lab, decode_run, encode_run, saved};
+
+use crate::news::News;
+
+/// The longest scenario, in bytes.
+const BYTES_MAX: usize = 1 << 20;
+
+/// How much a file looks like a scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Likeness {
+    No,
+    /// If it is no history, it is meant as a scenario.
+    Maybe,
+    Sure,
+}
+
+/// By what is in the file. Its name only decides whose complaint is told.
+pub(crate) fn likeness(name: &str, bytes: &[u8]) -> Likeness {
+    let text = saved::text_of(name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let is_toml = lines.clone().next().and_then(key).is_some();
+    if lines.any(|line| opens_block(line) || (is_toml && key(line) == Some("protocol"))) {
+        Likeness::Sure
+    } else if is_toml || name.to_ascii_lowercase().ends_with(".toml") {
+        Likeness::Maybe
+    } else {
+        Likeness::No
+    }
+}
+
+/// The key that a line gives a value.
+fn key(line: &str) -> Option<&str> {
+    let key = line.split_once('=')?.0.trim().trim_matches(['"', '\'']);
+    key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte)).then_some(key)
+}
+
+fn is_fence(line: &str) -> bool {
+    ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
+}
+
+fn opens_block(line: &str) -> bool {
+    is_fence(line) && line.trim().trim_start_matches(['`', '~']).trim_start() == "lab"
+}
+
+/// The first `lab` block of a text, on the lines on which it stands there; the whole text if it has none.
+fn block(text: &str) -> String {
+    let Some(fence) = text.lines().position(opens_block) else { return text.to_owned() };
+    let lines = text.lines().skip(fence + 1).take_while(|line| !is_fence(line));
+    "\n".repeat(fence + 1) + &lines.flat_map(|line| [line, "\n"]).collect::<String>()
+}
+
+/// The code of its run, at the moment of its poster.
+pub(crate) fn read(name: &str, bytes: &[u8]) -> News {
+    let wrong = |problem: String| News::Unreadable { problems: vec![problem] };
+    if bytes.len() > BYTES_MAX {
+        return wrong(format!("{name}: is a scenario of more than {} MiB; `cutset run` can run it", BYTES_MAX >> 20));
+    }
+    let text = saved::text_of(name, bytes.to_vec()).map_err(|problem| vec![problem]);
+    match text.and_then(|text| Lab::parse(name, &block(&text))) {
+        Ok((lab, _)) => {
+            let code = encode_run(&lab.scenario, lab.poster);
+            decode_run(&code).map_or_else(|bad| wrong(format!("{name}: {bad}")), |_| News::Scenario { code })
+        }
+        Err(problems) => News::Unreadable { problems: problems.iter().map(ToString::to_string).collect() },
+    }
+}

@@ -1,0 +1,4 @@
+//! Histories of transactions: what their events say, and what is said of them.
+
+pub(crate) mod event;
+pub mod report;

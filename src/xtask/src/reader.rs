@@ -1,0 +1,32 @@
+//! Builds the code that reads the playground's files: the crate `dropped`, whose README says why Trunk can't.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::code::{FLAGS, without_local_paths};
+use crate::problem::Problem;
+use crate::project::Project;
+use crate::{shell, tools};
+
+const PROFILE: &str = "wasm-dropped";
+
+/// Compiles it. That is done beside the app, which leaves a processor idle, so it speaks only if it fails.
+pub(crate) fn compile(project: &Project) -> Result<(), Problem> {
+    let mut cargo = project.cargo_aside();
+    cargo.args(["build", "--locked", "--package", "dropped", "--target", tools::WASM, "--profile", PROFILE]);
+    shell::hear(cargo.env(FLAGS, without_local_paths())).map(drop)
+}
+
+/// Has wasm-bindgen make a worker's script and WASM of it, unless they are up to date. Returns their folder.
+pub(crate) fn bind(project: &Project) -> Result<PathBuf, Problem> {
+    let built = project.target().join(tools::WASM).join(PROFILE);
+    let (linked, folder) = (built.join("dropped.wasm"), built.join("bound"));
+    let modified = |file: &Path| fs::metadata(file).and_then(|about| about.modified()).ok();
+    if modified(&folder.join("dropped.js")) <= modified(&linked) {
+        let mut bind = project.command(tools::WASM_BINDGEN.program);
+        // Firefox runs modules in workers only since version 114.
+        bind.args(["--target", "no-modules", "--no-typescript", "--remove-name-section", "--remove-producers-section"]);
+        shell::run(bind.arg("--out-dir").arg(&folder).arg(&linked))?;
+    }
+    Ok(folder)
+}

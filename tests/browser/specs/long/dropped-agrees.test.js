@@ -1,0 +1,39 @@
+// The page and the command have one reader and one judge, compiled for two machines. The command's tests write their
+// histories out (`src/cli/src/check/tests/corpus.rs`).
+
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { test } from 'node:test';
+import { launch } from '../../lib/browser.js';
+import { choose, commandSays, pageSays, playground } from '../../lib/dropped.js';
+import { fromRoot, serve } from '../../lib/site.js';
+
+const within = (folder) => readdirSync(folder).map((name) => join(folder, name));
+
+test('the page says what `cutset check` says of every history in the tests', { timeout: 1_800_000 }, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'cutset-corpus-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const tests = ['test', '--quiet', '--locked', '--package', 'cutset', '--bin', 'cutset', 'check::'];
+  execFileSync(process.env.CARGO ?? 'cargo', tests, { cwd: fromRoot(''), env: { ...process.env, CUTSET_CORPUS: folder } });
+  const [site, browser] = await Promise.all([serve(), launch()]);
+  t.after(async () => { await browser.close(); await site.close(); });
+  const { page, record } = await playground(browser, site, { reducedMotion: 'reduce' });
+
+  const tally = { holds: 0, fails: 0, problem: 0 };
+  for (const path of [...within(fromRoot('tests/histories')), ...within(folder)]) {
+    const [command] = await Promise.all([commandSays(path), choose(page, path)]);
+    const said = await pageSays(page, basename(path));
+    if (statSync(path).size > 8 * 2 ** 20) {
+      assert.match(said['too-long'], /up to 8 MiB/);
+      continue;
+    }
+    assert.deepEqual(said, command, basename(path));
+    tally[said.problem ? 'problem' : Object.values(said.levels)[0]] += 1;
+  }
+  t.diagnostic(JSON.stringify(tally));
+  assert.ok(Object.values(tally).every((count) => count > 50), `${JSON.stringify(tally)} is no test`);
+  assert.deepEqual([record.errors, record.breaches], [[], []]);
+});
