@@ -17,7 +17,7 @@ const attend = board => {
   /** The number of the run that is looked at. @type {number | undefined} */
   let chosen;
 
-  const [progress, list, about, trouble] = [make('span', { role: 'status' }), make('ol', { class: 'tally is-board' }), make('p'), make('p', { role: 'status' })];
+  const [progress, list, about, trouble] = [make('span', { role: 'status' }), make('ol', { class: 'votes is-board' }), make('p'), make('p', { role: 'status' })];
   const show = button('Show it to the room', async () => {
     const pass = passes().find(({ run }) => run === chosen);
     const { body: { code } } = await asLeader('GET', { query: `run=${chosen}` });
@@ -42,7 +42,7 @@ const attend = board => {
     type: 'button', value: String(run), 'aria-pressed': String(run === chosen), 'aria-label': `${name ?? 'A run'}, ${faultsOf(faults)}`,
   });
   /** @param {string} label @param {HTMLElement[]} cells */
-  const row = (label, cells) => make('li', {}, make('b', {}, label), make('span', { class: 'tally-cells' }, ...cells), make('span', { class: 'tally-count' }, String(cells.length)));
+  const row = (label, cells) => make('li', {}, make('b', {}, label), make('span', { class: 'votes-cells' }, ...cells), make('span', { class: 'votes-count' }, String(cells.length)));
 
   const draw = () => {
     const done = passes();

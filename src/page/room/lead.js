@@ -103,8 +103,10 @@ export const report = (screen, leaves) => {
   spread('screen');
 };
 
-/** All of the desk that belongs to a question, to a run that was sent, or to the address. */
-export const CLEAR = { ask: undefined, before: undefined, said: undefined, run: undefined, invites: undefined };
+/** A desk without a question. */
+export const UNASKED = { ask: undefined, before: undefined, said: undefined };
+/** The same, and without a run that was sent or the address. */
+export const CLEAR = { ...UNASKED, run: undefined, invites: undefined };
 
 /** A request with the key. @param {string} method @param {{ query?: string, body?: unknown }} [parts] */
 export const asLeader = (method, parts) => request(method, { ...parts, key: lead.key });
@@ -138,17 +140,19 @@ const useKey = key => {
   wake();
 };
 
-/** Opens the room, or joins its leaders if it is open. @param {string} key */
+/** Opens the room, or joins its leaders if it is open. Says whether the server has answered. @param {string} key */
 export const open = async (key = lead.key) => {
   const { status } = await request('PUT', { key, body: { open: true } });
   // An address from an earlier start must not cost this browser the key that it has.
-  if (status === 401 && hasRoom()) return;
+  if ((status === 401 && hasRoom()) || (status === 0 && key === lead.key)) return status !== 0;
   useKey(key);
   if (status !== 401) channel.postMessage({ key, isNew: true });
+  return status !== 0;
 };
 
+/** Closes the room, and clears the desk for the next one. Says whether the server has done so. */
 export const close = async () => {
-  decide(CLEAR);
+  decide({ ...CLEAR, time: undefined });
   return (await asLeader('DELETE')).status === 204;
 };
 

@@ -83,25 +83,25 @@ export const rings = ([follows, own, quiet]) => [
  * @param {(nth: number) => string} [note]
  */
 export const tally = (options, { counts, before, answer }, note = () => '') => {
-  const list = make('ol', { class: 'tally' }, ...options.map((option, nth) => {
+  const list = make('ol', { class: 'votes' }, ...options.map((option, nth) => {
     const count = counts[nth] ?? 0;
-    const earlier = before && make('span', { class: 'tally-before' }, make('i'), `${before[nth] ?? 0} before discussion`);
+    const earlier = before && make('span', { class: 'votes-before' }, make('i'), String(before[nth] ?? 0), make('span', { class: 'vh' }, ' before discussion'));
     earlier?.style.setProperty('--was', String(before?.[nth] ?? 0));
     return make('li', nth === answer ? { class: 'is-so' } : {},
       make('b', {}, letter(nth)),
-      make('span', { class: 'tally-words' }, ...written(option), note(nth) !== '' && make('small', {}, ` ${note(nth)}`)),
-      make('span', { class: 'tally-count' }, String(count), make('span', { class: 'vh' }, count === 1 ? ' answer' : ' answers')),
-      make('span', { class: 'tally-cells', 'aria-hidden': 'true' }, ...Array.from({ length: count }, () => make('i'))),
+      make('span', { class: 'votes-words' }, ...written(option), note(nth) !== '' && make('small', {}, ` ${note(nth)}`)),
+      make('span', { class: 'votes-count' }, String(count), make('span', { class: 'vh' }, count === 1 ? ' answer' : ' answers')),
+      make('span', { class: 'votes-cells', 'aria-hidden': 'true' }, ...Array.from({ length: count }, () => make('i'))),
       earlier);
   }));
   list.style.setProperty('--most', String(Math.max(1, ...counts, ...before ?? [])));
-  return list;
+  return make('div', {}, list, before && make('p', { class: 'votes-key', 'aria-hidden': 'true' }, make('i'), 'before discussion'));
 };
 
 /** What the run has shown, and how many had said so. @param {import('./state.js').Said} said @returns {Child[]} */
-export const outcome = ({ counts, before, answer }) => answer === undefined ? ['Watch the run.'] : [
+export const outcome = ({ counts, answer }) => answer === undefined ? ['Watch the run.'] : [
   make('b', {}, `The answer is ${letter(answer)}.`),
-  ` ${counts[answer] ?? 0} of ${sum(counts)} said so${before ? `; before the discussion, ${before[answer] ?? 0} of ${sum(before)}` : ''}.`,
+  sum(counts) > 0 && ` ${counts[answer] ?? 0} of ${sum(counts)} said so.`,
 ];
 
 /** A QR code, black on white in both themes. @param {string[]} rows @param {string} label */

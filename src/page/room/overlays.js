@@ -55,7 +55,7 @@ export const draw = () => {
   put(sheet, shown || undefined);
   if (shown) fit(sheet);
   corner.textContent = typed(way()?.address ?? '');
-  corner.hidden = !hasRoom() || Boolean(invites) || !way();
+  corner.hidden = !hasRoom() || Boolean(invites) || !way() || (!shown && document.querySelector('.plate-aside') !== null);
   document.documentElement.classList.toggle('is-asked', Boolean(shown));
   document.documentElement.classList.toggle('has-corner', !corner.hidden);
 };

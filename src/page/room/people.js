@@ -7,7 +7,7 @@ const TROUBLES = {
   none: '',
   open: '',
   quiet: 'The server doesn’t answer. Check the Wi-Fi, and that it still runs: this window keeps trying.',
-  closed: 'The room is closed, and has forgotten everyone.',
+  closed: 'The room is closed. The server keeps nothing of it.',
   refused: 'The server was started again. Open the address that its terminal shows, and the room carries on.',
 };
 

@@ -1,6 +1,6 @@
 // @ts-check
 // A lesson's questions in the presenter's notes: asking everyone, the counts, and letting the run answer.
-import { CLEAR, cue, decide, hasRoom, hasScreen, lead } from './lead.js';
+import { CLEAR, UNASKED, cue, decide, hasRoom, hasScreen, lead } from './lead.js';
 import { all, button, make, one, put, sum, tally, wordsOf } from './marks.js';
 import { talkOf } from './notes.js';
 
@@ -31,7 +31,7 @@ const attend = poll => {
     }, 'is-main'),
     again: button('Talk, then ask again', () => decide({ before: lead.desk.before ?? counts(), ask: ask((lead.desk.ask?.round ?? 0) + 1) })),
     skip: button('Show the answer now', show),
-    stop: button('Stop asking', () => decide({ ask: undefined, before: undefined, said: undefined }), 'is-quiet'),
+    stop: button('Stop asking', () => decide(UNASKED), 'is-quiet'),
   };
   const [progress, list] = [make('span', { role: 'status' }), make('div')];
   one('.poll-head', poll).append(progress);

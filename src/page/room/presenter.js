@@ -24,6 +24,12 @@ let followed = '';
 /** What has to be pressed once more, because it would end something. */
 let doubted = '';
 
+/** The steps that are still to come. While the projector shows a lesson's title, its first section is one of them. */
+const ahead = () => {
+  const atTitle = hasScreen() && lead.screen.section === 'text' && step === stepAt(lead.screen.lesson) && step?.dataset.section !== 'text';
+  return step ? [...atTitle ? [step] : [], ...beyond(step, 1)] : [];
+};
+
 const drawNotes = () => {
   const talk = step && talkOf(step);
   document.body.classList.toggle('is-talking', Boolean(talk));
@@ -31,8 +37,9 @@ const drawNotes = () => {
   for (const other of talks.filter(({ hidden }) => !hidden).flatMap(shown => all('[data-section]', shown))) {
     if (other === step) other.setAttribute('aria-current', 'step'); else other.removeAttribute('aria-current');
     other.classList.toggle('is-skipped', isSkipped(other));
+    other.classList.toggle('is-asking', all('[data-ask]', other).some(poll => poll.dataset.ask === lead.desk.ask?.id));
   }
-  const later = step ? beyond(step, 1) : [];
+  const later = ahead();
   const next = later[0] && talkOf(later[0]);
   const pause = slotOf(talk)?.pause;
   part('next').hidden = part('desk="all"').hidden = !talk;
@@ -56,10 +63,10 @@ const drawScreen = () => {
   put(part('shows'), there ? `The projector shows ${shows}.` : !closed && 'No window is open for the projector.');
   part('thumbnail').hidden = !there || !lab || Boolean(covered) || !part('thumbnail').firstChild;
   part('desk="window"').hidden = isRemote || there;
-  part('desk="send"').hidden = !hasRoom() || !there;
+  part('desk="send"').hidden = !hasRoom() || !there || Boolean(covered);
   part('desk="reset"').hidden = part('desk="projector"').hidden = !there;
   part('desk="projector"').setAttribute('aria-pressed', String(Boolean(large)));
-  put(part('desk="close"'), doubted === 'close' ? 'Close it, and forget everyone' : 'Close the room');
+  put(part('desk="close"'), doubted === 'close' ? 'Yes, close it for everyone' : 'Close the room');
 };
 
 /** @param {HTMLElement | undefined} to */
@@ -111,7 +118,7 @@ const isSure = act => {
 
 /** @param {number} by */
 const move = by => {
-  const to = step && beyond(step, by)[0];
+  const [to] = by > 0 ? ahead() : step ? beyond(step, by) : [];
   const isOpen = hasRoom() && lead.desk.ask && !lead.desk.said;
   if (to && (by < 0 || !isOpen || isSure('on'))) go(to, addressOf(to));
 };
@@ -142,7 +149,7 @@ const acts = {
     if (lead.desk.invites && !hasScreen() && !isRemote) acts.window();
   },
   count: () => asLeader('PUT', { body: { all: true } }),
-  open: () => open(),
+  open: async () => !await open() && say('The server doesn’t answer. Start it again, and open the address that it prints.'),
   close: async () => isSure('close') && !await close() && say('The server didn’t answer, so the room is still open.'),
 };
 
@@ -150,6 +157,7 @@ document.addEventListener('click', event => {
   if (!(event.target instanceof Element)) return;
   const act = event.target.closest('[data-desk]')?.getAttribute('data-desk');
   if (doubted && doubted !== act) { doubted = ''; draw(); }
+  if (event.target.closest('button, a')) say('');
   if (act) acts[act]();
   const link = event.target.closest('a[target]');
   if (!(link instanceof HTMLAnchorElement) || event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -1,7 +1,7 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
 import { becomes, goTo, lives, plateOf, restart, revisit, runOf } from './labs.js';
-import { channel, hasRoom, lead, onChange, report } from './lead.js';
+import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, make, outcome, put, styled, tally, written } from './marks.js';
 import { draw, fit } from './overlays.js';
 import { addressOf, kept, page, token } from './state.js';
@@ -12,6 +12,7 @@ const LOOKS_MS = 250;
 const ALONE_MS = 8_000;
 
 const root = document.documentElement;
+const dressed = styled('room.css');
 const { lesson } = document.body.dataset;
 const headings = all('main > h2[id], main > .beside h2[id]');
 /** This window's name; the last cue that it began and the last that it finished; where a reset takes it back to. */
@@ -52,9 +53,19 @@ const placeOf = id => {
   return { page, anchor: filling()?.id ?? id, number, title: heading?.textContent?.replace(number, '').trim() ?? '' };
 };
 
+/** @type {HTMLElement | undefined} */
+let aside;
+let wasFilled = false;
 let told = '';
 let pictured = '';
 const look = async () => {
+  // What stood beside a lab has no place in the text.
+  if (aside?.isConnected && wasFilled && !aside.parentElement?.matches('.is-filling')) {
+    if (aside === answers) decide(UNASKED);
+    aside.remove();
+    draw();
+  }
+  wasFilled = Boolean(filling());
   const plate = inSight();
   const code = plate?.matches('[data-complete]') ? await runOf(plate) : '';
   if (leaves || resets || window.name !== NAME) return;
@@ -76,17 +87,19 @@ const look = async () => {
 /** @param {boolean} on */
 const enlarge = on => document.dispatchEvent(new CustomEvent('projector', { detail: on }));
 const unfill = () => {
-  document.querySelector('.plate-aside')?.remove();
+  aside?.remove();
   document.dispatchEvent(new Event('unfill'));
+  dressed.then(draw);
 };
-/** Has a lab fill the screen, with something beside it. @param {HTMLElement} plate @param {HTMLElement} aside */
-const stage = (plate, aside) => {
+/** Has a lab fill the screen, with something beside it. @param {HTMLElement} plate @param {HTMLElement} beside */
+const stage = (plate, beside) => {
   unfill();
+  wasFilled = false;
   enlarge(true);
   goTo(plate);
-  plate.append(aside);
+  aside = plate.appendChild(beside);
   plate.dispatchEvent(new Event('fill', { bubbles: true }));
-  new ResizeObserver(() => fit(aside)).observe(aside);
+  new ResizeObserver(() => fit(beside)).observe(beside);
 };
 
 /** The room's answers beside the lab, for as long as the presenter stays with them. */
@@ -166,7 +179,7 @@ const obey = async () => {
   }
   note({ began: cue.id });
   await carryOut(cue);
-  if (self.get().began === cue.id) note({ did: cue.id });
+  if (self.get().began === cue.id && !resets) note({ did: cue.id });
   look();
 };
 
@@ -195,7 +208,6 @@ addEventListener('pageshow', () => { leaves = false; });
 // What the presenter did as a reader is not for the room to see.
 if (document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])') && root.hasAttribute('data-read')) reset();
 
-const dressed = styled('room.css');
 const update = () => {
   if (hasRoom() && !self.get().large) { note({ large: true }); enlarge(true); }
   if (answers.isConnected) drawAnswers();
@@ -204,8 +216,10 @@ const update = () => {
 };
 onChange(update);
 if (self.get().back && !resets) {
-  visit(self.get().back);
-  note({ back: '' });
+  // A section that waits for an answer stays shut.
+  const before = headings.slice(0, headings.findIndex(({ id }) => id === self.get().back) + 1);
+  visit(before.findLast(heading => heading.offsetParent)?.id ?? 'text');
+  note({ back: '', did: self.get().began });
 }
 update();
 look();

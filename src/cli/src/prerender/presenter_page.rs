@@ -137,7 +137,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
         }
     }
     steps.retain(|step| {
-        !step.number.is_empty() || !(step.notes.is_empty() && step.plates.is_empty() && step.questions.is_empty())
+        !(step.number.is_empty() && step.notes.is_empty() && step.plates.is_empty() && step.questions.is_empty())
     });
     steps
 }

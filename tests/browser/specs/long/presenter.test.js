@@ -29,9 +29,10 @@ describe('presenting', () => {
     await until('the first section', () => now(presenter), (section) => section === sections[0]);
 
     // A clicker's keys lead the room from the presenter's window, to the last section too.
-    for (const section of sections.slice(1)) {
+    for (const [nth, section] of sections.entries()) {
       await presenter.keyboard.press('PageDown');
-      await until(section, () => now(presenter), (seen) => seen === section);
+      await until(`what follows ${section}`, () => presenter.locator('[data-next-section]').innerText(), (next) => !next.startsWith(`16.${nth + 1} `));
+      assert.equal(await now(presenter), section);
       assert.ok(await top(room, section) < wide.height, `the room sees ${section}`);
     }
     await presenter.keyboard.press('PageUp');
@@ -54,9 +55,13 @@ describe('presenting', () => {
     const before = await other.state();
     await other.step();
     await plate.step();
+    assert.ok(await room.locator('.predict[data-state]').count() > 0, 'questions were passed on the way');
     await press('Reset the room');
-    await presenter.getByText('Every lab of the page is as the lesson has it.').waitFor();
-    assert.deepEqual([await plate.state(), await other.state()], [first, before]);
+    await presenter.getByText('Every lab and question of the page is as the lesson has it.').waitFor();
+    assert.equal(await room.locator('.predict[data-state], .predict :checked').count(), 0, 'no question is answered');
+    assert.deepEqual(await (await mount(room, 'two-leaders')).state(), first);
+    await room.locator('#first-election').dispatchEvent('reveal');
+    assert.deepEqual(await (await mount(room, 'first-election')).state(), before);
 
     await press('For a projector');
     await until('the room to be for a projector', () => room.locator('html.is-projector').count(), (count) => count === 1);
@@ -72,6 +77,65 @@ describe('presenting', () => {
     await presenter.reload();
     assert.notEqual(await presenter.getByRole('timer').innerText(), '0:00', 'the time outlives a reload');
     assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
+  test('it knows the track: what is skipped, the break, and how far behind one is', async () => {
+    const { page, context, record } = await visit(browser, site.at('workshops/'));
+    const times = await page.locator('h3 + .table').first().locator('tbody tr > :first-child').allTextContents();
+    await context.clock.install();
+    await page.getByRole('link', { name: /^Open this track/ }).first().click();
+    await until('the lessons of the track alone', () => page.locator('.talk:visible').count(), (shown) => shown === 3);
+    await page.evaluate(() => { location.hash = 'the-computer-you-didnt-know-existed'; });
+    const says = (part, words) => until(part, () => page.locator(`.desk [data-${part}]`).innerText(), (seen) => seen.includes(words));
+    await says('plan', `planned from ${times[1]} to `);
+    await page.getByRole('button', { name: 'Start timer' }).click();
+    await context.clock.fastForward('05:00');
+    await says('pace', '10 min ahead');
+    await context.clock.fastForward('21:00');
+    await says('pace', '4 min behind');
+    await page.getByRole('button', { name: 'Call it on time' }).click();
+    await says('pace', 'On time');
+
+    const skipped = await page.locator('.talk:visible .is-skipped').count();
+    assert.equal(skipped, 4);
+    let isBeforeBreak = false;
+    while (await page.locator('.talk:visible').getAttribute('id') !== 'electing-a-leader') {
+      isBeforeBreak = (await page.locator('[data-next-section]').innerText()).startsWith('A break of 5 min, then 16.');
+      await page.keyboard.press('PageDown');
+      assert.equal(await page.locator('.is-skipped[aria-current]').count(), 0);
+    }
+    assert.ok(isBeforeBreak);
+    await says('plan', `planned from ${times[4]} to `);
+    assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
+  test('it notices that the projector’s window was closed, and opens it again where it was', async () => {
+    const { page, context } = await visit(browser, site.at('presenter/#electing-a-leader'));
+    const open = async (control) => (await Promise.all([context.waitForEvent('page'), control.click()]))[0];
+    const room = await open(page.getByRole('link', { name: '16.3 Silence is all there is' }));
+    await page.getByText(/^The projector shows Lab 16/).waitFor();
+    await page.locator('.desk-thumbnail svg').first().waitFor();
+    await room.close();
+    await page.getByRole('alert').filter({ hasText: 'The projector’s window was closed.' }).waitFor();
+    const again = await open(page.getByRole('button', { name: 'Open the projector’s window' }));
+    await page.getByText(/^The projector shows Lab 16/).waitFor();
+    assert.ok(Math.abs(await top(again, 'silence-is-all-there-is')) < 200);
+    assert.equal(await page.getByText('The projector’s window was closed.').count(), 0);
+    await context.close();
+  });
+
+  test('what the presenter answered as a reader is not shown to the room, and is not lost', async () => {
+    const { page, context } = await visit(browser, site.at(pages.lesson));
+    await page.locator('#who-leads').getByRole('button', { name: 'Read on without it' }).click();
+    const stored = () => page.evaluate(() => localStorage.getItem('cutset.progress'));
+    const before = await stored();
+    assert.match(before, /who-leads/);
+    await Promise.all([page.waitForEvent('load'), page.getByRole('link', { name: 'Presenter’s window' }).click()]);
+    assert.equal(await page.locator('.predict[data-state]').count(), 0);
+    await page.locator('#your-turn').dispatchEvent('reveal');
+    assert.equal(await stored(), before);
     await context.close();
   });
 
