@@ -23,13 +23,29 @@ const keepRoom = plate => {
   return () => { place.style.minHeight = ''; };
 };
 
+/**
+ * A lab that is reset after it has stopped is replaced by a copy, which then fills the screen in its place.
+ * @param {HTMLElement} plate
+ */
+const followCopy = plate => {
+  const place = new MutationObserver(() => {
+    if (plate.isConnected) return;
+    const copy = document.getElementById(plate.id);
+    unfill({ byReader: false });
+    copy?.classList.remove('is-filling');
+    if (copy) fill(copy);
+  });
+  place.observe(/** @type {HTMLElement} */ (plate.parentElement), { childList: true });
+  return () => place.disconnect();
+};
+
 /** @param {HTMLElement} plate */
 export const fill = plate => {
   if (plate === shown?.plate) return;
   unfill({ byReader: false });
   const opener = active();
   plate.querySelector('.undock')?.dispatchEvent(new Event('click'));
-  const undo = [keepRoom(plate), addTools(plate)];
+  const undo = [keepRoom(plate), addTools(plate), followCopy(plate)];
   root.classList.add('is-filled');
   plate.classList.add('is-filling');
   undo.push(keepFitted(plate));

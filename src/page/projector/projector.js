@@ -57,7 +57,7 @@ const follow = () => {
 };
 
 /** What Escape closes before it leaves the lab. */
-const OPEN = '.is-filling[data-closer], .is-filling[data-dragging], .is-filling[data-sever], .is-filling :is(.menu, .sides, .why-note, .chosen), dialog[open]';
+const OPEN = '.is-filling[data-closer], .is-filling[data-dragging], .is-filling[data-sever], .is-filling :is([role="dialog"]:not([hidden]), .sides, .why-note, .chosen), dialog[open]';
 
 /** @param {KeyboardEvent} event */
 const onKey = event => {
@@ -93,8 +93,8 @@ const onFullScreenButton = event => {
 /** A lab that starts to play is what the room should look at, whatever started it. */
 const playing = new MutationObserver(changes => {
   for (const { target, oldValue } of changes) {
-    const plate = plateOf(target);
-    if (!plate || !isProjector() || oldValue?.includes('is-on') || !/** @type {Element} */ (target).matches('.is-on')) continue;
+    const plate = target instanceof Element && target.matches('.is-play.is-on') && plateOf(target);
+    if (!plate || !isProjector() || oldValue?.includes('is-on')) continue;
     show(plate);
     showControls(plate, false);
   }
@@ -111,7 +111,7 @@ const ready = styled.then(() => {
   addEventListener('click', onClick);
   addEventListener('click', onFullScreenButton, { capture: true });
   addEventListener('hashchange', onAddress);
-  for (const play of document.querySelectorAll('.lesson .is-play')) playing.observe(play, { attributeFilter: ['class'], attributeOldValue: true });
+  for (const lesson of document.querySelectorAll('.lesson')) playing.observe(lesson, { subtree: true, attributeFilter: ['class'], attributeOldValue: true });
   for (const board of document.querySelectorAll('.plate.board')) offerToFill(board);
   // Play may have been pressed while this was on its way.
   show(plateOf(document.querySelector('.lesson .is-play.is-on')));

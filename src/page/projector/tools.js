@@ -36,7 +36,7 @@ export const showControls = (plate, shown) => {
 };
 
 /**
- * A clock that says what the flag on the timeline says.
+ * Adds a clock that says what the flag on the timeline says. Returns what keeps it going.
  * @param {HTMLElement} plate
  */
 const addClock = plate => {
@@ -47,7 +47,13 @@ const addClock = plate => {
   if (flag) time.observe(flag, { subtree: true, childList: true, characterData: true });
   tell();
   plate.querySelector('.is-play')?.after(clock);
-  return () => { time.disconnect(); clock.remove(); };
+  return time;
+};
+
+/** @param {HTMLElement} plate */
+const removeTools = plate => {
+  for (const tool of plate.querySelectorAll('.clock, [data-controls], [data-unfill]')) tool.remove();
+  plate.classList.remove('has-controls');
 };
 
 /**
@@ -55,16 +61,12 @@ const addClock = plate => {
  * @param {HTMLElement} plate
  */
 export const addTools = plate => {
+  removeTools(plate);   // a copy of a lab has those of its original
   const controls = button('Controls', 'data-controls');
   controls.setAttribute('aria-expanded', 'false');
   controls.addEventListener('click', () => showControls(plate, !areShown(plate)));
   const back = button('Back to text', 'data-unfill');
   plate.querySelector('.plate-acts')?.append(controls, back);
-  const removeClock = addClock(plate);
-  return () => {
-    removeClock();
-    controls.remove();
-    back.remove();
-    plate.classList.remove('has-controls');
-  };
+  const time = addClock(plate);
+  return () => { time.disconnect(); removeTools(plate); };
 };

@@ -99,7 +99,9 @@ async function warning(plate) {
 
 async function docked(plate) {
   await plate.press('full-screen');
-  await until('the whole screen', () => plate.page.evaluate(() => document.fullscreenElement !== null), Boolean);
+  await until('the whole screen', () => plate.page.evaluate(() => document.fullscreenElement?.matches('.is-filling')), Boolean);
+  // A longer timeline has room for more figures.
+  await plate.root.locator('.line .ruler text', { hasText: /^7000$/ }).waitFor();
 }
 
 async function passed(plate) {

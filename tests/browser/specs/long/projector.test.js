@@ -221,6 +221,26 @@ onProjector('a history fills the screen by its button, and a bar follows the poi
   await until('the bar to follow', bar, (moved) => Math.abs(moved.x - x - 200) < 15);
 }, { path: HISTORIES });
 
+onProjector('the copy that replaces a lab which has stopped fills the screen, and has a way back', async (page) => {
+  const plate = await filled(page);
+  await plate.root.evaluate((root) => root.replaceWith(root.cloneNode(true)));
+  await fitted(plate.root);
+  assert.equal(await filling(page), 'two-leaders');
+  await button(plate, 'Back to text').click();
+  await fills(page, null);
+  assert.ok(await page.locator('.bar').isVisible());
+});
+
+onProjector('the playground fills the screen, and Escape closes a word’s list first', async (page) => {
+  const plate = await filled(page, await page.locator('.plate.playground').getAttribute('id'));
+  assert.deepEqual(await plate.root.evaluate(faults, least), []);
+  await plate.root.locator('[data-word="protocol"]').click();
+  await plate.root.locator('.says-list').waitFor();
+  await page.keyboard.press('Escape');
+  await plate.root.locator('.says-list').waitFor({ state: 'hidden' });
+  assert.notEqual(await filling(page), null);
+}, { path: 'playground/', reducedMotion: 'reduce' });
+
 onProjector('a question takes the right third, and the corner beside the title is free', async (page) => {
   const { root } = await filled(page);
   const right = async (part) => { const { x, width } = await root.locator(part).boundingBox(); return x + width; };

@@ -7,6 +7,7 @@ import { findings } from '../../lib/axe.js';
 import { launch, until, visit } from '../../lib/browser.js';
 import { having, mount, mountAll } from '../../lib/plate.js';
 import { readOn } from '../../lib/questions.js';
+import { fitted } from '../../lib/projector.js';
 import { pages, serve } from '../../lib/site.js';
 import { fits as fitsAll, sizes, smallTargets } from '../../lib/sizes.js';
 
@@ -111,7 +112,7 @@ describe('a plate', () => {
         const { left, top, width: across, height: down } = await box(plate, ':scope');
         assert.deepEqual([left, top, across, down], [0, 0, width, height]);
         const inSight = async (when) => {
-          for (const part of ['.stage-svg', '.now', '.play', '.row', '.plate-foot']) {
+          for (const part of ['.stage-svg', '.now', '.is-play', '.line', '.row', '.plate-foot']) {
             const seen = await box(plate, part);
             assert.ok(seen.top >= 0 && seen.bottom <= height + 1 && seen.height > 0, `${when}: ${part} ${JSON.stringify(seen)}`);
           }
@@ -122,9 +123,10 @@ describe('a plate', () => {
         await pressable(plate.root, false);
         for (const sheet of ['machines', 'logs']) {
           await plate.open(sheet);
+          await fitted(plate.root);
           await inSight(sheet);
           const closer = await box(plate, '.closer');
-          for (const part of ['.stage', '.now', '.play', '.row']) {
+          for (const part of ['.stage', '.now', '.is-play', '.line', '.row']) {
             const beside = await box(plate, part);
             assert.ok(closer.right <= beside.left + 1 || beside.right <= closer.left + 1, `${sheet} stands beside ${part}: ${JSON.stringify([closer, beside])}`);
           }
