@@ -17,10 +17,13 @@ const TEXT_MAX: u64 = 64 << 20;
 
 /// The command's options, as the reader has typed them.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Given<'a> {
-    pub(crate) initial: &'a str,
-    pub(crate) model: &'a str,
-    pub(crate) pairs: &'a str,
+pub struct Given<'a> {
+    /// `--initial`, one on each line.
+    pub initial: &'a str,
+    /// `--model`, or nothing.
+    pub model: &'a str,
+    /// `--pairs`, or nothing.
+    pub pairs: &'a str,
 }
 
 /// What a history comes to. How far the work is goes to `tell`.

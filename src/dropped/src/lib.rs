@@ -1,7 +1,7 @@
 //! What the playground does with a file: it turns a scenario into the code of a run, and judges a history.
 //!
-//! This is a WASM module of its own, which runs in a worker (`src/page/dropped/worker.js`). It knows no page: it says
-//! what it finds as JSON ([`News`]). The README says why it is apart from the app.
+//! Its two programs are WASM modules, which run in a worker (`src/page/dropped/worker.js`). It knows no page: it says
+//! what it finds as JSON (`news`). The README says why it is apart from the app.
 
 mod board;
 mod history;
@@ -11,8 +11,9 @@ mod shown;
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use history::Given;
+pub use history::Given;
 use news::News;
+use scenario::Likeness;
 
 #[wasm_bindgen]
 extern "C" {
@@ -20,23 +21,25 @@ extern "C" {
     fn tell(news: &str);
 }
 
-/// Reads a file, and tells the page how far it is and what it finds. `initial`, `model` and `pairs` are the options of
-/// `cutset check` of these names, empty unless given; `initial` has one on each line.
-#[wasm_bindgen]
-pub fn open_file(name: &str, bytes: &[u8], initial: &str, model: &str, pairs: &str) {
-    let tell = |news: News| tell(&serde_json::to_string(&news).expect("news is strings, numbers and lists"));
-    open(name, bytes, Given { initial, model, pairs }, &tell);
+/// Judges a history, and tells the page how far it is and what it finds. False if the file is meant as a scenario.
+#[must_use]
+pub fn open_history(name: &str, bytes: &[u8], given: Given<'_>) -> bool {
+    as_history(name, bytes, given, &|news| tell_page(&news)).map(|news| tell_page(&news)).is_some()
 }
 
-fn open(name: &str, bytes: &[u8], given: Given<'_>, tell: &dyn Fn(News)) {
+/// Tells the page the run of a scenario, or what is wrong with it.
+pub fn open_scenario(name: &str, bytes: &[u8]) {
+    tell_page(&scenario::read(name, bytes));
+}
+
+fn tell_page(news: &News) {
+    tell(&serde_json::to_string(news).expect("news is strings, numbers and lists"));
+}
+
+fn as_history(name: &str, bytes: &[u8], given: Given<'_>, tell: &dyn Fn(News)) -> Option<News> {
     let likeness = scenario::likeness(name, bytes);
-    if likeness == scenario::Likeness::Sure {
-        return tell(scenario::read(name, bytes));
-    }
-    tell(match history::judge(name, bytes, given, tell) {
-        News::Unreadable { .. } if likeness == scenario::Likeness::Maybe => scenario::read(name, bytes),
-        news => news,
-    });
+    let news = (likeness != Likeness::Sure).then(|| history::judge(name, bytes, given, tell));
+    news.filter(|news| likeness == Likeness::No || !matches!(news, News::Unreadable { .. }))
 }
 
 #[cfg(test)]

@@ -16,7 +16,8 @@ const STALE: &str = "0 invoke write 3\n0 ok write 3\n1 invoke write 4\n1 ok writ
 /// All that the page is told of a file.
 fn told(name: &str, bytes: impl AsRef<[u8]>, given: Given<'_>) -> Vec<News> {
     let all = RefCell::new(Vec::new());
-    open(name, bytes.as_ref(), given, &|news| all.borrow_mut().push(news));
+    let last = as_history(name, bytes.as_ref(), given, &|news| all.borrow_mut().push(news));
+    all.borrow_mut().push(last.unwrap_or_else(|| scenario::read(name, bytes.as_ref())));
     all.into_inner()
 }
 

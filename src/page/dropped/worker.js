@@ -1,30 +1,37 @@
 // @ts-check
 // Reads one file, off the page's thread: the page can end it at any time, and a trap costs nothing else.
 
-/* global importScripts, wasm_bindgen */
+/* global importScripts, history_reader, scenario_reader */
 
 /** @param {import('./news.js').News} news */
 const post = news => postMessage(news);
 Object.assign(self, { tell: (/** @type {string} */ json) => post(JSON.parse(json)) });
 
-/** @param {string} folder */
-const load = async folder => {
-  importScripts(`${folder}dropped.js`);
-  // @ts-expect-error: that script declares it.
-  const glue = wasm_bindgen;
-  await glue({ module_or_path: `${folder}dropped_bg.wasm` });
-  return glue;
-};
+/**
+ * One of the two modules, or nothing if it can't be had; the page is told then.
+ * @param {string} address without its ending @param {() => any} declared what its script declares
+ */
+async function load(address, declared) {
+  try {
+    importScripts(`${address}.js`);
+    await declared()({ module_or_path: `${address}_bg.wasm` });
+    return declared();
+  } catch (error) {
+    console.error(error);
+    post({ is: 'failed', why: 'The code that reads files didn’t load. Check your connection and open the file again.' });
+  }
+}
 
 /** @param {MessageEvent<{ reader: string, file: File, given: import('./news.js').Given }>} event */
 onmessage = async ({ data: { reader, file, given } }) => {
-  const bytes = await file.arrayBuffer().catch(() => {});
+  const bytes = await file.arrayBuffer().then(buffer => new Uint8Array(buffer), () => {});
   if (!bytes) return post({ is: 'failed', why: 'The browser can’t read it. If it is a folder, open the history.edn in it.' });
-  const glue = await load(reader).catch(console.error);
-  if (!glue) return post({ is: 'failed', why: 'The code that reads files didn’t load. Check your connection and open the file again.' });
-  post({ is: 'reading', bytes: 0 });
   try {
-    glue.open_file(file.name, new Uint8Array(bytes), given.initial, given.model, given.pairs);
+    // @ts-expect-error: its script declares it.
+    const histories = await load(`${reader}history_reader`, () => history_reader);
+    if (!histories || histories.open_history(file.name, bytes, given.initial, given.model, given.pairs)) return;
+    // @ts-expect-error: so does this one's.
+    (await load(`${reader}scenario_reader`, () => scenario_reader))?.open_scenario(file.name, bytes);
   } catch (error) {
     console.error(error);
     post({ is: 'too-long', why: 'The check stopped, most likely because it ran out of memory.' });

@@ -9,6 +9,7 @@ use crate::project::Project;
 use crate::{shell, tools};
 
 const PROFILE: &str = "wasm-dropped";
+const PROGRAMS: [&str; 2] = ["history_reader", "scenario_reader"];
 
 /// Compiles it. That is done beside the app, which leaves a processor idle, so it speaks only if it fails.
 pub(crate) fn compile(project: &Project) -> Result<(), Problem> {
@@ -17,16 +18,21 @@ pub(crate) fn compile(project: &Project) -> Result<(), Problem> {
     shell::hear(cargo.env(FLAGS, without_local_paths())).map(drop)
 }
 
-/// Has wasm-bindgen make a worker's script and WASM of it, unless they are up to date. Returns their folder.
+/// Has wasm-bindgen make a worker's script and WASM of each program that has changed. Returns their folder.
 pub(crate) fn bind(project: &Project) -> Result<PathBuf, Problem> {
     let built = project.target().join(tools::WASM).join(PROFILE);
-    let (linked, folder) = (built.join("dropped.wasm"), built.join("bound"));
+    let folder = built.join("bound");
     let modified = |file: &Path| fs::metadata(file).and_then(|about| about.modified()).ok();
-    if modified(&folder.join("dropped.js")) <= modified(&linked) {
+    for program in PROGRAMS {
+        let linked = built.join(format!("{program}.wasm"));
+        if modified(&folder.join(format!("{program}.js"))) > modified(&linked) {
+            continue;
+        }
         let mut bind = project.command(tools::WASM_BINDGEN.program);
         // Firefox runs modules in workers only since version 114.
-        bind.args(["--target", "no-modules", "--no-typescript", "--remove-name-section", "--remove-producers-section"]);
-        shell::run(bind.arg("--out-dir").arg(&folder).arg(&linked))?;
+        bind.args(["--target", "no-modules", "--no-modules-global", program, "--no-typescript"]);
+        bind.args(["--remove-name-section", "--remove-producers-section", "--out-dir"]);
+        shell::run(bind.arg(&folder).arg(&linked))?;
     }
     Ok(folder)
 }

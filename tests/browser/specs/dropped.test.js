@@ -18,6 +18,7 @@ describe('a file on the playground', () => {
     await page.getByRole('button', { name: 'Try an example history' }).click();
     assert.deepEqual(await pageSays(page, 'example.jsonl'), await commandSays(fromRoot('src/page/dropped/example.jsonl')));
     assert.equal(await page.getByRole('heading', { level: 1 }).innerText(), 'example.jsonl is not linearizable');
+    assert.deepEqual(record.requests.filter((url) => url.includes('/scenario_reader')), [], 'a history needs no protocol');
     await page.getByRole('button', { name: /^Drag these/ }).click();
     await page.locator('[data-board][data-mounted] [data-level="linearizable"][data-holds="no"]').waitFor();
   });

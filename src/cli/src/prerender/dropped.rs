@@ -31,7 +31,8 @@ pub(super) const BUNDLE: Bundle = Bundle {
 
 /// What the name of the folder with the worker's code begins with, and what wasm-bindgen makes of the crate `dropped`.
 const READER: &str = "reader";
-const READER_FILES: [&str; 2] = ["dropped.js", "dropped_bg.wasm"];
+const READER_FILES: [&str; 4] =
+    ["history_reader.js", "history_reader_bg.wasm", "scenario_reader.js", "scenario_reader_bg.wasm"];
 
 /// Puts the worker's code into the site, in a folder that is named after it. Unless one is `built`, the site keeps the one
 /// that it has, if any.

@@ -181,10 +181,10 @@ describe('files on the playground', () => {
 
   test('if the reader can’t be fetched the page says so, and the next file tries again', async (t) => {
     const { page, context } = await open(t);
-    await context.route('**/dropped_bg.wasm', (route) => route.abort());
+    await context.route('**/history_reader_bg.wasm', (route) => route.abort());
     await choose(page, file('h', stale));
     await (await shown(page, 'failed')).getByText('Check your connection').waitFor();
-    await context.unroute('**/dropped_bg.wasm');
+    await context.unroute('**/history_reader_bg.wasm');
     await choose(page, file('h', stale));
     await titled(page, 'h is not linearizable');
   });
