@@ -46,19 +46,55 @@ fn arrange(frame: Frame, at: &mut [P], beside: &mut [Beside]) {
     else {
         return;
     };
-    let (fit, (width, height)) = (map.fit(frame), frame.size());
+    let fit = map.fit(frame);
     for (at, spot) in at.iter_mut().zip(&map.places.spots) {
         *at = fit.show(*spot);
     }
-    // By its own place alone: the words of a node that is not moved are not drawn anew.
+    let around = |(nth, at): (usize, &P)| Area::around(*at, map.radius(nth));
+    let mut taken: Vec<Area> = at.iter().enumerate().map(around).collect();
     for (beside, at) in beside.iter_mut().zip(at) {
-        *beside = match at.y {
-            y if frame.is_narrow() && y > height - 70.0 => Beside::Above,
-            _ if frame.is_narrow() => Beside::Below,
-            y if (y < 100.0 || y > height - 100.0) && at.x < width - 150.0 => Beside::Right,
-            y if (100.0..height / 2.0 - 10.0).contains(&y) || y > height - 100.0 => Beside::Above,
-            _ => Beside::Below,
+        *beside = freest(frame, *at, &taken);
+        taken.push(Area::of_words(*at, *beside));
+    }
+}
+
+/// The side of a node on which its words and its log cover the least; of equals, the one that faces outward.
+fn freest(frame: Frame, at: P, taken: &[Area]) -> Beside {
+    let (width, height) = frame.size();
+    let within = Area(p(0.0, -8.0), p(width, height + 8.0));
+    let outward = if at.y < height / 2.0 - 10.0 { Beside::Above } else { Beside::Below };
+    let covered = |side: &Beside| {
+        let words = Area::of_words(at, *side);
+        let outside = words.shared(words) - words.shared(within);
+        (3.0 * outside + taken.iter().map(|other| words.shared(*other)).sum::<f32>()) as u32 / 100
+    };
+    [outward, Beside::Right, Beside::Above, Beside::Below].into_iter().min_by_key(covered).unwrap_or(outward)
+}
+
+/// A rectangle, by its upper left and lower right corners.
+#[derive(Clone, Copy)]
+struct Area(P, P);
+
+impl Area {
+    fn around(at: P, radius: f32) -> Self {
+        Self(p(at.x - radius, at.y - radius), p(at.x + radius, at.y + radius))
+    }
+
+    /// What a node's words and its log take on one side of it.
+    fn of_words(at: P, side: Beside) -> Self {
+        let (left, top) = match side {
+            Beside::Above => (-55.0, -107.0),
+            Beside::Right => (46.0, -20.0),
+            Beside::Below | Beside::BelowRight => (-55.0, 52.0),
         };
+        Self(p(at.x + left, at.y + top), p(at.x + left + 105.0, at.y + top + 50.0))
+    }
+
+    /// How much it has in common with another.
+    fn shared(self, other: Self) -> f32 {
+        let width = self.1.x.min(other.1.x) - self.0.x.max(other.0.x);
+        let height = self.1.y.min(other.1.y) - self.0.y.max(other.0.y);
+        width.max(0.0) * height.max(0.0)
     }
 }
 
@@ -200,14 +236,14 @@ pub(super) fn delays(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId, Sp
 pub(super) fn over(scenario: &Scenario, scene: &Scene, about: Option<ProcessId>, which: &str) -> Markup {
     let map = shown().filter(|map| map.held.is_some() || map.places.gives(scenario));
     let inside = html! {
-        @if let Some(map) = map { (scale(&map, scene.frame)) }
+        @if let Some(map) = map { (scale(&map, scene)) }
         @if let Some(from) = about.filter(|from| from.index() < places::placed(scenario)) {
             @for (to, delay) in delays(scenario, from) {
                 // A client is drawn with a link only to the node that it asks.
                 @if from.max(to).index() >= scenario.nodes.len() {
                     path.map-guide d=(stroke(scene.along(from, to, 0.0), scene.along(from, to, 1.0))) {}
                 }
-                @let at = scene.along(from, to, 0.5);
+                @let at = scene.along(from, to, 0.68);
                 text.map-delay x=(N(at.x)) y=(N(at.y + 4.0)) data-delay=(to.0) { (delay) }
             }
         }
@@ -221,12 +257,19 @@ pub(super) fn drawing(frame: Frame, which: &str, inside: &Markup) -> Markup {
     html! { svg.map-svg.(which) viewBox={ "0 0 " (N(width)) " " (N(height)) } aria-hidden="true" translate="no" { (inside) } }
 }
 
-fn scale(map: &Map, frame: Frame) -> Markup {
+/// The scale, at an edge where nobody stands. The corners are for the counts of a cut's sides.
+fn scale(map: &Map, scene: &Scene) -> Markup {
     const UNITS: u16 = 10 * STEP;
-    let (length, y) = (f32::from(UNITS) * map.fit(frame).zoom, frame.size().1 - 64.0);
-    // The count of a side stands in the corner below it.
+    let ((width, height), length) = (scene.frame.size(), f32::from(UNITS) * map.fit(scene.frame).zoom);
+    let (right, low) = (width - length - 1.0, height - 64.0);
+    let places = [p(1.0, low), p(1.0, 80.0), p(right, low), p(right, 80.0)];
+    let covered = |at: &P| {
+        let own = Area(p(at.x, at.y - 24.0), p(at.x + length.max(50.0), at.y));
+        scene.at.iter().map(|other| own.shared(Area::around(*other, GROUND))).sum::<f32>() as u32
+    };
+    let at = places.into_iter().min_by_key(covered).unwrap_or(places[0]);
     html! {
-        path.map-scale d={ "M1 " (N(y - 6.0)) "v6h" (N(length)) "v-6" } {}
-        text.map-scale-n x=(N(1.0 + length / 2.0)) y=(N(y - 10.0)) data-scale { (map.places.span(UNITS.into())) }
+        path.map-scale d={ "M" (N(at.x)) " " (N(at.y - 6.0)) "v6h" (N(length)) "v-6" } {}
+        text.map-scale-n x=(N(at.x + length / 2.0)) y=(N(at.y - 10.0)) data-scale { (map.places.span(UNITS.into())) }
     }
 }

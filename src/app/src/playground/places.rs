@@ -79,7 +79,7 @@ impl Places {
         let (nodes, all) = (scenario.nodes.len(), placed(scenario));
         let step = 2.0 * PI / nodes as f32;
         let first = if nodes == 2 { PI } else { PI - step / 2.0 };
-        let (rx, ry) = if nodes > 5 { (230.0, 172.0) } else { (205.0, 165.0) };
+        let (rx, ry) = if nodes > 5 { (245.0, 172.0) } else { (205.0, 165.0) };
         let spot = |nth: usize| {
             let (sin, cos) = sin_cos(first + step * nth as f32);
             let (x, y) = nth.checked_sub(nodes).map_or((20.0 + rx * cos, ry * sin), |client| CLIENTS[client]);

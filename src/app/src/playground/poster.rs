@@ -88,11 +88,11 @@ fn drawn(state: &LabState, part: &str) -> Markup {
 
 /// What a first-time reader would not guess, each with a line to where it can be tried.
 fn hints(scene: &Scene) -> Markup {
-    let [_, second, third, fourth, ..] = scene.at[..] else { return html! {} };
-    let link = second.toward(third, 0.5);
+    let [first, _, _, fourth, fifth, ..] = scene.at[..] else { return html! {} };
+    let link = first.toward(fifth, 0.5);
     let inside = html! {
-        text.map-hint x=(N(link.x - 66.0)) y=(N(link.y - 92.0)) { "drag across links" tspan x=(N(link.x - 66.0)) dy="18" { "to cut them" } }
-        path.map-hint-line d={ "M" (N(link.x - 12.0)) " " (N(link.y - 64.0)) "q-8 26 6 54" } {}
+        text.map-hint x=(N(link.x - 50.0)) y=(N(link.y + 64.0)) { "drag across links" tspan x=(N(link.x - 50.0)) dy="18" { "to cut them" } }
+        path.map-hint-line d={ "M" (N(link.x - 6.0)) " " (N(link.y + 48.0)) "q-8-20 4-40" } {}
         text.map-hint x=(N(fourth.x + 66.0)) y=(N(fourth.y - 92.0)) { "drag a node:" tspan x=(N(fourth.x + 66.0)) dy="18" { "the farther, the slower" } }
         path.map-hint-line d={ "M" (N(fourth.x + 58.0)) " " (N(fourth.y - 86.0)) "q-28 8-36 38" } {}
     };

@@ -236,7 +236,7 @@ pub(crate) fn strip_looks(view: &NodeView, scene: &Scene, cells: usize) -> u64 {
     let cells = view.strip.cells[hidden..].iter();
     let cells = cells.fold(hidden as u64, |all, c| looks(&[all, c.index, c.epoch, u64::from(c.known)]));
     let said = letters(&said(view, scene));
-    looks(&[cells, view.strip.settled, said, spot(scene.place(view.id))])
+    looks(&[cells, view.strip.settled, said, spot(scene.place(view.id)), scene.beside[view.id.index()] as u64])
 }
 
 /// The words beside a node: its part, and what is out of the ordinary.
