@@ -84,12 +84,12 @@ export class Playground extends Plate {
 
   /** The run as the share sheet offers it: as a link, and as a lesson's block. */
   async shared() {
-    await this.root.evaluate((plate) => { plate.dataset.shareAs = 'link'; });
     await this.press('share');
-    const text = (begins) => until('the share sheet', () => this.sheet('share').locator('textarea').inputValue(), (value) => value.startsWith(begins));
-    const link = await text('http');
-    await this.root.evaluate((plate) => { plate.dataset.shareAs = 'block'; });
-    const block = await text('```lab');
+    const text = async (form, field) => {
+      await this.sheet('share').getByRole('button', { name: form, exact: true }).click();
+      return this.sheet('share').locator(field).inputValue();
+    };
+    const [link, block] = [await text('Link', '.share-url'), await text('Lesson block', 'textarea')];
     await this.shut();
     return { link, block };
   }
