@@ -19,15 +19,19 @@ pub(crate) enum Likeness {
 /// By what is in the file. Its name only decides whose complaint is told.
 pub(crate) fn likeness(name: &str, bytes: &[u8]) -> Likeness {
     let text = saved::text_of(name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
-    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let is_toml = lines.clone().next().and_then(key).is_some();
-    if lines.any(|line| opens_block(line) || (is_toml && key(line) == Some("protocol"))) {
+    let toml = block(&text);
+    let is_toml = begins_as_toml(&toml);
+    if opening(&text, "lab").is_some() || (is_toml && toml.lines().any(|line| key(line) == Some("protocol"))) {
         Likeness::Sure
     } else if is_toml || name.to_ascii_lowercase().ends_with(".toml") {
         Likeness::Maybe
     } else {
         Likeness::No
     }
+}
+
+fn begins_as_toml(text: &str) -> bool {
+    text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#')).and_then(key).is_some()
 }
 
 /// The key that a line gives a value.
@@ -40,13 +44,17 @@ fn is_fence(line: &str) -> bool {
     ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
 
-fn opens_block(line: &str) -> bool {
-    is_fence(line) && line.trim().trim_start_matches(['`', '~']).trim_start() == "lab"
+/// The line, from 0, on which the first block of a language opens.
+fn opening(text: &str, language: &str) -> Option<usize> {
+    text.lines().position(|line| is_fence(line) && line.trim().trim_start_matches(['`', '~']).trim_start() == language)
 }
 
-/// The first `lab` block of a text, on the lines on which it stands there; the whole text if it has none.
+/// A text's first `lab` block, or else its first of TOML or of no language, on the lines on which it stands there. The
+/// whole text if it has none, or begins as TOML: then a fence is part of a string.
 fn block(text: &str) -> String {
-    let Some(fence) = text.lines().position(opens_block) else { return text.to_owned() };
+    let other = || ["toml", ""].into_iter().find_map(|language| opening(text, language));
+    let fence = opening(text, "lab").or_else(|| other().filter(|_| !begins_as_toml(text)));
+    let Some(fence) = fence else { return text.to_owned() };
     let lines = text.lines().skip(fence + 1).take_while(|line| !is_fence(line));
     "\n".repeat(fence + 1) + &lines.flat_map(|line| [line, "\n"]).collect::<String>()
 }

@@ -44,7 +44,9 @@ fn a_scenario_is_the_same_run_however_it_was_saved_and_whatever_its_name() {
     let (lab, _) = Lab::parse("", SCENARIO).unwrap();
     let wide = format!("\u{feff}{SCENARIO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let block = format!("A lesson.\n\n```lab\n{SCENARIO}```\n\nprotocol = 1\n");
-    for bytes in [SCENARIO.into(), SCENARIO.replace('\n', "\r\n").into_bytes(), wide, block.into_bytes()] {
+    let fenced = ["toml", ""].map(|language| format!("```{language}\n{SCENARIO}```"));
+    let texts = [SCENARIO.to_owned(), SCENARIO.replace('\n', "\r\n"), block].into_iter().chain(fenced);
+    for bytes in texts.map(String::into_bytes).chain([wide]) {
         let News::Scenario { code } = last("history.jsonl", bytes) else { panic!("it is no scenario") };
         assert_eq!(decode_run(&code), Ok((lab.scenario.clone(), lab.poster)));
     }
@@ -69,6 +71,7 @@ fn a_scenario_may_have_one_mebibyte_and_no_more() {
 
 #[test]
 fn a_log_that_begins_like_a_scenario_is_a_history() {
+    assert!(matches!(last("a", format!("```\n{STALE}```")), News::Judged(_)));
     assert!(matches!(last("a.toml", format!("seed = 4\n{STALE}")), News::Judged(_)));
 }
 

@@ -8,6 +8,8 @@
 const [LETTER, PADDING, STEP, APART] = [7, 12, 7, 12];
 /** No lane is added for a bar that is only near, once there are so many. */
 const LANES_MAX = 6;
+/** How much of the room those may fill before all are stretched, so that what overlaps is seen to. */
+const FILLED = 0.65;
 
 /**
  * As narrow as they can stand.
@@ -38,7 +40,7 @@ export function layout(all, labelOf, room) {
   for (const bar of all.slice(bars.length)) {
     const lanes = new Set(bars.map(({ who }) => who));
     if (lanes.size >= LANES_MAX && !lanes.has(bar.who)) continue;
-    if (bars.length && packed([...bars, bar], labelOf).width > room) break;
+    if (bars.length && packed([...bars, bar], labelOf).width > FILLED * room) break;
     bars = [...bars, bar];
   }
   const { placed, width } = packed(bars, labelOf);

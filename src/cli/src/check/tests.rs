@@ -221,7 +221,7 @@ fn whatever_a_line_becomes_reading_it_ends_in_a_history_or_a_problem() {
             let small = Limits { steps: 10_000, bytes: 1 << 20 };
             let judging = Judging { limits: small, ..Judging::default() };
             if let Ok(report) = ::check::history::judge(&history, &Level::ALL, judging) {
-                report::words("h", &history, &report);
+                assert!(report::words("h", &history, &report).starts_with("h: "));
             }
         }
     }

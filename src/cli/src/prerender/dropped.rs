@@ -126,7 +126,7 @@ fn view(context: &Context) -> Markup {
 fn empty_board() -> Board {
     Board {
         id: "dropped-board".to_owned(),
-        title: "Drag them until they can be ordered".to_owned(),
+        title: "Drag until they fit".to_owned(),
         number: String::new(),
         caption: String::new(),
         processes: Vec::new(),

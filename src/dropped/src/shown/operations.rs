@@ -24,7 +24,7 @@ pub(crate) fn operations(history: &History, report: &Report, notes: Vec<String>)
         why: String::new(),
         advice: String::new(),
         notes,
-        strip: strip(&spans, history.processes().len()),
+        strip: strip(&spans, history.processes()),
         bars: Vec::new(),
         core: 0,
         anomalies: Vec::new(),

@@ -1,4 +1,4 @@
-//! A history of transactions. Its places are the lines of the file.
+//! A history of transactions. Its places are the lines of the file, from 0.
 
 use check::transactions::{self, History, Outcome, Report, Transaction, Words, name};
 use histories::transactions::report::{evidence, heading, model, size};
@@ -12,7 +12,8 @@ const CORE_MAX: usize = 12;
 
 /// All that is shown of it. The first anomaly is enlarged.
 pub(crate) fn transactions(history: &History, report: &Report, notes: Vec<String>) -> Judged {
-    let span = |one: &Transaction| Span { process: one.process, from: one.line, to: one.end_line, writes: false };
+    let span =
+        |one: &Transaction| Span { process: one.process, from: one.line - 1, to: one.end_line - 1, writes: false };
     let spans: Vec<Span> = history.transactions().iter().map(span).collect();
     let first = report.anomalies.first();
     let core = first.map(|anomaly| anomaly.evidence.transactions()).unwrap_or_default();
@@ -30,7 +31,7 @@ pub(crate) fn transactions(history: &History, report: &Report, notes: Vec<String
         why: first.map(|anomaly| heading(anomaly) + ".").unwrap_or_default(),
         advice: String::new(),
         notes,
-        strip: strip(&spans, history.processes().len()),
+        strip: strip(&spans, history.processes()),
         bars: drawn.iter().map(|&index| bar(history, index, Role::Core)).chain(others).collect(),
         core: core.len(),
         anomalies: report.anomalies.iter().map(anomaly).collect(),
@@ -58,8 +59,8 @@ fn bar(history: &History, index: usize, role: Role) -> Bar {
         what: format!("{}{failed}: {}", name(index), Words(history).operations(index)),
         key: None,
         line: transaction.line,
-        from: transaction.line,
-        to: transaction.end_line,
+        from: transaction.line - 1,
+        to: transaction.end_line - 1,
         open: transaction.outcome == Outcome::Unknown,
         writes: false,
         role,
