@@ -1,6 +1,9 @@
 //! `pack SITE OUT`: puts a built site into `OUT/cutset-site.zip`, and the digest of everything in `OUT` into `SHA256SUMS`.
+//! `pack --keep OLD SITE`: adds to a built site the frames of an older one ([`keep`]).
 //!
-//! `cargo xtask package` runs it. It knows nothing of what it packs, but that its guide for hosts is to be read first.
+//! `cargo xtask package` runs it. Of what it packs it knows only where the guide for hosts and the frames are.
+
+mod keep;
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -23,7 +26,8 @@ fn main() -> ExitCode {
     let args: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();
     let done = match &args[..] {
         [site, out] => zip(site, &out.join("cutset-site.zip")).and_then(|()| sums(out)),
-        _ => Err("pack SITE OUT".into()),
+        [flag, old, site] if flag.as_os_str() == "--keep" => keep::frames(old, site).map(|kept| println!("{kept}")),
+        _ => Err("pack SITE OUT, or pack --keep OLD SITE".into()),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

@@ -44,9 +44,10 @@ cargo xtask <task>
           the site in dist/, ready to be hosted; the address is for the sitemap, for previews of links, and for the
           page for what is not found; --fast leaves out what only makes the site smaller, and --cutset names the
           program that writes the pages, so that none is built for it
-  package [--url https://example.org/course/] [--target aarch64-unknown-linux-gnu]
+  package [--url https://example.org/course/] [--target aarch64-unknown-linux-gnu] [--keep OLD_SITE]
           for hosts, in target/packaged/: the site as a zip, `cutset` with the site inside, and their digests; the
-          target is a machine like this one unless it is given
+          target is a machine like this one unless it is given; --keep takes the frames that other people's pages may show
+          over from the site that is published now, a folder or its zip
   bench [--only PART] [--beside COMMAND]
           what people wait for, and which goals it misses, in over an hour. The parts are `simulator`, `visit` (a first
           visit on a slow phone), `frames` (also --frames), `edits` and `setup` (a new machine); --beside compares the
@@ -99,7 +100,7 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             "serve" => Task::Serve(serve::Options { bind: IpAddr::V4(Ipv4Addr::LOCALHOST), port: 8080, watch: false }),
             "test" => Task::Test { only: None },
             "build" => Task::Build(site::Options::release()),
-            "package" => Task::Package(package::Options { url: None, target: None }),
+            "package" => Task::Package(package::Options { url: None, target: None, keep: None }),
             "bench" => Task::Bench(bench::Options::default()),
             "doctor" => Task::Doctor,
             "help" => Task::Help,
@@ -122,6 +123,7 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (Task::Build(options), Arg::Long("cutset")) => options.cutset = Some(parser.value()?.into()),
             (Task::Package(options), Arg::Long("url")) => options.url = Some(parser.value()?.string()?),
             (Task::Package(options), Arg::Long("target")) => options.target = Some(parser.value()?.string()?),
+            (Task::Package(options), Arg::Long("keep")) => options.keep = Some(parser.value()?.into()),
             (_, other) => return Err(other.unexpected()),
         }
     }

@@ -15,10 +15,13 @@ pub(crate) struct Options {
     pub(crate) url: Option<String>,
     /// What the program is to run on, in Rust's words, unless that is a machine like this one.
     pub(crate) target: Option<String>,
+    /// The site that is published now, as a folder or a zip: the new one keeps its frames.
+    pub(crate) keep: Option<PathBuf>,
 }
 
 /// Builds the site and the program, and packs them.
 pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
+    let old = options.keep.as_deref().map(|old| old_site(project, old)).transpose()?;
     let mut how = vec!["--release"];
     let mut built = project.target();
     if let Some(target) = &options.target {
@@ -27,6 +30,10 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
         built.push(target);
     }
     site::build(project, &site::Options { url: options.url.clone(), ..site::Options::release() })?;
+    if let Some(old) = old {
+        // In `dist/`, of which both the program and the zip are made.
+        shell::run(packer(project).arg("--keep").arg(old).arg(project.dist()))?;
+    }
     let out = project.target().join("packaged");
     println!("Building cutset with the site inside");
     shell::run(&mut program(project, &how))?;
@@ -58,10 +65,23 @@ pub(crate) fn pack(project: &Project, built: &Path, out: &Path) -> Result<(), Pr
     let program = ["cutset", "cutset.exe"].map(|name| built.join(name)).into_iter().find(|path| path.is_file());
     let program = program.ok_or_else(|| Problem::new(format!("{} holds no cutset", built.display())))?;
     fs::copy(&program, out.join(program.file_name().unwrap_or_default())).map_err(failed)?;
-    shell::hear(
-        project.cargo().args(["run", "--quiet", "--locked", "--package", "pack", "--"]).arg(project.dist()).arg(out),
-    )
-    .map(drop)
+    shell::hear(packer(project).arg(project.dist()).arg(out)).map(drop)
+}
+
+fn packer(project: &Project) -> Command {
+    let mut cargo = project.cargo();
+    cargo.args(["run", "--quiet", "--locked", "--package", "pack", "--"]);
+    cargo
+}
+
+/// Where the old site is, if it is there and the build leaves it alone.
+fn old_site(project: &Project, given: &Path) -> Result<PathBuf, Problem> {
+    let refused = |why: &dyn std::fmt::Display| Problem::new(format!("--keep {}: {why}", given.display()));
+    let old = given.canonicalize().map_err(|error| refused(&error))?;
+    if project.dist().canonicalize().is_ok_and(|dist| old.starts_with(dist)) {
+        return Err(refused(&"the build replaces dist/. Copy it elsewhere first, and name the copy"));
+    }
+    Ok(old)
 }
 
 fn files(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
