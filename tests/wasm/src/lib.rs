@@ -3,6 +3,7 @@
 //! Labs come from the golden file as the text that a page carries; random scenarios are made here.
 //! Nothing here may differ between native code and WASM, so it is compiled for both.
 
+pub mod edition;
 pub mod golden;
 pub mod speed;
 

@@ -82,13 +82,62 @@ mod native {
 
     use lesson::Course;
     use protocols::scenario::ProtocolConfig;
+    use wasm_tests::edition::{Changed, Frames, record};
 
     use super::{GOLDEN, Line, OF_EACH_SYSTEM, RANDOM};
 
+    fn course() -> Course {
+        let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
+        Course::read(&content).unwrap_or_else(|problems| panic!("the course can't be read: {problems:?}"))
+    }
+
+    /// The hash that each address of a frame plays, those of lessons that have moved among them.
+    fn frames(course: &Course) -> Frames {
+        let lessons = course.lessons().map(|lesson| (&*lesson.id, &lesson.page));
+        let moved = course.moved.iter().filter_map(|moved| {
+            let lesson = course.lessons().find(|lesson| lesson.path() == moved.to)?;
+            Some((moved.from.trim_end_matches('/').rsplit('/').next()?, &lesson.page))
+        });
+        // Of two with the same address the last holds, as a frame does before a page that leads on.
+        let pages = moved.chain([("home", &course.home.page)]).chain(lessons);
+        let labs = pages.flat_map(|(id, page)| page.labs().map(move |block| (id, &block.lab)));
+        labs.map(|(id, lab)| (format!("{id}/{}", lab.id), Line::of_lab(lab).hash())).collect()
+    }
+
+    #[test]
+    fn the_golden_file_changes_no_frame_within_an_edition() {
+        let edition = include_str!("../../../src/cli/edition.txt").trim().parse().expect("the edition is a number");
+        let known = include_str!("../edition.txt");
+        let current = record(known, edition, &frames(&course())).unwrap_or_else(|changed| panic!("{changed}"));
+        if env::var_os("UPDATE_GOLDEN").is_some() {
+            return fs::write(Path::new(env!("CARGO_MANIFEST_DIR")).join("edition.txt"), current).unwrap();
+        }
+        assert!(
+            current == known,
+            "tests/wasm/edition.txt lacks a new lab or a new edition. Add it with\n\
+             UPDATE_GOLDEN=1 cargo test -p wasm-tests the_golden_file"
+        );
+    }
+
+    #[test]
+    fn only_a_changed_hash_asks_for_a_new_edition() {
+        let known = "edition 3\na/one 0000000000000001\na/two 0000000000000002\n";
+        let then = |edition, labs: &[(&str, u64)]| {
+            record(known, edition, &labs.iter().map(|&(lab, hash)| (lab.to_owned(), hash)).collect())
+        };
+        assert_eq!(then(3, &[("a/one", 1)]).as_deref(), Ok(known), "a lab that has gone keeps its line");
+        assert_eq!(then(3, &[("a/one", 1), ("b/new", 7)]), Ok(format!("{known}b/new 0000000000000007\n")));
+        assert_eq!(
+            then(3, &[("a/one", 9), ("a/two", 2)]),
+            Err(Changed::Runs { edition: 3, labs: vec!["a/one".into()] })
+        );
+        assert_eq!(then(4, &[("a/one", 9)]).as_deref(), Ok("edition 4\na/one 0000000000000009\n"));
+        assert_eq!(then(2, &[("a/one", 1)]), Err(Changed::Lowered { was: 3 }));
+    }
+
     /// What the golden file should hold, from the course as it stands.
     fn current() -> String {
-        let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
-        let course = Course::read(&content).unwrap_or_else(|problems| panic!("the course can't be read: {problems:?}"));
+        let course = course();
         let labs = course.pages().flat_map(lesson::course::Page::labs).map(|block| Line::of_lab(&block.lab));
         let count = |name| if name == "raft" { RANDOM } else { OF_EACH_SYSTEM };
         let of = |&name| (0..count(name)).map(move |number| Line::of_random(name, number));
