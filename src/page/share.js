@@ -189,6 +189,9 @@ const furnish = (sheet, app) => {
   one('[data-share="copy"]').insertAdjacentHTML('afterend', '<button class="btn" type="button" data-share="address">Copy the address alone</button>');
   if (!isPlayground) one('[data-share="file"]').insertAdjacentHTML('beforebegin', '<a class="btn" data-to-playground>Open it in the playground</a>');
   one('[data-choice="theme"]').insertAdjacentHTML('afterbegin', '<span class="group-label" aria-hidden="true">Colours</span>');
+  // What a press did is said under Copy: on a phone the sheet's end is out of sight.
+  said.className = 'share-says';
+  one('[data-share-note]').after(said);
   const text = one('.share-text');
   const chosen = { form: 'link', theme: '' };
 

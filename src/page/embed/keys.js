@@ -15,6 +15,7 @@ addEventListener('keydown', event => {
   if (event.key === 'PageUp' || event.key === 'PageDown') {
     // A presenter's clicker sends these. No key can be passed on to another origin, but the next one goes there.
     event.stopPropagation();
+    if (event.target instanceof Element && event.target.matches('input, select')) event.preventDefault();   // they would jump
     giveBack();
   } else if (event.key === 'Escape' && !document.querySelector(OPEN) && !document.fullscreenElement) {
     giveBack();
