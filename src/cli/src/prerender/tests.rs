@@ -433,6 +433,7 @@ fn the_sitemap_lists_what_can_be_read() {
             "https://example.org/a/part/two/",
             "https://example.org/a/contents/",
             "https://example.org/a/glossary/",
+            "https://example.org/a/playground/",
             "https://example.org/a/workshops/"
         ]
     );
