@@ -1,7 +1,7 @@
 // @ts-check
 // The one lab that fills the screen. It stays where it is in the document, and the page behind it keeps its layout.
 import { keepFitted } from './fit.js';
-import { addTools } from './tools.js';
+import { addTools, areShown, showControls } from './tools.js';
 
 const root = document.documentElement;
 
@@ -39,16 +39,35 @@ const followCopy = plate => {
   return () => place.disconnect();
 };
 
+/**
+ * Adds the tools and keeps the lab fitted, anew whenever the playground has replaced its rows.
+ * @param {HTMLElement} plate
+ */
+const equip = plate => {
+  let undo = [addTools(plate), keepFitted(plate)];
+  const anew = () => {
+    const wereShown = areShown(plate);
+    for (const one of undo) one();
+    undo = [addTools(plate), keepFitted(plate)];
+    showControls(plate, wereShown);
+  };
+  plate.addEventListener('rebuilt', anew);
+  return () => {
+    plate.removeEventListener('rebuilt', anew);
+    for (const one of undo) one();
+  };
+};
+
 /** @param {HTMLElement} plate */
 export const fill = plate => {
   if (plate === shown?.plate) return;
   unfill({ byReader: false });
   const opener = active();
   plate.querySelector('.undock')?.dispatchEvent(new Event('click'));
-  const undo = [keepRoom(plate), addTools(plate), followCopy(plate)];
+  const undo = [keepRoom(plate), followCopy(plate)];
   root.classList.add('is-filled');
   plate.classList.add('is-filling');
-  undo.push(keepFitted(plate));
+  undo.push(equip(plate));
   shown = { plate, opener, undo };
   // The keys go to the lab, also from a control of its own that is now folded away.
   plate.tabIndex = -1;

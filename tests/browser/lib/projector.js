@@ -42,7 +42,7 @@ export function faults(root, least) {
   for (let node; (node = walker.nextNode());) {
     const element = node.parentElement;
     const text = node.data.trim();
-    if (!text || element.closest('.vh, title, option, .closer, .menu, .plate-aside')) continue;
+    if (!text || element.closest('.vh, title, option, [display="none"], .closer, .menu, .plate-aside')) continue;
     const range = document.createRange();
     range.selectNodeContents(node);
     const style = getComputedStyle(element);

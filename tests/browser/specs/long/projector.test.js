@@ -239,6 +239,10 @@ onProjector('the playground fills the screen, and Escape closes a word’s list 
   await page.keyboard.press('Escape');
   await plate.root.locator('.says-list').waitFor({ state: 'hidden' });
   assert.notEqual(await filling(page), null);
+  await plate.root.locator('[data-word="protocol"]').click();
+  await plate.root.locator('[data-protocol="backup"]').click();
+  await plate.node('M').waitFor();
+  await plate.root.locator('.clock', { hasText: /\d/ }).waitFor();
 }, { path: 'playground/', reducedMotion: 'reduce' });
 
 onProjector('a question takes the right third, and the corner beside the title is free', async (page) => {
