@@ -52,8 +52,8 @@ export async function pageSays(page, name) {
 }
 
 /** The same, by `cutset check`. */
-export async function commandSays(path, flags = []) {
-  const args = ['check', '--json', '--consistency', 'strongest', ...flags, basename(path)];
+export async function commandSays(path, consistency = 'strongest') {
+  const args = ['check', '--json', '--consistency', consistency, basename(path)];
   const [stdout, stderr] = await new Promise((done) => { execFile(binary(), args, { cwd: dirname(path), maxBuffer: 1 << 26 }, (_, ...said) => done(said)); });
   if (!stdout) return { problem: stderr.replace(/\n$/, '') };
   const { verdicts, anomalies = [], notes = [] } = JSON.parse(stdout);

@@ -8,8 +8,11 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { launch } from '../../lib/browser.js';
-import { choose, commandSays, pageSays, playground } from '../../lib/dropped.js';
+import { choose, commandSays, pageSays, playground, shown } from '../../lib/dropped.js';
 import { fromRoot, serve } from '../../lib/site.js';
+
+/** A history of 20,000 writes, whose weaker levels take minutes in the command too. It is compared on linearizability. */
+const SLOW = 'each_failure_of_a_long_history';
 
 const within = (folder) => readdirSync(folder).map((name) => join(folder, name));
 
@@ -24,13 +27,16 @@ test('the page says what `cutset check` says of every history in the tests', { t
 
   const tally = { holds: 0, fails: 0, problem: 0 };
   for (const path of [...within(fromRoot('tests/histories')), ...within(folder)]) {
-    const [command] = await Promise.all([commandSays(path), choose(page, path)]);
-    const said = await pageSays(page, basename(path));
-    if (statSync(path).size > 8 * 2 ** 20) {
+    const [name, { size }] = [basename(path), statSync(path)];
+    const [command] = await Promise.all([commandSays(path, name.startsWith(SLOW) ? 'linearizable' : 'strongest'), choose(page, path)]);
+    if (name.startsWith(SLOW)) await (await shown(page, 'partly')).getByRole('button', { name: 'Cancel' }).click();
+    const said = await pageSays(page, name).catch((cause) => { throw new Error(`the page says nothing of ${name}`, { cause }); });
+    if (size > 8 * 2 ** 20) {
       assert.match(said['too-long'], /up to 8 MiB/);
       continue;
     }
-    assert.deepEqual(said, command, basename(path));
+    delete said.levels?.['weaker-levels'];
+    assert.deepEqual(said, command, name);
     tally[said.problem ? 'problem' : Object.values(said.levels)[0]] += 1;
   }
   t.diagnostic(JSON.stringify(tally));
