@@ -19,6 +19,7 @@ const headings = all('main > h2[id], main > .beside h2[id]');
 const self = kept('sessionStorage', 'screen', { id: '', began: 0, did: 0, back: '', large: false });
 /** @param {Partial<ReturnType<typeof self.get>>} change */
 const note = change => self.set({ ...self.get(), ...change });
+const wasProjector = self.get().id !== '';
 note({ id: self.get().id || token() });
 
 /** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
@@ -205,8 +206,11 @@ addEventListener('pagehide', () => {
 });
 addEventListener('pageshow', () => { leaves = false; });
 
-// What the presenter did as a reader is not for the room to see.
-if (document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])') && root.hasAttribute('data-read')) reset();
+/** A reader's window has become the projector's. What its reader did is not for the room to see. */
+export const begin = () => {
+  dispatchEvent(new Event('presenting'));
+  if (!wasProjector && document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])')) reset();
+};
 
 const update = () => {
   if (hasRoom() && !self.get().large) { note({ large: true }); enlarge(true); }

@@ -224,7 +224,7 @@ fn the_sentence_names_what_differs_from_the_start() {
                         ("raft.no_op", "false"),
                         ("raft.rules.forget_vote", "true"),
                     ],
-                )
+                );
             },
             "with “Forget votes” on, “No-op at the start of a term” off and two other settings.",
         ),

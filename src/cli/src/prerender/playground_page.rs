@@ -119,7 +119,8 @@ mod tests {
     #[test]
     fn every_lab_of_the_course_opens_with_a_true_sentence_and_leaves_as_a_block_of_the_same_run() {
         let course = Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
-        let (starts, blocks) = (starts().unwrap(), course.pages().flat_map(|page| page.labs()).collect::<Vec<_>>());
+        let (starts, blocks) =
+            (starts().unwrap(), course.pages().flat_map(lesson::course::Page::labs).collect::<Vec<_>>());
         assert!(blocks.len() > 90);
         let open = |block: &&lesson::course::LabBlock| {
             let (Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
