@@ -15,11 +15,14 @@ const root = document.documentElement;
 const dressed = styled('room.css');
 const { lesson } = document.body.dataset;
 const headings = all('main > h2[id], main > .beside h2[id]');
-/** This window's name; the last cue that it began and the last that it finished; where a reset takes it back to. */
-const self = kept('sessionStorage', 'screen', { id: '', began: 0, did: 0, back: '', large: false });
+/**
+ * This window's name; the last cue that it began and the last that it finished; where a reset takes it back to; whether a
+ * room has put it in projector mode; whether it has been a reader's in between.
+ */
+const self = kept('sessionStorage', 'screen', { id: '', began: 0, did: 0, back: '', large: false, read: false });
 /** @param {Partial<ReturnType<typeof self.get>>} change */
 const note = change => self.set({ ...self.get(), ...change });
-const wasProjector = self.get().id !== '';
+const isNew = self.get().id === '';
 note({ id: self.get().id || token() });
 
 /** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
@@ -185,6 +188,11 @@ const obey = async () => {
 };
 
 let alone = 0;
+const retire = () => {
+  if (hasRoom()) return;
+  window.name = '';
+  note({ read: true });
+};
 const attended = () => {
   window.name = NAME;
   clearTimeout(alone);
@@ -193,9 +201,9 @@ channel.addEventListener('message', ({ data }) => {
   if (data.ping || data.presenter) attended();
   if (data.ping) channel.postMessage({ pong: true });
   if (data.presenter) pictured = '';
-  if (data.bye) alone = setTimeout(() => { if (!hasRoom()) window.name = ''; }, ALONE_MS);
+  if (data.bye) alone = setTimeout(retire, ALONE_MS);
 });
-alone = setTimeout(() => { if (!hasRoom()) window.name = ''; }, ALONE_MS);
+alone = setTimeout(retire, ALONE_MS);
 
 addEventListener('pagehide', () => {
   leaves = true;
@@ -209,7 +217,8 @@ addEventListener('pageshow', () => { leaves = false; });
 /** A reader's window has become the projector's. What its reader did is not for the room to see. */
 export const begin = () => {
   dispatchEvent(new Event('presenting'));
-  if (!wasProjector && document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])')) reset();
+  if ((isNew || self.get().read) && document.querySelector('.predict[data-state], [data-was-passed]:not([hidden])')) reset();
+  note({ read: false });
 };
 
 const update = () => {
