@@ -13,6 +13,9 @@
 /** @typedef {(name: string) => Promise<Glue>} Part Fetches a part of the page's code. */
 /** @typedef {{ code: string, places: string }} Run A run at a moment, and where its processes stand. */
 
+/** From how many letters on the sentence is set smaller, so that the lab stays in sight. */
+const LONG = 135;
+
 export const root = /** @type {HTMLElement} */ (document.querySelector('[data-playground]'));
 
 /** @param {string} selector Of something that the playground always has. A plate that has stopped is replaced by a copy. */
@@ -76,6 +79,8 @@ export function send(request) {
   const response = glue.playground(request);
   // Whoever has added something to the plate's rows has to add it again.
   if (plate().dataset.lab !== lab) plate().dispatchEvent(new Event('rebuilt', { bubbles: true }));
+  const sentence = find('[data-sentence]');
+  sentence.classList.toggle('is-long', (sentence.textContent ?? '').length > LONG);
   if (response.startsWith('!')) return { refusal: response.slice(1) };
   const [code, places] = response.split(' ');
   return code ? { before: { code, places } } : {};

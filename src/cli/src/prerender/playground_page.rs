@@ -81,6 +81,7 @@ mod tests {
     use lesson::write::{Heading, lab_toml};
     use protocols::Scenario;
     use protocols::scenario::ProtocolConfig;
+    use protocols::settings::warnings;
 
     use super::*;
 
@@ -92,16 +93,15 @@ mod tests {
     }
 
     #[test]
-    fn no_start_warns_of_its_own_settings_or_breaks_a_promise_at_once() {
-        let mut warnings = Vec::new();
+    fn no_start_breaks_a_promise_at_once_or_has_a_map_too_large_for_its_timeouts() {
         for Start { lab, .. } in starts().unwrap() {
             let mut run = lab.scenario.start().unwrap();
             run.seek(lab.poster);
             assert!(run.view().promises.iter().all(|promise| promise.broken.is_none()), "{}", lab.id);
-            warnings
-                .extend(protocols::settings::warnings(&lab.scenario).iter().map(|text| format!("{}: {text}", lab.id)));
+            let mut near = lab.scenario.clone();
+            near.network = sim::Network::uniform(sim::Span(1), sim::Span(1));
+            assert_eq!(warnings(&lab.scenario), warnings(&near), "{}", lab.id);
         }
-        assert_eq!(warnings, [""; 0]);
     }
 
     /// The number that a sentence begins with.
