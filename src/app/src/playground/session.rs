@@ -75,12 +75,12 @@ impl Page {
             "start" => {
                 let (start, places) = self.start(first)?;
                 let places = Places::read(&places, &start.scenario);
-                return self.open(start.scenario, start.poster, places);
+                return self.open(&start.scenario, start.poster, places);
             }
             "open" => {
                 let (scenario, at) = lesson::decode_run(first).map_err(|bad| bad.to_string())?;
                 let places = Places::read(rest, &scenario);
-                return self.open(scenario, at, places);
+                return self.open(&scenario, at, places);
             }
             _ => {}
         }
@@ -151,7 +151,7 @@ impl Page {
     }
 
     /// Puts a new lab into the plate, of a valid scenario at a moment.
-    fn open(&self, scenario: Scenario, at: Time, places: Option<Places>) -> Done {
+    fn open(&self, scenario: &Scenario, at: Time, places: Option<Places>) -> Done {
         let (start, _) = self.start(scenario.protocol.name())?;
         let old = state_of(&self.figure).filter(|old| old.lab().scenario.protocol.name() == scenario.protocol.name());
         let lab = shown::lab(&start, scenario.clone(), at);
@@ -176,7 +176,7 @@ impl Page {
         let _ = figure.set_attribute("data-lab", &code);
         let _ = figure.set_attribute("data-code", scenario.protocol.name());
         let _ = figure.set_attribute("data-telling", &lesson::encode_telling(&sketch.telling));
-        self.mount(&scenario, places)?;
+        self.mount(scenario, places)?;
         if let (Some(old), Some(state)) = (old, state_of(figure)) {
             state.choose_speed(old.slowed.get_untracked());
             if old.sheet.get_untracked() == "dials" {
@@ -223,7 +223,7 @@ impl Page {
         if let Some(places) = &places {
             places.write(&mut scenario);
         }
-        self.reopen(state, scenario, places)?;
+        self.reopen(state, &scenario, places)?;
         self.say(&match left_out {
             0 => REPLAYED.to_owned(),
             acts => [REPLAYED, " ", &capital(&counted(acts, "action")), " no longer applied."].concat(),
@@ -232,7 +232,7 @@ impl Page {
     }
 
     /// Opens a scenario at the moment of this lab, and plays on if that did.
-    fn reopen(&self, state: &LabState, scenario: Scenario, places: Option<Places>) -> Done {
+    fn reopen(&self, state: &LabState, scenario: &Scenario, places: Option<Places>) -> Done {
         let plays = state.playing.get_untracked() && state.stop.get().is_none();
         self.open(scenario, state.now(), places)?;
         if let Some(state) = state_of(&self.figure) {
@@ -295,7 +295,7 @@ impl Page {
         let is_map = after.places.as_ref().is_some_and(|places| places.gives(&scenario));
         if scenario.nodes != state.lab().scenario.nodes {
             // It was valid, and its protocol's code is at hand.
-            let _ = self.reopen(state, scenario, None);
+            let _ = self.reopen(state, &scenario, None);
         } else if is_map && scenario.network.quality.latency != before.scenario.network.quality.latency {
             // The map's delays would hide the dial's.
             places::level(&mut scenario);
