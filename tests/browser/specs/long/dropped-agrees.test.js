@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
@@ -21,6 +21,8 @@ test('the page says what `cutset check` says of every history in the tests', { t
   t.after(() => rmSync(folder, { recursive: true }));
   const tests = ['test', '--quiet', '--locked', '--package', 'cutset', '--bin', 'cutset', 'check::'];
   execFileSync(process.env.CARGO ?? 'cargo', tests, { cwd: fromRoot(''), env: { ...process.env, CUTSET_CORPUS: folder } });
+  // The page cuts long names short, and a file is known here by its name.
+  for (const name of readdirSync(folder)) renameSync(join(folder, name), join(folder, name.replace(/^(.{60}).*(-\d+)$/, '$1$2')));
   const [site, browser] = await Promise.all([serve(), launch()]);
   t.after(async () => { await browser.close(); await site.close(); });
   const { page, record } = await playground(browser, site, { reducedMotion: 'reduce' });
