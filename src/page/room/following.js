@@ -37,7 +37,9 @@ export const following = stopped => {
   for (const name of ['wheel', 'touchmove', 'keydown']) addEventListener(name, () => { touched = true; }, { passive: true });
   addEventListener('resize', rest);
   addEventListener('scroll', () => {
-    const away = Math.abs(anchor.getBoundingClientRect().top - top) > NUDGE;
+    // All of a lab belongs to the room's place, though a phone may not show it at once.
+    const { top: now, height } = anchor.getBoundingClientRect();
+    const away = now - top > NUDGE || top - now > NUDGE + (anchor.matches('.plate') ? height / 2 : 0);
     if (away && (touched || Date.now() - moved > SETTLES_MS)) stop();
   }, { passive: true });
   // A finger that only scrolls over a lab sends no click.

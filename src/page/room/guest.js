@@ -2,11 +2,11 @@
 // A reader's page while a room is open: one line under the bar says where the room is, and whether this page goes along.
 import { following } from './following.js';
 import { button, make, one, put, ring, styled } from './marks.js';
-import { attendAll, tell } from './passed.js';
+import { attendAll, offered, tell } from './passed.js';
 import { question } from './question.js';
 import { receive, restore } from './runs.js';
 import { keep, leave, seat } from './seat.js';
-import { kept, token } from './state.js';
+import { kept, page, token } from './state.js';
 import { watch } from './wire.js';
 
 /** @typedef {import('./state.js').Room} Room */
@@ -23,11 +23,19 @@ let closedAt = 0;
 let left;
 /** Whether a reader who does not follow has asked for the question. */
 let peeks = false;
+let hasSeenOffer = false;
 /** The run that a follower was last taken to, and where the room was then. */
 const detour = kept('sessionStorage', 'detour', { sent: 0, from: '' });
 
 const [mark, says] = [make('span'), make('p', { role: 'status' })];
 const answer = button('Answer', () => { peeks = true; draw(); }, 'is-main');
+// On a phone the challenge's text is a screen away from its lab.
+const share = button('Share your run', () => {
+  offered()?.scrollIntoView({ block: 'center', behavior: 'instant' });
+  offered()?.focus();
+  hasSeenOffer = true;
+  draw();
+}, 'is-main');
 const act = button('', () => {
   if (standing === 'closed') return show(false);
   if (follower.is()) return follower.stop();
@@ -35,7 +43,7 @@ const act = button('', () => {
   wake();
   draw();
 });
-const line = make('div', { class: 'room-line', role: 'group', 'aria-label': 'The room' }, mark, says, answer, act);
+const line = make('div', { class: 'room-line', role: 'group', 'aria-label': 'The room' }, mark, says, answer, share, act);
 const follower = following(() => { wake(); draw(); });
 const asked = question(() => draw(), () => { peeks = false; follower.stop(); draw(); });
 
@@ -53,6 +61,7 @@ const words = () => {
   if (standing === 'closed') return [bold('The room has closed.'), ' What you did is still here.'];
   if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
   if (room?.ask && !follower.is() && !peeks) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
+  if (room?.run && !follower.is() && room.run.page !== page) return [bold('The presenter has sent a run.'), ' Follow to see it.'];
   const place = room?.place;
   const where = place && [place.number || place.title, place.number !== '' && make('span', { class: 'room-more' }, `, ${place.title}`)];
   if (follower.is()) return [bold('Following the room'), ...where ? [' at ', ...where] : ['. It hasn’t started yet.']];
@@ -78,6 +87,7 @@ const draw = () => {
   put(says, ...words());
   answer.hidden = !open?.ask || follower.is() || peeks;
   answer.textContent = open?.said ? 'See them' : asked.answered() ? 'Change answer' : 'Answer';
+  share.hidden = !open || Boolean(open.ask) || hasSeenOffer || !offered();
   act.textContent = standing === 'closed' ? 'Hide' : follower.is() ? 'Stop following' : 'Follow';
   act.classList.toggle('is-quiet', standing === 'closed' || follower.is());
   asked.show(open, standing === 'quiet', follower.is() || peeks);
@@ -97,7 +107,7 @@ const wake = watch({
     [room, standing, left] = [now, 'open', undefined];
     show(true);
     tell(now.room);
-    if (first) { attendAll(); restore(); }
+    if (first) { attendAll(draw); restore(); }
     draw();
   },
   lost(why) {

@@ -3,7 +3,7 @@
 import { lead } from './lead.js';
 import { all, one } from './marks.js';
 
-/** @typedef {{ lesson: string, from: number, without: string[], pause: number }} Slot A lesson of a track, its minute, and the break after it. */
+/** @typedef {{ lesson: string, from: number, minutes: number, without: string[], pause: number }} Slot A lesson of a track, its minute, and the break after it. */
 
 export const talks = all('.talk');
 /** @param {HTMLElement | undefined} talk */

@@ -23,7 +23,7 @@ const invitation = () => {
       found
         ? make('ol', {},
           make('li', {}, ...wifi ? ['Join the Wi-Fi ', make('b', {}, wifi)] : ['Join this room’s Wi-Fi'],
-            ...password ? [', password ', make('b', {}, password)] : [], '. Mobile data won’t work.'),
+            ' (mobile data won’t work)', ...password ? [make('br'), 'Password: ', make('code', {}, password)] : []),
           make('li', {}, 'Scan the code, or open ', address),
           make('li', {}, 'Press ', make('b', {}, 'Follow'), '.'))
         : make('p', {}, 'Nobody else can reach this server yet. Start it with ', make('code', {}, 'cutset serve --bind 0.0.0.0'), ', on the room’s network.'),

@@ -13,7 +13,14 @@ const draws = [];
 /** The room that is open. */
 let room = '';
 
-const show = () => draws.forEach(draw => draw());
+let changed = () => {};
+const show = () => {
+  for (const draw of draws) draw();
+  changed();
+};
+
+/** Where a run that has passed, and that the room has none of yet, can be shared. */
+export const offered = () => all('.room-passed:not([hidden]):not(.is-shared) form:not([hidden]) button')[0];
 
 /** Tells a room of every challenge that this seat has passed, on whatever page. @param {string} open Empty if it has closed. */
 export const tell = open => {
@@ -34,6 +41,17 @@ const attend = section => {
   /** The last pass on this page. @type {Pass | undefined} */
   let last;
   let passed = false;
+  /** Whether the lab holds a run that came by a link, and so may be anybody's. */
+  const isLinked = () => location.hash.includes(`lab=${plate.id}&run=`);
+  let borrowed = isLinked();
+  plate.addEventListener('landed', () => { borrowed ||= isLinked(); });
+  for (const place of [plate, section]) {
+    place.addEventListener('click', ({ target }) => {
+      if (!(target instanceof Element) || !target.closest('[data-do="reset"]')) return;
+      borrowed = false;
+      show();
+    });
+  }
 
   /** @param {Pass} pass */
   const record = pass => {
@@ -55,7 +73,12 @@ const attend = section => {
 
   draws.push(() => {
     const pass = seat().passed[id];
-    box.hidden = !pass || !room;
+    const isOthers = passed && borrowed && !pass;
+    box.hidden = !(pass || isOthers) || !room;
+    box.classList.toggle('is-shared', Boolean(pass?.run));
+    offer.hidden = !last?.run || last.run === pass?.run;
+    back.hidden = !pass?.run;
+    if (isOthers) put(says, 'This run came by a link, so the room doesn’t count it. Start again to try it yourself.');
     if (!pass) return;
     const fate = posts.get(id)?.fate();
     const faults = pass.faults > 0 ? `, with ${counted(pass.faults, 'fault', 'faults')}` : '';
@@ -63,8 +86,6 @@ const attend = section => {
       : fate !== 'in' ? 'Telling the room…'
         : pass.run ? 'The presenter has your run, and may show it on the projector.'
           : `The room counts your pass${faults}, without your name.`);
-    offer.hidden = !last?.run || last.run === pass.run;
-    back.hidden = !pass.run;
   });
 
   const look = async () => {
@@ -72,6 +93,7 @@ const attend = section => {
     const was = passed;
     passed = Boolean(mark);
     if (!mark || was || !room || plate.hasAttribute('data-presenters')) return;
+    if (borrowed) return show();
     const faults = Number(mark.getAttribute('data-passed'));
     last = { faults, run: plate.dataset.lab && await runOf(plate) };
     const before = seat().passed[id];
@@ -81,5 +103,8 @@ const attend = section => {
   look();
 };
 
-/** Watches this page's challenges. */
-export const attendAll = () => all('[data-challenge]').forEach(attend);
+/** Watches this page's challenges. @param {() => void} told Called when what is offered may have changed. */
+export const attendAll = told => {
+  changed = told;
+  all('[data-challenge]').forEach(attend);
+};

@@ -20,7 +20,7 @@ export const drawPeople = () => {
   const { standing, view, desk, ways } = lead;
   const here = view?.here ?? [0, 0, 0];
   const [follow, own, quiet] = here;
-  part('people').hidden = standing === 'none';
+  part('people').hidden = standing === 'none' || standing === 'refused';
   part('no-room').hidden = standing !== 'none' || Boolean(lead.key);
   for (const element of all('.desk [data-in-room]')) element.hidden = !hasRoom();
   part('desk="open"').hidden = standing !== 'closed';
@@ -46,4 +46,9 @@ export const drawPeople = () => {
   part('remote').hidden = !rows;
   put(part('remote-code'), rows && part('remote').hasAttribute('open') && qr(rows, 'This window’s address and the room’s key, as a QR code'));
 };
-part('remote').addEventListener('toggle', drawPeople);
+for (const details of all('.desk details')) {
+  details.addEventListener('toggle', () => {
+    drawPeople();
+    if (details.hasAttribute('open')) details.scrollIntoView({ block: 'nearest' });
+  });
+}

@@ -3,7 +3,7 @@
 import { drawBoards } from './boards.js';
 import { CLEAR, asLeader, channel, close, cue, decide, findWays, hasRoom, hasScreen, lead, onChange, open, report } from './lead.js';
 import { all, one, put } from './marks.js';
-import { beyond, isSkipped, placeOf, slotOf, slots, stepAt, talkOf, talks } from './notes.js';
+import { beyond, isSkipped, minutesOf, placeOf, slotOf, slots, stepAt, talkOf, talks } from './notes.js';
 import { drawPeople } from './people.js';
 import { drawPolls } from './polls.js';
 import { base } from './state.js';
@@ -39,6 +39,7 @@ const drawNotes = () => {
     other.classList.toggle('is-skipped', isSkipped(other));
     other.classList.toggle('is-asking', all('[data-ask]', other).some(poll => poll.dataset.ask === lead.desk.ask?.id));
   }
+  for (const other of talks) put(one('h2 small', other), slotOf(other) ? `${slotOf(other)?.minutes} min on this track` : `${minutesOf(other)} min`);
   const later = ahead();
   const next = later[0] && talkOf(later[0]);
   const pause = slotOf(talk)?.pause;
@@ -64,6 +65,9 @@ const drawScreen = () => {
   part('thumbnail').hidden = !there || !lab || Boolean(covered) || !part('thumbnail').firstChild;
   part('desk="window"').hidden = isRemote || there;
   part('desk="send"').hidden = !hasRoom() || !there || Boolean(covered);
+  part('drive').hidden = !there || Boolean(covered);
+  part('desk="play"').toggleAttribute('disabled', !lab);
+  put(part('desk="play"'), lab?.plays ? 'Pause' : 'Play');
   part('desk="reset"').hidden = part('desk="projector"').hidden = !there;
   part('desk="projector"').setAttribute('aria-pressed', String(Boolean(large)));
   put(part('desk="close"'), doubted === 'close' ? 'Yes, close it for everyone' : 'Close the room');
@@ -132,6 +136,9 @@ const acts = {
   on: () => move(1),
   all: () => turnTo(undefined),
   window: () => project(step ? addressOf(step) : base.href),
+  play: () => cue({ act: 'play' }),
+  up: () => cue({ act: 'scroll', by: -1 }),
+  down: () => cue({ act: 'scroll', by: 1 }),
   projector: () => cue({ act: 'projector', on: !lead.screen.large }),
   reset() {
     say('Resetting…');

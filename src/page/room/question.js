@@ -81,6 +81,8 @@ export const question = (changed, dismissed) => {
       body.replaceChildren(...said
         ? [make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said, yours)]
         : [choices(ask, 0), ...pair ? [choices(ask, 1)] : []]);
+      if (said) body.before(status); else body.after(status);
+      status.classList.toggle('is-said', Boolean(said));
       drawn = state;
       if (had) title.focus();
     }

@@ -69,16 +69,19 @@ const look = async () => {
     aside.remove();
     draw();
   }
+  // Nor beside a lab whose details are unfolded.
+  if (aside?.parentElement?.hasAttribute('data-closer')) aside.remove();
   wasFilled = Boolean(filling());
   const plate = inSight();
   const code = plate?.matches('[data-complete]') ? await runOf(plate) : '';
   if (leaves || resets || window.name !== NAME) return;
   const { id, did } = self.get();
   const ms = Math.floor(Number(plate?.querySelector('[data-clock]')?.getAttribute('data-us')) / 1_000);
+  const plays = Boolean(plate?.querySelector('.is-play.is-on'));
   const now = {
     id, did, lesson, section: section(), large: root.classList.contains('is-projector'),
     place: lesson || page === 'playground/' ? placeOf(section()) : undefined,
-    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms } : undefined,
+    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays } : undefined,
   };
   if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
   told = JSON.stringify(now);
@@ -156,6 +159,11 @@ const visit = id => {
 const carryOut = async order => {
   if (order.act === 'projector') return enlarge(order.on);
   if (order.act === 'reset') return reset();
+  if (order.act === 'play') return all('[data-do="play"]', inSight() ?? make('div'))[0]?.click();
+  if (order.act === 'scroll') {
+    // The first press only leads back to the text.
+    return filling() ? unfill() : scrollBy({ top: order.by * innerHeight * 0.6, behavior: 'instant' });
+  }
   if (order.act === 'reveal') return reveal(order.question);
   if (order.act === 'show') {
     const plate = plateOf(order.plate);

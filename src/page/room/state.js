@@ -31,7 +31,8 @@
  */
 
 /**
- * @typedef {{ act: 'open', address: string } | { act: 'reset' } | { act: 'projector', on: boolean }
+ * @typedef {{ act: 'open', address: string } | { act: 'reset' } | { act: 'play' } | { act: 'scroll', by: number }
+ *   | { act: 'projector', on: boolean }
  *   | { act: 'reveal', page: string, question: string }
  *   | { act: 'show', page: string, plate: string, code: string, by: string, says: string }} Order
  */
@@ -60,7 +61,7 @@
  * @property {string} [lesson]
  * @property {string} [section]
  * @property {Place} [place]
- * @property {{ plate: string, name: string, code: string, ms: number }} [lab]
+ * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean }} [lab]
  * @property {boolean} [large] Whether it is in projector mode.
  * @property {number} [did] The last cue that it has carried out to the end.
  */

@@ -22,18 +22,21 @@ export const zero = () => set(0);
 /** Says that a step begins on time. @param {HTMLElement} step */
 export const align = step => set(planOf(step).from * 60_000);
 
+/** Minutes and seconds, after the hours if there are any. @param {number} seconds */
+const clock = seconds => new Date(seconds * 1_000).toISOString().slice(11, 19).replace(/^(00:)?0?/, '');
+
 /** @param {HTMLElement | undefined} step */
 export const tick = step => {
   const seconds = Math.floor(elapsed() / 1_000);
   const minutes = Math.floor(seconds / 60);
-  const two = (/** @type {number} */ part) => String(part % 60).padStart(2, '0');
   const talk = step && talkOf(step);
-  const says = { clock: `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${two(minutes)}`}:${two(seconds)}`, plan: '', pace: '' };
+  const says = { clock: clock(seconds), plan: '', pace: '' };
   if (step && talk) {
     const { from, to } = planOf(step);
     const isOff = slots().length > 0 && !slotOf(talk);
     says.plan = isOff ? 'This lesson is not on your track.'
-      : slotOf(talk) ? `This section is planned from ${Math.floor(from / 60)}:${two(from)} to ${Math.floor(to / 60)}:${two(to)}.`
+      : isSkipped(step) ? 'Your track skips this section.'
+      : slotOf(talk) ? `This section is planned from ${clock(from * 60)} to ${clock(to * 60)}.`
         : `${to} of ${minutesOf(talk)} min planned by the end of this section`;
     if (seconds > 0 && !isOff) says.pace = minutes > to ? `${minutes - to} min behind` : minutes < from ? `${from - minutes} min ahead` : 'On time';
   }

@@ -24,6 +24,8 @@ const LEFT_OUT: [&str; 9] =
     [WORKER, OFF, "robots.txt", "sitemap.xml", "social", "plate.png", "hosting/", "embed/", "embed-"];
 /// What is only ever asked of the server itself.
 const ROOM: &str = "room";
+/// What reads a dropped scenario. It would be a fifth of all that is kept, and few readers have one.
+const SCENARIO_READER: &str = "/scenario_reader";
 
 /// What the worker is told.
 #[derive(Debug, Default, Serialize)]
@@ -99,7 +101,8 @@ fn address(path: &Path) -> Option<String> {
     let address = parts.join("/");
     let packed = [".br", ".gz"].iter().any(|ending| address.ends_with(ending));
     let hidden = parts.iter().any(|part| part.starts_with('.'));
-    if packed || hidden || address == ROOM || LEFT_OUT.iter().any(|start| address.starts_with(start)) {
+    let fetched_only = address == ROOM || address.contains(SCENARIO_READER);
+    if packed || hidden || fetched_only || LEFT_OUT.iter().any(|start| address.starts_with(start)) {
         return None;
     }
     Some(match address.strip_suffix("index.html") {

@@ -88,7 +88,7 @@ describe('presenting', () => {
     await until('the lessons of the track alone', () => page.locator('.talk:visible').count(), (shown) => shown === 3);
     await page.evaluate(() => { location.hash = 'the-computer-you-didnt-know-existed'; });
     const says = (part, words) => until(part, () => page.locator(`.desk [data-${part}]`).innerText(), (seen) => seen.includes(words));
-    await says('plan', `planned from ${times[1]} to `);
+    await says('plan', `planned from ${Number(times[1].slice(2))}:00 to `);
     await page.getByRole('button', { name: 'Start timer' }).click();
     await context.clock.fastForward('05:00');
     await says('pace', '10 min ahead');
@@ -106,7 +106,7 @@ describe('presenting', () => {
       assert.equal(await page.locator('.is-skipped[aria-current]').count(), 0);
     }
     assert.ok(isBeforeBreak);
-    await says('plan', `planned from ${times[4]} to `);
+    await says('plan', `planned from ${times[4].replace(/^0:/, '')}:00 to `);
     assert.deepEqual(record.errors, []);
     await context.close();
   });

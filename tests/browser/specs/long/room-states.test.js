@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { findings } from '../../lib/axe.js';
 import { launch, narrow, phone, until, wide } from '../../lib/browser.js';
 import { mount } from '../../lib/plate.js';
-import { button, counted, join, line, present, project, says, serveRoom, showsMoment } from '../../lib/room.js';
+import { button, counted, join, line, momentOf, present, project, says, serveRoom, showsMoment } from '../../lib/room.js';
 import { pages } from '../../lib/site.js';
 
 /** Reaches a control by Tab alone, and presses it. */
@@ -57,6 +57,7 @@ describe('the states of a room', () => {
       const laptop = await present(browser, server, { colorScheme: options.colorScheme });
       const projector = await project(laptop);
       const isLegible = async (state, part) => {
+        assert.ok(await projector.locator(`${part} p`).last().isVisible(), state);
         const { px, fits } = await legibility(projector.locator(part));
         assert.ok(px >= 20 && fits, `${state}: ${px} px, ${fits ? 'all' : 'not all'} on the screen`);
       };
@@ -71,7 +72,7 @@ describe('the states of a room', () => {
       await desk.getByLabel('Wi-Fi name').fill('<b>Hall</b>');
       await press(button(desk, 'Show the address'));
       await says(projector.locator('.room-invite'), '1 is here');
-      if (await desk.locator('[data-remote]').isVisible()) await says(projector.locator('.room-invite'), 'Join the Wi-Fi <b>Hall</b>.');
+      if (await desk.locator('[data-remote]').isVisible()) await says(projector.locator('.room-invite'), 'Join the Wi-Fi <b>Hall</b> ');
       await isLegible('the address', '.room-wall');
       await isSound('the address', projector, desk, page);
 
@@ -79,6 +80,15 @@ describe('the states of a room', () => {
       await press(button(desk, 'Next section'));
       await says(line(page), 'Following the room at 16.1');
       await projector.locator('.room-wall').waitFor({ state: 'hidden' });
+
+      // The remote drives the projector's lab, and the question stands over that.
+      await press(desk.getByRole('link', { name: /^Show at 2250 ms/ }));
+      await projector.locator('#two-leaders.is-filling').waitFor();
+      await says(desk.locator('[data-shows]'), 'at 2250 ms');
+      await press(button(desk, 'Play'));
+      await until('the lab to play', () => momentOf(projector, 'two-leaders'), (ms) => ms > 2250);
+      await press(button(desk, 'Pause'));
+      await button(desk, 'Play').waitFor();
 
       const poll = desk.locator('[data-ask="electing-a-leader/who-leads"]');
       await press(button(poll, 'Ask everyone'));
@@ -122,6 +132,7 @@ describe('the states of a room', () => {
       await says(board, '1 of 1 have passed');
       await counted(board, [1, 0]);
       assert.equal(await board.locator('.votes button').count(), 0, 'the run stays with its author');
+      await press(button(page, 'Share your run'));
       await page.getByLabel('Your name, if you like').fill('<i>Ada');
       await press(button(page, 'Let the room see it'));
       await press(button(board, '<i>Ada, 1 fault'));
@@ -132,6 +143,17 @@ describe('the states of a room', () => {
       await says(projector.locator('.room-said'), '<i>Ada’s run, with 1 fault');
       await says(projector.locator('.is-filling .trial'), 'Challenge passed');
       await isSound('a run from the room', projector);
+      await projector.locator('.is-filling').getByRole('button', { name: 'Controls' }).click();
+      await projector.locator('.is-filling .to-closer').click();
+      await projector.locator('.room-said').waitFor({ state: 'detached' });
+
+      // Opening somebody's solution is no pass.
+      const link = await (await plate.open('share')).locator('.share-url').evaluate((field) => new URL(field.value).hash);
+      await plate.shut();
+      const other = await join(browser, server, `${pages.lesson}${link}`);
+      await says(other.page.locator('.room-passed'), 'This run came by a link, so the room doesn’t count it.');
+      await says(board, '1 of 2 have passed');
+      await other.context.close();
       await press(button(page, 'Take it back'));
       await until('the run to be gone', () => board.locator('.votes button').count(), (count) => count === 0);
 

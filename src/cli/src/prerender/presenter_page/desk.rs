@@ -12,6 +12,7 @@ use crate::prerender::workshops_page;
 pub(super) fn render(context: &Context) -> Markup {
     html! {
         section.desk.needs-script aria-label="Time and tools" {
+            p.desk-alarm role="alert" data-trouble {}
             (time(context))
             div.desk-next hidden data-next {
                 p { "Next section: " b data-next-section {} }
@@ -76,6 +77,7 @@ fn projector() -> Markup {
             p data-shows {}
             div.desk-thumbnail hidden aria-hidden="true" data-thumbnail {}
             div.desk-do {
+                div.group hidden data-drive { (button("play", "Play")) (button("up", "Scroll up")) (button("down", "Scroll down")) }
                 (at_times("window", "Open the projector’s window"))
                 (at_times("send", "Send this run to everyone"))
                 (at_times("projector", "For a projector"))
@@ -96,7 +98,6 @@ fn room(context: &Context) -> Markup {
             @if context.course.workshops.is_some() { a href=(context.links.to(workshops_page::PATH)) { "For workshops" } }
         }
         div.desk-people hidden data-people {
-            p.desk-alarm role="alert" data-trouble {}
             (at_times("open", "Open the room"))
             div hidden data-in-room {
                 p { b data-here {} span data-who {} }
