@@ -21,14 +21,14 @@ let standing = 'open';
 let closedAt = 0;
 /** What this seat was when its room closed. @type {import('./seat.js').Seat | undefined} */
 let left;
-/** Whether a reader who does not follow has asked for the question. */
-let peeks = false;
+/** The question that a reader who does not follow has opened. It stays open through a restart of the server. */
+let opened = '';
 let hasSeenOffer = false;
 /** The run that a follower was last taken to, and where the room was then. */
 const detour = kept('sessionStorage', 'detour', { sent: 0, from: '' });
 
 const [mark, says] = [make('span'), make('p', { role: 'status' })];
-const answer = button('Answer', () => { peeks = true; draw(); }, 'is-main');
+const answer = button('Answer', () => { opened = room?.ask?.id ?? ''; draw(); }, 'is-main');
 // On a phone the challenge's text is a screen away from its lab.
 const share = button('Share your run', () => {
   offered()?.scrollIntoView({ block: 'center', behavior: 'instant' });
@@ -45,7 +45,9 @@ const act = button('', () => {
 });
 const line = make('div', { class: 'room-line', role: 'group', 'aria-label': 'The room' }, mark, says, answer, share, act);
 const follower = following(() => { wake(); draw(); });
-const asked = question(() => draw(), () => { peeks = false; follower.stop(); draw(); });
+const asked = question(() => draw(), () => { opened = ''; follower.stop(); draw(); });
+
+const peeks = () => opened === room?.ask?.id;
 
 /** @param {boolean} shown */
 const show = shown => {
@@ -60,7 +62,7 @@ const words = () => {
   const bold = (/** @type {string} */ text) => make('b', {}, text);
   if (standing === 'closed') return [bold('The room has closed.'), ' What you did is still here.'];
   if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
-  if (room?.ask && !follower.is() && !peeks) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
+  if (room?.ask && !follower.is() && !peeks()) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
   if (room?.run && !follower.is() && room.run.page !== page) return [bold('The presenter has sent a run.'), ' Follow to see it.'];
   const place = room?.place;
   const where = place && [place.number || place.title, place.number !== '' && make('span', { class: 'room-more' }, `, ${place.title}`)];
@@ -82,15 +84,14 @@ const go = ({ place, run, ask, said }) => {
 
 const draw = () => {
   const open = standing !== 'closed' ? room : undefined;
-  if (!open?.ask) peeks = false;
   put(mark, ring(standing !== 'open' ? 'quiet' : follower.is() ? 'follows' : 'own'));
   put(says, ...words());
-  answer.hidden = !open?.ask || follower.is() || peeks;
+  answer.hidden = !open?.ask || follower.is() || peeks();
   answer.textContent = open?.said ? 'See them' : asked.answered() ? 'Change answer' : 'Answer';
   share.hidden = !open || Boolean(open.ask) || hasSeenOffer || !offered();
   act.textContent = standing === 'closed' ? 'Hide' : follower.is() ? 'Stop following' : 'Follow';
   act.classList.toggle('is-quiet', standing === 'closed' || follower.is());
-  asked.show(open, standing === 'quiet', follower.is() || peeks);
+  asked.show(open, standing === 'quiet', follower.is() || peeks());
   if (open?.run) receive(open.run, follower.is());
   if (open) go(open);
 };
