@@ -56,7 +56,10 @@ for (const [name, serve] of Object.entries(hosts)) {
         if (seen.has(address)) continue;
         seen.add(address);
         if (page.url() !== address) await page.goto(address);
-        labs += (await mountAll(page)).length;
+        const mounted = await mountAll(page);
+        labs += mounted.length;
+        // A page asks for its icon and for a room once it has loaded. Leaving it at once would cut those requests off.
+        if (mounted.length === 0) await page.waitForLoadState('networkidle');
         const links = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.href.split('#')[0]));
         due.push(...links.filter((link) => link.startsWith(host.address) && link.endsWith('/')));
       }
