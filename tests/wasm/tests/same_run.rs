@@ -9,8 +9,9 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use wasm_tests::golden::Line;
 use wasm_tests::{hash, started};
 
+// In a worker: Chromium's driver gives up on a page that does not answer for half a minute.
 #[cfg(target_arch = "wasm32")]
-wasm_bindgen_test_configure!(run_in_browser);
+wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 const GOLDEN: &str = include_str!("../golden.txt");
 
