@@ -76,7 +76,7 @@ describe('the worksheet', () => {
 
   test('without its script shows every decision with the answers that lead to it, and no button', async () => {
     const { page, context } = await visit(browser, 'about:blank');
-    await page.route('**/worksheet-*.js', (route) => route.abort('blockedbyclient'));
+    await page.route('**/worksheet.js', (route) => route.abort('blockedbyclient'));
     await page.goto(site.at(lesson));
     assert.equal(await page.locator('.worksheet button:visible').count(), 0);
     assert.match(await page.locator('.decision', { hasText: small[0] }).innerText(), /^Otherwise, if 2 is a, and 3 is a or b:/);

@@ -25,12 +25,7 @@ impl Bundle {
         for &(name, layer) in self.styles {
             all.push((name, styles::layer(style, name, layer)?));
         }
-        let folder = format!("{}-{}", self.stem, files::digest(format!("{all:?}").as_bytes()));
-        remove_others(self.stem, &folder, out)?;
-        for (name, content) in all {
-            files::write(&out.join(&folder).join(name), content.as_bytes())?;
-        }
-        Ok(folder)
+        write_folder(self.stem, &all, out)
     }
 
     /// The address of one of its files, as a page writes it.
@@ -48,10 +43,17 @@ pub(super) fn folders(stem: &str, out: &Path) -> Result<Vec<String>, Problem> {
     Ok(names.filter(|name| name.strip_prefix(&format!("{stem}-")).is_some_and(is_digest)).collect())
 }
 
-/// Removes all of them but one.
-pub(super) fn remove_others(stem: &str, kept: &str, out: &Path) -> Result<(), Problem> {
-    let mut others = folders(stem, out)?.into_iter().filter(|name| name != kept).map(|name| out.join(name));
-    others.try_for_each(|path| fs::remove_dir_all(&path).map_err(|source| Problem::io(&path, source)))
+/// Writes files into a folder that is named after them, in the place of the stem's other folders. Returns its name.
+pub(super) fn write_folder(stem: &str, all: &[(&str, impl AsRef<[u8]>)], out: &Path) -> Result<String, Problem> {
+    let digests: Vec<_> = all.iter().map(|(name, content)| (name, files::digest(content.as_ref()))).collect();
+    let folder = format!("{stem}-{}", files::digest(format!("{digests:?}").as_bytes()));
+    for other in folders(stem, out)?.into_iter().filter(|name| *name != folder).map(|name| out.join(name)) {
+        fs::remove_dir_all(&other).map_err(|source| Problem::io(&other, source))?;
+    }
+    for (name, content) in all {
+        files::write(&out.join(&folder).join(name), content.as_ref())?;
+    }
+    Ok(folder)
 }
 
 #[cfg(test)]

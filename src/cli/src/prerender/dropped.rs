@@ -7,10 +7,10 @@ use check::history::{Level, ModelKind};
 use lesson::Board;
 use maud::{Markup, PreEscaped, html};
 
+use super::Problem;
 use super::bundle::{self, Bundle};
 use super::chrome::{Context, icon};
 use super::shell::Shell;
-use super::{Problem, files};
 
 /// Its scripts and styles, and its example.
 pub(super) const BUNDLE: Bundle = Bundle {
@@ -42,13 +42,8 @@ pub(super) fn write_reader(built: Option<&Path>, out: &Path, shell: &mut Shell) 
         return Ok(());
     };
     let read = |name| fs::read(built.join(name)).map_err(|source| Problem::io(&built.join(name), source));
-    let contents = READER_FILES.into_iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let folder = format!("{READER}-{}", files::digest(&contents.concat()));
-    bundle::remove_others(READER, &folder, out)?;
-    for (name, content) in READER_FILES.iter().zip(contents) {
-        files::write(&out.join(&folder).join(name), &content)?;
-    }
-    shell.bundles.insert(READER, folder);
+    let all = READER_FILES.into_iter().map(|name| Ok((name, read(name)?))).collect::<Result<Vec<_>, Problem>>()?;
+    shell.bundles.insert(READER, bundle::write_folder(READER, &all, out)?);
     Ok(())
 }
 
@@ -139,6 +134,7 @@ fn empty_board() -> Board {
 
 #[cfg(test)]
 mod tests {
+    use super::super::files;
     use super::*;
 
     #[test]

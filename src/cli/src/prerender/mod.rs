@@ -53,8 +53,8 @@ use shell::Shell;
 use crate::out;
 
 /// The scripts and styles that only some pages fetch.
-const BUNDLES: [bundle::Bundle; 5] =
-    [room::BUNDLE, projector::BUNDLE, playground_page::BUNDLE, dropped::BUNDLE, embed_page::BUNDLE];
+const BUNDLES: [bundle::Bundle; 6] =
+    [room::BUNDLE, projector::BUNDLE, playground_page::BUNDLE, dropped::BUNDLE, embed_page::BUNDLE, worksheet::BUNDLE];
 
 /// Write every page of the site.
 #[derive(Clone, Debug, clap::Args)]
@@ -165,7 +165,6 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     }
     dropped::write_reader(options.reader.as_deref(), &options.out, &mut shell)?;
     room::write_none(&options.out)?;
-    (shell.worksheet_js, shell.worksheet_css) = worksheet::write_own(&options.style, &options.out)?;
     shell.offline_js = offline::write_script(&options.out)?;
     sweep(&options.out, &shell)?;
     let place =
@@ -247,18 +246,9 @@ fn sweep(out: &Path, shell: &Shell) -> Result<(), Problem> {
             ("app-", ".wasm"),
             ("part-", ".wasm"),
             ("offline-", ".js"),
-            ("worksheet-", ".js"),
-            ("worksheet-", ".css"),
         ];
         let is_ours = ours.iter().any(|(start, end)| name.starts_with(start) && name.ends_with(end));
-        let own = [
-            &shell.style_css,
-            &shell.pages_css,
-            &shell.print_css,
-            &shell.offline_js,
-            &shell.worksheet_js,
-            &shell.worksheet_css,
-        ];
+        let own = [&shell.style_css, &shell.pages_css, &shell.print_css, &shell.offline_js];
         let mut used = own.into_iter().chain([&shell.app_js, &shell.app_wasm]).chain(shell.parts.values().flatten());
         if is_ours && !used.any(|used| *used == name) {
             files::remove_all(path)?;

@@ -45,10 +45,6 @@ pub(super) struct Shell {
     pub(super) pictures: BTreeMap<String, Picture>,
     /// The stylesheet of pages that are no lesson.
     pub(super) pages_css: String,
-    /// The module of pages with a worksheet.
-    pub(super) worksheet_js: String,
-    /// Their stylesheet.
-    pub(super) worksheet_css: String,
 }
 
 impl Shell {

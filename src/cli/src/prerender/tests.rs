@@ -27,8 +27,6 @@ fn shell() -> Shell {
         print_css: name("print-1.css"),
         pages_css: name("pages-1.css"),
         pictures: BTreeMap::new(),
-        worksheet_js: name("worksheet-1.js"),
-        worksheet_css: name("worksheet-1.css"),
     }
 }
 
@@ -174,8 +172,6 @@ fn built() -> tempfile::TempDir {
         &shell.search_js,
         &shell.print_css,
         &shell.pages_css,
-        &shell.worksheet_js,
-        &shell.worksheet_css,
     ] {
         files::write(&folder.path().join(name), b"x").unwrap();
     }

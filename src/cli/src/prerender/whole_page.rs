@@ -47,7 +47,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
     };
     let chapters = files::each(&course.lessons().collect::<Vec<_>>(), |lesson| chapter(context, lesson))?;
     let body = html! {
-        link rel="stylesheet" href=(context.links.to(&context.shell.worksheet_css));
+        link rel="stylesheet" href=(super::worksheet::BUNDLE.at(context, "worksheet.css"));
         a.skip href="#text" { "Skip to the text" }
         (chrome::bar(context))
         main id="text" {

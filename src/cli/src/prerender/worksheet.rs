@@ -1,28 +1,26 @@
 //! A worksheet as a form. As it stands it shows every decision with the answers that lead to it, so it works on paper;
 //! `src/page/worksheet.js` shows only those that fit, and keeps the answers in the address.
 
-use std::path::Path;
-
 use lesson::course::{Block, Page};
 use lesson::worksheet::{Decision, Question, Worksheet};
 use maud::{Markup, html};
 
+use super::bundle::Bundle;
 use super::chrome::{Context, raw};
-use super::{Problem, files, shell, styles};
 
-/// Writes the script and the stylesheet that only pages with a worksheet fetch, and returns their names.
-pub(super) fn write_own(folder: &Path, out: &Path) -> Result<(String, String), Problem> {
-    let js = shell::without_comments(include_str!("../../../page/worksheet.js"));
-    let css = styles::layer(folder, "worksheet.css", "print")?;
-    Ok((files::write_named(out, "worksheet", "js", &js)?, files::write_named(out, "worksheet", "css", &css)?))
-}
+/// Its script and its styles.
+pub(super) const BUNDLE: Bundle = Bundle {
+    stem: "worksheet",
+    scripts: &[("worksheet.js", include_str!("../../../page/worksheet.js"))],
+    styles: &[("worksheet.css", "print")],
+};
 
 /// What a page has to fetch if it has a worksheet.
 pub(super) fn needs(context: &Context, page: &Page) -> Markup {
     html! {
         @if page.body.iter().any(|block| matches!(block, Block::Worksheet(_))) {
-            link rel="stylesheet" href=(context.links.to(&context.shell.worksheet_css));
-            script type="module" src=(context.links.to(&context.shell.worksheet_js)) {}
+            link rel="stylesheet" href=(BUNDLE.at(context, "worksheet.css"));
+            script type="module" src=(BUNDLE.at(context, "worksheet.js")) {}
         }
     }
 }
