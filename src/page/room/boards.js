@@ -1,7 +1,7 @@
 // @ts-check
 // A lesson's challenges in the presenter's notes: who has passed with how few faults, and the runs that may be shown.
 import { CLEAR, asLeader, cue, hasRoom, hasScreen, lead } from './lead.js';
-import { all, button, counted, make, one, put, sum } from './marks.js';
+import { all, button, counted, drawer, make, one, put, sum } from './marks.js';
 import { talkOf } from './notes.js';
 
 /** @typedef {import('./state.js').Done} Done */
@@ -62,15 +62,12 @@ const attend = board => {
   return draw;
 };
 
-/** @type {Map<HTMLElement, () => void>} */
-const draws = new Map();
+const drawBoard = drawer(attend);
 
 /** @param {HTMLElement | undefined} talk */
 export const drawBoards = talk => {
   for (const board of all('.poll[data-done]')) {
     board.hidden = !hasRoom() || !talk?.contains(board);
-    if (board.hidden) continue;
-    if (!draws.has(board)) draws.set(board, attend(board));
-    draws.get(board)?.();
+    if (!board.hidden) drawBoard(board);
   }
 };

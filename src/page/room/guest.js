@@ -5,7 +5,7 @@ import { button, make, one, put, ring, styled } from './marks.js';
 import { attendAll, offered, tell } from './passed.js';
 import { question } from './question.js';
 import { receive, restore } from './runs.js';
-import { keep, leave, seat } from './seat.js';
+import { keep, leave, seat, seatingIn } from './seat.js';
 import { kept, page, token } from './state.js';
 import { watch } from './wire.js';
 
@@ -64,6 +64,7 @@ const words = () => {
   if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
   if (room?.ask && !follower.is() && !peeks()) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
   if (room?.run && !follower.is() && room.run.page !== page) return [bold('The presenter has sent a run.'), ' Follow to see it.'];
+  if (room?.unseated) return [bold('The room can’t count this page.'), ' Tell the presenter.'];
   const place = room?.place;
   const where = place && [place.number || place.title, place.number !== '' && make('span', { class: 'room-more' }, `, ${place.title}`)];
   if (follower.is()) return [bold('Following the room'), ...where ? [' at ', ...where] : ['. It hasn’t started yet.']];
@@ -107,7 +108,7 @@ const wake = watch({
     keep(own => { if (!seat().heard) Object.assign(own, left ?? { id: fresh }); });
     [room, standing, left] = [now, 'open', undefined];
     show(true);
-    tell(now.room);
+    tell(seatingIn(now));
     if (first) { attendAll(draw); restore(); }
     draw();
   },

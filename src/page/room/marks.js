@@ -41,6 +41,19 @@ export const put = (element, ...children) => {
   if (drawn.innerHTML !== element.innerHTML) element.replaceChildren(...drawn.childNodes);
 };
 
+/**
+ * What draws an element, which is set up when it is first drawn.
+ * @param {(element: HTMLElement) => () => void} setUp Returns what draws it from then on.
+ */
+export const drawer = setUp => {
+  /** @type {Map<HTMLElement, () => void>} */
+  const draws = new Map();
+  return (/** @type {HTMLElement} */ element) => {
+    if (!draws.has(element)) draws.set(element, setUp(element));
+    draws.get(element)?.();
+  };
+};
+
 /** Fetches a stylesheet of the room's, and waits for it. @param {string} name @returns {Promise<unknown>} */
 export const styled = name => new Promise(done => {
   const link = make('link', { rel: 'stylesheet', href: new URL(name, import.meta.url).href });

@@ -10,7 +10,7 @@ import { keep, messenger, seat } from './seat.js';
 const posts = new Map();
 /** @type {(() => void)[]} */
 const draws = [];
-/** The room that is open. */
+/** The seating in the room that is open. */
 let room = '';
 
 let changed = () => {};
@@ -22,7 +22,7 @@ const show = () => {
 /** Where a run that has passed, and that the room has none of yet, can be shared. */
 export const offered = () => all('.room-passed:not([hidden]):not(.is-shared) form:not([hidden]) button')[0];
 
-/** Tells a room of every challenge that this seat has passed, on whatever page. @param {string} open Empty if it has closed. */
+/** Tells a room of every challenge that this seat has passed, on whatever page. @param {string} open Its seating; empty if it has closed. */
 export const tell = open => {
   room = open;
   for (const [done, pass] of Object.entries(room ? seat().passed : {})) {

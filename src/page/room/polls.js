@@ -1,7 +1,7 @@
 // @ts-check
 // A lesson's questions in the presenter's notes: asking everyone, the counts, and letting the run answer.
 import { CLEAR, UNASKED, cue, decide, hasRoom, hasScreen, lead } from './lead.js';
-import { all, button, make, one, put, sum, tally, wordsOf } from './marks.js';
+import { all, button, drawer, make, one, put, sum, tally, wordsOf } from './marks.js';
 import { talkOf } from './notes.js';
 
 /** @param {HTMLElement} poll */
@@ -55,15 +55,12 @@ const attend = poll => {
   };
 };
 
-/** @type {Map<HTMLElement, () => void>} */
-const draws = new Map();
+const drawPoll = drawer(attend);
 
 /** Draws the questions of a lesson, and the one that is open. @param {HTMLElement | undefined} talk */
 export const drawPolls = talk => {
   for (const poll of all('.poll[data-ask]')) {
     poll.hidden = !hasRoom() || !(talk?.contains(poll) || poll.dataset.ask === lead.desk.ask?.id);
-    if (poll.hidden) continue;
-    if (!draws.has(poll)) draws.set(poll, attend(poll));
-    draws.get(poll)?.();
+    if (!poll.hidden) drawPoll(poll);
   }
 };

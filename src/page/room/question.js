@@ -1,7 +1,7 @@
 // @ts-check
 // The room's question on a reader's page. It stands alone, so that no lab gives it away; a tap is an answer.
 import { all, button, letter, make, outcome, put, tally, written } from './marks.js';
-import { keep, messenger, seat } from './seat.js';
+import { keep, messenger, seat, seatingIn } from './seat.js';
 
 /** @typedef {import('./state.js').Room} Room */
 /** @typedef {import('./state.js').Ask} Ask */
@@ -48,7 +48,7 @@ export const question = (changed, dismissed) => {
   };
   const send = () => {
     if (!room?.ask || room.said || !mine()) return;
-    post.tell({ ask: room.ask.id, round: room.ask.round, answers: mine() }, `${room.room}.${room.at}`);
+    post.tell({ ask: room.ask.id, round: room.ask.round, answers: mine() }, `${seatingIn(room)}.${room.at}`);
   };
   const choose = () => {
     const ask = room?.ask;

@@ -98,6 +98,7 @@ const unfill = () => {
   document.dispatchEvent(new Event('unfill'));
   dressed.then(draw);
 };
+const asideSize = new ResizeObserver(() => aside && fit(aside));
 /** Has a lab fill the screen, with something beside it. @param {HTMLElement} plate @param {HTMLElement} beside */
 const stage = (plate, beside) => {
   unfill();
@@ -106,7 +107,8 @@ const stage = (plate, beside) => {
   goTo(plate);
   aside = plate.appendChild(beside);
   plate.dispatchEvent(new Event('fill', { bubbles: true }));
-  new ResizeObserver(() => fit(beside)).observe(beside);
+  asideSize.disconnect();
+  asideSize.observe(beside);
 };
 
 /** The room's answers beside the lab, for as long as the presenter stays with them. */

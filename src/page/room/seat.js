@@ -30,6 +30,9 @@ export const keep = change => {
 
 export const leave = () => stored.set();
 
+/** Changes when the server may lack what this seat has told it: in another room, or once it has a seat. @param {import('./state.js').Room} room */
+export const seatingIn = ({ room, unseated }) => `${room}${unseated ? ' unseated' : ''}`;
+
 /**
  * Tells the room one thing, until it has arrived or something newer takes its place.
  * @param {() => void} told Called when its fate has changed.

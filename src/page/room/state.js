@@ -16,7 +16,7 @@
  * @property {Ask} [ask]
  * @property {Said} [said]
  * @property {Run} [run]
- * @property {boolean} [unseated]
+ * @property {boolean} [unseated] This page has no seat, so nothing that it says counts.
  */
 
 /**

@@ -2,6 +2,8 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { until, visit } from './browser.js';
 import { binary, dist } from './site.js';
 
@@ -26,6 +28,19 @@ export async function serveRoom() {
   };
   await server.start();
   return server;
+}
+
+/** This machine's address in its network, if it is in one. */
+export const ownAddress = Object.values(networkInterfaces()).flat().find(({ family, internal }) => family === 'IPv4' && !internal)?.address;
+
+/** A router in front of the server: whoever comes through it has one address, which the server takes for another machine's. */
+export async function behindRouter(server) {
+  const router = createServer((inner) => {
+    const outer = connect({ host: '127.0.0.1', port: new URL(server.lead).port, localAddress: ownAddress });
+    for (const [from, to] of [[inner, outer], [outer, inner]]) from.on('error', () => to.destroy()).pipe(to);
+  });
+  await once(router.listen(0, '127.0.0.1').unref(), 'listening');
+  return { at: (path) => Object.assign(new URL(server.at(path)), { port: router.address().port }).href };
 }
 
 /** A window of the presenter's, opened by the address with the key. */

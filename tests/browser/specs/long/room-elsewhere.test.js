@@ -1,11 +1,11 @@
-// A room in Firefox and WebKit, and a site on a host that has none.
+// A room in Firefox and WebKit, one behind a router, and a site on a host that has none.
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, until, visit, wide } from '../../lib/browser.js';
 import { launchFirefox } from '../../lib/firefox.js';
 import { mount } from '../../lib/plate.js';
-import { answer, button, counted, follow, line, present, project, says, serveRoom } from '../../lib/room.js';
+import { answer, behindRouter, button, counted, follow, line, ownAddress, present, project, says, serveRoom } from '../../lib/room.js';
 import { dist, pages } from '../../lib/site.js';
 import { launchWebKit, missingWebKit } from '../../lib/webkit.js';
 
@@ -26,6 +26,38 @@ describe('a room elsewhere', () => {
       await context.close();
     });
   }
+
+  test('behind one address a fifth page is told that it does not count, and what it did counts once all do', { skip: !ownAddress && 'no network' }, async (t) => {
+    const server = await serveRoom();
+    t.after(() => server.stop());
+    const router = await behindRouter(server);
+    const presenter = await present(browser, server);
+    const desk = presenter.page;
+    await project(presenter);
+    const people = [presenter];
+    t.after(() => Promise.all(people.map(({ context }) => context.close())));
+    while (people.length <= 5) people.push(await follow(browser, router, pages.lesson));
+    const { page } = people.at(-1);
+    await says(line(page), 'The room can’t count this page.');
+
+    await page.locator('#hold-two-leaders').dispatchEvent('reveal');
+    const plate = await mount(page, 'hold-two-leaders');
+    await plate.press('cut');
+    await plate.node('B').click();
+    await plate.press('cut-sides');
+    await plate.goTo(7000);
+    await says(page.locator('.room-passed'), 'The room could not take this.');
+    const poll = desk.locator('[data-ask="electing-a-leader/who-leads"]');
+    await button(poll, 'Ask everyone').click();
+    await button(page, 'Answer').click();
+    await answer(page, 'b');
+    await says(page.locator('.room-fate'), 'The room can’t count this page.');
+
+    await button(desk, 'Count them all').click();
+    await counted(poll, [0, 1, 0, 0]);
+    await says(page.locator('.room-fate'), 'Your answer is in');
+    await says(desk.locator('[data-done]:visible'), '1 of 5 have passed');
+  });
 
   for (const [name, start, skip] of [['Firefox', launchFirefox, false], ['WebKit', launchWebKit, missingWebKit]]) {
     test(`${name} follows, answers and opens a run, and then leads`, { skip }, async (t) => {
