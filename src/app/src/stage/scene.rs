@@ -387,9 +387,10 @@ pub(crate) fn part_gone(message: &MessageView, at: Time) -> f32 {
 const BELOW_ROW: f32 = 284.0;
 
 /// Few nodes: on a ring, and those that nobody draws while nothing ails them in a row above it, so that no link to them
-/// passes behind another node.
+/// passes behind another node. Under that row there is room for two; with more, all stand on the ring.
 fn few(view: &View, frame: Frame, room: Room) -> (Vec<P>, Vec<Beside>, f32) {
     let background = view.nodes.iter().filter(|node| node.background).count();
+    let background = if view.nodes.len() - background > 2 { 0 } else { background };
     let logs = view.nodes.iter().any(|node| node.keeps_log);
     let (mut at, mut beside, radius) = ring(view.nodes.len() - background, frame, logs, background == 0);
     if is_chain(view) && !frame.is_narrow() {
@@ -447,7 +448,8 @@ fn ring(count: usize, frame: Frame, logs: bool, alone: bool) -> (Vec<P>, Vec<Bes
         let angle = first + step * i as f32;
         let (sin, cos) = sin_cos(angle);
         let beside = match () {
-            () if cos > 0.85 => Beside::BelowRight,
+            // Of eight, the next one stands there.
+            () if cos > 0.85 && (count < 8 || logs) => Beside::BelowRight,
             () if cos > 0.2 => Beside::Right,
             () if sin < -0.05 => Beside::Above,
             () => Beside::Below,
@@ -988,6 +990,23 @@ mod tests {
                         let free = |part: u8| link.from.toward(link.to, f32::from(part) / 50.0).distance(*at) > room(i);
                         assert!((0..=50).all(free), "{what} stands between {:?} and {:?}", link.a, link.b);
                     }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn machines_that_are_not_in_use_push_none_of_the_others_onto_each_other() {
+        let mut view = View { nodes: vec![shop(1, 0).nodes.remove(0); FEW], ..View::default() };
+        for used in 1..=FEW {
+            view.nodes.iter_mut().enumerate().for_each(|(nth, node)| node.background = nth >= used);
+            for frame in [Frame::Wide, Frame::Narrow] {
+                let at = &Scene::of(&view, frame).at[..used];
+                for (nth, one) in at.iter().enumerate() {
+                    assert!(
+                        at[..nth].iter().all(|other| one.distance(*other) > 2.0 * RING),
+                        "{frame:?}: {used} in use"
+                    );
                 }
             }
         }

@@ -161,7 +161,7 @@ impl Place {
             Beside::Below => p(at.x - long / 2.0, at.y + 73.0),
             // Below it may be the next server.
             Beside::BelowRight if at.x + 62.0 + long < width => p(at.x + 58.0, at.y - pitch * rows as f32 / 2.0),
-            Beside::Right => p(at.x + 58.0, at.y),
+            Beside::Right => p(at.x + 58.0, at.y + 9.0),
             Beside::BelowRight => p((at.x - 10.0).min(width - long - 4.0), at.y + 79.0),
         };
         Some(Self { head, way: 1.0, rows, pitch, words: None })

@@ -11,9 +11,6 @@ let browser;
 before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
 after(async () => { await browser?.close(); await site?.close(); });
 
-/** Labs whose *Network* view has machines or their words on top of each other at any size, in the page too. */
-const CROWDED = ['your-year', 'four-machines', 'place-five', 'one-slow-machine'];
-
 for (const lesson of lessons()) {
   test(`the labs of ${lesson} can be read from the last row, at each moment that the text speaks of`, async () => {
     const { page, context, record } = await project(browser, site.at(lesson), { viewport: screens[0].viewport });
@@ -22,12 +19,7 @@ for (const lesson of lessons()) {
       const root = await fill(page, id);
       const look = async (when, { name, least }) => {
         await fitted(root);
-        let all = await root.evaluate(faults, least);
-        if (when === 'as a network' && CROWDED.includes(id)) {
-          assert.ok(all.some((fault) => fault.startsWith('collide')), `${id} is no longer crowded: take it off the list`);
-          all = all.filter((fault) => !fault.startsWith('collide'));
-        }
-        for (const fault of all) found.add(`${id} ${when}, ${name}: ${fault}`);
+        for (const fault of await root.evaluate(faults, least)) found.add(`${id} ${when}, ${name}: ${fault}`);
       };
       const lookOnAll = async (when) => {
         for (const screen of screens.toReversed()) {
@@ -41,6 +33,13 @@ for (const lesson of lessons()) {
         await look(`at ${us / 1_000} ms`, screens[0]);
       }
       await lookOnAll('at last');
+      const asked = await page.locator(`.predict[data-evidence="${id}"]`).evaluateAll((all) => all.map(({ dataset }) => Number(dataset.asks)));
+      for (const us of asked) {
+        const aside = await root.evaluateHandle((plate) => plate.appendChild(Object.assign(document.createElement('div'), { className: 'plate-aside' })));
+        if (us) await revisit(root, us);
+        await look('beside a room’s answers', screens[0]);
+        await aside.evaluate((one) => one.remove());
+      }
       if (await root.locator('[data-network]').count() > 0) {
         await root.locator('[data-network]').dispatchEvent('click');
         await lookOnAll('as a network');
