@@ -2,6 +2,7 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::code::{FLAGS, without_local_paths};
 use crate::problem::Problem;
@@ -13,9 +14,14 @@ const PROGRAMS: [&str; 2] = ["history_reader", "scenario_reader"];
 
 /// Compiles it. That is done beside the app, which leaves a processor idle, so it speaks only if it fails.
 pub(crate) fn compile(project: &Project) -> Result<(), Problem> {
-    let mut cargo = project.cargo_aside();
-    cargo.args(["build", "--locked", "--package", "dropped", "--target", tools::WASM, "--profile", PROFILE]);
-    shell::hear(cargo.env(FLAGS, without_local_paths())).map(drop)
+    shell::hear(select(project.cargo_aside().arg("build"))).map(drop)
+}
+
+/// Adds the crate to a cargo command, with its profile and flags. Other packages of that command then share its build of
+/// the protocols, which takes minutes.
+pub(crate) fn select(cargo: &mut Command) -> &mut Command {
+    cargo.args(["--locked", "--package", "dropped", "--target", tools::WASM, "--profile", PROFILE]);
+    cargo.env(FLAGS, without_local_paths())
 }
 
 /// Has wasm-bindgen make a worker's script and WASM of each program that has changed. Returns their folder.

@@ -7,7 +7,7 @@ use crate::problem::Problem;
 use crate::project::Project;
 use crate::shell::hear;
 use crate::steps::{self, Early, Step};
-use crate::{browser, package, site, tools};
+use crate::{browser, package, reader, site, tools};
 
 /// Begins the line on which a lab of `tests/hunt` gives the flags that it is hunted with.
 const HUNT_FLAGS: &str = "# hunt: ";
@@ -120,9 +120,7 @@ fn wasm(project: &Project) -> Result<String, Problem> {
     browser::ready(project)?;
     let driver = project.find("chromedriver").unwrap_or_default();
     hear(
-        project
-            .cargo()
-            .args(["test", "--locked", "--package", "wasm-tests", "--profile", "wasm-dev", "--target", tools::WASM])
+        reader::select(project.cargo().args(["test", "--package", "wasm-tests", "--test", "*"]))
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
             // In seconds. All labs of the course are run in one go, which takes longer than the usual 20.
             .env("WASM_BINDGEN_TEST_TIMEOUT", "600")
