@@ -14,8 +14,8 @@ pub(crate) enum News {
     Partly(Box<Judged>),
     /// The verdict on all levels.
     Judged(Box<Judged>),
-    /// A scenario, as the code of its run.
-    Scenario { code: String },
+    /// A scenario, as the code of its run, with its map if it was saved from the playground.
+    Scenario { code: String, places: String },
     /// What is wrong with the file, in the words of the command.
     Unreadable { problems: Vec<String> },
     /// A history that is beyond a limit of the page.

@@ -47,7 +47,7 @@ fn a_scenario_is_the_same_run_however_it_was_saved_and_whatever_its_name() {
     let fenced = ["toml", ""].map(|language| format!("```{language}\n{SCENARIO}```"));
     let texts = [SCENARIO.to_owned(), SCENARIO.replace('\n', "\r\n"), block].into_iter().chain(fenced);
     for bytes in texts.map(String::into_bytes).chain([wide]) {
-        let News::Scenario { code } = last("history.jsonl", bytes) else { panic!("it is no scenario") };
+        let News::Scenario { code, .. } = last("history.jsonl", bytes) else { panic!("it is no scenario") };
         assert_eq!(decode_run(&code), Ok((lab.scenario.clone(), lab.poster)));
     }
 }
@@ -60,6 +60,30 @@ fn what_is_wrong_with_a_scenario_is_told_with_its_line_in_the_file() {
     assert!(problem("a", SCENARIO.replace("protocol = \"quorum\"", "")).contains("`protocol` is missing"));
     assert!(problem("a.toml", "").contains("is missing"));
     assert!(problem("a", "").contains("has no event in it"));
+}
+
+#[test]
+fn a_scenario_may_leave_out_what_only_a_lesson_needs() {
+    let short = "protocol = 'raft'\nnodes = ['A', 'B', 'C']\n\n[[at]]\ntime = '1s'\ndo = { crash = 'A' }\n";
+    let run = |text: &str| match last("a", text) {
+        News::Scenario { code, .. } => decode_run(&code).unwrap().0,
+        other => panic!("{other:?}"),
+    };
+    assert_eq!((run(short).seed, run(short).until), (1, sim::Time(10_000_000)));
+    assert_eq!(run(&format!("seed = 7\n{short}")).seed, 7);
+    assert!(problem("a", short.replace("= 'A'", "= 'Z'")).starts_with("a:6: "), "lines are those of the file");
+    assert!(problem("a", short.replace("time = '1s'", "")).contains("`time` is missing"));
+    assert_eq!(run(include_str!("../../page/dropped/example.toml")).nodes.len(), 5);
+}
+
+#[test]
+fn a_saved_scenario_brings_its_map() {
+    let places = |remark: &str| match last("a", format!("{remark}\n{SCENARIO}")) {
+        News::Scenario { places, .. } => places,
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(places("# http://a/#lab=playground&run=AA&places=100_700-1100_900-500&ms=5"), "100_700-1100_900-500");
+    assert_eq!(places("# http://a/#lab=playground&run=AA&ms=5"), "");
 }
 
 #[test]

@@ -38,7 +38,8 @@ pub fn read(input: impl Read, pairs: Option<Pairs>) -> Result<Recorded, Problem>
         within: false,
         stranger: None,
     };
-    if reader.is_log()? {
+    let is_log = reader.is_log()?;
+    if is_log {
         reader.log()?;
     } else {
         reader.forms()?;
@@ -49,6 +50,7 @@ pub fn read(input: impl Read, pairs: Option<Pairs>) -> Result<Recorded, Problem>
             Some((line, names)) => format!(
                 "has no event in it: the object in line {line} has {names}, and no `process`, `type` and `f`; {EXPECTED}"
             ),
+            None if is_log => format!("has no event in it: it is not JSON, EDN or a log of Jepsen's; {EXPECTED}"),
             None => format!("has no event in it that a client caused; {EXPECTED}"),
         }));
     }

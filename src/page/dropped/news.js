@@ -17,7 +17,7 @@
 /**
  * The scripts add `failed`: the file, or the code that reads it, can't be had.
  * @typedef {{ is: 'reading', bytes: number } | { is: 'judging', size: string } | { is: 'partly' } & Judged
- *   | { is: 'judged' } & Judged | { is: 'scenario', code: string } | { is: 'unreadable', problems: string[] }
+ *   | { is: 'judged' } & Judged | { is: 'scenario', code: string, places: string } | { is: 'unreadable', problems: string[] }
  *   | { is: 'too-long', why: string } | { is: 'failed', why: string }} News
  */
 /** @typedef {{ initial: string, model: string, pairs: string }} Given */

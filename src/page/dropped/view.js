@@ -45,7 +45,7 @@ export function open(file, given = NOTHING_GIVEN) {
     if (news.is === 'scenario') {
       leave();
       playground.scrollIntoView({ block: 'nearest' });
-      document.dispatchEvent(new CustomEvent('scenario', { detail: { code: news.code, name: file.name } }));
+      document.dispatchEvent(new CustomEvent('scenario', { detail: { code: news.code, places: news.places, name: file.name } }));
     } else if (partly) {
       finish(news.is === 'judged' ? news : undefined, 'the check ran out of memory');
     } else {

@@ -1,6 +1,6 @@
 // @ts-check
 // Moving a node or a client on the map: by dragging, with Alt and the arrow keys, or with the buttons of the selected one.
-import { closest, root, say } from './lab.js';
+import { closest, plate, root, say } from './lab.js';
 import { ask } from './runs.js';
 
 const PROCESS = '[data-mounted] .stage-stack [data-process]';
@@ -67,8 +67,9 @@ root.addEventListener('touchmove', event => {
 root.addEventListener('click', event => {
   if (dragged && closest(event, '.stage-stack')) event.stopPropagation();
   dragged = false;
-  const button = closest(event, '[data-movable] [data-request]');
+  const button = closest(event, '[data-chosen] [data-request]');
   if (button) request(button.dataset.request ?? '');
+  if (button?.closest('[hidden]')) plate().focus({ preventScroll: true });
 }, { capture: true });
 
 document.addEventListener('keydown', event => {

@@ -51,16 +51,27 @@ new MutationObserver(() => {
 // There is no lesson here whose values the settings could go back to.
 const sheets = /** @type {HTMLTemplateElement | null} */ (document.querySelector('template[data-for-labs="closer"]'));
 sheets?.content.querySelector('[data-do="dials-own"]')?.replaceChildren('Reset to the first values');
+for (const keys of sheets?.content.querySelectorAll('.key-list dt') ?? []) {
+  if (keys.textContent?.replace(/\s/g, '') === 'CtrlZ') keys.nextElementSibling?.replaceChildren('undo your last change');
+}
 
 root.addEventListener('click', async event => {
   if (closest(event, '[data-undo]')) undo();
   if (closest(event, '[data-again]')) say(await start(protocols[0]) ?? 'Back at the start.');
 });
 
+// Before the lab hears it, which knows only of acts and not of edits.
+document.addEventListener('keydown', event => {
+  if (event.key !== 'z' || !(event.ctrlKey || event.metaKey) || event.altKey || root.hidden || closest(event, 'input, textarea')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  undo();
+}, { capture: true });
+
 // A scenario file was read. It may have been dropped before the lab lived.
 document.addEventListener('scenario', async event => {
-  const { code, name } = /** @type {CustomEvent<{ code: string, name: string }>} */ (event).detail;
+  const { name, ...run } = /** @type {CustomEvent<import('./lab.js').Run & { name: string }>} */ (event).detail;
   await alive;
-  const refusal = await openRun({ code, places: '' }) ?? ask('play');
+  const refusal = await openRun(run) ?? ask('play');
   say(refusal ? `${name} can’t be opened: ${refusal}.` : `Opened ${name}.`);
 });

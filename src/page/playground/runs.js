@@ -60,7 +60,7 @@ export const openRun = ({ code, places }) => withCode(protocolOf(code), () => as
 
 export async function undo() {
   const run = earlier.at(-1);
-  if (!run) return;
+  if (!run) return say('There is nothing to undo.');
   const refusal = await withCode(protocolOf(run.code), () => {
     earlier.pop();
     return send(`open ${run.code} ${run.places}`).refusal;

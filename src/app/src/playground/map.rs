@@ -243,12 +243,19 @@ pub(super) fn over(scenario: &Scenario, scene: &Scene, about: Option<ProcessId>,
                 @if from.max(to).index() >= scenario.nodes.len() {
                     path.map-guide d=(stroke(scene.along(from, to, 0.0), scene.along(from, to, 1.0))) {}
                 }
-                @let at = scene.along(from, to, 0.68);
+                @let at = spot_of_delay(scene, from, to);
                 text.map-delay x=(N(at.x)) y=(N(at.y + 4.0)) data-delay=(to.0) { (delay) }
             }
         }
     };
     drawing(scene.frame, which, &inside)
+}
+
+/// Where the delay of a link is written: towards its far end, but not on a node that the link passes behind.
+fn spot_of_delay(scene: &Scene, from: ProcessId, to: ProcessId) -> P {
+    let spots = [0.68, 0.85, 0.5, 0.3].map(|part| scene.along(from, to, part));
+    let is_free = |spot: &P| scene.at[..scene.beside.len()].iter().all(|node| node.distance(*spot) > scene.ground());
+    spots.into_iter().find(is_free).unwrap_or(spots[0])
 }
 
 /// A drawing that lies exactly over the stage.

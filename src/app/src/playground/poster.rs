@@ -148,6 +148,7 @@ fn note() -> Markup {
                         button.btn.is-icon.{ "is-" (way) } type="button" data-request={ "nudge " (steps) } aria-label={ "Move " (way) } title={ "Move " (way) " (Alt and an arrow key)" } { (mark("right")) }
                     }
                 }
+                button.btn.is-quiet.is-icon type="button" data-request="select" aria-label="Done" title="Done" { (mark("ok")) }
             }
         }
     }

@@ -106,7 +106,7 @@ impl Page {
                 settings::set(&mut scenario, first, rest).map_err(|refusal| refusal.0)?;
                 self.replay(&state, &scenario)?;
             }
-            "select" => state.pick(Picked::Process(process()?)),
+            "select" => state.pick(process().map_or(Picked::Nothing, Picked::Process)),
             "hold" => {
                 let id = process()?;
                 let mut map = map_for(&state, &scenario, id)?;

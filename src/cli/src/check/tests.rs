@@ -140,6 +140,7 @@ fn what_is_no_history_at_all_is_told_with_what_to_do() {
         ("", "has no event in it"),
         ("\n \r\n", "has no event in it"),
         ("process,type,f\n", "expected something like {\"process\": 0"),
+        ("protocol: raft\n", "it is not JSON, EDN or a log"),
         (over_lines.as_str(), "line 1: the list that begins here is never closed"),
         (&event[..20], "line 1: what begins here is cut off"),
         (r#"{"ClientId": 0, "Input": 1, "Call": 5, "Return": 9}"#, "the object in line 1 has `ClientId`, `Input`"),

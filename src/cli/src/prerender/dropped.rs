@@ -12,7 +12,7 @@ use super::bundle::{self, Bundle};
 use super::chrome::{Context, icon};
 use super::shell::Shell;
 
-/// Its scripts and styles, and its example.
+/// Its scripts and styles, and its examples.
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "dropped",
     scripts: &[
@@ -25,6 +25,7 @@ pub(super) const BUNDLE: Bundle = Bundle {
         ("layout.js", include_str!("../../../page/dropped/layout.js")),
         ("elements.js", include_str!("../../../page/dropped/elements.js")),
         ("example.jsonl", include_str!("../../../page/dropped/example.jsonl")),
+        ("example.toml", include_str!("../../../page/dropped/example.toml")),
     ],
     styles: &[("dropped.css", "lab")],
 };
@@ -56,7 +57,8 @@ pub(super) fn render(context: &Context) -> Markup {
         div.dropped.needs-script data-dropped data-reader=[reader] {
             p.drops data-offer {
                 "Drop a scenario here to run it, or a client history to check it. No file at hand? "
-                button.drops-example type="button" data-example { "Try an example history" } ". Nothing leaves this page."
+                button.drops-example type="button" data-example { "Try an example history" } ", or download "
+                (example(context, "example.toml", "a scenario to edit")) ". Nothing leaves this page."
             }
             input type="file" hidden;
             p.drops-veil hidden data-veil { span { "Drop the file to open it" small { "Nothing leaves this page." } } }
@@ -110,11 +112,17 @@ fn view(context: &Context) -> Markup {
                 }
             }
             p.drops {
-                "Checked in your browser; never uploaded. To see the format, "
-                a href=(BUNDLE.at(context, "example.jsonl")) download="example.jsonl" { "download the example history" } "."
+                "Checked in your browser; never uploaded. To see the formats, download "
+                (example(context, "example.jsonl", "the example history")) " or "
+                (example(context, "example.toml", "the example scenario")) "."
             }
         }
     }
+}
+
+/// A link that downloads one of the examples.
+fn example(context: &Context, file: &str, words: &str) -> Markup {
+    html! { a href=(BUNDLE.at(context, file)) download=(file) { (words) } }
 }
 
 /// The board that the script puts a contradiction on.

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { findings } from '../../lib/axe.js';
 import { launch, phone, places, until, visit, wide } from '../../lib/browser.js';
+import { choose } from '../../lib/dropped.js';
 import { launchFirefox } from '../../lib/firefox.js';
 import { mount } from '../../lib/plate.js';
 import { FIRST, REPLAYED, onCommandLine, openPlayground } from '../../lib/playground.js';
@@ -86,6 +87,10 @@ for (const [by, options] of [['mouse', { viewport: wide }], ['keys', { viewport:
       assert.deepEqual([(await play.state()).nodes.D.role, await play.note()], ['down', REPLAYED]);
       await play.use(play.root.locator('[data-chosen] [data-do="restart"]'), by);
       assert.notEqual((await play.state()).nodes.D.role, 'down');
+      await play.use(play.root.getByRole('button', { name: 'Done' }), by);
+      await play.root.locator('[data-chosen]').waitFor({ state: 'hidden' });
+      await play.use(play.root.getByRole('button', { name: 'Share' }), by);
+      await play.sheet('share').waitFor();
     });
 
     if (by === 'keys') return;
@@ -189,6 +194,20 @@ describe('links and the way back', () => {
     await other.says(FIRST);
     await other.undo('touch');
     await other.says(await play.sentence());
+  });
+
+  test('a saved scenario brings the map back, and Ctrl Z undoes a move', async (t) => {
+    const play = await open(t);
+    await play.drag('D', [180, -40]);
+    const moved = [await play.sentence(), await play.places()];
+    await play.press('share');
+    const [saved] = await Promise.all([play.page.waitForEvent('download'), play.sheet('share').locator('[data-share="file"]').click()]);
+    await play.shut();
+    await play.page.keyboard.press('Control+z');
+    await play.says(FIRST);
+    await choose(play.page, await saved.path());
+    await play.says(moved[0]);
+    assert.equal(await play.places(), moved[1]);
   });
 
   test('a damaged link says so, and wrong places cost only the map', async (t) => {
