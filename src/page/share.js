@@ -183,7 +183,7 @@ const furnish = (sheet, app) => {
   const leadOfLink = lead.textContent;
   // A frame is the page of a lesson's lab, and opens runs of that lab's machines only.
   const forms = isPlayground ? { link: 'Link', block: 'Lesson block' } : { link: 'Link', embed: 'Embed', block: 'Lesson block' };
-  lead.insertAdjacentHTML('beforebegin', `<div class="share-more">${choices('form', 'Share as', forms)}${choices('theme', 'Colours', { '': 'As the page', light: 'Light', dark: 'Dark' })}</div>`);
+  lead.insertAdjacentHTML('beforebegin', `<div class="share-more">${choices('form', 'Share as', forms)}${choices('theme', 'Colours', { '': 'Automatic', light: 'Light', dark: 'Dark' })}</div>`);
   part.insertAdjacentHTML('afterend', '<textarea class="share-text" readonly rows="7" spellcheck="false" translate="no"></textarea>');
   one('.share-link').insertAdjacentHTML('afterend', '<p class="share-says" data-share-note></p>');
   one('[data-share="copy"]').insertAdjacentHTML('afterend', '<button class="btn" type="button" data-share="address">Copy the address alone</button>');
@@ -219,7 +219,7 @@ const furnish = (sheet, app) => {
     text.setAttribute('aria-label', WORDS[form].name);
     one('[data-share-note]').textContent = {
       link: `${origin === location.origin ? '' : reach(run.link)}${run.link.href.length} characters.`,
-      embed: `${reach(run.frame)}Notion and similar tools take the address alone.`,
+      embed: `${reach(run.frame)}${chosen.theme ? '' : 'Its colours follow your page’s color-scheme, or else the reader’s device. '}Notion and similar tools take the address alone.`,
     }[form] ?? '';
     one('[data-to-playground]')?.setAttribute('href', run.playground);
   };

@@ -13,6 +13,10 @@ const faultsOf = faults => counted(faults, 'fault', 'faults');
 const attend = board => {
   const { done: id = '', budget, solved } = board.dataset;
   const counts = Number(budget) > 0;
+  /** A run knows its clients, and the lesson their names. @type {Map<string, string>} */
+  const people = new Map(JSON.parse(board.dataset.people ?? '[]'));
+  /** @param {Done} pass */
+  const deeds = ({ says = '' }) => says.replace(/[\w-]+/g, word => people.get(word) ?? word);
   const passes = () => lead.view?.done?.filter(pass => pass.plate === id) ?? [];
   /** The number of the run that is looked at. @type {number | undefined} */
   let chosen;
@@ -24,7 +28,7 @@ const attend = board => {
     put(trouble, !hasScreen() ? 'Open the projector’s window first.' : !code && 'That run could not be fetched. Its author may have taken it back.');
     if (!pass || !code || !hasScreen()) return;
     const by = `${pass.name ? `${pass.name}’s run` : 'A run from the room'}${counts ? `, with ${faultsOf(pass.faults)}` : ''}`;
-    cue({ act: 'show', page: talkOf(board)?.dataset.page ?? '', plate: id.split('/')[1], code, by, says: pass.says ?? '' }, CLEAR);
+    cue({ act: 'show', page: talkOf(board)?.dataset.page ?? '', plate: id.split('/')[1], code, by, says: deeds(pass) }, CLEAR);
   }, 'is-main');
   const solution = make('div', { class: 'poll-solved' }, about, show, trouble);
   const key = make('p', { class: 'poll-key' }, 'Solid: a run that its author lets you show; press it. Hollow: passed, not shared.');
@@ -57,7 +61,7 @@ const attend = board => {
     const pass = done.find(({ run }) => run !== undefined && run === chosen);
     key.hidden = done.length === 0;
     solution.hidden = !pass;
-    if (pass) put(about, pass.says, make('small', {}, pass.name ? `By ${pass.name}.` : 'No name was given.', counts && ` The lesson’s own solution takes ${faultsOf(Number(solved))}.`));
+    if (pass) put(about, deeds(pass), make('small', {}, pass.name ? `By ${pass.name}.` : 'No name was given.', counts && ` The lesson’s own solution takes ${faultsOf(Number(solved))}.`));
   };
   return draw;
 };

@@ -134,7 +134,11 @@ const acts = {
   align: () => step && align(step),
   back: () => move(-1),
   on: () => move(1),
-  all: () => turnTo(undefined),
+  all() {
+    history.replaceState(null, '', location.pathname);
+    turnTo(undefined);
+    scrollTo({ top: 0, behavior: 'instant' });
+  },
   window: () => project(step ? addressOf(step) : base.href),
   play: () => cue({ act: 'play' }),
   up: () => cue({ act: 'scroll', by: -1 }),

@@ -102,7 +102,8 @@ export const question = (changed, dismissed) => {
       [room, quiet] = [now, isQuiet];
       const { ask, said } = room ?? {};
       if (mine()) pair ||= mine().length > 1 && drawn === '';
-      if (ask && said?.answer !== undefined && mine()) keep(({ answers }) => { answers[ask.id].shown = true; });
+      // Whoever has seen the answer reads on, with a guess or without.
+      if (ask && said?.answer !== undefined && (mine() || shown)) keep(({ answers }) => { (answers[ask.id] ??= { round: ask.round, letters: '' }).shown = true; });
       guess();
       send();
       draw();

@@ -7,9 +7,10 @@ mod desk;
 
 use std::collections::BTreeSet;
 
-use lesson::course::{Block, Lesson, Predict, SpeakerNotes};
+use lesson::course::{Block, LabBlock, Lesson, Predict, SpeakerNotes};
 use lesson::link;
 use maud::{Markup, PreEscaped, html};
+use protocols::Scenario;
 use sim::Time;
 
 use super::chrome::{self, About, Context, lower_figures, named};
@@ -38,7 +39,12 @@ pub(super) fn render(context: &Context) -> String {
         main.talks id="text" {
             header.talks-head {
                 h1 { "Presenter’s window" }
-                p.deck { "Choose a lesson. It opens in a window of its own, for the projector, and this one goes with it." }
+                p.deck { "Choose a lesson to see its notes. Its title there opens it in a window for the projector, and this one goes with it." }
+                nav.talks-list aria-label="The notes of each lesson" {
+                    @for lesson in course.lessons() {
+                        a href={ "#" (lesson.id) } { span.no { (lesson.meta.number) } " " (lesson.meta.title) }
+                    }
+                }
             }
             (desk::render(context))
             @for lesson in course.lessons() { (talk(context, lesson)) }
@@ -86,6 +92,8 @@ struct Task<'a> {
     budget: u32,
     /// How many the lesson's own solution uses.
     solved: usize,
+    /// The clients that the lesson calls by a person's name: the run's name, and that one.
+    people: Vec<(&'a str, &'a str)>,
 }
 
 /// A plate with the links that open it, each with its moment in milliseconds.
@@ -124,12 +132,13 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
                     goal: &challenge.goal,
                     budget: challenge.fault_budget,
                     solved: challenge.solution.iter().filter(|act| act.action.does_harm()).count(),
+                    people: people(block),
                 }));
             }
             Block::Board(block) => {
                 let links = vec![(format!("#{}", block.board.id), None)];
                 step.plates.push(Plate { number: &block.board.number, title: &block.board.title, links });
-                let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0 };
+                let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0, people: Vec::new() };
                 step.tasks.extend(block.board.aim.iter().map(|aim| task(&aim.goal)));
             }
             Block::Predict(predict) => step.questions.push(predict),
@@ -140,6 +149,12 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
         !(step.number.is_empty() && step.notes.is_empty() && step.plates.is_empty() && step.questions.is_empty())
     });
     steps
+}
+
+fn people(block: &LabBlock) -> Vec<(&str, &str)> {
+    let Scenario { nodes, clients, .. } = &block.lab.scenario;
+    let named = block.telling.stake.people.named.iter();
+    named.map(|(id, person)| (&*clients[id.index() - nodes.len()].name, &**person)).collect()
 }
 
 impl Step<'_> {
@@ -159,7 +174,8 @@ impl Step<'_> {
                 }
                 @for predict in &self.questions { (poll(predict, lesson)) }
                 @for task in &self.tasks {
-                    div.poll hidden data-done={ (lesson.id) "/" (task.plate) } data-budget=(task.budget) data-solved=(task.solved) {
+                    div.poll hidden data-done={ (lesson.id) "/" (task.plate) } data-budget=(task.budget) data-solved=(task.solved)
+                        data-people=(serde_json::json!(task.people)) {
                         p.poll-head { b { (named(task.goal)) } }
                     }
                 }

@@ -85,6 +85,7 @@ describe('presenting', () => {
     const times = await page.locator('h3 + .table').first().locator('tbody tr > :first-child').allTextContents();
     await context.clock.install();
     await page.getByRole('link', { name: /^Open this track/ }).first().click();
+    await page.waitForURL(/presenter/);   // half of the page has three lessons, too
     await until('the lessons of the track alone', () => page.locator('.talk:visible').count(), (shown) => shown === 3);
     await page.evaluate(() => { location.hash = 'the-computer-you-didnt-know-existed'; });
     const says = (part, words) => until(part, () => page.locator(`.desk [data-${part}]`).innerText(), (seen) => seen.includes(words));

@@ -1,4 +1,4 @@
-// A room in Firefox and WebKit, one behind a router, and a site on a host that has none.
+// A room in Firefox and WebKit, one behind a router, one in another lesson, and a site on a host that has none.
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
@@ -57,6 +57,41 @@ describe('a room elsewhere', () => {
     await counted(poll, [0, 1, 0, 0]);
     await says(page.locator('.room-fate'), 'Your answer is in');
     await says(desk.locator('[data-done]:visible'), '1 of 5 have passed');
+  });
+
+  test('in a lesson with people: who gave no answer reads on, settings are at hand, and a run is told with their names', async (t) => {
+    const server = await serveRoom();
+    t.after(() => server.stop());
+    const presenter = await present(browser, server);
+    const desk = presenter.page;
+    await desk.getByRole('navigation', { name: 'The notes of each lesson' }).getByRole('link', { name: '12 Quorums' }).click();
+    const projector = await project(presenter, 'Quorums.*');
+    const { page, context } = await follow(browser, server, 'consistency/quorums/');
+    t.after(() => Promise.all([context.close(), presenter.context.close()]));
+
+    await desk.getByRole('link', { name: /^Show at 520 ms/ }).click();
+    await button(projector.locator('.is-filling'), 'Controls').click();
+    await projector.getByRole('group', { name: 'Read repair' }).waitFor();
+
+    const poll = desk.locator('[data-ask^="quorums/"]').first();
+    await button(poll, 'Ask everyone').click();
+    await page.locator('.room-ask').waitFor();
+    await button(poll, 'Play to reveal the answer').click();
+    await says(page.locator('.room-fate'), 'The answer is');
+    await button(poll, 'Put the answers away').click();
+    await page.locator(`.predict[id="${(await poll.getAttribute('data-ask')).split('/')[1]}"][data-state="skipped"]`).waitFor();
+
+    const board = desk.locator('[data-done^="quorums/"]').first();
+    const done = await board.getAttribute('data-done');
+    const experiment = page.getByText('and let Mia cancel the order');
+    await experiment.dispatchEvent('reveal');
+    const plate = await mount(page, 'two-and-two');
+    await experiment.click();
+    await says(plate.root, 'had to wait for distant');
+    const link = await (await plate.open('share')).locator('.share-url').inputValue();
+    await context.request.post(server.at('room'), { data: { seat: '0'.repeat(16), done, faults: 1, run: /run=([\w-]+)/.exec(link)[1] } });
+    await button(board, 'A run, 1 fault').click();
+    await says(board.locator('.poll-solved'), /ask Mia to write/);
   });
 
   for (const [name, start, skip] of [['Firefox', launchFirefox, false], ['WebKit', launchWebKit, missingWebKit]]) {
