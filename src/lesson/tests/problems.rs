@@ -434,6 +434,15 @@ fn a_setting_that_is_written_while_it_runs_has_to_be_one() {
 }
 
 #[test]
+fn an_action_without_its_value_is_told_how_to_give_one() {
+    check(
+        "do = { isolate = \"leader\" }",
+        "do = \"heal_all\"",
+        "agreement/electing.md:50: this name needs a value; write it as `{ name = value }`",
+    );
+}
+
+#[test]
 fn an_unknown_predicate_or_action_is_answered_with_the_nearest() {
     check(
         "that = { leader_in = [\"A\", \"B\"] }",

@@ -103,6 +103,9 @@ pub(crate) fn explain(message: &str, place: &str) -> (String, String) {
         let key = quoted(rest).into_iter().next().unwrap_or_default();
         return (format!("`{key}` is missing{place}"), format!("add `{key} = …`"));
     }
+    if message.starts_with("invalid type: unit variant") {
+        return ("this name needs a value".to_owned(), "write it as `{ name = value }`".to_owned());
+    }
     if let Some((found, expected)) =
         message.strip_prefix("invalid type: ").and_then(|rest| rest.split_once(", expected "))
     {
