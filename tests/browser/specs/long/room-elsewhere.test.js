@@ -76,6 +76,7 @@ describe('a room elsewhere', () => {
     const poll = desk.locator('[data-ask^="quorums/"]').first();
     await button(poll, 'Ask everyone').click();
     await page.locator('.room-ask').waitFor();
+    await projector.getByRole('group', { name: 'Read repair' }).waitFor({ state: 'hidden' });
     await button(poll, 'Play to reveal the answer').click();
     await says(page.locator('.room-fate'), 'The answer is');
     await button(poll, 'Put the answers away').click();
