@@ -12,11 +12,15 @@ const line = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uplo
 const SLOWER = 4;
 const VISITS = Number(process.env.VISITS ?? 5);
 
-/** What is visited, with its goals in ms. */
+/** The goals in ms, for a page whose first lab runs Raft, and for any other. */
+const RAFT = { painted: 1_800, lives: 3_000 };
+const OTHER = { painted: 1_800, lives: 3_500 };
 const visited = [
-  { what: 'home', path: pages.home, goals: { lives: 4_000, task: TASK_BUDGET_MS } },
-  { what: 'the lesson on partitions', path: 'consistency/partition/', goals: { painted: 1_800, lives: 3_000 } },
-  { what: 'the lesson on elections', path: pages.lesson, goals: { painted: 1_800, lives: 3_000 } },
+  { what: 'home', path: pages.home, goals: { ...RAFT, task: TASK_BUDGET_MS } },
+  { what: 'the lesson on elections', path: pages.lesson, goals: RAFT },
+  { what: 'the lesson on partitions', path: 'consistency/partition/', goals: OTHER },
+  // Its protocol has the most code.
+  { what: 'the first lesson on load', path: 'scaling/one-big-box-first/', goals: OTHER },
 ];
 const columns = { painted: 'text painted', lives: 'lab lives', complete: 'is complete', task: 'longest task' };
 

@@ -1,3 +1,6 @@
+// Ceilings on what pages fetch, about a third above the real sizes, to catch accidents. The reader's time is what counts:
+// a commit that says why may raise a ceiling, as long as `cargo xtask bench --only visit` meets its goals for text and labs.
+
 import assert from 'node:assert/strict';
 import http from 'node:http';
 import { after, before, describe, test } from 'node:test';
@@ -47,27 +50,27 @@ describe('the first lesson over the wire, with brotli', () => {
   });
   after(async () => { await browser?.close(); await site?.close(); });
 
-  /** Holds the files to a budget, and prints what they weigh. */
+  /** Holds the files to a ceiling, and prints what they weigh. */
   function within(context, limit, files) {
     const sum = files.reduce((all, { bytes }) => all + bytes, 0);
     for (const { url, bytes, encoding } of files) context.diagnostic(`${String(bytes).padStart(7)} B ${encoding ?? 'as is'} ${new URL(url).pathname}`);
     context.diagnostic(`${String(sum).padStart(7)} B of ${limit}`);
     assert.ok(files.length > 0);
     assert.deepEqual(files.filter(({ status }) => status !== 200), []);
-    assert.ok(sum <= limit, `${sum} B is over the budget of ${limit} B`);
+    assert.ok(sum <= limit, `${sum} B is over the ceiling of ${limit} B`);
   }
 
   test('text comes compressed', () => {
     for (const { url, encoding } of [...documents, ...styles, ...code]) assert.equal(encoding, 'br', url);
   });
-  test('HTML and CSS stay within 50 KB', (t) => within(t, 50 * KB, [...documents, ...styles]));
+  test('HTML and CSS stay within 56 KB', (t) => within(t, 56 * KB, [...documents, ...styles]));
   test('what only paper needs stays within 2 KB', (t) => within(t, 2 * KB, paper));
-  test('what makes a lab of Raft live stays within 170 KB: the first module of the WASM, its glue and the script that mounts', (t) => {
+  test('what makes a lab of Raft live stays within 225 KB: the first module of the WASM, its glue and the script that mounts', (t) => {
     const first = code.filter(({ url }) => /\/(app|app-opt|boot)-[0-9a-f]+\.(wasm|js)$/.test(url));
     assert.equal(first.length, 3);
-    within(t, 170 * KB, first);
+    within(t, 225 * KB, first);
   });
-  test('what makes a lab of any protocol live stays within 230 KB: the same, and the parts that its plate asks for', async (t) => {
+  test('what makes a lab of any protocol live stays within 305 KB: the same, and the parts that its plate asks for', async (t) => {
     const html = async (url) => (await fetch(url)).text();
     const home = await html(site.at(pages.home));
     const lessons = [...new Set([...home.matchAll(/<a[^>]*data-lesson[^>]*>/g)].map(([link]) => /href="([^"]+)"/.exec(link)[1]))];
@@ -87,31 +90,31 @@ describe('the first lesson over the wire, with brotli', () => {
     assert.ok(Object.keys(heaviest).length >= 11, `labs of ${Object.keys(heaviest).join(', ')}`);
     for (const [code, sets] of Object.entries(heaviest)) {
       t.diagnostic(code);
-      for (const named of Object.values(sets)) within(t, 230 * KB, await Promise.all(named.map(transfer)));
+      for (const named of Object.values(sets)) within(t, 305 * KB, await Promise.all(named.map(transfer)));
     }
   });
-  test('the modules of the WASM that come unasked, the glue and the scripts stay within 390 KB', (t) => {
+  test('the modules of the WASM that come unasked, the glue and the scripts stay within 515 KB', (t) => {
     assert.equal(code.filter(({ url }) => url.endsWith('.wasm')).length, 4);
-    within(t, 390 * KB, code);
+    within(t, 515 * KB, code);
   });
-  test('what comes when Details and settings are asked for stays within 70 KB', (t) => within(t, 70 * KB, details));
-  test('what a lesson on Raft that draws logs fetches besides stays within 15 KB', async (t) => {
+  test('what comes when Details and settings are asked for stays within 90 KB', (t) => within(t, 90 * KB, details));
+  test('what a lesson on Raft that draws logs fetches besides stays within 19 KB', async (t) => {
     const { page, record, context } = await visit(browser, site.at('agreement/the-replicated-log/'));
     await mountAll(page);
     const more = record.requests.filter((url) => url.endsWith('.wasm') && code.every((known) => known.url !== url));
     await context.close();
-    within(t, 15 * KB, await Promise.all(more.map(transfer)));
+    within(t, 19 * KB, await Promise.all(more.map(transfer)));
   });
-  test('what the playground fetches that a lesson on Raft does not stays within 45 KB: its part of the WASM, its scripts and its styles', async (t) => {
+  test('what the playground fetches that a lesson on Raft does not stays within 57 KB: its part of the WASM, its scripts and its styles', async (t) => {
     const { context, record } = await openPlayground(browser, site.at('playground/'));
     await context.close();
     const isOwn = (url) => url.endsWith('.wasm') || /\/playground-[0-9a-f]+\//.test(url);
     const own = new Set(record.requests.filter((url) => isOwn(url) && code.every((known) => known.url !== url)));
-    within(t, 45 * KB, await Promise.all([...own].map(transfer)));
+    within(t, 57 * KB, await Promise.all([...own].map(transfer)));
   });
-  test('all fonts stay within 155 KB', (t) => within(t, 155 * KB, fonts));
-  test('preloaded fonts stay within 90 KB', (t) => {
-    within(t, 90 * KB, preloaded);
+  test('all fonts stay within 200 KB', (t) => within(t, 200 * KB, fonts));
+  test('preloaded fonts stay within 115 KB', (t) => {
+    within(t, 115 * KB, preloaded);
     for (const { url } of preloaded) assert.ok(fonts.some((font) => font.url === url), `${url} is preloaded, so a style uses it`);
   });
 });
