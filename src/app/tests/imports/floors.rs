@@ -3,11 +3,9 @@
 //!
 //! Read from the sources, without what stands in comments, in texts and in tests.
 
-mod source;
-
 use std::path::Path;
 
-use source::{bare, sources, uses, without_tests};
+use crate::source::{bare, sources, uses, without_tests};
 
 /// The floors from the ground up, each with those that it may use besides itself.
 const FLOORS: [(&str, &[&str]); 7] = [

@@ -2,12 +2,10 @@
 //!
 //! A module counts as one with its submodules: they may use each other, but two siblings may not.
 
-mod source;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use source::{bare, sources, uses, without_tests};
+use crate::source::{bare, sources, uses, without_tests};
 
 /// The imports that lie on a cycle, given each file's path below `src` and its code.
 fn cycles(files: &[(String, String)]) -> Vec<String> {
