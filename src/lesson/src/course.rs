@@ -11,6 +11,7 @@ use sim::{By, Span, Time};
 use crate::board::Board;
 use crate::lab::{Claim, Lab, Telling, pace};
 use crate::problem::Problem;
+use crate::read::ReadCache;
 
 /// The whole course, checked.
 #[derive(Clone, Debug, PartialEq)]
@@ -361,7 +362,15 @@ impl Course {
     /// # Errors
     /// Everything that is wrong with it, ordered by file and line.
     pub fn read(content_dir: &Path) -> Result<Self, Vec<Problem>> {
-        crate::read::course(content_dir)
+        Self::read_cached(content_dir, &mut ReadCache::default())
+    }
+
+    /// Like [`Self::read`], but parses only the lessons that have changed since the last read with this cache.
+    ///
+    /// # Errors
+    /// The same as [`Self::read`].
+    pub fn read_cached(content_dir: &Path, cache: &mut ReadCache) -> Result<Self, Vec<Problem>> {
+        crate::read::course(content_dir, cache)
     }
 
     /// The written lessons, in the order of the course.

@@ -36,3 +36,5 @@ pub use lab::{Challenge, Claim, Control, Lab, Panel, Size};
 pub use course::Course;
 #[cfg(feature = "read")]
 pub use problem::Problem;
+#[cfg(feature = "read")]
+pub use read::ReadCache;

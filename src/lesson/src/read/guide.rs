@@ -277,7 +277,7 @@ fn the_guides_examples_work() {
         }
         *seen.entry(kind).or_insert(0) += 1;
     }
-    let read = page::read(&page, 1, Some(1), &site, &mut problems);
+    let read = page::read(&page, 1, Some(1), &site, &mut Default::default(), &mut problems);
     let told: Vec<String> = problems.into_vec().iter().map(ToString::to_string).collect();
     assert!(told.is_empty(), "{}", told.join("\n"));
     for kind in [

@@ -2,9 +2,11 @@
 //!
 //! Reading goes on after a problem, so that an author sees all of them at once.
 
+mod arithmetic;
 mod blocks;
 mod board;
 mod build;
+mod cache;
 mod glossary;
 mod lab_file;
 mod markdown;
@@ -29,6 +31,7 @@ use std::path::Path;
 
 use toml::Spanned;
 
+pub use cache::ReadCache;
 use markdown::plain;
 use page::ReadPage;
 use prose::{Site, Wanted, inline};
@@ -41,8 +44,9 @@ use crate::problem::{Problem, Problems, suggest};
 use crate::saved;
 
 /// Reads the whole course.
-pub(crate) fn course(dir: &Path) -> Result<Course, Vec<Problem>> {
-    let mut shelf = Shelf { dir, found: Vec::new(), pages: Vec::new(), terms: Vec::new(), numbers: BTreeMap::new() };
+pub(crate) fn course(dir: &Path, cache: &mut ReadCache) -> Result<Course, Vec<Problem>> {
+    let mut shelf =
+        Shelf { dir, cache, found: Vec::new(), pages: Vec::new(), terms: Vec::new(), numbers: BTreeMap::new() };
     let mut course = shelf.course();
     shelf.check_links();
     shelf.mark_moments(course.as_mut());
@@ -58,6 +62,7 @@ pub(crate) fn course(dir: &Path) -> Result<Course, Vec<Problem>> {
 /// What is known while a course is read.
 struct Shelf<'a> {
     dir: &'a Path,
+    cache: &'a mut ReadCache,
     found: Vec<Problem>,
     pages: Vec<Links>,
     terms: Vec<Term>,
@@ -66,6 +71,7 @@ struct Shelf<'a> {
 }
 
 /// A page's anchors, and the anchors that its links want.
+#[derive(Clone, Debug)]
 struct Links {
     /// The lesson's id; `None` for the home page.
     lesson: Option<String>,
@@ -100,6 +106,11 @@ impl Shelf<'_> {
         let moved = moved::read(&spec.moved, toml, &addresses, &mut problems);
         self.found.extend(problems.into_vec());
         self.glossary(&addresses);
+        self.cache.validate(cache::Shared {
+            map: text.clone(),
+            addresses: addresses.clone(),
+            terms: self.terms.clone(),
+        });
         let entries = spec.part.iter().flat_map(|part| &part.lesson);
         self.numbers = entries.map(|entry| (entry.id.get_ref().clone(), *entry.number.get_ref())).collect();
 
@@ -151,7 +162,7 @@ impl Shelf<'_> {
         let site = Site { lessons: addresses, numbers: &numbers, here: "", terms: &terms };
         let home = split(&text, &mut problems).and_then(|(front, body)| {
             let spec = front.parse::<HomeSpec>(&mut problems);
-            let read = page::read(body.text, body.first_line, None, &site, &mut problems);
+            let read = page::read(body.text, body.first_line, None, &site, &mut self.cache.measured, &mut problems);
             let page = self.shelve(None, &file, read);
             let spec = spec?;
             Some(Home {
@@ -173,13 +184,18 @@ impl Shelf<'_> {
     ) -> Option<Lesson> {
         let id = entry.id.get_ref();
         let (file, text) = self.open(&format!("{part}/{id}.md"))?;
+        if let Some((lesson, links)) = self.cache.get(&file, &text) {
+            self.pages.push(links);
+            return Some(lesson);
+        }
         let mut problems = Problems::of(&file);
         let (terms, numbers) = (self.terms.clone(), self.numbers.clone());
         let site = Site { lessons: addresses, numbers: &numbers, here: path, terms: &terms };
         let lesson = split(&text, &mut problems).and_then(|(front, body)| {
             let spec = front.parse::<FrontSpec>(&mut problems);
             let number = *entry.number.get_ref();
-            let mut read = page::read(body.text, body.first_line, Some(number), &site, &mut problems);
+            let mut read =
+                page::read(body.text, body.first_line, Some(number), &site, &mut self.cache.measured, &mut problems);
             let meta = spec.map(|spec| meta(spec, entry, front, &site, &mut read.wanted, &mut problems));
             let page = Page { bare: numbers::bare(front.text, body), ..self.shelve(Some(id), &file, read) };
             let meta = meta?;
@@ -188,7 +204,11 @@ impl Shelf<'_> {
             glossary::check_text(&terms, body, &mut problems);
             Some(Lesson { id: id.clone(), part: part.to_owned(), meta, page })
         });
-        self.found.extend(problems.into_vec());
+        let problems = problems.into_vec();
+        if let (Some(lesson), Some(links), []) = (&lesson, self.pages.last(), &problems[..]) {
+            self.cache.insert(file, text, lesson.clone(), links.clone());
+        }
+        self.found.extend(problems);
         lesson
     }
 

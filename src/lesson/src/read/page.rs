@@ -27,6 +27,7 @@ pub(crate) fn read(
     first_line: usize,
     number: Option<u32>,
     site: &Site<'_>,
+    measured: &mut values::Measured,
     problems: &mut Problems<'_>,
 ) -> ReadPage {
     let prose = Prose::new(text, first_line, number, site, problems);
@@ -36,7 +37,7 @@ pub(crate) fn read(
     let Reader { prose: Prose { mut page, anchors, wanted, controls, .. }, labs, says, .. } = reader;
     // If a plate was refused, that is what has to be fixed first.
     if page.labs().count() + page.boards().count() == labs as usize {
-        values::fill(&mut page, TomlText { text, first_line }, problems);
+        values::fill(&mut page, TomlText { text, first_line }, measured, problems);
         telling::check_lengths(&page, &says, problems);
         prose_controls::fill(&mut page, &controls, problems);
     }
@@ -360,7 +361,7 @@ mod tests {
             here: "agreement/here/",
             terms: &[],
         };
-        let read = read(text, 1, Some(14), &site, &mut problems);
+        let read = read(text, 1, Some(14), &site, &mut Default::default(), &mut problems);
         assert_eq!(problems.into_vec(), [], "{text}");
         let html = read.page.body.into_iter().map(|block| match block {
             Block::Html(html) => html,
@@ -458,7 +459,7 @@ mod tests {
         let mut problems = Problems::of("here.md");
         let site = Site { lessons: &lessons, numbers: &BTreeMap::new(), here: "", terms: &[] };
         let text = "One two.[^n]\n\n[^n]: Three.\n\n```lab\nid = \"four five six\"\n```\n";
-        assert_eq!(read(text, 1, None, &site, &mut problems).page.words, 3);
+        assert_eq!(read(text, 1, None, &site, &mut Default::default(), &mut problems).page.words, 3);
     }
 
     #[test]

@@ -455,7 +455,7 @@ mod tests {
     fn read(prose: &str) -> (String, Vec<String>) {
         let mut problems = Problems::of("a.md");
         let site = Site { lessons: &BTreeMap::new(), numbers: &BTreeMap::new(), here: "", terms: &[] };
-        let read = page::read(&[prose, LAB].concat(), 1, None, &site, &mut problems);
+        let read = page::read(&[prose, LAB].concat(), 1, None, &site, &mut Default::default(), &mut problems);
         let html = read.page.body.into_iter().find_map(|block| match block {
             Block::Html(html) => Some(html),
             _ => None,

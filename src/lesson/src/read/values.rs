@@ -1,16 +1,25 @@
 //! Values in prose: `{{two-leaders 4s leaders}}` is replaced by what that lab shows at that moment, and `{{2 * 280}}`
 //! by what it comes to.
 
+use std::collections::BTreeMap;
+
 use check::measure::{Amount, Measure, WORDS};
 use check::stop;
+use protocols::Scenario;
 use sim::{Span, Time};
 
+use super::arithmetic;
 use super::toml_text::TomlText;
 use crate::course::{Block, Page};
 use crate::problem::{Problems, suggest};
 
+/// Values that were measured before, so that an edit of the prose runs no lab again. The key is the text between the
+/// braces, and each value is kept with the scenario that it was measured in.
+#[derive(Debug, Default)]
+pub(crate) struct Measured(BTreeMap<String, (Scenario, String)>);
+
 /// Replaces every value on a page by what its lab shows. `source` is the page's text, for the lines.
-pub(crate) fn fill(page: &mut Page, source: TomlText<'_>, problems: &mut Problems<'_>) {
+pub(crate) fn fill(page: &mut Page, source: TomlText<'_>, measured: &mut Measured, problems: &mut Problems<'_>) {
     let labs = page.clone();
     for text in texts(page) {
         let mut done = String::new();
@@ -26,7 +35,7 @@ pub(crate) fn fill(page: &mut Page, source: TomlText<'_>, problems: &mut Problem
                 rest = "";
                 break;
             };
-            match value(asked, &labs) {
+            match value(asked, &labs, measured) {
                 Ok(value) => done.push_str(&value),
                 Err((what, help)) => problems.add(line_of(source, asked), what, help),
             }
@@ -68,9 +77,9 @@ fn line_of(source: TomlText<'_>, text: &str) -> usize {
 }
 
 /// What is asked for, in words; or what is wrong and what to do.
-fn value(asked: &str, page: &Page) -> Result<String, (String, String)> {
+fn value(asked: &str, page: &Page, measured: &mut Measured) -> Result<String, (String, String)> {
     if asked.chars().all(|c| c.is_ascii_digit() || " .+-*/^()".contains(c)) {
-        let sum = exmex::eval_str::<f64>(asked).ok().filter(|sum| sum.is_finite());
+        let sum = arithmetic::evaluate(asked).filter(|sum| sum.is_finite());
         return sum.map(number).ok_or_else(|| (format!("`{asked}` can't be worked out"), String::new()));
     }
     let form = || format!("write {{{{lab moment what}}}}, such as {{{{two-leaders 4s leaders}}}}; not {asked}");
@@ -84,6 +93,9 @@ fn value(asked: &str, page: &Page) -> Result<String, (String, String)> {
     };
     let at = at.parse::<Span>().map_err(|_| (format!("`{at}` is not a moment"), form()))?;
     let scenario = &block.lab.scenario;
+    if let Some((_, words)) = measured.0.get(asked).filter(|(known, _)| known == scenario) {
+        return Ok(words.clone());
+    }
     if Time(at.0) > scenario.until {
         let what = format!("this value is of {at}, after the end of lab `{id}` at {}", scenario.until);
         return Err((what, "choose an earlier time".to_owned()));
@@ -96,10 +108,11 @@ fn value(asked: &str, page: &Page) -> Result<String, (String, String)> {
     if let Err(short) = stop::reach(&mut *run, Time(at.0)) {
         return Err((format!("this value is of {at}, and of lab `{id}` {short}"), "choose an earlier time".to_owned()));
     }
-    measure
-        .of(&*run)
-        .map(words_of)
-        .ok_or_else(|| (format!("lab `{id}` has nothing to measure as `{what}`"), String::new()))
+    let amount =
+        measure.of(&*run).ok_or_else(|| (format!("lab `{id}` has nothing to measure as `{what}`"), String::new()))?;
+    let words = words_of(amount);
+    measured.0.insert(asked.to_owned(), (scenario.clone(), words.clone()));
+    Ok(words)
 }
 
 /// As prose writes a number: with commas, and rounded to three digits if it is no whole one.
@@ -170,10 +183,13 @@ mod tests {
             ("1 / (1 - 0.95)", "20"),
             ("3 - 2000", "-1,997"),
         ] {
-            assert_eq!(value(asked, &page).as_deref(), Ok(expected), "{asked}");
+            assert_eq!(value(asked, &page, &mut Measured::default()).as_deref(), Ok(expected), "{asked}");
         }
         for asked in ["1 / 0", "2 *", "", "()"] {
-            assert_eq!(value(asked, &page), Err((format!("`{asked}` can't be worked out"), String::new())));
+            assert_eq!(
+                value(asked, &page, &mut Measured::default()),
+                Err((format!("`{asked}` can't be worked out"), String::new()))
+            );
         }
     }
 }

@@ -33,7 +33,7 @@ impl Shelf<'_> {
         let site = Site { lessons: addresses, numbers: &numbers, here: PATH, terms: &terms };
         let workshops = split(&text, &mut problems).and_then(|(front, body)| {
             let spec = front.parse::<WorkshopsSpec>(&mut problems);
-            let read = page::read(body.text, body.first_line, None, &site, &mut problems);
+            let read = page::read(body.text, body.first_line, None, &site, &mut self.cache.measured, &mut problems);
             let page = self.shelve(Some(&NAME.to_owned()), &file, read);
             let spec = spec?;
             if !page.sections.iter().any(|section| section.anchor == "tracks") {

@@ -1,11 +1,10 @@
 //! The line under a lab's picture: for every lab of the course, and word for word for a run of each protocol.
-#![cfg(feature = "read")]
 
 use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-use lesson::{Course, Lab};
+use lesson::Lab;
 use protocols::Run;
 use protocols::headline::{Headline, TEXT_MAX};
 use sim::{Span, Time};
@@ -44,8 +43,7 @@ fn root() -> std::path::PathBuf {
 
 #[test]
 fn every_lab_of_the_course_has_a_short_sentence_at_any_moment() {
-    let course = Course::read(&root().join("content")).expect("the course reads without a problem");
-    for lab in course.pages().flat_map(lesson::course::Page::labs).map(|block| &block.lab) {
+    for lab in crate::common::COURSE.pages().flat_map(lesson::course::Page::labs).map(|block| &block.lab) {
         let mut run = lab.scenario.start().expect("the lab's scenario is valid");
         assert_eq!(run.headline(), None, "nothing has happened yet in {}", lab.id);
         let moments: Vec<Time> = (1..=20).map(|nth| Time(run.end().0 * nth / 20)).collect();

@@ -1,10 +1,20 @@
 //! What several tests of reading share.
 
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use lesson::Course;
+
+/// The course of this repository. Reading it runs labs for the values in its prose, so the tests share one.
+pub(crate) static COURSE: LazyLock<Course> = LazyLock::new(|| {
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
+    Course::read(&content).unwrap_or_else(|problems| {
+        let list: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        panic!("the course has problems:\n{}", list.join("\n"))
+    })
+});
 
 /// A home page without a fault.
 pub(crate) const HOME: &str = "+++\ntitle = \"T\"\ndeck = \"D\"\n+++\n\nWelcome.\n";

@@ -4,15 +4,14 @@
 //! those versions do, and `NAME.run2` and `NAME.run3` the code of its run alone, looked at from its poster. A version that
 //! has been published never changes: if a test here says that today's code is another, then the format has changed,
 //! which takes a new version and a module for what the bytes meant until now. While version 3 is unpublished,
-//! `UPDATE_GOLDEN=1 cargo test -p lesson --features read --test golden` writes its codes anew.
-#![cfg(feature = "read")]
+//! `UPDATE_GOLDEN=1 cargo test -p lesson --features read --test integration golden` writes its codes anew.
 
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use lesson::course::Page;
-use lesson::{BadCode, Course, Lab, decode, decode_run, encode, encode_run};
+use lesson::{BadCode, Lab, decode, decode_run, encode, encode_run};
 
 /// The golden labs with the file that each is from.
 fn labs() -> Vec<(PathBuf, Lab)> {
@@ -67,7 +66,7 @@ fn what_version_2_wrote_is_still_read() {
 #[test]
 fn labs_under_load_of_version_2_still_have_the_same_run() {
     let lines: Vec<Vec<&str>> =
-        include_str!("golden/runs-of-version-2.txt").lines().map(|line| line.split(' ').collect()).collect();
+        include_str!("../golden/runs-of-version-2.txt").lines().map(|line| line.split(' ').collect()).collect();
     assert!(lines.len() > 10);
     for line in lines {
         let [id, hash, code] = line[..] else { panic!("a line has an id, a hash and a code") };
@@ -97,11 +96,9 @@ fn runs_of_version_3_are_written_and_read_as_ever() {
 
 #[test]
 fn a_run_of_twenty_actions_in_any_lab_of_the_course_fits_in_two_kilobytes() {
-    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
-    let course = Course::read(&content).expect("the course is without fault");
     let (_, everything) = labs().into_iter().find(|(_, lab)| lab.id == "all-of-version-2").expect("it is there");
     let actions = &everything.scenario.script[..20];
-    let blocks: Vec<_> = course.pages().flat_map(Page::labs).collect();
+    let blocks: Vec<_> = crate::common::COURSE.pages().flat_map(Page::labs).collect();
     assert!(blocks.len() >= 5, "the course has labs");
     for block in blocks {
         let mut scenario = block.lab.scenario.clone();

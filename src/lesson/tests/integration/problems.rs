@@ -1,7 +1,6 @@
 //! What an author is told: each mistake in a lesson, with its place and its cure.
-#![cfg(feature = "read")]
 
-mod common;
+use crate::common;
 
 use lesson::Course;
 

@@ -1,9 +1,7 @@
 //! The parts of a lesson beside its prose and labs: what is wrong with them is told with file and line, and what a
 //! whole lesson lacks is found.
 
-#![cfg(feature = "read")]
-
-mod common;
+use crate::common;
 
 use lesson::course::Block;
 use lesson::{Course, claims, whole};

@@ -1,7 +1,6 @@
 //! A lesson's own words for a lab's run: what is read, and what an author is told.
-#![cfg(feature = "read")]
 
-mod common;
+use crate::common;
 
 use lesson::Course;
 use lesson::course::LabBlock;

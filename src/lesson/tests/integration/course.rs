@@ -1,22 +1,8 @@
-//! The course of this repository, read and replayed.
-#![cfg(feature = "read")]
-
-mod tried;
-
-use std::path::Path;
-use std::sync::LazyLock;
+//! The course of this repository, read. `cargo xtask test` replays its claims in a step of their own.
 
 use lesson::course::{Page, Predict};
-use lesson::{Course, claims};
 
-/// Reading it runs labs for the values in its prose, so the tests share one.
-static COURSE: LazyLock<Course> = LazyLock::new(|| {
-    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
-    Course::read(&content).unwrap_or_else(|problems| {
-        let list: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        panic!("the course has problems:\n{}", list.join("\n"))
-    })
-});
+use crate::common::COURSE;
 
 #[test]
 fn the_course_reads_without_a_problem() {
@@ -24,14 +10,6 @@ fn the_course_reads_without_a_problem() {
     assert_eq!(course.entries().count(), 23, "twenty-three lessons are planned");
     assert!(course.lesson("electing-a-leader").is_some(), "the first lesson is written");
     assert_eq!(course.home.page.labs().count(), 1, "the home page has one lab");
-}
-
-#[test]
-fn every_claim_of_the_course_is_true() {
-    let report = claims::replay(&COURSE);
-    let failed: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
-    assert!(report.holds(), "false claims:\n{}", failed.join("\n"));
-    assert!(report.replayed > 10, "only {} claims were replayed", report.replayed);
 }
 
 #[test]

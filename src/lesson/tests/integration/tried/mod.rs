@@ -8,7 +8,13 @@ use protocols::{Op, Run, settings};
 use sim::{Action, By, ProcessId, Span, Time};
 
 fn scenario(lesson: &str, lab: &str) -> Scenario {
-    crate::COURSE.lesson(lesson).and_then(|lesson| lesson.page.lab(lab)).expect("the lab is there").lab.scenario.clone()
+    crate::common::COURSE
+        .lesson(lesson)
+        .and_then(|lesson| lesson.page.lab(lab))
+        .expect("the lab is there")
+        .lab
+        .scenario
+        .clone()
 }
 
 /// Runs a scenario up to a moment, with more actions. Moments are in milliseconds.

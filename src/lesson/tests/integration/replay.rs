@@ -1,5 +1,4 @@
 //! Claims, challenges and transcripts of a course that is written for these tests.
-#![cfg(feature = "read")]
 
 use std::path::Path;
 

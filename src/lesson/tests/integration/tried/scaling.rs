@@ -23,7 +23,7 @@ fn policy(scenario: &Scenario, ms: u64, key: &str, value: &str) -> (u64, Action<
 
 /// Whether a lab's challenge is passed with these acts.
 fn passes(lesson: &str, lab: &str, acts: &[(u64, Action<Op>)]) -> bool {
-    let block = crate::COURSE.lesson(lesson).and_then(|lesson| lesson.page.lab(lab)).expect("the lab is there");
+    let block = crate::common::COURSE.lesson(lesson).and_then(|lesson| lesson.page.lab(lab)).expect("the lab is there");
     let mut lab = block.lab.clone();
     let act =
         |(ms, action): &(u64, Action<Op>)| Scheduled { at: Time(ms * 1_000), by: By::Reader, action: action.clone() };

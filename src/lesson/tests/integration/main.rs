@@ -1,0 +1,14 @@
+//! The crate's integration tests, in one binary, because each binary takes seconds to link.
+#![cfg(feature = "read")]
+
+mod cache;
+mod common;
+mod course;
+mod golden;
+mod headlines;
+mod instructions;
+mod parts;
+mod problems;
+mod replay;
+mod telling;
+mod tried;
