@@ -19,7 +19,7 @@ export function read(file, given, reader, hear) {
     return () => clearTimeout(timer);
   };
   if (file.size > MIB_MAX * 2 ** 20) return refuse({ is: 'too-long', why: `This page reads files of up to ${MIB_MAX} MiB.` });
-  if (!reader) return refuse({ is: 'failed', why: 'The code that reads files isn’t built yet. Reload the page when it is.' });
+  if (!reader) return refuse({ is: 'failed', why: 'The code that reads files isn’t built yet. Open the file again in a minute.' });
   const worker = new Worker(new URL('worker.js', import.meta.url));
   const stop = () => {
     worker.onmessage = worker.onerror = null;

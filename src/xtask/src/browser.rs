@@ -117,6 +117,11 @@ pub(crate) fn headless_shell(project: &Project) -> Option<PathBuf> {
 /// The libraries that drive browsers.
 pub(crate) fn install_drivers(project: &Project) -> Result<(), Problem> {
     let tests = project.at("tests/browser");
+    let modified = |file| std::fs::metadata(tests.join(file)).and_then(|about| about.modified()).ok();
+    // npm writes this file last.
+    if modified("node_modules/.package-lock.json") > modified("package-lock.json").max(modified("package.json")) {
+        return Ok(());
+    }
     shell::hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&tests)).map(drop)
 }
 
@@ -174,7 +179,7 @@ fn node_is_new_enough(project: &Project) -> Result<(), Problem> {
     if node_version(project).is_some_and(|version| version >= NODE_MIN) {
         return Ok(());
     }
-    tools::npm_install(project, NODE_PACKAGE)?;
+    tools::npm::install(project, NODE_PACKAGE)?;
     match node_version(project) {
         Some(version) if version >= NODE_MIN => Ok(()),
         _ => Err(Problem::new(format!("the browser tests need Node {NODE_MIN} or newer"))),

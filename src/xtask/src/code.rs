@@ -1,19 +1,20 @@
-//! Compiles the page's code as Trunk would, before Trunk does: that needs no tool but cargo, so it need not wait for one.
+//! Compiles the app for a release as Trunk would, before Trunk does: that needs no tool but cargo, so it need not wait for one.
 
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
-use std::thread;
 
 use crate::problem::Problem;
 use crate::project::Project;
-use crate::site::Options;
-use crate::{reader, shell, tools};
+use crate::{shell, tools};
+
+/// The cargo profile, which `src/index.html` also names for Trunk.
+pub(crate) const PROFILE: &str = "wasm-release";
 
 /// The variable that holds the compiler's flags for WASM.
 pub(crate) const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
 
-/// How the page's code was compiled.
+/// The settings that the app is compiled with.
 pub(crate) struct Code {
     /// To be parted and made small.
     small: bool,
@@ -21,24 +22,24 @@ pub(crate) struct Code {
 }
 
 impl Code {
-    /// Compiles it, with the profile and the features that `src/index.html` names, and the reader of files beside it.
-    pub(crate) fn compile(project: &Project, options: &Options, small: bool) -> Result<Self, Problem> {
-        println!("Building the page's code");
+    /// Fetches the crates, and the standard library's source if the code is to be `small`.
+    pub(crate) fn prepare(project: &Project, small: bool) -> Result<Self, Problem> {
         // Trunk holds cargo offline. What runs during the build, such as macros, is for this machine.
         let targets = ["--target", tools::WASM, "--target", "host-tuple"];
         shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets))?;
-        let code = Self { small, own_std: small && tools::install_std_source(project) };
+        let code = Self { small, own_std: small && tools::rustup::install_std_source(project) };
         if code.own_std {
             shell::run(project.cargo().args(["fetch", "--quiet", "--locked"]).args(targets).envs(OWN_STD))?;
         }
+        Ok(code)
+    }
+
+    /// Returns the command that compiles the app, with the profile and the features that `src/index.html` names.
+    pub(crate) fn cargo_build(&self, project: &Project) -> Command {
         let mut cargo = project.cargo();
         cargo.args(["build", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM]);
-        thread::scope(|scope| {
-            let reader = scope.spawn(|| reader::compile(project));
-            let app = shell::run(code.give(&mut cargo).args(["--profile", profile(options)]));
-            app.and(reader.join().expect("building returns its problems"))
-        })?;
-        Ok(code)
+        self.give(&mut cargo).args(["--profile", PROFILE]);
+        cargo
     }
 
     /// Gives a command the variables with which cargo finds the code compiled.
@@ -46,10 +47,6 @@ impl Code {
         command.env(FLAGS, flags(self.small, self.own_std));
         if self.own_std { command.envs(OWN_STD) } else { command }
     }
-}
-
-const fn profile(options: &Options) -> &'static str {
-    if options.release { "wasm-release" } else { "wasm-dev" }
 }
 
 /// Builds the standard library with the page's code, for size, and without the sentences of panics: a tenth of the
@@ -97,7 +94,7 @@ mod tests {
     #[test]
     fn trunk_asks_for_what_was_compiled() {
         let shell = fs::read_to_string(Project::here().at("src/index.html")).expect("Trunk's shell is there");
-        let [dev, release] = [Options::draft(), Options::release()].map(|options| profile(&options));
+        let [dev, release] = [crate::draft::PROFILE, PROFILE];
         let asked = format!(r#"features="csr" data-cargo-profile-dev="{dev}" data-cargo-profile-release="{release}""#);
         assert!(shell.contains(&asked), "the page's code would be compiled twice");
     }

@@ -3,7 +3,8 @@
 use crate::problem::Problem;
 use crate::project::Project;
 use crate::system::System;
-use crate::{browser, shell, tools};
+use crate::tools::{self, npm, rustup};
+use crate::{browser, shell};
 
 /// Looks at everything that any task needs. Fails if something is missing that no task installs by itself.
 pub(crate) fn run(project: &Project) -> Result<(), Problem> {
@@ -13,9 +14,9 @@ pub(crate) fn run(project: &Project) -> Result<(), Problem> {
     missing += program(project, &browser::COMPILER);
 
     println!("\nInstalled when it is first needed:");
-    let target = tools::has_wasm_target(project).then(|| "installed".to_owned());
+    let target = rustup::has_target(project, tools::WASM).then(|| "installed".to_owned());
     line(tools::WASM, target, &format!("rustup target add {}", tools::WASM));
-    for tool in [tools::TRUNK, tools::WASM_BINDGEN, tools::BINARYEN, tools::TERSER, tools::PAGEFIND] {
+    for tool in [tools::TRUNK.pinned, tools::WASM_BINDGEN.pinned, npm::BINARYEN, npm::TERSER, npm::PAGEFIND] {
         let found = tool.is_ready(project).then(|| tool.version.to_owned());
         line(tool.package, found, "cargo xtask build (for those of npm, where npm is there)");
     }

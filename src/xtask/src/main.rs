@@ -5,23 +5,27 @@
 //! depend on another crate of the workspace: it drives them from outside.
 
 mod bench;
+mod bindgen;
 mod browser;
 mod code;
 mod doctor;
-mod early;
+mod draft;
+mod hook;
 mod package;
 mod problem;
 mod project;
+mod publish;
 mod reader;
 mod serve;
 mod shell;
 mod site;
+mod snapshot;
+mod status;
 mod steps;
 mod system;
 mod tally;
 mod test;
 mod tools;
-mod watch;
 
 use std::net::{IpAddr, Ipv4Addr};
 use std::process::ExitCode;
@@ -35,7 +39,8 @@ const HELP: &str = "\
 cargo xtask <task>
 
   serve [--port 8080] [--bind 127.0.0.1] [--watch]
-          set up, build the site and serve it; with --watch, rebuild it when a file changes
+          set up, and serve the site while it is built; with --watch, stay with the quick draft, rebuild it when a file
+          changes, and reload its pages
   test [--only STEP]
           everything that has to hold; ends with `N passed, N failed`. Only `--only long` runs the longest browser
           tests, `--only luck` judges what the lessons claim with thirty other seeds, `--only real` compares with etcd,
@@ -57,11 +62,16 @@ cargo xtask <task>
 
 enum Task {
     Serve(serve::Options),
-    Test { only: Option<String> },
+    Test {
+        only: Option<String>,
+    },
     Build(site::Options),
     Package(package::Options),
     Bench(bench::Options),
     Doctor,
+    /// The hooks in `Trunk.toml`.
+    PreBuild,
+    PostBuild,
     Help,
 }
 
@@ -88,6 +98,8 @@ fn run(task: Task) -> Result<bool, Problem> {
         Task::Package(options) => package::run(&project, &options)?,
         Task::Bench(options) => return bench::run(&project, &options),
         Task::Doctor => doctor::run(&project)?,
+        Task::PreBuild => hook::pre_build(&project)?,
+        Task::PostBuild => hook::post_build(&project)?,
         Task::Help => print!("{HELP}"),
     }
     Ok(true)
@@ -99,10 +111,12 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
         Some(Arg::Value(word)) => match word.string()?.as_str() {
             "serve" => Task::Serve(serve::Options { bind: IpAddr::V4(Ipv4Addr::LOCALHOST), port: 8080, watch: false }),
             "test" => Task::Test { only: None },
-            "build" => Task::Build(site::Options::release()),
+            "build" => Task::Build(site::Options::default()),
             "package" => Task::Package(package::Options { url: None, target: None, keep: None }),
             "bench" => Task::Bench(bench::Options::default()),
             "doctor" => Task::Doctor,
+            "trunk-pre-build" => Task::PreBuild,
+            "trunk-post-build" => Task::PostBuild,
             "help" => Task::Help,
             other => return Err(format!("there is no task `{other}`").into()),
         },
@@ -119,7 +133,7 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (Task::Bench(options), Arg::Long("only")) => options.only = Some(parser.value()?.string()?),
             (Task::Bench(options), Arg::Long("beside")) => options.beside = Some(parser.value()?.string()?),
             (Task::Build(options), Arg::Long("url")) => options.url = Some(parser.value()?.string()?),
-            (Task::Build(options), Arg::Long("fast")) => options.smallest = false,
+            (Task::Build(options), Arg::Long("fast")) => options.fast = true,
             (Task::Build(options), Arg::Long("cutset")) => options.cutset = Some(parser.value()?.into()),
             (Task::Package(options), Arg::Long("url")) => options.url = Some(parser.value()?.string()?),
             (Task::Package(options), Arg::Long("target")) => options.target = Some(parser.value()?.string()?),
@@ -149,11 +163,11 @@ mod tests {
     #[test]
     fn build_is_for_readers_unless_it_has_to_be_fast() {
         let options = |words| match read(words) {
-            Ok(Task::Build(options)) => (options.release, options.smallest, options.cutset),
+            Ok(Task::Build(options)) => (options.fast, options.cutset),
             _ => panic!("`{words}` was not understood"),
         };
-        assert_eq!(options("build"), (true, true, None));
-        assert_eq!(options("build --fast --cutset /bin/cutset"), (true, false, Some("/bin/cutset".into())));
+        assert_eq!(options("build"), (false, None));
+        assert_eq!(options("build --fast --cutset /bin/cutset"), (true, Some("/bin/cutset".into())));
     }
 
     #[test]

@@ -25,11 +25,11 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
     let mut how = vec!["--release"];
     let mut built = project.target();
     if let Some(target) = &options.target {
-        tools::ready_target(project, target)?;
+        tools::rustup::ready_target(project, target)?;
         how.extend(["--target", target]);
         built.push(target);
     }
-    site::build(project, &site::Options { url: options.url.clone(), ..site::Options::release() })?;
+    site::build(project, &site::Options { url: options.url.clone(), ..site::Options::default() })?;
     if let Some(old) = old {
         // In `dist/`, of which both the program and the zip are made.
         shell::run(packer(project).arg("--keep").arg(old).arg(project.dist()))?;

@@ -1,6 +1,7 @@
 //! Why a task could not be done, in words that say what to do next.
 
-use std::fmt;
+use std::path::Path;
+use std::{fmt, io};
 
 /// One failure, told to a person.
 #[derive(Clone, Debug)]
@@ -9,6 +10,11 @@ pub(crate) struct Problem(String);
 impl Problem {
     pub(crate) fn new(words: impl Into<String>) -> Self {
         Self(words.into())
+    }
+
+    /// Returns a function for `map_err` that names the file of an I/O error.
+    pub(crate) fn at(path: &Path) -> impl FnOnce(io::Error) -> Self {
+        move |error| Self(format!("{}: {error}", path.display()))
     }
 }
 

@@ -2,8 +2,23 @@
 
 use std::env;
 use std::ffi::{OsStr, OsString};
+use std::fs::{self, File};
+#[cfg(unix)]
+use std::os::unix::fs::symlink;
+#[cfg(windows)]
+use std::os::windows::fs::symlink_file as symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+
+use crate::problem::Problem;
+
+/// The share of the processor that a command gets while others run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Priority {
+    Normal,
+    Low,
+    Idle,
+}
 
 /// The project's folder.
 #[derive(Clone, Debug)]
@@ -40,7 +55,7 @@ impl Project {
         self.at(".tools")
     }
 
-    /// A command in the project's root that finds the project's tools, and the `cutset` it has built, before all others.
+    /// A command in the project's root that finds the project's tools before all others.
     pub(crate) fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = Command::new(program);
         command.current_dir(&self.root).env("PATH", self.path());
@@ -52,12 +67,45 @@ impl Project {
         self.command(cargo())
     }
 
-    /// The same, for work that others go before, where the system has a way to say so.
-    pub(crate) fn cargo_aside(&self) -> Command {
+    /// Like [`Self::cargo`], with a priority, where the system has a way to set one.
+    pub(crate) fn cargo_at(&self, priority: Priority) -> Command {
+        let niceness = match priority {
+            Priority::Normal => return self.cargo(),
+            Priority::Low => "10",
+            Priority::Idle => "19",
+        };
         let Some(nice) = self.find("nice") else { return self.cargo() };
         let mut command = self.command(nice);
-        command.args(["-n", "19"]).arg(cargo());
+        // The progress bar belongs to the command in the foreground.
+        command.args(["-n", niceness]).arg(cargo()).env("CARGO_TERM_PROGRESS_WHEN", "never");
         command
+    }
+
+    /// Waits for an exclusive lock with this name, across threads and processes. It is held until the file is dropped.
+    pub(crate) fn lock(&self, name: &str) -> Result<File, Problem> {
+        let path = self.tools().join(format!("{name}.lock"));
+        let file = fs::create_dir_all(self.tools()).and_then(|()| File::create(&path));
+        file.and_then(|file| file.lock().map(|()| file)).map_err(Problem::at(&path))
+    }
+
+    /// Moves a program among the project's tools.
+    pub(crate) fn move_tool(&self, program: &Path) -> Result<(), Problem> {
+        fs::rename(program, self.vacate(program)?).map_err(Problem::at(program))
+    }
+
+    /// Links a program among the project's tools.
+    pub(crate) fn link_tool(&self, program: &Path) -> Result<(), Problem> {
+        symlink(program, self.vacate(program)?).map_err(Problem::at(program))
+    }
+
+    /// Returns the place of a program of this name among the project's tools, after removing what was there.
+    fn vacate(&self, program: &Path) -> Result<PathBuf, Problem> {
+        let bin = self.tools().join("bin");
+        fs::create_dir_all(&bin).map_err(Problem::at(&bin))?;
+        let place = bin.join(program.file_name().unwrap_or_default());
+        // There may be none.
+        let _ = fs::remove_file(&place);
+        Ok(place)
     }
 
     /// The first program of that name on the path, the project's own tools first.
@@ -67,7 +115,7 @@ impl Project {
     }
 
     fn path(&self) -> OsString {
-        let ours = [self.tools().join("bin"), self.tools().join("node_modules/.bin"), self.target().join("debug")];
+        let ours = [self.tools().join("bin"), self.tools().join("node_modules/.bin")];
         let theirs = env::var_os("PATH").unwrap_or_default();
         env::join_paths(ours.into_iter().chain(env::split_paths(&theirs))).unwrap_or(theirs)
     }

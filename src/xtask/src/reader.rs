@@ -1,20 +1,20 @@
 //! Builds the code that reads the playground's files: the crate `dropped`, whose README says why Trunk can't.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use crate::code::{FLAGS, without_local_paths};
 use crate::problem::Problem;
-use crate::project::Project;
-use crate::{shell, tools};
+use crate::project::{Priority, Project};
+use crate::{bindgen, shell, tools};
 
 const PROFILE: &str = "wasm-dropped";
 const PROGRAMS: [&str; 2] = ["history_reader", "scenario_reader"];
 
-/// Compiles it. That is done beside the app, which leaves a processor idle, so it speaks only if it fails.
-pub(crate) fn compile(project: &Project) -> Result<(), Problem> {
-    shell::hear(select(project.cargo_aside().arg("build"))).map(drop)
+/// Builds it for a release, and returns its folder. That runs in parallel with the app, so it prints only if it fails.
+pub(crate) fn release(project: &Project) -> Result<PathBuf, Problem> {
+    shell::hear(select(project.cargo_at(Priority::Low).arg("build")))?;
+    bind(project, PROFILE)
 }
 
 /// Adds the crate to a cargo command, with its profile and flags. Other packages of that command then share its build of
@@ -24,21 +24,21 @@ pub(crate) fn select(cargo: &mut Command) -> &mut Command {
     cargo.env(FLAGS, without_local_paths())
 }
 
-/// Has wasm-bindgen make a worker's script and WASM of each program that has changed. Returns their folder.
-pub(crate) fn bind(project: &Project) -> Result<PathBuf, Problem> {
-    let built = project.target().join(tools::WASM).join(PROFILE);
-    let folder = built.join("bound");
-    let modified = |file: &Path| fs::metadata(file).and_then(|about| about.modified()).ok();
+/// Has wasm-bindgen make a worker's script and WASM of each program. Returns their folder.
+pub(crate) fn bind(project: &Project, profile: &str) -> Result<PathBuf, Problem> {
+    let linked = bindgen::linked(project, profile);
+    let out = linked.join("reader-bound");
     for program in PROGRAMS {
-        let linked = built.join(format!("{program}.wasm"));
-        if modified(&folder.join(format!("{program}.js"))) > modified(&linked) {
-            continue;
-        }
-        let mut bind = project.command(tools::WASM_BINDGEN.program);
         // Firefox runs modules in workers only since version 114.
-        bind.args(["--target", "no-modules", "--no-modules-global", program, "--no-typescript"]);
-        bind.args(["--remove-name-section", "--remove-producers-section", "--out-dir"]);
-        shell::run(bind.arg(&folder).arg(&linked))?;
+        let args = [
+            "--target",
+            "no-modules",
+            "--no-modules-global",
+            program,
+            "--remove-name-section",
+            "--remove-producers-section",
+        ];
+        bindgen::bind_into(project, &linked.join(format!("{program}.wasm")), &out, &args)?;
     }
-    Ok(folder)
+    Ok(out)
 }

@@ -1,7 +1,9 @@
 //! Runs other programs: seen, when a person waits for them, or heard out, when only their failure is of interest.
 
 use std::io::Read;
-use std::process::Command;
+use std::process::{Command, Stdio};
+use std::sync::mpsc;
+use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
 use crate::problem::Problem;
@@ -14,16 +16,35 @@ pub(crate) fn run(command: &mut Command) -> Result<(), Problem> {
 
 /// Runs a command and returns all that it printed, both streams in order; `Err` holds the same for a failed one.
 pub(crate) fn hear(command: &mut Command) -> Result<String, Problem> {
+    hear_within(command, Duration::MAX)
+}
+
+/// Like [`hear`], but kills a command that has not ended in time.
+pub(crate) fn hear_within(command: &mut Command, limit: Duration) -> Result<String, Problem> {
     let (mut reader, writer) = std::io::pipe().map_err(|error| not_started(command, &error))?;
     let twin = writer.try_clone().map_err(|error| not_started(command, &error))?;
     let mut child = command.stdout(twin).stderr(writer).spawn().map_err(|error| not_started(command, &error))?;
     // The command holds our ends of the pipe: it would never read as closed while they are open.
-    command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null());
-    let mut bytes = Vec::new();
-    reader.read_to_end(&mut bytes).map_err(|error| not_started(command, &error))?;
+    command.stdout(Stdio::null()).stderr(Stdio::null());
+    let (sender, output) = mpsc::channel();
+    thread::spawn(move || {
+        let mut bytes = Vec::new();
+        sender.send(reader.read_to_end(&mut bytes).map(|_| bytes))
+    });
+    let Ok(bytes) = output.recv_timeout(limit) else {
+        // It may have ended just now.
+        let _ = child.kill().and_then(|()| child.wait());
+        return Err(Problem::new(format!("`{}` did not end within {}", words(command), spoken(limit))));
+    };
+    let bytes = bytes.map_err(|error| not_started(command, &error))?;
     let status = child.wait().map_err(|error| not_started(command, &error))?;
     let said = String::from_utf8_lossy(&bytes).into_owned();
     if status.success() { Ok(said) } else { Err(Problem::new(format!("{said}`{}` failed ({status})", words(command)))) }
+}
+
+/// Waits for work that runs in parallel, and returns its result.
+pub(crate) fn join<T>(work: ScopedJoinHandle<'_, T>) -> T {
+    work.join().expect("work returns its problems")
 }
 
 /// What a program says of its version, if it runs at all.
@@ -65,6 +86,12 @@ mod tests {
         let problem = hear(Command::new("sh").args(["-c", "echo why; exit 3"])).expect_err("the command fails");
         assert!(problem.to_string().starts_with("why\n`sh -c "), "{problem}");
         assert!(problem.to_string().contains('3'), "{problem}");
+    }
+
+    #[test]
+    fn a_command_that_hangs_is_killed() {
+        let problem = hear_within(Command::new("sleep").arg("600"), Duration::from_millis(100)).unwrap_err();
+        assert_eq!(problem.to_string(), "`sleep 600` did not end within 0.1 s");
     }
 
     #[test]

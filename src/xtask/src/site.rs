@@ -1,173 +1,125 @@
-//! Builds the site: the native `cutset` first, which writes the pages, then the page's WASM, through Trunk.
+//! Builds the site for readers: Trunk assembles the app and the static files, and `cutset prerender` writes the pages.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::thread;
 use std::time::Instant;
 
-use crate::code::Code;
+use crate::code::{self, Code};
 use crate::problem::Problem;
-use crate::project::Project;
-use crate::{reader, shell, tools};
+use crate::project::{Priority, Project};
+use crate::snapshot::Stamp;
+use crate::tools::{self, npm, rustup};
+use crate::{bindgen, publish, reader, shell};
 
-/// What kind of site is built.
-#[derive(Clone, Debug)]
+/// The settings of a build.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Options {
-    /// Small and compressed, for readers; otherwise quick to build, for authors.
-    pub(crate) release: bool,
-    /// Whether Binaryen is installed if it is missing. Without, the page's code is larger, and there sooner.
-    pub(crate) smallest: bool,
-    /// Whether `cutset` may be built without what only a release needs, unless Binaryen is there to be used.
-    pub(crate) lean: bool,
+    /// Leaves Binaryen out unless it is installed already. The page's code is larger then, and there sooner.
+    pub(crate) fast: bool,
     /// Where the site will be found, for the sitemap, for previews of links, and for the page for what is not found.
     pub(crate) url: Option<String>,
     /// The program that writes the pages, unless a new one is built.
     pub(crate) cutset: Option<PathBuf>,
 }
 
-impl Options {
-    /// The site as readers get it.
-    pub(crate) fn release() -> Self {
-        Self { release: true, smallest: true, lean: false, url: None, cutset: None }
-    }
-
-    /// The site as `serve` builds it: live labs soon matter more there than their last bytes.
-    pub(crate) fn served() -> Self {
-        Self { smallest: false, lean: true, ..Self::release() }
-    }
-
-    /// The site as its authors see it while they change it.
-    pub(crate) fn draft() -> Self {
-        Self { release: false, smallest: false, lean: true, url: None, cutset: None }
-    }
+/// Whether `dist/` was built from today's sources with these options.
+pub(crate) fn is_current(project: &Project, options: &Options) -> bool {
+    stamp(project, options).is_current()
 }
 
-/// What a build waits for once `cutset` is there, in this order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Stage {
-    /// The page's code is compiled.
-    Code,
-    /// Trunk and wasm-bindgen are still being installed.
-    Tools,
-    /// Trunk makes the site of it.
-    Pages,
+fn stamp<'a>(project: &'a Project, options: &Options) -> Stamp<'a> {
+    let url = options.url.clone().or_else(|| std::env::var("CUTSET_URL").ok());
+    Stamp::new(project, project.dist(), format!("{options:?} {url:?} {}", project.find("npm").is_some()))
 }
 
-/// Builds the whole site in `dist/`, and what it needs for that.
+/// Builds the whole site in `dist/`, and what it needs for that. A build that fails leaves `dist/` as it was.
 pub(crate) fn build(project: &Project, options: &Options) -> Result<(), Problem> {
-    build_and_tell(project, options, &mut |_| Ok(()))
-}
-
-/// The same, and tells each stage as it begins.
-pub(crate) fn build_and_tell(
-    project: &Project,
-    options: &Options,
-    tell: &mut dyn FnMut(Stage) -> Result<(), Problem>,
-) -> Result<(), Problem> {
-    let started = Instant::now();
-    tools::ready_target(project, tools::WASM)?;
-    let binaryen = match options {
-        Options { release: false, .. } => None,
-        Options { smallest: true, .. } => tools::install_binaryen(project),
-        _ => tools::binaryen(project),
-    };
-    if options.smallest && binaryen.is_none() {
-        println!("There is no Binaryen (npm would bring it): the page's code stays twice as large");
+    let _lock = project.lock("dist")?;
+    let (started, stamp) = (Instant::now(), stamp(project, options));
+    if stamp.is_current() {
+        println!("dist/ is up to date");
+        return Ok(());
     }
-    if !tools::install_pagefind(project) {
-        println!("There is no pagefind (npm would bring it): the site has no search");
-    }
-    let code = thread::scope(|scope| {
-        // They are needed last, and take the processor that the rest leaves idle.
-        let installed = scope.spawn(|| tools::ready(project));
-        match &options.cutset {
-            Some(program) => place(project, program)?,
-            None => cutset(project, options.lean && binaryen.is_none())?,
-        }
-        tell(Stage::Code)?;
-        let code = Code::compile(project, options, binaryen.is_some())?;
-        tell(Stage::Tools)?;
-        installed.join().expect("installing returns its problems").map(|()| code)
+    println!("Building the page's code, with cutset and the playground's file reader in the background");
+    let (Compiled { code, reader, binaryen, pagefind }, cutset) = thread::scope(|scope| {
+        let cutset = scope.spawn(|| match &options.cutset {
+            Some(program) => program.canonicalize().map_err(Problem::at(program)),
+            None => cutset(project, Priority::Low),
+        });
+        Ok::<_, Problem>((compile(project, options, shell::run)?, shell::join(cutset)?))
     })?;
-    tell(Stage::Pages)?;
-    trunk(project, options, &code, binaryen.as_deref())?;
+
+    println!("Writing the site");
+    let staging = project.target().join("staging");
+    trunk(project, &code, &staging)?;
+    let mut prerender = prerender(project, &cutset, &staging, pagefind.as_deref());
+    prerender.arg("--reader").arg(reader).arg("--last").arg(project.dist());
+    prerender.args(options.url.iter().flat_map(|url| ["--url", url]));
+    if let Some(binaryen) = &binaryen {
+        prerender.arg("--binaryen").arg(binaryen).args(["--wasm-bindgen", tools::WASM_BINDGEN.pinned.program]);
+        prerender.arg("--linked").arg(bindgen::linked(project, code::PROFILE).join("app.wasm"));
+    }
+    shell::hear(&mut prerender)?;
+    publish::mirror(&staging, &project.dist())?;
+    // If npm is there and a tool is not, the network may be back next time.
+    if pagefind.is_some() && (binaryen.is_some() || options.fast) || project.find("npm").is_none() {
+        stamp.save()?;
+    }
     println!("Built dist/ in {}", shell::spoken(started.elapsed()));
     Ok(())
 }
 
-/// Builds a draft again after a change of its code: `cutset` and the page's WASM at once.
-pub(crate) fn again(project: &Project) -> Result<(), Problem> {
-    let options = Options::draft();
-    let code = thread::scope(|scope| {
-        let native = scope.spawn(|| cutset(project, options.lean));
-        let code = Code::compile(project, &options, false);
-        native.join().expect("building returns its problems").and(code)
-    })?;
-    trunk(project, &options, &code, None)
+/// The WASM of a release, and the optional tools that were found for it.
+pub(crate) struct Compiled {
+    code: Code,
+    /// The folder of the playground's file reader.
+    reader: PathBuf,
+    binaryen: Option<PathBuf>,
+    pagefind: Option<PathBuf>,
 }
 
-/// Builds the native `cutset`, which writes the pages and serves them; if `lean`, without what only a release needs.
-pub(crate) fn cutset(project: &Project, lean: bool) -> Result<(), Problem> {
-    println!("Building cutset");
-    let features = lean.then_some("--no-default-features");
-    shell::run(project.cargo().args(["build", "--locked", "--package", "cutset"]).args(features))
+/// Compiles all WASM of a release, and installs the tools that the site needs. `run` runs the app's compiler.
+pub(crate) fn compile<T>(
+    project: &Project,
+    options: &Options,
+    run: fn(&mut Command) -> Result<T, Problem>,
+) -> Result<Compiled, Problem> {
+    rustup::ready_target(project, tools::WASM)?;
+    let binaryen = if options.fast { npm::binaryen(project) } else { npm::install_binaryen(project) };
+    let code = Code::prepare(project, binaryen.is_some())?;
+    // The app takes longest and ends on one core, so everything else fills the time that it leaves.
+    thread::scope(|scope| {
+        let trunk = scope.spawn(|| tools::TRUNK.ready(project));
+        let bindgen = scope.spawn(|| tools::WASM_BINDGEN.ready(project));
+        let pagefind = scope.spawn(|| npm::install_pagefind(project));
+        let reader = scope.spawn(|| reader::release(project));
+        run(&mut code.cargo_build(project))?;
+        shell::join(trunk).and(shell::join(bindgen))?;
+        Ok(Compiled { code, reader: shell::join(reader)?, binaryen, pagefind: shell::join(pagefind) })
+    })
 }
 
-/// Puts a program in the place of the built `cutset`, where Trunk finds it.
-fn place(project: &Project, program: &Path) -> Result<(), Problem> {
-    let to = cutset_program(project);
-    let copied = fs::create_dir_all(to.parent().unwrap_or(&to)).and_then(|()| fs::copy(program, &to));
-    copied.map(drop).map_err(|error| Problem::new(format!("{} can't be copied: {error}", program.display())))
+/// Builds the native `cutset` with all that a release needs, and returns its path.
+pub(crate) fn cutset(project: &Project, priority: Priority) -> Result<PathBuf, Problem> {
+    shell::hear(project.cargo_at(priority).args(["build", "--locked", "--package", "cutset"]))?;
+    Ok(project.target().join("debug").join(format!("cutset{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// The built `cutset`.
-pub(crate) fn cutset_program(project: &Project) -> PathBuf {
-    project.target().join("debug").join(format!("cutset{}", std::env::consts::EXE_SUFFIX))
+/// Returns the command that writes the pages into `out`.
+pub(crate) fn prerender(project: &Project, cutset: &Path, out: &Path, pagefind: Option<&Path>) -> Command {
+    let mut prerender = project.command(cutset);
+    prerender.args(["prerender", "--out"]).arg(out).arg("--cache").arg(project.target().join("site-cache"));
+    prerender.args(pagefind.iter().flat_map(|program| [Path::new("--pagefind"), program]));
+    prerender
 }
 
-/// Writes the pages of an already built site again: all that a change of the lessons needs.
-pub(crate) fn pages(project: &Project) -> Result<(), Problem> {
-    let mut prerender = project.command(cutset_program(project));
-    shell::run(give_pagefind(project, &mut prerender).arg("prerender").arg("--out").arg(project.dist()).arg("--quick"))
-}
-
-/// Has Trunk make the site of the page's code and, in its hook, the pages.
-fn trunk(project: &Project, options: &Options, code: &Code, binaryen: Option<&Path>) -> Result<(), Problem> {
-    println!("Writing the site");
-    let mut trunk = project.command("trunk");
+/// Has Trunk put the compiled app and the static files into `out`.
+fn trunk(project: &Project, code: &Code, out: &Path) -> Result<(), Problem> {
+    let mut trunk = project.command(tools::TRUNK.pinned.program);
     // Trunk refuses the usual value of NO_COLOR. It is held offline, so that it can't download other tools than ours.
-    trunk.arg("build").env_remove("NO_COLOR").env("TRUNK_OFFLINE", "true").env("TRUNK_SKIP_VERSION_CHECK", "true");
-    code.give(trunk.args(["--log", "warn"]));
-    if options.release {
-        trunk.arg("--release");
-    } else {
-        trunk.env("CUTSET_QUICK", "true");
-    }
-    if let Some(url) = &options.url {
-        trunk.env("CUTSET_URL", url);
-    }
-    trunk.env("CUTSET_READER", reader::bind(project)?);
-    give_pagefind(project, &mut trunk);
-    if let Some(binaryen) = binaryen {
-        give_tools(project, binaryen, &mut trunk);
-    }
-    shell::run(&mut trunk)
-}
-
-/// What `cutset prerender` indexes the pages with, if it is there.
-fn give_pagefind<'a>(project: &Project, command: &'a mut Command) -> &'a mut Command {
-    if let Some(program) = project.find(tools::PAGEFIND.program) {
-        command.env("CUTSET_PAGEFIND", program);
-    }
-    command
-}
-
-/// What Trunk's hook parts the page's code with and makes it small.
-fn give_tools(project: &Project, binaryen: &Path, trunk: &mut Command) {
-    trunk.env("CUTSET_BINARYEN", binaryen);
-    if let Some(program) = project.find(tools::WASM_BINDGEN.program) {
-        trunk.env("CUTSET_WASM_BINDGEN", program);
-    }
-    trunk.env("CUTSET_LINKED", project.target().join(tools::WASM).join("wasm-release").join("app.wasm"));
+    trunk.env_remove("NO_COLOR").env("TRUNK_OFFLINE", "true").env("TRUNK_SKIP_VERSION_CHECK", "true");
+    // This turns the hooks in `Trunk.toml` into no-ops. They would inherit the app's compiler flags, and we do their work.
+    trunk.env("CARGO_ALIAS_XTASK", "--version");
+    shell::hear(code.give(&mut trunk).args(["build", "--release", "--dist"]).arg(out)).map(drop)
 }

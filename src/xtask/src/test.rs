@@ -1,31 +1,34 @@
 //! Everything that has to hold before a change is good.
 
+use std::fs;
 use std::path::PathBuf;
-use std::{fs, thread};
+use std::process::Command;
 
 use crate::problem::Problem;
-use crate::project::Project;
+use crate::project::{Priority, Project};
 use crate::shell::hear;
 use crate::steps::{self, Early, Step};
-use crate::{browser, package, reader, site, tools};
+use crate::tally::Tally;
+use crate::{browser, code, package, reader, site, tools};
 
 /// Begins the line on which a lab of `tests/hunt` gives the flags that it is hunted with.
 const HUNT_FLAGS: &str = "# hunt: ";
 
-const STEPS: [Step; 9] = [
+const STEPS: [Step; 10] = [
     Step { name: "format", what: "is the code formatted", run: format },
-    Step { name: "lint", what: "lints, warnings as errors, native and for the page", run: lint },
     Step { name: "native", what: "the tests that need no browser", run: native },
     Step { name: "claims", what: "what the lessons claim of their labs", run: claims },
     Step { name: "hunt", what: "thousands of seeds of random faults, a simulated minute each", run: hunt },
+    Step { name: "compile", what: "the page's code, and the tools that the site is built with", run: compile },
+    Step { name: "lint", what: "lints, warnings as errors, native and for the page", run: lint },
     Step { name: "wasm", what: "the tests in WASM, in headless Chromium", run: wasm },
     Step { name: "build", what: "the site as readers get it", run: build },
     Step { name: "hosting", what: "the zip and the program that hosts get, on the servers they use", run: hosting },
     Step { name: "browser", what: "the built site in Chromium and in Firefox", run: in_browser },
 ];
 
-/// For minutes, building the page's code keeps only one processor busy. It has a target folder of its own.
-const EARLY: Early = Early { step: "build", with: "claims" };
+/// Compiling the page's code keeps only one processor busy for minutes. It has target folders of its own.
+const EARLY: Early = Early { step: "compile", with: "format" };
 
 /// What takes long or needs servers of its own, so that it is run only when it is named.
 const NAMED: [Step; 4] = [
@@ -54,46 +57,68 @@ fn format(project: &Project) -> Result<String, Problem> {
     hear(project.cargo().args(["fmt", "--all", "--check", "--", "--color", "never"]))
 }
 
+fn compile(project: &Project) -> Result<String, Problem> {
+    // For npm, which brings Binaryen: the limits on the page's size count on it.
+    browser::ready(project)?;
+    site::compile(project, &site::Options::default(), hear).map(|_| String::new())
+}
+
+/// All packages, in two groups. Together, `pack` would change the features of the others' dependencies, and the tests could
+/// no longer share their build with `cutset`'s.
+const PACKAGES: [&[&str]; 2] = [&["--workspace", "--exclude", "pack"], &["--package", "pack"]];
+
 fn lint(project: &Project) -> Result<String, Problem> {
-    // First of all steps that build: it would fail for want of the target. Trunk has crates that keep one processor busy
-    // for minutes, so that the other may as well lint.
-    thread::scope(|scope| {
-        let tools = scope.spawn(|| tools::ready(project));
-        let native = ["clippy", "--locked", "--workspace", "--all-targets", "--", "-D", "warnings"];
-        let linted = hear(project.cargo().args(native));
-        tools.join().expect("installing returns its problems").and(linted)
-    })?;
-    let lean = ["clippy", "--locked", "--package", "cutset", "--no-default-features", "--", "-D", "warnings"];
-    hear(project.cargo().args(lean))?;
-    let page = ["clippy", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM];
-    hear(project.cargo().args(page).args(["--", "-D", "warnings"]))
+    tools::rustup::ready_target(project, tools::WASM)?;
+    let clippy =
+        |args: &[&str]| hear(project.cargo().args(["clippy", "--locked"]).args(args).args(["--", "-D", "warnings"]));
+    for packages in PACKAGES {
+        clippy(&[packages, &["--all-targets"]].concat())?;
+    }
+    // The draft's `cutset`. With these two dependencies, all others have the features that they were just checked with.
+    clippy(&["--package", "cutset", "--no-default-features", "--features", "resvg/text,tempfile/default"])?;
+    // In the profile of the release, whose macros are compiled already.
+    clippy(&["--package", "app", "--features", "csr", "--target", tools::WASM, "--profile", code::PROFILE])
 }
 
 fn native(project: &Project) -> Result<String, Problem> {
-    hear(project.cargo().args(["test", "--locked", "--workspace", "--no-fail-fast"]))
+    let test = |packages| hear(project.cargo().args(["test", "--locked", "--no-fail-fast"]).args(packages));
+    match PACKAGES.map(test) {
+        [Ok(most), Ok(rest)] => Ok(most + &rest),
+        both => Err(Problem::new(both.map(|said| said.unwrap_or_else(|problem| problem.to_string())).join("\n"))),
+    }
+}
+
+/// Returns a command that runs the newly built `cutset`.
+fn cutset(project: &Project) -> Result<Command, Problem> {
+    site::cutset(project, Priority::Normal).map(|program| project.command(program))
 }
 
 fn claims(project: &Project) -> Result<String, Problem> {
-    hear(project.cargo().args(["run", "--quiet", "--locked", "--package", "cutset", "--", "claims"]))
+    let said = hear(cutset(project)?.arg("claims"))?;
+    if Tally::read(&said).passed > 10 {
+        Ok(said)
+    } else {
+        Err(Problem::new(format!("{said}too few claims were found")))
+    }
 }
 
 fn luck(project: &Project) -> Result<String, Problem> {
-    let claims = ["run", "--quiet", "--locked", "--package", "cutset", "--", "claims", "--seeds", "0..30"];
-    hear(project.cargo().args(claims))
+    hear(cutset(project)?.args(["claims", "--seeds", "0..30"]))
 }
 
 fn real(project: &Project) -> Result<String, Problem> {
     browser::ready_real(project)?;
-    hear(project.cargo().args(["build", "--locked", "--package", "cutset"]))?;
+    let cutset = site::cutset(project, Priority::Normal)?;
     hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(project.at("tests/real")))?;
     // One after the other: the coordination service's histories are played in real time.
     let test = ["--test", "--test-reporter=spec", "--test-concurrency=1"];
     let files = ["tests/real/real.test.js", "tests/real/isolation/isolation.test.js"];
-    hear(project.command("node").args(test).args(files).env("CUTSET", site::cutset_program(project)))
+    hear(project.command("node").args(test).args(files).env("CUTSET", cutset))
 }
 
 fn hunt(project: &Project) -> Result<String, Problem> {
     // The simulator is optimised in every profile: building all of it once more would take longer than the hunts.
+    let cutset = site::cutset(project, Priority::Normal)?;
     let mut said = String::new();
     let files = fs::read_dir(project.at("tests/hunt")).map_err(|why| Problem::new(format!("tests/hunt: {why}")))?;
     let mut labs: Vec<PathBuf> = files.flatten().map(|file| file.path()).collect();
@@ -104,8 +129,8 @@ fn hunt(project: &Project) -> Result<String, Problem> {
         let Some(flags) = text.lines().find_map(|line| line.strip_prefix(HUNT_FLAGS)) else {
             return Err(Problem::new(format!("{} needs a line such as `{HUNT_FLAGS}--seeds 0..200`", lab.display())));
         };
-        let hunt = ["run", "--quiet", "--locked", "--package", "cutset", "--", "hunt", "--for", "60s"];
-        let heard = hear(project.cargo().args(hunt).arg(&lab).args(flags.split_whitespace()))?;
+        let heard =
+            hear(project.command(&cutset).args(["hunt", "--for", "60s"]).arg(&lab).args(flags.split_whitespace()))?;
         // Nothing is known of the rest of such a run, and these have no reason to flood.
         if heard.contains("A limit of the simulator stopped") {
             return Err(Problem::new(heard));
@@ -116,7 +141,8 @@ fn hunt(project: &Project) -> Result<String, Problem> {
 }
 
 fn wasm(project: &Project) -> Result<String, Problem> {
-    tools::ready(project)?;
+    tools::rustup::ready_target(project, tools::WASM)?;
+    tools::WASM_BINDGEN.ready(project)?;
     browser::ready(project)?;
     let driver = project.find("chromedriver").unwrap_or_default();
     hear(
@@ -129,7 +155,6 @@ fn wasm(project: &Project) -> Result<String, Problem> {
 }
 
 fn build(project: &Project) -> Result<String, Problem> {
-    // For npm, which brings Binaryen: the budgets of the page's size count on it.
     browser::ready(project)?;
     hear(project.cargo().args(["xtask", "build"]))
 }
@@ -139,7 +164,7 @@ fn hosting(project: &Project) -> Result<String, Problem> {
 }
 
 fn install(project: &Project) -> Result<String, Problem> {
-    tools::ready(project)?;
+    tools::TRUNK.ready(project).and_then(|()| tools::WASM_BINDGEN.ready(project))?;
     // What it installs from git, cargo takes for the same as any revision that it compiled there before. So all but the
     // dependencies is compiled anew.
     hear(project.cargo().args(["clean", "--workspace", "--target-dir"]).arg(installed(project)))?;
@@ -160,7 +185,7 @@ fn with_packaged(project: &Project, tests: &[&str]) -> Result<String, Problem> {
     hear(&mut package::program(project, &[]))?;
     package::pack(project, &project.target().join("debug"), &packaged)?;
     // The other steps use the one without a site inside, which lies at the same place and is not compiled again.
-    hear(project.cargo().args(["build", "--locked", "--package", "cutset"]))?;
+    site::cutset(project, Priority::Normal)?;
     hear(
         project
             .command("node")
@@ -201,6 +226,6 @@ fn browser_specs(project: &Project, script: &str) -> Result<String, Problem> {
             .env("FIREFOX", browser::place_of(project, "Firefox"))
             .env("WEBKIT", browser::place_of(project, "WebKitWebDriver"))
             .env("XVFB", browser::place_of(project, "Xvfb"))
-            .env("CUTSET", site::cutset_program(project)),
+            .env("CUTSET", site::cutset(project, Priority::Normal)?),
     )
 }

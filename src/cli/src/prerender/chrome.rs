@@ -7,6 +7,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::address::{Links, SiteUrl};
 use super::files;
+use super::memo::Memo;
 use super::shell::Shell;
 
 /// What pages may load, as browsers are told by the page itself. `frame-ancestors` works in headers only.
@@ -30,6 +31,7 @@ pub(super) struct Context<'a> {
     pub(super) course: &'a Course,
     pub(super) shell: &'a Shell,
     pub(super) url: &'a SiteUrl,
+    pub(super) memo: &'a Memo,
     /// How the page writes addresses.
     pub(super) links: Links,
     /// Its path within the site, such as `agreement/electing-a-leader/`.
@@ -130,6 +132,7 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                 @if about.live { (super::projector::head(context)) }
                 (super::room::head(context))
                 script type="module" src=(links.to(&shell.offline_js)) {}
+                @if let Some(script) = &shell.building_js { script type="module" src=(links.to(script)) {} }
             }
             body class=[about.class] data-lesson=[about.lesson] {
                 (PreEscaped(format!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{ICONS}{}</svg>", app::sprite().into_string())))

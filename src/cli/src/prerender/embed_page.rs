@@ -7,6 +7,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use super::address::{Links, SiteUrl};
 use super::bundle::Bundle;
 use super::chrome::{self, Context};
+use super::memo::Memo;
 use super::shell::Shell;
 use super::{Problem, files, moved};
 
@@ -44,7 +45,12 @@ struct Source<'a> {
 }
 
 /// Every frame, and every page that leads on to one, as (file within the site, HTML).
-pub(super) fn all(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, String)>, Problem> {
+pub(super) fn all(
+    course: &Course,
+    shell: &Shell,
+    url: &SiteUrl,
+    memo: &Memo,
+) -> Result<Vec<(String, String)>, Problem> {
     let home = Source { id: "home", path: String::new(), title: None, page: &course.home.page };
     let lessons = course.lessons().map(|lesson| Source {
         id: &lesson.id,
@@ -57,7 +63,9 @@ pub(super) fn all(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(
     let mut pages = files::each(&labs, |(source, block)| {
         let path = address(source.id, &block.lab.id);
         let file = format!("{path}index.html");
-        Ok((file, render(&Context { course, shell, url, links: Links::from_page(&path), path }, source, block)?))
+        let context = Context { course, shell, url, memo, links: Links::from_page(&path), path };
+        let lesson = source.title.map(|_| source.id);
+        memo.get_or(lesson, &file, || render(&context, source, block)).map(|frame| (file, frame))
     })?;
     for Moved { from, to } in &course.moved {
         let old_id = from.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
@@ -108,7 +116,7 @@ fn render(context: &Context, source: &Source, block: &LabBlock) -> Result<String
             body.frame {
                 svg.vh width="0" height="0" aria-hidden="true" { (app::sprite()) }
                 (app::templates())
-                main { h1.vh { (lab.title) } (plate(&lab, block)?) }
+                main { h1.vh { (lab.title) } (plate(context, &lab, block)?) }
                 footer.frame-from {
                     @if let Some(title) = source.title {
                         "Lab " (lab.number.replace('-', "·")) " of "
@@ -125,7 +133,7 @@ fn render(context: &Context, source: &Source, block: &LabBlock) -> Result<String
 }
 
 /// The lab with the lesson's controls. Where links can be cut, a frame has buttons for that: no text beside it says how.
-fn plate(lab: &Lab, block: &LabBlock) -> Result<Markup, Problem> {
+fn plate(context: &Context, lab: &Lab, block: &LabBlock) -> Result<Markup, Problem> {
     let row = html! {
         // A lab without controls of the lesson's has these among its own.
         @if lab.controls.contains(&Control::Cut) && !block.row.is_empty() {
@@ -137,9 +145,8 @@ fn plate(lab: &Lab, block: &LabBlock) -> Result<Markup, Problem> {
         }
         (PreEscaped(&block.row))
     };
-    let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
     let inserts = app::Inserts { row: &row.0, ..app::Inserts::default() };
-    let poster = app::poster(lab, &block.telling, &mut *run, inserts);
+    let poster = context.memo.poster(&context.path, lab, &block.telling, inserts)?;
     // The title links to its lab. Here that would drop the run from the address, and scroll the page around the frame.
     Ok(PreEscaped(poster.replacen(&format!("<a href=\"#{}\">", lab.id), "<a>", 1)))
 }
@@ -158,7 +165,7 @@ mod tests {
         }
         let moved = |from: &str| Moved { from: from.into(), to: "agreement/electing-a-leader/".into() };
         course.moved = vec![moved("raft/elections/"), moved("raft/electing-a-leader/")];
-        all(&course, &Shell::default(), &"https://example.org/".parse().unwrap()).unwrap()
+        all(&course, &Shell::default(), &"https://example.org/".parse().unwrap(), &Memo::default()).unwrap()
     }
 
     #[test]

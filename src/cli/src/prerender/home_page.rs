@@ -77,7 +77,7 @@ fn hero(context: &Context) -> Result<Markup, Problem> {
     for block in &home.page.body {
         match block {
             Block::Html(html) => prose.push_str(&lower_figures(html)),
-            Block::Lab(block) => drawn = plate::render_hero(block, &buttons)?,
+            Block::Lab(block) => drawn = plate::render_hero(context, block, &buttons)?,
             Block::Notes(_) | Block::Worksheet(_) => {}
             Block::Board(block) => prose.push_str(&plate::board(&block.board, None).into_string()),
             Block::Predict(predict) => prose.push_str(&plate::predict(predict).into_string()),

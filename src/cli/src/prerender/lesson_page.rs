@@ -41,7 +41,7 @@ pub(super) fn text(context: &Context, lesson: &Lesson) -> Result<Markup, Problem
     let (part, _) = place.expect("a written lesson stands in the course");
     Ok(html! {
         (head(context, lesson, part))
-        (blocks(lesson)?)
+        (blocks(context, lesson)?)
         (recalls(context, lesson))
         @if !meta.takeaways.is_empty() {
             (heading(outline::TO_TAKE_AWAY))
@@ -187,7 +187,7 @@ fn heading((anchor, title): (&str, &str)) -> Markup {
 
 /// The text with its labs. The answer to a question stands after the lab that shows it, or after the question if that
 /// comes later.
-fn blocks(lesson: &Lesson) -> Result<Markup, Problem> {
+fn blocks(context: &Context, lesson: &Lesson) -> Result<Markup, Problem> {
     let page = &lesson.page;
     let number = lesson.meta.number;
     let mut challenges = ('A'..).map(|letter| format!("{number}·{letter}"));
@@ -242,7 +242,7 @@ fn blocks(lesson: &Lesson) -> Result<Markup, Problem> {
                 if !block.point.is_empty() {
                     text(point(&block.point));
                 }
-                pieces.push(Piece::Lab(plate::render(block)?.into_string()));
+                pieces.push(Piece::Lab(plate::render(context, block)?.into_string()));
                 &*block.lab.id
             }
         };

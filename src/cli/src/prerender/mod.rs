@@ -1,22 +1,27 @@
 //! Turns a course and what Trunk built into a finished site: every page whole without a script, every link
 //! checked, every text file compressed beside itself.
 //!
-//! Trunk calls it once, when all else is built. It may be called again on the finished site after an edit of
-//! a lesson or a style: addresses of what was built are read back from the home page.
+//! It runs after Trunk. It may be called again on the finished site after an edit of a lesson or a style: addresses of
+//! what was built are read back from the home page.
 //! It never draws a lab itself (`app` does) and never judges one (`lesson` does).
 
 mod address;
 mod bundle;
+#[cfg(feature = "finish")]
+mod cache;
 mod chrome;
+#[cfg(feature = "finish")]
+mod compress;
 mod contents_page;
+mod draft;
 mod dropped;
-mod early;
 mod embed_page;
 mod files;
 mod glossary_page;
 mod glyph;
 mod home_page;
 mod lesson_page;
+mod memo;
 mod moved;
 mod offline;
 #[cfg(feature = "finish")]
@@ -28,6 +33,7 @@ mod playground_page;
 mod presenter_page;
 mod projector;
 mod regions;
+mod resident;
 mod room;
 mod scripts;
 mod search;
@@ -44,10 +50,11 @@ mod workshops_page;
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use lesson::Course;
+use lesson::{Course, ReadCache};
 
 use address::{Links, SiteUrl};
 use chrome::Context;
+use memo::Memo;
 use shell::Shell;
 
 use crate::out;
@@ -88,9 +95,15 @@ pub(crate) struct Options {
     /// Leave out smaller WASM, new pictures and compressed copies, which take the longest: for a site that is still being written
     #[arg(long, env = "CUTSET_QUICK")]
     quick: bool,
-    /// Write a site from this project's folder alone, before Trunk has built anything: its labs are pictures that wait
+    /// Write a draft from this project's folder alone, without Trunk: its labs are pictures until their code is there
     #[arg(long, value_name = "PROJECT", requires = "quick")]
     early: Option<PathBuf>,
+    /// Keep running, and write the draft again for each line of standard input
+    #[arg(long, requires = "early")]
+    resident: bool,
+    /// A folder in which smaller WASM and compressed copies are kept for the next build
+    #[arg(long)]
+    cache: Option<PathBuf>,
 }
 
 /// What it takes to part the page's code.
@@ -146,52 +159,117 @@ impl std::error::Error for Problem {}
 /// # Errors
 /// What is wrong with the course, with what was built, or with the pages as written.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
-    let course = Course::read(&options.content).map_err(Problem::Course)?;
-    let mut shell = match &options.early {
-        Some(project) => early::shell(project, &options.out)?,
-        None => Shell::read(&options.out)?,
-    };
-    shell.join_page_script(&options.out)?;
+    if options.resident {
+        resident::run(options);
+        return Ok(());
+    }
+    let mut writer = Writer::new(options);
+    let site = writer.write()?;
+    writer.finish(&site)?;
     #[cfg(feature = "finish")]
-    if let Some(binaryen) = options.binaryen.as_ref().filter(|_| !options.quick) {
-        optimise::site(&mut shell, &options.out, binaryen, &options.parting)?;
-    }
-    write_styles(&options.style, &options.out, &mut shell)?;
-    if let Some(pagefind) = &options.pagefind {
-        shell.search_js = search::write(&course, pagefind, &options.style, &options.out)?;
-    }
-    for bundle in BUNDLES {
-        shell.bundles.insert(bundle.stem, bundle.write(&options.style, &options.out)?);
-    }
-    dropped::write_reader(options.reader.as_deref(), &options.out, &mut shell)?;
-    room::write_none(&options.out)?;
-    shell.offline_js = offline::write_script(&options.out)?;
-    sweep(&options.out, &shell)?;
-    let place =
-        social::Place { out: &options.out, last: options.last.as_deref(), style: &options.style, quick: options.quick };
-    shell.pictures = social::pictures(&course, &place)?;
-
-    let pages = render(&course, &shell, &options.url)?;
-    for (path, html) in &pages {
-        files::write(&options.out.join(path), html.as_bytes())?;
-    }
-    for (name, text) in
-        [("sitemap.xml", sitemap::sitemap(&course, &options.url)), ("robots.txt", sitemap::robots(&options.url))]
-    {
-        files::write(&options.out.join(name), text.as_bytes())?;
-    }
-    verify::site(&options.out, &options.url, &pages)?;
     if !options.quick {
-        files::compress(&options.out, cfg!(feature = "finish"))?;
+        writer.cache.prune()?;
     }
-    offline::write(&options.out, options.quick)?;
-    out::line(format_args!("{} pages in {}", pages.len(), options.out.display()));
+    out::line(format_args!("{} pages in {}", site.pages.len(), options.out.display()));
     Ok(())
 }
 
+/// Writes a site, and keeps what makes the next time faster.
+struct Writer<'a> {
+    options: &'a Options,
+    lessons: ReadCache,
+    memo: Memo,
+    verifier: verify::Verifier,
+    #[cfg(feature = "finish")]
+    cache: cache::Cache,
+}
+
+/// A site whose pages can be served.
+struct Written {
+    course: Course,
+    pages: Vec<(String, String)>,
+    /// The number of pages that were new or different.
+    changed: usize,
+}
+
+impl<'a> Writer<'a> {
+    fn new(options: &'a Options) -> Self {
+        Self {
+            options,
+            lessons: ReadCache::default(),
+            memo: Memo::default(),
+            verifier: verify::Verifier::default(),
+            #[cfg(feature = "finish")]
+            cache: cache::Cache::new(options.cache.as_deref()),
+        }
+    }
+
+    /// Writes the pages and the files that they name.
+    fn write(&mut self) -> Result<Written, Problem> {
+        let Options { content, out, url, .. } = self.options;
+        let course = Course::read_cached(content, &mut self.lessons).map_err(Problem::Course)?;
+        let shell = self.write_assets(&course)?;
+        self.memo.validate(&course, &shell);
+        let pages = render(&course, &shell, url, &self.memo)?;
+        let mut changed = 0;
+        for (path, html) in &pages {
+            changed += usize::from(files::update(&out.join(path), html.as_bytes())?);
+        }
+        files::write(&out.join("sitemap.xml"), sitemap::sitemap(&course, url).as_bytes())?;
+        files::write(&out.join("robots.txt"), sitemap::robots(url).as_bytes())?;
+        Ok(Written { course, pages, changed })
+    }
+
+    /// Writes the code, the styles and the pictures, and returns their addresses.
+    fn write_assets(&self, course: &Course) -> Result<Shell, Problem> {
+        let Options { out, style, early, pagefind, quick, .. } = self.options;
+        let mut shell = match early {
+            Some(project) => draft::shell(project, out)?,
+            None => Shell::read(out)?.with_joined_page_script(out)?,
+        };
+        #[cfg(feature = "finish")]
+        if let Some(binaryen) = self.options.binaryen.as_ref().filter(|_| !quick) {
+            optimise::site(&mut shell, out, binaryen, &self.options.parting, &self.cache)?;
+        }
+        write_styles(style, out, early.is_some(), &mut shell)?;
+        match (pagefind, early) {
+            (Some(_), Some(_)) => shell.search_js = search::DRAFT_MODULE.to_owned(),
+            (Some(pagefind), None) => shell.search_js = search::write(course, pagefind, style, out)?,
+            (None, _) => {}
+        }
+        for bundle in BUNDLES {
+            shell.bundles.insert(bundle.stem, bundle.write(style, out)?);
+        }
+        dropped::write_reader(self.options.reader.as_deref(), out, &mut shell)?;
+        room::write_none(out)?;
+        shell.offline_js = offline::write_script(out)?;
+        shell.building_js = draft::building_script(out)?;
+        sweep(out, &shell)?;
+        if early.is_none() {
+            let place = social::Place { out, last: self.options.last.as_deref(), style, quick: *quick };
+            shell.pictures = social::pictures(course, &place)?;
+        }
+        Ok(shell)
+    }
+
+    /// Does what no reader of a page waits for: a draft's search, the check of all links, and compression.
+    fn finish(&mut self, site: &Written) -> Result<(), Problem> {
+        let Options { out, style, url, quick, .. } = self.options;
+        if let (Some(pagefind), Some(_)) = (&self.options.pagefind, &self.options.early) {
+            search::write_draft(&site.course, pagefind, style, out)?;
+        }
+        self.verifier.site(out, url, &site.pages)?;
+        #[cfg(feature = "finish")]
+        if !quick {
+            compress::site(out, &self.cache)?;
+        }
+        offline::write(out, *quick)
+    }
+}
+
 /// Every page as (file within the site, HTML).
-fn render(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, String)>, Problem> {
-    let context = |path: String, links: Links| Context { course, shell, url, links, path };
+fn render(course: &Course, shell: &Shell, url: &SiteUrl, memo: &Memo) -> Result<Vec<(String, String)>, Problem> {
+    let context = |path: String, links: Links| Context { course, shell, url, memo, links, path };
     let mut pages = vec![
         ("index.html".to_owned(), home_page::render(&context(String::new(), Links::from_page("")))?),
         ("404.html".to_owned(), home_page::not_found(&context("404.html".into(), Links::from_anywhere(url)))),
@@ -208,12 +286,14 @@ fn render(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, 
     }
     pages.extend(files::each(&course.lessons().collect::<Vec<_>>(), |lesson| {
         let path = lesson.path();
-        let page = lesson_page::render(&context(path.clone(), Links::from_page(&path)), lesson)?;
+        let own = context(path.clone(), Links::from_page(&path));
+        let page = memo.get_or(Some(&lesson.id), "page", || lesson_page::render(&own, lesson))?;
         Ok((format!("{path}index.html"), page))
     })?);
     let playground = context(playground_page::PATH.to_owned(), Links::from_page(playground_page::PATH));
-    pages.push((format!("{}index.html", playground_page::PATH), playground_page::render(&playground)?));
-    pages.extend(embed_page::all(course, shell, url)?);
+    let playground = memo.get_or(None, playground_page::PATH, || playground_page::render(&playground))?;
+    pages.push((format!("{}index.html", playground_page::PATH), playground));
+    pages.extend(embed_page::all(course, shell, url, memo)?);
     let whole = context(whole_page::PATH.to_owned(), Links::from_page(whole_page::PATH));
     pages.push((format!("{}index.html", whole_page::PATH), whole_page::render(&whole)?));
     for moved in &course.moved {
@@ -226,11 +306,18 @@ fn render(course: &Course, shell: &Shell, url: &SiteUrl) -> Result<Vec<(String, 
     Ok(pages)
 }
 
-/// Writes the stylesheet of every page and the one for paper under names made from their content.
-fn write_styles(folder: &Path, out: &Path, shell: &mut Shell) -> Result<(), Problem> {
-    shell.style_css = files::write_named(out, "site", "css", &styles::join(folder)?)?;
-    shell.pages_css = files::write_named(out, "pages", "css", &styles::layer(folder, "pages.css", "page")?)?;
-    shell.print_css = files::write_named(out, "print", "css", &styles::layer(folder, "print.css", "print")?)?;
+/// Writes the stylesheets. Their names are made from their content, except in a draft.
+fn write_styles(folder: &Path, out: &Path, draft: bool, shell: &mut Shell) -> Result<(), Problem> {
+    let write = |stem: &str, css: String| {
+        if !draft {
+            return files::write_named(out, stem, "css", &css);
+        }
+        let name = format!("{stem}.css");
+        files::write(&out.join(&name), css.as_bytes()).map(|()| name)
+    };
+    shell.style_css = write("site", styles::join(folder)?)?;
+    shell.pages_css = write("pages", styles::layer(folder, "pages.css", "page")?)?;
+    shell.print_css = write("print", styles::layer(folder, "print.css", "print")?)?;
     Ok(())
 }
 

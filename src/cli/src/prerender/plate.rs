@@ -6,12 +6,12 @@ use lesson::{Board, link};
 use maud::{Markup, PreEscaped, html};
 
 use super::Problem;
-use super::chrome::{self, lower_figures, named, plural};
+use super::chrome::{self, Context, lower_figures, named, plural};
 
 /// A lab as it stands in the page before anything runs: drawn, with its caption, its account in words, and
 /// the lab itself as text for the script that brings it to life. What its model leaves out stands below it.
-pub(super) fn render(block: &LabBlock) -> Result<Markup, Problem> {
-    place(&block.opening(), block, "")
+pub(super) fn render(context: &Context, block: &LabBlock) -> Result<Markup, Problem> {
+    place(context, &block.opening(), block, "")
 }
 
 /// Where links to moments of a lab lead without a script: each to the plate.
@@ -20,15 +20,14 @@ fn moments(block: &LabBlock) -> Markup {
 }
 
 /// The home page's lab, with the buttons that stand in it.
-pub(super) fn render_hero(block: &LabBlock, buttons: &Markup) -> Result<Markup, Problem> {
-    place(&block.lab, block, &buttons.0)
+pub(super) fn render_hero(context: &Context, block: &LabBlock, buttons: &Markup) -> Result<Markup, Problem> {
+    place(context, &block.lab, block, &buttons.0)
 }
 
-fn place(lab: &Lab, block: &LabBlock, buttons: &str) -> Result<Markup, Problem> {
+fn place(context: &Context, lab: &Lab, block: &LabBlock, buttons: &str) -> Result<Markup, Problem> {
     let LabBlock { telling, row, leaves_out, .. } = block;
-    let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
     let inserts = app::Inserts { row, leaves_out: &lower_figures(leaves_out), links: buttons };
-    let drawn = app::poster(lab, telling, &mut *run, inserts);
+    let drawn = context.memo.poster(&context.path, lab, telling, inserts)?;
     Ok(html! { div.place { (moments(block)) (PreEscaped(drawn)) } })
 }
 

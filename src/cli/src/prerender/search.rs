@@ -12,7 +12,7 @@ use maud::{DOCTYPE, PreEscaped, html};
 use super::chrome::lower_figures;
 use super::shell::without_comments;
 use super::styles::squeeze;
-use super::{Problem, files, outline, tool};
+use super::{Problem, bundle, files, outline, tool};
 
 /// What of Pagefind's own the page needs besides the index: the interface is ours, and the index is small enough to be
 /// searched without a worker.
@@ -49,6 +49,23 @@ struct Entry {
 /// Writes all that the search needs into a folder of its own, which is named by what is in it: a page never meets the
 /// index of another version. Returns the address of the module to begin with.
 pub(super) fn write(course: &Course, pagefind: &Path, styles: &Path, out: &Path) -> Result<String, Problem> {
+    let content = content(course, pagefind, styles, out)?;
+    let content: Vec<_> = content.iter().map(|(name, content)| (name.as_str(), content)).collect();
+    Ok(format!("{}/search.js", bundle::write_folder("search", &content, out)?))
+}
+
+/// The address of the module in a draft. It is fixed, so that pages need not wait for the index.
+pub(super) const DRAFT_MODULE: &str = "search/search.js";
+
+/// Writes the search of a draft.
+pub(super) fn write_draft(course: &Course, pagefind: &Path, styles: &Path, out: &Path) -> Result<(), Problem> {
+    let folder = out.join(DRAFT_MODULE).with_file_name("");
+    let content = content(course, pagefind, styles, out)?;
+    content.iter().try_for_each(|(name, content)| files::write(&folder.join(name), content))
+}
+
+/// Returns the files of the search as (name within its folder, content).
+fn content(course: &Course, pagefind: &Path, styles: &Path, out: &Path) -> Result<Vec<(String, Vec<u8>)>, Problem> {
     let work = out.join("search.new");
     let made = index(course, pagefind, &work);
     // Whatever came of it, nothing of this belongs to the site.
@@ -57,13 +74,7 @@ pub(super) fn write(course: &Course, pagefind: &Path, styles: &Path, out: &Path)
     content.push(("search.js".into(), without_comments(include_str!("../../../page/search.js")).into_bytes()));
     content.push(("search.css".into(), squeeze(&files::read(&styles.join("search.css"))?).into_bytes()));
     content.sort();
-    let all: Vec<u8> = content.iter().flat_map(|(name, content)| [name.as_bytes(), content].concat()).collect();
-    let folder = format!("search-{}", files::digest(&all));
-    for (name, content) in &content {
-        files::write(&out.join(&folder).join(name), content)?;
-    }
-    sweep(out, &folder)?;
-    Ok(format!("{folder}/search.js"))
+    Ok(content)
 }
 
 /// Has Pagefind index each entry as a page of its own, and returns what it made: names within a folder, and what is in
@@ -113,17 +124,4 @@ fn entries(course: &Course) -> Vec<Entry> {
         })
     });
     terms.chain(places).collect()
-}
-
-/// Removes what earlier runs made.
-fn sweep(out: &Path, current: &str) -> Result<(), Problem> {
-    for entry in fs::read_dir(out).map_err(|source| Problem::io(out, source))?.flatten() {
-        let name = entry.file_name();
-        let digest = name.to_str().and_then(|name| name.strip_prefix("search-"));
-        let is_ours = digest.is_some_and(|digest| digest.len() == 16 && digest.bytes().all(|b| b.is_ascii_hexdigit()));
-        if is_ours && name != current {
-            fs::remove_dir_all(entry.path()).map_err(|source| Problem::io(&entry.path(), source))?;
-        }
-    }
-    Ok(())
 }

@@ -33,6 +33,8 @@ pub(super) struct Shell {
     pub(super) share_js: String,
     /// The module that has the course kept for reading offline.
     pub(super) offline_js: String,
+    /// The module that follows a running build, in a draft.
+    pub(super) building_js: Option<String>,
     /// The folders of scripts and styles that only some pages fetch, by their stems.
     pub(super) bundles: BTreeMap<&'static str, String>,
     /// The stylesheet.
@@ -101,14 +103,15 @@ impl Shell {
     }
 
     /// Replaces `page.js` and the modules that Trunk copied beside it with one script, unless an earlier run did.
-    pub(super) fn join_page_script(&mut self, out: &Path) -> Result<(), Problem> {
+    pub(super) fn with_joined_page_script(mut self, out: &Path) -> Result<Self, Problem> {
         let (entry, modules) = (out.join(&self.page_js), out.join("modules"));
         if !files::read(&entry)?.lines().any(|line| line.starts_with("import ")) {
-            return Ok(());
+            return Ok(self);
         }
         self.page_js = files::write_named(out, "page", "js", &scripts::join(&entry).map_err(Problem::Shell)?)?;
         files::remove(&entry)?;
-        fs::remove_dir_all(&modules).map_err(|source| Problem::io(&modules, source))
+        fs::remove_dir_all(&modules).map_err(|source| Problem::io(&modules, source))?;
+        Ok(self)
     }
 
     /// Trunk names files before its tools have changed them; a name must change exactly when the content does.
@@ -198,7 +201,7 @@ mod tests {
         let joined = scripts::join(&out.join("page-3.js")).unwrap();
         let mut shell = Shell::parse(TRUNK);
         for _ in 0..2 {
-            shell.join_page_script(out).unwrap();
+            shell = shell.with_joined_page_script(out).unwrap();
             assert_eq!(shell.page_js, format!("page-{}.js", files::digest(joined.as_bytes())));
             assert_eq!(files::walk(out).unwrap(), [out.join(&shell.page_js)]);
         }

@@ -21,6 +21,7 @@ fn shell() -> Shell {
         boot_js: name("boot-1.js"),
         share_js: name("share-1.js"),
         offline_js: name("offline-1.js"),
+        building_js: None,
         bundles: BTreeMap::new(),
         style_css: name("site-1.css"),
         search_js: name("search-1/search.js"),
@@ -143,7 +144,7 @@ fn course() -> Course {
 }
 
 fn pages(url: &str) -> Vec<(String, String)> {
-    render(&course(), &shell(), &url.parse().unwrap()).unwrap()
+    render(&course(), &shell(), &url.parse().unwrap(), &Memo::default()).unwrap()
 }
 
 fn page(path: &str) -> String {
@@ -186,7 +187,7 @@ fn built() -> tempfile::TempDir {
 #[test]
 fn the_site_holds_together_below_any_path() {
     for url in ["http://127.0.0.1:8080/", "https://example.org/a/", "https://example.org/a/b"] {
-        verify::site(built().path(), &url.parse().unwrap(), &pages(url)).unwrap();
+        verify::Verifier::default().site(built().path(), &url.parse().unwrap(), &pages(url)).unwrap();
     }
 }
 
@@ -204,7 +205,8 @@ fn a_page_that_lacks_what_it_links_to_fails_the_build() {
     let folder = built();
     files::remove(&folder.path().join("favicon.svg")).unwrap();
     let url = "http://127.0.0.1:8080/";
-    let problem = verify::site(folder.path(), &url.parse().unwrap(), &pages(url)).unwrap_err().to_string();
+    let problem =
+        verify::Verifier::default().site(folder.path(), &url.parse().unwrap(), &pages(url)).unwrap_err().to_string();
     assert!(problem.contains("part/two/index.html: `../../favicon.svg` leads nowhere"), "{problem}");
 }
 
@@ -329,7 +331,7 @@ fn a_site_without_an_index_has_no_button_that_does_nothing() {
         with.contains("data-search") && with.contains("<meta name=\"search\" content=\"../../search-1/search.js\">")
     );
     let shell = Shell { search_js: String::new(), ..shell() };
-    for (path, html) in render(&course(), &shell, &"https://example.org/".parse().unwrap()).unwrap() {
+    for (path, html) in render(&course(), &shell, &"https://example.org/".parse().unwrap(), &Memo::default()).unwrap() {
         assert!(!html.contains("data-search") && !html.contains("name=\"search\""), "{path}");
     }
 }
@@ -364,7 +366,8 @@ fn an_old_address_leads_on_without_a_script() {
 fn an_old_address_that_a_page_of_the_site_has_is_refused() {
     let mut course = course();
     course.moved[0].from = "glossary/".into();
-    let refused = render(&course, &shell(), &"https://example.org/".parse().unwrap()).unwrap_err().to_string();
+    let refused =
+        render(&course, &shell(), &"https://example.org/".parse().unwrap(), &Memo::default()).unwrap_err().to_string();
     assert_eq!(refused, "course.toml: a page of the site stands at `glossary/`");
 }
 
@@ -372,7 +375,7 @@ fn an_old_address_that_a_page_of_the_site_has_is_refused() {
 fn a_lesson_with_a_picture_names_it_and_says_what_it_shows() {
     let picture = social::Picture { file: "social/one-1.png".into(), alt: "Two \"leaders\".".into() };
     let shell = Shell { pictures: [("one".to_owned(), picture)].into(), ..shell() };
-    let pages = render(&course(), &shell, &"https://example.org/a".parse().unwrap()).unwrap();
+    let pages = render(&course(), &shell, &"https://example.org/a".parse().unwrap(), &Memo::default()).unwrap();
     let html = |path: &str| &pages.iter().find(|(p, _)| p == path).unwrap().1;
     for needed in [
         "<meta property=\"og:image\" content=\"https://example.org/a/social/one-1.png\">",
@@ -462,4 +465,39 @@ fn the_preloaded_fonts_and_all_fonts_keep_to_their_budgets() {
         .sum();
     let preloaded: u64 = chrome::PRELOADED.iter().map(|f| size(&fonts.join("..").join(f))).sum();
     assert!(preloaded <= 90_000 && all <= 155_000, "preloaded {preloaded}, all {all}");
+}
+
+#[test]
+fn remembered_pages_are_those_of_a_fresh_render_after_any_edit() {
+    fn first(course: &mut Course) -> &mut Lesson {
+        course.parts[0].entries[0].lesson.as_mut().unwrap()
+    }
+    let edits: [fn(&mut Course, &mut Shell); 7] = [
+        |course, _| first(course).page.body.push(Block::Html("<p>More.</p>".into())),
+        |course, _| first(course).meta.deck = "Another deck.".into(),
+        |course, _| {
+            course.parts[0].entries[0].title = "Renamed".into();
+            first(course).meta.title = "Renamed".into();
+        },
+        |course, _| course.parts[0].title = "Another part".into(),
+        |course, _| course.parts[0].entries[1].lesson = None,
+        |course, _| course.title = "Another course".into(),
+        |_, shell| shell.page_js = "page-2.js".into(),
+    ];
+    let (mut course, mut shell, url) =
+        (Course { workshops: None, ..course() }, shell(), "https://example.org/".parse().unwrap());
+    let mut memo = Memo::default();
+    memo.validate(&course, &shell);
+    let mut before = render(&course, &shell, &url, &memo).unwrap();
+    for (nth, edit) in edits.iter().enumerate() {
+        edit(&mut course, &mut shell);
+        memo.validate(&course, &shell);
+        if nth == 0 {
+            assert!(memo.get_or(Some("two"), "page", || panic!("the other lesson is rendered again")).is_ok());
+        }
+        let after = render(&course, &shell, &url, &memo).unwrap();
+        assert!(after == render(&course, &shell, &url, &Memo::default()).unwrap(), "edit {nth} left a stale page");
+        assert!(after != before, "edit {nth} changed nothing");
+        before = after;
+    }
 }

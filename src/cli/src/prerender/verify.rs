@@ -32,15 +32,29 @@ struct Facts {
     faults: Vec<String>,
 }
 
-/// Checks every page under a folder, given as (path within the site, HTML).
-///
-/// # Errors
-/// Everything that is wrong, a line for each, with the page named.
-pub(super) fn site(out: &Path, url: &SiteUrl, pages: &[(String, String)]) -> Result<(), Problem> {
-    let read = files::each(pages, |(_, html)| Ok(Facts::of(html)))?;
-    let facts: BTreeMap<&str, Facts> = pages.iter().map(|(path, _)| path.as_str()).zip(read).collect();
+/// Checks a site, and parses only the pages that have changed since the last check.
+#[derive(Debug, Default)]
+pub(super) struct Verifier {
+    /// Each page's HTML and facts, by its path within the site.
+    parsed: BTreeMap<String, (String, Facts)>,
+}
+
+impl Verifier {
+    /// Checks every page under a folder, given as (path within the site, HTML).
+    ///
+    /// # Errors
+    /// Everything that is wrong, a line for each, with the page named.
+    pub(super) fn site(&mut self, out: &Path, url: &SiteUrl, pages: &[(String, String)]) -> Result<(), Problem> {
+        let is_parsed = |(path, html): &&(String, String)| self.parsed.get(path).is_some_and(|(old, _)| old == html);
+        let due: Vec<_> = pages.iter().filter(|page| !is_parsed(page)).collect();
+        self.parsed.extend(files::each(&due, |(path, html)| Ok((path.clone(), (html.clone(), Facts::of(html)))))?);
+        check_links(out, url, &pages.iter().map(|(path, _)| (path.as_str(), &self.parsed[path].1)).collect())
+    }
+}
+
+fn check_links(out: &Path, url: &SiteUrl, facts: &BTreeMap<&str, &Facts>) -> Result<(), Problem> {
     let mut findings = Vec::new();
-    for (page, own) in &facts {
+    for (page, own) in facts {
         let mut find = |what: String| findings.push(format!("{page}: {what}"));
         own.faults.iter().for_each(|fault| find(fault.clone()));
         for id in own.wanted.difference(&own.ids) {
@@ -196,7 +210,9 @@ mod tests {
         files::write(&folder.path().join("style.css"), b"p{}").unwrap();
         let pages: Vec<_> = pages.iter().map(|(path, html)| ((*path).to_owned(), (*html).to_owned())).collect();
         let url = "https://x.org/a/".parse().unwrap();
-        site(folder.path(), &url, &pages).map_or_else(|problem| problem.to_string(), |()| String::new())
+        Verifier::default()
+            .site(folder.path(), &url, &pages)
+            .map_or_else(|problem| problem.to_string(), |()| String::new())
     }
 
     #[test]

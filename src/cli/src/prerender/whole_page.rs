@@ -101,8 +101,10 @@ fn row(number: usize, part: &Part) -> Markup {
 fn chapter(context: &Context, lesson: &Lesson) -> Result<Markup, Problem> {
     let path = lesson.path();
     let own = Context { links: Links::from_page(&path), path, ..*context };
-    let text = lesson_page::text(&own, lesson)?.into_string();
-    Ok(html! { article.lesson id=(lesson.id) { (PreEscaped(moved(&text, &lesson.id, context))) } })
+    let text = context.memo.get_or(Some(&lesson.id), PATH, || {
+        Ok(moved(&lesson_page::text(&own, lesson)?.into_string(), &lesson.id, context))
+    })?;
+    Ok(html! { article.lesson id=(lesson.id) { (PreEscaped(text)) } })
 }
 
 /// A page's text as it stands on this page, under the name that its ids get.

@@ -4,20 +4,20 @@ use std::process::Stdio;
 
 use super::MISSES;
 use crate::problem::Problem;
-use crate::project::Project;
+use crate::project::{Priority, Project};
 use crate::{browser, shell, site};
 
 /// Runs one of them and prints its table. Returns the goals that it misses.
 pub(super) fn run(project: &Project, bench: &str) -> Result<Vec<String>, Problem> {
     browser::ready(project)?;
-    site::build(project, &site::Options::release())?;
+    site::build(project, &site::Options::default())?;
     browser::install_drivers(project)?;
     println!("Measuring in Chromium, a minute or two");
     let mut node = project.command("node");
     node.arg(format!("bench/{bench}.mjs"))
         .current_dir(project.at("tests/browser"))
         .env("CHROMIUM", browser::place_of(project, "Chromium"))
-        .env("CUTSET", site::cutset_program(project))
+        .env("CUTSET", site::cutset(project, Priority::Normal)?)
         .stderr(Stdio::inherit());
     let ran =
         node.output().map_err(|error| Problem::new(format!("`{}` could not be run: {error}", shell::words(&node))))?;

@@ -23,7 +23,8 @@ pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, P
     let native = read(&shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?);
     let peer = options.beside.as_deref().map(|command| beside(project, command)).transpose()?;
     println!("Measuring in WASM, built as for the page, in Chromium");
-    tools::ready(project)?;
+    tools::rustup::ready_target(project, tools::WASM)?;
+    tools::WASM_BINDGEN.ready(project)?;
     browser::ready(project)?;
     let driver = project.find("chromedriver").unwrap_or_default();
     let wasm = read(&shell::hear(

@@ -10,19 +10,26 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
 
+use super::cache::{Cache, Key};
 use super::shell::{Shell, rename, without_comments};
 use super::{Parting, Problem, files, tool};
 
 /// Makes the WASM smaller with npm's package `binaryen`, and the scripts with the `terser` that is installed beside it.
 /// Both get names of their new content. What an earlier run made small is left alone.
-pub(super) fn site(shell: &mut Shell, out: &Path, binaryen: &Path, parting: &Parting) -> Result<(), Problem> {
+pub(super) fn site(
+    shell: &mut Shell,
+    out: &Path,
+    binaryen: &Path,
+    parting: &Parting,
+    cache: &Cache,
+) -> Result<(), Problem> {
     if shell.app_wasm.contains("-opt-") {
         return Ok(());
     }
     let whole = out.join(&shell.app_wasm);
     if let Some(parted) = split::part(parting, out)? {
         prune(binaryen, &parted.glue, &parted.shared, &parted.first)?;
-        shrink(binaryen, parted.others.iter().chain([&parted.first]))?;
+        shrink(binaryen, parted.others.iter().chain([&parted.first]), cache)?;
         shell.parts = bundles::write(out, &parted)?;
         files::write(&out.join(&shell.app_js), files::read(&parted.glue)?.as_bytes())?;
         shell.app_wasm = rename(out, &parted.first, "app-opt", "wasm")?;
@@ -30,7 +37,7 @@ pub(super) fn site(shell: &mut Shell, out: &Path, binaryen: &Path, parting: &Par
         fs::remove_dir_all(&parted.folder).map_err(|source| Problem::io(&parted.folder, source))?;
     } else {
         prune(binaryen, &out.join(&shell.app_js), &[], &whole)?;
-        shrink(binaryen, [&whole])?;
+        shrink(binaryen, [&whole], cache)?;
         shell.app_wasm = rename(out, &whole, "app-opt", "wasm")?;
     }
     let scripts = [
@@ -65,10 +72,28 @@ fn prune(binaryen: &Path, glue: &Path, others: &[String], module: &Path) -> Resu
     files::write(module, &code)
 }
 
-/// Makes WASM smaller, each file in its place, in as many shares at once as there are processors.
-fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>) -> Result<(), Problem> {
+/// Makes WASM smaller, each file in its place, unless the cache has the result.
+fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>, cache: &Cache) -> Result<(), Problem> {
+    let read = |path: &Path| fs::read(path).map_err(|source| Problem::io(path, source));
+    let version = read(&binaryen.join("package.json"))?;
+    let mut due = Vec::new();
+    for module in modules {
+        let key = Key::new("binaryen", &[&version, SMALLER.as_bytes(), &read(module)?]);
+        match cache.get(&key) {
+            Some(smaller) => files::write(module, &smaller)?,
+            None => due.push((module, key)),
+        }
+    }
+    run_binaryen(binaryen, due.iter().map(|(module, _)| *module))?;
+    due.iter().try_for_each(|(module, key)| cache.put(key, &read(module)?))
+}
+
+const SMALLER: &str = include_str!("smaller.mjs");
+
+/// Runs `smaller.mjs` on the modules, in as many shares at once as there are processors.
+fn run_binaryen<'a>(binaryen: &Path, modules: impl Iterator<Item = &'a PathBuf>) -> Result<(), Problem> {
     let size = |module: &PathBuf| fs::metadata(module).map_or(0, |about| about.len());
-    let mut modules: Vec<(u64, &PathBuf)> = modules.into_iter().map(|module| (size(module), module)).collect();
+    let mut modules: Vec<(u64, &PathBuf)> = modules.map(|module| (size(module), module)).collect();
     modules.sort_unstable_by_key(|(size, _)| Reverse(*size));
     let mut shares = vec![(0, Vec::new()); thread::available_parallelism().map_or(1, usize::from)];
     for (size, module) in modules {
@@ -77,9 +102,10 @@ fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>) -
             share.push(module);
         }
     }
+    shares.retain(|(_, share)| !share.is_empty());
     files::each(&shares, |(_, share)| {
         let mut node = Command::new("node");
-        node.args(["--input-type=module", "--eval", include_str!("smaller.mjs")]);
+        node.args(["--input-type=module", "--eval", SMALLER]);
         tool::run(node.arg(binaryen.join("index.js")).args(share))
     })
     .map(drop)

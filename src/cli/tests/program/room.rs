@@ -1,15 +1,12 @@
 //! The room of the real `cutset serve`, over sockets: a class that waits, one change, and the end.
-#![cfg(unix)]
-
-mod served;
 
 use std::io;
 use std::net::TcpStream;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use crate::served::{Server, answer};
 use serde_json::{Value, json};
-use served::{Server, answer};
 
 fn json_of(answer: &[u8]) -> io::Result<Value> {
     let answer = String::from_utf8_lossy(answer);

@@ -2,7 +2,7 @@
 //!
 //! Read from what cargo itself knows, so that no edit of a manifest can get round it.
 
-use cargo_metadata::{DependencyKind, Metadata, MetadataCommand};
+use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
 const ORDER: [&str; 8] = ["sim", "protocols", "check", "histories", "lesson", "app", "html", "cutset"];
@@ -46,15 +46,9 @@ fn wrong(arrow: &Arrow<'_>) -> Option<String> {
     }
 }
 
-fn metadata() -> Metadata {
-    let options = ["--offline".to_owned()];
-    MetadataCommand::new().no_deps().other_options(options).exec().expect("cargo can describe the workspace")
-}
-
 #[test]
 fn every_arrow_between_the_crates_points_to_the_left() {
-    let metadata = metadata();
-    let packages = metadata.workspace_packages();
+    let packages = packages();
     for name in ORDER {
         assert!(packages.iter().any(|package| package.name == name), "{name} is not in the workspace");
     }
@@ -63,9 +57,7 @@ fn every_arrow_between_the_crates_points_to_the_left() {
         .iter()
         .flat_map(|package| package.dependencies.iter().map(move |to| (package, to)))
         .inspect(|_| arrows += 1)
-        .filter_map(|(from, to)| {
-            wrong(&Arrow { from: &from.name, to: &to.name, test: to.kind == DependencyKind::Development })
-        })
+        .filter_map(|(from, to)| wrong(&Arrow { from: &from.name, to: &to.name, test: to.is_for_tests }))
         .collect();
     assert_eq!(findings, [""; 0], "see ARCHITECTURE.md");
     assert!(arrows > ORDER.len(), "only {arrows} dependencies were seen");
@@ -102,7 +94,7 @@ fn a_right_arrow_is_let_through() {
         ("sim", "proptest", true),
         ("check", "serde", false),
         ("app", "leptos", false),
-        ("xtask", "cargo_metadata", true),
+        ("xtask", "serde_json", true),
         ("wasm-tests", "lesson", false),
     ];
     for (from, to, test) in cases {

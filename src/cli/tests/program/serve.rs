@@ -1,7 +1,4 @@
 //! `cutset serve` as a host meets it: started, asked for nonsense ten thousand times, and ended.
-#![cfg(unix)]
-
-mod served;
 
 use std::ffi::OsStr;
 use std::fs;
@@ -9,7 +6,7 @@ use std::net::TcpListener;
 use std::process::Command;
 use std::thread;
 
-use served::{PAGE, SECRET, Server};
+use crate::served::{PAGE, SECRET, Server};
 
 /// Numbers that look like chance and are the same in every run (SplitMix64).
 struct Chance(u64);

@@ -1,0 +1,66 @@
+//! `cutset prerender --resident`, driven as `cargo xtask serve --watch` drives it.
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+#[test]
+fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
+    let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let folder = tempfile::tempdir().unwrap();
+    let (content, out) = (folder.path().join("content"), folder.path().join("out"));
+    fs::create_dir_all(content.join("agreement")).unwrap();
+    for file in ["course.toml", "home.md", "agreement/leaders.md"] {
+        fs::copy(project.join("src/lesson/tests/fixture").join(file), content.join(file)).unwrap();
+    }
+    let mut child = Command::new(env!("CARGO_BIN_EXE_cutset"))
+        .args(["prerender", "--quick", "--early", ".", "--resident", "--content"])
+        .args([&content, Path::new("--out"), &out])
+        .current_dir(&project)
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+        .unwrap();
+    let (mut requests, mut answers) =
+        (child.stdin.take().unwrap(), BufReader::new(child.stdout.take().unwrap()).lines());
+    // Returns the number of pages that changed, or `None` if the round failed.
+    let mut write = || {
+        requests.write_all(b"\n").unwrap();
+        let changed: usize = answers.next().unwrap().unwrap().strip_prefix("written ")?.parse().unwrap();
+        (answers.next().unwrap().unwrap() == "checked").then_some(changed)
+    };
+    let edit = |old: &str, new: &str| {
+        let lesson = content.join("agreement/leaders.md");
+        fs::write(&lesson, fs::read_to_string(&lesson).unwrap().replace(old, new)).unwrap();
+    };
+    let page = || fs::read_to_string(out.join("agreement/leaders/index.html")).unwrap();
+
+    assert!(write().unwrap() > 5);
+    assert!(page().contains("building-") && !page().contains("app-wasm"));
+    assert_eq!(write(), Some(0));
+
+    edit("## Two labs", "## Two labs\n\nA new sentence.");
+    assert_eq!(write(), Some(2), "the lesson, and the whole course");
+    edit("A split", "Another title");
+    assert_eq!(write(), Some(4), "the same, the lab's frame and the contents");
+    assert!(page().contains("Another title") && !page().contains("A split"), "the poster is drawn again");
+    edit("A new sentence.", "A sum of {{2 *}}.");
+    assert_eq!(write(), None);
+    assert!(page().contains("A new sentence."), "the last good version stays");
+    edit("{{2 *}}", "{{2 * 3}}");
+
+    fs::create_dir(out.join("code")).unwrap();
+    for file in ["code/app.js", "code/app_bg.wasm"] {
+        fs::write(out.join(file), "").unwrap();
+    }
+    assert!(write().is_some());
+    assert!(page().contains("A sum of 6.") && page().contains("../../code/app_bg.wasm") && page().contains("boot-"));
+
+    drop(requests);
+    assert!(child.wait().unwrap().success());
+    let mut complaints = String::new();
+    child.stderr.take().unwrap().read_to_string(&mut complaints).unwrap();
+    assert!(complaints.contains("leaders.md:") && complaints.contains("can't be worked out"), "{complaints}");
+}

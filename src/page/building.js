@@ -1,0 +1,105 @@
+// @ts-check
+// Follows the build that is serving this draft. It says what is still missing, and reloads the page when the labs' code
+// arrives or a file has been edited. Published sites don't have this script.
+
+/**
+ * @typedef {object} Status written by `xtask/src/serve/status.rs`
+ * @property {string} step the current step as a clause; empty when nothing is left to build
+ * @property {boolean} labs whether the labs' code is built
+ * @property {boolean} reader whether the playground's file reader is built
+ * @property {boolean} failed whether the last build failed
+ * @property {number | null} revision changes with each edit; null unless files are watched
+ */
+
+const POLL_MS = 1_000;
+const WATCHING_POLL_MS = 200;
+/** Polls in a row without an answer, after which the server counts as gone. */
+const MAX_UNANSWERED = 5;
+const DISMISSED = 'cutset.draft-note';
+
+const statusUrl = new URL('building.json', import.meta.url);
+const hasCode = document.querySelector('meta[name="app-js"]') !== null;
+const posters = hasCode ? [] : [...document.querySelectorAll('[data-lab], [data-board]')];
+if (posters.length > 0) document.documentElement.dataset.boot = '';   // or page.js would report boot.js as missing
+
+const posterNotes = posters.map(poster => {
+  const note = document.createElement('p');
+  note.className = 'plate-note';
+  note.dataset.waiting = '';
+  poster.prepend(note);
+  return note;
+});
+posterNotes[0]?.setAttribute('role', 'status');
+
+/** @param {Element} note @param {string} text */
+const setText = (note, text) => { if (note.textContent !== text) note.textContent = text; };
+
+/** Creates the note in the page's corner. Returns a function that sets its text, or hides it if the text is empty. */
+function cornerNote() {
+  const [note, words, close] = ['aside', 'span', 'button'].map(name => document.createElement(name));
+  Object.assign(note, { className: 'plate-note', hidden: true });
+  note.dataset.draft = '';
+  note.setAttribute('aria-label', 'Draft');
+  // Set here, so that published stylesheets don't carry it.
+  note.style.cssText = `position: fixed; z-index: 30; inset: auto auto var(--s3) var(--s3); margin: 0; box-sizing: border-box;
+    max-width: min(24rem, 100vw - 2 * var(--s3)); background: var(--paper); color: var(--ink)`;
+  words.setAttribute('role', 'status');
+  Object.assign(close, { className: 'btn', textContent: 'Close' });
+  close.style.cssText = 'float: right; margin-left: var(--s3)';
+  close.addEventListener('click', () => {
+    note.hidden = true;
+    try { sessionStorage.setItem(DISMISSED, ''); } catch { /* storage is off */ }
+  });
+  note.append(close, words);
+  document.body.append(note);
+  return (/** @type {string} */ text, urgent = false) => {
+    if (words.textContent === text) return;
+    words.textContent = text;
+    note.hidden = !text || (!urgent && isDismissed());
+  };
+}
+
+function isDismissed() {
+  try { return sessionStorage.getItem(DISMISSED) !== null; } catch { return false; }
+}
+
+const sayInCorner = cornerNote();
+
+/** @param {Status} status */
+function show({ step, reader, failed }) {
+  const files = document.querySelector('[data-dropped]');
+  if (reader && files instanceof HTMLElement) files.dataset.reader ??= new URL('code/', import.meta.url).href;
+  for (const note of posterNotes) {
+    setText(note, `This lab is a picture until its code is built (${step}). Read on: it will start working by itself.`);
+  }
+  if (failed) sayInCorner('The build failed. The terminal says why.', true);
+  else sayInCorner(step && posters.length === 0 ? `This is a draft: the site is still being built (${step}).` : '');
+}
+
+function showStopped() {
+  sayInCorner('');
+  for (const note of posterNotes) {
+    setText(note, 'The build has stopped, so this lab stays a picture. Look at the terminal for the reason, then run “cargo xtask serve” again.');
+  }
+}
+
+/** @type {Status['revision'] | undefined} */
+let loadedRevision;
+
+async function poll(unanswered = 0) {
+  const answer = await fetch(statusUrl, { cache: 'no-store' }).catch(() => null);
+  // A finished site has replaced the draft. One miss proves nothing, because Trunk empties its folder for a moment.
+  if (answer?.status === 404 && unanswered > 0) return location.reload();
+  /** @type {Status | null} */
+  const status = answer?.ok ? await answer.json().catch(() => null) : null;
+  if (!status) {
+    if (unanswered >= MAX_UNANSWERED) showStopped();
+    return void setTimeout(poll, POLL_MS, unanswered + 1);
+  }
+  if (loadedRevision === undefined) loadedRevision = status.revision;
+  if (status.revision !== loadedRevision || (status.labs && posters.length > 0)) return location.reload();
+  show(status);
+  if (status.revision !== null) setTimeout(poll, WATCHING_POLL_MS);
+  else if (status.step) setTimeout(poll, POLL_MS);
+}
+poll();

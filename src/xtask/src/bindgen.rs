@@ -1,0 +1,35 @@
+//! Runs wasm-bindgen on a module that cargo has linked.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::problem::Problem;
+use crate::project::Project;
+use crate::{shell, tools};
+
+/// Returns the folder in which cargo links a profile's WASM.
+pub(crate) fn linked(project: &Project, profile: &str) -> PathBuf {
+    project.target().join(tools::WASM).join(profile)
+}
+
+/// Writes a module's glue and WASM into `out`, unless they were made from the module as it is now.
+pub(crate) fn bind_into(project: &Project, module: &Path, out: &Path, args: &[&str]) -> Result<(), Problem> {
+    // Written last, so that an interrupted run is repeated. Hidden, so that it is not published.
+    let stamp = out.join(format!(".{}", module.file_name().unwrap_or_default().display()));
+    let linked_at = fs::metadata(module).and_then(|about| about.modified()).map_err(Problem::at(module))?;
+    let inputs = format!("{linked_at:?} {args:?}");
+    if fs::read_to_string(&stamp).is_ok_and(|saved| saved == inputs) {
+        return Ok(());
+    }
+    tools::WASM_BINDGEN.ready(project)?;
+    let mut bind = project.command(tools::WASM_BINDGEN.pinned.program);
+    shell::run(bind.args(args).args(["--no-typescript", "--out-dir"]).arg(out).arg(module))?;
+    fs::write(&stamp, inputs).map_err(Problem::at(&stamp))
+}
+
+/// Like [`bind_into`], for one of a profile's modules, into a folder of its own. Returns that folder.
+pub(crate) fn bind(project: &Project, profile: &str, name: &str, args: &[&str]) -> Result<PathBuf, Problem> {
+    let folder = linked(project, profile);
+    let out = folder.join(format!("{name}-bound"));
+    bind_into(project, &folder.join(format!("{name}.wasm")), &out, args).map(|()| out)
+}

@@ -1,0 +1,173 @@
+//! Keeps a draft up to date, and does no more than each change needs.
+//!
+//! The tree is small, so it is polled: no service of the system is needed, and it works on every file system.
+
+use std::path::{Path, PathBuf};
+use std::thread::{self, sleep};
+use std::time::{Duration, Instant};
+
+use super::{Draft, FAILED};
+use crate::draft::Tuning;
+use crate::problem::Problem;
+use crate::project::{Priority, Project};
+use crate::snapshot::{self, Snapshot};
+use crate::{draft, shell, tools};
+
+/// The beginnings of the lines that report each milestone.
+pub(crate) const WATCHING: &str = "Watching for changes";
+pub(crate) const UPDATED: &str = "The page is up to date";
+pub(crate) const CHECKED: &str = "Everything else is up to date";
+
+const POLL: Duration = Duration::from_millis(25);
+/// The code has ten times as many files as the text, so it is polled less often.
+const POLLS_PER_CODE_POLL: usize = 10;
+
+/// The sources as they were last built.
+pub(super) struct Watcher {
+    text: Snapshot,
+    code: Snapshot,
+}
+
+/// The work that a change needs, from the least to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Need {
+    Nothing,
+    /// The pages, from the `cutset` that is running.
+    Pages,
+    /// The app's WASM at once, then `cutset` for the posters.
+    App,
+    /// Everything, before pages reload, because pages and WASM must agree on how a lab is encoded.
+    All,
+}
+
+fn need(path: &Path) -> Need {
+    if path.starts_with("src/xtask") || path.starts_with("src/pack") {
+        Need::Nothing
+    } else if snapshot::TEXT.iter().any(|folder| path.starts_with(folder)) {
+        Need::Pages
+    } else if path.starts_with("src/app") {
+        Need::App
+    } else {
+        Need::All
+    }
+}
+
+impl Watcher {
+    pub(super) fn new(project: &Project) -> Self {
+        Self { text: Snapshot::take(project, &snapshot::TEXT), code: Snapshot::take(project, &snapshot::CODE) }
+    }
+
+    /// Rebuilds on each change until the server ends. What fails is reported, and tried again at the next change.
+    pub(super) fn run(mut self, draft: &mut Draft<'_>) -> Result<(), Problem> {
+        let project = draft.project.clone();
+        // A draft that was up to date has not been rendered by this process, and the first edit should be fast too.
+        let mut owed = if draft.pages.write().is_ok() { Need::Nothing } else { Need::Pages };
+        thread::spawn(move || {
+            if let Err(problem) = tools::optimise(&project, &tools::WASM_BINDGEN) {
+                eprintln!("{problem}\nEdits of the app stay slow");
+            }
+            println!("{WATCHING}");
+        });
+        for nth in (0..POLLS_PER_CODE_POLL).cycle() {
+            if !draft.server.is_running() {
+                break;
+            }
+            sleep(POLL);
+            let changed = self.poll(draft.project, nth == 0);
+            let Some(most) = changed.iter().map(|path| need(path)).max().filter(|most| *most != Need::Nothing) else {
+                continue;
+            };
+            println!("Changed: {}", changed[0].display());
+            owed = owed.max(most);
+            match rebuild(draft, owed) {
+                Ok(()) => owed = Need::Nothing,
+                Err(problem) => {
+                    eprintln!("{problem}");
+                    println!("{FAILED}; waiting for the next change");
+                    draft.progress.set_failed(true);
+                }
+            }
+        }
+        draft.server.wait()
+    }
+
+    /// Returns the files that have changed, once an editor has finished writing them.
+    fn poll(&mut self, project: &Project, with_code: bool) -> Vec<PathBuf> {
+        let mut changed = settle(&mut self.text, || Snapshot::take(project, &snapshot::TEXT));
+        if with_code {
+            changed.extend(settle(&mut self.code, || Snapshot::take(project, &snapshot::CODE)));
+        }
+        changed
+    }
+}
+
+/// Updates `seen` until two snapshots in a row agree, and returns the files that changed.
+fn settle(seen: &mut Snapshot, take: impl Fn() -> Snapshot) -> Vec<PathBuf> {
+    let mut changed = Vec::new();
+    loop {
+        let now = take();
+        if now == *seen {
+            return changed;
+        }
+        changed.extend(seen.changed(&now).map(Path::to_owned));
+        *seen = now;
+        sleep(POLL);
+    }
+}
+
+fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
+    let Draft { project, folder, pages, progress, .. } = draft;
+    let started = Instant::now();
+    let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
+    let app = || {
+        draft::compile_app(project, Tuning::Edits, Priority::Normal).and_then(|()| draft::publish_app(project, folder))
+    };
+    match need {
+        Need::Nothing | Need::Pages => drop(pages.write()?),
+        Need::App => app()?,
+        Need::All => {
+            thread::scope(|scope| {
+                let app = scope.spawn(app);
+                draft::cutset(project).and(shell::join(app))
+            })?;
+            pages.restart();
+            pages.write()?;
+        }
+    }
+    progress.reload_pages();
+    report(UPDATED);
+    if need == Need::App {
+        draft::cutset(project)?;
+        pages.restart();
+        if pages.write()? > 0 {
+            progress.reload_pages();
+        }
+    }
+    if need == Need::All {
+        draft::publish(&draft::reader(project, Tuning::Edits)?, folder)?;
+    }
+    pages.wait_until_checked()?;
+    report(CHECKED);
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_change_of_a_lesson_builds_no_code() {
+        for (path, expected) in [
+            ("content/agreement/electing-a-leader.md", Need::Pages),
+            ("style/page.css", Need::Pages),
+            ("public/icon.svg", Need::Pages),
+            ("src/app/src/lib.rs", Need::App),
+            ("src/cli/src/main.rs", Need::All),
+            ("src/sim/src/lib.rs", Need::All),
+            ("Cargo.lock", Need::All),
+            ("src/xtask/src/main.rs", Need::Nothing),
+        ] {
+            assert_eq!(need(Path::new(path)), expected, "{path}");
+        }
+    }
+}

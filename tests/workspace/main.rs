@@ -1,0 +1,5 @@
+//! Rules about the workspace's manifests.
+
+mod arrows;
+mod metadata;
+mod unused;
