@@ -21,54 +21,56 @@ const hosts = {
 
 const types = { css: 'text/css', html: 'text/html', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm', woff2: 'font/woff2' };
 
-for (const [name, serve] of Object.entries(hosts)) {
-  describe(name, () => {
-    let folder, host, browser;
-    before(async () => {
-      folder = unpack();
-      [host, browser] = await Promise.all([serve(folder.path), launch()]);
-    });
-    after(async () => {
-      await browser?.close();
-      await host?.stop();
-      folder?.remove();
-    });
+describe('a host', { concurrency: true }, () => {
+  for (const [name, serve] of Object.entries(hosts)) {
+    describe(name, { concurrency: 1 }, () => {
+      let folder, host, browser;
+      before(async () => {
+        folder = unpack();
+        [host, browser] = await Promise.all([serve(folder.path), launch()]);
+      });
+      after(async () => {
+        await browser?.close();
+        await host?.stop();
+        folder?.remove();
+      });
 
-    test('every file of the site is there, whole and of its type', async () => {
-      const site = join(folder.path, 'cutset');
-      const named = files(site).filter((file) => !/\.(br|gz)$/.test(file));
-      assert.ok(named.includes('index.html') && named.some((file) => file.endsWith('.wasm')), named.join(' '));
-      for (const file of named) {
-        const answer = await fetch(new URL(file, host.address));
-        assert.equal(answer.status, 200, file);
-        assert.ok(readFileSync(join(site, file)).equals(Buffer.from(await answer.arrayBuffer())), `${file} has other bytes`);
-        const type = types[file.split('.').pop()];
-        if (type) assert.equal(answer.headers.get('content-type').split(';')[0], type, file);
-      }
-    });
+      test('every file of the site is there, whole and of its type', async () => {
+        const site = join(folder.path, 'cutset');
+        const named = files(site).filter((file) => !/\.(br|gz)$/.test(file));
+        assert.ok(named.includes('index.html') && named.some((file) => file.endsWith('.wasm')), named.join(' '));
+        for (const file of named) {
+          const answer = await fetch(new URL(file, host.address));
+          assert.equal(answer.status, 200, file);
+          assert.ok(readFileSync(join(site, file)).equals(Buffer.from(await answer.arrayBuffer())), `${file} has other bytes`);
+          const type = types[file.split('.').pop()];
+          if (type) assert.equal(answer.headers.get('content-type').split(';')[0], type, file);
+        }
+      });
 
-    test('every page opens, and every lab on it comes to life', async () => {
-      const { page, record, context } = await visit(browser, host.address);
-      const seen = new Set();
-      const due = [host.address];
-      let labs = 0;
-      for (let address; (address = due.shift());) {
-        if (seen.has(address)) continue;
-        seen.add(address);
-        if (page.url() !== address) await page.goto(address);
-        const mounted = await mountAll(page);
-        labs += mounted.length;
-        // A page asks for its icon and for a room once it has loaded. Leaving it at once would cut those requests off.
-        if (mounted.length === 0) await page.waitForLoadState('networkidle');
-        const links = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.href.split('#')[0]));
-        due.push(...links.filter((link) => link.startsWith(host.address) && link.endsWith('/')));
-      }
-      assert.ok(seen.size > 10 && labs > seen.size, `${seen.size} pages, ${labs} labs`);
-      assert.deepEqual([record.failed, record.errors, record.breaches], [[], [], []]);
-      await context.close();
+      test('every page opens, and every lab on it comes to life', async () => {
+        const { page, record, context } = await visit(browser, host.address);
+        const seen = new Set();
+        const due = [host.address];
+        let labs = 0;
+        for (let address; (address = due.shift());) {
+          if (seen.has(address)) continue;
+          seen.add(address);
+          if (page.url() !== address) await page.goto(address);
+          const mounted = await mountAll(page);
+          labs += mounted.length;
+          // A page asks for its icon and for a room once it has loaded. Leaving it at once would cut those requests off.
+          if (mounted.length === 0) await page.waitForLoadState('networkidle');
+          const links = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.href.split('#')[0]));
+          due.push(...links.filter((link) => link.startsWith(host.address) && link.endsWith('/')));
+        }
+        assert.ok(seen.size > 10 && labs > seen.size, `${seen.size} pages, ${labs} labs`);
+        assert.deepEqual([record.failed, record.errors, record.breaches], [[], [], []]);
+        await context.close();
+      });
     });
-  });
-}
+  }
+});
 
 describe('what a host is given', () => {
   test('has the digests that stand beside it', () => {

@@ -14,11 +14,11 @@ pub(crate) fn linked(project: &Project, profile: &str) -> PathBuf {
 
 /// Writes a module's glue and WASM into `out`, unless they were made from the module as it is now.
 pub(crate) fn bind_into(project: &Project, module: &Path, out: &Path, args: &[&str]) -> Result<(), Problem> {
-    // Written last, so that an interrupted run is repeated. Hidden, so that it is not published.
-    let stamp = out.join(format!(".{}", module.file_name().unwrap_or_default().display()));
+    // Written last, so that an interrupted run is repeated.
+    let stamp = module.with_extension("bound");
     let linked_at = fs::metadata(module).and_then(|about| about.modified()).map_err(Problem::at(module))?;
     let inputs = format!("{linked_at:?} {args:?}");
-    if fs::read_to_string(&stamp).is_ok_and(|saved| saved == inputs) {
+    if out.is_dir() && fs::read_to_string(&stamp).is_ok_and(|saved| saved == inputs) {
         return Ok(());
     }
     tools::WASM_BINDGEN.ready(project)?;

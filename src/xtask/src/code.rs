@@ -42,6 +42,15 @@ impl Code {
         cargo
     }
 
+    /// Returns the command that lints the app. It shares the release's build of the macros, which takes a minute.
+    pub(crate) fn cargo_clippy(&self, project: &Project) -> Command {
+        let mut cargo = project.cargo();
+        cargo.args(["clippy", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM]);
+        // Build scripts watch this variable. With another value, they and all that follows would be compiled again.
+        cargo.args(["--profile", PROFILE]).envs(self.own_std.then_some(BOOTSTRAP));
+        cargo
+    }
+
     /// Gives a command the variables with which cargo finds the code compiled.
     pub(crate) fn give<'a>(&self, command: &'a mut Command) -> &'a mut Command {
         command.env(FLAGS, flags(self.small, self.own_std));
@@ -53,10 +62,12 @@ impl Code {
 /// whole. A panic is a trap then, which the page catches as it catches any other (`app::guard`). The pinned compiler
 /// calls this unstable; where it can't be done, the page's code is larger, and that is all.
 const OWN_STD: [(&str, &str); 3] = [
-    ("RUSTC_BOOTSTRAP", "1"),
+    BOOTSTRAP,
     ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
     ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
 ];
+
+const BOOTSTRAP: (&str, &str) = ("RUSTC_BOOTSTRAP", "1");
 
 /// The compiler's flags for the page's code.
 fn flags(small: bool, own_std: bool) -> String {

@@ -1,11 +1,11 @@
 //! Everything that a host needs, in one folder: the site as a zip, and a program with the site inside.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{fs, thread};
 
 use crate::problem::Problem;
-use crate::project::Project;
+use crate::project::{Priority, Project};
 use crate::{shell, site, tools};
 
 /// What is packaged.
@@ -36,7 +36,11 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
     }
     let out = project.target().join("packaged");
     println!("Building cutset with the site inside");
-    shell::run(&mut program(project, &how))?;
+    thread::scope(|scope| {
+        // The program's last crate leaves a processor idle. If this fails, running the packer says why.
+        scope.spawn(|| shell::hear(project.cargo_at(Priority::Idle).args(["build", "--locked", "--package", "pack"])));
+        shell::run(&mut program(project, &how))
+    })?;
     built.push("release");
     pack(project, &built, &out)?;
     println!("Packed for hosts, in {}:", out.display());

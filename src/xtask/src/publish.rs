@@ -4,7 +4,6 @@ use std::fs;
 use std::path::Path;
 
 use crate::problem::Problem;
-use crate::project::Project;
 use crate::snapshot::Snapshot;
 
 /// Makes `to` a copy of `from`. Files that are the same keep their modification time.
@@ -49,7 +48,7 @@ pub(crate) fn clear(folder: &Path) -> Result<(), Problem> {
 }
 
 fn list(folder: &Path) -> Snapshot {
-    Snapshot::take(&Project { root: folder.to_owned() }, &[""])
+    Snapshot::take(folder, &[""])
 }
 
 #[cfg(test)]
@@ -63,6 +62,7 @@ mod tests {
         for (root, file, text) in [
             (&new, "a/index.html", "new"),
             (&new, "same", "s"),
+            (&new, ".well-known/x", "hidden"),
             (&site, "a/index.html", "old"),
             (&site, "same", "s"),
             (&site, "old/deep/x.js", "x"),
@@ -71,11 +71,7 @@ mod tests {
         }
         let before = list(&site);
         overlay(&new, &site).unwrap();
-        assert_eq!(
-            before.changed(&list(&site)).count(),
-            usize::from(before != list(&site)),
-            "at most the page is touched"
-        );
+        assert!(before.changed(&list(&site)).all(|file| file != Path::new("same")));
         assert_eq!(fs::read_to_string(site.join("a/index.html")).unwrap(), "new");
         assert!(site.join("old/deep/x.js").exists());
         mirror(&new, &site).unwrap();

@@ -28,7 +28,7 @@ pub(crate) fn is_current(project: &Project, options: &Options) -> bool {
     stamp(project, options).is_current()
 }
 
-fn stamp<'a>(project: &'a Project, options: &Options) -> Stamp<'a> {
+fn stamp(project: &Project, options: &Options) -> Stamp {
     let url = options.url.clone().or_else(|| std::env::var("CUTSET_URL").ok());
     Stamp::new(project, project.dist(), format!("{options:?} {url:?} {}", project.find("npm").is_some()))
 }

@@ -14,15 +14,15 @@ pub(crate) const TEXT: [&str; 3] = ["content", "style", "public"];
 /// The other sources of the site.
 pub(crate) const CODE: [&str; 6] = ["src", ".cargo", "Cargo.toml", "Cargo.lock", "rust-toolchain.toml", "Trunk.toml"];
 
-/// The state of some files, by their paths from the project's root. Hidden files within a folder are left out.
+/// The state of some files, by their paths from a root.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Snapshot(BTreeMap<PathBuf, (SystemTime, u64)>);
 
 impl Snapshot {
-    pub(crate) fn take(project: &Project, paths: &[impl AsRef<Path>]) -> Self {
+    pub(crate) fn take(root: &Path, paths: &[impl AsRef<Path>]) -> Self {
         let mut snapshot = Self::default();
         for path in paths {
-            snapshot.add(&project.root, path.as_ref());
+            snapshot.add(root, path.as_ref());
         }
         snapshot
     }
@@ -35,10 +35,7 @@ impl Snapshot {
             return;
         }
         for entry in fs::read_dir(root.join(path)).into_iter().flatten().flatten() {
-            let name = entry.file_name();
-            if !name.to_string_lossy().starts_with('.') {
-                self.add(root, &path.join(name));
-            }
+            self.add(root, &path.join(entry.file_name()));
         }
     }
 
@@ -55,23 +52,17 @@ impl Snapshot {
 }
 
 /// Records that a folder was built from the sources as they were when this was created.
-pub(crate) struct Stamp<'a> {
-    project: &'a Project,
+pub(crate) struct Stamp {
     file: PathBuf,
     output: PathBuf,
     inputs: (String, [Snapshot; 2]),
 }
 
-impl<'a> Stamp<'a> {
+impl Stamp {
     /// `settings` is everything besides the sources that the output depends on.
-    pub(crate) fn new(project: &'a Project, output: PathBuf, settings: String) -> Self {
+    pub(crate) fn new(project: &Project, output: PathBuf, settings: String) -> Self {
         let file = project.target().join(output.file_name().unwrap_or_default()).with_extension("stamp");
-        Self {
-            project,
-            file,
-            output,
-            inputs: (settings, [Snapshot::take(project, &TEXT), Snapshot::take(project, &CODE)]),
-        }
+        Self { file, output, inputs: (settings, [&TEXT[..], &CODE].map(|paths| Snapshot::take(&project.root, paths))) }
     }
 
     /// Whether neither the inputs nor the output have changed since [`Self::save`].
@@ -84,9 +75,9 @@ impl<'a> Stamp<'a> {
     }
 
     fn digest(&self) -> String {
-        let mut output = Snapshot::take(self.project, &[&self.output]);
+        let mut output = Snapshot::take(&self.output, &[""]);
         // A draft's status changes while its content does not.
-        output.0.retain(|path, _| !path.ends_with(crate::status::FILE));
+        output.0.retain(|path, _| !path.to_string_lossy().ends_with(crate::status::FILE));
         let mut hasher = DefaultHasher::new();
         (&self.inputs, output).hash(&mut hasher);
         format!("{:016x}", hasher.finish())

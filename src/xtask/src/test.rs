@@ -4,12 +4,13 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::code::Code;
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::shell::hear;
 use crate::steps::{self, Early, Step};
 use crate::tally::Tally;
-use crate::{browser, code, package, reader, site, tools};
+use crate::{browser, package, reader, site, tools};
 
 /// Begins the line on which a lab of `tests/hunt` gives the flags that it is hunted with.
 const HUNT_FLAGS: &str = "# hunt: ";
@@ -76,8 +77,8 @@ fn lint(project: &Project) -> Result<String, Problem> {
     }
     // The draft's `cutset`. With these two dependencies, all others have the features that they were just checked with.
     clippy(&["--package", "cutset", "--no-default-features", "--features", "resvg/text,tempfile/default"])?;
-    // In the profile of the release, whose macros are compiled already.
-    clippy(&["--package", "app", "--features", "csr", "--target", tools::WASM, "--profile", code::PROFILE])
+    let code = Code::prepare(project, tools::npm::binaryen(project).is_some())?;
+    hear(code.cargo_clippy(project).args(["--", "-D", "warnings"]))
 }
 
 fn native(project: &Project) -> Result<String, Problem> {

@@ -16,9 +16,16 @@ const COMPRESSED: [&str; 9] = ["html", "css", "js", "wasm", "svg", "txt", "xml",
 /// Below this many bytes a compressed copy saves no packet.
 const WORTH_COMPRESSING: usize = 256;
 
-/// Brotli's qualities. The hardest takes too long for the frames, which are many, and small beside the code that they fetch.
-const HARDEST: i32 = 11;
-const QUICK: i32 = 6;
+/// Returns Brotli's quality for a file. The best is slow, and is kept for what a reader waits for.
+const fn quality(is_frame: bool, len: usize) -> i32 {
+    match (is_frame, len) {
+        // Frames are many, and small beside the code that they fetch.
+        (true, _) => 6,
+        // The whole course on one page, and the reader of scenario files.
+        (false, 2_000_000..) => 10,
+        (false, _) => 11,
+    }
+}
 
 /// Compresses every file that gains by it and has no compressed copies yet.
 pub(super) fn site(folder: &Path, cache: &Cache) -> Result<(), Problem> {
@@ -28,15 +35,15 @@ pub(super) fn site(folder: &Path, cache: &Cache) -> Result<(), Problem> {
         .filter(|path| files::sidecars(path).iter().any(|sidecar| !sidecar.exists()))
         .collect();
     let frames = folder.join(embed_page::FOLDER);
-    files::each(&due, |path| file(path, if path.starts_with(&frames) { QUICK } else { HARDEST }, cache)).map(drop)
+    files::each(&due, |path| file(path, path.starts_with(&frames), cache)).map(drop)
 }
 
-fn file(path: &Path, quality: i32, cache: &Cache) -> Result<(), Problem> {
+fn file(path: &Path, is_frame: bool, cache: &Cache) -> Result<(), Problem> {
     let content = fs::read(path).map_err(|source| Problem::io(path, source))?;
     if content.len() < WORTH_COMPRESSING {
         return Ok(());
     }
-    let params = params(quality, content.len());
+    let params = params(quality(is_frame, content.len()), content.len());
     let brotli_key = Key::new("brotli", &[format!("{params:?}").as_bytes(), &content]);
     let packed = [
         cache.get_or(&brotli_key, || brotli(&content, &params))?,
@@ -90,8 +97,7 @@ mod tests {
     fn a_compressed_copy_unpacks_to_the_file() {
         let text = "The same line again and again.\n".repeat(40);
         let mut unpacked = Vec::new();
-        brotli::BrotliDecompress(&mut &brotli(text.as_bytes(), &params(HARDEST, text.len()))[..], &mut unpacked)
-            .unwrap();
+        brotli::BrotliDecompress(&mut &brotli(text.as_bytes(), &params(11, text.len()))[..], &mut unpacked).unwrap();
         assert_eq!(unpacked, text.as_bytes());
     }
 

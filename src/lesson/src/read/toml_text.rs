@@ -19,7 +19,7 @@ impl TomlText<'_> {
     /// The line in the file at which a span of this text begins.
     pub(crate) fn line(&self, span: &Range<usize>) -> usize {
         let before = &self.text[..span.start.min(self.text.len())];
-        self.first_line + before.bytes().filter(|&byte| byte == b'\n').count()
+        self.first_line + before.matches('\n').count()
     }
 
     /// The line on which a key is given a value, or its table begins; if there is none, the line above the text.

@@ -86,7 +86,8 @@ struct Draft<'a> {
 impl<'a> Draft<'a> {
     /// Builds the draft unless it is up to date, and serves it as soon as it has its text.
     fn serve(project: &'a Project, folder: &'a Path, options: &Options) -> Result<Self, Problem> {
-        let tuning = if options.watch { Tuning::Edits } else { Tuning::FirstBuild };
+        let (tuning, next) =
+            if options.watch { (Tuning::Edits, Stage::Done) } else { (Tuning::FirstBuild, Stage::Release) };
         let (started, stamp) = (Instant::now(), Stamp::new(project, folder.to_owned(), format!("{tuning:?}")));
         let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
         let cutset = draft::cutset_program(project);
@@ -97,7 +98,7 @@ impl<'a> Draft<'a> {
         };
         if stamp.is_current() && cutset.is_file() {
             report(LABS_READY);
-            return start(Pages::new(project, folder, project.find(npm::PAGEFIND.program).as_deref()), Stage::Done);
+            return start(Pages::new(project, folder, project.find(npm::PAGEFIND.program).as_deref()), next);
         }
         publish::clear(folder)?;
         // Pages get the script that follows the build only if they find its status.
@@ -122,7 +123,7 @@ impl<'a> Draft<'a> {
         report(LABS_READY);
         draft::publish(&draft::reader(project, tuning)?, folder)?;
         draft.pages.wait_until_checked()?;
-        draft.progress.set_stage(Stage::Done);
+        draft.progress.set_stage(next);
         stamp.save()?;
         Ok(draft)
     }
@@ -130,7 +131,6 @@ impl<'a> Draft<'a> {
 
 /// Builds `dist/` at low priority, and lays it over the draft.
 fn release(project: &Project, folder: &Path, progress: &Progress) -> Result<(), Problem> {
-    progress.set_stage(Stage::Release);
     println!("Building the optimised site in the background; it replaces the draft when it is done");
     let started = Instant::now();
     shell::hear(project.cargo_at(Priority::Low).args(["xtask", "build"]))?;

@@ -41,7 +41,10 @@ enum Need {
 }
 
 fn need(path: &Path) -> Need {
-    if path.starts_with("src/xtask") || path.starts_with("src/pack") {
+    // Editors keep their state in hidden files and in backups.
+    let is_editors = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(['.', '#']))
+        || path.to_string_lossy().ends_with('~');
+    if is_editors || path.starts_with("src/xtask") || path.starts_with("src/pack") {
         Need::Nothing
     } else if snapshot::TEXT.iter().any(|folder| path.starts_with(folder)) {
         Need::Pages
@@ -54,7 +57,10 @@ fn need(path: &Path) -> Need {
 
 impl Watcher {
     pub(super) fn new(project: &Project) -> Self {
-        Self { text: Snapshot::take(project, &snapshot::TEXT), code: Snapshot::take(project, &snapshot::CODE) }
+        Self {
+            text: Snapshot::take(&project.root, &snapshot::TEXT),
+            code: Snapshot::take(&project.root, &snapshot::CODE),
+        }
     }
 
     /// Rebuilds on each change until the server ends. What fails is reported, and tried again at the next change.
@@ -74,10 +80,12 @@ impl Watcher {
             }
             sleep(POLL);
             let changed = self.poll(draft.project, nth == 0);
-            let Some(most) = changed.iter().map(|path| need(path)).max().filter(|most| *most != Need::Nothing) else {
+            let Some((most, path)) =
+                changed.iter().map(|path| (need(path), path)).max().filter(|(most, _)| *most != Need::Nothing)
+            else {
                 continue;
             };
-            println!("Changed: {}", changed[0].display());
+            println!("Changed: {}", path.display());
             owed = owed.max(most);
             match rebuild(draft, owed) {
                 Ok(()) => owed = Need::Nothing,
@@ -93,9 +101,9 @@ impl Watcher {
 
     /// Returns the files that have changed, once an editor has finished writing them.
     fn poll(&mut self, project: &Project, with_code: bool) -> Vec<PathBuf> {
-        let mut changed = settle(&mut self.text, || Snapshot::take(project, &snapshot::TEXT));
+        let mut changed = settle(&mut self.text, || Snapshot::take(&project.root, &snapshot::TEXT));
         if with_code {
-            changed.extend(settle(&mut self.code, || Snapshot::take(project, &snapshot::CODE)));
+            changed.extend(settle(&mut self.code, || Snapshot::take(&project.root, &snapshot::CODE)));
         }
         changed
     }
@@ -165,6 +173,7 @@ mod tests {
             ("src/cli/src/main.rs", Need::All),
             ("src/sim/src/lib.rs", Need::All),
             ("Cargo.lock", Need::All),
+            ("src/sim/src/.lib.rs.swp", Need::Nothing),
             ("src/xtask/src/main.rs", Need::Nothing),
         ] {
             assert_eq!(need(Path::new(path)), expected, "{path}");

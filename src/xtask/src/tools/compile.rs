@@ -22,7 +22,10 @@ pub(crate) fn optimise(project: &Project, tool: &RustTool) -> Result<(), Problem
         return Ok(());
     }
     let _lock = project.lock(tool.pinned.package)?;
-    println!("Compiling a faster {} in the background (once; a few minutes)", tool.pinned.program);
+    println!(
+        "Compiling a faster {} in the background (once; a few minutes). Edits work meanwhile",
+        tool.pinned.program
+    );
     cargo_install(project, tool, "2")?;
     fs::remove_file(&marker).map_err(Problem::at(&marker))
 }

@@ -33,18 +33,12 @@ function parsed(bytes, work) {
   return result;
 }
 
-/** Optimized until that makes it no smaller. */
-function optimized(bytes) {
-  for (;;) {
-    const smaller = parsed(bytes, (module) => {
-      module.optimize();
-      module.runPasses(['strip-debug', 'strip-producers']);
-      return module.emitBinary();
-    });
-    if (smaller.length >= bytes.length) return smaller;
-    bytes = smaller;
-  }
-}
+/** The module after one round of optimisation. Further rounds take as long, and save a tenth of a percent. */
+const optimized = (bytes) => parsed(bytes, (module) => {
+  module.optimize();
+  module.runPasses(['strip-debug', 'strip-producers']);
+  return module.emitBinary();
+});
 
 // A number in WASM: seven bits a byte, the lowest first (LEB128).
 function read(bytes, at) {
