@@ -13,7 +13,7 @@ pub(crate) fn linked(project: &Project, profile: &str) -> PathBuf {
 }
 
 /// Writes a module's glue and WASM into `out`, unless they were made from the module as it is now.
-pub(crate) fn bind_into(project: &Project, module: &Path, out: &Path, args: &[&str]) -> Result<(), Problem> {
+pub(crate) fn bind(project: &Project, module: &Path, out: &Path, args: &[&str]) -> Result<(), Problem> {
     // Written last, so that an interrupted run is repeated.
     let stamp = module.with_extension("bound");
     let linked_at = fs::metadata(module).and_then(|about| about.modified()).map_err(Problem::at(module))?;
@@ -25,11 +25,4 @@ pub(crate) fn bind_into(project: &Project, module: &Path, out: &Path, args: &[&s
     let mut bind = project.command(tools::WASM_BINDGEN.pinned.program);
     shell::run(bind.args(args).args(["--no-typescript", "--out-dir"]).arg(out).arg(module))?;
     fs::write(&stamp, inputs).map_err(Problem::at(&stamp))
-}
-
-/// Like [`bind_into`], for one of a profile's modules, into a folder of its own. Returns that folder.
-pub(crate) fn bind(project: &Project, profile: &str, name: &str, args: &[&str]) -> Result<PathBuf, Problem> {
-    let folder = linked(project, profile);
-    let out = folder.join(format!("{name}-bound"));
-    bind_into(project, &folder.join(format!("{name}.wasm")), &out, args).map(|()| out)
 }

@@ -10,19 +10,30 @@ use crate::{bindgen, publish, reader, shell, tools};
 /// The cargo profile, which `src/index.html` also names for Trunk.
 pub(crate) const PROFILE: &str = "draft";
 
-/// The wait that a draft's WASM is compiled for.
+/// The wait that a draft is compiled for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tuning {
-    /// Nothing is optimised. `trunk build` does the same, so they share the result.
+    /// Without incremental compilation or function names, which only pay off later.
     FirstBuild,
-    /// The simulator is optimised for size. That takes a minute once, and each edit then links and binds much less code.
+    /// The profile as it is, to share the result with Trunk's own build.
+    Trunk,
+    /// The WASM's simulator is optimised for size. That takes a minute once, and each edit then links and binds much less code.
     Edits,
 }
 
+impl Tuning {
+    fn cargo_build(self, project: &Project, priority: Priority) -> Command {
+        let mut cargo = project.cargo_at(priority);
+        cargo.args(["build", "--locked", "--profile", PROFILE]);
+        cargo.envs((self == Self::FirstBuild).then_some(("CARGO_INCREMENTAL", "0")));
+        cargo
+    }
+}
+
 /// Builds `cutset` without what only a release needs, and returns its path.
-pub(crate) fn cutset(project: &Project) -> Result<PathBuf, Problem> {
-    let mut cargo = project.cargo();
-    cargo.args(["build", "--locked", "--package", "cutset", "--no-default-features", "--profile", PROFILE]);
+pub(crate) fn cutset(project: &Project, tuning: Tuning) -> Result<PathBuf, Problem> {
+    let mut cargo = tuning.cargo_build(project, Priority::Normal);
+    cargo.args(["--package", "cutset", "--no-default-features"]);
     shell::run(cargo.arg("--target-dir").arg(native_target(project)))?;
     Ok(cutset_program(project))
 }
@@ -44,8 +55,14 @@ pub(crate) fn compile_app(project: &Project, tuning: Tuning, priority: Priority)
 }
 
 /// Puts the compiled app into a draft.
-pub(crate) fn publish_app(project: &Project, site: &Path) -> Result<(), Problem> {
-    publish(&bindgen::bind(project, PROFILE, "app", &["--target", "web"])?, site)
+pub(crate) fn publish_app(project: &Project, tuning: Tuning, site: &Path) -> Result<(), Problem> {
+    let linked = bindgen::linked(project, PROFILE);
+    let (mut args, out) = (vec!["--target", "web"], linked.join("app-bound"));
+    if tuning == Tuning::FirstBuild {
+        args.extend(["--no-demangle", "--remove-name-section"]);
+    }
+    bindgen::bind(project, &linked.join("app.wasm"), &out, &args)?;
+    publish(&out, site)
 }
 
 /// Builds the file reader, and returns its folder.
@@ -61,9 +78,8 @@ pub(crate) fn publish(bound: &Path, site: &Path) -> Result<(), Problem> {
 }
 
 fn wasm_build(project: &Project, tuning: Tuning, priority: Priority) -> Command {
-    let mut cargo = project.cargo_at(priority);
-    cargo.args(["build", "--locked", "--package", "app", "--features", "app/csr"]);
-    cargo.args(["--target", tools::WASM, "--profile", PROFILE]);
+    let mut cargo = tuning.cargo_build(project, priority);
+    cargo.args(["--package", "app", "--features", "app/csr", "--target", tools::WASM]);
     if tuning == Tuning::Edits {
         for package in ["protocols", "check"] {
             cargo.arg("--config").arg(format!("profile.{PROFILE}.package.{package}.opt-level='z'"));

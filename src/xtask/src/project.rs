@@ -71,7 +71,7 @@ impl Project {
     pub(crate) fn cargo_at(&self, priority: Priority) -> Command {
         let niceness = match priority {
             Priority::Normal => return self.cargo(),
-            Priority::Low => "10",
+            Priority::Low => "15",
             Priority::Idle => "19",
         };
         let Some(nice) = self.find("nice") else { return self.cargo() };

@@ -35,10 +35,11 @@ pub(crate) fn bind(project: &Project, profile: &str) -> Result<PathBuf, Problem>
             "no-modules",
             "--no-modules-global",
             program,
+            "--no-demangle",
             "--remove-name-section",
             "--remove-producers-section",
         ];
-        bindgen::bind_into(project, &linked.join(format!("{program}.wasm")), &out, &args)?;
+        bindgen::bind(project, &linked.join(format!("{program}.wasm")), &out, &args)?;
     }
     Ok(out)
 }

@@ -108,13 +108,13 @@ impl<'a> Draft<'a> {
             let app = scope.spawn(|| draft::compile_app(project, tuning, Priority::Low));
             let bindgen = scope.spawn(|| tools::WASM_BINDGEN.ready(project));
             let pagefind = scope.spawn(|| npm::install_pagefind(project));
-            draft::cutset(project)?;
+            draft::cutset(project, tuning)?;
             let mut pages = Pages::new(project, folder, shell::join(pagefind).as_deref());
             pages.write()?;
             report(TEXT_READY);
             let mut draft = start(pages, Stage::Labs)?;
             shell::join(app).and(shell::join(bindgen))?;
-            draft::publish_app(project, folder)?;
+            draft::publish_app(project, tuning, folder)?;
             draft.pages.write()?;
             Ok::<_, Problem>(draft)
         });

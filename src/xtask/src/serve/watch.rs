@@ -128,7 +128,8 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     let started = Instant::now();
     let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
     let app = || {
-        draft::compile_app(project, Tuning::Edits, Priority::Normal).and_then(|()| draft::publish_app(project, folder))
+        draft::compile_app(project, Tuning::Edits, Priority::Normal)
+            .and_then(|()| draft::publish_app(project, Tuning::Edits, folder))
     };
     match need {
         Need::Nothing | Need::Pages => drop(pages.write()?),
@@ -136,7 +137,7 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
         Need::All => {
             thread::scope(|scope| {
                 let app = scope.spawn(app);
-                draft::cutset(project).and(shell::join(app))
+                draft::cutset(project, Tuning::Edits).and(shell::join(app))
             })?;
             pages.restart();
             pages.write()?;
@@ -145,7 +146,7 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     progress.reload_pages();
     report(UPDATED);
     if need == Need::App {
-        draft::cutset(project)?;
+        draft::cutset(project, Tuning::Edits)?;
         pages.restart();
         if pages.write()? > 0 {
             progress.reload_pages();

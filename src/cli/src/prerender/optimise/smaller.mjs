@@ -33,12 +33,18 @@ function parsed(bytes, work) {
   return result;
 }
 
-/** The module after one round of optimisation. Further rounds take as long, and save a tenth of a percent. */
-const optimized = (bytes) => parsed(bytes, (module) => {
-  module.optimize();
-  module.runPasses(['strip-debug', 'strip-producers']);
-  return module.emitBinary();
-});
+/** Optimized until a round saves less than half a percent. */
+function optimized(bytes) {
+  for (;;) {
+    const smaller = parsed(bytes, (module) => {
+      module.optimize();
+      module.runPasses(['strip-debug', 'strip-producers']);
+      return module.emitBinary();
+    });
+    if (smaller.length >= bytes.length * 0.995) return smaller;
+    bytes = smaller;
+  }
+}
 
 // A number in WASM: seven bits a byte, the lowest first (LEB128).
 function read(bytes, at) {
