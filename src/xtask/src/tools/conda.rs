@@ -38,8 +38,8 @@ pub(super) fn install(project: &Project, tool: &RustTool) -> Result<(), Problem>
     let mut create = project.command(manager);
     create.args(["create", "--quiet", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"]);
     create.arg(&prefix).arg(format!("{package}=={version}")).envs(IMPATIENT);
-    // Nothing is written to the user's home.
-    create.env("CONDA_PKGS_DIRS", &packages).env("CONDA_REGISTER_ENVS", "false").env("MAMBA_REGISTER_ENVS", "false");
+    // Its downloads stay out of the user's home.
+    create.env("CONDA_PKGS_DIRS", &packages).env("CONDA_REGISTER_ENVS", "false");
     shell::hear_within(&mut create, TIME_LIMIT)?;
     // Linked, not copied: the programs find their libraries relative to their real place.
     tool.programs.iter().try_for_each(|program| project.link_tool(&prefix.join("bin").join(program)))
