@@ -8,6 +8,8 @@ use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::{shell, site, tools};
 
+const PROFILE: &str = "dist";
+
 /// What is packaged.
 #[derive(Clone, Debug)]
 pub(crate) struct Options {
@@ -22,7 +24,7 @@ pub(crate) struct Options {
 /// Builds the site and the program, and packs them.
 pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
     let old = options.keep.as_deref().map(|old| old_site(project, old)).transpose()?;
-    let mut how = vec!["--release"];
+    let mut how = vec!["--profile", PROFILE];
     let mut built = project.target();
     if let Some(target) = &options.target {
         tools::rustup::ready_target(project, target)?;
@@ -41,7 +43,7 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
         scope.spawn(|| shell::hear(project.cargo_at(Priority::Idle).args(["build", "--locked", "--package", "pack"])));
         shell::run(&mut program(project, &how))
     })?;
-    built.push("release");
+    built.push(PROFILE);
     pack(project, &built, &out)?;
     println!("Packed for hosts, in {}:", out.display());
     for file in files(&out)? {
