@@ -89,7 +89,7 @@ fn transactions(c: &mut Criterion) {
             let workload =
                 store::Workload { level, kind, transactions: 100_000, clients: 10, keys: 20, ops_max: 4, unknown: 2 };
             let history = store::record(&store::run(&mut Chance(1), &workload));
-            let judge = || transactions::judge(black_box(&history), Limits::default());
+            let judge = || transactions::judge(black_box(&history), level, Limits::default());
             assert_eq!(judge().verdict(level), transactions::Verdict::Holds, "{workload:?}");
             group.bench_function(format!("100,000 on {name}, {}", level.word()), |b| b.iter(judge));
         }

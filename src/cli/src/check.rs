@@ -9,8 +9,8 @@ use std::process::ExitCode;
 use std::thread;
 
 use ::check::history::{Level, Limits, ModelKind, Options as Judging, Report, Verdict};
-use ::check::transactions::Level as Isolation;
-use histories::{First, Pairs, Recorded, first, report};
+use histories::transactions::levels::NamedLevel;
+use histories::{First, Pairs, Reading, Recorded, first, report};
 use lesson::problem::suggest;
 
 use crate::out;
@@ -22,10 +22,10 @@ use crate::problem::Problem;
     after_help = "Transactions on registers and lists, such as {:type :ok, :f :txn, :process 0, :value [[:r 1 [7]] \
                         [:append 1 8]]}, are recognized without a flag. They get a verdict on read committed, snapshot \
                         isolation and serializability, and each anomaly is named and explained. Every write to a key needs \
-                        a value of its own. Real time and the order within a process are not checked. --model, --pairs, \
+                        a value of its own. Real time is checked with --consistency strict-serializable. --model, --pairs, \
                         --html and --jobs apply only to single operations.\n\n\
-                        Exits with 0 if the history satisfies the model, 1 if it does not, 2 if it can't be read, \
-                        3 if a limit was met before that was known."
+                        Exits with 0 if the history satisfies the model, 1 if it does not, 2 if it can't be read or no \
+                        operation in it succeeded, 3 if that is not known: a limit was met, or the model is not checked."
 )]
 pub(crate) struct Options {
     /// A history in JSON or EDN, a log of Jepsen's, or a folder of its store; - for what comes in
@@ -34,8 +34,8 @@ pub(crate) struct Options {
     #[arg(long, value_parser = model)]
     model: Option<ModelKind>,
     /// What it has to satisfy: linearizable, sequential, causal, pram, read-your-writes, monotonic-reads,
-    /// monotonic-writes, writes-follow-reads; for transactions serializable, snapshot-isolation, read-committed; or
-    /// strongest, for all that it does satisfy [default: linearizable, or serializable for transactions]
+    /// monotonic-writes, writes-follow-reads; for transactions strict-serializable, serializable, snapshot-isolation,
+    /// read-committed, or another of Elle's levels; or strongest, for all that it does satisfy [default: linearizable, or serializable for transactions]
     #[arg(long)]
     consistency: Option<Asked>,
     /// What was there before the first event: a value, the process that holds a lock, or the list that is in a queue;
@@ -45,6 +45,9 @@ pub(crate) struct Options {
     /// What a value [a b] is: split for the value b of the key a, whole for one value; seen from all values unless given
     #[arg(long)]
     pairs: Option<Pairs>,
+    /// Take a number and its digits as text, such as 4 and "4", for two values
+    #[arg(long)]
+    exact_values: bool,
     /// Print one JSON value
     #[arg(long)]
     json: bool,
@@ -63,6 +66,10 @@ pub(crate) struct Options {
 }
 
 impl Options {
+    fn reading(&self) -> Reading {
+        Reading { pairs: self.pairs, is_exact: self.exact_values }
+    }
+
     fn limits(&self) -> Limits {
         Limits { steps: self.steps, bytes: self.memory.saturating_mul(1 << 20) }
     }
@@ -72,7 +79,7 @@ impl Options {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Asked {
     One(Level),
-    Isolation(Isolation),
+    Isolation(NamedLevel),
     Strongest,
 }
 
@@ -80,16 +87,18 @@ impl std::str::FromStr for Asked {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        if text == "strongest" {
+        // As SQL and Clojure write them too: `READ COMMITTED`, `:read-committed`.
+        let word = text.trim().trim_start_matches(':').to_lowercase().replace([' ', '_'], "-");
+        if word == "strongest" {
             return Ok(Self::Strongest);
         }
-        if let Some(level) = Isolation::ALL.into_iter().find(|level| level.word() == text) {
+        if let Some(level) = NamedLevel::find(&word) {
             return Ok(Self::Isolation(level));
         }
-        let levels = Level::ALL.map(Level::word).into_iter().chain(Isolation::ALL.map(Isolation::word));
+        let levels = Level::ALL.map(Level::word).into_iter().chain(NamedLevel::all().map(|level| level.word));
         let all = levels.chain(["strongest"]);
-        let unknown = |_| format!("`{text}` is no consistency model; {}", suggest(text, all));
-        text.parse().map(Self::One).map_err(unknown)
+        let unknown = |_| format!("`{text}` is no consistency model; {}", suggest(&word, all));
+        word.parse().map(Self::One).map_err(unknown)
     }
 }
 
@@ -123,7 +132,7 @@ fn judge(options: &Options) -> Result<u8, Problem> {
     let file = input::file(&options.history).map_err(|problem| named(&options.history, &problem))?;
     let name = file.display().to_string();
     let wrong = |what: &dyn std::fmt::Display| named(&file, what);
-    let read = input::open(&file).and_then(|text| Ok(histories::read(text, options.pairs)?));
+    let read = input::open(&file).and_then(|text| Ok(histories::read(text, options.reading())?));
     let (recorder, assumed) = match read.map_err(|problem| wrong(&problem))? {
         Recorded::Operations(recorder, assumed) => (recorder, assumed),
         Recorded::Transactions(recorder) => {
@@ -132,14 +141,14 @@ fn judge(options: &Options) -> Result<u8, Problem> {
             return Ok(code);
         }
     };
-    let history = first::history(recorder, &options.initial)?;
+    let (history, remarks) = first::history(recorder, &options.initial, options.reading())?;
     let cores = || thread::available_parallelism().map_or(1, |cores| u32::try_from(cores.get()).unwrap_or(1));
     let judging =
         Judging { kind: options.model, limits: options.limits(), threads: options.jobs.unwrap_or_else(cores) };
     let levels = match options.consistency.unwrap_or(Asked::One(Level::Linearizable)) {
         Asked::One(level) => vec![level],
         Asked::Isolation(level) => {
-            let word = level.word();
+            let word = level.word;
             return Err(wrong(&format!(
                 "has single operations, and `--consistency {word}` is for transactions; try `linearizable` or `strongest`"
             )));
@@ -151,7 +160,7 @@ fn judge(options: &Options) -> Result<u8, Problem> {
         std::fs::write(file, picture::page(&name, &history, &report))
             .map_err(|error| Problem(format!("{} can't be written: {error}", file.display())))?;
     }
-    let notes: Vec<String> = assumed.into_iter().chain(first::hint(&history, &report)).collect();
+    let notes: Vec<String> = assumed.into_iter().chain(remarks).chain(first::hint(&history, &report)).collect();
     if options.json {
         out::line(report::json(&history, &report, &notes).map_err(|error| Problem(error.to_string()))?);
     } else {

@@ -5,7 +5,7 @@ use std::io::{self, Read};
 
 use check::history::{Level, Limits, ModelKind, Options, Recorder, Verdict};
 use check::transactions;
-use histories::{First, Pairs, Recorded, first, report};
+use histories::{First, Pairs, Reading, Recorded, first, report};
 
 use crate::news::News;
 use crate::shown;
@@ -45,7 +45,7 @@ impl File<'_> {
         let pairs: Option<Pairs> = given.pairs.parse().ok();
         let text = histories::text(Counted { bytes, read: 0, tell: self.tell }).map_err(|why| self.wrong(why))?;
         let mut text = text.take(TEXT_MAX + 1);
-        let recorded = histories::read(&mut text, pairs);
+        let recorded = histories::read(&mut text, Reading { pairs, is_exact: false });
         if text.limit() == 0 {
             return Ok(News::TooLong { why: format!("It unpacks to more than {} MiB.", TEXT_MAX >> 20) });
         }
@@ -65,7 +65,8 @@ impl File<'_> {
         initial: &[First],
         kind: Option<ModelKind>,
     ) -> Result<News, String> {
-        let history = first::history(recorder, initial).map_err(|problem| problem.0)?;
+        let (history, remarks) = first::history(recorder, initial, Reading::default()).map_err(|problem| problem.0)?;
+        notes.extend(remarks);
         (self.tell)(News::Judging { size: report::size(&history) });
         let options = Options { kind, limits: LIMITS, threads: 1 };
         let judge = |levels| check::history::judge(&history, levels, options).map_err(|misfit| self.wrong(misfit));
@@ -87,7 +88,7 @@ impl File<'_> {
         use histories::transactions::report::{notes, size};
         let history = first::transactions(recorder, initial).map_err(|problem| problem.0)?;
         (self.tell)(News::Judging { size: size(&history) });
-        let report = transactions::judge(&history, LIMITS);
+        let report = transactions::judge(&history, transactions::Level::StrictSerializable, LIMITS);
         let notes = notes(&history, &report, !initial.is_empty());
         Ok(News::Judged(Box::new(shown::transactions(&history, &report, notes))))
     }

@@ -3,6 +3,7 @@
 use check::history::{Datum, Event, Function, Kind};
 
 use crate::form::{Broken, Text, datum, name};
+use crate::workload::unsupported;
 
 /// The fields of an event as they stand there: only those that are needed are ever read.
 #[derive(Clone, Copy, Debug, Default)]
@@ -106,7 +107,7 @@ pub(crate) fn event(fields: &Fields<'_>, asked: impl Fn(&str) -> Option<Function
     if is_transaction(fields) {
         return Err(format!("is a transaction, but single operations stand before it; {APART}"));
     }
-    if let Some(what) = unjudged(fields, function.is_ok()) {
+    if let Some(what) = function.is_err().then(|| unsupported(fields)).flatten() {
         return Err(what);
     }
     let kind = kind.ok_or_else(|| format!("has no `type`: {EXPECTED}"))??;
@@ -181,30 +182,8 @@ pub(crate) fn function(word: &[u8]) -> Result<Function, String> {
     })
 }
 
-/// What else the histories of testers are about, by what is asked.
-const UNJUDGED: [(&[u8], &str); 8] = [
-    (b"transfer", "a transfer between accounts, from a test of a bank"),
-    (b"add", "an addition to a set or a counter"),
-    (b"add-unique", "an addition to a set"),
-    (b"inc", "an addition to a counter"),
-    (b"generate", "the making of a unique id"),
-    (b"drain", "the emptying of a queue in one go"),
-    (b"send", "a message to a log, as in tests of Kafka"),
-    (b"poll", "a look into a log, as in tests of Kafka"),
-];
-
 /// What to do about a history that has both transactions and single operations.
 pub(crate) const APART: &str = "write each single operation as a transaction, or keep the two in separate histories";
-
-/// What an event is about, if that is known and can't be judged here.
-fn unjudged(fields: &Fields<'_>, is_asked: bool) -> Option<String> {
-    let asked = fields.function.map(name).unwrap_or_default();
-    let (_, what) = UNJUDGED.iter().find(|(word, _)| !is_asked && word.eq_ignore_ascii_case(asked))?;
-    Some(format!(
-        "is {what}; `cutset check` judges single reads, writes, compare-and-sets and appends, locks, and queues, \
-         and transactions on registers and lists"
-    ))
-}
 
 /// Whether an event is about a transaction, by its `f` or by its value.
 pub(crate) fn is_transaction(fields: &Fields<'_>) -> bool {

@@ -3,10 +3,11 @@
 use std::str::FromStr;
 
 use check::history::{Answer, Call, Datum, End, History, Key, Op, Recorder, Report, StartFault, Value, Verdict};
-use check::transactions::{self, InitialFault};
+use check::transactions::{self, InitialFault, Outcome};
 
-use crate::Problem;
 use crate::form::{Text, datum};
+use crate::report::{NO_READ, joined_note};
+use crate::{Problem, Reading};
 
 /// What a key had at first, or all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,11 +41,11 @@ fn plain(text: &str) -> Result<Datum, String> {
     if is_form { datum(text.as_bytes()) } else { Ok(Datum::Text(text.to_owned())) }
 }
 
-/// The history of a recorder that has all events, with what was there before them.
+/// The history of a recorder that has all events, with what was there before them, and notes on how it was read.
 ///
 /// # Errors
-/// If that does not go with the events.
-pub fn history(mut recorder: Recorder, first: &[First]) -> Result<History, Problem> {
+/// If that does not go with the events, or no operation succeeded.
+pub fn history(mut recorder: Recorder, first: &[First], reading: Reading) -> Result<(History, Vec<String>), Problem> {
     // What is said of one key counts more than what is said of all.
     let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
     for First { key, had } in all.into_iter().chain(each) {
@@ -54,14 +55,21 @@ pub fn history(mut recorder: Recorder, first: &[First]) -> Result<History, Probl
         }
         started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
     }
-    recorder.join_numbers();
-    Ok(recorder.finish())
+    let joined = if reading.is_exact { None } else { recorder.join_numbers() };
+    let history = recorder.finish();
+    let mut answered = history.ops().iter().filter(|op| op.answer().is_some()).peekable();
+    if answered.peek().is_none() {
+        return Err(nothing_tested("operation"));
+    }
+    let is_blind = answered.all(|op| matches!(op.call, Call::Write(_) | Call::Append(_) | Call::Enqueue(_)));
+    let notes = joined.map(joined_note).into_iter().chain(is_blind.then(|| NO_READ.to_owned())).collect();
+    Ok((history, notes))
 }
 
 /// The same for the registers of transactions.
 ///
 /// # Errors
-/// If that does not go with the events.
+/// If that does not go with the events, or no transaction committed.
 pub fn transactions(mut recorder: transactions::Recorder, first: &[First]) -> Result<transactions::History, Problem> {
     let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
     for First { key, had } in all.into_iter().chain(each) {
@@ -71,7 +79,13 @@ pub fn transactions(mut recorder: transactions::Recorder, first: &[First]) -> Re
         }
         started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
     }
-    Ok(recorder.finish())
+    let history = recorder.finish();
+    let has_commit = history.transactions().iter().any(|transaction| transaction.outcome == Outcome::Committed);
+    if has_commit { Ok(history) } else { Err(nothing_tested("transaction")) }
+}
+
+fn nothing_tested(what: &str) -> Problem {
+    Problem(format!("No {what} succeeded, so nothing was tested. Check that the clients could reach the system."))
 }
 
 /// A number that may stand there as text, or the other way round.

@@ -23,7 +23,8 @@
 //! - `key`: on which register, key, lock or queue; leave it out if there is one. The end need not repeat it.
 //! - `value`: what is written, or what was read: nothing (`null`, or left out), true or false, a whole number, text,
 //!   or a list of these. The end of a write need not repeat what was written. What comes with `fail` and `info` is not
-//!   looked at. A number and text of its digits are one value, unless something is appended.
+//!   looked at. A number and text of its digits are one value, unless text is appended or `--exact-values` is given.
+//!   The report says so where that happened.
 //! - `time`: a whole number in any unit. Only pictures show it; it may be missing, and may step back.
 //!
 //! What can be asked, by model:
@@ -54,9 +55,12 @@
 //!   that is written or a list that is appended to. Every write to a key needs a value of its own, and none is `null`.
 //! - `ok` repeats the operations with what the reads found. After `fail` nobody may see the writes. After `info`, or
 //!   without an end, the transaction counts as committed if one of its writes was read, and its own reads are ignored.
-//!   An end without an `invoke` is a whole transaction.
-//! - There is always a verdict on `read-committed`, `snapshot-isolation` and `serializable`. `--consistency` picks the
-//!   one that sets the exit code, `serializable` unless given. None of them depends on the order of the events.
+//!   An end without an `invoke` is a whole transaction, which began after the previous one of its process.
+//! - `process` may be left out. An end then belongs to the earliest open transaction that asks the same.
+//! - There is always a verdict on `read-committed`, `snapshot-isolation` and `serializable`, none of which depends on the
+//!   order of the events. `--consistency` picks the level that sets the exit code, `serializable` unless given.
+//!   `strict-serializable` and `strongest` add a verdict on strict serializability. The other names that Elle knows get the
+//!   verdict that follows from these four, or exit code 3 if none does.
 //! - `--initial` applies to registers, and `--steps` and `--memory` to the search for an order of the writes. `--model`,
 //!   `--pairs` and `--html` are refused, and `--jobs` has no effect.
 //!
@@ -72,6 +76,8 @@
 //! - **A folder** of Jepsen's store: the first of these that is in it, or in the folder `latest` in it, and not empty:
 //!   `history.edn`, `history.edn.gz`, `history.jsonl`, `history.json`, `history.txt`, `jepsen.log`.
 //! - Any of them packed with gzip, and in UTF-16.
+//!
+//! A history in which no operation succeeded is refused, because it tests nothing.
 //!
 //! Read over are: events of the nemesis, and of processes that are keywords and ask what no client does; objects without
 //! `process` and `f`; fields with other names, unless one is nearly `key` or `value` where that is missing. An event may
@@ -90,12 +96,13 @@ mod reader;
 pub mod report;
 mod text;
 pub mod transactions;
+mod workload;
 
 use std::fmt;
 
 pub use first::First;
 pub use pairs::Pairs;
-pub use reader::{Recorded, read};
+pub use reader::{Reading, Recorded, read};
 pub use text::text;
 
 /// Why a history can't be read, in words that say what to do.

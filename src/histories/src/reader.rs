@@ -12,11 +12,24 @@ use crate::form::{Broken, Text, name};
 use crate::log::{self, Style};
 use crate::pairs::{Pairs, Taker};
 use crate::transactions::event as transaction;
+use crate::workload::unsupported;
 
 /// How much is read at once.
 const CHUNK: usize = 256 << 10;
 /// The longest event, and the longest line of a log, in bytes.
 const LENGTH_MAX: usize = 16 << 20;
+
+/// How many more events are looked at after one that is wrong, to see whether the workload is the cause.
+const LOOK_AHEAD: u32 = 1_000;
+
+/// What people can say about the values in a history.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Reading {
+    /// `--pairs`.
+    pub pairs: Option<Pairs>,
+    /// `--exact-values`: a number and the text of its digits are two values.
+    pub is_exact: bool,
+}
 
 /// What a file holds. The first event of a client decides.
 pub enum Recorded {
@@ -30,26 +43,30 @@ pub enum Recorded {
 ///
 /// # Errors
 /// What is wrong with the first line that can't be read, or that there is no event.
-pub fn read(input: impl Read, pairs: Option<Pairs>) -> Result<Recorded, Problem> {
+pub fn read(input: impl Read, reading: Reading) -> Result<Recorded, Problem> {
     let mut reader = Reader {
         buffer: Buffer::new(input),
-        events: Events { taker: Taker::new(pairs), clients: Clients::default(), transactions: None, count: 0 },
+        events: Events::new(reading),
+        is_jepsen_log: false,
         list: None,
         within: false,
         stranger: None,
     };
     let is_log = reader.is_log()?;
-    if is_log {
-        reader.log()?;
-    } else {
-        reader.forms()?;
+    let ended = if is_log { reader.log() } else { reader.forms() };
+    if let Some((problem, _)) = reader.events.wrong.take() {
+        return Err(problem);
     }
+    ended?;
     if reader.events.count == 0 {
         // Whatever went wrong before this would pass for a verdict.
         return Err(Problem(match reader.stranger {
             Some((line, names)) => format!(
                 "has no event in it: the object in line {line} has {names}, and no `process`, `type` and `f`; {EXPECTED}"
             ),
+            None if reader.is_jepsen_log => {
+                "has no event in it: this run of Jepsen recorded no operation; its log may say why".to_owned()
+            }
             None if is_log => format!("has no event in it: it is not JSON, EDN or a log of Jepsen's; {EXPECTED}"),
             None => format!("has no event in it that a client caused; {EXPECTED}"),
         }));
@@ -64,14 +81,49 @@ struct Events {
     /// Takes the place of the other two if the first event is about a transaction.
     transactions: Option<transactions::Recorder>,
     count: u32,
+    is_exact: bool,
+    /// What is wrong with the first event that can't be recorded, and how many more are looked at.
+    wrong: Option<(Problem, u32)>,
 }
 
 impl Events {
+    fn new(Reading { pairs, is_exact }: Reading) -> Self {
+        Self {
+            taker: Taker::new(pairs),
+            clients: Clients::default(),
+            transactions: None,
+            count: 0,
+            is_exact,
+            wrong: None,
+        }
+    }
+
     /// Records an event if it is a client's, and says whether it was.
+    ///
+    /// A workload that isn't supported often shows first as a read with an odd value. So the next events are looked at
+    /// too, and one that names such a workload is the better complaint.
     fn take(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, Problem> {
+        let (problem, left) = match self.wrong.take() {
+            Some(wrong) => wrong,
+            None => match self.record(line, fields) {
+                Ok(is_event) => return Ok(is_event),
+                Err(problem) => (problem, LOOK_AHEAD),
+            },
+        };
+        match unsupported(fields) {
+            Some(what) => Err(Problem(format!("line {line}: {what}"))),
+            None if left == 0 => Err(problem),
+            None => {
+                self.wrong = Some((problem, left - 1));
+                Ok(true)
+            }
+        }
+    }
+
+    fn record(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, Problem> {
         let wrong = |what| Problem(format!("line {line}: {what}"));
         if self.count == 0 {
-            self.transactions = is_transaction(fields).then(transactions::Recorder::default);
+            self.transactions = is_transaction(fields).then(|| transactions::Recorder::new(self.is_exact));
         }
         if let Some(recorder) = &mut self.transactions {
             let event = transaction::read(fields, |client| recorder.is_open(client));
@@ -99,6 +151,8 @@ impl Events {
 struct Reader<R> {
     buffer: Buffer<R>,
     events: Events,
+    /// Whether a line of a log names Jepsen.
+    is_jepsen_log: bool,
     /// The line in which the list around all events began, if one is open.
     list: Option<u32>,
     /// Whether that list is a field of an object.
@@ -151,6 +205,8 @@ impl<R: Read> Reader<R> {
             if let Some((fields, found)) = log::event(&log::plain(&rest[..length]), style) {
                 style = Some(found);
                 self.events.take(line, &fields)?;
+            } else if self.events.count == 0 {
+                self.is_jepsen_log |= rest[..length].windows(7).any(|word| word == b"jepsen.");
             }
             self.buffer.skip(length);
         }

@@ -8,6 +8,17 @@ use serde::Serialize;
 /// The most operations of a window that are listed.
 const LISTED_MAX: usize = 12;
 
+/// The note on a history that can't fail.
+pub(crate) const NO_READ: &str = "No read succeeded, so this verdict says nothing about the system.";
+
+/// The note on a history in which a number also stands as text.
+pub(crate) fn joined_note(number: i64) -> String {
+    format!(
+        "A number and its digits as text, such as {number} and \"{number}\", were taken for one value. \
+         Knossos and Elle keep them apart, and so does `cutset check --exact-values`."
+    )
+}
+
 /// For a person.
 #[must_use]
 pub fn words(name: &str, history: &History, report: &Report) -> String {

@@ -15,11 +15,16 @@ const ANSWERS = { holds: 'yes', fails: 'no', unknown: 'not known', 'not judged':
 const spoken = count => NUMBERS[count] ?? String(count);
 
 /** The title, by the strongest level, and the sentence under it. @param {string} name @param {Judged} judged */
-export function headline(name, { levels: [strongest], why, transactions }) {
+export function headline(name, { levels, why, transactions }) {
+  // Strict serializability is the news only where serializability holds.
+  const [first, second] = levels;
+  const strongest = transactions && (second.verdict !== 'holds' || first.verdict === 'unknown') ? second : first;
+  const isStrict = strongest.word === 'strict-serializable';
+  const word = isStrict ? 'strictly serializable' : strongest.word;
   if (strongest.verdict === 'unknown') return tooLong(name, `The search ${strongest.why.replace('the search ', '')}.`);
-  if (strongest.verdict === 'fails') return [`${name} is not ${strongest.word}`, why];
-  const order = transactions ? 'The transactions could have run one at a time.' : 'One order of all operations fits their answers and real time.';
-  return [`${name} is ${strongest.word}`, order];
+  if (strongest.verdict === 'fails') return [`${name} is ${isStrict ? 'serializable, but not strictly' : `not ${word}`}`, why];
+  const serial = `The transactions could have run one at a time${isStrict ? ', in an order that fits real time' : ''}.`;
+  return [`${name} is ${word}`, transactions ? serial : 'One order of all operations fits their answers and real time.'];
 }
 
 /** @param {string} name @param {string} why */

@@ -129,6 +129,14 @@ pub enum Datum {
     List(Vec<Self>),
 }
 
+impl Datum {
+    /// The number of which this is the text, digit for digit.
+    pub(crate) fn number_in_text(&self) -> Option<i64> {
+        let Self::Text(text) = self else { return None };
+        text.parse().ok().filter(|number: &i64| number.to_string() == *text)
+    }
+}
+
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

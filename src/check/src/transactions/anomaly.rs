@@ -49,6 +49,10 @@ pub enum AnomalyKind {
     WriteSkew,
     /// G2-item: a cycle with two anti-dependencies in a row.
     AntiDependencyCycle,
+    /// G-single-realtime: a transaction missed a write that had been acknowledged before it began.
+    StaleRead,
+    /// Any other cycle that needs the order of real time, such as a causal reverse or a read from the future.
+    RealTimeCycle,
 }
 
 impl AnomalyKind {
@@ -69,6 +73,7 @@ impl AnomalyKind {
             }
             Self::NoWriteOrder(level) => level,
             Self::WriteSkew | Self::AntiDependencyCycle => Level::Serializable,
+            Self::StaleRead | Self::RealTimeCycle => Level::StrictSerializable,
         }
     }
 
@@ -92,6 +97,8 @@ impl AnomalyKind {
             Self::NoWriteOrder(_) => ("cycle in every order of the writes", None),
             Self::WriteSkew => ("write skew", Some("G2-item")),
             Self::AntiDependencyCycle => ("anti-dependency cycle", Some("G2-item")),
+            Self::StaleRead => ("stale read", Some("G-single-realtime")),
+            Self::RealTimeCycle => ("cycle with real time", None),
         }
     }
 }
@@ -181,7 +188,7 @@ impl Flaw {
     }
 }
 
-/// Two operations on one key, which put their transactions in order.
+/// Two operations on one key, which put their transactions in order. For real time, only the transactions count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dependency {
     /// The operation that must come first.
@@ -194,7 +201,7 @@ pub struct Dependency {
     pub basis: Basis,
 }
 
-/// Adya's three kinds of dependency. The later write need not be the very next one.
+/// Adya's three kinds of dependency, and real time. The later write need not be the very next one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Conflict {
     /// A write dependency: the second write follows the first.
@@ -203,6 +210,8 @@ pub enum Conflict {
     WriteRead,
     /// An anti-dependency: the read found a version from before the write.
     ReadWrite,
+    /// The first transaction was acknowledged before the second began.
+    RealTime,
 }
 
 impl Conflict {
@@ -213,6 +222,7 @@ impl Conflict {
             Self::WriteWrite => "ww",
             Self::WriteRead => "wr",
             Self::ReadWrite => "rw",
+            Self::RealTime => "rt",
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::anomaly::{AnomalyKind, Conflict, Dependency};
+use super::anomaly::{AnomalyKind, Basis, Conflict, Dependency};
 use super::dependencies::Dependencies;
 use super::findings::Findings;
 use super::graph::{Graph, View};
-use super::history::History;
+use super::history::{At, History};
 
 /// How many edges of each view are followed in search of further examples. Every component yields one cycle
 /// regardless, so no verdict depends on this.
@@ -20,30 +20,46 @@ pub(super) fn find(history: &History, dependencies: &Dependencies, findings: &mu
         (View::Snapshots, Conflict::ReadWrite),
         (View::Serial, Conflict::ReadWrite),
     ] {
-        let graph = Graph::new(dependencies, view);
-        let nodes = graph.edges.len();
-        let mut paths = Paths { graph: &graph, component: graph.components(), came_by: vec![None; nodes], steps: 0 };
-        let mut has_example = vec![false; nodes];
-        for closing in dependencies.known.iter().filter(|known| known.conflict == conflict) {
-            let (from, to) = graph.ends(closing);
-            let component = paths.component[from];
-            if component != paths.component[to] || (has_example[component] && paths.steps > EXAMPLE_STEPS_MAX) {
-                continue;
-            }
-            has_example[component] = true;
-            let path = paths.shortest(to, from).into_iter().map(|index| dependencies.known[index]);
-            let cycle = tidy(dependencies, &path.chain([*closing]).collect::<Vec<_>>());
-            let kind = classify(history, &cycle);
-            // The two reads have been reported already, and say it more plainly than the cycle.
-            if kind != AnomalyKind::NonRepeatableRead {
-                findings.cycle(kind, cycle);
-            }
+        find_through(history, dependencies, view, |closing| closing.conflict == conflict, findings);
+    }
+}
+
+/// Finds the cycles that real time has added to dependencies without any.
+pub(super) fn find_with_real_time(history: &History, dependencies: &Dependencies, findings: &mut Findings) {
+    // Real time alone has no cycle, and the other dependencies are what shows the anomaly.
+    find_through(history, dependencies, View::Serial, |closing| closing.conflict != Conflict::RealTime, findings);
+}
+
+fn find_through(
+    history: &History,
+    dependencies: &Dependencies,
+    view: View,
+    may_close: impl Fn(&Dependency) -> bool,
+    findings: &mut Findings,
+) {
+    let graph = Graph::new(dependencies, view);
+    let nodes = graph.edges.len();
+    let mut paths = Paths { graph: &graph, component: graph.components(), came_by: vec![None; nodes], steps: 0 };
+    let mut has_example = vec![false; nodes];
+    for closing in dependencies.known.iter().filter(|known| may_close(known)) {
+        let (from, to) = graph.ends(closing);
+        let component = paths.component[from];
+        if component != paths.component[to] || (has_example[component] && paths.steps > EXAMPLE_STEPS_MAX) {
+            continue;
+        }
+        has_example[component] = true;
+        let path = paths.shortest(to, from).into_iter().map(|index| dependencies.known[index]);
+        let cycle = tidy(history, dependencies, &path.chain([*closing]).collect::<Vec<_>>());
+        let kind = classify(history, &cycle);
+        // The two reads have been reported already, and say it more plainly than the cycle.
+        if kind != AnomalyKind::NonRepeatableRead {
+            findings.cycle(kind, cycle);
         }
     }
 }
 
 /// Turns a closed walk into a cycle that has no junction, visits no transaction twice, and starts at its earliest.
-pub(super) fn tidy(dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Dependency> {
+pub(super) fn tidy(history: &History, dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Dependency> {
     let mut cycle = Vec::new();
     let mut left_at = BTreeMap::new();
     for (index, &step) in walk.iter().enumerate().filter(|(_, step)| !dependencies.is_junction(step.from)) {
@@ -53,17 +69,41 @@ pub(super) fn tidy(dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Depe
             cycle.drain(..first);
             break;
         }
-        let to = if dependencies.is_junction(step.to) { walk[(index + 1) % walk.len()].to } else { step.to };
+        let mut onward = walk[index..].iter().chain(walk).map(|step| step.to);
+        let to = onward.find(|&to| !dependencies.is_junction(to)).unwrap_or(step.to);
         cycle.push(dependencies.strongest(Dependency { to, ..step }));
+    }
+    if cycle.iter().any(|step| step.conflict == Conflict::RealTime) {
+        shorten(history, dependencies, &mut cycle);
     }
     let earliest = (0..cycle.len()).min_by_key(|&index| cycle[index].from).unwrap_or(0);
     cycle.rotate_left(earliest);
     cycle
 }
 
+/// Replaces as many steps as possible by a single one of real time. The search takes detours, because it counts each
+/// moment on the way as a step.
+fn shorten(history: &History, dependencies: &Dependencies, cycle: &mut Vec<Dependency>) {
+    let transaction = |index: usize| &history.transactions[cycle[index].from.transaction];
+    let acknowledged = |index: &usize| transaction(*index).acknowledged.unwrap_or(usize::MAX);
+    let first = (0..cycle.len()).min_by_key(acknowledged).unwrap_or(0);
+    let mut others = (1..cycle.len()).rev().map(|offset| (offset, (first + offset) % cycle.len()));
+    let Some((skipped, last)) = others.find(|&(_, index)| acknowledged(&first) <= transaction(index).began_after)
+    else {
+        return;
+    };
+    let [from, to] = [first, last].map(|index| At { op: 0, ..cycle[index].from });
+    let direct = dependencies.strongest(Dependency { from, to, conflict: Conflict::RealTime, basis: Basis::Direct });
+    cycle.rotate_left(first);
+    cycle.splice(..skipped, [direct]);
+}
+
 pub(super) fn classify(history: &History, cycle: &[Dependency]) -> AnomalyKind {
     let count = |conflict| cycle.iter().filter(|step| step.conflict == conflict).count();
     let (reads, misses) = (count(Conflict::WriteRead), count(Conflict::ReadWrite));
+    if count(Conflict::RealTime) > 0 {
+        return if (misses, cycle.len()) == (1, 2) { AnomalyKind::StaleRead } else { AnomalyKind::RealTimeCycle };
+    }
     let is_miss = |index: usize| cycle[index % cycle.len()].conflict == Conflict::ReadWrite;
     let has_adjacent_misses = (0..cycle.len()).any(|index| is_miss(index) && is_miss(index + 1));
     let is_one_key = cycle.iter().all(|step| history.op(step.from).key == history.op(cycle[0].from).key);

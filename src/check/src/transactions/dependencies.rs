@@ -12,7 +12,7 @@ pub(super) struct Dependencies {
     pub(super) known: Vec<Dependency>,
     pub(super) transactions: usize,
     /// A junction is numbered like a transaction, after the real ones. It joins many readers to many writers with
-    /// one anti-dependency each, where one for every pair would be quadratic.
+    /// one anti-dependency each, where one for every pair would be quadratic. Moments of real time are junctions too.
     pub(super) junctions: usize,
     /// The runs of the keys that have more than one.
     pub(super) runs: Vec<Run>,
@@ -41,15 +41,19 @@ impl Dependencies {
         for (key, (reads, writes)) in reads.keys.iter().zip(final_writes).enumerate() {
             all.add_key(history, key, reads, writes, findings);
         }
-        all.known.sort_by_key(|known| (known.from.transaction, known.to.transaction, known.conflict));
+        all.sort();
         all
+    }
+
+    pub(super) fn sort(&mut self) {
+        self.known.sort_by_key(|known| (known.from.transaction, known.to.transaction, known.conflict));
     }
 
     pub(super) fn is_junction(&self, at: At) -> bool {
         at.transaction >= self.transactions
     }
 
-    /// The write or read dependency between the same two transactions if there is one, or else the given one.
+    /// The first kind of dependency that there is between the same two transactions.
     pub(super) fn strongest(&self, given: Dependency) -> Dependency {
         let ends = |dependency: &Dependency| (dependency.from.transaction, dependency.to.transaction);
         let first = self.known.get(self.known.partition_point(|known| ends(known) < ends(&given)));

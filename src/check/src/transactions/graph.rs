@@ -13,7 +13,7 @@ pub(super) enum View {
     /// Those without two anti-dependencies in a row. A transaction is two nodes, its start and its commit: an
     /// anti-dependency leads from a start to a commit, and the other kinds from a commit to a start.
     Snapshots,
-    /// All of them.
+    /// All of them, including those with real time once that is among the dependencies.
     Serial,
 }
 
@@ -40,7 +40,8 @@ impl<'d> Graph<'d> {
         let weakest = match view {
             View::Writes => Conflict::WriteWrite,
             View::Flow => Conflict::WriteRead,
-            View::Snapshots | View::Serial => Conflict::ReadWrite,
+            View::Snapshots => Conflict::ReadWrite,
+            View::Serial => Conflict::RealTime,
         };
         let mut graph = Self { dependencies, view, edges };
         for (index, dependency) in dependencies.known.iter().enumerate().filter(|(_, known)| known.conflict <= weakest)

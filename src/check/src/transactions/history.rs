@@ -9,6 +9,8 @@ pub struct History {
     pub(super) processes: Vec<String>,
     pub(super) keys: Vec<Key>,
     pub(super) values: Vec<Value>,
+    pub(super) has_unnamed_process: bool,
+    pub(super) joined: Option<i64>,
 }
 
 impl History {
@@ -22,6 +24,25 @@ impl History {
     #[must_use]
     pub fn processes(&self) -> &[String] {
         &self.processes
+    }
+
+    /// Whether some events name no process. They share one entry of [`Self::processes`].
+    #[must_use]
+    pub fn has_unnamed_process(&self) -> bool {
+        self.has_unnamed_process
+    }
+
+    /// The first number that also stood there as text, if the two were taken for one value.
+    #[must_use]
+    pub fn joined(&self) -> Option<i64> {
+        self.joined
+    }
+
+    /// Whether any committed transaction reads.
+    #[must_use]
+    pub fn has_reads(&self) -> bool {
+        let committed = self.transactions.iter().filter(|transaction| transaction.outcome == Outcome::Committed);
+        committed.flat_map(|transaction| &transaction.ops).any(|op| matches!(op.action, Action::Read(_)))
     }
 
     /// How many keys there are.
@@ -70,7 +91,11 @@ pub struct Transaction {
     pub line: u32,
     /// The line of its last event.
     pub end_line: u32,
-    /// The position of its `ok` among all events, if it has one. It guides the search and never affects what is true.
+    /// Whether the history has its `invoke`.
+    pub has_start: bool,
+    /// The position of the latest event that surely came before its start, from 1; or 0.
+    pub(super) began_after: usize,
+    /// The position of its `ok` among all events, if it has one.
     pub(super) acknowledged: Option<usize>,
     pub(super) ops: Vec<Op>,
 }

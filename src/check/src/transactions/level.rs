@@ -1,6 +1,6 @@
-//! The isolation levels that are judged. None of them says anything about real time or the order within a process.
+//! The isolation levels that are judged.
 
-/// An isolation level. Each one implies those before it.
+/// An isolation level. Each one implies those before it, and only the last says anything about real time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
     /// Adya's PL-2: transactions read only final, committed writes, and no cycle consists of write and read
@@ -11,11 +11,14 @@ pub enum Level {
     SnapshotIsolation,
     /// Adya's PL-3: there is no cycle, so the transactions could have run one at a time.
     Serializable,
+    /// Adya's PL-SS: in that order, a transaction that was acknowledged before another began comes first.
+    StrictSerializable,
 }
 
 impl Level {
     /// All levels, the weakest first.
-    pub const ALL: [Self; 3] = [Self::ReadCommitted, Self::SnapshotIsolation, Self::Serializable];
+    pub const ALL: [Self; 4] =
+        [Self::ReadCommitted, Self::SnapshotIsolation, Self::Serializable, Self::StrictSerializable];
 
     /// Its name on the command line and in JSON.
     #[must_use]
@@ -24,6 +27,7 @@ impl Level {
             Self::ReadCommitted => "read-committed",
             Self::SnapshotIsolation => "snapshot-isolation",
             Self::Serializable => "serializable",
+            Self::StrictSerializable => "strict-serializable",
         }
     }
 
@@ -34,6 +38,7 @@ impl Level {
             Self::ReadCommitted => "read committed",
             Self::SnapshotIsolation => "snapshot isolation",
             Self::Serializable => "serializability",
+            Self::StrictSerializable => "strict serializability",
         }
     }
 }

@@ -14,6 +14,7 @@ mod history;
 mod level;
 mod order;
 mod reads;
+mod real_time;
 mod record;
 mod schedule;
 mod search;

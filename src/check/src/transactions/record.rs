@@ -1,6 +1,6 @@
 //! Records a history event by event, and refuses what would make a verdict ambiguous.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::fault::{Fault, FaultKind, InitialFault};
 use super::history::{Action, At, History, Key, KeyKind, Op, Outcome, Transaction, Value, Write};
@@ -16,14 +16,22 @@ pub struct Recorder {
     values: Vec<BTreeMap<Datum, usize>>,
     /// By process: its open transaction.
     open: BTreeMap<usize, usize>,
+    /// By process: the position of its latest `ok` or `fail`.
+    ended: BTreeMap<usize, usize>,
+    /// The open transactions without a process, by what they ask.
+    open_unnamed: BTreeMap<Vec<Request>, VecDeque<usize>>,
     events: usize,
+    is_exact: bool,
 }
+
+/// What a process is called that has no name.
+const UNNAMED: &str = "no process";
 
 /// The beginning or the end of a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
-    /// Whose.
-    pub process: String,
+    /// Whose. Without a process, an end belongs to the earliest open transaction that asks the same.
+    pub process: Option<String>,
     /// Whether it begins, or how it ends.
     pub kind: Kind,
     /// Its operations in order. An end may leave them out, unless it has to say what reads found.
@@ -31,7 +39,7 @@ pub struct Event {
 }
 
 /// One operation as an event lists it: a key and a value.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Request {
     /// Reads a key. The value is what was found, and counts only in an `ok`.
     Read(Datum, Datum),
@@ -42,6 +50,12 @@ pub enum Request {
 }
 
 impl Recorder {
+    /// Unless `is_exact`, a number and the text of its digits are one value: many stores return the one for the other.
+    #[must_use]
+    pub fn new(is_exact: bool) -> Self {
+        Self { is_exact, ..Self::default() }
+    }
+
     /// Takes the next event, which stands in `line`. An end without a beginning is a whole transaction.
     ///
     /// # Errors
@@ -89,25 +103,74 @@ impl Recorder {
     }
 
     fn enter(&mut self, line: u32, event: Event) -> Result<(), FaultKind> {
-        let process = *self.processes.entry(event.process).or_insert_with_key(|name| {
+        let is_named = event.process.is_some();
+        self.history.has_unnamed_process |= !is_named;
+        let name = event.process.unwrap_or_else(|| UNNAMED.to_owned());
+        let process = *self.processes.entry(name).or_insert_with_key(|name| {
             self.history.processes.push(name.clone());
             self.history.processes.len() - 1
         });
-        let index = match self.open.remove(&process) {
-            Some(open) if event.kind == Kind::Invoke => {
-                return Err(FaultKind::StillOpen(self.history.transactions[open].line));
-            }
-            Some(open) => open,
-            None => self.begin(line, process, event.requests.as_deref().ok_or(FaultKind::NoOperations)?)?,
+        let requests = event.requests.as_deref();
+        let index = match (event.kind, is_named) {
+            (Kind::Invoke, _) => return self.invoke(line, process, is_named, requests),
+            (_, true) => self.open.remove(&process),
+            (_, false) => self.take_unnamed(requests)?,
+        };
+        let index = match index {
+            Some(index) => index,
+            None => self.begin(line, process, requests.ok_or(FaultKind::NoOperations)?)?,
         };
         self.history.transactions[index].end_line = line;
+        if is_named && event.kind != Kind::Info {
+            self.ended.insert(process, self.events);
+        }
         match event.kind {
-            Kind::Invoke => drop(self.open.insert(process, index)),
             Kind::Ok => self.commit(line, index, event.requests)?,
             Kind::Fail => self.history.transactions[index].outcome = Outcome::Failed,
-            Kind::Info => {}
+            Kind::Invoke | Kind::Info => {}
         }
         Ok(())
+    }
+
+    fn invoke(
+        &mut self,
+        line: u32,
+        process: usize,
+        is_named: bool,
+        requests: Option<&[Request]>,
+    ) -> Result<(), FaultKind> {
+        if let Some(&open) = self.open.get(&process) {
+            return Err(FaultKind::StillOpen(self.history.transactions[open].line));
+        }
+        let requests = requests.ok_or(FaultKind::NoOperations)?;
+        let index = self.begin(line, process, requests)?;
+        let mut began_after = self.events;
+        if is_named {
+            self.open.insert(process, index);
+        } else {
+            // Their ends can't be told apart, so either may be the one that began first.
+            let alike = self.open_unnamed.entry(asked(requests)).or_default();
+            began_after = alike.front().map_or(began_after, |&first| self.history.transactions[first].began_after);
+            alike.push_back(index);
+        }
+        let transaction = &mut self.history.transactions[index];
+        (transaction.has_start, transaction.began_after) = (true, began_after);
+        Ok(())
+    }
+
+    /// The open transaction that an end without a process belongs to.
+    fn take_unnamed(&mut self, requests: Option<&[Request]>) -> Result<Option<usize>, FaultKind> {
+        let asked = match (requests, self.open_unnamed.first_key_value()) {
+            (Some(requests), _) => asked(requests),
+            (None, Some((only, _))) if self.open_unnamed.len() == 1 => only.clone(),
+            (None, _) => return Err(FaultKind::NoOperations),
+        };
+        let Some(alike) = self.open_unnamed.get_mut(&asked) else { return Ok(None) };
+        let first = alike.pop_front();
+        if alike.is_empty() {
+            self.open_unnamed.remove(&asked);
+        }
+        Ok(first)
     }
 
     fn begin(&mut self, line: u32, process: usize, requests: &[Request]) -> Result<usize, FaultKind> {
@@ -134,8 +197,17 @@ impl Recorder {
             self.history.values[value].write = Some(Write { at: At { transaction, op }, previous, next: None });
             ops.push(Op { key, action: Action::Write(value) });
         }
-        let outcome = Outcome::Unknown;
-        self.history.transactions.push(Transaction { process, outcome, line, end_line: line, acknowledged: None, ops });
+        self.history.transactions.push(Transaction {
+            process,
+            outcome: Outcome::Unknown,
+            line,
+            end_line: line,
+            has_start: false,
+            // A process runs one transaction at a time.
+            began_after: self.ended.get(&process).copied().unwrap_or(0),
+            acknowledged: None,
+            ops,
+        });
         Ok(transaction)
     }
 
@@ -156,7 +228,7 @@ impl Recorder {
             let is_same = match (&asked.action, kind) {
                 (Action::Read(_), None) => true,
                 (&Action::Write(value), Some(kind)) => {
-                    self.history.keys[key].is(kind) && self.history.values[value].datum == canonical(datum.clone())
+                    self.history.keys[key].is(kind) && self.values[key].get(&self.canonical(datum)) == Some(&value)
                 }
                 _ => false,
             };
@@ -205,10 +277,20 @@ impl Recorder {
         if matches!(datum, Datum::Nil | Datum::List(_)) {
             return Err(FaultKind::NoValue(self.history.keys[key].name.clone()));
         }
-        Ok(*self.values[key].entry(canonical(datum)).or_insert_with_key(|datum| {
-            self.history.values.push(Value { datum: datum.clone(), write: None });
-            self.history.values.len() - 1
-        }))
+        let canonical = self.canonical(&datum);
+        let value = *self.values[key].entry(canonical.clone()).or_insert(self.history.values.len());
+        match (self.history.values.get(value), canonical) {
+            (None, _) => self.history.values.push(Value { datum, write: None }),
+            (Some(first), Datum::Int(number)) if first.datum != datum => {
+                self.history.joined.get_or_insert(number);
+            }
+            (Some(_), _) => {}
+        }
+        Ok(value)
+    }
+
+    fn canonical(&self, datum: &Datum) -> Datum {
+        datum.number_in_text().filter(|_| !self.is_exact).map_or_else(|| datum.clone(), Datum::Int)
     }
 }
 
@@ -223,8 +305,11 @@ impl Request {
     }
 }
 
-/// Many stores return as text what they were given as a number, so the two are one value.
-fn canonical(datum: Datum) -> Datum {
-    let Datum::Text(text) = &datum else { return datum };
-    text.parse().ok().filter(|number: &i64| number.to_string() == *text).map_or(datum, Datum::Int)
+/// The requests without what their reads found.
+fn asked(requests: &[Request]) -> Vec<Request> {
+    let blank = |request: &Request| match request {
+        Request::Read(key, _) => Request::Read(key.clone(), Datum::Nil),
+        write => write.clone(),
+    };
+    requests.iter().map(blank).collect()
 }

@@ -166,7 +166,8 @@ impl Search<'_> {
                 Some(if is_assumed { Dependency { basis: Basis::Assumed, ..implied } } else { implied })
             }
         };
-        let cycle = tidy(self.dependencies, &obstacle.cycle.iter().filter_map(dependency).collect::<Vec<_>>());
+        let cycle =
+            tidy(self.history, self.dependencies, &obstacle.cycle.iter().filter_map(dependency).collect::<Vec<_>>());
         Case { first: first.first, second: second.first, kind: classify(self.history, &cycle), cycle }
     }
 }

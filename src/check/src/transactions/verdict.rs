@@ -7,15 +7,16 @@ use super::graph::View;
 use super::history::History;
 use super::level::Level;
 use super::search::{Found, search};
-use super::{cycles, reads};
+use super::{cycles, reads, real_time};
 use crate::history::{Bound, Limits};
 
-/// Judges a history at every level. The limits apply to each of at most two searches for an order of the writes.
+/// Judges a history at the three levels that ignore real time, and at strict serializability if that is `wanted`.
+/// The limits apply to each of at most three searches for an order of the writes.
 #[must_use]
-pub fn judge(history: &History, limits: Limits) -> Report {
+pub fn judge(history: &History, wanted: Level, limits: Limits) -> Report {
     let mut findings = Findings::default();
     let reads = reads::trace(history, &mut findings);
-    let dependencies = Dependencies::infer(history, &reads, &mut findings);
+    let mut dependencies = Dependencies::infer(history, &reads, &mut findings);
     cycles::find(history, &dependencies, &mut findings);
     // Read committed needs no search: without a cycle so far, the open writes can follow any topological order.
     let mut undecided = Vec::new();
@@ -33,7 +34,18 @@ pub fn judge(history: &History, limits: Limits) -> Report {
     if let Some((level, cases)) = impossible {
         findings.add(AnomalyKind::NoWriteOrder(level), Evidence::Cases(cases));
     }
-    Report { anomalies: findings.finish(), undecided }
+    let strongest = wanted.max(Level::Serializable);
+    if strongest == Level::StrictSerializable && !findings.rule_out(Level::Serializable) {
+        real_time::add(history, &reads, &mut dependencies);
+        cycles::find_with_real_time(history, &dependencies, &mut findings);
+        match (!findings.rule_out(strongest)).then(|| search(history, &dependencies, View::Serial, limits)) {
+            Some(Found::Execution) => undecided.clear(),
+            Some(Found::Nothing(cases)) => findings.add(AnomalyKind::NoWriteOrder(strongest), Evidence::Cases(cases)),
+            Some(Found::Unknown(bound)) => undecided.push((strongest, bound)),
+            None => {}
+        }
+    }
+    Report { anomalies: findings.finish(), undecided, strongest }
 }
 
 /// All that was found out about a history.
@@ -42,6 +54,7 @@ pub struct Report {
     /// One example of each kind that was found, the gravest first.
     pub anomalies: Vec<Anomaly>,
     undecided: Vec<(Level, Bound)>,
+    strongest: Level,
 }
 
 /// Whether a history satisfies a level.
@@ -56,9 +69,18 @@ pub enum Verdict {
 }
 
 impl Report {
+    /// The levels that were judged, the weakest first.
+    pub fn levels(&self) -> impl DoubleEndedIterator<Item = Level> {
+        Level::ALL.into_iter().filter(|&level| level <= self.strongest)
+    }
+
     /// The verdict on a level.
+    ///
+    /// # Panics
+    /// If that level was not judged.
     #[must_use]
     pub fn verdict(&self, level: Level) -> Verdict {
+        assert!(level <= self.strongest, "{} was not judged", level.noun());
         if self.against(level).next().is_some() {
             return Verdict::Fails;
         }

@@ -53,6 +53,11 @@ impl Words<'_> {
             Conflict::WriteRead => format!("{}, which {} wrote", self.did(to), who(from)),
             Conflict::ReadWrite if self.is_list(to) => format!("{}, which lacks {}", self.did(from), self.write(to)),
             Conflict::ReadWrite => format!("{}, which {} replaces", self.did(from), self.write(to)),
+            Conflict::RealTime => {
+                let (first, second) = (&self.0.transactions[from.transaction], &self.0.transactions[to.transaction]);
+                let began = if second.has_start { format!(" in line {}", second.line) } else { String::new() };
+                format!("{} was acknowledged in line {}, before {} began{began}", who(from), first.end_line, who(to))
+            }
         };
         let reader =
             |read: At| format!("{}'s read in line {}", who(read), self.0.transactions[read.transaction].end_line);

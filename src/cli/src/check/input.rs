@@ -31,6 +31,9 @@ pub(super) fn file(path: &Path) -> Result<PathBuf, Problem> {
             return Ok(file);
         }
     }
+    if let Some(empty) = OF_STORE.iter().find(|name| path.join(name).is_file()) {
+        return Err(Problem(format!("its {empty} is empty: the run recorded no operation")));
+    }
     let files = OF_STORE.join(", ");
     Err(Problem(format!("is a folder without a history: it has none of {files}, nor has a folder `latest` in it")))
 }

@@ -6,11 +6,12 @@ mod corpus;
 mod formats;
 mod page;
 mod transactions;
+mod truth;
 
 /// Reads a history of single operations.
 fn operations(input: &[u8], pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), Problem> {
     corpus::keep(input);
-    match histories::read(input, pairs)? {
+    match histories::read(input, Reading { pairs, is_exact: false })? {
         Recorded::Operations(recorder, assumed) => Ok((recorder, assumed)),
         Recorded::Transactions(_) => Err(Problem("has transactions".to_owned())),
     }
@@ -236,6 +237,7 @@ fn options(history: PathBuf) -> Options {
         consistency: None,
         initial: Vec::new(),
         pairs: None,
+        exact_values: false,
         json: false,
         html: None,
         steps: Limits::default().steps,

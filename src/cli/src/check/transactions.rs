@@ -2,6 +2,7 @@
 
 use ::check::transactions::{self, Level, Recorder, Report, Verdict};
 use histories::first;
+use histories::transactions::levels::NamedLevel;
 use histories::transactions::report;
 
 use super::{Asked, FAILS, Options, UNKNOWN};
@@ -11,19 +12,20 @@ use crate::problem::Problem;
 pub(super) fn judge(name: &str, recorder: Recorder, options: &Options) -> Result<(String, u8), Problem> {
     let asked = asked(options).map_err(|what| Problem(format!("{name}: has transactions, and {what}")))?;
     let history = first::transactions(recorder, &options.initial)?;
-    let report = transactions::judge(&history, options.limits());
+    let report = transactions::judge(&history, asked[0].implied_by, options.limits());
+    let other = Some(asked[0]).filter(|level| !level.is_judged());
     let mut notes = report::notes(&history, &report, !options.initial.is_empty());
     notes.extend(options.jobs.map(|_| "`--jobs` had no effect: transactions are judged on one thread.".to_owned()));
     let told = if options.json {
-        report::json(&history, &report, &notes).map_err(|error| Problem(error.to_string()))? + "\n"
+        report::json(&history, &report, other, &notes).map_err(|error| Problem(error.to_string()))? + "\n"
     } else {
-        report::words(name, &history, &report, &notes)
+        report::words(name, &history, &report, other, &notes)
     };
     Ok((told, code(&report, &asked)))
 }
 
 /// The levels that may set the exit code, the strongest first; or else the flag that does not apply.
-fn asked(options: &Options) -> Result<Vec<Level>, String> {
+fn asked(options: &Options) -> Result<Vec<NamedLevel>, String> {
     let refused = [
         (options.model.is_some(), "`--model` is for single operations; leave it out"),
         (options.pairs.is_some(), "`--pairs` is for single operations; leave it out"),
@@ -33,22 +35,22 @@ fn asked(options: &Options) -> Result<Vec<Level>, String> {
         return Err(why.to_owned());
     }
     match options.consistency {
-        None => Ok(vec![Level::Serializable]),
+        None => Ok(vec![Level::Serializable.into()]),
         Some(Asked::Isolation(level)) => Ok(vec![level]),
-        Some(Asked::Strongest) => Ok(Level::ALL.into_iter().rev().collect()),
+        Some(Asked::Strongest) => Ok(Level::ALL.into_iter().rev().map(NamedLevel::from).collect()),
         Some(Asked::One(level)) => Err(format!(
-            "`--consistency {}` is for single operations; choose serializable, snapshot-isolation or read-committed",
+            "`--consistency {}` is for single operations; choose strict-serializable, serializable, snapshot-isolation or read-committed",
             level.word()
         )),
     }
 }
 
 /// The strongest level that is not ruled out decides.
-fn code(report: &Report, asked: &[Level]) -> u8 {
-    let code = |&level: &Level| match report.verdict(level) {
-        Verdict::Holds => Some(0),
-        Verdict::Unknown(_) => Some(UNKNOWN),
-        Verdict::Fails => None,
+fn code(report: &Report, asked: &[NamedLevel]) -> u8 {
+    let code = |level: &NamedLevel| match level.verdict(report) {
+        Some(Verdict::Holds) => Some(0),
+        Some(Verdict::Unknown(_)) | None => Some(UNKNOWN),
+        Some(Verdict::Fails) => None,
     };
     asked.iter().find_map(code).unwrap_or(FAILS)
 }

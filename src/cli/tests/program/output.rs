@@ -69,7 +69,7 @@ fn every_command_ends_quietly_when_nobody_reads_on() {
     let right = lab("unread.toml", 1);
     let right = right.to_str().unwrap();
     let history = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join("unread.jsonl");
-    fs::write(&history, "{\"process\": 0, \"type\": \"invoke\", \"f\": \"write\", \"value\": 1}\n").unwrap();
+    fs::write(&history, "{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read}").unwrap();
     for args in [
         &["run", right][..],
         &["run", right, "--json"],

@@ -27,7 +27,7 @@ pub(crate) fn transactions(history: &History, report: &Report, notes: Vec<String
         transactions: true,
         size: size(history),
         model: model(history).to_owned(),
-        levels: transactions::Level::ALL.into_iter().rev().map(|of| level(report, of)).collect(),
+        levels: report.levels().rev().map(|of| level(report, of)).collect(),
         why: first.map(|anomaly| heading(anomaly) + ".").unwrap_or_default(),
         advice: String::new(),
         notes,

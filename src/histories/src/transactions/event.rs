@@ -14,15 +14,15 @@ pub(crate) fn read(fields: &Fields<'_>, is_open: impl Fn(&str) -> bool) -> Resul
     if fields.process.is_none() && fields.function.is_none() && !matches!(kind, Some(Ok(_))) {
         return Ok(None);
     }
-    if fields.process.is_none() {
-        return Err(format!("has no `process`: {EXPECTED}"));
-    }
     let asked = fields.function.map(name);
     let is_whole = is_transaction(fields);
     let may_be_end = asked.is_none_or(|word| names_transaction(word) || function(word).is_ok());
-    let Some(process) = process(fields.process, is_whole || may_be_end)? else { return Ok(None) };
+    let process = match fields.process.map(|form| process(Some(form), is_whole || may_be_end)).transpose()? {
+        Some(None) => return Ok(None),
+        named => named.flatten(),
+    };
     let kind = kind.ok_or_else(|| format!("has no `type`: {EXPECTED}"))??;
-    let is_end = kind != Kind::Invoke && may_be_end && is_open(&process);
+    let is_end = kind != Kind::Invoke && may_be_end && process.as_deref().is_some_and(is_open);
     if !is_whole && !is_end && asked.is_some() {
         // A remark of a client is no operation.
         let is_remark = kind == Kind::Info;

@@ -2,18 +2,23 @@
 
 use check::history::Bound;
 use check::transactions::{
-    Anomaly, AnomalyKind, Dependency, Evidence, History, KeyKind, Level, Outcome, Report, Verdict, Words, name,
+    Anomaly, AnomalyKind, Conflict, Dependency, Evidence, History, KeyKind, Level, Outcome, Report, Verdict, Words,
+    name,
 };
 use serde::Serialize;
+
+use super::levels::NamedLevel;
+use crate::report::{NO_READ, joined_note};
 
 /// The most transactions, and the most steps of a cycle, that are listed for a person.
 const LISTED_MAX: usize = 12;
 
-/// For a person.
+/// For a person. `other` is a level that was asked for and is not judged itself.
 #[must_use]
-pub fn words(file: &str, history: &History, report: &Report, notes: &[String]) -> String {
+pub fn words(file: &str, history: &History, report: &Report, other: Option<NamedLevel>, notes: &[String]) -> String {
     let mut lines = vec![format!("{file}: {}, judged as {}.", size(history), model(history))];
-    lines.extend(Level::ALL.map(|level| sentence(report, level)));
+    lines.extend(report.levels().map(|level| sentence(report, level)));
+    lines.extend(other.map(|level| level.sentence(report)));
     for anomaly in &report.anomalies {
         lines.extend([String::new(), heading(anomaly) + ":"]);
         lines.extend(evidence(history, anomaly).into_iter().flatten().map(|line| format!("  {line}")));
@@ -34,18 +39,33 @@ pub fn evidence(history: &History, anomaly: &Anomaly) -> [Vec<String>; 2] {
 /// What a reader could otherwise misread, and what to try. `has_initial` is whether they said what was there at first.
 #[must_use]
 pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<String> {
-    let has_unwritten = report.anomalies.iter().any(|anomaly| anomaly.kind == AnomalyKind::UnwrittenValue);
+    let has = |kind| report.anomalies.iter().any(|anomaly| anomaly.kind == kind);
+    let is_serializable = report.verdict(Level::Serializable) == Verdict::Holds;
+    let has_real_time = report.levels().any(|level| level == Level::StrictSerializable);
     let notes = [
+        (!history.has_reads(), NO_READ),
         (
-            report.verdict(Level::Serializable) == Verdict::Holds,
-            "Real time and the order within a process were not checked: these levels allow stale reads.",
+            is_serializable && !has_real_time,
+            "Real time and the order within a process were not checked: these levels allow stale reads. \
+             `--consistency strict-serializable` checks both.",
         ),
         (
-            has_unwritten && history.has(KeyKind::Register) && !has_initial,
+            is_serializable && has_real_time && history.transactions().iter().any(|one| !one.has_start),
+            "Some transactions have no `invoke`, so real time says little about them: only that each began after \
+             the previous one of its process.",
+        ),
+        (
+            has(AnomalyKind::Internal),
+            "Elle allows an internal inconsistency at read committed. Here it rules that level out, because SQL \
+             databases show a transaction its own writes at every level.",
+        ),
+        (
+            has(AnomalyKind::UnwrittenValue) && history.has(KeyKind::Register) && !has_initial,
             "If registers did not start empty, say what they held with `--initial`.",
         ),
     ];
-    notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned()).collect()
+    let notes = notes.into_iter().filter(|(applies, _)| *applies).map(|(_, note)| note.to_owned());
+    notes.chain(history.joined().map(joined_note)).collect()
 }
 
 /// How long a history is.
@@ -56,10 +76,13 @@ pub fn size(history: &History) -> String {
         (0, 0) => String::new(),
         (failed, unknown) => format!(" ({failed} failed, {unknown} of unknown outcome)"),
     };
+    let processes = match history.has_unnamed_process() {
+        true => String::new(),
+        false => format!(" of {}", many(history.processes().len(), "process", "processes")),
+    };
     format!(
-        "{}{outcomes} of {} on {}",
+        "{}{outcomes}{processes} on {}",
         many(history.transactions().len(), "transaction", "transactions"),
-        many(history.processes().len(), "process", "processes"),
         many(history.keys(), "key", "keys"),
     )
 }
@@ -101,7 +124,7 @@ pub fn heading(anomaly: &Anomaly) -> String {
     format!("{}{example}", capitalized(&anomaly.kind.to_string()))
 }
 
-fn capitalized(text: &str) -> String {
+pub(super) fn capitalized(text: &str) -> String {
     text[..1].to_uppercase() + &text[1..]
 }
 
@@ -181,23 +204,30 @@ struct Step {
     from: String,
     to: String,
     dependency: &'static str,
-    key: String,
+    /// Real time has none.
+    key: Option<String>,
 }
 
-/// For a program. The strongest level comes first, as it does for single operations.
+/// For a program. The strongest level comes first, as it does for single operations, and `other` last.
 ///
 /// # Errors
 /// If JSON can't be written.
-pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
-    let levels = || Level::ALL.into_iter().rev();
-    let judged = |level: Level| Judged {
-        consistency: level.word(),
-        verdict: match report.verdict(level) {
-            Verdict::Holds => "holds",
-            Verdict::Fails => "fails",
-            Verdict::Unknown(_) => "unknown",
+pub fn json(
+    history: &History,
+    report: &Report,
+    other: Option<NamedLevel>,
+    notes: &[String],
+) -> Result<String, serde_json::Error> {
+    let levels = || report.levels().rev();
+    let judged = |level: NamedLevel| Judged {
+        consistency: level.word,
+        verdict: match level.verdict(report) {
+            Some(Verdict::Holds) => "holds",
+            Some(Verdict::Fails) => "fails",
+            Some(Verdict::Unknown(_)) => "unknown",
+            None => "not judged",
         },
-        sentence: sentence(report, level),
+        sentence: if level.is_judged() { sentence(report, level.implied_by) } else { level.sentence(report) },
     };
     serde_json::to_string_pretty(&Told {
         model: model(history),
@@ -207,18 +237,18 @@ pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<Stri
         processes: history.processes().len(),
         keys: history.keys(),
         strongest: levels().filter(|&level| report.verdict(level) == Verdict::Holds).take(1).map(Level::word).collect(),
-        verdicts: levels().map(judged).collect(),
-        anomalies: report.anomalies.iter().map(|anomaly| shown(history, anomaly)).collect(),
+        verdicts: levels().map(NamedLevel::from).chain(other).map(judged).collect(),
+        anomalies: report.anomalies.iter().map(|anomaly| shown(history, report, anomaly)).collect(),
         notes,
     })
 }
 
-fn shown(history: &History, anomaly: &Anomaly) -> Shown {
+fn shown(history: &History, report: &Report, anomaly: &Anomaly) -> Shown {
     let step = |step: &Dependency| Step {
         from: name(step.from.transaction),
         to: name(step.to.transaction),
         dependency: step.conflict.word(),
-        key: history.key_of(step.from).to_string(),
+        key: (step.conflict != Conflict::RealTime).then(|| history.key_of(step.from).to_string()),
     };
     let cycles = match &anomaly.evidence {
         Evidence::Read(..) => Vec::new(),
@@ -226,7 +256,7 @@ fn shown(history: &History, anomaly: &Anomaly) -> Shown {
         Evidence::Cases(cases) => cases.iter().map(|case| &case.cycle).collect(),
     };
     let (name, code) = anomaly.kind.names();
-    let ruled_out = Level::ALL.into_iter().rev().filter(|&level| level >= anomaly.kind.rules_out());
+    let ruled_out = report.levels().rev().filter(|&level| level >= anomaly.kind.rules_out());
     Shown {
         name,
         code,

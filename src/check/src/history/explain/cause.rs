@@ -22,6 +22,8 @@ pub enum Cause {
     Failed,
     /// A value that nobody wrote, not even in an operation that failed.
     Unwritten,
+    /// A value that was written only after it had been found.
+    WrittenLater,
     /// An answer of the past.
     Stale,
     /// What was acknowledged never took effect.
@@ -45,6 +47,7 @@ impl Cause {
         match self {
             Self::Failed => "failed operation took effect",
             Self::Unwritten => "value that nobody wrote",
+            Self::WrittenLater => "value that was written later",
             Self::Stale => "stale answer",
             Self::Lost => "lost operation",
             Self::StaleOrLost => "stale answer or lost operation",
@@ -189,8 +192,13 @@ impl Doctor<'_> {
         let makes = |item: &&Item| wanted.is_some_and(|value| self.leaves(item, value)) && item.op != self.last.op;
         let makers: Vec<Item> = items.iter().rev().filter(makes).take(TRIED_MAX).copied().collect();
         let appends = self.all.iter().any(|item| matches!(item.call, Call::Append(_)));
-        if wanted.is_some() && makers.is_empty() && !appends {
-            return Some((Cause::Unwritten, Vec::new()));
+        let was_there = |item: Item| wanted.is_some_and(|value| self.leaves(&item, value));
+        if wanted.is_some()
+            && makers.is_empty()
+            && !appends
+            && !self.teller.history.ground(self.key).items().any(was_there)
+        {
+            return self.without_writer(items);
         }
         let twice = |doctor: &mut Self| {
             let again = |item: &Item| [items, &[Item { op: u32::MAX, ..unknown(item) }]].concat();
@@ -220,6 +228,18 @@ impl Doctor<'_> {
         }
         let late = self.with_last(items, Item { due: LATE, ..self.last });
         self.fits(&late).then_some((Cause::Early, Vec::new()))
+    }
+
+    /// The cause where none of these operations wrote the value that was found. A later or a failed one may have.
+    fn without_writer(&self, items: &[Item]) -> Option<(Cause, Vec<u32>)> {
+        let value = looked_for(&self.last)?;
+        let names_value = |call| matches!(call, Call::Write(made) | Call::Cas { to: made, .. } | Call::Enqueue(made) if made == value);
+        let is_later = |item: &&Item| self.leaves(item, value) && !items.iter().any(|known| known.op == item.op);
+        match self.all.iter().find(is_later) {
+            Some(later) => Some((Cause::WrittenLater, vec![later.op])),
+            None if self.teller.history.ops().iter().any(|op| op.key == self.key && names_value(op.call)) => None,
+            None => Some((Cause::Unwritten, Vec::new())),
+        }
     }
 
     /// What was acknowledged and explains these operations if it never took effect.
@@ -433,6 +453,10 @@ impl Doctor<'_> {
                  What may have taken effect has to end as unknown, not as failed."
             ),
             Cause::Unwritten => "No operation wrote that value, not even one that failed.".to_owned(),
+            Cause::WrittenLater => format!(
+                "That value first appears in {acts}, which began later: \
+                 see whether the events are in the order in which they happened."
+            ),
             Cause::Stale => format!("It looks like a stale answer: {else_right}."),
             Cause::Lost => format!("{fits} if {acts}, which was acknowledged, had been lost."),
             Cause::LostOrTwice => {

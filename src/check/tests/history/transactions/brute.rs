@@ -10,6 +10,13 @@ use super::store::{Logged, Op, apply};
 /// What every key holds.
 type State = BTreeMap<u64, Vec<u64>>;
 
+impl Logged {
+    /// Whether it was acknowledged before the other began.
+    pub(crate) fn precedes(&self, other: &Self) -> bool {
+        self.end == Kind::Ok && self.span.1 < other.span.0
+    }
+}
+
 pub(super) fn satisfies(log: &[Logged], level: Level) -> bool {
     let candidates: Vec<&Logged> = log.iter().filter(|logged| logged.end != Kind::Fail).collect();
     extends(&candidates, &mut vec![State::new()], level)
@@ -21,6 +28,9 @@ fn extends(remaining: &[&Logged], states: &mut Vec<State>, level: Level) -> bool
         || (0..remaining.len()).any(|index| {
             let mut rest = remaining.to_vec();
             let next = rest.remove(index);
+            if level == Level::StrictSerializable && rest.iter().any(|other| other.precedes(next)) {
+                return false;
+            }
             if next.end == Kind::Ok && !may_commit(next, states, level) {
                 return false;
             }
@@ -41,7 +51,7 @@ fn may_commit(logged: &Logged, states: &[State], level: Level) -> bool {
     let latest = &states[states.len() - 1];
     let is_unchanged = |snapshot: &State, op: &Op| snapshot.get(&op.key()) == latest.get(&op.key());
     match level {
-        Level::Serializable => reads_fit(logged, latest, std::slice::from_ref(latest)),
+        Level::Serializable | Level::StrictSerializable => reads_fit(logged, latest, std::slice::from_ref(latest)),
         Level::SnapshotIsolation => states.iter().any(|snapshot| {
             logged.ops.iter().all(|op| matches!(op, Op::Read(..)) || is_unchanged(snapshot, op))
                 && reads_fit(logged, latest, std::slice::from_ref(snapshot))

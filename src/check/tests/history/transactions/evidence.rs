@@ -34,6 +34,7 @@ fn verify_cycle(log: &[Logged], kind: AnomalyKind, cycle: &[Dependency]) {
     }
     let misses = |step: &Dependency| step.conflict == Conflict::ReadWrite;
     let level = match cycle.iter().filter(|step| misses(step)).count() {
+        _ if cycle.iter().any(|step| step.conflict == Conflict::RealTime) => Level::StrictSerializable,
         0 => Level::ReadCommitted,
         _ if kind != AnomalyKind::LostUpdate && pairs().any(|(a, b)| misses(a) && misses(b)) => Level::Serializable,
         _ => Level::SnapshotIsolation,
@@ -42,6 +43,9 @@ fn verify_cycle(log: &[Logged], kind: AnomalyKind, cycle: &[Dependency]) {
 }
 
 fn is_true(log: &[Logged], step: &Dependency) -> bool {
+    if step.conflict == Conflict::RealTime {
+        return log[step.from.transaction].precedes(&log[step.to.transaction]);
+    }
     let op = |at: At| &log[at.transaction].ops[at.op];
     let place = |read: At, value: &u64| match op(read) {
         Op::Read(_, found) => found.iter().position(|element| element == value),

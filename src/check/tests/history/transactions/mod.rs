@@ -4,6 +4,7 @@ mod brute;
 mod catalog;
 mod evidence;
 mod puzzles;
+mod real_time;
 mod store;
 
 use std::collections::BTreeMap;
@@ -17,11 +18,18 @@ use store::{Logged, Op, Workload, apply, record, run};
 
 const KINDS: [KeyKind; 2] = [KeyKind::List, KeyKind::Register];
 
-/// The report on a log, with its evidence verified.
+/// The levels that don't depend on the order of the events.
+const TIMELESS: [Level; 3] = [Level::ReadCommitted, Level::SnapshotIsolation, Level::Serializable];
+
 fn judged(log: &[Logged]) -> Report {
+    judged_up_to(Level::Serializable, log)
+}
+
+/// The report on a log, with its evidence verified.
+fn judged_up_to(level: Level, log: &[Logged]) -> Report {
     let mut log = log.to_vec();
     log.sort_by_key(|logged| logged.span.0);
-    let report = judge(&record(&log), Limits::default());
+    let report = judge(&record(&log), level, Limits::default());
     evidence::verify(&log, &report);
     report
 }
@@ -52,20 +60,20 @@ fn the_history_of_a_store_satisfies_its_level_and_is_decided_at_the_others() {
     let mut next_level_fails = BTreeMap::new();
     for seed in 0..6_000 {
         let mut chance = Chance(seed);
-        let (level, kind) = (*chance.pick(&Level::ALL), *chance.pick(&KINDS));
+        let (level, kind) = (*chance.pick(&TIMELESS), *chance.pick(&KINDS));
         let workload = workload(&mut chance, level, kind, 20);
         let mut log = run(&mut chance, &workload);
         if chance.percent(50) {
             shuffle(&mut chance, &mut log);
         }
         let report = judged(&log);
-        for other in Level::ALL {
+        for other in TIMELESS {
             let verdict = report.verdict(other);
             assert!(verdict == Verdict::Holds || (other > level && verdict == Verdict::Fails), "{seed}: {report:?}");
             *next_level_fails.entry((level, other)).or_insert(0) += u32::from(verdict == Verdict::Fails);
         }
     }
-    for pair in Level::ALL.windows(2) {
+    for pair in TIMELESS.windows(2) {
         assert!(next_level_fails[&(pair[0], pair[1])] > 100, "the stores are too strong: {next_level_fails:?}");
     }
 }
@@ -82,7 +90,7 @@ fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
         log.extend(run(&mut chance, &workload));
         let report = judged(&log);
         assert_eq!(kinds(&report), [anomaly], "{seed}: {text}");
-        for level in Level::ALL {
+        for level in TIMELESS {
             assert_eq!(report.verdict(level), verdict(level < anomaly.rules_out()), "{seed}: {text}");
         }
     }
@@ -91,7 +99,7 @@ fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
 #[test]
 fn brute_force_confirms_which_levels_each_anomaly_rules_out() {
     for (anomaly, shows_on, text) in CATALOG {
-        for (&kind, level) in shows_on.iter().flat_map(|kind| Level::ALL.map(|level| (kind, level))) {
+        for (&kind, level) in shows_on.iter().flat_map(|kind| TIMELESS.map(|level| (kind, level))) {
             assert_eq!(brute::satisfies(&parse(kind, text), level), level < anomaly.rules_out(), "{text} {level:?}");
         }
     }
@@ -149,7 +157,7 @@ fn agrees_with_brute_force(kind: KeyKind) {
         let mut log = if chance.percent(40) {
             unchecked_snapshots(&mut chance, kind, 5)
         } else {
-            let level = *chance.pick(&Level::ALL);
+            let level = *chance.pick(&TIMELESS);
             let workload = workload(&mut chance, level, kind, 5);
             run(&mut chance, &workload)
         };
@@ -157,8 +165,8 @@ fn agrees_with_brute_force(kind: KeyKind) {
         falsify(&mut chance, &mut log, percent);
         shuffle(&mut chance, &mut log);
         let report = judged(&log);
-        let expected = Level::ALL.map(|level| brute::satisfies(&log, level));
-        assert_eq!(Level::ALL.map(|level| report.verdict(level)), expected.map(verdict), "{seed}: {log:?}");
+        let expected = TIMELESS.map(|level| brute::satisfies(&log, level));
+        assert_eq!(TIMELESS.map(|level| report.verdict(level)), expected.map(verdict), "{seed}: {log:?}");
         by_levels_held[expected.iter().filter(|&&holds| holds).count()] += 1;
         searched += u32::from(matches!(kinds(&report)[..], [AnomalyKind::NoWriteOrder(_), ..]));
     }
@@ -189,15 +197,15 @@ fn a_transaction_of_unknown_outcome_counts_only_if_it_was_seen_and_its_reads_nev
 #[test]
 fn a_search_that_meets_a_limit_leaves_the_verdict_unknown() {
     let history = record(&parse(KeyKind::Register, "wx1 | wx2 | rx1 | wy1 | wy2 | ry1"));
-    assert_eq!(judge(&history, Limits::default()).verdict(Level::Serializable), Verdict::Holds);
+    assert_eq!(judge(&history, Level::Serializable, Limits::default()).verdict(Level::Serializable), Verdict::Holds);
     for (limits, bound) in [
         (Limits { steps: 0, ..Limits::default() }, Bound::Steps(0)),
         (Limits { bytes: 0, ..Limits::default() }, Bound::Bytes(0)),
     ] {
-        let report = judge(&history, limits);
+        let report = judge(&history, Level::Serializable, limits);
         assert_eq!(report.anomalies, []);
         let unknown = Verdict::Unknown(bound);
-        assert_eq!(Level::ALL.map(|level| report.verdict(level)), [Verdict::Holds, unknown, unknown]);
+        assert_eq!(TIMELESS.map(|level| report.verdict(level)), [Verdict::Holds, unknown, unknown]);
     }
 }
 
@@ -210,7 +218,8 @@ fn a_cycle_as_long_as_the_history_needs_no_deep_stack() {
     };
     let history = record(&(0..LENGTH).map(link).collect::<Vec<_>>());
     let small_stack = std::thread::Builder::new().stack_size(128 << 10);
-    let report = small_stack.spawn(move || judge(&history, Limits::default())).unwrap().join().unwrap();
+    let report =
+        small_stack.spawn(move || judge(&history, Level::Serializable, Limits::default())).unwrap().join().unwrap();
     assert_eq!(kinds(&report), [AnomalyKind::CircularFlow]);
     assert!(matches!(&report.anomalies[0].evidence, Evidence::Cycle(cycle) if cycle.len() as u64 == LENGTH));
 }

@@ -4,10 +4,10 @@
 //! first, but the readers also read from random writers of other keys, so that the orders constrain each other.
 
 use check::history::Kind;
-use check::transactions::{KeyKind, Level};
+use check::transactions::KeyKind;
 
 use super::store::{Logged, Op};
-use super::{judged, shuffle, verdict};
+use super::{TIMELESS, judged, shuffle, verdict};
 use crate::chance::Chance;
 
 const KEYS: u64 = 8;
@@ -25,7 +25,7 @@ fn the_search_finds_an_order_of_the_writes_exactly_if_there_is_one() {
         shuffle(&mut chance, &mut log);
         let report = judged(&log);
         // No anti-dependency can follow another here, so the two stronger levels agree.
-        assert_eq!(Level::ALL.map(|level| report.verdict(level)), [true, expected, expected].map(verdict), "{seed}");
+        assert_eq!(TIMELESS.map(|level| report.verdict(level)), [true, expected, expected].map(verdict), "{seed}");
         solvable += u32::from(expected);
     }
     assert!((100..400).contains(&solvable), "{solvable}");

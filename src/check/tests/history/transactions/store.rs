@@ -61,7 +61,8 @@ pub(crate) fn record(log: &[Logged]) -> History {
     for (index, logged) in log.iter().enumerate() {
         events.extend([(logged.span.0, index, Kind::Invoke), (logged.span.1, index, logged.end)]);
     }
-    events.sort_by_key(|&(moment, ..)| moment);
+    // At one moment, every transaction begins before any ends.
+    events.sort_by_key(|&(moment, _, kind)| (moment, kind != Kind::Invoke));
     let int = |number: &u64| Datum::Int(number.cast_signed());
     let mut recorder = Recorder::default();
     for ((_, index, kind), line) in events.into_iter().zip(1..) {
@@ -75,7 +76,9 @@ pub(crate) fn record(log: &[Logged]) -> History {
             (Op::Write(key, value), KeyKind::Register) => Request::Write(int(key), int(value)),
         };
         let requests = Some(log[index].ops.iter().map(request).collect());
-        recorder.take(line, Event { process: format!("C{index}"), kind, requests }).expect("the log is well formed");
+        recorder
+            .take(line, Event { process: Some(format!("C{index}")), kind, requests })
+            .expect("the log is well formed");
     }
     recorder.finish()
 }
@@ -143,7 +146,7 @@ impl Store<'_> {
         let takes_locks = self.workload.level == Level::ReadCommitted;
         let Some(op) = ops.get_mut(running.done) else {
             // The first committer wins. To be serializable, a writer must also find its reads unchanged.
-            let checks_reads = self.workload.level == Level::Serializable && !running.written.is_empty();
+            let checks_reads = self.workload.level >= Level::Serializable && !running.written.is_empty();
             let mut checked = ops.iter().map(Op::key).filter(|key| checks_reads || running.written.contains_key(key));
             let is_stale = checked.any(|key| self.held(key, snapshot) != self.held(key, self.now));
             return self.finish(running, if is_stale && !takes_locks { Kind::Fail } else { Kind::Ok });

@@ -9,7 +9,7 @@ use ::check::history::{Answer, Call, Datum, End, Op, Value};
 fn told(text: &str, pairs: Option<Pairs>, initial: &[&str]) -> Result<(bool, String), String> {
     let (recorder, assumed) = operations(text.as_bytes(), pairs).map_err(|problem| problem.to_string())?;
     let initial: Vec<First> = initial.iter().map(|first| first.parse().unwrap()).collect();
-    let history = first::history(recorder, &initial).map_err(|problem| problem.to_string())?;
+    let (history, _) = first::history(recorder, &initial, Reading::default()).map_err(|problem| problem.to_string())?;
     let report = ::check::history::judge(&history, &[Level::Linearizable], Judging::default()).unwrap();
     let hint = first::hint(&history, &report).unwrap_or_default();
     let words = format!("{}{}\n{hint}", report::words("h", &history, &report), assumed.join("\n"));
@@ -53,8 +53,8 @@ fn what_testers_write_by_hand_is_read() {
         format!("{write}{}", read.replace("1}", "\"1\"}").replace("\"ok\", \"f\": \"read\"", "\"ok\"")),
         format!("{write}{{\"process\": 0, \"type\": \"info\", \"f\": \"retry\", \"value\": \"no answer\"}}{read}"),
         format!("{{\"level\": \"info\", \"type\": \"log\"}}{write}{read}"),
-        "{'process': 0, 'type': 'invoke', 'f': 'write', 'value': None, 'why': 'it\\'s {'}".to_owned(),
-        "{process: 0, type: 'invoke', f: 'write', value: 1}".to_owned(),
+        "{'process': 7, 'type': 'invoke', 'f': 'write', 'value': None, 'why': 'it\\'s {'}".to_owned() + write + read,
+        "{process: 0, type: 'invoke', f: 'write', value: 1} {process: 0, type: 'ok'}".to_owned(),
     ] {
         assert!(holds(&text), "{text}");
         assert!(history(&text).unwrap().ops().iter().all(|op| op.line > 0));
@@ -200,7 +200,10 @@ fn read_file(name: &str, bytes: &[u8]) -> Result<usize, String> {
     std::fs::write(folder.path().join(name), bytes).unwrap();
     let file = input::file(folder.path()).map_err(|problem| problem.to_string())?;
     corpus::keep(bytes);
-    match input::open(&file).and_then(|text| Ok(histories::read(text, None)?)).map_err(|problem| problem.0)? {
+    match input::open(&file)
+        .and_then(|text| Ok(histories::read(text, Reading::default())?))
+        .map_err(|problem| problem.0)?
+    {
         Recorded::Operations(recorder, _) => Ok(recorder.finish().ops().len()),
         Recorded::Transactions(_) => Err("has transactions".to_owned()),
     }
@@ -309,13 +312,16 @@ fn whatever_is_written_in_one_format_and_read_in_another_gives_the_same_verdict(
             let text = format!("{start}{text}{end}");
             let history = history(&text).unwrap_or_else(|problem| panic!("{problem}\n{text}"));
             let ops: Vec<_> = history.ops().iter().map(|op| summary(&history, op)).collect();
-            (holds(&text), ops)
+            (told(&text, None, &[]).map(|(holds, _)| holds), ops)
         };
         let first = ops(formats[0]);
         for format in &formats[1..] {
             assert_eq!(ops(*format), first, "seed {seed}");
         }
-        tally[usize::from(first.0)] += 1;
+        match first.0 {
+            Ok(holds) => tally[usize::from(holds)] += 1,
+            Err(problem) => assert!(problem.starts_with("No operation succeeded"), "{problem}"),
+        }
     }
     assert!(tally.iter().all(|&count| count > 200), "{tally:?} is no test");
 }

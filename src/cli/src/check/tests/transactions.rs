@@ -14,11 +14,11 @@ struct Command {
 }
 
 /// What is printed and the exit code, or the complaint.
-fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
+pub(super) fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
     let command = Command::try_parse_from(["check", "h"].into_iter().chain(flags.split_whitespace()));
     let options = command.map_err(|error| error.to_string())?.options;
     corpus::keep(text.as_bytes());
-    match histories::read(text.as_bytes(), options.pairs).map_err(|problem| problem.0)? {
+    match histories::read(text.as_bytes(), options.reading()).map_err(|problem| problem.0)? {
         Recorded::Transactions(recorder) => {
             crate::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
         }
@@ -113,7 +113,7 @@ INFO [nemesis] jepsen.util - :nemesis\t:info\t:start\tnil";
 [#jepsen.history.Op{:process 0, :type :invoke, :value [[:append :x 1] [:append :y 1]]}
  {:process :nemesis, :type :info, :f :start} {:process 1, :type :invoke, :value [[:read :x] [:read :y nil]]}
  {:process 1, :type :info, :f :reconnect} {:process 0, :type :info, :value {:error 1.5}}
- {:process 1, :type :ok, :value ([:read :x ()] [:read :y (\"1\")])}]";
+ {:process 1, :type :ok, :value ([:read :x ()] [:read :y (1)])}]";
     let in_one_list = format!("{{\"history\": [{}]}}", READ_SKEW.replace('\n', ",\n"));
     let (told, _) = checked(READ_SKEW, "").unwrap();
     assert!(told.starts_with("h: 2 transactions (0 failed, 1 of unknown outcome) of 2 processes on 2 keys"), "{told}");
@@ -146,6 +146,77 @@ fn the_level_that_is_asked_for_sets_the_exit_code() {
     }
 }
 
+const STALE: &str = "0 invoke [:append :x 1] | 0 ok | 1 invoke [:r :x nil] | 1 ok [:r :x []]";
+
+#[test]
+fn a_stale_read_rules_out_only_strict_serializability() {
+    let told = "\
+Serializability holds.
+Strict serializability fails: stale read (G-single-realtime).
+
+Stale read (G-single-realtime):
+  T1 (C0, lines 1 and 2, committed): append 1 to x
+  T2 (C1, lines 3 and 4, committed): read x = []
+  T1 must come before T2: T1 was acknowledged in line 2, before T2 began in line 3.
+  T2 must come before T1: T2 read x = [], which lacks T1's append of 1.
+";
+    let (said, code) = checked(&edn(STALE), "--consistency strict-serializable").unwrap();
+    assert!(said.ends_with(told) && code == FAILS, "{said}");
+    assert_eq!(checked(&edn(STALE), "").unwrap().1, 0);
+    let json = checked(&edn(STALE), "--consistency strongest --json").unwrap().0;
+    let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+    assert_eq!((&json["strongest"][0], &json["verdicts"][0]["verdict"]), (&"serializable".into(), &"fails".into()));
+    assert_eq!([0, 1].map(|step| json["anomalies"][0]["cycles"][0][step]["dependency"].clone()), ["rt", "rw"]);
+}
+
+#[test]
+fn a_transaction_without_an_invoke_follows_only_those_of_its_process() {
+    let strict = |brief| checked(&edn(brief), "--consistency strict-serializable").unwrap();
+    assert_eq!(strict("0 ok [:append :x 1] | 0 ok [:r :x []]").1, FAILS);
+    let (told, code) = strict("0 ok [:append :x 1] | 1 ok [:r :x []]");
+    assert!(code == 0 && told.contains("Some transactions have no `invoke`"), "{told}");
+}
+
+#[test]
+fn other_levels_get_the_verdict_that_follows_or_none() {
+    let stale = edn(STALE);
+    let dirty_write = edn(
+        "0 ok [:append :x 1] [:append :y 1] | 1 ok [:append :x 2] [:append :y 2] | 2 ok [:r :x [1 2]] [:r :y [2 1]]",
+    );
+    let cases = [
+        (&stale[..], "strong-serializable", FAILS, "Strict serializability fails"),
+        (&stale, ":READ_COMMITTED", 0, "Read committed holds"),
+        (&stale, "read-uncommitted", 0, "Read uncommitted holds, because read committed does."),
+        (&dirty_write, "read-uncommitted", FAILS, "Read uncommitted fails"),
+        (&edn("0 fail [:w :x 1] | 1 ok [:r :x 1]"), "read-uncommitted", UNKNOWN, "Read uncommitted is not checked"),
+        (WRITE_SKEW, "repeatable-read", FAILS, "PostgreSQL's level of that name is `snapshot-isolation`."),
+        (READ_SKEW, "cursor-stability", UNKNOWN, "is not checked: it is weaker than snapshot isolation"),
+        (READ_SKEW, "strong-snapshot-isolation", FAILS, "Strong snapshot isolation fails"),
+        (&stale, "strong-session-serializable", UNKNOWN, "is not checked"),
+    ];
+    for (text, level, expected, part) in cases {
+        let (told, code) = checked(text, &format!("--consistency {level}")).unwrap();
+        assert!(code == expected && told.contains(part), "{level}: {code}: {told}");
+    }
+}
+
+#[test]
+fn events_need_no_process() {
+    let unnamed = |brief: &str| edn(brief).replace(":process 0 ", "").replace(":f :txn", "");
+    let skew = "0 invoke [:w :x 1] [:r :y nil] | 0 invoke [:w :y 2] [:r :x nil] | 0 ok [:w :y 2] [:r :x nil] | 0 ok [:w :x 1] [:r :y nil]";
+    let (told, code) = checked(&unnamed(skew), "").unwrap();
+    assert!(
+        told.starts_with("h: 2 transactions on 2 keys") && told.contains("T1 (no process, lines 1 and 4"),
+        "{told}"
+    );
+    assert!(code == FAILS && told.contains("Write skew"), "{told}");
+    let failed = checked(&unnamed("0 invoke [:w :x 1] | 0 fail | 0 ok [:r :x 1]"), "").unwrap().0;
+    assert!(failed.contains("although T1 failed"), "{failed}");
+    // The read that began before the write may be the one that ends last.
+    let alike = "0 invoke [:r :x nil] | 0 invoke [:w :x 1] | 0 ok [:w :x 1] | 0 invoke [:r :x nil] | 0 ok [:r :x 1] | 0 ok [:r :x nil]";
+    assert_eq!(checked(&unnamed(alike), "--consistency strict-serializable").unwrap().1, 0);
+}
+
 #[test]
 fn json_holds_the_verdicts_and_the_cycle() {
     let json: serde_json::Value = serde_json::from_str(&checked(READ_SKEW, "--json").unwrap().0).unwrap();
@@ -165,7 +236,11 @@ fn a_flag_that_does_not_apply_says_so() {
         (WRITE_SKEW, "--model rw-register", "leave `--model` out"),
         (WRITE_SKEW, "--pairs whole", "`--pairs` is for single operations"),
         (WRITE_SKEW, "--html h.html", "`--html` draws only single operations"),
-        (WRITE_SKEW, "--consistency causal", "choose serializable, snapshot-isolation or read-committed"),
+        (
+            WRITE_SKEW,
+            "--consistency causal",
+            "choose strict-serializable, serializable, snapshot-isolation or read-committed",
+        ),
         (WRITE_SKEW, "--consistency serialisable", "did you mean `serializable`?"),
         (WRITE_SKEW, "--initial 2", "`--initial`: line 2 writes the same value"),
         (WRITE_SKEW, "--initial z=0", "no transaction uses key \"z\""),
@@ -177,8 +252,11 @@ fn a_flag_that_does_not_apply_says_so() {
     }
     let folder = tempfile::tempdir().unwrap();
     let single = folder.path().join("single");
-    std::fs::write(&single, lines("0 invoke write 1")).unwrap();
-    let options = Options { consistency: Some(Asked::Isolation(Isolation::Serializable)), ..options(single) };
+    std::fs::write(&single, lines("0 invoke write 1\n 0 ok write")).unwrap();
+    let options = Options {
+        consistency: Some(Asked::Isolation(::check::transactions::Level::Serializable.into())),
+        ..options(single)
+    };
     assert!(judge(&options).unwrap_err().0.contains("`--consistency serializable` is for transactions"));
 }
 
@@ -199,7 +277,7 @@ fn ambiguous_input_is_refused_with_its_cause_and_line() {
         (edn("0 ok [:w :x 1] | 1 ok [:w :x 2] [:cas :x 3]"), "operation 2 of this transaction is \"cas\""),
         (edn("0 ok [:w :x 1] | 1 ok :w :x 2"), "operation 1 of this transaction is not [function key value]"),
         (edn("0 ok [:w :x 1]") + "{:type :ok :f :txn :process 1 :vaule []}", "unknown field `vaule`"),
-        (edn("0 ok [:w :x 1]") + "{:type :ok :f :txn :value []}", "has no `process`"),
+        (edn("0 ok [:w :x 1]") + "{:type :ok :f :txn}", "has no `value`"),
         (edn("0 ok [:w :x 1]") + &single, "is no transaction, unlike those before it"),
         (single + &edn("0 ok [:w :x 1]"), "is a transaction, but single operations stand before it"),
     ];
@@ -217,7 +295,14 @@ fn a_damaged_history_ends_in_a_report_or_a_problem() {
                 let damaged = [&text[..at], replacement, &text[at + 1..]].concat();
                 match checked(&damaged, "") {
                     Ok((told, _)) => assert!(told.contains("\nSerializability "), "{told}"),
-                    Err(problem) => assert!(problem.starts_with("line ") || problem.starts_with("has "), "{problem}"),
+                    Err(problem) => {
+                        assert!(
+                            ["line ", "has ", "No transaction succeeded"]
+                                .iter()
+                                .any(|start| problem.starts_with(start)),
+                            "{problem}"
+                        );
+                    }
                 }
             }
         }
