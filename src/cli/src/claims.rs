@@ -24,6 +24,9 @@ pub(crate) struct Options {
     /// Only this lesson: its id
     #[arg(long)]
     lesson: Option<String>,
+    /// Fail on warnings about teaching too, such as a lesson without a challenge
+    #[arg(long)]
+    strict: bool,
 }
 
 /// Replays all claims and prints those that are false, then how many there were of each kind.
@@ -49,7 +52,11 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     if options.lesson.is_some() {
         missing.retain(|problem| pages.iter().any(|page| page.file == problem.file));
     }
-    if missing.is_empty() { Ok(()) } else { Err(Problem::of_course(&missing)) }
+    if options.strict && !missing.is_empty() {
+        return Err(Problem::of_course(&missing));
+    }
+    missing.iter().for_each(|warning| out::complain(format_args!("warning: {warning}")));
+    Ok(())
 }
 
 /// All pages, or that of one lesson.

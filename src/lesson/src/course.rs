@@ -30,6 +30,8 @@ pub struct Course {
     pub glossary: Vec<Term>,
     /// Addresses at which lessons stood once.
     pub moved: Vec<Moved>,
+    /// What was noticed in reading that keeps nothing from working. [`crate::whole::missing`] includes it.
+    pub warnings: Vec<Problem>,
 }
 
 /// An address that is no lesson's any more. Both are relative to the site's root: `agreement/electing-a-leader/`.

@@ -1,4 +1,5 @@
-//! Whether a lesson has all its parts. A draft can be read and served without them; the course's tests ask for all.
+//! The rules of good teaching. They are warnings, so that a new rule never refuses a course that was read before.
+//! Only our own course has to keep them (`cutset claims --strict`).
 
 use std::collections::BTreeSet;
 
@@ -29,6 +30,7 @@ pub fn missing(course: &Course) -> Vec<Problem> {
             found.push(problem(&lesson.page, 1, &what, &format!("mark it: [{}](term:{})", term.term, term.id)));
         }
     }
+    found.extend(course.warnings.iter().cloned());
     found.sort();
     found
 }

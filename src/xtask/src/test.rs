@@ -95,7 +95,7 @@ fn cutset(project: &Project) -> Result<Command, Problem> {
 }
 
 fn claims(project: &Project) -> Result<String, Problem> {
-    let said = hear(cutset(project)?.arg("claims"))?;
+    let said = hear(cutset(project)?.args(["claims", "--strict"]))?;
     if Tally::read(&said).passed > 10 {
         Ok(said)
     } else {

@@ -85,7 +85,7 @@ fn same_outside_lessons(old: &Course, new: &Course) -> bool {
         (id, number, title, blurb, lesson.is_some())
     }
     fn outside(course: &Course) -> impl PartialEq {
-        let Course { title, promise, parts, home, workshops, glossary, moved } = course;
+        let Course { title, promise, parts, home, workshops, glossary, moved, warnings: _ } = course;
         let parts: Vec<_> = parts
             .iter()
             .map(|part| (&part.id, &part.title, &part.blurb, part.entries.iter().map(listed).collect::<Vec<_>>()))

@@ -120,6 +120,7 @@ fn course() -> Course {
         }),
     };
     Course {
+        warnings: Vec::new(),
         title: "Cutset".into(),
         promise: "Learn.".into(),
         parts: vec![Part {

@@ -1,6 +1,7 @@
 //! The authoring guide is complete, and its examples work.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 use check::Predicate;
 use check::measure::WORDS;
@@ -23,6 +24,7 @@ use super::spec::{
     TransferSpec, WorkshopsSpec, WriteSpec,
 };
 use super::toml_text::TomlText;
+use crate::Course;
 use crate::lab::{Control, Panel, Size, Thing};
 use crate::problem::Problems;
 use crate::write::{Heading, lab_toml};
@@ -65,8 +67,8 @@ fn names(message: &str) -> Vec<String> {
     message.split('`').skip(3).step_by(2).map(str::to_owned).collect()
 }
 
-#[test]
-fn the_guide_names_every_key_and_every_value() {
+/// Every key and every value that an author can write, but for predicates and the protocols' settings.
+fn all_names() -> Vec<String> {
     let all = [
         keys::<CourseSpec>(),
         keys::<MovedSpec>(),
@@ -134,9 +136,30 @@ fn the_guide_names_every_key_and_every_value() {
         values::<Thing>(),
         values::<crate::lab::Drawing>(),
     ];
-    mentions(GUIDE, "the guide", &all.concat());
-    mentions(section("Claims\n"), "Claims", &values::<Predicate>());
     assert!(all.iter().flatten().count() > 200, "the keys were found at all");
+    all.concat()
+}
+
+#[test]
+fn the_guide_names_every_key_and_every_value() {
+    mentions(GUIDE, "the guide", &all_names());
+    mentions(section("Claims\n"), "Claims", &values::<Predicate>());
+}
+
+/// A name that is renamed or dropped then fails to be read, and a new one has to be added.
+#[test]
+fn a_course_with_every_name_that_was_ever_released_is_read() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
+    if let Err(problems) = Course::read(&folder) {
+        panic!("{}", problems.iter().map(|problem| format!("{problem}\n")).collect::<String>());
+    }
+    let files = ["course.toml", "glossary.toml", "home.md", "workshops.md", "part/pages.md", "part/labs.md"];
+    let text = files.map(|file| std::fs::read_to_string(folder.join(file)).unwrap()).concat();
+    let words: BTreeSet<&str> = text.split(|c: char| !(c.is_alphanumeric() || c == '_')).collect();
+    let settings = ProtocolConfig::all().flat_map(|mut protocol| vocabulary(protocol.settings().unwrap()));
+    let names = all_names().into_iter().chain(values::<Predicate>()).chain(settings);
+    let missing: BTreeSet<String> = names.filter(|name| !words.contains(name.trim_matches('"'))).collect();
+    assert!(missing.is_empty(), "add these to src/lesson/tests/released, and change nothing there: {missing:?}");
 }
 
 #[test]

@@ -45,8 +45,15 @@ use crate::saved;
 
 /// Reads the whole course.
 pub(crate) fn course(dir: &Path, cache: &mut ReadCache) -> Result<Course, Vec<Problem>> {
-    let mut shelf =
-        Shelf { dir, cache, found: Vec::new(), pages: Vec::new(), terms: Vec::new(), numbers: BTreeMap::new() };
+    let mut shelf = Shelf {
+        dir,
+        cache,
+        found: Vec::new(),
+        warnings: Vec::new(),
+        pages: Vec::new(),
+        terms: Vec::new(),
+        numbers: BTreeMap::new(),
+    };
     let mut course = shelf.course();
     shelf.check_links();
     shelf.mark_moments(course.as_mut());
@@ -64,6 +71,7 @@ struct Shelf<'a> {
     dir: &'a Path,
     cache: &'a mut ReadCache,
     found: Vec<Problem>,
+    warnings: Vec<Problem>,
     pages: Vec<Links>,
     terms: Vec<Term>,
     /// The number of each lesson of the map, written or not.
@@ -132,6 +140,7 @@ impl Shelf<'_> {
             workshops,
             glossary,
             moved,
+            warnings: core::mem::take(&mut self.warnings),
         })
     }
 

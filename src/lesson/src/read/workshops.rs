@@ -28,7 +28,7 @@ impl Shelf<'_> {
             return None;
         }
         let (file, text) = self.open(FILE)?;
-        let mut problems = Problems::of(&file);
+        let (mut problems, mut warnings) = (Problems::of(&file), Problems::of(&file));
         let (terms, numbers) = (self.terms.clone(), self.numbers.clone());
         let site = Site { lessons: addresses, numbers: &numbers, here: PATH, terms: &terms };
         let workshops = split(&text, &mut problems).and_then(|(front, body)| {
@@ -43,16 +43,23 @@ impl Shelf<'_> {
             Some(Workshops {
                 title: plain(&spec.title, front.line_of_key("title"), &mut problems),
                 deck: plain(&spec.deck, front.line_of_key("deck"), &mut problems),
-                tracks: spec.track.iter().map(|spec| track(spec, parts, front, &mut problems)).collect(),
+                tracks: spec.track.iter().map(|spec| track(spec, parts, front, &mut problems, &mut warnings)).collect(),
                 page,
             })
         });
         self.found.extend(problems.into_vec());
+        self.warnings.extend(warnings.into_vec());
         workshops
     }
 }
 
-fn track(spec: &TrackSpec, parts: &[Part], front: TomlText<'_>, problems: &mut Problems<'_>) -> Track {
+fn track(
+    spec: &TrackSpec,
+    parts: &[Part],
+    front: TomlText<'_>,
+    problems: &mut Problems<'_>,
+    warnings: &mut Problems<'_>,
+) -> Track {
     let written = || parts.iter().flat_map(|part| &part.entries).filter_map(|entry| entry.lesson.as_ref());
     let mut lessons: Vec<(&Lesson, Vec<String>)> = Vec::new();
     for id in &spec.lessons {
@@ -61,7 +68,7 @@ fn track(spec: &TrackSpec, parts: &[Part], front: TomlText<'_>, problems: &mut P
                 let is_taught = |base: &&String| lessons.iter().any(|(earlier, _)| earlier.id == **base);
                 for base in lesson.meta.builds_on.iter().filter(|base| !is_taught(base)) {
                     let what = format!("`{}` builds on `{base}`, which the track has not taught", lesson.id);
-                    problems.add(front.line(&id.span()), what, "put that one before it, or leave both out");
+                    warnings.add(front.line(&id.span()), what, "put that one before it, or leave both out");
                 }
                 lessons.push((lesson, Vec::new()));
             }

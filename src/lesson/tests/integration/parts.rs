@@ -311,7 +311,7 @@ fn choices_are_shown_in_any_order_that_has_each_once() {
 }
 
 #[test]
-fn a_track_teaches_first_what_its_lessons_build_on() {
+fn a_track_that_skips_what_its_lessons_build_on_is_read_with_a_warning() {
     let second = LESSON.replace("minutes = 10\ngoals", "minutes = 10\nbuilds_on = ['one']\ngoals");
     let first = "+++\nnumber = 1\ntitle = 'One'\ndeck = 'D'\nminutes = 1\ngoals = []\ntakeaways = []\n+++\n";
     let track = |keys: &str| {
@@ -322,7 +322,8 @@ fn a_track_teaches_first_what_its_lessons_build_on() {
     };
     assert_eq!(track("lessons = ['one', 'two']\nbreaks = { one = 5 }").err(), None);
     for lessons in ["lessons = ['two']", "lessons = ['two', 'one']"] {
-        assert!(track(lessons).unwrap_err().contains("`two` builds on `one`, which the track has not taught"));
+        let warnings = whole::missing(&track(lessons).unwrap());
+        assert!(warnings.iter().any(|warning| warning.what == "`two` builds on `one`, which the track has not taught"));
     }
     assert!(track("lessons = ['one']\nbreaks = { two = 5 }").unwrap_err().contains("no lesson `two` for this break"));
 }
