@@ -67,7 +67,8 @@ Resources:
           if (name === '') {
             request.uri += 'index.html';
           } else if (!name.includes('.')) {
-            return { statusCode: 308, headers: { location: { value: request.uri + '/' } } };
+            // Relative, because a browser takes a path that begins with two slashes for another host.
+            return { statusCode: 308, headers: { location: { value: './' + name + '/' } } };
           }
           return request;
         }
@@ -90,7 +91,7 @@ Resources:
               Value: camera=(), microphone=(), geolocation=()
               Override: true
 
-  # Any page may frame the labs in embed/. Only the course itself may frame the rest.
+  # Any page may frame the labs in embed/, even one opened from disk. Only the course itself may frame the rest.
   FrameHeaders:
     Type: AWS::CloudFront::ResponseHeadersPolicy
     Properties:
@@ -99,7 +100,7 @@ Resources:
         SecurityHeadersConfig:
           ContentSecurityPolicy:
             Override: true
-            ContentSecurityPolicy: "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors *"
+            ContentSecurityPolicy: "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'"
           ContentTypeOptions: { Override: true }
           ReferrerPolicy: { Override: true, ReferrerPolicy: no-referrer }
           StrictTransportSecurity: { Override: true, AccessControlMaxAgeSec: 31536000 }

@@ -15,7 +15,7 @@ const forOthers = ({ pathname, search, hash }) => new URL(`${origin}${pathname}$
 /** On the host's own machine the page's address is of no use to the room. `cutset serve` knows a better one; other hosts say `{}`. */
 const askRoom = async () => {
   if (location.protocol !== 'http:' || !isLoopback(location)) return;
-  const said = await fetch(new URL('room?address', root)).then(answer => answer.json()).catch(() => null);
+  const said = await fetch(new URL('room?address', root), { headers: { 'x-requested-with': 'cutset' } }).then(answer => answer.json()).catch(() => null);
   if (/^http:\/\/[\w.:[\]-]+\//.test(said?.address)) origin = new URL(said.address).origin;
 };
 let roomAsked;
@@ -219,7 +219,7 @@ const furnish = (sheet, app) => {
     text.setAttribute('aria-label', WORDS[form].name);
     one('[data-share-note]').textContent = {
       link: `${origin === location.origin ? '' : reach(run.link)}${run.link.href.length} characters.`,
-      embed: `${reach(run.frame)}${chosen.theme ? '' : 'Its colours follow your page’s color-scheme, or else the reader’s device. '}Notion and similar tools take the address alone.`,
+      embed: `${reach(run.frame)}${chosen.theme ? '' : 'Its colours follow your page’s color-scheme, or else the reader’s device. '}Tools that support oEmbed take the address alone.`,
     }[form] ?? '';
     one('[data-to-playground]')?.setAttribute('href', run.playground);
   };

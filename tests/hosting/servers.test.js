@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { until } from '../browser/lib/browser.js';
 import { files, freePort, serveBinary, start, unpack } from './packaged.js';
 
 const ours = (file) => readFileSync(new URL(`../../public/hosting/${file}`, import.meta.url), 'utf8');
@@ -84,18 +85,31 @@ describe('nginx', () => {
     const handler = new Function(`${code}; return handler;`)();
     const asked = (uri) => handler({ request: { uri } });
     for (const [uri, file] of [['/', '/index.html'], ['/a/b/', '/a/b/index.html'], ['/a/x.css', '/a/x.css']]) assert.deepEqual(asked(uri), { uri: file });
-    assert.deepEqual(asked('/a/b'), { statusCode: 308, headers: { location: { value: '/a/b/' } } });
+    for (const uri of ['/a/b', '//other.example/x', '///other.example/x', '/a/javascript:x']) {
+      const { statusCode, headers } = asked(uri);
+      assert.deepEqual([statusCode, new URL(headers.location.value, `https://own.example${uri}`).href], [308, `https://own.example${uri}/`]);
+    }
   });
 
   test('all settings that can name a security policy name the same', async () => {
     const frame = names.find((name) => name.startsWith('embed/')).replace(/index\.html$/, '');
-    for (const [path, framedBy] of [['', "'self'"], [frame, '*']]) {
+    for (const [path, framedBy] of [['', "'self'"], [frame, undefined]]) {
       const [policy, theirs] = await Promise.all([binary, nginx].map(async (host) => (await ask(host, path)).headers.get('content-security-policy')));
-      assert.ok(policy.endsWith(`frame-ancestors ${framedBy}`), policy);
+      assert.equal(policy.split('; frame-ancestors ')[1], framedBy);
       assert.equal(theirs, policy);
       for (const file of ['nginx.conf', 'Caddyfile', 's3-cloudfront.yml']) assert.ok(ours(file).includes(`"${policy}"`), file);
     }
-    assert.match(ours('Caddyfile'), /@frame path \/embed\/\*\n[^]*header @frame .*frame-ancestors \*"/);
-    assert.match(ours('s3-cloudfront.yml'), /FrameHeaders:\n(?: {4}.*\n)+? +Content.*frame-ancestors \*"[^]*PathPattern: \/embed\/\*\n(?: {12}.*\n)+? +ResponseHeadersPolicyId: !Ref FrameHeaders/);
+    assert.match(ours('Caddyfile'), /@frame path \/embed\/\*\n[^]*header @frame .*form-action 'none'"/);
+    assert.match(ours('s3-cloudfront.yml'), /FrameHeaders:\n(?: {4}.*\n)+? +Content.*form-action 'none'"[^]*PathPattern: \/embed\/\*\n(?: {12}.*\n)+? +ResponseHeadersPolicyId: !Ref FrameHeaders/);
   });
+});
+
+test('the command for Windows sends scripts as scripts, whatever the system calls them', async (t) => {
+  const [folder, port] = [unpack(), await freePort()];
+  const command = change(/^ {4}py -c "(.*)"$/m.exec(ours('README.txt'))[1], "('', 8000)", `('127.0.0.1', ${port})`);
+  const system = `import mimetypes, os; mimetypes.add_type('text/plain', '.js'); os.chdir('${folder.path}'); print('starting')`;
+  const python = await start('python3', ['-u', '-c', `${system}; ${command}`], (said) => /starting/.test(said) && `http://127.0.0.1:${port}/`);
+  t.after(async () => { await python.stop(); folder.remove(); });
+  const type = () => fetch(`${python.address}cutset/sw.js`, { method: 'HEAD' }).then(({ headers }) => headers.get('content-type'), () => null);
+  assert.equal(await until('Python to listen', type, Boolean), 'text/javascript');
 });

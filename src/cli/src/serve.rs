@@ -6,6 +6,7 @@ mod connections;
 mod course;
 mod embedded;
 mod greeting;
+mod host;
 mod peer;
 mod range;
 mod room;
@@ -25,6 +26,7 @@ use crate::problem::Problem;
 use connections::Limits;
 use course::Course;
 use embedded::Embedded;
+use host::Host;
 use room::Room;
 use site::Base;
 use ways::Place;
@@ -46,6 +48,9 @@ pub(crate) struct Options {
     /// The port to listen at; 0 takes a free one
     #[arg(long, default_value_t = 8080)]
     port: u16,
+    /// The name or IP address that others open, with a port if that differs. For WSL, a container, or a name in DNS
+    #[arg(long, value_name = "HOST[:PORT]")]
+    address: Option<Host>,
     /// The path that the site is served under, such as /a/b/
     #[arg(long, default_value = "/")]
     base: Base,
@@ -67,11 +72,16 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
         let stop = connections::asked_to_stop().map_err(|error| refused(wanted, &error))?;
         let listener = TcpListener::bind(wanted).await.map_err(|error| refused(wanted, &error))?;
         let at = listener.local_addr().map_err(|error| refused(wanted, &error))?;
-        let place = Place::new(at, &options.base);
+        let place = Place { given: options.address.clone(), ..Place::new(at, &options.base) };
         let room = (!options.no_room && files.knows_of_rooms()).then(|| Room::new(place.clone())).transpose()?;
         let site = files.router(&options.base, room.as_ref().map(Room::router).unwrap_or_default());
         let room = room.as_deref();
         out::print(greeting::greeting(&what, &place, &place.ways(), room, std::io::stdout().is_terminal()));
+        if std::env::var_os("WSL_DISTRO_NAME").is_some() && place.given.is_none() && !at.ip().is_loopback() {
+            out::line(
+                "Under WSL, others may need the address of Windows: give it with --address (see the page for hosts)",
+            );
+        }
         let share = |peer, is_busy| room::connections_for(room, peer, is_busy);
         let stop = async {
             stop.await;

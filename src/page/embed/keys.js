@@ -22,6 +22,11 @@ addEventListener('keydown', event => {
   }
 }, { capture: true });
 
+// A clicker has to turn the slides right after a press with the mouse. Whoever uses the keyboard stays in the lab.
+addEventListener('click', ({ detail, target }) => {
+  if (parent !== window && detail > 0 && target instanceof Element && target.closest('[data-do="play"]')) giveBack();
+});
+
 // The switch among the lab's keys holds for as long as the frame is open.
 addEventListener('change', ({ target }) => {
   if (target instanceof HTMLInputElement && target.hasAttribute('data-keys')) document.documentElement.toggleAttribute('data-keys-off', !target.checked);

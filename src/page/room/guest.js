@@ -19,6 +19,7 @@ let room;
 /** @type {'open' | 'quiet' | 'closed'} */
 let standing = 'open';
 let closedAt = 0;
+let hasServerStopped = false;
 /** What this seat was when its room closed. @type {import('./seat.js').Seat | undefined} */
 let left;
 /** The question that a reader who does not follow has opened. It stays open through a restart of the server. */
@@ -60,6 +61,7 @@ const show = shown => {
 /** @returns {import('./marks.js').Child[]} */
 const words = () => {
   const bold = (/** @type {string} */ text) => make('b', {}, text);
+  if (standing === 'closed' && hasServerStopped) return [bold('The server has stopped.'), ' You rejoin if it restarts.'];
   if (standing === 'closed') return [bold('The room has closed.'), ' What you did is still here.'];
   if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
   if (room?.ask && !follower.is() && !peeks()) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
@@ -116,7 +118,7 @@ const wake = watch({
     if (standing === 'closed') return;
     standing = why === 'quiet' ? 'quiet' : 'closed';
     if (standing === 'closed') {
-      [left, closedAt] = [seat(), room ? Date.now() : 0];
+      [left, closedAt, hasServerStopped] = [seat(), room ? Date.now() : 0, why === 'stopped'];
       leave();
       tell('');
     } else if (seat().heard) show(true);

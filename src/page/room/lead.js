@@ -11,7 +11,7 @@ import { request, watch } from './wire.js';
 /** @typedef {import('./state.js').Screen} Screen */
 /** @typedef {import('./state.js').Room & import('./state.js').Counts} View */
 /** @typedef {{ address: string, name: string, code: string[], lead: string[] }} Way */
-/** @typedef {'none' | 'open' | 'quiet' | 'closed' | 'refused'} Standing */
+/** @typedef {'none' | 'open' | 'quiet' | 'closed' | 'stopped' | 'refused'} Standing */
 
 /** How long a window leaves it to the one that wrote a record to tell the server. */
 const COURTESY_MS = 700;
@@ -117,7 +117,8 @@ export const findWays = async () => {
 };
 
 const wake = watch({
-  asks: () => lead.key && lead.standing !== 'refused' ? { key: lead.key } : undefined,
+  // A browser has six connections to a server, and hidden tabs would hold them all. The projector may be hidden and still be seen.
+  asks: () => lead.key && lead.standing !== 'refused' && (!document.hidden || window.name === 'cutset-room') ? { key: lead.key } : undefined,
   /** @param {View} view */
   heard(view) {
     const isNew = view.room !== lead.view?.room;
@@ -127,8 +128,8 @@ const wake = watch({
     changed();
   },
   lost(why) {
-    // A server that was stopped says that its room has closed. Its pages go on asking, and so learn of the next one.
-    if (why !== 'quiet' || lead.standing !== 'closed') lead.standing = why;
+    // Pages go on asking a server that has stopped, and so learn of the next one.
+    if (why !== 'quiet' || !['closed', 'stopped'].includes(lead.standing)) lead.standing = why;
     changed();
   },
 });

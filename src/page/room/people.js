@@ -8,6 +8,7 @@ const TROUBLES = {
   open: '',
   quiet: 'The server doesn’t answer. Check the Wi-Fi, and that it still runs: this window keeps trying.',
   closed: 'The room is closed. The server keeps nothing of it.',
+  stopped: 'The server has stopped. To carry on, start it again and open the address that it prints.',
   refused: 'The server was started again. Open the address that its terminal shows, and the room carries on.',
 };
 

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { launch, until, visit } from '../lib/browser.js';
-import { edition, elsewhere, framed, iframe, misfits } from '../lib/embed.js';
+import { edition, elsewhere, frameOf, framed, iframe, misfits } from '../lib/embed.js';
 import { mount } from '../lib/plate.js';
 import { pages, serve } from '../lib/site.js';
 
@@ -46,6 +50,29 @@ describe('a lab in somebody else’s page', () => {
     assert.deepEqual(record.requests.filter((url) => /\/room\b|\/sw\.js/.test(url)), []);
     assert.deepEqual([record.errors, record.breaches, record.failed], [[], [], []]);
     await context.close();
+  });
+
+  test('runs in slides that are opened from disk, whose clicker works after Play', async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), 'cutset-slides-'));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const slides = await fetch(other.page(iframe(site.at(frameOf('electing-a-leader', 'two-leaders')))));
+    writeFileSync(join(folder, 'slides.html'), await slides.text());
+    const { page, context } = await visit(browser, pathToFileURL(join(folder, 'slides.html')).href);
+    const { plate } = await framed(page);
+    const { us } = await plate.state();
+    await plate.button('play').click();
+    await until('the slides to have the keys', () => page.evaluate(() => document.activeElement.localName), (name) => name === 'body');
+    await page.keyboard.press('ArrowRight');
+    assert.deepEqual(await page.evaluate(() => window.keys), ['ArrowRight']);
+    await plate.until('the lab to play', (state) => state.us > us);
+    await context.close();
+  });
+
+  test('tells tools that have only its address how to embed it', async () => {
+    const frame = frameOf('electing-a-leader', 'two-leaders');
+    const { type, html } = await (await fetch(site.at(`${frame}oembed.json`))).json();
+    assert.equal(type, 'rich');
+    assert.match(html, new RegExp(`^<iframe src="https?://[^"]+/${frame}" title="`));
   });
 
   test('a lesson can’t be framed', async () => {

@@ -46,7 +46,7 @@ describe('a room', () => {
     await showsMoment(page, 'two-leaders', 3000);
 
     await server.stop();
-    await says(line(page), 'The room has closed.');
+    await says(line(page), 'The server has stopped.');
     const stored = await page.evaluate(() => ({ ...localStorage }));
     assert.deepEqual(Object.keys(stored), ['cutset.progress'], 'the seat is erased');
     assert.deepEqual(JSON.parse(stored['cutset.progress']).predicted, { 'electing-a-leader/who-leads': 'b' });

@@ -44,13 +44,12 @@ struct Source<'a> {
     page: &'a Page,
 }
 
-/// Every frame, and every page that leads on to one, as (file within the site, HTML).
-pub(super) fn all(
-    course: &Course,
-    shell: &Shell,
-    url: &SiteUrl,
-    memo: &Memo,
-) -> Result<Vec<(String, String)>, Problem> {
+/// The name of a frame's oEmbed answer, which lies beside it.
+const OEMBED: &str = "oembed.json";
+/// The size that a frame asks for. Every lab fits this height.
+const SIZE: (u32, u32) = (800, 640);
+
+fn sources(course: &Course) -> Vec<Source<'_>> {
     let home = Source { id: "home", path: String::new(), title: None, page: &course.home.page };
     let lessons = course.lessons().map(|lesson| Source {
         id: &lesson.id,
@@ -58,7 +57,33 @@ pub(super) fn all(
         title: Some(&lesson.meta.title),
         page: &lesson.page,
     });
-    let sources: Vec<_> = std::iter::once(home).chain(lessons).collect();
+    std::iter::once(home).chain(lessons).collect()
+}
+
+/// What tools that are given a frame's address ask for to embed it (<https://oembed.com>), as (file within the site, JSON).
+pub(super) fn oembeds(course: &Course, url: &SiteUrl) -> Vec<(String, String)> {
+    let (width, height) = SIZE;
+    let oembed = |source: &Source, lab: &Lab| {
+        let path = address(source.id, &lab.id);
+        let frame =
+            html! { iframe src=(url.of(&path)) title=(lab.title) width=(width) height=(height) allow="fullscreen" {} };
+        let answer = serde_json::json!({
+            "version": "1.0", "type": "rich", "title": lab.title, "html": frame.0, "width": width, "height": height,
+            "provider_name": course.title, "provider_url": url.to_string(),
+        });
+        (path + OEMBED, answer.to_string())
+    };
+    sources(course).iter().flat_map(|source| source.page.labs().map(|block| oembed(source, &block.lab))).collect()
+}
+
+/// Every frame, and every page that leads on to one, as (file within the site, HTML).
+pub(super) fn all(
+    course: &Course,
+    shell: &Shell,
+    url: &SiteUrl,
+    memo: &Memo,
+) -> Result<Vec<(String, String)>, Problem> {
+    let sources = sources(course);
     let labs: Vec<_> = sources.iter().flat_map(|source| source.page.labs().map(move |block| (source, block))).collect();
     let mut pages = files::each(&labs, |(source, block)| {
         let path = address(source.id, &block.lab.id);
@@ -100,6 +125,13 @@ fn render(context: &Context, source: &Source, block: &LabBlock) -> Result<String
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { (lab.title) " · " (course.title) }
                 meta name="robots" content="noindex";
+                link rel="alternate" type="application/json+oembed" href=(url.of(&context.path) + OEMBED);
+                meta property="og:type" content="website";
+                meta property="og:url" content=(url.of(&context.path));
+                meta property="og:site_name" content=(course.title);
+                meta property="og:title" content=(lab.title);
+                meta property="og:description" content=(lab.caption);
+                meta property="og:image" content=(url.of(shell.pictures.get(source.id).map_or("social.png", |picture| &picture.file)));
                 meta name="color-scheme" content="light dark";
                 link rel="stylesheet" href=(links.to(&shell.style_css));
                 link rel="stylesheet" href=(BUNDLE.at(context, "embed.css"));
@@ -183,6 +215,10 @@ mod tests {
             "data-do=\"heal\"",
             "<a href=\"../../../../agreement/electing-a-leader/#two-leaders\" target=\"_blank\"",
             "noindex",
+            "og:title",
+            &format!(
+                "json+oembed\" href=\"https://example.org/embed/{EDITION}/electing-a-leader/two-leaders/oembed.json"
+            ),
         ] {
             assert!(frame.contains(needed), "{needed} is missing");
         }

@@ -258,6 +258,9 @@ impl<'a> Writer<'a> {
         if let (Some(pagefind), Some(_)) = (&self.options.pagefind, &self.options.early) {
             search::write_draft(&site.course, pagefind, style, out)?;
         }
+        for (path, answer) in embed_page::oembeds(&site.course, url) {
+            files::update(&out.join(path), answer.as_bytes())?;
+        }
         self.verifier.site(out, url, &site.pages)?;
         #[cfg(feature = "finish")]
         if !quick {

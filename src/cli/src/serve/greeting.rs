@@ -22,18 +22,19 @@ pub(super) fn greeting(what: &str, place: &Place, ways: &[Way], room: Option<&Ro
 
 /// Who else can open the site, and where.
 fn for_others(place: &Place, ways: &[Way], seen: bool) -> String {
-    if place.at.ip().is_loopback() {
+    if place.at.ip().is_loopback() && place.given.is_none() {
         return "Only this machine can open it; with --bind 0.0.0.0, everyone on its network can\n".into();
     }
-    let Some(first) = ways.first() else {
+    let addresses = place.addresses(ways);
+    let Some((first, _)) = addresses.first() else {
         return "This machine is on no network yet: once it is, start this again to see the room's address\n".into();
     };
     let mut text = "Everyone on the same network can open it at\n".to_owned();
-    for way in ways {
+    for (address, name) in &addresses {
         // Writing to a string does not fail.
-        let _ = writeln!(text, "  {}  ({})", place.address(way.ip), way.name);
+        let _ = writeln!(text, "  {address}  ({name})");
     }
-    if seen && let Ok(code) = QrCode::new(place.address(first.ip)) {
+    if seen && let Ok(code) = QrCode::new(first) {
         text += &on_white(&code.render::<Dense1x2>().build());
     }
     text
@@ -77,6 +78,15 @@ mod tests {
         let code = QrCode::new("http://192.168.1.20:8080/a/").unwrap().render::<Dense1x2>().build();
         assert!(text.ends_with(&on_white(&code)), "{text}");
         assert!(greet("0.0.0.0:8080", &ways, false).ends_with(list), "a file gets no picture");
+    }
+
+    #[test]
+    fn an_address_that_the_host_gives_comes_first_and_is_in_the_code() {
+        let place = Place { given: "192.168.1.20".parse().ok(), ..place("0.0.0.0:8080") };
+        let text = greeting("dist", &place, &[way("172.20.0.2", "eth0")], None, true);
+        assert!(text.contains("open it at\n  http://192.168.1.20:8080/a/  (--address)\n  http://172.20.0.2"), "{text}");
+        let code = QrCode::new("http://192.168.1.20:8080/a/").unwrap().render::<Dense1x2>().build();
+        assert!(text.ends_with(&on_white(&code)), "{text}");
     }
 
     #[test]

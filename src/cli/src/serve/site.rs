@@ -80,12 +80,12 @@ fn placed(page: &str, base: &Base) -> String {
 
 /// No inline script or style, nothing from other origins. WASM needs its one word.
 macro_rules! policy {
-    ($framed_by:literal) => {
+    ($framing:literal) => {
         concat!(
             "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; ",
             "font-src 'self'; connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; ",
-            "form-action 'none'; frame-ancestors ",
-            $framed_by
+            "form-action 'none'",
+            $framing
         )
     };
 }
@@ -98,7 +98,8 @@ const ALWAYS: [(HeaderName, &str); 3] = [
 
 /// Refuses hidden files, and gives every answer its headers.
 async fn finish(State(base): State<Base>, request: Request, next: Next) -> Response {
-    let policy = if is_embed(request.uri(), &base) { policy!("*") } else { policy!("'self'") };
+    // `frame-ancestors *` would exclude slides that are opened from disk.
+    let policy = if is_embed(request.uri(), &base) { policy!("") } else { policy!("; frame-ancestors 'self'") };
     let hashed = is_hashed(request.uri());
     let mut response =
         if is_hidden(request.uri()) { StatusCode::NOT_FOUND.into_response() } else { next.run(request).await };
@@ -108,6 +109,12 @@ async fn finish(State(base): State<Base>, request: Request, next: Next) -> Respo
     if unchanged {
         // Caches go by this answer's headers from then on, so they have to be those of the file.
         headers.insert(header::VARY, HeaderValue::from_static("accept-encoding"));
+    }
+    // A redirect repeats the request's path, and a browser takes `//name/` for another host.
+    let location = headers.get(header::LOCATION).and_then(|to| to.to_str().ok());
+    if let Some(Ok(to)) = location.map(|to| HeaderValue::from_str(&format!("/{}", to.trim_start_matches(['/', '\\']))))
+    {
+        headers.insert(header::LOCATION, to);
     }
     // Where the file's date is still to come, the answer's own stands for it.
     let changed = headers.get(header::LAST_MODIFIED).and_then(|date| date.to_str().ok()?.parse::<HttpDate>().ok());
@@ -330,10 +337,10 @@ mod tests {
     #[test]
     fn other_sites_may_frame_what_lies_below_embed_and_nothing_else() {
         let cases = [
-            ("embed/1/lesson/lab/", 200, "*"),
-            ("embed/1/lesson/lab/index.html?theme=dark", 200, "*"),
-            ("embed/1/lesson/lab", 307, "*"),
-            ("embed/1/lesson/gone/", 404, "*"),
+            ("embed/1/lesson/lab/", 200, "anyone"),
+            ("embed/1/lesson/lab/index.html?theme=dark", 200, "anyone"),
+            ("embed/1/lesson/lab", 307, "anyone"),
+            ("embed/1/lesson/gone/", 404, "anyone"),
             ("", 200, "'self'"),
             ("lesson/", 200, "'self'"),
             ("lesson/?embed/", 200, "'self'"),
@@ -348,9 +355,18 @@ mod tests {
             for (path, status, framed_by) in cases {
                 let answer = ask(base, &format!("{base}{path}"), &[]);
                 let policy = answer.header("content-security-policy").split_once("; frame-ancestors ");
-                assert_eq!((answer.status, policy.unwrap().1), (status, framed_by), "{base}{path}");
+                assert_eq!(
+                    (answer.status, policy.map_or("anyone", |(_, framed_by)| framed_by)),
+                    (status, framed_by),
+                    "{base}{path}"
+                );
             }
         }
+    }
+
+    #[test]
+    fn a_redirect_stays_on_this_host() {
+        assert_eq!(ask("/", "//lesson", &[]).header("location"), "/lesson/");
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 
+use super::host::Host;
 use super::site::Base;
 
 /// Where a server listens.
@@ -9,13 +10,15 @@ use super::site::Base;
 pub(super) struct Place {
     pub(super) at: SocketAddr,
     pub(super) base: Base,
+    /// `--address`.
+    pub(super) given: Option<Host>,
     /// Finds the ways to an address that is listened at: [`addresses`], but for tests.
     pub(super) look_up: fn(IpAddr) -> Vec<Way>,
 }
 
 impl Place {
     pub(super) fn new(at: SocketAddr, base: &Base) -> Self {
-        Self { at, base: base.clone(), look_up: addresses }
+        Self { at, base: base.clone(), given: None, look_up: addresses }
     }
 
     /// The ways that there are now: a laptop may join a network after the server has started.
@@ -23,8 +26,14 @@ impl Place {
         (self.look_up)(self.at.ip())
     }
 
-    /// The site's address by one of them.
-    pub(super) fn address(&self, ip: IpAddr) -> String {
+    /// The site's addresses for others, each with a name. The one that the host has given comes first.
+    pub(super) fn addresses(&self, ways: &[Way]) -> Vec<(String, String)> {
+        let given = self.given.iter().map(|host| format!("http://{}{}", host.authority(self.at.port()), self.base));
+        let given = given.map(|address| (address, "--address".to_owned()));
+        given.chain(ways.iter().map(|way| (self.address(way.ip), way.name.clone()))).collect()
+    }
+
+    fn address(&self, ip: IpAddr) -> String {
         format!("http://{}{}", SocketAddr::new(ip, self.at.port()), self.base)
     }
 

@@ -15,7 +15,7 @@ fn json_of(answer: &[u8]) -> io::Result<Value> {
 }
 
 fn get(query: &str) -> Vec<u8> {
-    format!("GET /room?{query} HTTP/1.1\r\nhost: x\r\n\r\n").into_bytes()
+    format!("GET /room?{query} HTTP/1.1\r\nhost: localhost\r\n\r\n").into_bytes()
 }
 
 /// A server with an open room, and readers whose requests wait in it.
@@ -58,11 +58,11 @@ fn one_change_reaches_all_who_wait() {
 }
 
 #[test]
-fn a_server_that_is_ended_tells_all_who_wait_that_the_room_has_closed() {
+fn a_server_that_is_ended_tells_all_who_wait_that_it_has_stopped() {
     let (server, waiting) = class(200).unwrap();
     assert_eq!(server.end().unwrap(), (true, String::new()));
     for reader in waiting {
-        assert_eq!(json_of(&answer(reader).unwrap()).unwrap(), json!({}));
+        assert_eq!(json_of(&answer(reader).unwrap()).unwrap(), json!({ "stopped": true }));
     }
 }
 

@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use super::messages::{Get, Post, Put};
 use super::refusal::Refusal;
 use super::{Room, limits};
+use crate::serve::host::Host;
 use crate::serve::peer::Peer;
 
 /// Answers any request to the room.
@@ -36,11 +37,8 @@ pub(super) async fn answer(
 /// Does what is asked, and returns the JSON to answer with, if any.
 async fn act(room: &Room, peer: Peer, request: Request) -> Result<Option<String>, Refusal> {
     let (request, body) = request.into_parts();
-    // Browsers tell this to loopback, where seats are free: another site in the presenter's browser could take them all.
-    if request.headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site" || site == "same-site") {
-        return Err(Refusal::OtherSite);
-    }
     let is_keyed = is_keyed(room, &request.headers);
+    let peer = if is_keyed == Ok(true) { peer } else { vetted(room, peer, &request.headers)? };
     // A body is read before its request is refused. Otherwise the connection is reset, and the page may miss the status.
     match request.method {
         Method::GET | Method::HEAD => get(room, peer, is_keyed?, request.uri.query().unwrap_or("")).await.map(Some),
@@ -67,6 +65,21 @@ async fn act(room: &Room, peer: Peer, request: Request) -> Result<Option<String>
     }
 }
 
+/// Refuses what a page of another site may have sent. Such a page in the presenter's browser could take every seat,
+/// so this machine is free of limits only where the request is known to come from the course.
+fn vetted(room: &Room, peer: Peer, headers: &HeaderMap) -> Result<Peer, Refusal> {
+    if headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site" || site == "same-site") {
+        return Err(Refusal::OtherSite);
+    }
+    // Every browser sends it.
+    let Some(host) = headers.get(header::HOST) else { return Ok(peer) };
+    let host = host.to_str().ok().and_then(|host| host.parse::<Host>().ok());
+    let host = host.filter(|host| host.is_ours(room.place.given.as_ref())).ok_or(Refusal::OtherHost)?;
+    // Another origin can send this header only after asking, and the room never agrees.
+    let is_own_page = host.is_loopback() || headers.contains_key("x-requested-with");
+    Ok(Peer { is_local: peer.is_local && is_own_page, ..peer })
+}
+
 async fn get(room: &Room, peer: Peer, is_keyed: bool, query: &str) -> Result<String, Refusal> {
     match Get::read(query)? {
         Get::State(poll) if is_keyed => Ok(room.hub.keyed_view(poll.seen).await),
@@ -78,15 +91,14 @@ async fn get(room: &Room, peer: Peer, is_keyed: bool, query: &str) -> Result<Str
         }
         Get::Ways => {
             needs_key(is_keyed)?;
-            let ways = room.place.ways().into_iter().map(|way| {
-                let address = room.place.address(way.ip);
-                json!({ "address": address, "name": way.name, "code": rows(&address), "lead": rows(&room.lead(&address)) })
+            let ways = room.place.addresses(&room.place.ways()).into_iter().map(|(address, name)| {
+                json!({ "address": address, "name": name, "code": rows(&address), "lead": rows(&room.lead(&address)) })
             });
             Ok(json!({ "ways": ways.collect::<Value>() }).to_string())
         }
         Get::Address => {
-            let way = peer.is_local.then(|| room.place.ways().into_iter().next()).flatten();
-            Ok(way.map_or_else(|| json!({}), |way| json!({ "address": room.place.address(way.ip) })).to_string())
+            let first = peer.is_local.then(|| room.place.addresses(&room.place.ways()).into_iter().next()).flatten();
+            Ok(first.map_or_else(|| json!({}), |(address, _)| json!({ "address": address })).to_string())
         }
     }
 }

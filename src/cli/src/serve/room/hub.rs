@@ -19,6 +19,8 @@ use crate::serve::peer::Peer;
 const NO_ROOM: &str = "{}";
 /// The page's room may come back: it asks again.
 const WAITS: &str = r#"{"waits":true}"#;
+/// The room has ended with its server, which may be started again.
+const STOPPED: &str = r#"{"stopped":true}"#;
 
 #[derive(Debug)]
 pub(super) struct Hub {
@@ -35,6 +37,8 @@ struct State {
     open: Option<Session>,
     /// The id of the room that was closed last, so that a phone that slept through the end is told of it.
     closed: Option<String>,
+    /// The id of the room that was open when the server was told to stop.
+    stopped: Option<String>,
     is_stopping: bool,
 }
 
@@ -61,7 +65,7 @@ impl Hub {
 
     pub(super) fn stop(&self) {
         self.with(|state, _| {
-            state.close();
+            state.stopped = state.open.take().map(|session| session.id().to_owned());
             state.is_stopping = true;
         });
     }
@@ -132,6 +136,7 @@ impl Hub {
                         has_entered = true;
                         look(session, now, now >= deadline)
                     }
+                    None if state.stopped.as_deref() == Some(room) => Look::Answer(STOPPED.into()),
                     None if has_entered || state.closed.as_deref() == Some(room) => Look::Answer(NO_ROOM.into()),
                     None if state.is_stopping || now >= deadline => Look::Answer(WAITS.into()),
                     None => Look::Wait(None),

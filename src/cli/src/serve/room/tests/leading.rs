@@ -150,3 +150,31 @@ async fn pages_of_other_sites_can_not_use_the_room() {
     assert_eq!(server.ask(HERE, typed("Application/JSON; charset=utf-8"), answer).await.status, 204);
     assert_eq!(server.ask(HERE, sitting("same-origin"), "").await.status, 200);
 }
+
+#[tokio::test]
+async fn a_name_that_a_stranger_could_own_does_not_reach_the_room() {
+    let server = Server::open().await;
+    let named = |host| Server::request("GET", "").header("host", host);
+    for host in ["localhost:8080", "127.0.0.1", "[::1]:80", "10.9.9.9:8080", "laptop", "Laptop.local.:8080"] {
+        assert_eq!(server.ask(HERE, named(host), "").await.status, 200, "{host}");
+    }
+    for host in ["other.example:8080", "127.0.0.1.other.example", "localhost.other.example", "otherlocal.example", ""] {
+        assert_eq!(server.ask(HERE, named(host), "").await.status, 403, "{host}");
+    }
+    assert_eq!(server.ask(HERE, server.keyed("GET", "").header("host", "other.example"), "").await.status, 200);
+    let given = "Other.example:80".parse().unwrap();
+    assert!("other.example:8080".parse::<crate::serve::host::Host>().unwrap().is_ours(Some(&given)));
+}
+
+#[tokio::test]
+async fn over_its_network_address_this_machine_has_free_seats_only_for_the_course() {
+    let here = Peer::new([10, 9, 9, 9].into(), [10, 9, 9, 9].into());
+    for (header, seated) in [("accept", 4), ("x-requested-with", 10)] {
+        let server = Server::open().await;
+        for nth in 0..10 {
+            let request = Server::request("GET", &format!("seat={}", seat(nth)));
+            server.ask(here, request.header("host", "10.9.9.9:8080").header(header, "cutset"), "").await;
+        }
+        assert_eq!(server.view().await["here"], json!([0, seated, 0]), "{header}");
+    }
+}

@@ -64,7 +64,7 @@ impl Server {
     }
 
     fn with_ways(look_up: fn(IpAddr) -> Vec<Way>) -> Self {
-        let place = Place { at: "0.0.0.0:8080".parse().unwrap(), base: "/a/".parse().unwrap(), look_up };
+        let place = Place { at: "0.0.0.0:8080".parse().unwrap(), base: "/a/".parse().unwrap(), given: None, look_up };
         let (time, paused) = watch::channel(Duration::ZERO);
         let room = Arc::new(Room { key: Key::new().unwrap(), place, hub: Hub::new(Clock::Paused(paused)) });
         let router = site::router(Path::new("no files"), TokioBackend, &room.place.base, room.router());

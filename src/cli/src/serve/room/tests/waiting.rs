@@ -137,7 +137,7 @@ async fn closing_is_told_even_if_the_next_room_opens_before_a_request_wakes() {
 async fn a_server_that_stops_keeps_no_request_waiting() {
     let (open, closed) = (Server::open().await, Server::closed());
     let state = open.state().await;
-    for (server, told) in [(open, json!({})), (closed, json!({ "waits": true }))] {
+    for (server, told) in [(open, json!({ "stopped": true })), (closed, json!({ "waits": true }))] {
         let waiting = server.wait(&state).await;
         server.room.stop();
         let late = server.wait(&state).await;
