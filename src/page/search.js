@@ -44,6 +44,31 @@ const lookUp = async words => {
   }
 };
 
+/**
+ * Whether the course has a word, another form of it, or one that begins with it. For any other word Pagefind finds the
+ * longest that it begins with, such as "go" for "gossip".
+ */
+const isKnown = async word => {
+  if ((await lookUp(`"${word}"`)).length > 0) return true;
+  const best = await Promise.all((await lookUp(word)).slice(0, STEP).map(result => result.data()));
+  return best.some(({ content, meta }) => marked(`${meta.title} ${content}`, [word]).length > 1);
+};
+
+/** Words of a question that say nothing of its subject. */
+const FILLERS = /^(an?|and|are|can|do|does|for|how|i|in|is|it|my|of|on|or|our|should|the|to|we|what|when|why|with)$/i;
+
+const placesWith = async (words, query = words.join(' ')) => (
+  words.length > 0 && (await Promise.all(words.map(isKnown))).every(Boolean) ? lookUp(query) : []);
+
+/** For a question that no place has whole: those with all words that matter, or else with all of them but one. */
+const placesNear = async words => {
+  const subject = words.filter(word => !FILLERS.test(word));
+  const whole = await placesWith(subject);
+  if (whole.length > 0 || subject.length < 3) return whole;
+  const found = (await Promise.all(subject.map(left => placesWith(subject.filter(word => word !== left))))).flat();
+  return found.sort((a, b) => b.score - a.score).filter(({ id }, nth) => found.findIndex(other => other.id === id) === nth);
+};
+
 // ---- what is shown ----
 /** A text in which what begins like one of the words is marked. */
 const marked = (text, words) => {
@@ -66,7 +91,7 @@ const groups = (results, words) => {
 
 /** What to do when no place has all of the words. */
 const otherWays = async words => {
-  const alone = words.length < 2 ? [] : await Promise.all(words.map(async word => [word, (await lookUp(word)).length]));
+  const alone = words.length < 2 ? [] : await Promise.all(words.map(async word => [word, (await placesWith([word])).length]));
   const buttons = alone.filter(([, length]) => length > 0).map(([word, length]) => {
     const button = make('button', `${word}: ${plural(length, 'place')}`, { type: 'button', class: 'btn' });
     button.addEventListener('click', () => { field.value = word; field.focus(); look(); });
@@ -93,7 +118,8 @@ const search = async (most = STEP) => {
   if (words.length === 0) return show('', []);
   if (!index) said.textContent = 'Searching…';   // the first search fetches the index
   try {
-    const results = await lookUp(query);
+    const exact = await placesWith(words, query);
+    const results = exact.length > 0 || query.startsWith('"') ? exact : await placesNear(words);
     if (now !== turn) return;
     if (results.length === 0) return show(`Nothing is found for “${query}”.`, await otherWays(words));
     const shown = groups(await Promise.all(results.slice(0, most).map(result => result.data())), words);
@@ -106,7 +132,7 @@ const search = async (most = STEP) => {
       });
       shown.push(more);
     }
-    show(`${plural(results.length, 'place')} found${results.length > most ? `, the best ${most} shown` : ''}.`, shown);
+    show(`${plural(results.length, 'place')} found${exact.length > 0 ? '' : ' with most of these words'}${results.length > most ? `, the best ${most} shown` : ''}.`, shown);
   } catch (error) {
     console.error(error);
     show('The index could not be fetched. Check the connection, or allow this site in your ad blocker, and type on.', []);

@@ -40,6 +40,24 @@ describe('the search', () => {
     });
   }
 
+  test('matches whole words and their beginnings, skips fillers, and quotes no wrong choice', async () => {
+    const { page, context } = await visit(browser, site.at(pages.lesson));
+    const choices = await page.locator('.predict .choice > span').allTextContents();
+    await button(page).click();
+    const search = async (query, what) => {
+      await field(page).fill('');
+      await said(page, /^$/);
+      await field(page).fill(query);
+      await said(page, what);
+    };
+    for (const query of ['gossiping', 'leaderboard', 'quorum gossip']) await search(query, /^Nothing is found/);
+    for (const query of ['heartb', 'electi', 'elections', 'crashing', 'compare-and-set']) await search(query, /^\d+ places? found/);
+    await search('our queue delivers twice', /^\d+ places? found/);
+    assert.ok(await dialog(page).locator('a[href*="two-systems-one-change"]').count() > 0);
+    await search(`"${choices.sort((a, b) => b.length - a.length)[0]}"`, /^Nothing is found/);
+    await context.close();
+  });
+
   test('opens, is walked through, and closes by the keyboard alone', async () => {
     const { page, context } = await visit(browser, site.at(pages.lesson));
     await painted(page);

@@ -80,9 +80,8 @@ pub(super) fn places(lesson: &Lesson) -> Vec<Place> {
                 continue;
             }
             Block::Predict(predict) => {
-                let asked =
-                    html! { p { (raw(&predict.question)) } @for choice in &predict.choices { p { (raw(choice)) } } };
-                places[here].text.push_str(&asked.0);
+                // Without its choices, most of which are false.
+                places[here].text.push_str(&html! { p { (raw(&predict.question)) } }.0);
                 continue;
             }
             Block::Worksheet(sheet) => {
