@@ -2,6 +2,9 @@
 
 use check::Mark;
 use lesson::Challenge;
+use protocols::Op;
+use protocols::scenario::Scheduled;
+use sim::{Action, By};
 
 use super::shortest::Search;
 use super::state::LabState;
@@ -30,6 +33,34 @@ impl LabState {
                 .max()
         });
         Some(&self.challenge()?.goals.get(nth?.1)?.text)
+    }
+
+    /// The words of the goals that a run which is over has missed.
+    #[must_use]
+    pub(crate) fn missed_goals(&self) -> Vec<&str> {
+        let goals = self.challenge().map_or(&[][..], |challenge| &challenge.goals);
+        self.trial.with(Trial::missed).into_iter().filter_map(|nth| Some(&*goals.get(nth)?.text)).collect()
+    }
+
+    /// Presses a switch. If the challenge is solved by settings that are all chosen at one moment, a setting that is
+    /// changed later counts from that moment too, and the run is replayed.
+    pub(crate) fn switch(&self, action: Action<Op>) -> bool {
+        let solution = self.challenge().map_or(&[][..], |challenge| &challenge.solution);
+        let Some(start) = solution.first().map(|act| act.at) else { return self.act(action) };
+        let is_design = solution.iter().all(|act| act.at == start && written_key(&act.action).is_some());
+        let is_tried = self.trial.with_untracked(|trial| trial.is_set() && !trial.shown);
+        let Some(key) = written_key(&action).filter(|_| is_design && is_tried && self.now() > start) else {
+            return self.act(action);
+        };
+        let mut scenario = self.kept.scenario();
+        scenario.script.retain(|act| act.by != By::Reader || written_key(&act.action) != Some(key));
+        let place = scenario.script.partition_point(|act| act.at <= start);
+        scenario.script.insert(place, Scheduled { at: start, by: By::Reader, action });
+        let hints = self.trial.with_untracked(|trial| trial.hints);
+        self.begin(&scenario);
+        self.trial.update(|trial| trial.hints = hints);
+        self.judge();
+        true
     }
 
     /// Whether the faults that the reader has left are too good for a stroke that separates nobody: it would take more
@@ -95,5 +126,12 @@ impl LabState {
                 true
             }
         }
+    }
+}
+
+fn written_key(action: &Action<Op>) -> Option<&str> {
+    match action {
+        Action::Request { op: Op::Put { key, .. }, .. } => Some(key),
+        _ => None,
     }
 }

@@ -15,25 +15,6 @@ pub(crate) fn in_order(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<
     all
 }
 
-/// The sides of a cut, each with the clients that are nearest to it.
-fn with_clients(view: &View, sides: &[Vec<ProcessId>]) -> Vec<Vec<ProcessId>> {
-    let mut groups = sides.to_vec();
-    let asked = asked(view);
-    for client in &view.clients {
-        let near: Vec<ProcessId> = view.links.iter().filter(|l| l.b == client.id).map(|l| l.a).collect();
-        // A client with a link to every node that clients ask stands on no side: it keeps its links.
-        if near.len() == asked {
-            continue;
-        }
-        let home =
-            (0..sides.len()).max_by_key(|&i| (near.iter().filter(|id| sides[i].contains(id)).count(), usize::MAX - i));
-        if let Some(home) = home {
-            groups[home].push(client.id);
-        }
-    }
-    groups
-}
-
 /// How many servers clients have links to: nobody asks a monitor.
 pub(crate) fn asked(view: &View) -> usize {
     let servers = view.nodes.len();
@@ -46,12 +27,12 @@ impl LabState {
     pub(crate) fn choose(&self, id: ProcessId) {
         if self.sides.with_untracked(Option::is_none) {
             self.pick(Picked::Process(id));
-        } else if self.shot.with_untracked(|s| s.node(id).is_some()) {
+        } else {
             self.toggle_side(id);
         }
     }
 
-    /// Puts a node on the side that is being made up, or takes it off.
+    /// Puts a process on the side that is being made up, or takes it off.
     pub(crate) fn toggle_side(&self, id: ProcessId) {
         let on_last = |sides: &Option<Vec<Vec<ProcessId>>>| {
             sides.as_ref().and_then(|sides| sides.last()).is_some_and(|side| side.contains(&id))
@@ -63,7 +44,7 @@ impl LabState {
         }
     }
 
-    /// Puts a node on the side that is being made up, wherever it stood.
+    /// Puts a process on the side that is being made up, wherever it stood.
     pub(crate) fn put_on_side(&self, id: ProcessId) {
         self.sides.update(|sides| {
             if let Some(sides) = sides {
@@ -91,11 +72,8 @@ impl LabState {
         });
     }
 
-    /// Cuts the servers of the sides from each other and from all others, and closes the tool. If that can't be done the
-    /// tool stays.
-    pub(crate) fn cut_sides(&self) {
-        let Some(sides) = self.sides.get_untracked() else { return };
-        let mut all = self.shot.with_untracked(|s| in_order(&sides, &s.view.nodes));
+    /// Cuts the sides that were made up from each other, and closes the tool. If that can't be done the tool stays.
+    pub(crate) fn cut_sides(&self, mut all: Vec<Vec<ProcessId>>) {
         if all.len() < 2 {
             self.said.set("Put at least one node on each side, then cut.".to_owned());
             return;
@@ -104,22 +82,19 @@ impl LabState {
         if way == Way::Back {
             all.reverse();
         }
-        let groups = self.groups(&all);
+        let groups = targets(&all);
         let action = if way == Way::Both { Action::Partition { groups } } else { Action::PartitionOneWay { groups } };
         if self.act(action) {
             self.sides.set(None);
         }
     }
 
-    /// Cuts servers into sides. Each client goes with the servers that it is near to.
+    /// Cuts these sides from each other.
     pub(crate) fn partition(&self, sides: &[Vec<ProcessId>]) {
-        let groups = self.groups(sides);
-        self.act(Action::Partition { groups });
+        self.act(Action::Partition { groups: targets(sides) });
     }
+}
 
-    /// The sides of a cut as an action names them, with their clients.
-    fn groups(&self, sides: &[Vec<ProcessId>]) -> Vec<Vec<Target>> {
-        let groups = self.shot.with_untracked(|s| with_clients(&s.view, sides));
-        groups.iter().map(|g| g.iter().copied().map(Target::from).collect()).collect()
-    }
+fn targets(sides: &[Vec<ProcessId>]) -> Vec<Vec<Target>> {
+    sides.iter().map(|side| side.iter().copied().map(Target::from).collect()).collect()
 }

@@ -1,6 +1,6 @@
 //! A challenge as the reader tries it: its goals judged by the run itself, and the faults that may be used.
 
-use check::{Facts, Goal, Progress};
+use check::{Facts, Finding, Goal, Mark, Progress};
 use lesson::Challenge;
 use protocols::scenario::{Scenario, Scheduled};
 use protocols::{Op, Run};
@@ -18,6 +18,8 @@ pub(crate) struct Trial {
     judged_at: Time,
     /// Faults of the reader's own in this run so far.
     pub(crate) used: u32,
+    /// Whether the run has reached its end.
+    is_over: bool,
     /// How many hints are open.
     pub(crate) hints: usize,
     /// Whether the solution is playing instead of the reader.
@@ -81,6 +83,7 @@ impl Trial {
         }
         self.judged_at = run.now();
         self.used = used(run);
+        self.is_over = run.now() >= run.end();
         if let Some(progress) = &mut self.progress {
             progress.update(goals(challenge), &Facts::now(run, goals(challenge).map(Goal::predicate)));
         }
@@ -91,6 +94,20 @@ impl Trial {
             self.trace = Some(Trace { acts: mine(&run.scenario(), run.now()), enough: None });
         }
         self
+    }
+
+    /// The goals, by their places, that a run which is over has lost or not reached. Empty while it can still pass.
+    #[must_use]
+    pub(crate) fn missed(&self) -> Vec<usize> {
+        let Some(progress) = self.progress.as_ref().filter(|progress| self.is_over && !progress.passed()) else {
+            return Vec::new();
+        };
+        let is_missed = |(mark, finding): &(Mark, Option<Finding>)| match mark {
+            Mark::Open | Mark::Lost(_) => true,
+            Mark::Kept => finding.as_ref().is_some_and(|finding| !finding.known),
+            Mark::Reached(_) => false,
+        };
+        progress.goals().iter().enumerate().filter(|(_, goal)| is_missed(goal)).map(|(nth, _)| nth).collect()
     }
 
     /// Whether there are hints that are not open yet.

@@ -166,6 +166,15 @@ pub(crate) fn command(handle: &LabHandle, name: &str, from: Option<&Element>) ->
     };
     let value = || from.get_attribute("data-value").unwrap_or_default();
     match name {
+        "act"
+            if from.closest("[data-switch]").is_ok_and(|place| place.is_some())
+                && !from.has_attribute("data-outcome") =>
+        {
+            match lesson::decode_act(&value()) {
+                Ok(action) if !value().contains(' ') => state.switch(action),
+                _ => value().split(' ').all(|code| step(state, code)),
+            };
+        }
         "act" => {
             // What follows a step that was refused would not be what the words say.
             if value().split(' ').all(|code| step(state, code))

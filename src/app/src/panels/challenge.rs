@@ -12,6 +12,7 @@ use crate::ink::num::N;
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
 use crate::stage::parts::Part;
+use crate::stage::transport::not_passed;
 use crate::stage::words;
 
 /// How far the reader is, in a line over the picture: the first goal that is still open, and what may be broken.
@@ -23,7 +24,7 @@ pub(crate) fn summary(state: &LabState) -> Markup {
     html! {
         @match open.and_then(|nth| Some((nth, challenge.goals.get(nth)?, standing.get(nth)?))) {
             Some((nth, goal, (mark, finding))) => {
-                b { @if challenge.goals.len() > 1 { "Goal " (nth + 1) } @else { "Goal" } } " " (words::caption(&goal.text))
+                b { @if challenge.goals.len() > 1 { "Goal " (nth + 1) " of " (challenge.goals.len()) } @else { "Goal" } } " " (words::caption(&goal.text))
                 " " span.trial-note { @if let Mark::Lost(_) = mark { "lost in this run" } @else if let Some(finding) = finding { (open_note(state, finding)) } }
             }
             None if standing.is_empty() => b { "Your own setup. Start again to try the challenge." },
@@ -74,6 +75,7 @@ fn verdict(state: &LabState) -> Markup {
         @if trial.progress.is_none() { "You’ve changed the lab’s setup. Start again to attempt the challenge." }
         @else if passed && trial.shown { "The solution has reached every goal." }
         @else if passed { span data-passed=(trial.used) { "Challenge passed." } }
+        @else if let Some(verdict) = not_passed(state) { (verdict) " Change something, or start again." }
         @else if lost { "A goal is lost in this run. Rewind to before that, or start again." }
     }
 }
@@ -143,6 +145,9 @@ fn one_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>)
     let (class, icon_name, note) = match mark {
         Mark::Open => ("", "", finding.map(|finding| open_note(state, finding)).unwrap_or_default()),
         Mark::Reached(at) => ("is-reached", "ok", format!("reached at {} ms", at.0 / 1_000)),
+        Mark::Kept if state.trial.with(|trial| trial.progress.as_ref().is_some_and(Progress::passed)) => {
+            ("is-kept", "ok", "kept".to_owned())
+        }
         Mark::Kept => ("is-kept", "ok", "OK so far".to_owned()),
         Mark::Lost(at) => ("is-lost", "crash", format!("lost at {} ms", at.0 / 1_000)),
     };

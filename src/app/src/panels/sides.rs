@@ -2,7 +2,7 @@
 //! It is the way to cut for those without a pointer, and the only one for more than two sides or for one direction.
 
 use maud::{Markup, html};
-use protocols::view::NodeView;
+use protocols::View;
 use sim::ProcessId;
 use web_sys::{Element, KeyboardEvent};
 
@@ -14,14 +14,22 @@ use crate::lab::state::{LabState, Way};
 use crate::panels::menu;
 use crate::stage::handle::LabHandle;
 use crate::stage::node::hue;
+use crate::stage::sides::with_clients;
+use crate::stage::words;
+
+/// The most processes that fit in a row of toggles on a phone. With more, clients are chosen in the picture.
+const TOGGLES_MAX: usize = 7;
+/// The most clients of a side that are listed by name.
+const NAMED_MAX: usize = 4;
 
 /// The picker: a toggle for each node, the sides as they are, and what is cut between them.
 #[must_use]
 pub(crate) fn sides(state: &LabState) -> Markup {
     let Some(sides) = state.sides.get() else { return html! {} };
     let shot = state.shot.get();
-    let nodes = &shot.view.nodes;
-    let all = in_order(&sides, nodes);
+    let (view, nodes) = (&shot.view, &shot.view.nodes);
+    let all = with_clients(view, state.frame.get(), &in_order(&sides, nodes));
+    let chosen = sides.iter().filter(|side| !side.is_empty()).count();
     let ready = all.len() > 1;
     let current = sides.last().cloned().unwrap_or_default();
     html! {
@@ -35,17 +43,21 @@ pub(crate) fn sides(state: &LabState) -> Markup {
                         span.nd { (n.name) }
                     }
                 }
+                @for client in view.clients.iter().filter(|_| nodes.len() + view.clients.len() <= TOGGLES_MAX) {
+                    @let on = current.contains(&client.id);
+                    button.btn.is-on[on] type="button" data-do="side" data-process=(client.id.0)
+                        aria-pressed=(if on { "true" } else { "false" }) aria-label={ "Client " (client.name) " on this side" } {
+                        span { (words::name(&client.name)) }
+                    }
+                }
             }
             ol.sides-list aria-label="Sides" aria-live="polite" {
-                @for (i, side) in sides.iter().enumerate().filter(|(_, side)| !side.is_empty()) {
-                    li { span { "Side " (i + 1) } " " (members(nodes, side)) }
-                }
-                @if all.len() > sides.iter().filter(|side| !side.is_empty()).count() {
-                    li { span { "The rest" } " " @if let Some(rest) = all.last() { (members(nodes, rest)) } }
+                @for (i, side) in all.iter().enumerate() {
+                    li { span { @if i < chosen { "Side " (i + 1) } @else { "The rest" } } " " (members(view, side)) }
                 }
             }
             button.btn type="button" data-do="another-side" disabled[current.is_empty()] { "Another side" }
-            @if ready { (ways(state.way.get(), nodes, &all)) }
+            @if ready { (ways(state.way.get(), view, &all)) }
             span.sides-do {
                 button.btn.is-main type="button" data-do="cut-sides" { (mark("cut")) "Cut them off" }
                 button.btn.is-quiet type="button" data-do="escape" { "Cancel" }
@@ -55,10 +67,15 @@ pub(crate) fn sides(state: &LabState) -> Markup {
 }
 
 /// What is cut: both ways, or one, with the names of the sides in the order in which nothing gets through.
-fn ways(way: Way, nodes: &[NodeView], all: &[Vec<ProcessId>]) -> Markup {
+fn ways(way: Way, view: &View, all: &[Vec<ProcessId>]) -> Markup {
     let back: Vec<Vec<ProcessId>> = all.iter().rev().cloned().collect();
+    // There is no room for clients, unless a side has nobody else.
+    let short = |side: &[ProcessId]| {
+        let servers: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < view.nodes.len()).collect();
+        members(view, if servers.is_empty() { side } else { &servers })
+    };
     let chain = |all: &[Vec<ProcessId>]| {
-        html! { @for (i, side) in all.iter().enumerate() { @if i > 0 { (mark("right")) span.vh { " to " } } (members(nodes, side)) } }
+        html! { @for (i, side) in all.iter().enumerate() { @if i > 0 { (mark("right")) span.vh { " to " } } (short(side)) } }
     };
     let one = |is: Way, name: &str, content: Markup| {
         html! {
@@ -74,9 +91,14 @@ fn ways(way: Way, nodes: &[NodeView], all: &[Vec<ProcessId>]) -> Markup {
     }
 }
 
-fn members(nodes: &[NodeView], side: &[ProcessId]) -> Markup {
+fn members(view: &View, side: &[ProcessId]) -> Markup {
+    let clients: Vec<_> = view.clients.iter().filter(|client| side.contains(&client.id)).collect();
     html! {
-        span.sides-who { @for n in nodes.iter().filter(|n| side.contains(&n.id)) { span.nd { (n.name) } " " } }
+        span.sides-who {
+            @for n in view.nodes.iter().filter(|n| side.contains(&n.id)) { span.nd { (n.name) } " " }
+            @if clients.len() > NAMED_MAX { (clients.len()) " clients" }
+            @else { @for client in clients { (words::name(&client.name)) " " } }
+        }
     }
 }
 
@@ -109,7 +131,10 @@ pub(crate) fn command(handle: &LabHandle, name: &str, from: Option<&Element>) ->
             Some("back") => Way::Back,
             _ => Way::Both,
         }),
-        "cut-sides" => state.cut_sides(),
+        "cut-sides" => {
+            let (Some(sides), shot) = (state.sides.get_untracked(), state.shot.get_untracked()) else { return true };
+            state.cut_sides(with_clients(&shot.view, state.frame.get_untracked(), &in_order(&sides, &shot.view.nodes)));
+        }
         _ => return false,
     }
     true

@@ -16,6 +16,7 @@ use crate::ink::slot::Slot;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Picked};
 use crate::stage::handle::LabHandle;
+use crate::stage::sides::with_clients;
 use crate::stage::words;
 use crate::stage::work;
 
@@ -383,7 +384,8 @@ fn cut_off(handle: &LabHandle, form: &Element) {
     if sides.iter().any(Vec::is_empty) {
         handle.state.said.set("Choose some of the nodes, not none and not all.".to_owned());
     } else {
-        handle.state.partition(&sides);
+        let (shot, frame) = (handle.state.shot.get_untracked(), handle.state.frame.get_untracked());
+        handle.state.partition(&with_clients(&shot.view, frame, &sides));
     }
 }
 

@@ -7,6 +7,7 @@ pub(crate) mod node;
 pub(crate) mod parts;
 pub(crate) mod picture;
 pub(crate) mod scene;
+pub(crate) mod sides;
 pub(crate) mod stakes;
 pub(crate) mod stream;
 pub(crate) mod timeline;

@@ -361,12 +361,25 @@ impl Scene {
         self.links.iter().min_by(|a, b| away(a).total_cmp(&away(b)))
     }
 
-    /// The links between servers that a straight stroke crosses, each with the part of the stroke that lies before it.
+    /// The links that a straight stroke crosses, each with the part of the stroke that lies before it.
     #[must_use]
     pub(crate) fn sliced(&self, from: P, to: P) -> Vec<(f32, ProcessId, ProcessId)> {
-        let servers = self.links.iter().filter(|l| !l.client);
-        servers.filter_map(|l| Some((intersection(from, to, l.from, l.to)?, l.a, l.b))).collect()
+        // From middle to middle: a stroke that grazes a ring would otherwise miss a link that it separates.
+        let crossing = |l: &LinkMark| intersection(from, to, self.place(l.a), self.place(l.b));
+        self.links.iter().filter_map(|l| Some((crossing(l)?, l.a, l.b))).collect()
     }
+
+    /// The straight line that would be drawn between these servers and the others, if there is one.
+    #[must_use]
+    pub(crate) fn parting(&self, side: &[ProcessId]) -> Option<(P, P)> {
+        parting(&self.at[..self.beside.len()], side, &[], self.frame, self.ring)
+    }
+}
+
+/// On which hand of a line a point lies: positive on one, negative on the other.
+#[must_use]
+pub(crate) fn side_of(from: P, to: P, at: P) -> f32 {
+    (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
 }
 
 /// The place on a segment that is nearest to a point.

@@ -47,6 +47,11 @@ pub(crate) fn now(state: &LabState) -> Markup {
     if !said.is_empty() && said != REPLAYED && said != PASSED {
         return html! { (state.retold(&said, &names)) };
     }
+    if !state.playing.get()
+        && let Some(verdict) = not_passed(state)
+    {
+        return verdict;
+    }
     let headline = state.headline(shot.view.at);
     let outcome = state.outcome.borrow().clone().filter(|outcome| outcome.at == shot.view.at);
     let broken = headline.as_ref().and_then(|headline| headline.about).filter(|_| outcome.is_none());
@@ -80,6 +85,15 @@ pub(crate) fn now(state: &LabState) -> Markup {
             " " button.moment type="button" data-do="ask-why" data-event=(event.0) disabled[!state.is_live()] { "Why?" }
         }
     }
+}
+
+/// What was missing, if a challenge's run is over and has not passed.
+#[must_use]
+pub(crate) fn not_passed(state: &LabState) -> Option<Markup> {
+    let missed = state.missed_goals();
+    (!missed.is_empty()).then(|| {
+        html! { b { "Not passed." } " Missing:" @for goal in missed { " " (words::caption(goal)) "." } }
+    })
 }
 
 /// What the buttons and keys of playback ask for.

@@ -126,3 +126,16 @@ fn only_the_lessons_run_is_judged_whatever_a_reader_does_in_it() {
     state.reset();
     assert!(state.trial.get().is_set());
 }
+
+#[test]
+fn a_run_that_ends_without_passing_names_what_was_missing() {
+    let mut short = quiet();
+    short.scenario.until = ms(4_000);
+    let state = asked_of(short, Goal::Reach(Predicate::ElectionsAtLeast(9)));
+    state.seek(ms(3_900));
+    assert!(state.missed_goals().is_empty(), "it can still pass");
+    state.seek(ms(4_000));
+    assert_eq!(state.missed_goals(), ["It is done"]);
+    state.seek(ms(1_000));
+    assert!(state.missed_goals().is_empty());
+}

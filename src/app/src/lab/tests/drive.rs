@@ -5,6 +5,7 @@ use sim::{By, ProcessId, Span};
 
 use super::{begun, leader, ms, parted, quiet, status};
 use crate::lab::compare::Other;
+use crate::lab::sides::in_order;
 use crate::lab::state::{LabState, Picked, Way};
 
 const A: ProcessId = ProcessId(0);
@@ -111,25 +112,25 @@ fn steps_lead_from_event_to_event_and_back() {
 }
 
 #[test]
-fn sides_are_cut_apart_with_the_clients_that_are_near_to_them() {
+fn sides_are_made_up_of_servers_and_clients_and_cut_apart() {
     let state = begun(quiet());
+    let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id)).collect::<Vec<_>>();
+    let cut_sides = || state.cut_sides(in_order(&state.sides.get().unwrap(), &state.shot.get().view.nodes));
     state.seek(ms(1_000));
     state.sides.set(Some(Vec::new()));
-    state.cut_sides();
+    cut_sides();
     assert_eq!(state.said.get(), "Put at least one node on each side, then cut.");
-    for id in [A, B, A, A] {
+    for id in [A, B, A, A, ProcessId(5)] {
         state.choose(id);
     }
-    state.cut_sides();
+    cut_sides();
     assert!(state.sides.get().is_none(), "the tool is put away");
-    let cut = state.shot.get().view.cuts[0].clone();
-    let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id)).collect::<Vec<_>>();
-    assert_eq!(cut.sides, [side(&[1, 0, 5]), side(&[2, 3, 4, 6])]);
+    assert_eq!(state.shot.get().view.cuts[0].sides, [side(&[1, 0, 5]), side(&[2, 3, 4])]);
     state.heal_last();
     assert!(state.shot.get().view.cuts.is_empty());
     state.way.set(Way::Onward);
     state.sides.set(Some(vec![side(&[0])]));
-    state.cut_sides();
+    cut_sides();
     let link = state.shot.get().view.links.iter().find(|l| (l.a, l.b) == (A, B)).cloned().unwrap();
     assert_eq!((link.ab_cut, link.ba_cut), (true, false));
 }

@@ -205,20 +205,21 @@ fn named(state: &LabState, name: &str) -> Option<ProcessId> {
 }
 
 /// A number names a node: to be selected, to be put on a side, or as the other end of a link to sever. After the last node
-/// come the clients, which can only be selected.
+/// come the clients.
 fn digit(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     let state = &handle.state;
     let Some(id) = key.parse().ok().and_then(|n: u8| n.checked_sub(1)).map(ProcessId) else { return false };
     let shot = state.shot.get_untracked();
     let severs = handle.figure.dataset().get("sever").is_some();
     if severs || state.sides.with_untracked(Option::is_some) {
-        let is_node = id.index() < shot.view.nodes.len();
-        if is_node && severs {
+        let clients = if severs { 0 } else { shot.view.clients.len() };
+        let exists = id.index() < shot.view.nodes.len() + clients;
+        if exists && severs {
             sever(handle, id);
-        } else if is_node {
+        } else if exists {
             state.choose(id);
         }
-        return is_node;
+        return exists;
     }
     let names = words::names(&shot.view);
     let Some(name) = names.get(id.index()) else { return false };

@@ -20,7 +20,7 @@ use crate::live::more;
 use crate::live::motion;
 use crate::panels::menu;
 use crate::stage::handle::LabHandle;
-use crate::stage::scene::{P, Scene, p, stroke};
+use crate::stage::scene::{P, Scene, p, side_of, stroke};
 
 /// How long a press is that opens a menu.
 const LONG_PRESS_MS: u32 = 500;
@@ -324,7 +324,7 @@ struct Severed {
     links: Vec<(ProcessId, ProcessId)>,
     /// How many there were on its way.
     met: usize,
-    /// The servers on both hands of the stroke, if it parts them.
+    /// The processes on both hands of the stroke, if it parts them and more than one link joins them.
     sides: Option<[Vec<ProcessId>; 2]>,
     scene: Scene,
 }
@@ -335,48 +335,63 @@ const SHORT: f32 = 90.0;
 fn severed(handle: &LabHandle, from: P, to: P) -> Severed {
     let shot = handle.state.shot.get_untracked();
     let scene = Scene::of(&shot.view, handle.state.frame.get_untracked());
-    let left = |id: ProcessId| side_of(from, to, scene.place(id)) > 0.0;
-    let servers = shot.view.nodes.len();
-    let whole = || shot.view.links.iter().filter(|l| l.b.index() < servers && !l.ab_cut && !l.ba_cut);
+    let whole = || shot.view.links.iter().filter(|l| !l.ab_cut && !l.ba_cut);
+    let drawn = || scene.links.iter().filter(|l| !l.ab_cut && !l.ba_cut);
     let mut crossed = scene.sliced(from, to);
-    crossed.retain(|&(_, a, b)| whole().any(|l| l.a == a && l.b == b));
-    let (one, other): (Vec<_>, Vec<_>) = shot.view.nodes.iter().map(|n| n.id).partition(|id| left(*id));
-    let between = whole().filter(|l| left(l.a) != left(l.b)).count();
-    let parts = between == crossed.len() && !one.is_empty() && !other.is_empty();
+    crossed.retain(|&(_, a, b)| drawn().any(|l| l.a == a && l.b == b));
+    let is_server = |id: ProcessId| id.index() < shot.view.nodes.len();
+    let left = |id: ProcessId| side_of(from, to, scene.place(id)) > 0.0;
+    // Not all links of a client are drawn. A stroke through those that are cuts it off.
+    let is_cut_off = |id: ProcessId| {
+        let count = crossed.iter().filter(|link| link.2 == id).count();
+        !is_server(id) && count > 0 && count == drawn().filter(|l| l.b == id).count()
+    };
+    let among_servers = crossed.iter().filter(|link| is_server(link.2)).count();
+    let hand = |id: ProcessId| if among_servers > 0 { left(id) } else { is_cut_off(id) };
+    let between = || whole().filter(|l| hand(l.a) != hand(l.b));
+    let parts = match among_servers {
+        0 => crossed.iter().all(|link| is_cut_off(link.2)),
+        count => count == between().filter(|l| is_server(l.b)).count(),
+    };
+    if parts && between().count() > 1 {
+        let (one, other) = (0..=u8::MAX).map(ProcessId).take(scene.at.len()).partition(|&id| hand(id));
+        let links: Vec<_> = drawn().filter(|l| hand(l.a) != hand(l.b)).map(|l| (l.a, l.b)).collect();
+        return Severed { met: links.len(), links, sides: Some([one, other]), scene };
+    }
     let met = crossed.len();
     if !parts && from.distance(to) < SHORT {
+        // As for a press, a link between servers is meant before a client's.
+        crossed.retain(|link| among_servers == 0 || is_server(link.2));
         let off = |part: f32| (part - 0.5).abs();
         let meant = crossed.iter().fold(1.0, |best, link| off(link.0).min(best));
         crossed.retain(|link| off(link.0) <= meant);
     }
     let links = crossed.into_iter().map(|(_, a, b)| (a, b)).collect();
-    Severed { links, met, sides: parts.then_some([one, other]), scene }
+    Severed { links, met, sides: None, scene }
 }
 
-/// Cuts the links that a stroke crossed: as one cut if it parts the servers, else link by link.
+/// Cuts the links that a stroke crossed: as one cut if it parts the cluster, else link by link.
 fn slice(handle: &LabHandle, from: P, to: P) {
     let state = &handle.state;
     let Severed { links, met, sides, .. } = severed(handle, from, to);
     match sides {
-        Some(sides) if met > 1 => return state.partition(&sides),
+        Some(sides) => return state.partition(&sides),
+        None if met == 0 => {
+            return state.said.set("That stroke crossed no link. To cut one link, press it.".to_owned());
+        }
         None if state.spares_faults(links.len(), met) => {
             let why =
                 "This stroke separates nobody and would use up your faults: nothing is cut. To cut one link, press it.";
             return state.said.set(why.to_owned());
         }
-        _ => {}
+        None => {}
     }
     for (a, b) in links {
         state.act(Action::Cut { from: a.into(), to: b.into(), both: true });
     }
 }
 
-/// On which hand of a line a point lies: positive on one, negative on the other.
-fn side_of(from: P, to: P, at: P) -> f32 {
-    (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
-}
-
-/// Puts the nodes within a lasso on the side that is being made up. A line that does not come back is a stroke of
+/// Puts the processes within a lasso on the side that is being made up. A line that does not come back is a stroke of
 /// the blade.
 fn lasso(handle: &LabHandle, hand: &Hand, points: &[P], to: P) {
     let state = &handle.state;
@@ -388,9 +403,9 @@ fn lasso(handle: &LabHandle, hand: &Hand, points: &[P], to: P) {
     }
     let shot = state.shot.get_untracked();
     let scene = Scene::of(&shot.view, state.frame.get_untracked());
-    for node in &shot.view.nodes {
-        if encloses(points, scene.place(node.id)) {
-            state.put_on_side(node.id);
+    for (&at, id) in scene.at.iter().zip((0..=u8::MAX).map(ProcessId)) {
+        if encloses(points, at) {
+            state.put_on_side(id);
         }
     }
 }

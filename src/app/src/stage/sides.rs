@@ -1,0 +1,79 @@
+//! Which side of a cut each client is on, where the reader has not said.
+
+use protocols::View;
+use sim::ProcessId;
+
+use super::scene::{Scene, side_of};
+use crate::lab::room::Frame;
+use crate::lab::sides::asked;
+
+/// The sides with every client on one: that of the servers it is limited to, or else the one where it is drawn.
+#[must_use]
+pub(crate) fn with_clients(view: &View, frame: Frame, sides: &[Vec<ProcessId>]) -> Vec<Vec<ProcessId>> {
+    let scene = Scene::of(view, frame);
+    let side_with = |id: ProcessId| sides.iter().position(|side| side.contains(&id));
+    let line = sides.first().filter(|_| sides.len() == 2).and_then(|side| scene.parting(side));
+    let asked = asked(view);
+    let mut groups = sides.to_vec();
+    for client in view.clients.iter().filter(|client| side_with(client.id).is_none()) {
+        let at = scene.place(client.id);
+        let linked: Vec<ProcessId> = view.links.iter().filter(|l| l.b == client.id).map(|l| l.a).collect();
+        let side = if linked.len() < asked {
+            let count = |nth: usize| linked.iter().filter(|id| sides[nth].contains(id)).count();
+            (0..sides.len()).rev().max_by_key(|&nth| count(nth))
+        } else {
+            let hand = |place| line.map(|(from, to)| side_of(from, to, place) > 0.0);
+            let beside = view.nodes.iter().map(|node| node.id).filter(|&id| hand(scene.place(id)) == hand(at));
+            beside
+                .min_by(|&a, &b| at.distance(scene.place(a)).total_cmp(&at.distance(scene.place(b))))
+                .and_then(side_with)
+        };
+        if let Some(side) = side {
+            groups[side].push(client.id);
+        }
+    }
+    groups
+}
+
+#[cfg(test)]
+mod tests {
+    use lesson::{Lab, Size};
+    use protocols::random;
+
+    use super::*;
+    use crate::lab::fixture::lab;
+
+    fn ids(ids: &[u8]) -> Vec<ProcessId> {
+        ids.iter().map(|&id| ProcessId(id)).collect()
+    }
+
+    fn view(scenario: &protocols::Scenario) -> View {
+        Lab { scenario: scenario.clone(), ..lab(Size::Full) }.start().view()
+    }
+
+    #[test]
+    fn a_client_goes_with_its_servers_or_with_those_beside_it_unless_it_was_put_somewhere() {
+        let mut scenario = lab(Size::Full).scenario;
+        let sides = [ids(&[2, 3, 4]), ids(&[0, 1])];
+        let expected = [ids(&[2, 3, 4, 6]), ids(&[0, 1, 5])];
+        assert_eq!(with_clients(&view(&scenario), Frame::Wide, &sides), expected);
+        scenario.clients.iter_mut().for_each(|client| client.near.clear());
+        assert_eq!(with_clients(&view(&scenario), Frame::Wide, &sides), expected);
+        let put = [ids(&[2, 3, 4, 5]), ids(&[0, 1])];
+        assert_eq!(with_clients(&view(&scenario), Frame::Wide, &put), [ids(&[2, 3, 4, 5, 6]), ids(&[0, 1])]);
+    }
+
+    #[test]
+    fn in_every_protocol_each_client_is_on_exactly_one_side() {
+        for protocol in protocols::scenario::ProtocolConfig::all() {
+            for (number, frame) in (0..8).zip([Frame::Wide, Frame::Narrow].into_iter().cycle()) {
+                let view = view(&random::scenario(protocol.name(), number));
+                let (first, rest): (Vec<_>, Vec<_>) = view.nodes.iter().map(|node| node.id).partition(|id| id.0 == 0);
+                let mut placed = with_clients(&view, frame, &[first, rest]).concat();
+                placed.sort();
+                let all: Vec<_> = (0..).map(ProcessId).take(view.nodes.len() + view.clients.len()).collect();
+                assert_eq!(placed, all, "{} {number}", protocol.name());
+            }
+        }
+    }
+}
