@@ -138,7 +138,7 @@ const excuse = (plate, error) => {
   plate.dispatchEvent(new CustomEvent('excuse', { bubbles: true, detail: error }));
 };
 
-const mount = async plate => {
+const mount = async (plate, lands = false) => {
   try {
     const { code, opener } = plate.dataset;
     // The playground decides which lab it holds, and mounts that itself.
@@ -149,6 +149,7 @@ const mount = async plate => {
     const plays = asked.has(plate) && forget(plate);
     if (!opener) {
       recall(plate);
+      plate.toggleAttribute('data-landing', lands);
       glue.mount_lab(plate);
     }
     if (plays) playOf(plate).click();
@@ -180,7 +181,8 @@ const mountHistory = async plate => {
     excuse(plate, error);
   }
 };
-const mountAny = plate => (plate.hasAttribute('data-board') ? mountHistory : mount)(plate);
+const mounting = new Map();
+const mountAny = plate => mounting.set(plate, (plate.hasAttribute('data-board') ? mountHistory : mount)(plate));
 addEventListener('mount', ({ target }) => mountAny(target));   // a plate that a script has added
 
 // Loading the page again keeps the runs, for as long as its tab is open.
@@ -241,9 +243,10 @@ const land = async () => {
   near.unobserve(landing = plate);
   plate.scrollIntoView({ behavior: 'instant' });
   await complete().catch(() => {});   // if it can't be had, so is told when the lab is mounted
+  await mounting.get(plate);   // or that would end last, and start the lesson's own run
   for (const sheet of plate.querySelectorAll('[data-sheet]')) sheet.hidden = true;
   const revive = plate.querySelector('[data-do="revive"]');
-  if (revive) revive.click(); else await mount(plate);
+  if (revive) revive.click(); else await mount(plate, true);
   plate.dispatchEvent(new CustomEvent('landed', { bubbles: true }));
   plate.focus({ preventScroll: true });
 };

@@ -20,6 +20,8 @@ const attend = board => {
   const passes = () => lead.view?.done?.filter(pass => pass.plate === id) ?? [];
   /** The number of the run that is looked at. @type {number | undefined} */
   let chosen;
+  /** The room in which it has that number. @type {string | undefined} */
+  let chosenIn;
 
   const [progress, list, about, trouble] = [make('span', { role: 'status' }), make('ol', { class: 'votes is-board' }), make('p'), make('p', { role: 'status' })];
   const show = button('Show it to the room', async () => {
@@ -36,7 +38,7 @@ const attend = board => {
   board.append(list, key, solution);
   list.addEventListener('click', ({ target }) => {
     if (!(target instanceof HTMLButtonElement)) return;
-    chosen = Number(target.value);
+    [chosen, chosenIn] = [Number(target.value), lead.view?.room];
     put(trouble);
     draw();
   });
@@ -49,6 +51,7 @@ const attend = board => {
   const row = (label, cells) => make('li', {}, make('b', {}, label), make('span', { class: 'votes-cells' }, ...cells), make('span', { class: 'votes-count' }, String(cells.length)));
 
   const draw = () => {
+    if (chosenIn !== lead.view?.room) chosen = undefined;
     const done = passes();
     const here = Math.max(done.length, sum(lead.view?.here ?? []));
     const kinds = counts ? [...new Set(done.map(({ faults }) => faults))].sort((a, b) => a - b) : [];

@@ -51,3 +51,14 @@ export const revisit = (plate, us) => {
   moment.click();
   moment.remove();
 };
+
+/** Opens a run in a live lab, rewound to the moment at which the lab opens for readers. @param {HTMLElement} plate @param {string} code */
+export const openAtStart = async (plate, code) => {
+  await restart(plate);
+  await new Promise(drawn => { requestAnimationFrame(drawn); });
+  const us = plate.querySelector('[data-clock]')?.getAttribute('data-us') ?? '0';
+  if (!await restart(plate, code)) return;
+  const moment = plate.appendChild(make('button', { 'data-at-us': us }));
+  moment.click();
+  moment.remove();
+};

@@ -126,3 +126,6 @@ export const qr = (rows, label) => {
   svg.append(path);
   return svg;
 };
+
+/** What the lesson says just before a question. @param {import('./state.js').Ask} ask */
+export const settingOf = ({ setting = [] }) => make('p', { class: 'room-setting' }, ...written(setting));

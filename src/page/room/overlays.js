@@ -1,7 +1,7 @@
 // @ts-check
 // What a room lays over the lesson on the projector: its address, and the question that is open.
 import { hasRoom, lead, way } from './lead.js';
-import { counted, letter, make, put, qr, rings, sum, written } from './marks.js';
+import { counted, letter, make, put, qr, rings, settingOf, sum, written } from './marks.js';
 
 const sheet = make('main', { class: 'room-wall', hidden: '' });
 const corner = make('aside', { class: 'room-corner', 'aria-label': 'The room’s address', hidden: '' });
@@ -34,6 +34,7 @@ const invitation = () => {
 /** @param {import('./state.js').Ask} ask */
 const question = ask => make('div', { class: 'room-posed' },
   make('h1', {}, ask.again ? 'Talk to your neighbour, then answer again' : 'Question for everyone'),
+  settingOf(ask),
   make('p', { class: 'room-question' }, ...written(ask.question)),
   make('ol', {}, ...ask.options.map((option, nth) => make('li', {}, make('b', {}, letter(nth)), make('span', {}, ...written(option))))),
   make('p', {}, `${lead.view?.answered ?? 0} of ${Math.max(sum(lead.view?.here ?? []), lead.view?.answered ?? 0)} have answered`));

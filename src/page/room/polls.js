@@ -11,13 +11,14 @@ const attend = poll => {
   const answer = Number(poll.dataset.answer);
   const source = one('ol', poll);
   const [question, options] = [wordsOf(one('[data-question]', poll)), all('li', source).map(wordsOf)];
-  const isAsked = () => lead.desk.ask?.id === id;
+  const setting = all('[data-setting]', poll).flatMap(wordsOf);
+  const isAsked = () => hasRoom() && lead.desk.ask?.id === id;
   /** The server's counts, once it has heard of this round. */
   const heard = () => isAsked() && lead.view?.ask?.round === lead.desk.ask?.round && lead.view?.ask?.id === id ? lead.view : undefined;
   const counts = () => heard()?.answers ?? options.map(() => 0);
 
   /** An answer from an earlier asking must not count, so each round has a number of its own. @param {number} round */
-  const ask = round => ({ id, round, choices: options.length, question, options, again: isAsked() });
+  const ask = round => ({ id, round, choices: options.length, setting, question, options, again: isAsked() });
   const show = () => {
     const { said } = lead.desk;
     if (said) decide({ said: { ...said, answer }, run: code ? { sent: lead.desk.cue?.id ?? Date.now(), page, plate, code } : undefined });
@@ -46,7 +47,7 @@ const attend = poll => {
     put(list, tally(options, said ?? { counts: counts(), before: isAsked() ? lead.desk.before : undefined }, nth => nth === answer ? 'the run shows this' : ''));
     poll.classList.toggle('is-open', isAsked());
     const focused = poll.contains(document.activeElement);
-    acts.ask.hidden = isAsked();
+    acts.ask.hidden = isAsked() || !hasRoom();
     acts.reveal.hidden = acts.again.hidden = !isAsked() || Boolean(said);
     acts.skip.hidden = !plays;
     acts.stop.hidden = !isAsked();
@@ -60,7 +61,7 @@ const drawPoll = drawer(attend);
 /** Draws the questions of a lesson, and the one that is open. @param {HTMLElement | undefined} talk */
 export const drawPolls = talk => {
   for (const poll of all('.poll[data-ask]')) {
-    poll.hidden = !hasRoom() || !(talk?.contains(poll) || poll.dataset.ask === lead.desk.ask?.id);
+    poll.hidden = !talk?.contains(poll) && !(hasRoom() && poll.dataset.ask === lead.desk.ask?.id);
     if (!poll.hidden) drawPoll(poll);
   }
 };

@@ -170,7 +170,9 @@ document.addEventListener('click', event => {
   if (doubted && doubted !== act) { doubted = ''; draw(); }
   if (event.target.closest('button, a')) say('');
   if (act) acts[act]();
-  const link = event.target.closest('a[target]');
+  // While there is a projector, choosing a lesson in the list is the same as choosing its title.
+  const listed = hasScreen() && talks.find(({ id }) => `#${id}` === /** @type {Element} */ (event.target).closest('.talks-list a')?.getAttribute('href'));
+  const link = listed ? one('h2 a', listed) : event.target.closest('a[target]');
   if (!(link instanceof HTMLAnchorElement) || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const to = all('[data-section]').find(one => one.contains(link)) ?? stepAt(link.closest('.talk')?.id);
   if (!to) return;

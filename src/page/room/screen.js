@@ -1,6 +1,6 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
-import { becomes, goTo, lives, plateOf, restart, revisit, runOf } from './labs.js';
+import { becomes, goTo, lives, openAtStart, plateOf, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, make, outcome, put, styled, tally, written } from './marks.js';
 import { draw, fit } from './overlays.js';
@@ -61,7 +61,8 @@ const placeOf = id => {
 let aside;
 let wasFilled = false;
 let told = '';
-let pictured = '';
+/** The preview that the presenter has; unknown at first. @type {string | undefined} */
+let pictured;
 const look = async () => {
   // What stood beside a lab has no place in the text.
   if (aside?.isConnected && wasFilled && !aside.parentElement?.matches('.is-filling')) {
@@ -86,7 +87,7 @@ const look = async () => {
   if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
   told = JSON.stringify(now);
   // The picture is for a window of this browser only.
-  const drawing = plate && all('.drawing svg, .stage-svg', plate).find(svg => svg.getBoundingClientRect().width > 0 && getComputedStyle(svg).visibility === 'visible');
+  const drawing = plate && all('.drawing .load-areas, .stage-svg', plate).find(svg => svg.getBoundingClientRect().width > 0 && getComputedStyle(svg).visibility === 'visible');
   const picture = drawing?.outerHTML.replace(/ (style|tabindex|id)="[^"]*"/g, '') ?? '';
   if (picture !== pictured) channel.postMessage({ picture: pictured = picture });
 };
@@ -140,6 +141,16 @@ const reveal = async id => {
   await becomes(form, '[data-state]');
 };
 
+/** A participant's run that is shown, and what names its author. @type {{ author: HTMLElement, code: string } | undefined} */
+let solution;
+// For as long as the author is named, "Start again" means their run.
+addEventListener('click', event => {
+  const plate = solution?.author.parentElement;
+  if (!solution || !plate || !(event.target instanceof Element) || !plate.contains(event.target.closest('[data-do="reset"]'))) return;
+  event.stopPropagation();
+  openAtStart(plate, solution.code);
+}, { capture: true });
+
 /** Starts the page afresh: no lab, question or challenge remembers anything. */
 const reset = () => {
   note({ back: section() });
@@ -170,8 +181,10 @@ const carryOut = async order => {
   if (order.act === 'show') {
     const plate = plateOf(order.plate);
     if (!plate) return;
-    stage(plate, make('div', { class: 'plate-aside room-said' }, make('p', { class: 'room-question' }, order.by), make('p', {}, order.says)));
-    return await lives(plate) && restart(plate, order.code);
+    const author = make('div', { class: 'plate-aside room-said' }, make('p', { class: 'room-question' }, order.by), make('p', {}, order.says));
+    stage(plate, author);
+    solution = { author, code: order.code };
+    return await lives(plate) && openAtStart(plate, order.code);
   }
   const hash = addressOf(order.address)?.hash ?? '';
   unfill();
@@ -210,7 +223,7 @@ const attended = () => {
 channel.addEventListener('message', ({ data }) => {
   if (data.ping || data.presenter) attended();
   if (data.ping) channel.postMessage({ pong: true });
-  if (data.presenter) pictured = '';
+  if (data.presenter) pictured = undefined;
   if (data.bye) alone = setTimeout(retire, ALONE_MS);
 });
 alone = setTimeout(retire, ALONE_MS);

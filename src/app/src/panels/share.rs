@@ -97,11 +97,14 @@ pub(crate) fn open_asked(handle: &LabHandle) {
             Err(_) => {}
         }
     }
+    // A lab that was on its way when the address changed has opened it already, and is mounted once more for it.
+    let is_landing = figure.has_attribute("data-landing");
+    let _ = figure.remove_attribute("data-landing");
     let address = document().url().unwrap_or_default();
     let Some(asked) = link::read(&address).filter(|asked| asked.lab == lab.id && !asked.run.is_empty()) else {
         return;
     };
-    if OPENED.replace(address.clone()) == address {
+    if OPENED.replace(address.clone()) == address && !is_landing {
         return;
     }
     match open(lab, &asked.run) {

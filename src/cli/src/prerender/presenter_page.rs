@@ -7,6 +7,7 @@ mod desk;
 
 use std::collections::BTreeSet;
 
+use html::Token;
 use lesson::course::{Block, LabBlock, Lesson, Predict, SpeakerNotes};
 use lesson::link;
 use maud::{Markup, PreEscaped, html};
@@ -79,7 +80,8 @@ pub(super) struct Step<'a> {
     title: &'a str,
     notes: Vec<&'a SpeakerNotes>,
     plates: Vec<Plate<'a>>,
-    questions: Vec<&'a Predict>,
+    /// Each with the paragraph before it.
+    questions: Vec<(String, &'a Predict)>,
     tasks: Vec<Task<'a>>,
 }
 
@@ -108,8 +110,10 @@ struct Plate<'a> {
 pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
     let mut steps = vec![Step { anchor: "text", title: "Before the first section", ..Step::default() }];
     let mut sections = lesson.page.sections.iter().peekable();
+    let mut text_before = "";
     for block in &lesson.page.body {
         if let Block::Html(html) = block {
+            text_before = html;
             while let Some(section) = sections.next_if(|next| html.contains(&format!("<h2 id=\"{}\">", next.anchor))) {
                 let (anchor, number, title) = (&section.anchor, &section.number, &section.title);
                 steps.push(Step { anchor, number, title, ..Step::default() });
@@ -141,7 +145,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
                 let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0, people: Vec::new() };
                 step.tasks.extend(block.board.aim.iter().map(|aim| task(&aim.goal)));
             }
-            Block::Predict(predict) => step.questions.push(predict),
+            Block::Predict(predict) => step.questions.push((last_paragraph(text_before), predict)),
             Block::Html(_) | Block::Worksheet(_) => {}
         }
     }
@@ -172,7 +176,7 @@ impl Step<'_> {
                         (self.title)
                     }
                 }
-                @for predict in &self.questions { (poll(predict, lesson)) }
+                @for (setting, predict) in &self.questions { (poll(setting, predict, lesson)) }
                 @for task in &self.tasks {
                     div.poll hidden data-done={ (lesson.id) "/" (task.plate) } data-budget=(task.budget) data-solved=(task.solved)
                         data-people=(serde_json::json!(task.people)) {
@@ -197,19 +201,67 @@ impl Step<'_> {
 }
 
 /// A question for a room, with its choices as the lesson shows them, and the lesson's run at the moment that answers it.
-fn poll(predict: &Predict, lesson: &Lesson) -> Markup {
+fn poll(setting: &str, predict: &Predict, lesson: &Lesson) -> Markup {
     let lab = lesson.page.labs().find(|block| block.lab.id == predict.plate);
     let run = lab.zip(predict.at).map(|(block, at)| lesson::encode_run(&block.lab.scenario, at));
     html! {
         div.poll hidden data-ask={ (lesson.id) "/" (predict.id) } data-plate=(predict.plate) data-answer=(predict.answer_shown()) data-run=[run] {
+            p.poll-setting data-setting { (moved(setting, lesson)) }
             p.poll-head tabindex="-1" { b data-question { (moved(&predict.question, lesson)) } }
             ol { @for &index in &predict.order { li { (moved(&predict.choices[index], lesson)) } } }
+            p.poll-because { b { "Why: " } (moved(&predict.because, lesson)) }
         }
     }
+}
+
+/// The last paragraph of some HTML with its emphasis, but without controls, marks of notes and definitions of terms.
+fn last_paragraph(html: &str) -> String {
+    let paragraph = html.rsplit_once("<p>").and_then(|(_, rest)| rest.split_once("</p>"));
+    // A heading after it begins another subject.
+    let paragraph = paragraph.filter(|(_, after)| !after.contains("<h2")).map_or("", |(paragraph, _)| paragraph);
+    let mut text = String::new();
+    // For each open element, what ends it here; `None` if it is left out with all that it holds.
+    let mut open: Vec<Option<&str>> = Vec::new();
+    for token in html::tokens(paragraph) {
+        let is_shown = open.iter().all(Option::is_some);
+        match token {
+            Token::StartTag(tag) if matches!(&tag.name[..], b"br" | b"input") => {}
+            Token::StartTag(tag) => {
+                let (start, end) = match (&tag.name[..], tag.attributes.get(&b"class"[..]).map(|class| &class[..])) {
+                    _ if !is_shown => ("", None),
+                    (_, Some(b"ref" | b"def")) => ("", None),
+                    (_, Some(b"nd")) => ("<span class=\"nd\">", Some("</span>")),
+                    (b"em", _) => ("<em>", Some("</em>")),
+                    (b"sub", _) => ("<sub>", Some("</sub>")),
+                    (b"code", _) => ("<code>", Some("</code>")),
+                    _ => ("", Some("")),
+                };
+                text.push_str(start);
+                open.push(end);
+            }
+            Token::EndTag(_) => text.extend(open.pop().flatten()),
+            Token::String(words) if is_shown => text.push_str(&html! { (String::from_utf8_lossy(&words)) }.0),
+            _ => {}
+        }
+    }
+    text
 }
 
 /// A lesson's HTML for this page: its links begin where the lesson stands.
 fn moved(html: &str, lesson: &Lesson) -> PreEscaped<String> {
     let here = format!("href=\"../{}#", lesson.path());
     PreEscaped(lower_figures(&html.replace("href=\"../../", "href=\"../").replace("href=\"#", &here)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_setting_of_a_question_is_the_paragraph_before_it_without_its_asides() {
+        let html = "<p>Earlier.</p><p><em>A</em> &amp; its <button>term</button><span class=\"def\">A <em>word</em>.</span> \
+                    wake.<a class=\"ref\">1</a></p><aside><span>A note.</span></aside>";
+        assert_eq!(last_paragraph(html), "<em>A</em> &amp; its term wake.");
+        assert_eq!(last_paragraph("<p>Earlier.</p><h2>Next</h2>"), "");
+    }
 }

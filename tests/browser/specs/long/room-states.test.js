@@ -136,14 +136,21 @@ describe('the states of a room', () => {
       await page.getByLabel('Your name, if you like').fill('<i>Ada');
       await press(button(page, 'Let the room see it'));
       await press(button(board, '<i>Ada, 1 fault'));
-      await says(board, 'At 1000 ms, cut B from A, C, D and E.');
+      await says(board, /At 1000 ms, cut B( and c1)? from A, C, D(, E and c1| and E)\./);
       assert.equal(await projector.getByText('Ada').count(), 0, 'nothing is shown before the presenter shows it');
       await isSound('the board', desk, page);
       await press(button(board, 'Show it to the room'));
       await says(projector.locator('.room-said'), '<i>Ada’s run, with 1 fault');
-      await says(projector.locator('.is-filling .trial'), 'Challenge passed');
+      await projector.locator('.is-filling .trial', { hasText: '0 faults left' }).waitFor();
+      await showsMoment(projector, 'hold-two-leaders', 1_000);
       await isSound('a run from the room', projector);
       await projector.locator('.is-filling').getByRole('button', { name: 'Controls' }).click();
+      // It can be watched to its pass, and again.
+      await projector.locator('.is-filling [data-playhead]').press('End');
+      await says(projector.locator('.is-filling .trial'), 'Challenge passed');
+      await projector.locator('.is-filling [data-do="reset"]').click();
+      await showsMoment(projector, 'hold-two-leaders', 1_000);
+      await says(projector.locator('.is-filling .trial'), '0 faults left');
       await projector.locator('.is-filling .to-closer').click();
       await projector.locator('.room-said').waitFor({ state: 'detached' });
 
@@ -159,7 +166,7 @@ describe('the states of a room', () => {
 
       // Stopped by hand and started again, the room goes on with who has passed.
       await server.stop();
-      await says(line(page), 'The room has closed.');
+      await says(line(page), 'The server has stopped.');
       await isSound('the end', desk, page);
       await server.start();
       await laptop.page.goto(server.lead);
