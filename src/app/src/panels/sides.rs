@@ -29,6 +29,7 @@ pub(crate) fn sides(state: &LabState) -> Markup {
     let shot = state.shot.get();
     let (view, nodes) = (&shot.view, &shot.view.nodes);
     let all = with_clients(view, state.frame.get(), &in_order(&sides, nodes));
+    let names = words::names(view);
     let chosen = sides.iter().filter(|side| !side.is_empty()).count();
     let ready = all.len() > 1;
     let current = sides.last().cloned().unwrap_or_default();
@@ -46,18 +47,18 @@ pub(crate) fn sides(state: &LabState) -> Markup {
                 @for client in view.clients.iter().filter(|_| nodes.len() + view.clients.len() <= TOGGLES_MAX) {
                     @let on = current.contains(&client.id);
                     button.btn.is-on[on] type="button" data-do="side" data-process=(client.id.0)
-                        aria-pressed=(if on { "true" } else { "false" }) aria-label={ "Client " (client.name) " on this side" } {
-                        span { (words::name(&client.name)) }
+                        aria-pressed=(if on { "true" } else { "false" }) aria-label={ "Client " (state.retold(&client.name, &names)) " on this side" } {
+                        span { (words::retold(state, &client.name, &names)) }
                     }
                 }
             }
             ol.sides-list aria-label="Sides" aria-live="polite" {
                 @for (i, side) in all.iter().enumerate() {
-                    li { span { @if i < chosen { "Side " (i + 1) } @else { "The rest" } } " " (members(view, side)) }
+                    li { span { @if i < chosen { "Side " (i + 1) } @else { "The rest" } } " " (members(state, view, side)) }
                 }
             }
             button.btn type="button" data-do="another-side" disabled[current.is_empty()] { "Another side" }
-            @if ready { (ways(state.way.get(), view, &all)) }
+            @if ready { (ways(state, view, &all)) }
             span.sides-do {
                 button.btn.is-main type="button" data-do="cut-sides" { (mark("cut")) "Cut them off" }
                 button.btn.is-quiet type="button" data-do="escape" { "Cancel" }
@@ -67,12 +68,13 @@ pub(crate) fn sides(state: &LabState) -> Markup {
 }
 
 /// What is cut: both ways, or one, with the names of the sides in the order in which nothing gets through.
-fn ways(way: Way, view: &View, all: &[Vec<ProcessId>]) -> Markup {
+fn ways(state: &LabState, view: &View, all: &[Vec<ProcessId>]) -> Markup {
+    let way = state.way.get();
     let back: Vec<Vec<ProcessId>> = all.iter().rev().cloned().collect();
     // There is no room for clients, unless a side has nobody else.
     let short = |side: &[ProcessId]| {
         let servers: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < view.nodes.len()).collect();
-        members(view, if servers.is_empty() { side } else { &servers })
+        members(state, view, if servers.is_empty() { side } else { &servers })
     };
     let chain = |all: &[Vec<ProcessId>]| {
         html! { @for (i, side) in all.iter().enumerate() { @if i > 0 { (mark("right")) span.vh { " to " } } (short(side)) } }
@@ -91,13 +93,13 @@ fn ways(way: Way, view: &View, all: &[Vec<ProcessId>]) -> Markup {
     }
 }
 
-fn members(view: &View, side: &[ProcessId]) -> Markup {
+fn members(state: &LabState, view: &View, side: &[ProcessId]) -> Markup {
     let clients: Vec<_> = view.clients.iter().filter(|client| side.contains(&client.id)).collect();
     html! {
         span.sides-who {
             @for n in view.nodes.iter().filter(|n| side.contains(&n.id)) { span.nd { (n.name) } " " }
             @if clients.len() > NAMED_MAX { (clients.len()) " clients" }
-            @else { @for client in clients { (words::name(&client.name)) " " } }
+            @else { @for client in clients { (words::retold(state, &client.name, &words::names(view))) " " } }
         }
     }
 }

@@ -53,14 +53,14 @@ describe('labs of different protocols', () => {
     await context.close();
   });
 
-  test('a client that may ask every server keeps its links when one of them is cut off', async () => {
+  test('a client that may ask every server is cut off with the one that it stands beside', async () => {
     const { plate, context } = await open('consistency/replication-and-the-lost-write/', 'lose-one');
     plate.lab = 'lose-one';
     await plate.keys('x');
     await plate.node('A').click();
     await plate.press('cut-sides');
     await plate.now().filter({ hasText: 'You cut A off.' }).waitFor();
-    await (await plate.open('words')).getByText('cuts A from B, C and M').first().waitFor();
+    await (await plate.open('words')).getByText('cuts A and Ana from B, C and M').first().waitFor();
     await plate.goTo(3_000);
     await until('the loss', () => goals(plate), (all) => all.join() === 'is-reached');
     await context.close();
