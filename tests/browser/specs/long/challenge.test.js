@@ -165,7 +165,7 @@ describe('the challenge “Two leaders for five seconds”', () => {
       assert.match(trace, /You used 3 actions; this 1 is enough:/);
       const [own, lesson] = await section(plate).locator('.deeds').evaluateAll((lists) => lists.map((list) => [...list.children].map((one) => one.textContent)));
       assert.equal(own.length, 1, own.join());
-      assert.match(own[0], new RegExp(`^1000 ms Cut ${small.join(' and ')} from ${large.slice(0, -1).join(', ')} and ${large.at(-1)}$`, 'i'));
+      assert.match(own[0], new RegExp(`^1000 ms Cut ${small.join(', ')} and c1 from ${large.slice(0, -1).join(', ')} and ${large.at(-1)}$`, 'i'));
       assert.match(trace, /The lesson’s own solution takes 1 action:/);
       assert.equal(lesson.length, 1);
       assert.match(lesson[0], /^2000 ms cut the leader/i);
