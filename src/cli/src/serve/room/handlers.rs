@@ -37,6 +37,9 @@ pub(super) async fn answer(
 /// Does what is asked, and returns the JSON to answer with, if any.
 async fn act(room: &Room, peer: Peer, request: Request) -> Result<Option<String>, Refusal> {
     let (request, body) = request.into_parts();
+    if request.headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site" || site == "same-site") {
+        return Err(Refusal::OtherSite);
+    }
     let is_keyed = is_keyed(room, &request.headers);
     let peer = if is_keyed == Ok(true) { peer } else { vetted(room, peer, &request.headers)? };
     // A body is read before its request is refused. Otherwise the connection is reset, and the page may miss the status.
@@ -68,9 +71,6 @@ async fn act(room: &Room, peer: Peer, request: Request) -> Result<Option<String>
 /// Refuses what a page of another site may have sent. Such a page in the presenter's browser could take every seat,
 /// so this machine is free of limits only where the request is known to come from the course.
 fn vetted(room: &Room, peer: Peer, headers: &HeaderMap) -> Result<Peer, Refusal> {
-    if headers.get("sec-fetch-site").is_some_and(|site| site == "cross-site" || site == "same-site") {
-        return Err(Refusal::OtherSite);
-    }
     // Every browser sends it.
     let Some(host) = headers.get(header::HOST) else { return Ok(peer) };
     let host = host.to_str().ok().and_then(|host| host.parse::<Host>().ok());

@@ -145,6 +145,7 @@ async fn pages_of_other_sites_can_not_use_the_room() {
     let sitting = |site| Server::request("GET", &format!("seat={}", seat(2))).header("sec-fetch-site", site);
     for site in ["cross-site", "same-site"] {
         assert_eq!(server.ask(HERE, sitting(site), "").await.status, 403);
+        assert_eq!(server.ask(HERE, server.keyed("GET", "").header("sec-fetch-site", site), "").await.status, 403);
     }
     assert_eq!(server.view().await["here"], json!([0, 0, 0]));
     assert_eq!(server.ask(HERE, typed("Application/JSON; charset=utf-8"), answer).await.status, 204);
