@@ -45,20 +45,20 @@ export const restart = async (plate, code) => {
   return !plate.querySelector('.link-note');
 };
 
-/** Has a live lab look at a moment of the lesson's own run. @param {HTMLElement} plate @param {string} us */
-export const revisit = (plate, us) => {
-  const moment = plate.appendChild(make('button', { 'data-lessons-own': '', 'data-at-us': us }));
+/** Has a live lab look at a moment of the run that it holds. @param {HTMLElement} plate @param {string} us @param {Record<string, string>} [more] */
+const seek = (plate, us, more) => {
+  const moment = plate.appendChild(make('button', { ...more, 'data-at-us': us }));
   moment.click();
   moment.remove();
 };
+
+/** Has a live lab look at a moment of the lesson's own run. @param {HTMLElement} plate @param {string} us */
+export const revisit = (plate, us) => seek(plate, us, { 'data-lessons-own': '' });
 
 /** Opens a run in a live lab, rewound to the moment at which the lab opens for readers. @param {HTMLElement} plate @param {string} code */
 export const openAtStart = async (plate, code) => {
   await restart(plate);
   await new Promise(drawn => { requestAnimationFrame(drawn); });
   const us = plate.querySelector('[data-clock]')?.getAttribute('data-us') ?? '0';
-  if (!await restart(plate, code)) return;
-  const moment = plate.appendChild(make('button', { 'data-at-us': us }));
-  moment.click();
-  moment.remove();
+  if (await restart(plate, code)) seek(plate, us);
 };

@@ -166,20 +166,15 @@ pub(crate) fn command(handle: &LabHandle, name: &str, from: Option<&Element>) ->
     };
     let value = || from.get_attribute("data-value").unwrap_or_default();
     match name {
-        "act"
-            if from.closest("[data-switch]").is_ok_and(|place| place.is_some())
-                && !from.has_attribute("data-outcome") =>
-        {
-            match lesson::decode_act(&value()) {
-                Ok(action) if !value().contains(' ') => state.switch(action),
-                _ => value().split(' ').all(|code| step(state, code)),
-            };
-        }
         "act" => {
-            // What follows a step that was refused would not be what the words say.
-            if value().split(' ').all(|code| step(state, code))
-                && let Some(text) = from.get_attribute("data-outcome")
-            {
+            let (codes, outcome) = (value(), from.get_attribute("data-outcome"));
+            let is_switch = outcome.is_none() && from.closest("[data-switch]").is_ok_and(|place| place.is_some());
+            let is_done = match lesson::decode_act(&codes) {
+                Ok(action) if is_switch && !codes.contains(' ') => state.switch(action),
+                // What follows a step that was refused would not be what the words say.
+                _ => codes.split(' ').all(|code| step(state, code)),
+            };
+            if is_done && let Some(text) = outcome {
                 let at = state.stop.get().map_or(state.now(), |(at, _)| at);
                 state.outcome.replace(Some(Said { at, text }));
                 state.refresh();
