@@ -64,7 +64,7 @@ fn told(lab: &Lab) -> Result<String, Failed> {
     let mut events = run.events(Time::ZERO, run.end_time());
     events.retain(|event| !quiet(event.kind));
     if events.len() > TOLD_MAX {
-        events.retain(|event| event.kind.belongs_in_summary());
+        events.retain(|event| event.kind.belongs_in_run_summary());
         writeln!(text, "In short, without what followers stored and whom they turned away:\n")?;
     }
     for event in events {

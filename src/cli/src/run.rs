@@ -113,7 +113,7 @@ impl Account {
         let mut words = String::new();
         let mut line =
             |text: std::fmt::Arguments<'_>| writeln!(words, "{text}").expect("writing to memory does not fail");
-        for event in self.events.iter().filter(|event| event.kind.belongs_in_summary()) {
+        for event in self.events.iter().filter(|event| event.kind.belongs_in_run_summary()) {
             line(format_args!("{:>12}  {}", event.at.to_string(), event.text));
         }
         line(format_args!("\nAt {}:", self.until));

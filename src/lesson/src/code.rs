@@ -305,7 +305,7 @@ mod tests {
     use model::op::OpKind;
     use model::scenario::{
         CLIENT_OP_KINDS_MAX, ClientConfig, KEY_VALUE_BYTES_MAX as TEXT_BYTES_MAX, LINK_OVERRIDES_MAX, NAME_BYTES_MAX,
-        RUN_END_MAX, SCRIPT_NODE_MENTIONS_MAX, SHARE_MAX, SPAN_MAX, Scheduled,
+        RUN_END_MAX, SCRIPT_NODE_REFERENCES_MAX, SHARE_MAX, SPAN_MAX, Scheduled,
     };
     use proptest::prelude::*;
     use protocol_raft::config::{INITIAL_LOG_ENTRIES_MAX, INITIAL_TERM_MAX};
@@ -331,8 +331,8 @@ mod tests {
                 nodes: ["A", "B", "C"].map(String::from).to_vec(),
                 clients: vec![ClientConfig {
                     name: "c1".into(),
-                    near: vec![ProcessId(0)],
-                    write_every: Some(Span::from_millis(400)),
+                    linked_servers: vec![ProcessId(0)],
+                    op_interval: Some(Span::from_millis(400)),
                     op_kinds: Vec::new(),
                     timeout: Span::from_secs(2),
                 }],
@@ -484,7 +484,7 @@ mod tests {
         let candidates = |count: usize| vec![Target::Role { role: "candidate".into(), nth: 99 }; count];
         let split = Action::Partition { groups: vec![candidates(100), candidates(100)] };
         let at = |action| Scheduled { at: RUN_END_MAX, by: By::Reader, action };
-        let splits = SCRIPT_NODE_MENTIONS_MAX / 200;
+        let splits = SCRIPT_NODE_REFERENCES_MAX / 200;
         let mut script = vec![at(split); splits];
         script.resize(SCRIPT_ACTIONS_MAX, at(ask));
         let scenario = Scenario {
@@ -505,8 +505,8 @@ mod tests {
             clients: (100..200)
                 .map(|n| ClientConfig {
                     name: name(n),
-                    near: servers().collect(),
-                    write_every: Some(SPAN_MAX),
+                    linked_servers: servers().collect(),
+                    op_interval: Some(SPAN_MAX),
                     op_kinds: vec![OpKind::Cas; CLIENT_OP_KINDS_MAX],
                     timeout: SPAN_MAX,
                 })

@@ -43,7 +43,7 @@ impl Transcript {
         let mut lines: Vec<Line> = run
             .events(Time::ZERO, lab.poster)
             .into_iter()
-            .filter(|event| event.kind.belongs_in_summary())
+            .filter(|event| event.kind.belongs_in_run_summary())
             .map(|event| Line { at: event.at, kind: event.kind, text: event.text })
             .collect();
         let all = lines.len();

@@ -8,7 +8,7 @@ use model::choice::choice_name;
 use model::chunks::AnyConfig as _;
 use model::op::{Admin, AdminKind, Op, OpKind, ReadMode};
 use model::scenario::{ClientConfig, Scheduled};
-use model::settings::text::{SpanDisplay, percent_digits};
+use model::settings::text::{SpanDisplay, format_percent_number};
 use model::settings::{FieldRef, ListKind, Presence, Table, entries};
 use registry::Scenario;
 use sim::{Action, By, Change, ClockChange, Latency, Network, Pick, ProcessId, Quality, Share, Span, Target, Time};
@@ -73,10 +73,10 @@ impl Writer<'_> {
 
     fn client(&self, out: &mut String, client: &ClientConfig) -> fmt::Result {
         writeln!(out, "\n[[clients]]\nname = {}", text(&client.name))?;
-        if !client.near.is_empty() {
-            writeln!(out, "near = {}", self.processes(&client.near))?;
+        if !client.linked_servers.is_empty() {
+            writeln!(out, "near = {}", self.processes(&client.linked_servers))?;
         }
-        if let Some(every) = client.write_every {
+        if let Some(every) = client.op_interval {
             writeln!(out, "write_every = {}", length(every))?;
         }
         if !client.op_kinds.is_empty() {
@@ -141,7 +141,7 @@ impl Writer<'_> {
                 }
                 value => {
                     let value = self.value(value);
-                    if row.presence != Presence::IfChanged || value != self.value(usual) {
+                    if row.presence_in_file != Presence::IfChanged || value != self.value(usual) {
                         if !core::mem::replace(&mut headed, true) {
                             writeln!(out, "\n[{path}]")?;
                         }
@@ -261,8 +261,8 @@ impl Writer<'_> {
                 keys.push(("key", text(key)));
                 "read"
             }
-            Op::Read { key, how } => {
-                keys.extend([("key", text(key)), ("how", text(choice_name(&ReadMode::NAMED, *how)))]);
+            Op::Read { key, mode } => {
+                keys.extend([("key", text(key)), ("how", text(choice_name(&ReadMode::NAMED, *mode)))]);
                 "read"
             }
             Op::Cas { key, expected, value } => {
@@ -384,7 +384,7 @@ fn latency_text(latency: Latency) -> String {
 }
 
 fn share_text(share: Share) -> String {
-    text(&(percent_digits(share) + "%"))
+    text(&(format_percent_number(share) + "%"))
 }
 
 fn deed_word(deed: OpKind) -> &'static str {

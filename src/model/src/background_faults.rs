@@ -7,7 +7,7 @@ use core::hash::Hasher as _;
 
 use sim::{Action, By, Chance, Digest, ProcessId, Purpose, Time};
 
-use crate::chance::sample_exponential;
+use crate::distributions::sample_exponential;
 use crate::scenario::Scheduled;
 
 /// A component's uptime and outage length, in any unit of time.
@@ -16,7 +16,7 @@ pub struct FailurePattern {
     /// The mean time to failure. A failure is equally likely at any moment.
     pub mean_uptime: u64,
     /// The length of each outage; greater than 0.
-    pub outage_length: u64,
+    pub outage_duration: u64,
 }
 
 impl FailurePattern {
@@ -28,7 +28,7 @@ impl FailurePattern {
         (0..).scan(0, move |now, nth| {
             let runs =
                 || sample_exponential(chance.bits(Purpose::Fault, identity, Time(nth), 0), self.mean_uptime, 1).max(1);
-            *now += if nth % 2 == 0 { runs() } else { self.outage_length };
+            *now += if nth % 2 == 0 { runs() } else { self.outage_duration };
             Some(*now)
         })
     }

@@ -10,7 +10,7 @@ use sim::{ProcessId, Span, Time};
 pub const METRICS_WINDOW: Span = Span::from_millis(100);
 
 /// The number of windows that a current figure is averaged over.
-pub const AVERAGING_WINDOW_COUNT: usize = 20;
+pub const MOVING_AVERAGE_WINDOWS: usize = 20;
 
 /// The counts of every completed window since the start of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,7 +43,7 @@ pub struct WindowCounts {
     /// Answers that arrived after the caller had stopped waiting.
     pub answers_after_timeout: u32,
     /// Requests still in progress at the end of the window.
-    pub in_progress: u32,
+    pub in_flight_at_end: u32,
     /// The latencies of answered and timed-out requests, as sorted (bucket, count) pairs. See [`LatencyHistogram`].
     pub latency_buckets: Vec<(u16, u32)>,
 }
@@ -54,7 +54,7 @@ pub struct NodeMetrics {
     /// The node.
     pub id: ProcessId,
     /// Nodes that do the same job have the same group number.
-    pub replica_group: u16,
+    pub peer_group_id: u16,
     /// The most requests that it can work on at once; 0 for no limit.
     pub concurrency_limit: u32,
     /// Its counts for each window.
@@ -69,9 +69,9 @@ pub struct NodeCounts {
     /// The peak queue length.
     pub peak_queue_length: u32,
     /// The number of active requests, integrated over time, in µs.
-    pub active_request_us: u64,
+    pub active_time_integral_us: u64,
     /// The queue length, integrated over time, in µs.
-    pub queued_request_us: u64,
+    pub queue_time_integral_us: u64,
 }
 
 /// A latency histogram. A bucket is at most 1/16 as wide as its values, and a percentile is reported as its bucket's
@@ -215,7 +215,8 @@ pub enum SeriesKind {
     /// A line.
     Line,
     /// The area between this and the series after it, which is a line.
-    Band,
+    #[serde(rename = "Band")]
+    BandToNextSeries,
     /// The area down to zero.
     Area,
 }
@@ -267,7 +268,7 @@ pub fn build_charts(measures: &Metrics, names: &[&str], to: Time) -> Vec<Chart> 
             0,
             node_series(measures, names, |node, window| {
                 let whole = u64::from(node.concurrency_limit) * METRICS_WINDOW.0;
-                (node.concurrency_limit > 0).then(|| integer(window.active_request_us * 100 / whole))
+                (node.concurrency_limit > 0).then(|| integer(window.active_time_integral_us * 100 / whole))
             }),
         ),
         chart(
@@ -307,8 +308,11 @@ fn area(name: &str, windows: &[WindowCounts], of: impl Fn(&WindowCounts) -> Opti
 /// Returns percentiles over a sliding second, because one window has too few samples for a p99. The area between
 /// neighbouring percentiles is filled, to show how far the tail is from the median.
 fn percentiles(windows: &[WindowCounts]) -> Vec<Series> {
-    const PERCENTILES: [(u8, &str, SeriesKind); 3] =
-        [(99, "p99", SeriesKind::Band), (95, "p95", SeriesKind::Band), (50, "median", SeriesKind::Line)];
+    const PERCENTILES: [(u8, &str, SeriesKind); 3] = [
+        (99, "p99", SeriesKind::BandToNextSeries),
+        (95, "p95", SeriesKind::BandToNextSeries),
+        (50, "median", SeriesKind::Line),
+    ];
     let second = usize::try_from(1_000_000 / METRICS_WINDOW.0).unwrap_or(1);
     let fresh = |(_, name, kind): (u8, &str, SeriesKind)| Series {
         name: name.to_owned(),
@@ -378,7 +382,10 @@ mod tests {
         let all = percentiles(&windows);
         let at = |index: usize| [0, 1, 2].map(|nth: usize| all[nth].points[index].1);
         assert_eq!([0, 9, 11, 12].map(at), [[1, 1, 1], [10, 10, 5], [12, 12, 7], [12, 12, 8]]);
-        assert_eq!([0, 1, 2].map(|nth: usize| all[nth].kind), [SeriesKind::Band, SeriesKind::Band, SeriesKind::Line]);
+        assert_eq!(
+            [0, 1, 2].map(|nth: usize| all[nth].kind),
+            [SeriesKind::BandToNextSeries, SeriesKind::BandToNextSeries, SeriesKind::Line]
+        );
     }
 
     #[test]

@@ -13,12 +13,12 @@ pub fn choice_name<T: Copy + PartialEq>(named: &[(&'static str, T)], chosen: T) 
 /// Returns the choice with this name, if there is one.
 #[must_use]
 pub fn parse_choice<T: Copy>(named: &[(&'static str, T)], word: &str) -> Option<T> {
-    named.iter().find(|(name, _)| matches_name(word, name)).map(|(_, one)| *one)
+    named.iter().find(|(name, _)| names_match_loosely(word, name)).map(|(_, one)| *one)
 }
 
 /// Compares names, ignoring case and the kind of separator: `Least connections` matches `least_connections`.
 #[must_use]
-pub fn matches_name(written: &str, word: &str) -> bool {
+pub fn names_match_loosely(written: &str, word: &str) -> bool {
     let plain = |byte: u8| if matches!(byte, b' ' | b'-') { b'_' } else { byte.to_ascii_lowercase() };
     written.bytes().map(plain).eq(word.bytes().map(plain))
 }

@@ -7,7 +7,7 @@ use core::any::Any;
 use std::sync::Arc;
 
 use crate::headline::Narrate;
-use crate::playback::{Playback, RunDetails, RunQueries};
+use crate::playback::{BranchAndCausalityTools, Playback, RunQueries};
 use crate::scenario::{LinkPredicate, Scenario};
 use crate::settings::{LiveSetting, Settings};
 use crate::simulation::Simulation;
@@ -28,7 +28,7 @@ macro_rules! chunks {
     ($Protocol:ty) => {
         $crate::chunks!(@ SIMULATION: SimulationChunk, $Protocol);
         $crate::chunks!(@ QUERIES: QueryChunk, $Protocol);
-        $crate::chunks!(@ DETAILS: DetailsChunk, $Protocol);
+        $crate::chunks!(@ DETAILS: DetailsPanelChunk, $Protocol);
     };
 }
 
@@ -47,7 +47,7 @@ pub trait AnyConfig: Clone {
     /// Returns the protocol's `QUERIES`.
     fn query_chunk(&self) -> Option<&'static QueryChunk>;
     /// Returns the protocol's `DETAILS`.
-    fn details_chunk(&self) -> Option<&'static DetailsChunk>;
+    fn details_panel_chunk(&self) -> Option<&'static DetailsPanelChunk>;
 
     /// Returns whether an action can name this timer.
     fn has_timer(&self, name: &str) -> bool {
@@ -102,12 +102,19 @@ impl QueryChunk {
     /// Instantiates it for a protocol.
     #[must_use]
     pub const fn of<P: Narrate>() -> Self {
-        let Descriptor { roles, message_kinds, fault_timers, accepts_admin, has_kv_clients, live_settings, .. } =
-            P::DESCRIPTOR;
+        let Descriptor {
+            roles,
+            message_kinds,
+            early_fireable_timers,
+            accepts_admin,
+            has_kv_clients,
+            live_settings,
+            ..
+        } = P::DESCRIPTOR;
         let has_timer = |word: &str| P::timer_named(word).is_some();
         Self {
             install_event_text: crate::words::lazy::install::<P>,
-            vocabulary: ScriptVocabulary { roles, message_kinds, fault_timers, has_timer, accepts_admin },
+            vocabulary: ScriptVocabulary { roles, message_kinds, early_fireable_timers, has_timer, accepts_admin },
             has_kv_clients,
             live_settings,
             settings: |config| config.downcast_mut::<P::Config>().expect(OWN_CONFIG),
@@ -121,13 +128,13 @@ impl QueryChunk {
 }
 
 /// The code that only *Details and settings* needs.
-pub struct DetailsChunk {
-    pub(crate) details: fn(&dyn Any) -> Option<&dyn RunDetails>,
-    pub(crate) details_mut: fn(&mut dyn Any) -> Option<&mut dyn RunDetails>,
+pub struct DetailsPanelChunk {
+    pub(crate) details: fn(&dyn Any) -> Option<&dyn BranchAndCausalityTools>,
+    pub(crate) details_mut: fn(&mut dyn Any) -> Option<&mut dyn BranchAndCausalityTools>,
     pub(crate) warnings: fn(&dyn Any, &Scenario) -> Vec<String>,
 }
 
-impl DetailsChunk {
+impl DetailsPanelChunk {
     /// Instantiates it for a protocol.
     #[must_use]
     pub const fn of<P: Narrate>() -> Self {

@@ -32,7 +32,7 @@ pub fn are_linked(clients: &[ClientConfig], nodes: u8, asked: u8, a: ProcessId, 
 
 /// Whether a client has a link to a server.
 pub fn has_link_to_server(client: &ClientConfig, server: ProcessId) -> bool {
-    client.near.is_empty() || client.near.contains(&server)
+    client.linked_servers.is_empty() || client.linked_servers.contains(&server)
 }
 
 /// Builds an operation of a client's own workload. `last_value` is the key's last known value, and `number` the new
@@ -100,7 +100,7 @@ pub struct ClientContext<'a> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerReply {
     /// The operation completed with this outcome.
-    Done(Outcome),
+    Completed(Outcome),
     /// The client should ask another server, which is named if known.
     Redirect(Option<ProcessId>),
     /// The server has not executed the operation and never will.
@@ -123,7 +123,7 @@ pub struct Client {
     /// The server that completed the latest operation.
     pub last_answered_by: ProcessId,
     /// Whether each operation goes to the next server, as with a load balancer.
-    pub round_robin: bool,
+    pub rotates_servers: bool,
     /// The session token, if the protocol has them.
     token: Vec<u64>,
     /// The servers that it has a link to.
@@ -206,7 +206,7 @@ impl<P: ClientProtocol> Handler<P> for Client {
         let token = P::session_token(&message).to_vec();
         let Some((id, reply)) = P::decode_reply(message).filter(|(id, _)| *id == pending.id) else { return };
         match reply {
-            ServerReply::Done(outcome) => {
+            ServerReply::Completed(outcome) => {
                 merge_elementwise_max(&mut self.token, &token);
                 self.target_server = from;
                 self.last_answered_by = from;
@@ -252,8 +252,11 @@ impl Client {
     /// Creates the `nth` client (from 0) of a cluster of `servers` servers.
     #[must_use]
     pub fn new(nth: usize, servers: u8, config: &ClientConfig) -> Self {
-        let near: Vec<ProcessId> =
-            if config.near.is_empty() { (0..servers).map(ProcessId).collect() } else { config.near.clone() };
+        let near: Vec<ProcessId> = if config.linked_servers.is_empty() {
+            (0..servers).map(ProcessId).collect()
+        } else {
+            config.linked_servers.clone()
+        };
         Self {
             target_server: near[nth % near.len()],
             pending_op: None,
@@ -261,14 +264,14 @@ impl Client {
             timed_out_ops: 0,
             refused_ops: 0,
             last_answered_by: near[nth % near.len()],
-            round_robin: false,
+            rotates_servers: false,
             token: Vec::new(),
             rotation: nth % near.len(),
             near,
             key: DEFAULT_KEYS[nth % DEFAULT_KEYS.len()],
             last_value: None,
             seen: LiteMap::new(),
-            write_every: config.write_every,
+            write_every: config.op_interval,
             does: if config.op_kinds.is_empty() { vec![OpKind::Put] } else { config.op_kinds.clone() },
             timeout: config.timeout,
             queue: VecDeque::new(),
@@ -327,7 +330,7 @@ impl Client {
             redirects: 0,
             attempts: 0,
         });
-        if self.round_robin {
+        if self.rotates_servers {
             self.rotation = (self.rotation + 1) % self.near.len();
             self.target_server = self.near[self.rotation];
         }

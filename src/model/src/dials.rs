@@ -20,7 +20,7 @@ pub fn list<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<Setting> {
         }
     });
     if let Some(settings) = copy.protocol.settings() {
-        settings.add_or_hide_dials(&scenario.with(()), &mut all);
+        settings.adjust_settings_controls(&scenario.with_protocol(()), &mut all);
     }
     all
 }
@@ -41,9 +41,9 @@ pub fn set<C: AnyConfig>(scenario: &mut Scenario<C>, key: &str, value: &str) -> 
         }
     });
     if done.is_none() {
-        let (mut protocol, mut rest) = (scenario.protocol.clone(), scenario.with(()));
-        done = protocol.settings().map(|settings| settings.set_extra_dial(&mut rest, key, value.trim()));
-        changed = rest.with(protocol);
+        let (mut protocol, mut rest) = (scenario.protocol.clone(), scenario.with_protocol(()));
+        done = protocol.settings().map(|settings| settings.set_extra_control(&mut rest, key, value.trim()));
+        changed = rest.with_protocol(protocol);
     }
     done.transpose().map_err(|problem| refuse(&problem))?;
     changed.validate().map_err(|invalid| refuse(&invalid.problem))?;
@@ -55,7 +55,9 @@ pub fn set<C: AnyConfig>(scenario: &mut Scenario<C>, key: &str, value: &str) -> 
 #[must_use]
 pub fn warnings<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<String> {
     let protocol = &scenario.protocol;
-    protocol.details_chunk().map_or_else(Vec::new, |chunk| (chunk.warnings)(protocol.as_any(), &scenario.with(())))
+    protocol
+        .details_panel_chunk()
+        .map_or_else(Vec::new, |chunk| (chunk.warnings)(protocol.as_any(), &scenario.with_protocol(())))
 }
 
 /// A callback that takes a dial's key, label, heading, help and field.
@@ -78,7 +80,7 @@ fn each_dial<C: AnyConfig>(scenario: &mut Scenario<C>, visit: Visit<'_>) {
             visit(&["clients.", name, key].concat(), &[name.as_str(), label].concat(), "Clients", help, field);
         };
         let help = "How often it does something by itself.";
-        of_client(".write_every", " acts by itself each", help, FieldRef::OptionalPeriod(&mut client.write_every));
+        of_client(".write_every", " acts by itself each", help, FieldRef::OptionalPeriod(&mut client.op_interval));
         let help = "How long it waits for an answer before it gives up, not knowing the outcome.";
         of_client(".timeout", " gives up after", help, FieldRef::Period(&mut client.timeout));
     }

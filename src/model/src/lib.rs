@@ -4,15 +4,15 @@
 //! [`system::System`], [`words::Describe`], [`protocol_view::ProtocolView`], [`headline::Explain`] and
 //! [`headline::Narrate`]. In return it gets a [`run::Run`], which can be played, rewound and drawn as a [`View`].
 
+pub mod active_action;
 pub mod background_faults;
-pub mod chance;
 pub mod chart;
 pub mod choice;
 pub mod chunks;
 pub mod client;
 pub mod collections;
 pub mod dials;
-pub mod dice;
+pub mod distributions;
 pub mod headline;
 pub mod op;
 pub mod past;
@@ -20,12 +20,12 @@ pub mod playback;
 pub mod process;
 pub mod protocol_view;
 mod record;
+pub mod rng;
 pub mod run;
 pub mod scenario;
 pub mod settings;
 pub mod simulation;
 pub mod state_machine;
-pub mod switch;
 pub mod system;
 pub mod testing;
 pub mod validation;

@@ -23,7 +23,8 @@ pub enum Op {
         /// The key.
         key: String,
         /// The read mode.
-        how: ReadMode,
+        #[serde(rename = "how")]
+        mode: ReadMode,
     },
     /// Append `value` to the value of `key`, or set it if there is none.
     Append {
@@ -101,7 +102,7 @@ impl Op {
     pub fn read_key_and_mode(&self, usual: ReadMode) -> Option<(&str, ReadMode)> {
         match self {
             Self::Get { key } => Some((key, usual)),
-            Self::Read { key, how } => Some((key, *how)),
+            Self::Read { key, mode } => Some((key, *mode)),
             _ => None,
         }
     }
@@ -266,8 +267,8 @@ pub struct OpRecord {
     /// The completion event.
     pub completion_event: Option<EventId>,
     /// The log entries that leaders created for it, as (index, epoch).
-    pub log_entries: Vec<(u64, u64)>,
+    pub log_indexes_and_epochs: Vec<(u64, u64)>,
 }
 
 /// The prefix of keys that set the policy for another key during a run: `policy/likes`.
-pub const POLICY_PREFIX: &str = "policy/";
+pub const POLICY_KEY_PREFIX: &str = "policy/";

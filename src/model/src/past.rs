@@ -34,7 +34,7 @@ impl<'a, P: Protocol> Past<'a, P> {
     /// Returns the fault by which a process lost state between two events: its latest disk wipe, or else its latest
     /// crash.
     #[must_use]
-    pub fn state_loss_fault(&self, who: ProcessId, after: EventId, before: EventId) -> Option<&'a Event<P>> {
+    pub fn latest_wipe_or_crash(&self, who: ProcessId, after: EventId, before: EventId) -> Option<&'a Event<P>> {
         let actions = || self.actions_on(who, before).take_while(move |action| action.id > after);
         let wiped = actions().find(|action| matches!(action.kind, Kind::Wiped { .. }));
         wiped.or_else(|| actions().find(|action| matches!(action.kind, Kind::Crashed { .. })))
@@ -48,7 +48,7 @@ impl<'a, P: Protocol> Past<'a, P> {
                 (Kind::Shaped { links, .. }, _) => {
                     links.first().and_then(|link| self.active_link_change(*link, before))
                 }
-                (_, Some(who)) => self.active_stop(who, before).or_else(|| self.active_slowdown(who, before)),
+                (_, Some(who)) => self.active_crash_or_pause(who, before).or_else(|| self.active_slowdown(who, before)),
                 _ => None,
             };
             latest.is_some_and(|latest| latest.id == action.id)
@@ -70,7 +70,7 @@ impl<'a, P: Protocol> Past<'a, P> {
 
     /// Returns the crash or pause of a process that is in effect at an event.
     #[must_use]
-    pub fn active_stop(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
+    pub fn active_crash_or_pause(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
         let turned = |action: &&Event<P>| {
             matches!(
                 action.kind,
@@ -84,7 +84,7 @@ impl<'a, P: Protocol> Past<'a, P> {
     /// Returns the pause of a process that is in effect at an event.
     #[must_use]
     pub fn active_pause(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
-        self.active_stop(who, before).filter(|action| matches!(action.kind, Kind::Paused { .. }))
+        self.active_crash_or_pause(who, before).filter(|action| matches!(action.kind, Kind::Paused { .. }))
     }
 
     /// Returns the slowdown of a process that is in effect at an event.

@@ -82,7 +82,7 @@ pub trait Playback: Any {
     fn op_history(&self) -> Vec<OpRecord>;
 
     /// Returns the scenario without protocol settings. Its script includes the reader's actions on this branch.
-    fn base_scenario(&self) -> Scenario;
+    fn scenario_without_protocol(&self) -> Scenario;
 }
 
 /// The queries that an interactive lab makes of its run.
@@ -97,7 +97,7 @@ pub trait RunQueries {
     fn why(&self, id: EventId) -> Vec<CauseStep>;
 
     /// Returns a short chain without repetition: the event with its key causes, or with its trigger and root cause.
-    fn why_short(&self, id: EventId) -> Vec<CauseStep>;
+    fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep>;
 
     /// Returns the headline at a moment up to the cursor; `None` before anything has happened.
     fn headline_at(&self, at: Time) -> Option<Headline>;
@@ -123,7 +123,7 @@ pub trait RunQueries {
     fn server_requests(&self) -> Vec<ServerRequests>;
 
     /// Returns the requested tallies, stock and ledger at the cursor.
-    fn stakes(&self, of: &ImpactQuery) -> BusinessImpact;
+    fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact;
 
     /// The run at the cursor as figures and cards; none if its protocol has none.
     fn cards(&self) -> Cards;
@@ -137,7 +137,7 @@ pub trait RunQueries {
 }
 
 /// The operations that only *Details and settings* needs.
-pub trait RunDetails {
+pub trait BranchAndCausalityTools {
     /// Sets or clears a branch's name.
     ///
     /// # Errors

@@ -9,7 +9,7 @@ use crate::chart::{Chart, Metrics};
 use crate::chunks::AnyConfig;
 use crate::headline::Headline;
 use crate::op::Op;
-use crate::playback::{BranchDivergence, Playback, Refusal, RunDetails, RunQueries};
+use crate::playback::{BranchAndCausalityTools, BranchDivergence, Playback, Refusal, RunQueries};
 use crate::scenario::{LinkPredicate, Scenario, ValidationError};
 use crate::settings::LiveSetting;
 use crate::validation;
@@ -26,7 +26,7 @@ impl<C: AnyConfig> Scenario<C> {
     /// Returns the first thing that is wrong.
     pub fn validate(&self) -> Result<(), ValidationError> {
         let chunk = self.protocol.query_chunk().ok_or_else(not_loaded)?;
-        let (mut protocol, setup) = (self.protocol.clone(), self.with(()));
+        let (mut protocol, setup) = (self.protocol.clone(), self.with_protocol(()));
         let links = || (chunk.links)(self.protocol.as_any(), &setup);
         validation::check(
             &setup,
@@ -40,7 +40,7 @@ impl<C: AnyConfig> Scenario<C> {
     /// Returns the links of a valid scenario.
     #[must_use]
     pub fn link_predicate(&self) -> LinkPredicate {
-        (self.protocol.query_chunk().expect(LOADED).links)(self.protocol.as_any(), &self.with(()))
+        (self.protocol.query_chunk().expect(LOADED).links)(self.protocol.as_any(), &self.with_protocol(()))
     }
 
     /// Validates the scenario and starts it, paused at time zero.
@@ -61,7 +61,7 @@ impl<C: AnyConfig> Scenario<C> {
     #[must_use]
     pub fn start_unchecked(&self) -> Run<C> {
         let chunk = self.protocol.simulation_chunk().expect(LOADED);
-        Run::new(self.protocol.clone(), (chunk.start)(self.protocol.as_any(), self.with(())))
+        Run::new(self.protocol.clone(), (chunk.start)(self.protocol.as_any(), self.with_protocol(())))
     }
 }
 
@@ -72,7 +72,7 @@ fn not_loaded() -> ValidationError {
     }
 }
 
-/// A scenario that is being simulated. It has the methods of [`Playback`], [`RunQueries`] and [`RunDetails`].
+/// A running scenario, with the methods of [`Playback`], [`RunQueries`] and [`BranchAndCausalityTools`].
 pub struct Run<C> {
     protocol: C,
     simulation: Box<dyn Playback>,
@@ -121,7 +121,7 @@ impl<C: AnyConfig> Run<C> {
 
     /// Returns the scenario with the reader's actions on this branch in its script. Starting it gives this run again.
     pub fn scenario(&self) -> Scenario<C> {
-        self.simulation.base_scenario().with(self.protocol.clone())
+        self.simulation.scenario_without_protocol().with_protocol(self.protocol.clone())
     }
 
     /// Returns the picture at the cursor. Until the protocol's queries are loaded, that is [`Playback::brief_view`].
@@ -147,7 +147,7 @@ impl<C: AnyConfig> Run<C> {
     forward! { RunQueries by queries:
         fn log_cells(&self, node: ProcessId, from: u64, to: u64) -> Vec<LogCell>;
         fn why(&self, id: EventId) -> Vec<CauseStep>;
-        fn why_short(&self, id: EventId) -> Vec<CauseStep>;
+        fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep>;
         fn headline_at(&self, at: Time) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
@@ -155,12 +155,12 @@ impl<C: AnyConfig> Run<C> {
         fn charts(&self) -> Vec<Chart>;
         fn supports(&self, op: &Op) -> bool;
         fn server_requests(&self) -> Vec<ServerRequests>;
-        fn stakes(&self, of: &ImpactQuery) -> BusinessImpact;
+        fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact;
         #[cfg(not(split))] fn liveness_goals(&self) -> Vec<crate::view::LivenessGoal>;
         fn live_setting(&self, asked: ProcessId, key: &str) -> Option<String>;
     }
 
-    forward! { RunDetails by details:
+    forward! { BranchAndCausalityTools by details:
         fn first_difference(&self, a: usize, b: usize) -> Option<BranchDivergence>;
         fn entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents;
         fn diagram(&self, from: Time, to: Time) -> Diagram;
@@ -168,12 +168,12 @@ impl<C: AnyConfig> Run<C> {
         fn causal_future(&self, id: EventId) -> EventSet;
     }
 
-    /// See [`RunDetails::name_branch`].
+    /// See [`BranchAndCausalityTools::name_branch`].
     pub fn name_branch(&mut self, branch: usize, name: Option<String>) -> Result<(), Refusal> {
         self.details_mut().expect(LOADED).name_branch(branch, name)
     }
 
-    /// See [`RunDetails::delete_branch`].
+    /// See [`BranchAndCausalityTools::delete_branch`].
     pub fn delete_branch(&mut self, branch: usize) -> Result<(), Refusal> {
         self.details_mut().expect(LOADED).delete_branch(branch)
     }
@@ -182,11 +182,11 @@ impl<C: AnyConfig> Run<C> {
         (self.protocol.query_chunk()?.queries)(&*self.simulation as &dyn Any)
     }
 
-    fn details(&self) -> Option<&dyn RunDetails> {
-        (self.protocol.details_chunk()?.details)(&*self.simulation as &dyn Any)
+    fn details(&self) -> Option<&dyn BranchAndCausalityTools> {
+        (self.protocol.details_panel_chunk()?.details)(&*self.simulation as &dyn Any)
     }
 
-    fn details_mut(&mut self) -> Option<&mut dyn RunDetails> {
-        (self.protocol.details_chunk()?.details_mut)(&mut *self.simulation as &mut dyn Any)
+    fn details_mut(&mut self) -> Option<&mut dyn BranchAndCausalityTools> {
+        (self.protocol.details_panel_chunk()?.details_mut)(&mut *self.simulation as &mut dyn Any)
     }
 }

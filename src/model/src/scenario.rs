@@ -48,9 +48,11 @@ pub struct ClientConfig {
     /// Its name, such as `c1`.
     pub name: String,
     /// The servers that it has a link to. Empty: all of them.
-    pub near: Vec<ProcessId>,
+    #[serde(rename = "near")]
+    pub linked_servers: Vec<ProcessId>,
     /// If set, it generates an operation at this interval, unless one is pending.
-    pub write_every: Option<Span>,
+    #[serde(rename = "write_every")]
+    pub op_interval: Option<Span>,
     /// The kinds of operation that it generates, in rotation. Empty: only puts.
     pub op_kinds: Vec<OpKind>,
     /// The time after which it gives up on an operation, whose outcome is then unknown.
@@ -95,7 +97,7 @@ pub const NAME_BYTES_MAX: usize = 24;
 /// The longest key or value of an operation, in bytes.
 pub const KEY_VALUE_BYTES_MAX: usize = 64;
 /// The shortest interval between two heartbeats, or two generated operations.
-pub const INTERVAL_MIN: Span = Span::from_millis(1);
+pub const TIMER_INTERVAL_MIN: Span = Span::from_millis(1);
 /// The longest span of any setting.
 pub const SPAN_MAX: Span = Span::from_secs(600);
 /// The longest run.
@@ -116,11 +118,11 @@ pub const SLOWDOWN_MAX: u16 = 1_000;
 /// The most writes that a torn crash may keep.
 pub const TORN_WRITES_MAX: u32 = 1_000;
 /// The most processes that a script may name as members of a side or a configuration, over all its actions.
-pub const SCRIPT_NODE_MENTIONS_MAX: usize = 20_000;
+pub const SCRIPT_NODE_REFERENCES_MAX: usize = 20_000;
 
 impl<C> Scenario<C> {
     /// Returns a copy with other protocol settings.
-    pub fn with<D>(&self, protocol: D) -> Scenario<D> {
+    pub fn with_protocol<D>(&self, protocol: D) -> Scenario<D> {
         let Self { nodes, clients, network, script, .. } = self;
         let (nodes, clients, network, script) = (nodes.clone(), clients.clone(), network.clone(), script.clone());
         Scenario { protocol, nodes, clients, seed: self.seed, network, script, until: self.until }

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use sim::{Process, ProcessId, Protocol};
 
-use crate::dice::Dice;
 use crate::op::{Op, Outcome};
+use crate::rng::SeededRng;
 use crate::scenario::{MembershipAlgorithm, Scenario};
 use crate::settings::{LiveSetting, Settings};
 use crate::view::MessageShape;
@@ -22,26 +22,26 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
     /// Its names and other constants.
     const DESCRIPTOR: Descriptor;
     /// Decodes its settings from version 2 of share links, if they have changed since.
-    const READ_VERSION_2: Option<SettingsDecoder<Self::Config>> = None;
+    const DECODE_V2_SHARE_LINK: Option<SettingsDecoder<Self::Config>> = None;
 
     /// Builds the cluster of a valid scenario, which has this many nodes.
     fn new(scenario: &Scenario, nodes: u8, config: Arc<Self::Config>) -> Self;
 
     /// Returns whether any of its messages is drawn in this shape, so that the legend has to explain it.
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         *shape == MessageShape::Request && !Self::DESCRIPTOR.message_kinds.is_empty()
     }
 
     /// Returns which faults the hunt may inject, and where they hurt most.
-    fn hunt_profile(_config: &Self::Config, _nodes: u8) -> HuntProfile {
-        HuntProfile::default()
+    fn fault_search_profile(_config: &Self::Config, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile::default()
     }
 
     /// Returns the settings that a random scenario starts from: the items of its lists, its custom values, and
     /// whatever has to change together. Each other setting is then varied by itself.
     ///
     /// They must be valid with three to seven nodes. For a list of nodes, let empty mean all of them.
-    fn random_config(_dice: &mut Dice, _nodes: u8) -> Self::Config {
+    fn random_config(_dice: &mut SeededRng, _nodes: u8) -> Self::Config {
         Self::Config::default()
     }
 
@@ -66,13 +66,13 @@ pub struct Descriptor {
     /// The kinds of messages, as [`sim::Protocol::kind`] returns them.
     pub message_kinds: &'static [&'static str],
     /// The servers' timers that are worth firing early, by their names in [`sim::Protocol::TIMERS`].
-    pub fault_timers: &'static [&'static str],
+    pub early_fireable_timers: &'static [&'static str],
     /// The rows that the inspector can show for a node. Claims may name these and no others.
-    pub inspector_rows: &'static [&'static str],
+    pub inspector_row_keys: &'static [&'static str],
     /// The legend of the marks on its nodes.
     pub legend: Legend,
     /// Keys with a special meaning, for random scenarios to use.
-    pub special_keys: &'static [&'static str],
+    pub reserved_keys: &'static [&'static str],
     /// The settings that its clients can change during a run.
     pub live_settings: &'static [LiveSetting],
     /// Whether its clients read and write by themselves, one operation at a time.
@@ -97,10 +97,10 @@ impl Descriptor {
         keyword: "",
         roles: &[],
         message_kinds: &[],
-        fault_timers: &[],
-        inspector_rows: &[],
+        early_fireable_timers: &[],
+        inspector_row_keys: &[],
         legend: &[],
-        special_keys: &[],
+        reserved_keys: &[],
         live_settings: &[],
         has_kv_clients: true,
         accepts_admin: false,
@@ -117,7 +117,7 @@ impl Descriptor {
 /// `cutset hunt --live` expects a leader again wherever [`Descriptor::epoch_word`] is not empty. It reads acknowledged
 /// writes back only if the lab has a client with a link to every server that keeps a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct HuntProfile {
+pub struct FaultSearchProfile {
     /// The leader's role, which faults target more often than others.
     pub leader_role: Option<&'static str>,
     /// Whether it refills a wiped disk from the other copies.
@@ -129,10 +129,10 @@ pub struct HuntProfile {
     /// Whether some servers may start outside the membership, unable to tell a client who leads.
     pub has_spare_servers: bool,
     /// Whether a removed server can go on deposing leaders.
-    pub removed_servers_disrupt: bool,
+    pub removed_servers_can_depose: bool,
     /// A node that shrinking must keep, because another would take over its role.
-    pub node_kept_by_shrinking: Option<ProcessId>,
+    pub node_exempt_from_shrinking: Option<ProcessId>,
     /// For settings that are assigned by position, a number that identifies each process's, by id; 0 beyond the list.
     /// Shrinking drops a process only if all others keep their number.
-    pub config_id_by_process: Vec<u64>,
+    pub settings_fingerprint_by_process: Vec<u64>,
 }

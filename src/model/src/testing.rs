@@ -4,7 +4,7 @@ use core::any::Any;
 
 use sim::{Action, By, Chance, Context, Disk, Effect, EffectOf, Network, Process, ProcessId, Protocol, Span, Time};
 
-use crate::chunks::{AnyConfig, DetailsChunk, QueryChunk, SimulationChunk};
+use crate::chunks::{AnyConfig, DetailsPanelChunk, QueryChunk, SimulationChunk};
 use crate::collections::members::Members;
 use crate::headline::Narrate;
 use crate::op::Op;
@@ -50,12 +50,12 @@ pub fn get() -> Op {
 /// Returns an idle client with a link to every node.
 pub fn client(name: &str, timeout_ms: u64) -> ClientConfig {
     let timeout = Span::from_millis(timeout_ms);
-    ClientConfig { name: name.to_owned(), near: Vec::new(), write_every: None, op_kinds: Vec::new(), timeout }
+    ClientConfig { name: name.to_owned(), linked_servers: Vec::new(), op_interval: None, op_kinds: Vec::new(), timeout }
 }
 
 /// Returns a [`client`] that writes periodically.
 pub fn writer(name: &str, every_ms: u64, timeout_ms: u64) -> ClientConfig {
-    ClientConfig { write_every: Some(Span::from_millis(every_ms)), ..client(name, timeout_ms) }
+    ClientConfig { op_interval: Some(Span::from_millis(every_ms)), ..client(name, timeout_ms) }
 }
 
 /// Returns a scenario with seed 1, the default network and an empty script.
@@ -90,7 +90,7 @@ pub fn broken_invariants<P: AnyConfig>(run: &Run<P>) -> Vec<&'static str> {
 /// # Panics
 /// Panics if the text is empty, ends with a period or contains debug output.
 #[track_caller]
-pub fn assert_readable(text: &str) {
+pub fn assert_well_formed_event_text(text: &str) {
     let odd = ["{", "}", "Some(", "None", "?", "  ", "ProcessId", "\"", "[", "()"];
     assert!(!text.is_empty() && !text.ends_with('.') && !odd.iter().any(|odd| text.contains(odd)), "`{text}`");
 }
@@ -221,7 +221,7 @@ impl<P: Process> Effects<P> {
     }
 }
 
-/// The settings of the protocol `P`. A `Scenario<Standalone<P>>` can be validated and run.
+/// The settings of the protocol `P`. A `Scenario<StandaloneConfig<P>>` can be validated and run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StandaloneConfig<P: Narrate>(pub P::Config);
 
@@ -246,7 +246,7 @@ impl<P: Narrate> AnyConfig for StandaloneConfig<P> {
         Some(&const { QueryChunk::of::<P>() })
     }
 
-    fn details_chunk(&self) -> Option<&'static DetailsChunk> {
-        Some(&const { DetailsChunk::of::<P>() })
+    fn details_panel_chunk(&self) -> Option<&'static DetailsPanelChunk> {
+        Some(&const { DetailsPanelChunk::of::<P>() })
     }
 }

@@ -6,7 +6,7 @@
 
 use core::any::Any;
 
-use model::chunks::{AnyConfig, DetailsChunk, QueryChunk, SimulationChunk};
+use model::chunks::{AnyConfig, DetailsPanelChunk, QueryChunk, SimulationChunk};
 use model::system::{SettingsDecoder, System};
 
 use crate::ProtocolConfig;
@@ -27,7 +27,7 @@ struct Core {
 struct Rest {
     queries: &'static QueryChunk,
     /// `None` for the first protocol: every page fetches its queries, but only *Details and settings* its details.
-    details: Option<&'static DetailsChunk>,
+    details: Option<&'static DetailsPanelChunk>,
     decode_version_2: Option<SettingsDecoder<ProtocolConfig>>,
 }
 
@@ -55,10 +55,10 @@ macro_rules! rest_of {
             Rest {
                 queries: &$krate::QUERIES,
                 details: $details,
-                decode_version_2: match $krate::$Protocol::READ_VERSION_2 {
+                decode_version_2: match $krate::$Protocol::DECODE_V2_SHARE_LINK {
                     None => None,
                     Some(_) => Some(|bytes| {
-                        let (config, rest) = $krate::$Protocol::READ_VERSION_2?(bytes)?;
+                        let (config, rest) = $krate::$Protocol::DECODE_V2_SHARE_LINK?(bytes)?;
                         Some((ProtocolConfig::$Protocol(config), rest))
                     }),
                 },
@@ -74,7 +74,7 @@ macro_rules! split_points {
     ) => {
         static FIRST_CORE: &Core = core_of!($first_crate::$First);
         static FIRST_REST: &Rest = rest_of!($first_crate::$First, None);
-        static FIRST_DETAILS: &DetailsChunk = &$first_crate::DETAILS;
+        static FIRST_DETAILS: &DetailsPanelChunk = &$first_crate::DETAILS;
 
         $(
             #[cfg_attr(split, wasm_split_helpers::wasm_split($name))]
@@ -137,7 +137,7 @@ impl AnyConfig for ProtocolConfig {
         Some(rest(self.name())?.queries)
     }
 
-    fn details_chunk(&self) -> Option<&'static DetailsChunk> {
+    fn details_panel_chunk(&self) -> Option<&'static DetailsPanelChunk> {
         Some(rest(self.name())?.details.unwrap_or(FIRST_DETAILS))
     }
 }

@@ -2,9 +2,9 @@
 
 use core::any::Any;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::settings::LiveSetting;
-use model::system::{HuntProfile, System};
+use model::system::{FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::Legend;
 use serde::Serialize;
@@ -71,26 +71,26 @@ impl ProtocolConfig {
         keyword: &'static str;
         roles: &'static [&'static str];
         message_kinds: &'static [&'static str];
-        fault_timers: &'static [&'static str];
-        inspector_rows: &'static [&'static str];
+        early_fireable_timers: &'static [&'static str];
+        inspector_row_keys: &'static [&'static str];
         legend: Legend;
-        special_keys: &'static [&'static str];
+        reserved_keys: &'static [&'static str];
         live_settings: &'static [LiveSetting];
         has_kv_clients: bool;
         accepts_admin: bool;
         has_leaders: bool;
     }
 
-    /// See [`System::uses_shape`].
+    /// See [`System::draws_messages_as`].
     #[must_use]
-    pub fn uses_shape(&self, shape: &MessageShape) -> bool {
-        dispatch!(self, |P, _| P::uses_shape(shape))
+    pub fn draws_messages_as(&self, shape: &MessageShape) -> bool {
+        dispatch!(self, |P, _| P::draws_messages_as(shape))
     }
 
-    /// See [`System::hunt_profile`].
+    /// See [`System::fault_search_profile`].
     #[must_use]
-    pub fn hunt_profile(&self, nodes: usize) -> HuntProfile {
-        dispatch!(self, |P, config| P::hunt_profile(config, u8::try_from(nodes).unwrap_or(u8::MAX)))
+    pub fn fault_search_profile(&self, nodes: usize) -> FaultSearchProfile {
+        dispatch!(self, |P, config| P::fault_search_profile(config, u8::try_from(nodes).unwrap_or(u8::MAX)))
     }
 
     /// See [`System::tier_count`].
@@ -105,7 +105,7 @@ impl ProtocolConfig {
         dispatch!(self, |P, config| P::node_capacity_rps(config, node))
     }
 
-    pub(crate) fn randomize(&mut self, dice: &mut Dice, nodes: u8) {
+    pub(crate) fn randomize(&mut self, dice: &mut SeededRng, nodes: u8) {
         dispatch!(self, |P, config| *config = P::random_config(dice, nodes));
     }
 

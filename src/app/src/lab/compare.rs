@@ -146,8 +146,8 @@ fn turned(scenario: &Scenario) -> Vec<Candidate> {
         };
         match &setting.dial {
             Dial::Toggle(on) => all.push(if *on { to("false", "off") } else { to("true", "on") }),
-            Dial::Choice { value, of } => {
-                all.extend(of.iter().enumerate().filter(|(nth, _)| nth != value).map(|(_, name)| to(name, name)));
+            Dial::Choice { selected_index: value, options } => {
+                all.extend(options.iter().enumerate().filter(|(nth, _)| nth != value).map(|(_, name)| to(name, name)));
             }
             _ => {}
         }

@@ -34,12 +34,12 @@ fn of_lesson(state: &LabState, said: &Said) -> Option<EventId> {
 }
 
 fn of_headline(state: &LabState) -> Option<EventId> {
-    let headline = state.headline(state.now()).filter(|headline| headline.is_explainable)?;
+    let headline = state.headline(state.now()).filter(|headline| headline.has_causal_chain)?;
     let known = state.memory.of::<Known>();
     let tells = match known.0.get() {
         Some((id, at, tells)) if (id, at) == (headline.event, headline.at) => tells,
         // That a client's request was due, and that it made it, explains nothing.
-        _ => (state.with_run(|run| run.why_short(headline.event)).iter().skip(1))
+        _ => (state.with_run(|run| run.short_cause_chain(headline.event)).iter().skip(1))
             .any(|cause| !matches!(cause.event.kind, EventKind::ClientOp | EventKind::Timer)),
     };
     known.0.set(Some((headline.event, headline.at, tells)));

@@ -15,8 +15,8 @@ pub(crate) fn lab(size: Size) -> Lab {
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect::<Vec<_>>();
     let client = |(name, near): (&str, &[u8])| ClientConfig {
         name: name.to_owned(),
-        near: near.iter().copied().map(ProcessId).collect(),
-        write_every: Some(Span::from_millis(400)),
+        linked_servers: near.iter().copied().map(ProcessId).collect(),
+        op_interval: Some(Span::from_millis(400)),
         op_kinds: Vec::new(),
         timeout: Span::from_secs(1),
     };

@@ -267,7 +267,7 @@ impl LabState {
     /// What is at stake, as far as the lesson names it.
     #[must_use]
     pub(crate) fn stakes(&self) -> BusinessImpact {
-        self.with_run(|run| run.stakes(&self.telling.stake.asked()))
+        self.with_run(|run| run.business_impact(&self.telling.stake.asked()))
     }
 
     /// Follows all that the reader changes other than by letting the lab play.

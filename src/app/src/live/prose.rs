@@ -83,7 +83,7 @@ fn switches_shown(handle: &LabHandle, switches: Vec<Switch>) -> ImmediateEffect 
         }
         state.shot.with(|_| {});
         for Switch { buttons, acts } in switches {
-            let pressed = state.with_run(|run| model::switch::action_in_effect_index(run, acts));
+            let pressed = state.with_run(|run| model::active_action::index_of_active_action(run, acts));
             for (nth, button) in buttons.iter().enumerate() {
                 let _ = button.set_attribute("aria-pressed", if pressed == Some(nth) { "true" } else { "false" });
             }

@@ -215,12 +215,12 @@ fn area(series: &Series, after: Option<&Series>, field: &Field) -> Option<Path> 
     let mut path = line(&places);
     match (series.kind, after) {
         (SeriesKind::Line, _) => return None,
-        (SeriesKind::Band, Some(after)) => {
+        (SeriesKind::BandToNextSeries, Some(after)) => {
             for (x, y) in field.places(after).into_iter().rev() {
                 path.line(x, y);
             }
         }
-        (SeriesKind::Area | SeriesKind::Band, _) => {
+        (SeriesKind::Area | SeriesKind::BandToNextSeries, _) => {
             path.line(last, field.foot).line(first, field.foot);
         }
     }

@@ -76,7 +76,7 @@ fn lines(run: &Run, wanted: usize) -> (Vec<EventView>, bool, Time) {
     loop {
         from = now - span;
         found = run.events(from, now);
-        found.retain(|e| e.kind.belongs_in_summary());
+        found.retain(|e| e.kind.belongs_in_run_summary());
         if found.len() > wanted || from == Time::ZERO {
             break;
         }
@@ -87,7 +87,7 @@ fn lines(run: &Run, wanted: usize) -> (Vec<EventView>, bool, Time) {
     let frontier = run.simulated_until();
     if frontier > now {
         let mut next = run.events(now + Span(1), (now + AHEAD.1).min(frontier));
-        next.retain(|e| e.kind.belongs_in_summary());
+        next.retain(|e| e.kind.belongs_in_run_summary());
         next.truncate(AHEAD.0);
         found.append(&mut next);
     }

@@ -71,7 +71,7 @@ pub(crate) fn short(state: &LabState) -> Markup {
     let shot = state.shot.get();
     let names = &words::names(&shot.view);
     // As a story is told: the cause first.
-    let steps = state.with_run(|run| run.why_short(id));
+    let steps = state.with_run(|run| run.short_cause_chain(id));
     let steps: Vec<CauseStep> = steps.into_iter().rev().map(|step| CauseStep { link_to_cause: None, ..step }).collect();
     html! {
         div.why.why-note role="group" aria-label="Why" tabindex="-1" {

@@ -42,8 +42,8 @@ pub(super) fn with_clients(scenario: &Scenario, count: usize, usual: Option<&Cli
     }
     let plain = ClientConfig {
         name: String::new(),
-        near: Vec::new(),
-        write_every: usual.and_then(|usual| usual.write_every),
+        linked_servers: Vec::new(),
+        op_interval: usual.and_then(|usual| usual.op_interval),
         op_kinds: usual.map_or_else(Vec::new, |usual| usual.op_kinds.clone()),
         timeout: usual.map_or(Span::from_secs(2), |usual| usual.timeout),
     };
@@ -104,10 +104,10 @@ fn recast(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize) -> Resu
         return Err("That would remove a node that the settings name.".to_owned());
     }
     for client in &mut scenario.clients {
-        let had_links = !client.near.is_empty();
-        client.near.retain_mut(|id| ids.one(id).is_some());
-        if had_links && client.near.is_empty() {
-            client.near.push(ProcessId(0));
+        let had_links = !client.linked_servers.is_empty();
+        client.linked_servers.retain_mut(|id| ids.one(id).is_some());
+        if had_links && client.linked_servers.is_empty() {
+            client.linked_servers.push(ProcessId(0));
         }
     }
     scenario.network.links.retain_mut(|(from, to, _)| ids.one(from).and(ids.one(to)).is_some());

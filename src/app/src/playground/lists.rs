@@ -50,7 +50,7 @@ fn rates(scenario: &Scenario) -> Markup {
     html! {
         @for times in [0, 1, 2, 5, 10, 50] {
             @let every = 1_000_000_u64.checked_div(times).map(Span);
-            @let chosen = scenario.clients.iter().all(|client| client.write_every == every);
+            @let chosen = scenario.clients.iter().all(|client| client.op_interval == every);
             button.list-row type="button" data-request={ "rate " (times) } aria-pressed=(chosen) { (sentence::capital(&sentence::rate(every))) }
         }
         (field("rate", "Or times a second", 0, 1_000))
@@ -58,7 +58,7 @@ fn rates(scenario: &Scenario) -> Markup {
 }
 
 fn loads(setting: &Setting, now: u64) -> Markup {
-    let Dial::Number { least, most, .. } = setting.dial else { return html! {} };
+    let Dial::Number { min: least, max: most, .. } = setting.dial else { return html! {} };
     let request = ["set ", &setting.key].concat();
     html! {
         (numbers(&request, &[10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000], now))
@@ -76,7 +76,7 @@ fn choices(dials: &[Setting]) -> Markup {
             label.list-row {
                 span { (one.label) }
                 @match &one.dial {
-                    Dial::Choice { value, of } => select data-request={ "set " (one.key) } {
+                    Dial::Choice { selected_index: value, options: of } => select data-request={ "set " (one.key) } {
                         @for (place, name) in of.iter().enumerate() { option value=(name) selected[place == *value] { (name.replace('_', " ")) } }
                     },
                     dial => input type="checkbox" data-request={ "set " (one.key) } checked[*dial == Dial::Toggle(true)];,

@@ -124,11 +124,8 @@ impl Sentence {
         let pairs = places::pairs(scenario).into_iter().flat_map(|(a, b)| [(a, b), (b, a)]);
         let all: Vec<Span> = pairs.flat_map(|(from, to)| ends(places::latency(scenario, from, to))).collect();
         let (Some(&low), Some(&high)) = (all.iter().min(), all.iter().max()) else { return };
-        let range = if low == high {
-            low.to_string()
-        } else {
-            told(&Dial::DurationRange { low, high, least: low, most: high })
-        };
+        let range =
+            if low == high { low.to_string() } else { told(&Dial::DurationRange { low, high, min: low, max: high }) };
         self.text(&["; messages take ", if level { "" } else { "about " }, &range].concat());
     }
 
@@ -151,10 +148,10 @@ impl Sentence {
             }
         } else if !scenario.protocol.has_kv_clients() {
             self.text(&(verb("acts", "act") + "only when asked"));
-        } else if clients.iter().any(|client| client.write_every != first.write_every) {
+        } else if clients.iter().any(|client| client.op_interval != first.op_interval) {
             self.text(" send requests ");
             self.word("rate", "at different rates".to_owned());
-        } else if let Some(every) = first.write_every {
+        } else if let Some(every) = first.op_interval {
             let reads = clients.iter().filter(|client| client.op_kinds.contains(&OpKind::Get)).count();
             let only_reads = |does: &[OpKind]| !does.is_empty() && does.iter().all(|kind| *kind == OpKind::Get);
             self.text(&match clients.iter().filter(|client| only_reads(&client.op_kinds)).count() {

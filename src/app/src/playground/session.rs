@@ -100,7 +100,7 @@ impl Page {
             }
             "rate" => {
                 let every = 1_000_000_u64.checked_div(count()? as u64).map(Span);
-                scenario.clients.iter_mut().for_each(|client| client.write_every = every);
+                scenario.clients.iter_mut().for_each(|client| client.op_interval = every);
                 self.replay(&state, &scenario)?;
             }
             "set" => {
@@ -409,7 +409,7 @@ fn play_alone(state: &LabState) {
     let asks = |act: &sim::Scheduled<_>| matches!(act.action, Action::Request { .. });
     let mut answered = None;
     if scenario.protocol.has_kv_clients()
-        && (scenario.script.iter().any(asks) || scenario.clients.iter().any(|client| client.write_every.is_some()))
+        && (scenario.script.iter().any(asks) || scenario.clients.iter().any(|client| client.op_interval.is_some()))
     {
         let mut ahead = scenario.start_unchecked();
         ahead.seek(end);

@@ -55,6 +55,6 @@ fn only_key(scenario: &Scenario) -> Option<String> {
         _ => None,
     });
     let first = keys.next()?;
-    let is_quiet = scenario.clients.iter().all(|client| client.write_every.is_none());
+    let is_quiet = scenario.clients.iter().all(|client| client.op_interval.is_none());
     (is_quiet && keys.all(|key| key == first)).then(|| first.to_owned())
 }

@@ -25,8 +25,8 @@ fn start() -> Lab {
     let scenario = &mut lab.scenario;
     scenario.script.clear();
     scenario.clients.truncate(1);
-    scenario.clients[0].near.clear();
-    scenario.clients[0].write_every = Some(Span::from_millis(200));
+    scenario.clients[0].linked_servers.clear();
+    scenario.clients[0].op_interval = Some(Span::from_millis(200));
     scenario.network = sim::Network::uniform(Span::from_millis(20), Span::from_millis(30));
     Places::ring(scenario).unwrap().write(scenario);
     lab
@@ -233,12 +233,12 @@ fn the_sentence_names_what_differs_from_the_start() {
         (|all| all.network.quality.duplication = Share(10_000), "Raft with custom settings. One"),
         (|all| *all = with_nodes(all, 1).unwrap().scenario, "One node runs Raft with the usual settings"),
         (places::level, "usual settings; messages take 20 to 30 ms. One"),
-        (|all| all.clients[0].write_every = Some(Span::from_secs(2)), "One client writes every 2 s."),
+        (|all| all.clients[0].op_interval = Some(Span::from_secs(2)), "One client writes every 2 s."),
         (
             |all| all.clients[0].op_kinds = vec![OpKind::Put, OpKind::Get],
             "One client reads or writes five times a second.",
         ),
-        (|all| all.clients[0].write_every = None, "One client sends requests only when asked."),
+        (|all| all.clients[0].op_interval = None, "One client sends requests only when asked."),
         (|all| *all = with_clients(all, 0, None).unwrap().scenario, "There are no clients."),
     ];
     for (change, said) in cases {

@@ -217,7 +217,7 @@ pub(crate) fn key(protocol: &registry::ProtocolConfig, view: &model::View) -> Ma
         (MessageShape::Request, 0, asks),
     ];
     html! {
-        @for (shown, epoch, word) in lines.iter().filter(|(shown, ..)| protocol.uses_shape(shown)) {
+        @for (shown, epoch, word) in lines.iter().filter(|(shown, ..)| protocol.draws_messages_as(shown)) {
             @let half = match shown {
                 MessageShape::Entries(_) => 15,
                 MessageShape::Request => 11,

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use lesson::lab::People;
 use maud::{Markup, html};
 use model::view::{ClientView, LogCell, MachineView, NodeView, Role, Status, TimerView, Verdict};
-use model::words::epoch_badge;
+use model::words::epoch_ring_label;
 use sim::world::WORK;
 use sim::{ProcessId, Span, Time};
 
@@ -127,7 +127,7 @@ fn full(view: &NodeView, now: Time, epoch_word: &str) -> Markup {
         text.pt.is-long[view.name.len() > 2] y="2" { (view.name) }
         " "
         text.pt-term y="18" {
-            @if !up { "down" } @else if epoch_word.is_empty() { @if view.latest_timestamp.len() <= STAMP_MAX { (view.latest_timestamp) } } @else if view.keeps_log || view.epoch > 0 { (epoch_badge(epoch_word, view.epoch)) }
+            @if !up { "down" } @else if epoch_word.is_empty() { @if view.latest_timestamp.len() <= STAMP_MAX { (view.latest_timestamp) } } @else if view.keeps_log || view.epoch > 0 { (epoch_ring_label(epoch_word, view.epoch)) }
         }
         @if !up { path.fault-x d="M-27-27l11 11M27-27l-11 11M-27 27l9-9M27 27l-9-9" {} }
     }

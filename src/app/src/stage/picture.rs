@@ -9,7 +9,7 @@ use lesson::lab::People;
 use lesson::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::View;
-use model::view::{ClientView, NodeView, SideAvailability, Status};
+use model::view::{ClientView, NodeView, PartitionAvailability, Status};
 use sim::{By, Change, Latency, ProcessId, Span, Time};
 
 use crate::ink::num::{N, ms};
@@ -658,14 +658,14 @@ fn able(pic: &Picture, side: &Side) -> String {
     }
     let text = match (known, most) {
         (Some(s), _) if !pic.shot.view.elects_by_vote => {
-            if s.committing_server.is_some() {
+            if s.server_able_to_commit.is_some() {
                 "can commit"
             } else {
                 "cannot commit"
             }
         }
         (None, _) if !pic.shot.view.elects_by_vote => "",
-        (Some(s), _) if s.committing_server.is_some() => "can elect, can commit",
+        (Some(s), _) if s.server_able_to_commit.is_some() => "can elect, can commit",
         (Some(_), true) => "a majority, cannot commit yet",
         (Some(_), false) => "cannot elect, cannot commit",
         (None, true) => "a majority",
@@ -675,8 +675,8 @@ fn able(pic: &Picture, side: &Side) -> String {
 }
 
 /// What clients can do at a side where nobody leads.
-pub(crate) fn served(side: &SideAvailability) -> &'static str {
-    match (side.committing_server.is_some(), side.serves_reads == Some(true)) {
+pub(crate) fn served(side: &PartitionAvailability) -> &'static str {
+    match (side.server_able_to_commit.is_some(), side.serves_reads == Some(true)) {
         (true, true) => "can write, can read",
         (true, false) => "can write, cannot read",
         (false, true) => "can read, cannot write",

@@ -411,7 +411,7 @@ const BELOW_ROW: f32 = 284.0;
 /// Few nodes: on a ring, and those that nobody draws while nothing ails them in a row above it, so that no link to them
 /// passes behind another node. Under that row there is room for two; with more, all stand on the ring.
 fn few(view: &View, frame: Frame, room: Room) -> (Vec<P>, Vec<Beside>, f32) {
-    let background = view.nodes.iter().filter(|node| node.is_background).count();
+    let background = view.nodes.iter().filter(|node| node.is_hidden_while_healthy).count();
     let background = if view.nodes.len() - background > 2 { 0 } else { background };
     let logs = view.nodes.iter().any(|node| node.keeps_log);
     let (mut at, mut beside, radius) = ring(view.nodes.len() - background, frame, logs, background == 0);
@@ -432,7 +432,7 @@ fn few(view: &View, frame: Frame, room: Room) -> (Vec<P>, Vec<Beside>, f32) {
     let mut kept = at.into_iter().zip(beside);
     let mut met = 0.0;
     let placed = view.nodes.iter().map(|node| {
-        if !node.is_background {
+        if !node.is_hidden_while_healthy {
             return kept.next().expect("each of the others stands on the ring");
         }
         met += 1.0;
@@ -444,7 +444,7 @@ fn few(view: &View, frame: Frame, room: Room) -> (Vec<P>, Vec<Beside>, f32) {
 
 /// Whether clients reach one of two servers through the other alone, as a database through a service.
 fn is_chain(view: &View) -> bool {
-    let drawn = view.nodes.iter().filter(|node| !node.is_background);
+    let drawn = view.nodes.iter().filter(|node| !node.is_hidden_while_healthy);
     let asked = |id: ProcessId| view.clients.iter().any(|client| linked(view, client.id).any(|to| to == id));
     let asked: Vec<bool> = drawn.map(|node| asked(node.id)).collect();
     asked == [true, false]
@@ -504,7 +504,8 @@ impl Room {
         let (width, height) = frame.size();
         // From the ends of a long row, links to what stands in the background would pass behind the others.
         let asks_background = view.links.iter().any(|l| {
-            l.b.index() >= view.nodes.len() && view.nodes.get(l.a.index()).is_some_and(|node| node.is_background)
+            l.b.index() >= view.nodes.len()
+                && view.nodes.get(l.a.index()).is_some_and(|node| node.is_hidden_while_healthy)
         });
         if clients <= if asks_background { 4 } else { 7 } && frame.is_narrow() && is_chain(view) {
             // All of them ask the one that stands where they would.
@@ -605,7 +606,7 @@ fn clients(view: &View, servers: &[P], frame: Frame, room: Room) -> Vec<P> {
         return (0..view.clients.len()).map(place).collect();
     }
     let few = room.gap > 40.0;
-    if few && frame.is_bare() && !is_chain(view) && view.nodes.iter().all(|node| !node.is_background) {
+    if few && frame.is_bare() && !is_chain(view) && view.nodes.iter().all(|node| !node.is_hidden_while_healthy) {
         return in_corners(view, servers, frame);
     }
     let on_right: Vec<bool> = view
@@ -969,7 +970,7 @@ mod tests {
     fn shop(browsers: u8, dependencies: u8) -> View {
         let need = |nth| {
             let by = if nth == 0 { DependencyCaller::Browser } else { DependencyCaller::Service };
-            Dependency { called_by: by, ..Dependency::used(LookupSchedule::EachRequest) }
+            Dependency { called_by: by, ..Dependency::with_schedule(LookupSchedule::EachRequest) }
         };
         let browser = |nth| model::testing::client(&format!("c{nth}"), 1_000);
         let crash = |nth| Scheduled { at: Time(1), by: By::Lesson, action: Action::Crash(ProcessId(nth).into()) };
@@ -1016,7 +1017,7 @@ mod tests {
     fn machines_that_are_not_in_use_push_none_of_the_others_onto_each_other() {
         let mut view = View { nodes: vec![shop(1, 0).nodes.remove(0); FEW], ..View::default() };
         for used in 1..=FEW {
-            view.nodes.iter_mut().enumerate().for_each(|(nth, node)| node.is_background = nth >= used);
+            view.nodes.iter_mut().enumerate().for_each(|(nth, node)| node.is_hidden_while_healthy = nth >= used);
             for frame in [Frame::Wide, Frame::Narrow] {
                 let at = &Scene::of(&view, frame).at[..used];
                 for (nth, one) in at.iter().enumerate() {

@@ -57,7 +57,7 @@ mod tests {
         let sides = [ids(&[2, 3, 4]), ids(&[0, 1])];
         let expected = [ids(&[2, 3, 4, 6]), ids(&[0, 1, 5])];
         assert_eq!(with_clients(&view(&scenario), Frame::Wide, &sides), expected);
-        scenario.clients.iter_mut().for_each(|client| client.near.clear());
+        scenario.clients.iter_mut().for_each(|client| client.linked_servers.clear());
         assert_eq!(with_clients(&view(&scenario), Frame::Wide, &sides), expected);
         let put = [ids(&[2, 3, 4, 5]), ids(&[0, 1])];
         assert_eq!(with_clients(&view(&scenario), Frame::Wide, &put), [ids(&[2, 3, 4, 5, 6]), ids(&[0, 1])]);

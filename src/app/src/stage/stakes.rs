@@ -27,7 +27,7 @@ pub(crate) fn stakes(state: &LabState) -> Markup {
         div.stakes role="img" aria-label=(said(stake, &now, &names)) {
             @for (words, one) in stake.tallies.iter().zip(&now.outcome_counts) { (tally(words, *one, worth)) }
             @if worth > 1 { small { "Each stroke stands for " (worth) "." } }
-            @if let Some(words) = &stake.shelf { (shelves(words, &now.stock_per_side, &names)) }
+            @if let Some(words) = &stake.shelf { (shelves(words, &now.stock_per_partition, &names)) }
             @if let Some(words) = &stake.ledger { (ledger(words, &now.ledger, &stake.people, shot.end)) }
         }
     }
@@ -118,7 +118,7 @@ fn shelves(words: &Shelf, sides: &[StockView], names: &[String]) -> Markup {
 
 /// Who sees a shelf: `The west sees`, `Both sides see`, `A sees`.
 fn seen_by(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> String {
-    if let Some((name, _)) = words.sides.iter().find(|(_, members)| *members == side.side_servers) {
+    if let Some((name, _)) = words.sides.iter().find(|(_, members)| *members == side.partition_servers) {
         return [name, " sees"].concat();
     }
     match (sides, words.sides.len()) {
@@ -126,7 +126,8 @@ fn seen_by(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> S
         (1, 2) => "Both sides see".to_owned(),
         (1, _) => "All sides see".to_owned(),
         _ => {
-            let who: Vec<String> = side.side_servers.iter().filter_map(|id| names.get(id.index()).cloned()).collect();
+            let who: Vec<String> =
+                side.partition_servers.iter().filter_map(|id| names.get(id.index()).cloned()).collect();
             [&*join_with_and(&who), if who.len() == 1 { " sees" } else { " see" }].concat()
         }
     }
@@ -238,8 +239,8 @@ fn said(stake: &Stake, now: &BusinessImpact, names: &[String]) -> String {
         said.push(format!("{}: {yes}. {}: {no}.", words.accepted, words.refused));
     }
     if let Some(words) = &stake.shelf {
-        for side in &now.stock_per_side {
-            let who = seen_by(words, side, now.stock_per_side.len(), names);
+        for side in &now.stock_per_partition {
+            let who = seen_by(words, side, now.stock_per_partition.len(), names);
             let owed =
                 if side.oversold > 0 { format!(", and {} that never existed", side.oversold) } else { String::new() };
             let there = number(side.net_stock());
@@ -275,7 +276,12 @@ mod tests {
         let words = Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides };
         let names = ["A", "B", "C"].map(str::to_owned);
         let seen = |members: &[u8], sides| {
-            seen_by(&words, &StockView { side_servers: ids(members), in_stock: 0, sold: 0, oversold: 0 }, sides, &names)
+            seen_by(
+                &words,
+                &StockView { partition_servers: ids(members), in_stock: 0, sold: 0, oversold: 0 },
+                sides,
+                &names,
+            )
         };
         assert_eq!(seen(&[0, 1], 2), "The west sees");
         assert_eq!(seen(&[0, 1, 2], 1), "Both sides see");
@@ -290,7 +296,7 @@ mod tests {
         let stake = Stake { tallies: vec![tally], shelf: Some(shelf), ..Stake::default() };
         let now = BusinessImpact {
             outcome_counts: vec![OutcomeCounts { succeeded: 4, refused_or_failed: 1, timed_out: 1 }],
-            stock_per_side: vec![StockView { side_servers: Vec::new(), in_stock: 0, sold: 2, oversold: 2 }],
+            stock_per_partition: vec![StockView { partition_servers: Vec::new(), in_stock: 0, sold: 2, oversold: 2 }],
             ..BusinessImpact::default()
         };
         assert_eq!(

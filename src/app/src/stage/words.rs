@@ -3,7 +3,7 @@
 use maud::{Markup, PreEscaped, Render, html};
 use model::View;
 use model::view::{MessageShape, NodeView, Role, Status, StreamView};
-use model::words::{epoch_badge, join_with_and};
+use model::words::{epoch_ring_label, join_with_and};
 use sim::{By, ProcessId};
 
 use crate::ink::num::ms;
@@ -34,7 +34,7 @@ fn epoch(node: &NodeView, epoch_word: &str) -> String {
         ("", "") => String::new(),
         (_, "") if !node.keeps_log && node.epoch == 0 => String::new(),
         ("", stamp) => [", ", stamp].concat(),
-        (word, _) => [", ", &epoch_badge(word, node.epoch)].concat(),
+        (word, _) => [", ", &epoch_ring_label(word, node.epoch)].concat(),
     }
 }
 

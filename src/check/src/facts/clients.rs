@@ -146,10 +146,10 @@ impl Facts {
         };
         let its_own = self.history.iter().filter(|op| op.id.client == client.id);
         // The earliest of those that were taken in most often: `max_by_key` keeps the last, so go backwards.
-        match its_own.rev().max_by_key(|op| op.log_entries.len()) {
+        match its_own.rev().max_by_key(|op| op.log_indexes_and_epochs.len()) {
             None => told(false, format!("{name} has asked for nothing")),
             Some(most) => {
-                let times = most.log_entries.len() as u64;
+                let times = most.log_indexes_and_epochs.len() as u64;
                 at_least(
                     times,
                     u64::from(wanted),

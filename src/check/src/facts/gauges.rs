@@ -49,7 +49,7 @@ pub(super) fn judge(
         }
         Predicate::Share(of) => {
             let mine = node(of)?;
-            let alike = measures.nodes.iter().filter(|other| other.replica_group == mine.replica_group);
+            let alike = measures.nodes.iter().filter(|other| other.peer_group_id == mine.peer_group_id);
             let mut all = 0;
             for other in alike {
                 all += arrived(nodes(other, at, of)?);
@@ -67,7 +67,7 @@ pub(super) fn judge(
         Predicate::Utilisation(of) => {
             let mine = node(of)?;
             let windows = nodes(mine, at, of)?;
-            let busy: u64 = windows.iter().map(|window| window.active_request_us).sum();
+            let busy: u64 = windows.iter().map(|window| window.active_time_integral_us).sum();
             let whole = windows.len() as u64 * METRICS_WINDOW.0 * u64::from(mine.concurrency_limit.max(1));
             let found = |percent| format!("{} was at work for {percent} percent of the time", of.node);
             Ok(within(percent(busy, whole)?, of.gauge(), found))
@@ -143,10 +143,10 @@ mod tests {
             let counts = NodeCounts {
                 calls_received,
                 peak_queue_length: calls_received,
-                active_request_us: busy_us,
-                queued_request_us: 0,
+                active_time_integral_us: busy_us,
+                queue_time_integral_us: 0,
             };
-            NodeMetrics { id: ProcessId(id), replica_group: 0, concurrency_limit: 2, windows: vec![counts; 4] }
+            NodeMetrics { id: ProcessId(id), peer_group_id: 0, concurrency_limit: 2, windows: vec![counts; 4] }
         };
         let windows = [10, 12, 3, 0].map(window).into();
         Metrics { windows, nodes: vec![node(0, 6), node(1, 2)], response_deadline: None }

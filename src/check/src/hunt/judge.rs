@@ -177,7 +177,7 @@ fn serves(scenario: &Scenario, run: &mut Run, from: Time, end: Time) -> Result<(
 /// for each a quarter of its patience.
 fn search_for_members(scenario: &Scenario, client: ProcessId) -> Span {
     let changes = |scheduled: &Scheduled| matches!(&scheduled.action, Action::Request { op, .. } if changes_voters(op));
-    let spare = scenario.protocol.hunt_profile(scenario.nodes.len()).has_spare_servers;
+    let spare = scenario.protocol.fault_search_profile(scenario.nodes.len()).has_spare_servers;
     let nth = client.index().checked_sub(scenario.nodes.len());
     match nth.and_then(|nth| scenario.clients.get(nth)) {
         Some(client) if spare || scenario.script.iter().any(changes) => {
@@ -257,7 +257,9 @@ pub fn mended_at(scenario: &Scenario) -> Option<Time> {
     let mut last = Time::ZERO;
     for (place, scheduled) in script.iter().enumerate() {
         if let Action::Request { op, .. } = &scheduled.action {
-            if changes_voters(op) && scenario.protocol.hunt_profile(scenario.nodes.len()).removed_servers_disrupt {
+            if changes_voters(op)
+                && scenario.protocol.fault_search_profile(scenario.nodes.len()).removed_servers_can_depose
+            {
                 return None;
             }
             // A learner, too, may bring a later term along.

@@ -3,7 +3,7 @@
 use core::fmt;
 use core::str::FromStr;
 
-use model::system::HuntProfile;
+use model::system::FaultSearchProfile;
 
 /// A kind of thing that a schedule does. Each needs its row in `TABLE`, or it is never drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -170,7 +170,7 @@ impl Mix {
 
     /// The same for a protocol. Where a copy is left, a store refills an empty disk from it; where none is, what was there
     /// is lost, and no promise is about that.
-    pub(super) fn fitting(&self, protocol: &HuntProfile) -> Self {
+    pub(super) fn fitting(&self, protocol: &FaultSearchProfile) -> Self {
         let more = (self.claimed && protocol.recovers_wiped_disks).then_some(&Kind::Wipe);
         Self::of(self.weights.iter().map(|(kind, _)| kind).chain(more).copied())
     }
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn what_a_protocol_does_not_claim_to_survive_is_off_unless_asked_for() {
         let has = |protocol: &ProtocolConfig, kind| {
-            Mix::default().fitting(&protocol.hunt_profile(3)).weights.iter().any(|(other, _)| *other == kind)
+            Mix::default().fitting(&protocol.fault_search_profile(3)).weights.iter().any(|(other, _)| *other == kind)
         };
         let (raft, quorum) = (ProtocolConfig::Raft(Default::default()), ProtocolConfig::Quorum(Default::default()));
         for kind in [Kind::Lie, Kind::WildDrift] {
@@ -224,7 +224,7 @@ mod tests {
         }
         assert!(!has(&raft, Kind::Wipe) && has(&quorum, Kind::Wipe), "where a copy is left, a store refills a disk");
         assert_eq!(
-            Mix::of([Kind::Crash]).fitting(&quorum.hunt_profile(3)),
+            Mix::of([Kind::Crash]).fitting(&quorum.fault_search_profile(3)),
             Mix::of([Kind::Crash]),
             "asked for, it is what was asked for"
         );

@@ -65,7 +65,7 @@ impl Shape {
     pub fn of(scenario: &Scenario, faults: u32, mix: &Mix) -> Self {
         let count = |len: usize| u8::try_from(len).unwrap_or(u8::MAX);
         let tail = Span(scenario.until.0 / 4).min(TAIL_MAX);
-        let hunting = scenario.protocol.hunt_profile(scenario.nodes.len());
+        let hunting = scenario.protocol.fault_search_profile(scenario.nodes.len());
         Self {
             servers: count(scenario.nodes.len()),
             clients: count(scenario.clients.len()),
@@ -77,7 +77,7 @@ impl Shape {
             operated: scenario.protocol.accepts_admin(),
             changes: hunting.membership_changes,
             leader: hunting.leader_role,
-            timers: scenario.protocol.fault_timers(),
+            timers: scenario.protocol.early_fireable_timers(),
             apart: apart(scenario),
         }
     }
@@ -105,14 +105,14 @@ fn apart(scenario: &Scenario) -> Vec<(ProcessId, ProcessId)> {
 #[must_use]
 pub fn schedule(seed: u64, shape: &Shape) -> Vec<Scheduled> {
     let chance = Chance::new(seed);
-    let mut dice = Dice { chance, place: 0, nth: 0 };
+    let mut dice = SeededRng { chance, place: 0, nth: 0 };
     let mix = shape.mix.some(|| dice.one_in(2));
     let count = dice.within(u64::from(shape.faults.min(1)), u64::from(shape.faults));
     // The quiet tail begins with no more than this.
     let room = shape.room.saturating_sub(mend_all(shape, &Kind::all().collect::<Vec<_>>()).len());
     let (mut script, mut used, mut before) = (Vec::new(), Vec::new(), Time::ZERO);
     for place in 1..=count {
-        let mut dice = Dice { chance, place, nth: 0 };
+        let mut dice = SeededRng { chance, place, nth: 0 };
         let Some(kind) = mix.at(dice.below(mix.places())) else { break };
         // Some faults come soon after another one: what two of them do together is where protocols break.
         let soon = before + Span(dice.within(0, 100_000));
@@ -160,13 +160,13 @@ fn mend_all(shape: &Shape, used: &[Kind]) -> Vec<Action<Op>> {
 }
 
 /// The draws of one place in a schedule.
-struct Dice {
+struct SeededRng {
     chance: Chance,
     place: u64,
     nth: u32,
 }
 
-impl Dice {
+impl SeededRng {
     /// A number below `bound`; 0 if that is 0.
     fn below(&mut self, bound: u64) -> u64 {
         let bits = self.chance.bits(Purpose::Fault, self.place, Time::ZERO, self.nth);
@@ -204,7 +204,7 @@ impl Dice {
 /// Draws what one fault does.
 struct Stage<'a> {
     shape: &'a Shape,
-    dice: &'a mut Dice,
+    dice: &'a mut SeededRng,
 }
 
 /// What breaks something, and what mends it.
@@ -386,7 +386,7 @@ impl Stage<'_> {
         let op = match self.dice.below(8) {
             0 | 1 => Op::Put { key, value },
             2 | 3 => Op::Get { key },
-            4 => Op::Read { key, how: self.dice.one_of(&[ReadMode::Log, ReadMode::Index, ReadMode::Local]) },
+            4 => Op::Read { key, mode: self.dice.one_of(&[ReadMode::Log, ReadMode::Index, ReadMode::Local]) },
             5 => Op::Append { key, value },
             6 => Op::Cas { key, expected: None, value },
             _ => Op::Delete { key },

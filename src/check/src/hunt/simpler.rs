@@ -99,17 +99,19 @@ pub(super) fn without(scenario: &Scenario, gone: ProcessId) -> Option<Scenario> 
     let mut less = scenario.clone();
     match gone.index().checked_sub(scenario.nodes.len()) {
         Some(client) => drop(less.clients.remove(client)),
-        None if scenario.protocol.hunt_profile(scenario.nodes.len()).node_kept_by_shrinking == Some(gone) => {
+        None if scenario.protocol.fault_search_profile(scenario.nodes.len()).node_exempt_from_shrinking
+            == Some(gone) =>
+        {
             return None;
         }
         None => drop(less.nodes.remove(gone.index())),
     }
     let move_up = MoveUp { gone };
     for client in &mut less.clients {
-        let was_near_some = !client.near.is_empty();
-        client.near = move_up.all(&client.near);
+        let was_near_some = !client.linked_servers.is_empty();
+        client.linked_servers = move_up.all(&client.linked_servers);
         // Near nobody would mean near everybody.
-        if was_near_some && client.near.is_empty() {
+        if was_near_some && client.linked_servers.is_empty() {
             return None;
         }
     }
@@ -129,8 +131,12 @@ pub(super) fn without(scenario: &Scenario, gone: ProcessId) -> Option<Scenario> 
 /// give to its position.
 fn roles(scenario: &Scenario) -> Option<Vec<(&'static str, u64, u64)>> {
     let view = caught(|| scenario.start().map(|run| run.brief_view())).ok()?.ok()?;
-    let by_position =
-        scenario.protocol.hunt_profile(scenario.nodes.len()).config_id_by_process.into_iter().chain(iter::repeat(0));
+    let by_position = scenario
+        .protocol
+        .fault_search_profile(scenario.nodes.len())
+        .settings_fingerprint_by_process
+        .into_iter()
+        .chain(iter::repeat(0));
     let all =
         view.nodes.iter().map(|node| (node.role_name, node.epoch)).chain(view.clients.iter().map(|_| ("Client", 0)));
     Some(all.zip(by_position).map(|((role, epoch), given)| (role, epoch, given)).collect())

@@ -24,7 +24,7 @@ fn record(client: ProcessId, seq: u32, op: Op, from: u64, completed: Option<(u64
     let completion_event = completed.as_ref().map(|(at, _)| event(2 * at));
     let completion = completed.map(|(at, outcome)| (Time(at), outcome));
     let (id, invoked_at, invoke_event) = (OpId { client, seq }, Time(from), event(2 * from + 1));
-    OpRecord { id, op, invoked_at, invoke_event, completion, completion_event, log_entries: Vec::new() }
+    OpRecord { id, op, invoked_at, invoke_event, completion, completion_event, log_indexes_and_epochs: Vec::new() }
 }
 
 fn name(id: ProcessId) -> String {
@@ -138,7 +138,7 @@ fn a_history_that_is_too_long_is_not_judged() {
 
 /// Three servers and two clients; the second reads what the first writes.
 fn scenario(raft: RaftConfig, script: Vec<(u64, Action<Op>)>) -> Scenario {
-    let client = |name, near| ClientConfig { near: vec![ProcessId(near)], ..testing::client(name, 3_000) };
+    let client = |name, near| ClientConfig { linked_servers: vec![ProcessId(near)], ..testing::client(name, 3_000) };
     let clients = vec![client("c1", 0), client("c2", 1)];
     Scenario {
         network: Network::uniform(Span::from_millis(5), Span::from_millis(5)),
@@ -248,8 +248,8 @@ fn raft_with_reads_in_its_log_is_linearizable_under_random_faults() {
 
     let client = |name: &str, every| ClientConfig {
         name: name.into(),
-        near: Vec::new(),
-        write_every: Some(Span::from_millis(every)),
+        linked_servers: Vec::new(),
+        op_interval: Some(Span::from_millis(every)),
         op_kinds: Vec::new(),
         timeout: Span::from_millis(700),
     };

@@ -6,7 +6,7 @@ use model::Op;
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, action_at, writer};
-use protocol_clocks::{ClocksConfig, ClocksRules, ConcurrentWritePolicy, StampKind};
+use protocol_clocks::{BrokenClocksRules, ClocksConfig, ConcurrentWritePolicy, StampKind};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, ClockChange, ProcessId, Span, Time};
 
@@ -34,12 +34,12 @@ fn found(config: ClocksConfig, promise: Option<&str>, mix: Mix, seeds: u64) -> O
 
 /// A rule that can be broken, and what a hunt finds when it is.
 struct Case {
-    breaks: fn(&mut ClocksRules),
+    breaks: fn(&mut BrokenClocksRules),
     stamp: StampKind,
     promise: &'static str,
 }
 
-const fn case(breaks: fn(&mut ClocksRules), stamp: StampKind, promise: &'static str) -> Case {
+const fn case(breaks: fn(&mut BrokenClocksRules), stamp: StampKind, promise: &'static str) -> Case {
     Case { breaks, stamp, promise }
 }
 

@@ -140,8 +140,8 @@ const CASES: [Case; 9] = [
         },
         around: |mut scenario| {
             scenario.clients[0].op_kinds = vec![OpKind::Get];
-            scenario.clients[0].write_every = Some(Span::from_millis(10));
-            scenario.clients[1].write_every = Some(Span::from_millis(30));
+            scenario.clients[0].op_interval = Some(Span::from_millis(10));
+            scenario.clients[1].op_interval = Some(Span::from_millis(30));
             scenario
         },
         kinds: &[Kind::Drift, Kind::Pause, Kind::Isolate, Kind::Cut, Kind::Shape, Kind::Slow, Kind::Delay],

@@ -4,7 +4,7 @@ use check::hunt::{Judge, Kind, Mix, Options, stage};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
-use protocol_app::{AppConfig, AppRules, Dependency, DependencyCaller, LookupSchedule};
+use protocol_app::{AppConfig, BrokenAppRules, Dependency, DependencyCaller, LookupSchedule};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Span, Time};
 
@@ -16,10 +16,10 @@ fn shop(config: AppConfig) -> Scenario {
         op_kinds: vec![OpKind::Append, OpKind::Put, OpKind::Get],
         ..writer(name, every, 2_000)
     };
-    let auth = Dependency::used(LookupSchedule::EachRequest);
+    let auth = Dependency::with_schedule(LookupSchedule::EachRequest);
     let dns = Dependency { called_by: DependencyCaller::Browser, cache_ttl: Some(Span::from_secs(3)), ..auth };
-    let settings = Dependency::used(LookupSchedule::Periodic(Span::from_secs(2)));
-    let dependencies = vec![auth, settings, Dependency::used(LookupSchedule::AtStartup), dns];
+    let settings = Dependency::with_schedule(LookupSchedule::Periodic(Span::from_secs(2)));
+    let dependencies = vec![auth, settings, Dependency::with_schedule(LookupSchedule::AtStartup), dns];
     let protocol = ProtocolConfig::App(AppConfig { dependencies, max_database_retries: 1, ..config });
     let nodes = ["A", "B", "D", "auth", "settings", "licence", "DNS"];
     let clients = vec![client("c1", 50), client("c2", 70), client("c3", 90)];
@@ -28,7 +28,7 @@ fn shop(config: AppConfig) -> Scenario {
 
 /// The rules, the promise that each breaks, and with how many connections: one is soon in use, and what comes over it
 /// late is taken for another's; only several requests at once share a variable.
-type Case = (fn(&mut AppRules), &'static str, u32);
+type Case = (fn(&mut BrokenAppRules), &'static str, u32);
 
 const CASES: [Case; 7] = [
     (|rules| rules.ack_before_commit = true, "No acknowledged order is lost", 4),
@@ -48,9 +48,9 @@ fn options(promise: Option<&str>) -> Options {
 #[test]
 fn each_broken_rule_breaks_its_promise() {
     for (rule, promise, pool) in CASES {
-        let mut rules = AppRules::default();
+        let mut rules = BrokenAppRules::default();
         rule(&mut rules);
-        let scenario = shop(AppConfig { rules, connection_pool_size: pool, ..AppConfig::default() });
+        let scenario = shop(AppConfig { broken_rules: rules, connection_pool_size: pool, ..AppConfig::default() });
         let Some(found) = found(&scenario, &options(Some(promise))) else {
             panic!("{promise}: nothing with {pool} connections")
         };

@@ -3,7 +3,7 @@
 use check::hunt::{Judge, Options, Outcome, hunt};
 use model::testing::{self, client};
 use protocol_load::{
-    BalancingPolicy, CacheConfig, CallConfig, HealthCheck, LoadConfig, LoadRules, QueueOrder, ServiceTime, Tier,
+    BalancingPolicy, BrokenLoadRules, CacheConfig, CallConfig, HealthCheck, LoadConfig, QueueOrder, ServiceTime, Tier,
     Workload,
 };
 use registry::{ProtocolConfig, Scenario};
@@ -14,7 +14,7 @@ fn ms(ms: u64) -> Span {
 }
 
 /// A front that balances, two services with a cache, a database, and everything that callers can do.
-fn tiers(rules: LoadRules) -> Scenario {
+fn tiers(rules: BrokenLoadRules) -> Scenario {
     let workload = Workload {
         requests_per_second: 12,
         response_deadline: Some(ms(500)),
@@ -65,7 +65,7 @@ fn tiers(rules: LoadRules) -> Scenario {
         nodes: vec![ProcessId(3)],
         concurrency_limit: 2,
         queue_capacity: 20,
-        service_time: ServiceTime::Bimodal { usual: ms(5), slow: ms(100), share: Share(20_000) },
+        service_time: ServiceTime::Bimodal { usual: ms(5), slow: ms(100), slow_share: Share(20_000) },
         max_queue_wait: Some(ms(150)),
         ..Tier::default()
     };
@@ -75,7 +75,8 @@ fn tiers(rules: LoadRules) -> Scenario {
         duplication: Share(0),
         reordering: Share(0),
     };
-    let config = LoadConfig { workload, tiers: vec![front, service, database], rules, ..LoadConfig::default() };
+    let config =
+        LoadConfig { workload, tiers: vec![front, service, database], broken_rules: rules, ..LoadConfig::default() };
     let (protocol, clients) = (ProtocolConfig::Load(config), vec![client("c1", 1_000)]);
     let network = Network { quality, links: Vec::new() };
     Scenario { seed: 0, network, ..testing::scenario(protocol, ["F", "S", "T", "DB"], clients, Time(30_000_000)) }
@@ -88,7 +89,7 @@ fn options(seeds: u64, promise: Option<&str>) -> Options {
 
 #[test]
 fn no_schedule_of_faults_breaks_what_is_promised() {
-    match hunt(&tiers(LoadRules::default()), &options(300, None), |_| {}).unwrap() {
+    match hunt(&tiers(BrokenLoadRules::default()), &options(300, None), |_| {}).unwrap() {
         Outcome::Clean(tally) => assert_eq!(tally.seeds, 300),
         Outcome::Found(found) => panic!("seed {}: {:?}", found.seed, found.broken),
     }
@@ -96,14 +97,14 @@ fn no_schedule_of_faults_breaks_what_is_promised() {
 
 #[test]
 fn each_broken_rule_is_found_by_the_promise_that_it_breaks() {
-    let none = LoadRules::default;
+    let none = BrokenLoadRules::default;
     for (promise, rules) in [
-        ("Bounded queue", LoadRules { ignore_queue_bound: true, ..none() }),
-        ("Bounded concurrency", LoadRules { no_concurrency_limit: true, ..none() }),
-        ("Retry budget", LoadRules { overdraw_retry_budget: true, ..none() }),
-        ("Conservation", LoadRules { omit_refused_from_stats: true, ..none() }),
-        ("Little's law", LoadRules { reset_latency_on_retry: true, ..none() }),
-        ("One answer", LoadRules { count_ended_requests: true, ..none() }),
+        ("Bounded queue", BrokenLoadRules { ignore_queue_bound: true, ..none() }),
+        ("Bounded concurrency", BrokenLoadRules { no_concurrency_limit: true, ..none() }),
+        ("Retry budget", BrokenLoadRules { overdraw_retry_budget: true, ..none() }),
+        ("Conservation", BrokenLoadRules { omit_refused_from_stats: true, ..none() }),
+        ("Little's law", BrokenLoadRules { reset_latency_on_retry: true, ..none() }),
+        ("One answer", BrokenLoadRules { count_ended_requests: true, ..none() }),
     ] {
         match hunt(&tiers(rules), &options(30, Some(promise)), |_| {}).unwrap() {
             Outcome::Clean(_) => panic!("{promise} is not broken"),
@@ -117,7 +118,7 @@ fn each_broken_rule_is_found_by_the_promise_that_it_breaks() {
 
 #[test]
 fn a_health_checker_without_its_safeguards_is_found() {
-    let none = LoadRules::default;
+    let none = BrokenLoadRules::default;
     let checked = |rules, may_remove| {
         let mut scenario = tiers(rules);
         let ProtocolConfig::Load(load) = &mut scenario.protocol else { unreachable!() };
@@ -130,8 +131,8 @@ fn a_health_checker_without_its_safeguards_is_found() {
     };
     assert_eq!([checked(none(), Share::ALL), checked(none(), Share(0))], [None, None]);
     for (rules, may_remove) in [
-        (LoadRules { remove_all_unhealthy: true, ..none() }, Share::ALL),
-        (LoadRules { ignore_removal_limit: true, ..none() }, Share(0)),
+        (BrokenLoadRules { remove_all_unhealthy: true, ..none() }, Share::ALL),
+        (BrokenLoadRules { ignore_removal_limit: true, ..none() }, Share(0)),
     ] {
         let (promise, actions) = checked(rules, may_remove).expect("it is found");
         assert!(promise == "Removal limit" && actions <= 6, "{promise} after {actions} actions");

@@ -82,7 +82,7 @@ fn op(seq: u32, op: Op, invoked: u64, completed: Option<(u64, Outcome)>) -> OpRe
         invoke_event: EventId(2 * seq),
         completion_event: completed.is_some().then_some(EventId(2 * seq + 1)),
         completion: completed.map(|(at, outcome)| (ms(at), outcome)),
-        log_entries: Vec::new(),
+        log_indexes_and_epochs: Vec::new(),
     }
 }
 
@@ -124,7 +124,7 @@ impl Told {
             role: band.role,
             role_name: "",
             keeps_log: true,
-            is_background: false,
+            is_hidden_while_healthy: false,
             hidden: false,
             role_since: band.from,
             epoch: band.epoch,
@@ -268,7 +268,7 @@ impl Playback for Told {
         self.history.clone()
     }
 
-    fn base_scenario(&self) -> model::scenario::Scenario {
+    fn scenario_without_protocol(&self) -> model::scenario::Scenario {
         unreachable!("no verdict asks for it")
     }
 }

@@ -73,7 +73,7 @@ fn whatever_disks_are_lost_replicas_converge_and_an_overfull_room_is_noticed() {
         let action = Action::Request { to: ProcessId(3 + (nth % 3) as u8).into(), op: ops[nth % 2].clone() };
         quiet.script.push(Scheduled { at: Time(nth as u64 * 120_000), by: By::Lesson, action });
     }
-    quiet.clients.iter_mut().for_each(|client| client.write_every = None);
+    quiet.clients.iter_mut().for_each(|client| client.op_interval = None);
     for (seed, run) in runs(&quiet, 60) {
         let view = run.view();
         let is_mended = view.nodes.iter().all(|node| node.status == Status::Up) && view.cuts.is_empty();

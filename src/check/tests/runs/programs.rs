@@ -47,7 +47,7 @@ fn scenario(change: fn(&mut ProgramsConfig)) -> Scenario {
     };
     change(&mut config);
     let client = |nth: u8| ClientConfig {
-        near: vec![ProcessId(nth)],
+        linked_servers: vec![ProcessId(nth)],
         ..writer(&format!("c{}", nth + 1), 1_300 + 40 * u64::from(nth * nth), 1_000)
     };
     let (nodes, clients) = (lines("A; B; C; D; E; DB; Queue"), (0..3).map(client).collect());

@@ -8,7 +8,7 @@ use model::Op;
 use model::op::OpKind;
 use model::scenario::{ClientConfig, Scheduled};
 use model::testing::{self, action_at, get, ms, put};
-use protocol_quorum::{QuorumConfig, QuorumRules, Versioning};
+use protocol_quorum::{BrokenQuorumRules, QuorumConfig, Versioning};
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, Change, Latency, Network, Pick, ProcessId, Span, Target};
 
@@ -21,7 +21,7 @@ fn server(letter: char) -> ProcessId {
 /// Servers with these letters, and a client near each that is named.
 fn cluster(servers: &str, clients: &str, config: QuorumConfig) -> Scenario {
     let client = |(nth, near): (usize, char)| ClientConfig {
-        near: vec![server(near)],
+        linked_servers: vec![server(near)],
         ..testing::client(&format!("c{}", nth + 1), 2_000)
     };
     let mut network = Network::default();
@@ -145,7 +145,8 @@ fn busy(servers: &str, config: QuorumConfig) -> Scenario {
     let mut scenario = cluster(servers, "ABA", config);
     let does = [vec![OpKind::Put, OpKind::Get], vec![OpKind::Put, OpKind::Delete, OpKind::Get], vec![OpKind::Get]];
     for ((client, does), every) in scenario.clients.iter_mut().zip(does).zip([110, 130, 170]) {
-        (client.near, client.op_kinds, client.write_every) = (Vec::new(), does, Some(Span::from_millis(every)));
+        (client.linked_servers, client.op_kinds, client.op_interval) =
+            (Vec::new(), does, Some(Span::from_millis(every)));
     }
     scenario.network = Network::default();
     // Two that write to one key.
@@ -198,7 +199,7 @@ const CASES: [Case; 7] = [
     ("delete_outright", |config| config.broken_rules.delete_without_tombstone = true, "The last writer wins"),
 ];
 
-fn vectors(config: &mut QuorumConfig) -> &mut QuorumRules {
+fn vectors(config: &mut QuorumConfig) -> &mut BrokenQuorumRules {
     config.versioning = Versioning::VersionVectors;
     &mut config.broken_rules
 }
@@ -244,7 +245,7 @@ fn once_all_is_quiet_every_server_holds_the_same_if_they_compare() {
                 let mut scenario = busy("ABCDE", config);
                 // The clients stop when they are out of work.
                 for client in &mut scenario.clients {
-                    client.write_every = None;
+                    client.op_interval = None;
                 }
                 scenario.until = ms(15_000);
                 let mut staged = stage(&scenario, seed, &Options { mix: Mix::default(), ..options(1, None) });

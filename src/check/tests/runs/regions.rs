@@ -4,7 +4,7 @@ use check::hunt::{Found, Kind, Mix, Options};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
-use protocol_regions::{PartitionPolicy, ReadLocation, RegionsConfig, RegionsRules, SessionMode};
+use protocol_regions::{BrokenRegionsRules, PartitionPolicy, ReadLocation, RegionsConfig, SessionMode};
 use registry::{ProtocolConfig, Scenario};
 use sim::{ProcessId, Time};
 
@@ -12,7 +12,7 @@ use sim::{ProcessId, Time};
 fn shop(config: RegionsConfig) -> Scenario {
     let alone = config.session_mode == SessionMode::Sticky;
     let client = |name: &str, near: core::ops::Range<u8>, every: u64, does: &[OpKind]| ClientConfig {
-        near: near.map(ProcessId).take(if alone { 1 } else { usize::MAX }).collect(),
+        linked_servers: near.map(ProcessId).take(if alone { 1 } else { usize::MAX }).collect(),
         op_kinds: does.to_vec(),
         ..writer(name, every, 2_000)
     };
@@ -70,17 +70,20 @@ fn with_the_rules_kept_nothing_breaks_under_any_fault() {
 fn each_broken_rule_is_found() {
     let token = || RegionsConfig { session_mode: SessionMode::CausalToken, ..serving() };
     let broken = |base, broken_rules| RegionsConfig { broken_rules, ..base };
-    let rules = RegionsRules::default;
+    let rules = BrokenRegionsRules::default;
     let splits =
         || Mix::of([Kind::Partition, Kind::PartitionOneWay, Kind::Cut, Kind::Isolate, Kind::Shape, Kind::Request]);
     for (promise, config) in [
-        ("Stock never below zero", broken(serving(), RegionsRules { sell_during_partition: true, ..rules() })),
-        ("No like is lost", broken(serving(), RegionsRules { merge_counters_by_max: true, ..rules() })),
-        ("Conflicts are counted", broken(serving(), RegionsRules { drop_conflicts_silently: true, ..rules() })),
-        ("Replicas converge", broken(serving(), RegionsRules { last_arrival_wins: true, ..rules() })),
-        ("One history", broken(serving(), RegionsRules { ack_before_majority: true, ..rules() })),
-        ("Read your writes", broken(token(), RegionsRules { ignore_session_token: true, ..rules() })),
-        ("Refused means not done", broken(serving(), RegionsRules { refuse_on_forward_timeout: true, ..rules() })),
+        ("Stock never below zero", broken(serving(), BrokenRegionsRules { sell_during_partition: true, ..rules() })),
+        ("No like is lost", broken(serving(), BrokenRegionsRules { merge_counters_by_max: true, ..rules() })),
+        ("Conflicts are counted", broken(serving(), BrokenRegionsRules { drop_conflicts_silently: true, ..rules() })),
+        ("Replicas converge", broken(serving(), BrokenRegionsRules { last_arrival_wins: true, ..rules() })),
+        ("One history", broken(serving(), BrokenRegionsRules { ack_before_majority: true, ..rules() })),
+        ("Read your writes", broken(token(), BrokenRegionsRules { ignore_session_token: true, ..rules() })),
+        (
+            "Refused means not done",
+            broken(serving(), BrokenRegionsRules { refuse_on_forward_timeout: true, ..rules() }),
+        ),
     ] {
         let Some(found) = found(config, 200, splits()) else { panic!("{promise}: nothing in 200 seeds") };
         assert_eq!(found.shrunk_broken.promise, promise);

@@ -27,7 +27,7 @@ fn claimed(said: &Said) -> String {
 fn check(run: &mut Run, said: &Said, until: Time) -> Result<(), String> {
     run.seek(until);
     let event = said.event(run, until).ok_or_else(|| format!("no event up to {until} has these words"))?;
-    let causes: Vec<String> = run.why_short(event.id).into_iter().skip(1).map(|step| step.event.text).collect();
+    let causes: Vec<String> = run.short_cause_chain(event.id).into_iter().skip(1).map(|step| step.event.text).collect();
     let is_named = |words: &String| causes.iter().any(|cause| cause.contains(words));
     match causes.as_slice() {
         [] => Err(format!("nothing in the run has caused this: {}", event.text)),

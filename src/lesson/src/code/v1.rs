@@ -87,8 +87,8 @@ impl From<Client> for ClientConfig {
     fn from(old: Client) -> Self {
         Self {
             name: old.name,
-            near: old.near,
-            write_every: old.write_every,
+            linked_servers: old.near,
+            op_interval: old.write_every,
             op_kinds: Vec::new(),
             timeout: old.timeout,
         }

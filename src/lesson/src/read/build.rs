@@ -217,8 +217,8 @@ impl Builder<'_, '_, '_> {
             ClientsSpec::Count(count) => (1..=*count)
                 .map(|n| ClientConfig {
                     name: format!("c{n}"),
-                    near: Vec::new(),
-                    write_every: None,
+                    linked_servers: Vec::new(),
+                    op_interval: None,
                     op_kinds: Vec::new(),
                     timeout: timeout_by_default().0,
                 })
@@ -228,8 +228,8 @@ impl Builder<'_, '_, '_> {
                 .map(Spanned::get_ref)
                 .map(|client| ClientConfig {
                     name: client.name.clone(),
-                    near: self.nodes(&client.near),
-                    write_every: client.write_every.map(|every| every.0),
+                    linked_servers: self.nodes(&client.near),
+                    op_interval: client.write_every.map(|every| every.0),
                     op_kinds: client.does.clone(),
                     timeout: client.timeout.0,
                 })
@@ -358,7 +358,7 @@ impl Builder<'_, '_, '_> {
                 self.ask(client, Op::Get { key: key.clone() }, span)?
             }
             DoSpec::Read(ReadSpec { client, key, how: Some(how) }) => {
-                self.ask(client, Op::Read { key: key.clone(), how: *how }, span)?
+                self.ask(client, Op::Read { key: key.clone(), mode: *how }, span)?
             }
             DoSpec::Delete(DeleteSpec { client, key }) => self.ask(client, Op::Delete { key: key.clone() }, span)?,
             DoSpec::Take(TakeSpec { client, key, count }) => {

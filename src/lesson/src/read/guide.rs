@@ -170,7 +170,7 @@ fn each_protocol_has_a_section_with_its_settings_and_a_row_with_its_words() {
         mentions(section(&format!("\n[{name}")), name, &vocabulary(protocol.settings().unwrap()));
         let mut rows = section("The words of each protocol\n").lines();
         let row = rows.find(|row| row.starts_with(&format!("| `{word}`"))).unwrap_or_default();
-        for own in [protocol.roles(), protocol.message_kinds(), protocol.fault_timers()].concat() {
+        for own in [protocol.roles(), protocol.message_kinds(), protocol.early_fireable_timers()].concat() {
             assert!(row.contains(&format!("`{own}`")), "content/README.md: the words of {word} lack `{own}`");
         }
     }

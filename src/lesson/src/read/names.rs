@@ -29,7 +29,7 @@ pub(crate) fn check<'p>(
                 Name::Node(_) | Name::Client(_) => continue,
                 Name::Promise(name) => (promises.to_vec(), name, "this lab makes no promise"),
                 Name::Row(name) => {
-                    let rows = scenario.protocol.inspector_rows().iter().copied().chain(MACHINE.iter().copied());
+                    let rows = scenario.protocol.inspector_row_keys().iter().copied().chain(MACHINE.iter().copied());
                     (rows.collect(), name, "no node shows a row")
                 }
                 Name::Figure(name) => (figures.iter().map(String::as_str).collect(), name, "this lab shows no figure"),
@@ -114,7 +114,7 @@ mod tests {
 
     use super::*;
 
-    /// If this fails for a row that is new, add it to `inspector_rows` in the protocol's `system.rs`, or to `MACHINE`.
+    /// If this fails for a new row, add it to `inspector_row_keys` in the protocol's `system.rs`, or to `MACHINE`.
     #[test]
     fn every_row_that_a_node_shows_can_be_named() {
         let mut seen = BTreeSet::new();
@@ -129,7 +129,7 @@ mod tests {
                 run.seek(at);
                 for row in run.view().nodes.iter().flat_map(|node| &node.inspector_groups).flat_map(|group| &group.rows)
                 {
-                    let known = scenario.protocol.inspector_rows().contains(&row.key) || MACHINE.contains(&row.key);
+                    let known = scenario.protocol.inspector_row_keys().contains(&row.key) || MACHINE.contains(&row.key);
                     assert!(known, "seed {seed}: {} shows `{}`", scenario.protocol.name(), row.key);
                     seen.insert((scenario.protocol.name(), row.key));
                 }

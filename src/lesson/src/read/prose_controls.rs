@@ -8,10 +8,10 @@
 //! Those of a lab's own row are written in its block, and do without its name.
 //!
 //! A switch is a `do:` with several acts. Each of its buttons has its act in `data-value`, and which of them is pressed
-//! is told by the run ([`model::switch::pressed`]).
+//! is told by the run ([`model::active_action::index_of_active_action`]).
 
 use model::settings::{Dial, Setting};
-use model::{Op, dials, switch};
+use model::{Op, active_action, dials};
 use registry::Scenario;
 use sim::{Action, Span, Target, Targets, Time};
 
@@ -230,13 +230,13 @@ fn acts(what: &str, wished: &Wished, block: &LabBlock, problems: &mut Problems<'
     }
     let outcome = outcome(&wished.outcome, &each)?;
     let lasting = |steps: &Vec<Step>| match &steps[..] {
-        [Step::Act(act)] if each.len() > 1 && switch::has_detectable_effect(act) => Some(act.clone()),
+        [Step::Act(act)] if each.len() > 1 && active_action::has_detectable_effect(act) => Some(act.clone()),
         _ => None,
     };
     let pressed = each.iter().map(lasting).collect::<Option<Vec<_>>>().map(|acts| {
         let mut run = block.lab.start();
         run.seek(block.opening().poster);
-        switch::action_in_effect_index(&run, &acts)
+        active_action::index_of_active_action(&run, &acts)
     });
     let button = |(nth, (steps, words)): (usize, (&Vec<Step>, &str))| {
         let aims = steps.iter().find_map(Step::act).map_or_else(String::new, |act| aims(act, scenario));
@@ -419,7 +419,7 @@ fn written(dial: &Dial) -> String {
         Dial::DurationRange { low, high, .. } => format!("{low}..{high}"),
         Dial::Number { value, .. } => or_never(value.map(|number| number.to_string())),
         Dial::Percentage(share) => format!("{}.{:04}%", share.0 / 10_000, share.0 % 10_000),
-        Dial::Choice { value, of } => of[*value].to_owned(),
+        Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
     }
 }
 

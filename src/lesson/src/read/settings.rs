@@ -3,7 +3,7 @@
 use core::ops::Range;
 
 use check::SpanText;
-use model::choice::matches_name;
+use model::choice::names_match_loosely;
 use model::settings::{Choice, CustomValue, FieldRef, ListKind, Presence, Table, TableList, entries};
 use serde::de::DeserializeOwned;
 use sim::ProcessId;
@@ -35,7 +35,8 @@ impl Reader<'_, '_> {
             let what = format!("unknown key `{}`{}", key.get_ref(), self.toml.place(&key.span()));
             return self.wrong(&key.span(), what, suggest(key.get_ref(), known));
         }
-        let required = table.setting_infos().iter().filter(|row| row.presence == Presence::Required).map(|row| row.key);
+        let required =
+            table.setting_infos().iter().filter(|row| row.presence_in_file == Presence::Required).map(|row| row.key);
         if let Some(key) = more.iter().copied().chain(required).find(|key| !keys.contains_key(*key)) {
             let what = format!("`{key}` is missing{}", self.toml.place(&given.span()));
             return self.wrong(&given.span(), what, format!("add `{key} = …`"));
@@ -55,7 +56,7 @@ impl Reader<'_, '_> {
             FieldRef::Switch(on) => *on = self.parse(given)?,
             FieldRef::Choice(Choice { option_names: names, select: set, .. }) => {
                 let word: String = self.parse(given)?;
-                let chosen = names.iter().position(|name| matches_name(&word, name));
+                let chosen = names.iter().position(|name| names_match_loosely(&word, name));
                 set(chosen
                     .or_else(|| self.wrong(&given.span(), format!("unknown value `{word}`"), suggest(&word, names)))?);
             }

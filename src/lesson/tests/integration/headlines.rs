@@ -74,7 +74,7 @@ fn reads(lab: &Lab, run: &Run, headline: &Headline) {
     let odd = ["  ", "Some(", "\"", "..", " ,", "?"];
     assert!(text.ends_with('.') && !odd.iter().any(|odd| text.contains(odd)), "in {id}: {text}");
     assert!(headline.at <= run.end_time(), "in {id}: {text}");
-    let why = run.why_short(headline.event);
+    let why = run.short_cause_chain(headline.event);
     assert!((1..=1 + model::headline::KEY_CAUSES_MAX).contains(&why.len()), "{} causes in {id} of: {text}", why.len());
     assert_eq!(why[0].event.id, headline.event, "in {id}: {text}");
     for (nth, step) in why.iter().enumerate() {

@@ -67,7 +67,7 @@ fn causes(scenario: &Scenario, headline: &str) -> String {
         run.seek(Time(at));
         run.headline().filter(|told| told.text.contains(headline))
     });
-    let steps = run.why_short(told.expect("the headline appears").event);
+    let steps = run.short_cause_chain(told.expect("the headline appears").event);
     steps.into_iter().skip(1).map(|step| step.event.text + "\n").collect()
 }
 

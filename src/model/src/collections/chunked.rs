@@ -36,7 +36,7 @@ impl<T: Clone> ChunkedVec<T> {
     /// Estimates a clone's memory use in bytes: its pointers, plus the last chunk, which is copied when either vector
     /// grows. All other chunks stay shared.
     #[must_use]
-    pub fn clone_bytes(&self) -> usize {
+    pub fn bytes_per_clone(&self) -> usize {
         size_of::<Self>() + self.chunks.len() * size_of::<Arc<Vec<T>>>() + WIDTH * size_of::<T>()
     }
 
@@ -138,7 +138,7 @@ impl<T: Clone + PartialEq> ChunkedVec<T> {
     /// Returns the first index at which the two differ, or the shorter length. A shared chunk costs one pointer
     /// comparison.
     #[must_use]
-    pub fn first_difference(&self, other: &Self) -> usize {
+    pub fn first_differing_index(&self, other: &Self) -> usize {
         let both = self.chunks.iter().zip(&other.chunks);
         let shared = both.take_while(|(mine, theirs)| self.skip == other.skip && Arc::ptr_eq(mine, theirs)).count();
         let same = (shared * WIDTH).saturating_sub(self.skip()).min(self.len()).min(other.len());
@@ -195,14 +195,14 @@ mod tests {
     #[test]
     fn the_first_difference_is_found_in_shared_and_in_copied_chunks() {
         let whole = numbers(200);
-        assert_eq!(whole.first_difference(&whole.clone()), 200);
-        assert_eq!(whole.first_difference(&numbers(200)), 200);
+        assert_eq!(whole.first_differing_index(&whole.clone()), 200);
+        assert_eq!(whole.first_differing_index(&numbers(200)), 200);
         for at in [0, 63, 64, 130, 199] {
             let mut other = whole.clone();
             *other.get_mut(at).expect("the place exists") = 1_000;
-            assert_eq!(whole.first_difference(&other), at);
-            assert_eq!(whole.first_difference(&numbers(at)), at);
-            assert_eq!(numbers(at).first_difference(&whole), at);
+            assert_eq!(whole.first_differing_index(&other), at);
+            assert_eq!(whole.first_differing_index(&numbers(at)), at);
+            assert_eq!(numbers(at).first_differing_index(&whole), at);
         }
     }
 }

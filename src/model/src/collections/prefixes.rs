@@ -50,7 +50,7 @@ impl LogPrefixes {
     }
 
     /// Estimates the bytes that a clone doesn't share.
-    pub fn clone_bytes(&self) -> usize {
-        self.first.clone_bytes() + self.more.len() * size_of::<(u64, LogPrefix)>()
+    pub fn bytes_per_clone(&self) -> usize {
+        self.first.bytes_per_clone() + self.more.len() * size_of::<(u64, LogPrefix)>()
     }
 }

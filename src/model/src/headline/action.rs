@@ -41,7 +41,7 @@ pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P
     let clauses: Vec<Clause> = groups.iter().filter_map(|group| clause(ctx, group)).collect();
     let last = clauses.last()?;
     let text = first_fitting_text([sentence(ctx, by, &clauses), sentence(ctx, by, core::slice::from_ref(last))]);
-    let text = ctx.mention_stale_leader(text, cut_off_leader(ctx, event));
+    let text = ctx.append_stale_leader_remark(text, cut_off_leader(ctx, event));
     Some(Narration::new(importance(event, by), text))
 }
 

@@ -40,13 +40,13 @@ pub struct Causes {
 impl Causes {
     /// Returns a single cause, from which the chain continues.
     #[must_use]
-    pub fn non_root(because: CauseLink, event: EventId) -> Self {
+    pub fn intermediate_cause(because: CauseLink, event: EventId) -> Self {
         Self { events: vec![(because, event)], has_deeper_causes: true }
     }
 
     /// Returns a root cause, which ends the chain.
     #[must_use]
-    pub fn root(because: CauseLink, event: EventId) -> Self {
+    pub fn root_cause(because: CauseLink, event: EventId) -> Self {
         Self { events: vec![(because, event)], has_deeper_causes: false }
     }
 
@@ -58,7 +58,7 @@ impl Causes {
 
     /// Blames a timeout on the first message to or from its process that was lost or queued since the timer was set.
     #[must_use]
-    pub fn of_timeout<P: sim::Protocol>(past: &Past<'_, P>, timeout: &Event<P>, since: Time) -> Self {
+    pub fn blame_timeout_on_message<P: sim::Protocol>(past: &Past<'_, P>, timeout: &Event<P>, since: Time) -> Self {
         let is_own = |id| timeout.process == Some(id);
         let is_undelivered = |event: &&Event<P>| match event.kind {
             EventKind::Dropped { from, to, .. } => is_own(from) || is_own(to),
@@ -66,6 +66,6 @@ impl Causes {
             _ => false,
         };
         let first = past.events_since(since, timeout).find(is_undelivered);
-        first.map_or_else(Self::none, |event| Self::non_root(CauseLink::NothingHeardSince(since), event.id))
+        first.map_or_else(Self::none, |event| Self::intermediate_cause(CauseLink::NothingHeardSince(since), event.id))
     }
 }

@@ -28,23 +28,23 @@ pub fn narrate_completion<P: Narrate>(
         }
         Outcome::Refused => Narration::client_impact(format!("{me}'s request is refused.")),
         _ if completion.previous_op_failed => {
-            let (repair, action) = latest_repair(ctx, event)?;
+            let (repair, action) = latest_fault_repair(ctx, event)?;
             Narration::client_impact(format!("{repair}, so {me} gets answers again."))
-                .map(|narration| narration.explained_by(Some(action)))
+                .map(|narration| narration.with_explaining_event(Some(action)))
         }
         outcome if ctx.was_user_requested(completion.op) => {
             let Some(write) = missed_write(ctx, completion) else {
                 return Narration::turning_point(outcome_sentence(me, op, outcome));
             };
             let text = format!("{} was accepted, but {me} reads {}.", write.op, value(outcome));
-            Narration::turning_point(text).map(|narration| narration.explained_by(active_cut(ctx, event)))
+            Narration::turning_point(text).map(|narration| narration.with_explaining_event(active_cut(ctx, event)))
         }
         _ => Narration::routine(NO_FAILURES_HEADLINE),
     }
 }
 
 /// Returns a description and the event of the latest action, if that was a repair.
-pub fn latest_repair<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<(String, EventId)> {
+pub fn latest_fault_repair<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<(String, EventId)> {
     let action = ctx.past.actions_before(event.id).next()?;
     let repair = match (&action.kind, action.process) {
         (EventKind::Restarted { .. }, Some(who)) => format!("{} is back", ctx.name(who)),

@@ -50,7 +50,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Builds the sentence `{cause}, so {who} {does}.`, with `it` for the process if the cause starts with its name.
-    pub fn cause_sentence(&self, cause: &str, who: ProcessId, does: &str) -> String {
+    pub fn cause_effect_sentence(&self, cause: &str, who: ProcessId, does: &str) -> String {
         let me = self.name(who);
         let named = cause.strip_prefix(me).is_some_and(|rest| rest.starts_with([' ', '\'']));
         format!("{cause}, so {} {does}.", if named { "it" } else { me })
@@ -62,9 +62,9 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Explains why a process hears nothing from a server: `auth is down`, `auth has not answered for 500 ms`.
-    pub fn describe_silence(&self, event: &Event<P>, who: ProcessId, of: ProcessId, waited: Option<Span>) -> String {
+    pub fn explain_no_response(&self, event: &Event<P>, who: ProcessId, of: ProcessId, waited: Option<Span>) -> String {
         let silent = self.name(of);
-        match self.past.active_stop(of, event.id).map(|action| &action.kind) {
+        match self.past.active_crash_or_pause(of, event.id).map(|action| &action.kind) {
             Some(EventKind::Crashed { .. }) => return format!("{silent} is down"),
             Some(_) => return format!("{silent} is paused"),
             None => {}
@@ -82,7 +82,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     pub fn describe_active_fault(&self, before: EventId) -> Option<String> {
         let still = |action: &Event<P>| {
             let who = action.process?;
-            let stop = self.past.active_stop(who, before);
+            let stop = self.past.active_crash_or_pause(who, before);
             let fault =
                 stop.or_else(|| self.past.active_slowdown(who, before)).filter(|fault| fault.id == action.id)?;
             let how = match fault.kind {
@@ -116,7 +116,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Returns how long the timer that triggered an event had been running.
-    pub fn timer_elapsed(&self, event: &Event<P>) -> Option<Span> {
+    pub fn fired_timer_duration(&self, event: &Event<P>) -> Option<Span> {
         match self.past.trace.get(event.cause?)?.kind {
             EventKind::TimerFired { set_at, .. } => Some(event.at.since(set_at)),
             _ => None,
@@ -147,13 +147,13 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Returns the operation in the log entry with this index and epoch.
-    pub fn op_of_entry(&self, index: u64, epoch: u64) -> Option<&OpRecord> {
-        self.record.history.iter().rfind(|record| record.log_entries.contains(&(index, epoch)))
+    pub fn op_in_log_entry(&self, index: u64, epoch: u64) -> Option<&OpRecord> {
+        self.record.history.iter().rfind(|record| record.log_indexes_and_epochs.contains(&(index, epoch)))
     }
 
     /// Returns the acknowledgement of a log entry's operation if it came before `before`, or else its invocation.
     pub fn ack_or_invoke_event(&self, index: u64, epoch: u64, before: EventId) -> Option<&'a Event<P>> {
-        self.ack_or_invocation(self.op_of_entry(index, epoch)?, before)
+        self.ack_or_invocation(self.op_in_log_entry(index, epoch)?, before)
     }
 
     /// Returns an operation's acknowledgement if it came before `before`, or else its invocation.
@@ -174,7 +174,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     /// acknowledged.
     pub fn narrate_truncation(&self, event: &Event<P>, leader: ProcessId, index: u64, epoch: u64) -> Option<Narration> {
         let (me, leader) = (self.name(event.process?), self.name(leader));
-        let record = self.op_of_entry(index, epoch)?;
+        let record = self.op_in_log_entry(index, epoch)?;
         let text = format!("{leader} leads and does not have {}, so {me} drops it.", record.op);
         match record.completion {
             Some((at, Outcome::Written)) if at <= event.at => Narration::turning_point(text),
@@ -194,7 +194,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Appends that `old` still thinks it leads, if that fits in a headline.
-    pub fn mention_stale_leader(&self, text: String, old: Option<ProcessId>) -> String {
+    pub fn append_stale_leader_remark(&self, text: String, old: Option<ProcessId>) -> String {
         let Some(old) = old else { return text };
         let both = format!("{text} {} still thinks it leads.", self.name(old));
         if both.chars().count() <= HEADLINE_CHARS_MAX { both } else { text }

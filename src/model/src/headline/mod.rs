@@ -20,7 +20,7 @@ use crate::words::task;
 
 pub use causes::{Causes, Explain, KEY_CAUSES_MAX, KeyCauses};
 pub use client::NO_FAILURES_HEADLINE;
-pub use client::{latest_acked_write, latest_repair, narrate_completion, outcome_sentence};
+pub use client::{latest_acked_write, latest_fault_repair, narrate_completion, outcome_sentence};
 pub use context::NarrationContext;
 pub(crate) use reads::key_causes_of_read;
 pub(crate) use selection::Headlines;
@@ -43,7 +43,7 @@ pub struct Headline {
     pub violated_invariant: Option<&'static str>,
     /// Whether it describes an event with causes in the run, rather than an external action or a state.
     #[serde(rename = "has_cause")]
-    pub is_explainable: bool,
+    pub has_causal_chain: bool,
 }
 
 /// The age at which a headline becomes stale. At the end of the run it is stale at once.
@@ -83,7 +83,7 @@ impl Narration {
     }
 
     /// Makes "Why?" ask about another event, if one is given.
-    pub fn explained_by(self, explanation: Option<EventId>) -> Self {
+    pub fn with_explaining_event(self, explanation: Option<EventId>) -> Self {
         Self { explanation, ..self }
     }
 

@@ -55,7 +55,7 @@ impl Headlines {
         let narration = match &event.kind {
             EventKind::Violated(violation) => {
                 let narration = Narration::new(Importance::Violation, P::narrate_violation(ctx, event.at, violation));
-                return Some((narration, Some(P::INVARIANTS[P::invariant_of(violation)].0)));
+                return Some((narration, Some(P::INVARIANTS[P::violated_invariant_index(violation)].0)));
             }
             EventKind::Halted(limit) => {
                 Some(Narration::new(Importance::Violation, format!("The run stops here: {limit}.")))
@@ -133,7 +133,7 @@ impl Headlines {
             event: explanation.unwrap_or(event.id),
             at: event.at,
             violated_invariant: invariant,
-            is_explainable: has_cause,
+            has_causal_chain: has_cause,
         };
         self.entries.push(Entry { from, importance, headline });
     }

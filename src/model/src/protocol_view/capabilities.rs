@@ -138,14 +138,14 @@ pub trait LiveSettings<P: Protocol> {
 }
 
 /// Some servers are only drawn once something is wrong with them.
-pub trait BackgroundNodes<P: Protocol> {
+pub trait AutoHiddenNodes<P: Protocol> {
     /// Returns whether a server is one of them.
-    fn is_background(&self, _id: ProcessId) -> bool {
+    fn is_hidden_while_healthy(&self, _id: ProcessId) -> bool {
         false
     }
 
     /// Returns whether a process is waiting in vain for that server.
-    fn has_stalled_caller(&self, _id: ProcessId, _running: ProcessLookup<'_, '_, P>) -> bool {
+    fn has_unanswered_caller(&self, _id: ProcessId, _running: ProcessLookup<'_, '_, P>) -> bool {
         false
     }
 }
@@ -163,5 +163,5 @@ impl<P: Protocol> Timestamps<P> for () {}
 impl<P: Protocol> Traffic<P> for () {}
 impl<P: Protocol> Figures<P> for () {}
 impl<P: Protocol> LiveSettings<P> for () {}
-impl<P: Protocol> BackgroundNodes<P> for () {}
+impl<P: Protocol> AutoHiddenNodes<P> for () {}
 impl BackgroundFaults for () {}

@@ -8,7 +8,7 @@ mod state;
 use sim::{ClockChange, Event, EventKind as Kind, Loss, MsgOf, NoteOf, ProcessId, TimerOf, World};
 
 pub use capabilities::{
-    BackgroundFaults, BackgroundNodes, Figures, LiveSettings, LogChange, LogSlot, ProcessLookup, ReplicatedLog,
+    AutoHiddenNodes, BackgroundFaults, Figures, LiveSettings, LogChange, LogSlot, ProcessLookup, ReplicatedLog,
     Timestamps, Traffic,
 };
 pub use quorums::{CoordinatorQuorums, QuorumChange, QuorumRule, Quorums, ReadSource};
@@ -102,7 +102,7 @@ pub trait ProtocolView: Describe {
         traffic: Traffic<Self>;
         figures: Figures<Self>;
         live_settings: LiveSettings<Self>;
-        background_nodes: BackgroundNodes<Self>;
+        auto_hidden_nodes: AutoHiddenNodes<Self>;
         background_faults: BackgroundFaults;
     }
 }
@@ -118,7 +118,7 @@ macro_rules! capabilities {
     (traffic) => { $crate::capabilities!(@traffic: $crate::protocol_view::Traffic<Self>); };
     (figures) => { $crate::capabilities!(@figures: $crate::protocol_view::Figures<Self>); };
     (live_settings) => { $crate::capabilities!(@live_settings: $crate::protocol_view::LiveSettings<Self>); };
-    (background_nodes) => { $crate::capabilities!(@background_nodes: $crate::protocol_view::BackgroundNodes<Self>); };
+    (auto_hidden_nodes) => { $crate::capabilities!(@auto_hidden_nodes: $crate::protocol_view::AutoHiddenNodes<Self>); };
     (background_faults) => { $crate::capabilities!(@background_faults: $crate::protocol_view::BackgroundFaults); };
     (@$name:ident: $Trait:path) => {
         fn $name(&self) -> &impl $Trait {

@@ -44,7 +44,7 @@ pub struct ServerDisplay {
 
 impl ServerDisplay {
     /// Creates a follower with only a role name: no log, epoch or store.
-    pub fn with_role_name(role_name: &'static str) -> Self {
+    pub fn follower_named(role_name: &'static str) -> Self {
         let (log, groups, store, peers) = (LogView::default(), Vec::new(), Vec::new(), Vec::new());
         Self {
             role: Role::Follower,
@@ -79,7 +79,7 @@ pub struct ClientDisplay {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimerDisplay {
     /// A timeout that would change the server's role, with its maximum duration.
-    RoleTimeout(Span),
+    RoleChangeTimeout(Span),
     /// A timer for routine work such as heartbeats, with its maximum duration.
     Periodic(Span),
     /// Not shown.
@@ -105,7 +105,7 @@ pub struct MessageDisplay {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimelineChange {
     /// The server takes on this role in this epoch.
-    Role(Role, u64),
+    RoleChanged(Role, u64),
     /// Its commit index advanced.
     Committed,
     /// It appended an operation to its log.

@@ -8,7 +8,7 @@ use super::lane::Lane;
 use crate::protocol_view::{
     CoordinatorQuorums, ProtocolView, QuorumChange, QuorumRule, Quorums as _, ReadSource, TimelineChange,
 };
-use crate::view::{AvailabilitySpan, Role, SideAvailability, Status};
+use crate::view::{AvailabilitySpan, PartitionAvailability, Role, Status};
 
 /// Derives availability from the state of the servers and their links.
 #[derive(Clone, Debug, Default)]
@@ -94,7 +94,7 @@ impl AvailabilityTracker {
                 // A note may change the leader.
                 None if matches!(
                     event.process.and_then(|who| P::timeline_change(who, note)),
-                    Some(TimelineChange::Role(..))
+                    Some(TimelineChange::RoleChanged(..))
                 ) => {}
                 None => return,
             },
@@ -112,7 +112,7 @@ impl AvailabilityTracker {
     /// Updates `spans` with the pending changes.
     pub(crate) fn flush(&mut self, lanes: &[Lane]) {
         let Some(at) = self.changed_at.take() else { return };
-        let sides: Vec<SideAvailability> = self.sides.iter().map(|side| self.side(side, lanes)).collect();
+        let sides: Vec<PartitionAvailability> = self.sides.iter().map(|side| self.side(side, lanes)).collect();
         if self.spans.last().is_some_and(|last| last.from == at) {
             self.spans.pop();
         }
@@ -125,7 +125,7 @@ impl AvailabilityTracker {
         self.spans.push(AvailabilitySpan { from: at, to: at, sides });
     }
 
-    fn side(&self, members: &[ProcessId], lanes: &[Lane]) -> SideAvailability {
+    fn side(&self, members: &[ProcessId], lanes: &[Lane]) -> PartitionAvailability {
         let current_band = |who: ProcessId| lanes.get(who.index()).and_then(|lane| lane.bands.last());
         let runs = |who: ProcessId| current_band(who).is_some_and(|band| band.status == Status::Up);
         let reaches = |who: ProcessId, other: ProcessId| {
@@ -136,9 +136,9 @@ impl AvailabilityTracker {
                 let serves = |who: &ProcessId| runs(*who) && quorum.is_met(|other| reaches(*who, other));
                 members.iter().copied().find(serves)
             };
-            return SideAvailability {
+            return PartitionAvailability {
                 members: members.to_vec(),
-                committing_server: served(writes),
+                server_able_to_commit: served(writes),
                 serves_reads: Some(served(reads).is_some()),
             };
         }
@@ -161,9 +161,9 @@ impl AvailabilityTracker {
             ReadSource::AnyServer => Some(members.iter().any(|&who| runs(who))),
             ReadSource::LeaseHolder => None,
         };
-        SideAvailability {
+        PartitionAvailability {
             members: members.to_vec(),
-            committing_server: commits.map(|(_, who)| who),
+            server_able_to_commit: commits.map(|(_, who)| who),
             serves_reads: reads,
         }
     }

@@ -130,7 +130,7 @@ impl Record {
             EventKind::Resumed { .. } => self.change_band(event, |band| (Status::Up, band.role, band.epoch)),
             EventKind::Wiped { .. } => self.change_band(event, |band| (band.status, band.role, 0)),
             EventKind::Noted(note) => match event.process.and_then(|who| P::timeline_change(who, note)) {
-                Some(TimelineChange::Role(role, epoch)) => {
+                Some(TimelineChange::RoleChanged(role, epoch)) => {
                     let lane = event.process.and_then(|who| self.lanes.get(who.index()));
                     if lane.and_then(|lane| lane.bands.last()).is_some_and(|last| last.epoch < epoch) {
                         self.epochs.push((event.id, epoch));
@@ -140,7 +140,7 @@ impl Record {
                 Some(TimelineChange::Committed) => self.record_commit(event.process, at),
                 Some(TimelineChange::Appended { id, index, epoch }) => {
                     if let Some(record) = self.op_mut(id) {
-                        record.log_entries.push((index, epoch));
+                        record.log_indexes_and_epochs.push((index, epoch));
                     }
                 }
                 None => {}
@@ -159,7 +159,7 @@ impl Record {
                     invoke_event: event.id,
                     completion: None,
                     completion_event: None,
-                    log_entries: Vec::new(),
+                    log_indexes_and_epochs: Vec::new(),
                 });
                 if let Some(spans) = self.spans_of(event.process) {
                     spans.push(OpSpan { label: P::op_label(op), from: at, invoke_event: event.id, completion: None });
@@ -177,7 +177,7 @@ impl Record {
                 }
             }
             EventKind::Violated(violation) => {
-                self.violations[P::invariant_of(violation)].get_or_insert((at, event.id));
+                self.violations[P::violated_invariant_index(violation)].get_or_insert((at, event.id));
             }
             _ => {}
         }

@@ -4,7 +4,7 @@ use sim::{Latency, Share, Span};
 
 use super::table::{Choice, FieldRef};
 use super::{latency_bounds, text};
-use crate::scenario::{CLOCK_DRIFT_PPM_MAX, CheckResult, INTERVAL_MIN, LATENCY_MIN, NODES_MAX, SPAN_MAX};
+use crate::scenario::{CLOCK_DRIFT_PPM_MAX, CheckResult, LATENCY_MIN, NODES_MAX, SPAN_MAX, TIMER_INTERVAL_MIN};
 
 /// A setting that can be changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,9 +31,9 @@ pub enum Dial {
         /// The current value; `None` for never.
         value: Option<Span>,
         /// The shortest.
-        least: Span,
+        min: Span,
         /// The longest.
-        most: Span,
+        max: Span,
     },
     /// A range of lengths of time. `set` takes `150ms..300ms`.
     DurationRange {
@@ -42,49 +42,49 @@ pub enum Dial {
         /// The current upper end.
         high: Span,
         /// The shortest.
-        least: Span,
+        min: Span,
         /// The longest.
-        most: Span,
+        max: Span,
     },
     /// A number. `set` takes `5`.
     Number {
         /// The current value; `None` for never.
         value: Option<u64>,
         /// The minimum.
-        least: u64,
+        min: u64,
         /// The maximum.
-        most: u64,
+        max: u64,
     },
     /// A percentage. `set` takes `2%` and `0.05%`.
     Percentage(Share),
     /// One of several. `set` takes its name.
     Choice {
         /// The index of the current choice.
-        value: usize,
+        selected_index: usize,
         /// The names of all choices.
-        of: Vec<&'static str>,
+        options: Vec<&'static str>,
     },
 }
 
 impl FieldRef<'_> {
     /// Returns the field's dial, if its kind has one.
     pub(crate) fn dial(self) -> Option<Dial> {
-        let period = |value| Dial::Duration { value, least: INTERVAL_MIN, most: SPAN_MAX };
-        let range = |(low, high), least| Dial::DurationRange { low, high, least, most: SPAN_MAX };
+        let period = |value| Dial::Duration { value, min: TIMER_INTERVAL_MIN, max: SPAN_MAX };
+        let range = |(low, high), least| Dial::DurationRange { low, high, min: least, max: SPAN_MAX };
         let number = |value: Option<u32>, least: u32, most: u32| Dial::Number {
             value: value.map(u64::from),
-            least: least.into(),
-            most: most.into(),
+            min: least.into(),
+            max: most.into(),
         };
         Some(match self {
             Self::Switch(on) => Dial::Toggle(*on),
-            Self::Choice(Choice { option_names: names, selected_index: value, .. }) => {
-                Dial::Choice { value, of: names }
+            Self::Choice(Choice { option_names: names, selected_index, .. }) => {
+                Dial::Choice { selected_index, options: names }
             }
             Self::Period(value) => period(Some(*value)),
             Self::OptionalPeriod(value) => period(*value),
-            Self::Range(value) => range(*value, INTERVAL_MIN),
-            Self::Duration(value, most) => Dial::Duration { value: Some(*value), least: Span::ZERO, most },
+            Self::Range(value) => range(*value, TIMER_INTERVAL_MIN),
+            Self::Duration(value, most) => Dial::Duration { value: Some(*value), min: Span::ZERO, max: most },
             // A long tail is no range.
             Self::Latency(Latency::LongTail { .. }) => return None,
             Self::Latency(latency) => range(latency_bounds(*latency), LATENCY_MIN),
@@ -93,8 +93,8 @@ impl FieldRef<'_> {
             Self::Number(value, least, most) => number(Some(*value), least, most),
             Self::OptionalNumber(value, least, most) => number(*value, least, most),
             Self::NodeCount(count) => number(Some(*count), 1, NODES_MAX as u32),
-            Self::Number64(value, most) => Dial::Number { value: Some(*value), least: 0, most },
-            Self::Custom(custom) => return custom.dial_field()?.dial(),
+            Self::Number64(value, most) => Dial::Number { value: Some(*value), min: 0, max: most },
+            Self::Custom(custom) => return custom.ui_editable_field()?.dial(),
             Self::Numbers(..) | Self::Name(_) | Self::Node(_) | Self::OptionalNode(_) | Self::Nodes(_) => return None,
             Self::Lines(..) | Self::Table(_) | Self::List(..) => return None,
         })
@@ -111,7 +111,7 @@ impl FieldRef<'_> {
             Self::Choice(Choice { option_names: names, select: set, .. }) => {
                 set(names
                     .iter()
-                    .position(|name| crate::choice::matches_name(text, name))
+                    .position(|name| crate::choice::names_match_loosely(text, name))
                     .ok_or_else(|| one_of(&names))?);
             }
             Self::Period(value) | Self::Duration(value, _) => *value = span()?,
@@ -125,7 +125,7 @@ impl FieldRef<'_> {
             Self::Drift(value) | Self::Number(value, ..) | Self::NodeCount(value) => *value = small()?,
             Self::OptionalNumber(value, ..) => *value = if never { None } else { Some(small()?) },
             Self::Number64(value, _) => *value = number()?,
-            Self::Custom(custom) => custom.dial_field().map_or(Ok(()), |field| field.set(text))?,
+            Self::Custom(custom) => custom.ui_editable_field().map_or(Ok(()), |field| field.set(text))?,
             // These have no dial.
             Self::Numbers(..) | Self::Name(_) | Self::Node(_) | Self::OptionalNode(_) | Self::Nodes(_) => {}
             Self::Lines(..) | Self::Table(_) | Self::List(..) => {}

@@ -25,10 +25,10 @@ pub trait Settings: Table {
         Self: Sized;
 
     /// Takes out dials that would do nothing in this scenario, and adds any that are not in the table.
-    fn add_or_hide_dials(&self, _scenario: &Scenario, _dials: &mut Vec<Setting>) {}
+    fn adjust_settings_controls(&self, _scenario: &Scenario, _dials: &mut Vec<Setting>) {}
 
-    /// Turns a dial that [`Settings::add_or_hide_dials`] added.
-    fn set_extra_dial(&mut self, _scenario: &mut Scenario, _key: &str, _value: &str) -> CheckResult {
+    /// Turns a dial that [`Settings::adjust_settings_controls`] added.
+    fn set_extra_control(&mut self, _scenario: &mut Scenario, _key: &str, _value: &str) -> CheckResult {
         Ok(())
     }
 }

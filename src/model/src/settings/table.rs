@@ -28,7 +28,7 @@ macro_rules! table {
                 // `[given, fallback][0]` is the fallback where a row gives nothing.
                 const ROWS: &[SettingInfo] = &[$(SettingInfo {
                     key: [$($key,)? stringify!($field)][0],
-                    presence: [$(Presence::$presence,)? Presence::IfChanged][0],
+                    presence_in_file: [$(Presence::$presence,)? Presence::IfChanged][0],
                     heading: [$($heading,)? ""][0],
                     label: [$($($label,)?)? ""][0],
                     help: [$($($help,)?)? ""][0],
@@ -69,7 +69,7 @@ pub struct SettingInfo {
     /// Its key in TOML.
     pub key: &'static str,
     /// The rule for when it appears in a file.
-    pub presence: Presence,
+    pub presence_in_file: Presence,
     /// The heading above its dial.
     pub heading: &'static str,
     /// Its dial's label; empty if it has no dial.
@@ -184,7 +184,7 @@ pub trait CustomValue {
     /// Checks that it is within its bounds.
     fn check(&self) -> CheckResult;
     /// Returns the field that its dial changes, if it has one.
-    fn dial_field(&mut self) -> Option<FieldRef<'_>> {
+    fn ui_editable_field(&mut self) -> Option<FieldRef<'_>> {
         None
     }
 }

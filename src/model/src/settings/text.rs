@@ -22,7 +22,7 @@ pub fn parse_percent(text: &str) -> Option<Share> {
 
 /// Formats a share as an exact percentage, without the `%`: `2`, `0.05`.
 #[must_use]
-pub fn percent_digits(Share(ppm): Share) -> String {
+pub fn format_percent_number(Share(ppm): Share) -> String {
     Decimal { whole: u64::from(ppm / 10_000), fraction: u64::from(ppm % 10_000), places: 4 }.to_string()
 }
 

@@ -79,7 +79,7 @@ impl<P: Narrate> Simulation<P> {
     fn direct_causes(&self, event: &Event<P>) -> Causes {
         let past = self.branch_past();
         if let Some(by) = self.forced_by(event) {
-            return Causes::non_root(CauseLink::TimerFiredEarly, by);
+            return Causes::intermediate_cause(CauseLink::TimerFiredEarly, by);
         }
         if let Some(causes) = P::direct_causes(&past, event) {
             return causes;
@@ -92,7 +92,7 @@ impl<P: Narrate> Simulation<P> {
                         Kind::Waits { .. } => CauseLink::QueuedAtReceiver,
                         _ => CauseLink::MessageDuplicated,
                     };
-                    Causes::non_root(because, event.id)
+                    Causes::intermediate_cause(because, event.id)
                 }
                 None => self.sent_because(*sent),
             },
@@ -100,20 +100,20 @@ impl<P: Narrate> Simulation<P> {
             (Kind::Delayed { sent, .. } | Kind::Duplicated { sent, .. }, _) => self.sent_because(*sent),
             (Kind::Waits { sent, .. } | Kind::Dropped { sent, loss: Loss::InboxFull, .. }, Some(who)) => {
                 match past.active_pause(who, event.id) {
-                    Some(pause) => Causes::root(CauseLink::ProcessPaused, pause.id),
+                    Some(pause) => Causes::root_cause(CauseLink::ProcessPaused, pause.id),
                     None => match past.active_slowdown(who, event.id) {
-                        Some(slow) => Causes::root(CauseLink::SlowProcess, slow.id),
+                        Some(slow) => Causes::root_cause(CauseLink::SlowProcess, slow.id),
                         None => self.sent_because(*sent),
                     },
                 }
             }
             (Kind::Dropped { loss: Loss::Chance | Loss::Picked(_), .. }, _) => Causes::none(),
             (Kind::Dropped { loss: Loss::NoLink, sent, .. }, _) => self.sent_because(*sent),
-            (Kind::Dropped { .. }, _) => {
-                event.cause.map_or_else(Causes::none, |cause| Causes::non_root(CauseLink::MessageLostTo, cause))
-            }
+            (Kind::Dropped { .. }, _) => event
+                .cause
+                .map_or_else(Causes::none, |cause| Causes::intermediate_cause(CauseLink::MessageLostDueTo, cause)),
             (Kind::TimerFired { .. }, _) => {
-                event.cause.map_or_else(Causes::none, |cause| Causes::root(CauseLink::TimerSetBy, cause))
+                event.cause.map_or_else(Causes::none, |cause| Causes::root_cause(CauseLink::TimerSetBy, cause))
             }
             _ => self.because_of_step(event),
         }
@@ -127,21 +127,22 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn sent_because(&self, sent: EventId) -> Causes {
-        self.send_reason(sent).map_or_else(Causes::none, |said| Causes::non_root(CauseLink::SentBecause, said))
+        self.send_reason(sent)
+            .map_or_else(Causes::none, |said| Causes::intermediate_cause(CauseLink::MessageSentDueTo, said))
     }
 
     /// Attributes an event to the input that triggered its step.
     fn because_of_step(&self, event: &Event<P>) -> Causes {
         let Some(root) = event.cause.and_then(|cause| self.timeline.trace().get(cause)) else { return Causes::none() };
         let because = match (&event.kind, &root.kind) {
-            (Kind::Violated(_), _) => CauseLink::ViolatingStep,
+            (Kind::Violated(_), _) => CauseLink::StepThatViolatedInvariant,
             (_, Kind::Delivered { .. }) => CauseLink::MessageReceived,
             (_, Kind::TimerFired { .. }) => CauseLink::TimerExpired,
             (_, Kind::Started | Kind::Restarted { .. }) => CauseLink::ProcessStarted,
             (_, Kind::Requested { .. }) => CauseLink::OpRequested,
             _ => CauseLink::TimerSetBy,
         };
-        Causes::non_root(because, root.id)
+        Causes::intermediate_cause(because, root.id)
     }
 
     /// Returns the link that ends a chain at this event.

@@ -2,13 +2,13 @@
 //!
 //! Views and sentences are built on demand and not stored, except for each branch's `Record` and headlines.
 
+mod business_impact;
 mod causes;
 mod diagram;
 mod entry;
 mod events;
 mod picture;
 mod queries;
-mod stakes;
 
 use core::cell::RefCell;
 
@@ -19,7 +19,7 @@ use crate::headline::{Headlines, Narrate, NarrationContext};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::playback::{Playback, Refusal};
 use crate::protocol_view::{
-    BackgroundFaults as _, BackgroundNodes as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
+    AutoHiddenNodes as _, BackgroundFaults as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
 };
 use crate::record::Record;
 use crate::scenario::Scenario;
@@ -110,7 +110,7 @@ impl<P: Narrate> Simulation<P> {
     /// Returns whether a background server and its links stayed untouched up to the frontier.
     fn stayed_hidden(&self, id: ProcessId) -> bool {
         let record = self.record();
-        self.timeline.protocol().background_nodes().is_background(id)
+        self.timeline.protocol().auto_hidden_nodes().is_hidden_while_healthy(id)
             && record.lanes[id.index()].bands.iter().all(|band| band.status == Status::Up)
             && !record.cuts.iter().any(|cut| cut.sides.iter().any(|side| side.as_slice() == [id]))
             && !record
@@ -223,7 +223,7 @@ impl<P: Narrate> Playback for Simulation<P> {
         let written = self.record().history.iter().filter(|record| {
             matches!(&record.completion, Some((at, Outcome::Written)) if *at <= now) && record.op.is_write()
         });
-        written.filter(|record| !record.log_entries.iter().any(has)).map(|record| record.id).collect()
+        written.filter(|record| !record.log_indexes_and_epochs.iter().any(has)).map(|record| record.id).collect()
     }
 
     fn overview(&self) -> RunOverview {
@@ -285,7 +285,7 @@ impl<P: Narrate> Playback for Simulation<P> {
         self.record().history.clone()
     }
 
-    fn base_scenario(&self) -> Scenario {
+    fn scenario_without_protocol(&self) -> Scenario {
         let all = self.timeline.script();
         let script = if self.has_background_faults {
             crate::background_faults::without(all, &self.scenario.script)

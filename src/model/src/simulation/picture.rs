@@ -5,7 +5,7 @@ use sim::{Event, EventId, EventKind as Kind, InFlight, MsgOf, ProcessId, Time};
 use super::Simulation;
 use crate::headline::Narrate;
 use crate::protocol_view::{
-    BackgroundNodes as _, MessageDisplay, ServerDisplay, TimerDisplay, Timestamps as _, Traffic as _,
+    AutoHiddenNodes as _, MessageDisplay, ServerDisplay, TimerDisplay, Timestamps as _, Traffic as _,
 };
 use crate::view::{
     ClientView, CutView, InvariantView, LOSS_DISPLAY_TIME, LinkView, LostMessageView, MachineView, MessageView,
@@ -75,7 +75,7 @@ impl<P: Narrate> Simulation<P> {
             let name = P::timer_name(armed.timer);
             let seen = |max_duration| Some(TimerView { name, set_at: armed.set_at, fires_at: armed.due, max_duration });
             match protocol.timer_display(armed.timer) {
-                TimerDisplay::RoleTimeout(max_duration) => timer = seen(max_duration),
+                TimerDisplay::RoleChangeTimeout(max_duration) => timer = seen(max_duration),
                 TimerDisplay::Periodic(max_duration) => heartbeat = seen(max_duration),
                 TimerDisplay::Hidden => {}
             }
@@ -88,7 +88,7 @@ impl<P: Narrate> Simulation<P> {
             role: snapshot.role,
             role_name: snapshot.role_name,
             keeps_log: snapshot.keeps_log,
-            is_background: protocol.background_nodes().is_background(id),
+            is_hidden_while_healthy: protocol.auto_hidden_nodes().is_hidden_while_healthy(id),
             hidden: status == Status::Up && !machine.is_faulty() && self.is_hidden(id),
             role_since: self.record().lanes[id.index()].since(self.timeline.now()),
             epoch: snapshot.epoch,
@@ -112,8 +112,8 @@ impl<P: Narrate> Simulation<P> {
             let ways = [(id, other), (other, id)];
             ways.iter().any(|&(from, to)| world.is_cut(from, to) || world.changed(from, to).is_some())
         };
-        protocol.background_nodes().is_background(id)
-            && !protocol.background_nodes().has_stalled_caller(id, &|who| world.process(who))
+        protocol.auto_hidden_nodes().is_hidden_while_healthy(id)
+            && !protocol.auto_hidden_nodes().has_unanswered_caller(id, &|who| world.process(who))
             && !self.everyone().any(is_impaired)
     }
 

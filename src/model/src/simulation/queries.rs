@@ -1,4 +1,4 @@
-//! Implements [`RunQueries`] and [`RunDetails`], which playback doesn't need.
+//! Implements [`RunQueries`] and [`BranchAndCausalityTools`], which playback doesn't need.
 
 use sim::{EventId, EventSet, ProcessId, Span, Time};
 
@@ -7,7 +7,7 @@ use crate::chart::{self, Chart, Metrics};
 use crate::headline::{self, Headline, Narrate};
 use crate::op::Op;
 use crate::past::Past;
-use crate::playback::{BranchDivergence, Playback, Refusal, RunDetails, RunQueries};
+use crate::playback::{BranchAndCausalityTools, BranchDivergence, Playback, Refusal, RunQueries};
 use crate::protocol_view::{Figures as _, LiveSettings as _, ReplicatedLog as _, Traffic as _};
 use crate::record::Record;
 use crate::view::{
@@ -16,7 +16,7 @@ use crate::view::{
 };
 use crate::words;
 
-impl<P: Narrate> RunDetails for Simulation<P> {
+impl<P: Narrate> BranchAndCausalityTools for Simulation<P> {
     fn name_branch(&mut self, branch: usize, name: Option<String>) -> Result<(), Refusal> {
         self.timeline.set_name(branch, name).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
     }
@@ -91,7 +91,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         self.chain(id)
     }
 
-    fn why_short(&self, id: EventId) -> Vec<CauseStep> {
+    fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep> {
         headline::short(self.chain(id))
     }
 
@@ -108,7 +108,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         let stuck = is_stale.then(|| ctx.describe_stuck_clients(latest.event, self.cursor_time())).flatten();
         let result = stuck.or_else(|| P::summarize(&ctx, self.timeline.world(), &latest, is_stale));
         Some(match result {
-            Some(text) => Headline { text, is_explainable: latest.violated_invariant.is_some(), ..latest },
+            Some(text) => Headline { text, has_causal_chain: latest.violated_invariant.is_some(), ..latest },
             None => latest,
         })
     }
@@ -152,7 +152,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         self.servers().filter_map(|id| protocol.traffic().server_requests(id, world)).collect()
     }
 
-    fn stakes(&self, of: &ImpactQuery) -> BusinessImpact {
+    fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact {
         self.compute_stakes(of)
     }
 

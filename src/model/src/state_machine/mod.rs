@@ -146,7 +146,7 @@ impl KvStateMachine {
 
     /// Estimates the size of a clone, which shares nothing.
     #[must_use]
-    pub fn clone_bytes(&self) -> usize {
+    pub fn bytes_per_clone(&self) -> usize {
         let text: usize = self.values.iter().map(|(key, value)| key.len() + value.len()).sum();
         let rows = self.values.len() * size_of::<(String, String)>();
         size_of::<Self>() + text + rows + self.sessions.len() * size_of::<(ProcessId, Session)>()

@@ -27,7 +27,7 @@ fn each_operation_does_what_its_name_says() {
         (Op::Put { key: key(), value: "3".into() }, written.clone()),
         (Op::Cas { key: key(), expected: Some("12".into()), value: "4".into() }, mismatch(Some("3"))),
         (Op::Cas { key: key(), expected: Some("3".into()), value: "4".into() }, written.clone()),
-        (Op::Read { key: key(), how: crate::op::ReadMode::Log }, value("4")),
+        (Op::Read { key: key(), mode: crate::op::ReadMode::Log }, value("4")),
         (Op::Delete { key: key() }, written.clone()),
         (Op::Delete { key: key() }, written.clone()),
         (Op::Cas { key: key(), expected: Some("4".into()), value: "5".into() }, mismatch(None)),

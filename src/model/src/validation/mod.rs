@@ -7,9 +7,9 @@ use sim::{Action, Change, ClockChange, Network, Pick, ProcessId, Quality, Share,
 
 use crate::op::{Admin, AdminKind, Op};
 use crate::scenario::{
-    CLIENT_OP_KINDS_MAX, CLIENTS_MAX, CLOCK_DRIFT_PPM_MAX, CheckResult, ClientConfig, INTERVAL_MIN,
-    KEY_VALUE_BYTES_MAX, LATENCY_MIN, LINK_OVERRIDES_MAX, LinkPredicate, NAME_BYTES_MAX, NODES_MAX, RUN_END_MAX,
-    SCRIPT_ACTIONS_MAX, SCRIPT_NODE_MENTIONS_MAX, SHARE_MAX, SLOWDOWN_MAX, SPAN_MAX, Scenario, TORN_WRITES_MAX,
+    CLIENT_OP_KINDS_MAX, CLIENTS_MAX, CLOCK_DRIFT_PPM_MAX, CheckResult, ClientConfig, KEY_VALUE_BYTES_MAX, LATENCY_MIN,
+    LINK_OVERRIDES_MAX, LinkPredicate, NAME_BYTES_MAX, NODES_MAX, RUN_END_MAX, SCRIPT_ACTIONS_MAX,
+    SCRIPT_NODE_REFERENCES_MAX, SHARE_MAX, SLOWDOWN_MAX, SPAN_MAX, Scenario, TIMER_INTERVAL_MIN, TORN_WRITES_MAX,
     ValidationError,
 };
 use crate::settings::{Settings, latency_bounds};
@@ -21,7 +21,7 @@ pub struct ScriptVocabulary {
     /// The kinds of messages.
     pub message_kinds: &'static [&'static str],
     /// The timers that are worth firing early.
-    pub fault_timers: &'static [&'static str],
+    pub early_fireable_timers: &'static [&'static str],
     /// Returns whether there is a timer with this name.
     pub has_timer: fn(&str) -> bool,
     /// Whether servers accept [`Admin`] commands.
@@ -60,12 +60,12 @@ impl ValidationError {
 }
 
 /// Turns a failed [`CheckResult`] into a [`ValidationError`].
-pub trait AtPath {
+pub trait WithErrorPath {
     /// Attaches the path of the checked value to the error.
     fn at(self, place: &str) -> Result<(), ValidationError>;
 }
 
-impl AtPath for CheckResult {
+impl WithErrorPath for CheckResult {
     fn at(self, place: &str) -> Result<(), ValidationError> {
         self.map_err(|problem| ValidationError { path: place.to_owned(), problem })
     }
@@ -122,12 +122,12 @@ fn check_population(scenario: &Scenario, roles: &[&str]) -> Result<(), Validatio
 }
 
 fn check_client(scenario: &Scenario, client: &ClientConfig) -> Result<(), ValidationError> {
-    check_servers(scenario, &client.near, "near")?;
+    check_servers(scenario, &client.linked_servers, "near")?;
     check_count("deeds", client.op_kinds.len(), CLIENT_OP_KINDS_MAX).at("does")?;
-    if let Some(every) = client.write_every {
-        check_span_range((every, every), INTERVAL_MIN).at("write_every")?;
+    if let Some(every) = client.op_interval {
+        check_span_range((every, every), TIMER_INTERVAL_MIN).at("write_every")?;
     }
-    check_span_range((client.timeout, client.timeout), INTERVAL_MIN).at("timeout")
+    check_span_range((client.timeout, client.timeout), TIMER_INTERVAL_MIN).at("timeout")
 }
 
 fn check_server_id(scenario: &Scenario, id: ProcessId) -> CheckResult {
@@ -199,7 +199,7 @@ pub fn check_client_links(
     why_not: impl Fn(ProcessId) -> Option<String>,
 ) -> Result<(), ValidationError> {
     for (nth, client) in scenario.clients.iter().enumerate() {
-        for (place, near) in client.near.iter().enumerate() {
+        for (place, near) in client.linked_servers.iter().enumerate() {
             why_not(*near).map_or(Ok(()), Err).at(&format!("clients[{nth}].near[{place}]"))?;
         }
     }
@@ -236,7 +236,7 @@ fn check_script(checker: &ActionChecker<'_>) -> Result<(), ValidationError> {
         before = scheduled.at;
         checker.check(&scheduled.action).at(&place)?;
         members += members_of(&scheduled.action);
-        check_count("members of sides up to here", members, SCRIPT_NODE_MENTIONS_MAX).at(&place)?;
+        check_count("members of sides up to here", members, SCRIPT_NODE_REFERENCES_MAX).at(&place)?;
     }
     Ok(())
 }
@@ -300,7 +300,7 @@ impl ActionChecker<'_> {
                 if (self.vocabulary.has_timer)(timer) {
                     return Ok(());
                 }
-                let like = self.vocabulary.fault_timers.first().unwrap_or(&"retry");
+                let like = self.vocabulary.early_fireable_timers.first().unwrap_or(&"retry");
                 Err(format!("there is no timer called `{}`; write something like {like}", truncated(timer)))
             }
         }

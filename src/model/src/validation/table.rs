@@ -1,9 +1,12 @@
 //! Checks each of a protocol's settings against the bounds in its table.
 
 use super::{
-    AtPath as _, check_count, check_number, check_server_id, check_servers, check_share, check_span_range, ensure,
+    WithErrorPath as _, check_count, check_number, check_server_id, check_servers, check_share, check_span_range,
+    ensure,
 };
-use crate::scenario::{CLOCK_DRIFT_PPM_MAX, INTERVAL_MIN, LATENCY_MIN, NAME_BYTES_MAX, Scenario, ValidationError};
+use crate::scenario::{
+    CLOCK_DRIFT_PPM_MAX, LATENCY_MIN, NAME_BYTES_MAX, Scenario, TIMER_INTERVAL_MIN, ValidationError,
+};
 use crate::settings::{FieldRef, ListKind, Table, entries, latency_bounds};
 
 /// Finds the first setting that is out of bounds. `what` is the table's key, such as `tier`.
@@ -16,9 +19,9 @@ pub(super) fn check(scenario: &Scenario, table: &mut dyn Table, what: &str) -> R
                 Ok(())
             }
             FieldRef::Period(span) | FieldRef::OptionalPeriod(Some(span)) => {
-                check_span_range((*span, *span), INTERVAL_MIN).at(key)
+                check_span_range((*span, *span), TIMER_INTERVAL_MIN).at(key)
             }
-            FieldRef::Range(range) => check_span_range(*range, INTERVAL_MIN).at(key),
+            FieldRef::Range(range) => check_span_range(*range, TIMER_INTERVAL_MIN).at(key),
             FieldRef::Duration(&mut span, most) => {
                 ensure(span <= most, key, || format!("{span} is too long; choose at most {most}"))
             }

@@ -16,7 +16,7 @@ pub struct Cards {
     /// The bars, from top to bottom.
     pub bars: Vec<Bar>,
     /// The number of further bars to leave room for, in case all machines come into use.
-    pub spare_bar_slots: usize,
+    pub reserved_bar_rows: usize,
     /// The meaning of each fill.
     pub legend: Vec<(Fill, &'static str)>,
 }
@@ -29,7 +29,8 @@ pub struct Figure {
     /// The number.
     pub value: i64,
     /// Whether it shows that something has gone wrong.
-    pub wrong: bool,
+    #[serde(rename = "wrong")]
+    pub indicates_error: bool,
 }
 
 /// One process, or several that are one thing to the reader.
@@ -71,8 +72,8 @@ pub enum Emphasis {
     Stopped,
 }
 
-/// Progress that a healthy system must keep making. The hunt records `target` once every fault is repaired, and expects
-/// `progress` to reach it a while later.
+/// Progress that a healthy system must keep making. The hunt records `target_count` once every fault is repaired, and
+/// expects `current_count` to reach it a while later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LivenessGoal {
     /// The expected progress, such as `a cashier pays out again`.
@@ -86,12 +87,12 @@ pub struct LivenessGoal {
 impl Figure {
     /// Creates a figure that is not marked as wrong.
     pub fn new(name: &str, value: i64) -> Self {
-        Self { name: name.to_owned(), value, wrong: false }
+        Self { name: name.to_owned(), value, indicates_error: false }
     }
 
     /// Sets whether the figure shows that something has gone wrong.
-    pub fn wrong(self, wrong: bool) -> Self {
-        Self { wrong, ..self }
+    pub fn with_error_flag(self, wrong: bool) -> Self {
+        Self { indicates_error: wrong, ..self }
     }
 }
 
@@ -109,7 +110,7 @@ impl Card {
     }
 
     /// Sets the card's fault from the state of a process: crashed, paused or cut off.
-    pub fn with_fault_of<P: Protocol>(self, world: &World<P>, id: ProcessId) -> Self {
+    pub fn with_fault_label_of<P: Protocol>(self, world: &World<P>, id: ProcessId) -> Self {
         let others = (0..=u8::MAX).map(ProcessId).take(world.processes().len());
         let links = others.filter(|other| world.is_linked(id, *other));
         let (whole, cut) = links.fold((0, 0), |(whole, cut), other| match world.is_cut(other, id) {

@@ -74,7 +74,7 @@ impl EventKind {
 
     /// Whether the event belongs in a short account of the run.
     #[must_use]
-    pub fn belongs_in_summary(self) -> bool {
+    pub fn belongs_in_run_summary(self) -> bool {
         !matches!(self, Self::Message | Self::Timer | Self::OtherProtocolStep)
     }
 }
@@ -121,7 +121,7 @@ pub enum CauseLink {
     /// The process had been asked for it.
     OpRequested,
     /// The message had been sent because of this.
-    SentBecause,
+    MessageSentDueTo,
     /// The message's link had just been healed, so its content is older news.
     LinkHealed,
     /// An action had delayed the message.
@@ -135,7 +135,7 @@ pub enum CauseLink {
     /// A process was slow.
     SlowProcess,
     /// A clock was wrong.
-    ClockWrong,
+    ClockSkewed,
     /// A link had been given another latency or loss.
     LinkDegraded,
     /// An action fired the timer early.
@@ -147,7 +147,7 @@ pub enum CauseLink {
     /// Its attempt that began at this time failed.
     AttemptFailed(Time),
     /// The message was lost to this.
-    MessageLostTo,
+    MessageLostDueTo,
     /// It had this vote.
     VoteReceived,
     /// This was a further cause.
@@ -157,7 +157,7 @@ pub enum CauseLink {
     /// It has led since then.
     LeaderSince(Time),
     /// The process was taking this step when the invariant was violated.
-    ViolatingStep,
+    StepThatViolatedInvariant,
     /// This is one of its key causes.
     KeyCause,
 }

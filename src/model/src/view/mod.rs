@@ -4,6 +4,7 @@
 //! role, hue the epoch, and shape the kind of message.
 
 mod bars;
+mod business_impact;
 mod cards;
 mod diagram;
 mod event;
@@ -12,12 +13,12 @@ mod network;
 mod node;
 mod overview;
 pub mod rows;
-mod stake;
 
 use serde::Serialize;
 use sim::Time;
 
 pub use bars::{Bar, BarSegment, Fill};
+pub use business_impact::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, StockView};
 pub use cards::{Card, CardLine, Cards, Emphasis, Figure, LivenessGoal};
 pub use diagram::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, LocalEvent};
 pub use event::{CauseLink, CauseStep, EventKind, EventView, InvariantView, LogEntryEvents, Violation};
@@ -29,10 +30,9 @@ pub use node::{
     RequestCounts, Role, Row, RowGroup, RowValue, ServerRequests, Status, StoreEntry, TimerView, Verdict,
 };
 pub use overview::{
-    AvailabilitySpan, BranchView, ClientLane, CutSpan, LaneView, OpEnd, OpSpan, RoleSpan, RunOverview,
-    SideAvailability, TimelineMark,
+    AvailabilitySpan, BranchView, ClientLane, CutSpan, LaneView, OpEnd, OpSpan, PartitionAvailability, RoleSpan,
+    RunOverview, TimelineMark,
 };
-pub use stake::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, StockView};
 
 /// Everything there is to see at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -115,7 +115,7 @@ pub const STREAM_RATE_WINDOW: Span = Span::from_millis(250);
 /// A message that was lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LostMessageView {
-    /// The message as it was. Its `due` is when it would have arrived.
+    /// The message as it was. Its `arrives_at` is when it would have arrived.
     pub message: MessageView,
     /// The time it was lost.
     pub at: Time,

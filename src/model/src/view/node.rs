@@ -55,7 +55,7 @@ pub struct NodeView {
     pub keeps_log: bool,
     /// Whether it is a background machine, which is only drawn once something is wrong with it.
     #[serde(rename = "background")]
-    pub is_background: bool,
+    pub is_hidden_while_healthy: bool,
     /// Whether it is a healthy background machine that no process is waiting for. If so, it isn't drawn, and the view
     /// leaves out its links and messages.
     pub hidden: bool,
@@ -201,7 +201,7 @@ pub struct LogView {
     /// The index of the first remaining cell. Earlier ones are in a snapshot.
     #[serde(rename = "first")]
     pub first_index: u64,
-    /// The index of the last cell; `first - 1` if there is none.
+    /// The index of the last cell; `first_index - 1` if there is none.
     #[serde(rename = "last")]
     pub last_index: u64,
     /// The highest index that the server knows to be committed; 0 for none.

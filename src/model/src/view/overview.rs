@@ -123,17 +123,17 @@ pub struct AvailabilitySpan {
     /// The end; for the last span, the frontier.
     pub to: Time,
     /// The sides: servers that can reach each other, directly or not. One if nothing is cut.
-    pub sides: Vec<SideAvailability>,
+    pub sides: Vec<PartitionAvailability>,
 }
 
 /// The availability of one side of a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SideAvailability {
+pub struct PartitionAvailability {
     /// The side's servers, including any that are down.
     pub members: Vec<ProcessId>,
     /// The leader that could commit, because it was running and had working links to and from a quorum. Without
     /// leaders, the first server that could.
-    pub committing_server: Option<ProcessId>,
+    pub server_able_to_commit: Option<ProcessId>,
     /// Whether the side could serve reads in the scenario's read mode; `None` if that can't be determined.
     pub serves_reads: Option<bool>,
 }

@@ -4,7 +4,7 @@ use core::borrow::Borrow;
 
 use sim::{Latency, Share, Span};
 
-use crate::settings::text::percent_digits;
+use crate::settings::text::format_percent_number;
 
 /// Joins words: `A`, `A and B`, `A, B and C`.
 #[must_use]
@@ -34,7 +34,7 @@ pub fn count_with_noun(number: u64, noun: &str) -> String {
 
 /// Formats a duration, rounded down to whole milliseconds unless it is under 10 ms.
 #[must_use]
-pub fn approximate_span(span: Span) -> String {
+pub fn format_span_rounded(span: Span) -> String {
     if span < Span::from_millis(10) { span.to_string() } else { Span(span.0 / 1_000 * 1_000).to_string() }
 }
 
@@ -45,7 +45,7 @@ pub(super) fn distance(us: i64) -> Span {
 
 /// Formats a share: `5 %`, `0.25 %`.
 pub(crate) fn share(share: Share) -> String {
-    format!("{} %", percent_digits(share))
+    format!("{} %", format_percent_number(share))
 }
 
 /// Formats a latency: `latency 10 ms to 20 ms`.
@@ -85,7 +85,7 @@ pub fn describe_epoch(word: &str, number: u64) -> String {
 
 /// Returns the epoch label on a node's ring, without numbers that mean nothing to a reader.
 #[must_use]
-pub fn epoch_badge(word: &str, number: u64) -> String {
+pub fn epoch_ring_label(word: &str, number: u64) -> String {
     match (word, number) {
         ("start", 0 | 1) | ("tier", _) => "up".to_owned(),
         ("start", _) => "back".to_owned(),

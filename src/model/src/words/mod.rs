@@ -25,8 +25,8 @@ use crate::system::System;
 pub(crate) use action::links;
 pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
-pub use format::{approximate_span, count_with_noun, describe_epoch, epoch_badge, join_with_and, with_commas};
 pub(crate) use format::{clock_off, drift, share, work};
+pub use format::{count_with_noun, describe_epoch, epoch_ring_label, format_span_rounded, join_with_and, with_commas};
 pub use names::Names;
 pub use op::{describe_admin, describe_op, describe_outcome};
 pub(crate) use op::{describe_setting_change, verdict};
@@ -40,7 +40,7 @@ pub trait Describe: System {
     const INVARIANTS: &'static [(&'static str, &'static str)];
 
     /// Returns the index in [`Self::INVARIANTS`] of the invariant that was violated.
-    fn invariant_of(violation: &sim::ViolationOf<Self>) -> usize;
+    fn violated_invariant_index(violation: &sim::ViolationOf<Self>) -> usize;
 
     /// Describes the facts that violate an invariant.
     fn describe_violation(names: &Names, violation: &sim::ViolationOf<Self>) -> String;
@@ -55,7 +55,7 @@ pub trait Describe: System {
 
     /// Describes a timer that has fired after running for `after`.
     fn describe_timer(names: &Names, who: ProcessId, timer: TimerOf<Self>, after: Span) -> String {
-        format!("{}'s {} timer runs out after {}", names.of(who), Self::timer_name(timer), approximate_span(after))
+        format!("{}'s {} timer runs out after {}", names.of(who), Self::timer_name(timer), format_span_rounded(after))
     }
 
     /// Describes an operation that is neither a read nor a write, in the infinitive: `place an order`.
@@ -133,7 +133,7 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Violated(violation) => {
             format!(
                 "The promise “{}” is broken: {}",
-                P::INVARIANTS[P::invariant_of(violation)].0,
+                P::INVARIANTS[P::violated_invariant_index(violation)].0,
                 P::describe_violation(names, violation)
             )
         }

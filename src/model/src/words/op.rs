@@ -2,7 +2,7 @@
 
 use super::format::join_with_and;
 use super::names::{Names, target_name};
-use crate::op::{Admin, AdminKind, Op, Outcome, POLICY_PREFIX, ReadMode};
+use crate::op::{Admin, AdminKind, Op, Outcome, POLICY_KEY_PREFIX, ReadMode};
 use crate::view::Verdict;
 
 /// The key that sets a load generator's request rate.
@@ -13,7 +13,7 @@ pub fn describe_op(names: &Names, op: &Op) -> String {
     match op {
         Op::Put { key, value } => describe_setting_change(key, value).unwrap_or_else(|| format!("write {op}")),
         Op::Get { .. } => op.to_string(),
-        Op::Read { key, how } => format!("read {key} {}", describe_read_mode(*how)),
+        Op::Read { key, mode } => format!("read {key} {}", describe_read_mode(*mode)),
         Op::Append { key, value } => format!("append {value} to {key}"),
         Op::Cas { key, expected, value } => {
             format!("set {key} to {value} if it is {}", value_or_none(expected.as_deref()))
@@ -26,7 +26,7 @@ pub fn describe_op(names: &Names, op: &Op) -> String {
 
 /// Describes a write that changes a live setting, in the infinitive: `set likes to serve`.
 pub(crate) fn describe_setting_change(key: &str, value: &str) -> Option<String> {
-    match key.strip_prefix(POLICY_PREFIX) {
+    match key.strip_prefix(POLICY_KEY_PREFIX) {
         Some(what) => Some(format!("set {what} to {value}")),
         None if key == RATE => Some(format!("send {value} requests a second")),
         None => None,
@@ -38,7 +38,7 @@ pub(super) fn invoked(names: &Names, me: &str, op: &Op) -> String {
     match op {
         Op::Put { .. } => format!("{me} writes {op}"),
         Op::Get { key } => format!("{me} reads {key}"),
-        Op::Read { key, how } => format!("{me} reads {key} {}", describe_read_mode(*how)),
+        Op::Read { key, mode } => format!("{me} reads {key} {}", describe_read_mode(*mode)),
         Op::Append { key, value } => format!("{me} appends {value} to {key}"),
         Op::Cas { key, expected, value } => {
             format!("{me} sets {key} to {value} if it is {}", value_or_none(expected.as_deref()))

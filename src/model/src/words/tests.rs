@@ -26,7 +26,7 @@ fn ops() -> Vec<Op> {
     let (key, value) = (|| "x".to_owned(), || "7".to_owned());
     let (b, c) = (ProcessId(1), ProcessId(2));
     let reads = [ReadMode::Log, ReadMode::Index, ReadMode::Lease, ReadMode::Local];
-    let mut ops: Vec<Op> = reads.into_iter().map(|how| Op::Read { key: key(), how }).collect();
+    let mut ops: Vec<Op> = reads.into_iter().map(|how| Op::Read { key: key(), mode: how }).collect();
     ops.extend([
         Op::Put { key: key(), value: value() },
         Op::Get { key: key() },

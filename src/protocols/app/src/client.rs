@@ -13,8 +13,8 @@ use model::scenario::ClientConfig;
 use sim::{OpId, ProcessId, Span, Time};
 
 use super::config::AppConfig;
+use super::dependency_cache::{DependencyCache, Readiness};
 use super::message::{IdempotencyKey, Message};
-use super::needs::{DependencyCache, Readiness};
 use super::note::{Note, RetryReason};
 use super::server::database::append;
 use super::{Ctx, Timer};
@@ -30,7 +30,7 @@ pub struct Browser {
     pub unknown_outcome_ops: u32,
     pub started_ops: u32,
     /// The write acknowledged in the current step, if any.
-    pub just_acked_write: Option<(OpId, Op)>,
+    pub write_acked_this_step: Option<(OpId, Op)>,
     pub dependency_cache: DependencyCache,
     /// The services it is linked to.
     near: Vec<ProcessId>,
@@ -70,21 +70,24 @@ impl Browser {
         dependency_cache: DependencyCache,
         config: Arc<AppConfig>,
     ) -> Self {
-        let near: Vec<ProcessId> =
-            if client.near.is_empty() { (0..services).map(ProcessId).collect() } else { client.near.clone() };
+        let near: Vec<ProcessId> = if client.linked_servers.is_empty() {
+            (0..services).map(ProcessId).collect()
+        } else {
+            client.linked_servers.clone()
+        };
         Self {
             pending_op: None,
             completed_ops: 0,
             failed_ops: 0,
             unknown_outcome_ops: 0,
             started_ops: 0,
-            just_acked_write: None,
+            write_acked_this_step: None,
             dependency_cache,
             service_index: nth % near.len().max(1),
             near,
             key: DEFAULT_KEYS[nth % DEFAULT_KEYS.len()],
             last_seen: None,
-            write_every: client.write_every,
+            write_every: client.op_interval,
             op_cycle: if client.op_kinds.is_empty() { vec![OpKind::Put] } else { client.op_kinds.clone() },
             timeout: client.timeout,
             queue: VecDeque::new(),
@@ -108,16 +111,16 @@ impl Handler<Member> for Browser {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.just_acked_write = None;
+        self.write_acked_this_step = None;
         match message {
             Message::Reply { id, attempt, outcome } => self.on_reply(id, attempt, outcome, ctx),
-            Message::LookupReply { request } => self.on_answer(from, request, ctx),
+            Message::LookupReply { request_seq } => self.on_answer(from, request_seq, ctx),
             _ => {}
         }
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
-        self.just_acked_write = None;
+        self.write_acked_this_step = None;
         match timer {
             Timer::NextOp => self.generate_next(ctx),
             Timer::Retry => self.retry(ctx),
@@ -135,7 +138,7 @@ impl Handler<Member> for Browser {
         if matches!(op, Op::Admin(_)) {
             return;
         }
-        self.just_acked_write = None;
+        self.write_acked_this_step = None;
         if self.pending_op.is_none() {
             self.begin(op, ctx);
         } else if self.queue.len() < QUEUED_REQUESTS_MAX {
@@ -188,10 +191,10 @@ impl Browser {
         let attempt = pending.attempts;
         pending.attempts += 1;
         pending.after = RetryReason::NoReply;
-        let key_attempt = if self.config.rules.new_dedup_key_per_try { attempt } else { 0 };
+        let key_attempt = if self.config.broken_rules.new_dedup_key_per_try { attempt } else { 0 };
         let key =
             self.config.use_idempotency_keys.then_some(IdempotencyKey { op_id: pending.id, attempt: key_attempt });
-        ctx.send(service, Message::Request { id: pending.id, attempt, key, op: pending.op.clone() });
+        ctx.send(service, Message::Request { id: pending.id, attempt, idempotency_key: key, op: pending.op.clone() });
         if pending.attempts <= self.config.max_browser_retries {
             ctx.set_timer(Timer::Retry, self.config.browser_retry_timeout);
         }
@@ -204,7 +207,7 @@ impl Browser {
         let max_retries = self.config.max_browser_retries;
         let Some(pending) = self.pending_op.as_ref().filter(|pending| pending.attempts <= max_retries) else { return };
         let (id, op, after) = (pending.id, pending.op.clone(), pending.after);
-        ctx.note(Note::RetriesRequest { id, op, time: pending.attempts + 1, service, after });
+        ctx.note(Note::RetriesRequest { id, op, attempt: pending.attempts + 1, service, reason: after });
         self.send(ctx);
     }
 
@@ -216,7 +219,7 @@ impl Browser {
             Outcome::Refused => {
                 pending.failures |= 1 << attempt;
                 pending.after = RetryReason::FailureReply;
-                ctx.note(Note::ReceivesFailure { op, left });
+                ctx.note(Note::ReceivesFailure { op, attempts_left: left });
                 if left == 0 && pending.failures.count_ones() == pending.attempts {
                     self.failed_ops += 1;
                     self.end(Outcome::Refused, ctx);
@@ -224,7 +227,7 @@ impl Browser {
             }
             Outcome::Unknown => {
                 pending.after = RetryReason::UnknownOutcome;
-                ctx.note(Note::ReceivesUnknownOutcome { op, left });
+                ctx.note(Note::ReceivesUnknownOutcome { op, attempts_left: left });
                 if left == 0 {
                     self.give_up(ctx);
                 }
@@ -232,7 +235,7 @@ impl Browser {
             Outcome::Written | Outcome::Value(_) | Outcome::Siblings(_) | Outcome::ConditionFailed(_) => {
                 self.completed_ops += 1;
                 self.update_last_seen(&op, &outcome);
-                self.just_acked_write = (outcome == Outcome::Written).then_some((id, op));
+                self.write_acked_this_step = (outcome == Outcome::Written).then_some((id, op));
                 self.end(outcome, ctx);
             }
         }

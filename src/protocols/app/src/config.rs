@@ -25,7 +25,8 @@ pub struct AppConfig {
     /// The dependencies, which are the scenario's last nodes, in this order.
     pub dependencies: Vec<Dependency>,
     /// Deliberately broken rules. None by default.
-    pub rules: AppRules,
+    #[serde(rename = "rules")]
+    pub broken_rules: BrokenAppRules,
 }
 
 /// The maximum number of dependencies.
@@ -41,7 +42,8 @@ pub struct Dependency {
     /// The kind of process that calls the dependency.
     pub called_by: DependencyCaller,
     /// The occasions on which it is called.
-    pub used: LookupSchedule,
+    #[serde(rename = "used")]
+    pub lookup_schedule: LookupSchedule,
     /// The lifetime of a cached answer. `None` means forever if it is polled or called at startup, else one request.
     pub cache_ttl: Option<Span>,
     /// The time a caller waits for its answer.
@@ -81,7 +83,7 @@ impl LookupSchedule {
 
 /// Rules that a lab can break to show why they exist. All are followed by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct AppRules {
+pub struct BrokenAppRules {
     /// A service answers as soon as it has sent a write to the database.
     pub ack_before_commit: bool,
     /// The database keeps idempotency keys in memory only.
@@ -110,22 +112,27 @@ impl Default for AppConfig {
             max_database_retries: 0,
             statement_duration: Span::from_millis(5),
             dependencies: Vec::new(),
-            rules: AppRules::default(),
+            broken_rules: BrokenAppRules::default(),
         }
     }
 }
 
 impl Default for Dependency {
     fn default() -> Self {
-        Self::used(LookupSchedule::EachRequest)
+        Self::with_schedule(LookupSchedule::EachRequest)
     }
 }
 
 impl Dependency {
     /// Creates an uncached dependency of the services.
     #[must_use]
-    pub const fn used(used: LookupSchedule) -> Self {
-        Self { called_by: DependencyCaller::Service, used, cache_ttl: None, timeout: Self::DEFAULT_TIMEOUT }
+    pub const fn with_schedule(used: LookupSchedule) -> Self {
+        Self {
+            called_by: DependencyCaller::Service,
+            lookup_schedule: used,
+            cache_ttl: None,
+            timeout: Self::DEFAULT_TIMEOUT,
+        }
     }
 
     /// The default timeout of a lookup.

@@ -54,7 +54,7 @@ impl Disk for DiskState {
     type Write = DiskWrite;
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + self.rows.clone_bytes() + self.failed_conditional_writes.clone_bytes()
+        size_of::<Self>() + self.rows.bytes_per_clone() + self.failed_conditional_writes.bytes_per_clone()
     }
 
     fn apply(&mut self, write: &DiskWrite) {

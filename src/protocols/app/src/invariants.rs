@@ -36,14 +36,14 @@ pub struct Invariants {
 pub enum Violation {
     /// The database lacks an order that was acknowledged to a client.
     OrderLost { client: ProcessId, op: Op },
-    /// The database has the same order in rows `first` and `second`.
-    DuplicateOrder { client: ProcessId, op: Op, first: u64, second: u64 },
+    /// The database has the same order in rows `first_row` and `second_row`.
+    DuplicateOrder { client: ProcessId, op: Op, first_row: u64, second_row: u64 },
     /// A service reported that an order failed, but the database committed it.
-    FailedOrderCommitted { service: ProcessId, client: ProcessId, op: Op, index: u64 },
+    FailedOrderCommitted { service: ProcessId, client: ProcessId, op: Op, row_index: u64 },
     /// The database has an order that the client never placed.
-    PhantomOrder { client: ProcessId, op: Op, index: u64 },
+    PhantomOrder { client: ProcessId, op: Op, row_index: u64 },
     /// A service uses more connections than its pool allows.
-    PoolExceeded { service: ProcessId, used: u32, pool: u32 },
+    PoolExceeded { service: ProcessId, in_use: u32, pool_size: u32 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -125,7 +125,7 @@ impl Monitor<Member> for Invariants {
     fn bytes(&self) -> usize {
         let lists =
             self.first_row.len() * size_of::<(OpId, u64)>() + self.failed.len() * size_of::<(ProcessId, RequestId)>();
-        size_of::<Self>() + lists + self.acknowledged.clone_bytes()
+        size_of::<Self>() + lists + self.acknowledged.bytes_per_clone()
     }
 }
 
@@ -151,17 +151,22 @@ impl Invariants {
         let (client, op) = (row.op_id.client, row.op.clone());
         if self.first_row.try_insert(row.op_id, index).is_some() {
             let first = *self.first_row.get(&row.op_id).unwrap_or(&index);
-            found.push(Violation::DuplicateOrder { client, op: op.clone(), first, second: index });
+            found.push(Violation::DuplicateOrder { client, op: op.clone(), first_row: first, second_row: index });
         }
         if self.failed.contains(&(row.sent_by, row.request_id)) {
-            found.push(Violation::FailedOrderCommitted { service: row.sent_by, client, op: op.clone(), index });
+            found.push(Violation::FailedOrderCommitted {
+                service: row.sent_by,
+                client,
+                op: op.clone(),
+                row_index: index,
+            });
         }
         let placed = match processes.get(client.index()) {
             Some(Some(Member::Browser(browser))) if client.0 >= self.nodes => has_placed(browser, row),
             _ => false,
         };
         if !placed {
-            found.push(Violation::PhantomOrder { client, op, index });
+            found.push(Violation::PhantomOrder { client, op, row_index: index });
         }
     }
 
@@ -174,23 +179,23 @@ impl Invariants {
     ) {
         let used = service.connections_in_use();
         if used > self.pool {
-            found.push(Violation::PoolExceeded { service: who, used, pool: self.pool });
+            found.push(Violation::PoolExceeded { service: who, in_use: used, pool_size: self.pool });
         }
-        for &request_id in &service.just_reported_failed {
+        for &request_id in &service.failures_reported_this_step {
             self.failed.push((who, request_id));
             let rows = database.into_iter().flat_map(|database| database.disk.rows.iter_from(0));
             if let Some((index, row)) =
                 (1..).zip(rows).find(|(_, row)| (row.sent_by, row.request_id) == (who, request_id))
             {
                 let (client, op) = (row.op_id.client, row.op.clone());
-                found.push(Violation::FailedOrderCommitted { service: who, client, op, index });
+                found.push(Violation::FailedOrderCommitted { service: who, client, op, row_index: index });
             }
         }
     }
 
     /// Checks that an acknowledged write is in the database. If that is down, the check happens when it restarts.
     fn check_acknowledged(&mut self, browser: &Browser, found: &mut Vec<Violation>) {
-        let Some((id, op)) = &browser.just_acked_write else { return };
+        let Some((id, op)) = &browser.write_acked_this_step else { return };
         self.acknowledged.push((*id, op.clone()));
         if self.rows_checked.is_some() && !self.first_row.contains_key(id) {
             found.push(Violation::OrderLost { client: id.client, op: op.clone() });

@@ -7,10 +7,10 @@
 
 mod client;
 pub mod config;
+mod dependency_cache;
 mod disk;
 mod invariants;
 mod message;
-mod needs;
 mod note;
 mod server;
 mod settings;
@@ -24,14 +24,14 @@ use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
 use self::client::Browser;
+use self::dependency_cache::DependencyCache;
 use self::disk::DiskState;
 use self::invariants::{Invariants, Violation};
 use self::message::Message;
-use self::needs::DependencyCache;
 use self::note::Note;
 use self::server::database::Database;
 use self::server::service::Service;
-pub use config::{AppConfig, AppRules, Dependency, DependencyCaller, LookupSchedule};
+pub use config::{AppConfig, BrokenAppRules, Dependency, DependencyCaller, LookupSchedule};
 use server::dependency::DependencyServer;
 
 /// A process's access to the simulator during one step.

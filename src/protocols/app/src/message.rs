@@ -10,7 +10,7 @@ pub enum Message {
         id: OpId,
         /// The number of earlier attempts.
         attempt: u32,
-        key: Option<IdempotencyKey>,
+        idempotency_key: Option<IdempotencyKey>,
         op: Op,
     },
     /// A service's reply to one attempt.
@@ -21,13 +21,13 @@ pub enum Message {
         outcome: Outcome,
     },
     /// An operation for the database to run as one transaction.
-    Statement { ticket: RequestId, connection: u32, id: OpId, key: Option<IdempotencyKey>, op: Op },
+    Statement { request_id: RequestId, connection: u32, id: OpId, idempotency_key: Option<IdempotencyKey>, op: Op },
     /// The database's reply to a statement.
-    StatementResult { ticket: RequestId, connection: u32, outcome: Outcome },
-    /// A call to a dependency. `request` numbers the request that needs the answer; 0 for a background lookup.
-    DependencyLookup { request: u32 },
-    /// A dependency's reply to the lookup with the same `request`.
-    LookupReply { request: u32 },
+    StatementResult { request_id: RequestId, connection: u32, outcome: Outcome },
+    /// A call to a dependency. `request_seq` numbers the request that needs the answer; 0 for a background lookup.
+    DependencyLookup { request_seq: u32 },
+    /// A dependency's reply to the lookup with the same `request_seq`.
+    LookupReply { request_seq: u32 },
 }
 
 /// The key, chosen by the browser, with which the database recognizes a retry.

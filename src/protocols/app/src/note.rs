@@ -6,26 +6,26 @@ use sim::{OpId, ProcessId, Span};
 /// A rule that fired or a state that changed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A node started or restarted; `start` is its boot count, including this start.
-    Booted { part: super::NodeRole, start: u64 },
+    /// A node started or restarted; `boot_count` is its boot count, including this start.
+    Booted { role: super::NodeRole, boot_count: u64 },
     /// A lookup timed out.
-    DependencyTimesOut { node: ProcessId },
+    DependencyTimesOut { dependency: ProcessId },
     /// A dependency answered again after a timeout.
-    DependencyRecovers { from: ProcessId },
-    /// A browser retried an operation; `time` is the attempt number, 2 for the first retry.
-    RetriesRequest { id: OpId, op: Op, time: u32, service: ProcessId, after: RetryReason },
-    /// A browser learned that an attempt failed; it has `left` attempts left.
-    ReceivesFailure { op: Op, left: u32 },
-    /// A browser learned that an attempt's outcome is unknown; it has `left` attempts left.
-    ReceivesUnknownOutcome { op: Op, left: u32 },
+    DependencyRecovers { dependency: ProcessId },
+    /// A browser retried an operation; `attempt` is the attempt number, 2 for the first retry.
+    RetriesRequest { id: OpId, op: Op, attempt: u32, service: ProcessId, reason: RetryReason },
+    /// A browser learned that an attempt failed; it has `attempts_left` attempts left.
+    ReceivesFailure { op: Op, attempts_left: u32 },
+    /// A browser learned that an attempt's outcome is unknown; it has `attempts_left` attempts left.
+    ReceivesUnknownOutcome { op: Op, attempts_left: u32 },
     /// A browser can't send an operation because a dependency is unavailable.
     BlockedByDependency { op: Op, dependency: ProcessId },
     /// A browser dropped an operation because its queue was full.
     ClientQueueFull { op: Op },
-    /// A service gave a request a connection; `used` includes that one.
-    AcquiresConnection { id: OpId, op: Op, used: u32, pool: u32 },
-    /// A service queued a request because no connection was free; `waiting` includes that request.
-    QueuesRequest { id: OpId, op: Op, waiting: u32 },
+    /// A service gave a request a connection; `in_use` includes that one.
+    AcquiresConnection { id: OpId, op: Op, in_use: u32, pool_size: u32 },
+    /// A service queued a request because no connection was free; `queue_len` includes that request.
+    QueuesRequest { id: OpId, op: Op, queue_len: u32 },
     /// A service refused a request, which had no effect.
     RefusesRequest { id: OpId, op: Op, why: RefusalReason },
     /// A service retried a statement.
@@ -36,8 +36,8 @@ pub enum Note {
     AcksBeforeCommit { id: OpId, op: Op },
     /// A service answered operation `id` with another request's result.
     RepliesWithWrongResult { id: OpId },
-    /// The database wrote a row; `start` is its boot count.
-    WritesRow { index: u64, start: u64, id: OpId, op: Op },
+    /// The database wrote a row; `boot_count` is its boot count.
+    WritesRow { index: u64, boot_count: u64, id: OpId, op: Op },
     /// The database committed a row.
     CommitsRow { index: u64, op: Op },
     /// The database recognized an idempotency key and repeated its earlier result.
@@ -59,7 +59,7 @@ pub enum RetryReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RefusalReason {
     QueueFull {
-        waiting: u32,
+        queue_len: u32,
     },
     /// No connection became free in time.
     PoolTimeout {

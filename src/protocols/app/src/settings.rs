@@ -1,13 +1,14 @@
 //! The settings table, with its validation and warnings.
 
-use model::scenario::{CheckResult, INTERVAL_MIN, Scenario, ValidationError};
+use model::scenario::{CheckResult, Scenario, TIMER_INTERVAL_MIN, ValidationError};
 use model::settings::text::SpanDisplay;
 use model::settings::{CustomValue, ListKind, RULES_HEADING, Setting, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_client_links, check_span_range, check_that};
+use model::validation::{WithErrorPath as _, check_client_links, check_span_range, check_that};
 
 use super::config::{
-    AppConfig, AppRules, DEPENDENCIES_MAX, Dependency, DependencyCaller, LookupSchedule, POOL_SIZE_MAX, RETRIES_MAX,
+    AppConfig, BrokenAppRules, DEPENDENCIES_MAX, Dependency, DependencyCaller, LookupSchedule, POOL_SIZE_MAX,
+    RETRIES_MAX,
 };
 
 table!(AppConfig {
@@ -28,11 +29,11 @@ table!(AppConfig {
     pool_queue_capacity as "queue": Number(0, POOL_SIZE_MAX), "Requests", "Requests that may wait",
         "How many requests may wait for a connection; any more are refused.";
     dependencies as "dependency": List(ListKind::OnePerDeclaredNode(DEPENDENCIES_MAX)), "Dependencies";
-    rules: Table, RULES_HEADING;
+    broken_rules as "rules": Table, RULES_HEADING;
 });
 
 table!(Dependency {
-    #[Required] used: Custom;
+    #[Required] lookup_schedule as "used": Custom;
     called_by as "by": choice(&[("service", DependencyCaller::Service), ("browser", DependencyCaller::Browser)]);
     timeout: Period, "", " is waited for",
         "How long an answer of this machine is waited for.";
@@ -40,7 +41,7 @@ table!(Dependency {
         "How long its last answer is good; never: for one request, or for ever if it is asked from time to time.";
 });
 
-table!(AppRules {
+table!(BrokenAppRules {
     ack_before_commit: Switch, "", "Answer before the commit",
         "A service answers as soon as it has sent a write to the database: what is lost then was acknowledged.";
     volatile_dedup_keys as "forget_keys_on_restart": Switch, "", "Keys in memory only",
@@ -66,7 +67,7 @@ impl Settings for AppConfig {
             (node.index() >= services).then(|| format!("{name} is no service; clients are near to services"))
         })?;
         for (nth, dependency) in self.dependencies.iter().enumerate() {
-            let fits = dependency.cache_ttl.is_none() || dependency.used != LookupSchedule::AtStartup;
+            let fits = dependency.cache_ttl.is_none() || dependency.lookup_schedule != LookupSchedule::AtStartup;
             check_that(fits, "what is asked for at start is kept for ever; leave this out")
                 .at(&format!("app.dependency[{nth}].cached"))?;
         }
@@ -97,9 +98,9 @@ impl Settings for AppConfig {
         all
     }
 
-    fn add_or_hide_dials(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
         for (name, dependency) in scenario.nodes.iter().rev().zip(self.dependencies.iter().rev()) {
-            if dependency.used == LookupSchedule::AtStartup {
+            if dependency.lookup_schedule == LookupSchedule::AtStartup {
                 dials.retain(|dial| dial.key != ["app.dependency.", name, ".cached"].concat());
             }
         }
@@ -135,6 +136,6 @@ impl CustomValue for LookupSchedule {
     }
 
     fn check(&self) -> CheckResult {
-        if let Self::Periodic(every) = *self { check_span_range((every, every), INTERVAL_MIN) } else { Ok(()) }
+        if let Self::Periodic(every) = *self { check_span_range((every, every), TIMER_INTERVAL_MIN) } else { Ok(()) }
     }
 }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::{ProcessId, Span};
@@ -18,8 +18,8 @@ impl System for App {
         keyword: "app",
         roles: &["service", "database", "dependency"],
         message_kinds: &["request", "reply", "statement", "result", "lookup", "answer"],
-        fault_timers: &["deadline", "commit"],
-        inspector_rows: &[
+        early_fireable_timers: &["deadline", "commit"],
+        inspector_row_keys: &[
             "connections in use",
             "requests that wait",
             "requests",
@@ -53,20 +53,24 @@ impl System for App {
         Self { node_count, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         matches!(shape, MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::Request)
     }
 
-    fn hunt_profile(config: &AppConfig, nodes: u8) -> HuntProfile {
+    fn fault_search_profile(config: &AppConfig, nodes: u8) -> FaultSearchProfile {
         let database = (0..nodes).map(ProcessId).nth_back(config.dependencies.len());
-        HuntProfile { leader_role: Some("database"), node_kept_by_shrinking: database, ..HuntProfile::default() }
+        FaultSearchProfile {
+            leader_role: Some("database"),
+            node_exempt_from_shrinking: database,
+            ..FaultSearchProfile::default()
+        }
     }
 
-    fn random_config(dice: &mut Dice, nodes: u8) -> AppConfig {
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> AppConfig {
         use LookupSchedule::{AtStartup, EachRequest, EachWrite, Periodic};
         let dependency = |_| {
             let every = Periodic(dice.random_span_near(Span::from_secs(2)));
-            Dependency::used(dice.choose(&[EachRequest, EachWrite, every, AtStartup]))
+            Dependency::with_schedule(dice.choose(&[EachRequest, EachWrite, every, AtStartup]))
         };
         AppConfig { dependencies: (2..nodes.min(4)).map(dependency).collect(), ..AppConfig::default() }
     }

@@ -4,7 +4,7 @@ mod state;
 mod why;
 
 use model::protocol_view::{
-    BackgroundNodes, ClientDisplay, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
+    AutoHiddenNodes, ClientDisplay, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
     ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
 use model::view::{EventKind, LogCell, LogView, MessageShape, Role};
@@ -15,7 +15,7 @@ use super::disk::DiskState;
 use super::{App, LookupSchedule, Member, Message, NodeRole, Note, Timer};
 
 impl ProtocolView for App {
-    model::capabilities!(log, background_nodes);
+    model::capabilities!(log, auto_hidden_nodes);
 
     /// The services, the database and the dependencies.
     fn server_count(&self) -> u8 {
@@ -36,7 +36,7 @@ impl ProtocolView for App {
                 } else {
                     vec![state::on_disk(disk, role)]
                 },
-                ..ServerDisplay::with_role_name("Crashed")
+                ..ServerDisplay::follower_named("Crashed")
             },
         }
     }
@@ -53,10 +53,12 @@ impl ProtocolView for App {
 
     fn timer_display(&self, timer: Timer) -> TimerDisplay {
         match timer {
-            Timer::PollDependency(node) => match self.dependency_config(node).map(|dependency| dependency.used) {
-                Some(LookupSchedule::Periodic(every)) => TimerDisplay::Periodic(every),
-                _ => TimerDisplay::Hidden,
-            },
+            Timer::PollDependency(node) => {
+                match self.dependency_config(node).map(|dependency| dependency.lookup_schedule) {
+                    Some(LookupSchedule::Periodic(every)) => TimerDisplay::Periodic(every),
+                    _ => TimerDisplay::Hidden,
+                }
+            }
             Timer::CommitDue => TimerDisplay::Periodic(self.config.statement_duration),
             Timer::EarliestTimeout | Timer::NextOp | Timer::Retry | Timer::OpTimeout => TimerDisplay::Hidden,
         }
@@ -92,9 +94,13 @@ impl ProtocolView for App {
     /// Shows the database as the leader, because it decides every outcome.
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
-            Note::Booted { part: NodeRole::Database, start } => Some(TimelineChange::Role(Role::Leader, start)),
-            Note::Booted { start, .. } => Some(TimelineChange::Role(Role::Follower, start)),
-            Note::WritesRow { index, start, id, .. } => Some(TimelineChange::Appended { id, index, epoch: start }),
+            Note::Booted { role: NodeRole::Database, boot_count } => {
+                Some(TimelineChange::RoleChanged(Role::Leader, boot_count))
+            }
+            Note::Booted { boot_count, .. } => Some(TimelineChange::RoleChanged(Role::Follower, boot_count)),
+            Note::WritesRow { index, boot_count, id, .. } => {
+                Some(TimelineChange::Appended { id, index, epoch: boot_count })
+            }
             Note::CommitsRow { .. } => Some(TimelineChange::Committed),
             _ => None,
         }
@@ -148,15 +154,15 @@ impl ReplicatedLog<Self> for App {
     }
 }
 
-impl BackgroundNodes<Self> for App {
-    fn is_background(&self, id: ProcessId) -> bool {
+impl AutoHiddenNodes<Self> for App {
+    fn is_hidden_while_healthy(&self, id: ProcessId) -> bool {
         self.role_of(id) == NodeRole::Dependency
     }
 
-    fn has_stalled_caller(&self, id: ProcessId, running: ProcessLookup<'_, '_, Self>) -> bool {
+    fn has_unanswered_caller(&self, id: ProcessId, running: ProcessLookup<'_, '_, Self>) -> bool {
         let misses = |who| match running(ProcessId(who)) {
-            Some(Member::Service(service)) => service.dependency_cache.has_timed_out(id),
-            Some(Member::Browser(browser)) => browser.dependency_cache.has_timed_out(id),
+            Some(Member::Service(service)) => service.dependency_cache.last_lookup_timed_out(id),
+            Some(Member::Browser(browser)) => browser.dependency_cache.last_lookup_timed_out(id),
             _ => false,
         };
         (0..sim::Protocol::population(self)).any(misses)

@@ -4,7 +4,7 @@ mod headline;
 
 use model::choice::choice_name;
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, approximate_span, count_with_noun, describe_admin};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use super::invariants::Violation;
@@ -26,70 +26,72 @@ impl Describe for App {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
         match note {
-            Note::Booted { part: NodeRole::Database, start: 1 } => format!("{me} opens an empty database"),
-            Note::Booted { part: NodeRole::Database, start } => {
-                format!("{me} comes up for the {} time, with what its disk holds", ordinal(*start))
+            Note::Booted { role: NodeRole::Database, boot_count: 1 } => format!("{me} opens an empty database"),
+            Note::Booted { role: NodeRole::Database, boot_count } => {
+                format!("{me} comes up for the {} time, with what its disk holds", ordinal(*boot_count))
             }
-            Note::Booted { part: NodeRole::Dependency, .. } => format!("{me} is ready for requests"),
-            Note::Booted { start: 1, .. } => format!("{me} takes requests from now on"),
-            Note::Booted { start, .. } => {
-                format!("{me} comes up for the {} time: what it was about to do is forgotten", ordinal(*start))
+            Note::Booted { role: NodeRole::Dependency, .. } => format!("{me} is ready for requests"),
+            Note::Booted { boot_count: 1, .. } => format!("{me} takes requests from now on"),
+            Note::Booted { boot_count, .. } => {
+                format!("{me} comes up for the {} time: what it was about to do is forgotten", ordinal(*boot_count))
             }
-            Note::DependencyTimesOut { node } => format!("{me} has no answer from {}", name(node)),
-            Note::DependencyRecovers { from } => format!("{me} hears from {} again", name(from)),
-            Note::RetriesRequest { op, time, service, after, .. } => {
-                let why = match after {
+            Note::DependencyTimesOut { dependency } => format!("{me} has no answer from {}", name(dependency)),
+            Note::DependencyRecovers { dependency } => format!("{me} hears from {} again", name(dependency)),
+            Note::RetriesRequest { op, attempt, service, reason, .. } => {
+                let why = match reason {
                     RetryReason::NoReply => "no answer came",
                     RetryReason::FailureReply => "it was told that it failed",
                     RetryReason::UnknownOutcome => "nobody knows what came of it",
                 };
-                format!("{me} sends {op} to {} for the {} time: {why}", name(service), ordinal(u64::from(*time)))
+                format!("{me} sends {op} to {} for the {} time: {why}", name(service), ordinal(u64::from(*attempt)))
             }
-            Note::ReceivesFailure { op, left } => format!("{me} hears that {op} failed{}", tries_left(*left)),
-            Note::ReceivesUnknownOutcome { op, left } => {
-                format!("{me} hears that nobody knows whether {op} was done{}", tries_left(*left))
+            Note::ReceivesFailure { op, attempts_left: left } => {
+                format!("{me} hears that {op} failed{}", tries_left(*left))
+            }
+            Note::ReceivesUnknownOutcome { op, attempts_left } => {
+                format!("{me} hears that nobody knows whether {op} was done{}", tries_left(*attempts_left))
             }
             Note::BlockedByDependency { op, dependency } => {
                 format!("{me} can't send {op}: it has no answer from {}", name(dependency))
             }
             Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
-            Note::AcquiresConnection { id, op, used, pool } => {
-                let pool = count_with_noun(u64::from(*pool), "connection");
-                format!("{me} takes {}'s {op}: {used} of {pool} in use", name(&id.client))
+            Note::AcquiresConnection { id, op, in_use, pool_size } => {
+                let pool_size = count_with_noun(u64::from(*pool_size), "connection");
+                format!("{me} takes {}'s {op}: {in_use} of {pool_size} in use", name(&id.client))
             }
-            Note::QueuesRequest { id, op, waiting } => {
-                let verb = if *waiting == 1 { "waits" } else { "wait" };
-                format!("{me} lets {}'s {op} wait: no connection is free, {waiting} {verb}", name(&id.client))
+            Note::QueuesRequest { id, op, queue_len } => {
+                let verb = if *queue_len == 1 { "waits" } else { "wait" };
+                format!("{me} lets {}'s {op} wait: no connection is free, {queue_len} {verb}", name(&id.client))
             }
             Note::RefusesRequest { id, op, why } => {
                 let why = match why {
-                    RefusalReason::QueueFull { waiting: 0 } => "no connection is free".to_owned(),
-                    RefusalReason::QueueFull { waiting } => {
-                        format!("no connection is free, and {} already", requests_waiting(*waiting))
+                    RefusalReason::QueueFull { queue_len: 0 } => "no connection is free".to_owned(),
+                    RefusalReason::QueueFull { queue_len } => {
+                        format!("no connection is free, and {} already", requests_waiting(*queue_len))
                     }
                     RefusalReason::PoolTimeout { waited } => {
-                        format!("no connection became free for {}", approximate_span(*waited))
+                        format!("no connection became free for {}", format_span_rounded(*waited))
                     }
                     RefusalReason::DependencyUnavailable(node) => format!("it has no answer from {}", name(node)),
                     RefusalReason::DependencyTimeout(node, waited) => {
-                        format!("{} has not answered for {}", name(node), approximate_span(*waited))
+                        format!("{} has not answered for {}", name(node), format_span_rounded(*waited))
                     }
                 };
                 format!("{me} refuses {}'s {op}: {why}", name(&id.client))
             }
             Note::RetriesStatement { id, op, waited } => {
-                let (client, waited) = (name(&id.client), approximate_span(*waited));
+                let (client, waited) = (name(&id.client), format_span_rounded(*waited));
                 format!("{me} sends {client}'s {op} again: the database has not answered for {waited}")
             }
             Note::GivesUpOnDatabase { id, op, waited, reports_failure: false } => format!(
                 "{me} gives up on {}'s {op}: the database has not answered for {}, so it does not know what came of it",
                 name(&id.client),
-                approximate_span(*waited)
+                format_span_rounded(*waited)
             ),
             Note::GivesUpOnDatabase { id, op, waited, reports_failure: true } => format!(
                 "{me} calls {}'s {op} failed: the database has not answered for {}",
                 name(&id.client),
-                approximate_span(*waited)
+                format_span_rounded(*waited)
             ),
             Note::AcksBeforeCommit { id, op } => {
                 format!("{me} tells {} that {op} is done, before the database has committed it", name(&id.client))
@@ -127,7 +129,7 @@ impl Describe for App {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::CommitDue => format!("{me} has worked on a statement for {after}"),
             Timer::EarliestTimeout => format!("{me} has waited long enough"),
@@ -138,7 +140,7 @@ impl Describe for App {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
@@ -148,21 +150,21 @@ impl Describe for App {
             Violation::OrderLost { client, op } => {
                 format!("{} was told that {op} is done, and the database does not have it", name(client))
             }
-            Violation::DuplicateOrder { client, op, first, second } => {
-                format!("{}'s {op} is in the database twice, as row {first} and as row {second}", name(client))
+            Violation::DuplicateOrder { client, op, first_row, second_row } => {
+                format!("{}'s {op} is in the database twice, as row {first_row} and as row {second_row}", name(client))
             }
-            Violation::FailedOrderCommitted { service, client, op, index } => {
+            Violation::FailedOrderCommitted { service, client, op, row_index } => {
                 let (service, client) = (name(service), name(client));
-                format!("{service} said that {client}'s {op} failed, and the database has it as row {index}")
+                format!("{service} said that {client}'s {op} failed, and the database has it as row {row_index}")
             }
-            Violation::PhantomOrder { client, op, index } => {
-                format!("row {index} says that {} asked for {op}, which it did not", name(client))
+            Violation::PhantomOrder { client, op, row_index } => {
+                format!("row {row_index} says that {} asked for {op}, which it did not", name(client))
             }
-            Violation::PoolExceeded { service, used, pool } => {
+            Violation::PoolExceeded { service, in_use, pool_size } => {
                 format!(
-                    "{} uses {}, and may use {pool}",
+                    "{} uses {}, and may use {pool_size}",
                     name(service),
-                    count_with_noun(u64::from(*used), "connection")
+                    count_with_noun(u64::from(*in_use), "connection")
                 )
             }
         }

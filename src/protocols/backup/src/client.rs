@@ -21,7 +21,7 @@ impl Handler<Member> for Client {
             && epoch != 0
         {
             if epoch < self.latest_epoch {
-                ctx.note(Note::ClientIgnoresStaleServer { server: from, epoch, newest: self.latest_epoch });
+                ctx.note(Note::ClientIgnoresStaleServer { server: from, epoch, latest_epoch: self.latest_epoch });
                 return;
             }
             self.latest_epoch = epoch;
@@ -53,14 +53,14 @@ impl ClientProtocol for Member {
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         match message {
-            Message::ClientReply { id, outcome, .. } => Some((id, ServerReply::Done(outcome))),
+            Message::ClientReply { id, outcome, .. } => Some((id, ServerReply::Completed(outcome))),
             Message::NotPrimary { id, primary, .. } => Some((id, ServerReply::Redirect(primary))),
             _ => None,
         }
     }
 
     fn switch_server_note(id: OpId, server: ProcessId, after_silence: bool) -> Note {
-        Note::ClientSwitchesServer { id, server, after_silence }
+        Note::ClientSwitchesServer { id, server, after_timeout: after_silence }
     }
 
     fn queue_full_note(op: Op) -> Note {

@@ -129,7 +129,7 @@ impl AckPolicy {
     /// Returns the number of logs, out of `counted`, that the monitor must know for one of them to have every
     /// acknowledged write. Any set of that size overlaps any [`AckPolicy::write_quorum`].
     #[must_use]
-    pub fn log_reports_needed(self, counted: u8) -> u8 {
+    pub fn failover_read_quorum(self, counted: u8) -> u8 {
         counted - self.write_quorum(counted) + 1
     }
 }

@@ -33,9 +33,9 @@ pub struct EpochRecord {
 pub enum DiskWrite {
     SetEpoch(EpochRecord),
     Append(Entry),
-    /// Removes the entries at and after `from`.
+    /// Removes the entries at and after `from_index`.
     Truncate {
-        from: u64,
+        from_index: u64,
     },
     /// Discards the whole log and starts a resync.
     DiscardLog,
@@ -53,7 +53,7 @@ impl Disk for DiskState {
         match write {
             DiskWrite::SetEpoch(epoch) => self.epoch = *epoch,
             DiskWrite::Append(entry) => self.log.push(entry.clone()),
-            DiskWrite::Truncate { from } => self.log.truncate_from(*from),
+            DiskWrite::Truncate { from_index } => self.log.truncate_from(*from_index),
             DiskWrite::DiscardLog => {
                 self.log = Log::default();
                 self.resyncing = true;

@@ -59,16 +59,22 @@ struct Acknowledged {
 /// An invariant violation, with its evidence.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Violation {
-    /// The primary of the latest epoch lacks a write that server `by` acknowledged to `client`.
-    AckedWriteLost { primary: ProcessId, epoch: u64, lacks: LogPosition, by: ProcessId, client: ProcessId },
-    /// Server `by` acknowledged a write before the required backups had it.
-    AckedWithTooFewCopies { by: ProcessId, at: LogPosition, missing_on: Members },
+    /// The primary of the latest epoch lacks a write that server `acked_by` acknowledged to `client`.
+    AckedWriteLost {
+        primary: ProcessId,
+        epoch: u64,
+        missing_entry: LogPosition,
+        acked_by: ProcessId,
+        client: ProcessId,
+    },
+    /// Server `acked_by` acknowledged a write before the required backups had it.
+    AckedWithTooFewCopies { acked_by: ProcessId, position: LogPosition, missing_on: Members },
     /// Two servers acted as primary in one epoch.
     TwoPrimariesInEpoch { epoch: u64, first: ProcessId, second: ProcessId },
     /// Two logs have an entry with the same epoch and index, but differ at or before it.
-    LogMatchingBroken { at: LogPosition, first: ProcessId, second: ProcessId },
-    /// A primary's log has the same operation at indexes `first` and `second`.
-    OpAppendedTwice { primary: ProcessId, client: ProcessId, first: u64, second: u64 },
+    LogMatchingBroken { position: LogPosition, first: ProcessId, second: ProcessId },
+    /// A primary's log has the same operation at indexes `first_index` and `second_index`.
+    OpAppendedTwice { primary: ProcessId, client: ProcessId, first_index: u64, second_index: u64 },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -152,7 +158,7 @@ impl Monitor<Member> for InvariantChecker {
                 + self.clients.len() * size_of::<(u32, Option<OpId>)>()
                 + self.primaries.len() * size_of::<(u64, ProcessId)>()
                 + self.last_ack.len() * size_of::<((ProcessId, ProcessId), Acknowledged)>();
-        size_of::<Self>() + lists + self.prefixes.clone_bytes() + self.acknowledged.clone_bytes()
+        size_of::<Self>() + lists + self.prefixes.bytes_per_clone() + self.acknowledged.bytes_per_clone()
     }
 }
 
@@ -221,7 +227,11 @@ impl InvariantChecker {
             }
             _ => Members::EMPTY,
         };
-        (!missing_on.is_empty()).then_some(Violation::AckedWithTooFewCopies { by: by.id(), at: write.at, missing_on })
+        (!missing_on.is_empty()).then_some(Violation::AckedWithTooFewCopies {
+            acked_by: by.id(),
+            position: write.at,
+            missing_on,
+        })
     }
 
     /// Tracks the monitor's in-sync set. A primary may propose any change, but a failover may remove only the failed
@@ -294,7 +304,9 @@ impl InvariantChecker {
             match self.prefixes.insert_or_get(index, LogPrefix { epoch: at.epoch, digest, first_seen_on: who }) {
                 None => {}
                 Some(known) if known.digest == digest => return,
-                Some(known) => found.push(Violation::LogMatchingBroken { at, first: known.first_seen_on, second: who }),
+                Some(known) => {
+                    found.push(Violation::LogMatchingBroken { position: at, first: known.first_seen_on, second: who });
+                }
             }
         }
     }
@@ -312,7 +324,12 @@ fn check_no_duplicates(server: &Server, from: u64, found: &mut Vec<Violation>) {
         let Some(id) = id_at(second) else { continue };
         let previous = |index| id_at(index).filter(|other| other.client == id.client).map(|other| (index, other.seq));
         if let Some((first, _)) = (1..second).rev().find_map(previous).filter(|(_, seq)| *seq >= id.seq) {
-            found.push(Violation::OpAppendedTwice { primary: server.id(), client: id.client, first, second });
+            found.push(Violation::OpAppendedTwice {
+                primary: server.id(),
+                client: id.client,
+                first_index: first,
+                second_index: second,
+            });
         }
     }
 }
@@ -324,5 +341,5 @@ fn holds(log: &Log, write: &Acknowledged) -> bool {
 
 fn write_lost(primary: &Server, lost: &Acknowledged) -> Violation {
     let (primary, epoch) = (primary.id(), primary.persistent.epoch.number);
-    Violation::AckedWriteLost { primary, epoch, lacks: lost.at, by: lost.by, client: lost.id.client }
+    Violation::AckedWriteLost { primary, epoch, missing_entry: lost.at, acked_by: lost.by, client: lost.id.client }
 }

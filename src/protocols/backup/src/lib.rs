@@ -1,7 +1,7 @@
 //! Primary–backup replication: the primary accepts all operations and ships its log to the backups, and a monitor
 //! promotes a backup when the primary falls silent. (Alsberg and Day, "A Principle for Resilient Sharing of Distributed
 //! Resources", 1976; Budhiraja, Marzullo, Schneider and Toueg, "The Primary-Backup Approach", 1993.) The settings
-//! ([`BackupConfig`]) decide which writes survive a failover.
+//! ([`PrimaryBackupConfig`]) decide which writes survive a failover.
 //!
 //! A scenario's last node is the monitor and the others are servers; the first one starts as primary. Servers reach the
 //! network and the clock only through their [`sim::Context`]. The invariant checker sees every process, but no process
@@ -76,7 +76,7 @@ pub enum Timer {
     /// Monitor: the primary has been silent for too long.
     FailoverTimeout,
     /// Monitor: time to promote a server or to ask again for log positions.
-    LogQueryTimeout,
+    LogPositionQueryTimeout,
     /// Client: the next generated operation is due.
     NextClientOp,
     /// Client: the current server has not answered in time.
@@ -102,7 +102,7 @@ impl Protocol for Backup {
         ("ship", Timer::ShipEntries),
         ("degrade", Timer::SemiSyncTimeout),
         ("failover", Timer::FailoverTimeout),
-        ("inquiry", Timer::LogQueryTimeout),
+        ("inquiry", Timer::LogPositionQueryTimeout),
         ("write", Timer::NextClientOp),
         ("retry", Timer::ClientRetry),
         ("patience", Timer::ClientOpTimeout),

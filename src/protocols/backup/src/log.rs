@@ -115,7 +115,7 @@ impl Log {
 
     /// Estimates the bytes that a clone does not share.
     pub fn bytes_per_clone(&self) -> usize {
-        size_of::<Self>() + self.links.clone_bytes() + self.latest.len() * size_of::<(ProcessId, OpSeqAndIndex)>()
+        size_of::<Self>() + self.links.bytes_per_clone() + self.latest.len() * size_of::<(ProcessId, OpSeqAndIndex)>()
     }
 
     pub fn push(&mut self, entry: Entry) {
@@ -142,7 +142,7 @@ impl Log {
     }
 
     /// Returns the index of the first entry whose epoch is at least `epoch`, or one past the end if there is none.
-    pub fn first_index_from_epoch(&self, epoch: u64) -> u64 {
+    pub fn first_index_with_epoch_at_least(&self, epoch: u64) -> u64 {
         let (mut low, mut high) = (1, self.last_index() + 1);
         while low < high {
             let middle = low + (high - low) / 2;

@@ -18,21 +18,21 @@ pub enum Message {
         prev: LogPosition,
         entries: Arc<[Entry]>,
         /// The primary's commit index.
-        commit: u64,
+        commit_index: u64,
         /// The last index of the primary's log.
-        end: u64,
+        last_index: u64,
     },
-    /// A backup's log matches the primary's up to and including `through`.
-    EntriesStored { epoch: u64, through: u64 },
-    /// A backup has a different entry at `prev`, or none.
+    /// A backup's log matches the primary's up to and including `match_index`.
+    EntriesStored { epoch: u64, match_index: u64 },
+    /// A backup has a different entry at `prev_index`, or none.
     LogMismatch {
         epoch: u64,
         /// The rejected index, which lets the primary recognize a late reply.
-        prev: u64,
-        /// The epoch of the backup's entry at `prev`, if it has one.
-        conflict: Option<u64>,
+        prev_index: u64,
+        /// The epoch of the backup's entry at `prev_index`, if it has one.
+        conflict_epoch: Option<u64>,
         /// The first index of that epoch, or one past the end of a log that is too short.
-        first: u64,
+        conflict_index: u64,
     },
     /// Rejects a message from an older epoch, and carries the sender's own.
     StaleEpoch { epoch: u64 },
@@ -45,7 +45,7 @@ pub enum Message {
     /// The monitor asks a server for its log position and fences off the primaries of epochs before `epoch`.
     QueryLogPosition { epoch: u64 },
     /// A server's answer to the monitor's query in `epoch`.
-    ReportLogPosition { epoch: u64, last: LogPosition, copying: bool },
+    ReportLogPosition { epoch: u64, last_position: LogPosition, resyncing: bool },
     /// The monitor makes a server primary, or gives the primary a new epoch with a different in-sync set.
     AppointPrimary { epoch: u64, in_sync: Members },
     /// A client's operation; `id` identifies retries.

@@ -1,7 +1,7 @@
 //! The monitor chooses the primary and the in-sync set. Like any node, it can crash, pause or be partitioned away.
 //!
 //! A write is acknowledged once a write quorum has it ([`AckPolicy::write_quorum`]), and the monitor promotes only
-//! after hearing from enough servers to overlap that quorum ([`AckPolicy::log_reports_needed`]). A server that reports
+//! after hearing from enough servers to overlap that quorum ([`AckPolicy::failover_read_quorum`]). A server that reports
 //! stops accepting entries from the old primary, so its report stays true. `allow_unclean_failover`,
 //! [`PromotionPolicy::FirstToReply`] and a degraded primary each give up this guarantee.
 //!
@@ -89,8 +89,8 @@ impl Handler<Member> for FailoverMonitor {
             Message::ReportLogPosition { epoch: 0, .. } => {
                 ctx.send(from, Message::StaleEpoch { epoch: self.persistent.epoch.number });
             }
-            Message::ReportLogPosition { epoch, last, copying } => {
-                self.on_report(from, epoch, LogPositionReport { last_position: last, resyncing: copying }, ctx);
+            Message::ReportLogPosition { epoch, last_position, resyncing } => {
+                self.on_report(from, epoch, LogPositionReport { last_position, resyncing }, ctx);
             }
             // Either the monitor's disk or that of a queried server was wiped.
             Message::StaleEpoch { epoch } if epoch > self.persistent.epoch.number => {
@@ -107,7 +107,7 @@ impl Handler<Member> for FailoverMonitor {
                 let reuse = self.config.broken_rules.reuse_epoch_on_failover;
                 self.start_failover(if reuse { epoch } else { epoch + 1 }, ctx);
             }
-            Timer::LogQueryTimeout => self.promote_or_ask_again(ctx),
+            Timer::LogPositionQueryTimeout => self.promote_or_ask_again(ctx),
             _ => {}
         }
     }
@@ -148,7 +148,7 @@ impl FailoverMonitor {
     fn start_failover(&mut self, epoch: u64, ctx: &mut Ctx<'_>) {
         let EpochRecord { primary: silent, in_sync_servers, .. } = self.persistent.epoch;
         self.write(EpochRecord { number: epoch, primary: None, in_sync_servers }, ctx);
-        ctx.note(Note::StartsFailover { epoch, silent });
+        ctx.note(Note::StartsFailover { epoch, failed_primary: silent });
         ctx.cancel_timer(Timer::FailoverTimeout);
         let silent = silent.or(self.ongoing_failover.as_ref().and_then(|failover| failover.silent));
         self.ongoing_failover = Some(Failover { silent, ..Failover::default() });
@@ -162,7 +162,7 @@ impl FailoverMonitor {
         for server in self.servers.iter().filter(|server| failover.log_reports.get(server).is_none()) {
             ctx.send(server, Message::QueryLogPosition { epoch });
         }
-        ctx.set_timer(Timer::LogQueryTimeout, self.config.heartbeat_interval);
+        ctx.set_timer(Timer::LogPositionQueryTimeout, self.config.heartbeat_interval);
     }
 
     fn on_report(&mut self, from: ProcessId, epoch: u64, report: LogPositionReport, ctx: &mut Ctx<'_>) {
@@ -171,7 +171,7 @@ impl FailoverMonitor {
         if failover.log_reports.insert(from, report).is_some() {
             return;
         }
-        ctx.note(Note::ReceivesLogReport { from, last: report.last_position, copying: report.resyncing });
+        ctx.note(Note::ReceivesLogPosition { from, last_position: report.last_position, resyncing: report.resyncing });
         let all = failover.log_reports.len() == usize::from(self.servers.len());
         if all || self.config.promotion_policy == PromotionPolicy::FirstToReply {
             self.promote_if_enough(ctx);
@@ -188,7 +188,7 @@ impl FailoverMonitor {
         if let Some(failover) = &mut self.ongoing_failover
             && !core::mem::replace(&mut failover.wait_noted, true)
         {
-            ctx.note(Note::AwaitsMoreLogReports { heard, needs });
+            ctx.note(Note::AwaitsMoreLogPositions { received: heard, required: needs });
         }
         self.query_servers(ctx);
     }
@@ -207,16 +207,16 @@ impl FailoverMonitor {
         let in_sync: Members = in_sync.iter().filter(stays).chain([who]).collect();
         let in_sync = if self.config.ack_policy == AckPolicy::AllInSync { in_sync } else { self.servers };
         self.write(EpochRecord { number: epoch, primary: Some(who), in_sync_servers: in_sync }, ctx);
-        ctx.note(Note::PromotesServer { who, epoch, last, heard });
+        ctx.note(Note::PromotesServer { server: who, epoch, last_position: last, responders: heard });
         ctx.send(who, Message::AppointPrimary { epoch, in_sync });
-        ctx.cancel_timer(Timer::LogQueryTimeout);
+        ctx.cancel_timer(Timer::LogPositionQueryTimeout);
         ctx.set_timer(Timer::FailoverTimeout, self.config.failover_timeout);
     }
 
     /// Returns the number of eligible servers that must report.
     fn reports_needed(&self) -> u8 {
         let counted = self.persistent.epoch.in_sync_servers.len();
-        if self.config.allow_unclean_failover { 1 } else { self.config.ack_policy.log_reports_needed(counted).max(1) }
+        if self.config.allow_unclean_failover { 1 } else { self.config.ack_policy.failover_read_quorum(counted).max(1) }
     }
 
     /// Returns the eligible servers that reported: those in sync and not resyncing, or all if failover may be unclean.

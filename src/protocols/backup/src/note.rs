@@ -14,7 +14,7 @@ pub enum Note {
         epoch: u64,
         in_sync: Members,
         /// Whether it was already primary on disk when it started.
-        resumes: bool,
+        was_primary: bool,
     },
     /// A primary opened its epoch with a no-op entry.
     AppendsNoOp { index: u64, epoch: u64 },
@@ -22,43 +22,43 @@ pub enum Note {
     AdoptsInSyncSet { epoch: u64, in_sync: Members },
     /// A server started following `primary`.
     FollowsPrimary { primary: ProcessId, epoch: u64 },
-    /// A primary learned of a later epoch from `by`.
-    StepsDown { epoch: u64, from_epoch: u64, by: ProcessId },
-    /// A backup learned from `by` of a later epoch with no primary yet, and will reject older primaries.
-    EntersFailoverEpoch { epoch: u64, from_epoch: u64, by: ProcessId },
+    /// A primary learned of a later epoch from `learned_from`.
+    StepsDown { epoch: u64, from_epoch: u64, learned_from: ProcessId },
+    /// A backup learned from `learned_from` of a later epoch with no primary yet, and will reject older primaries.
+    EntersFailoverEpoch { epoch: u64, from_epoch: u64, learned_from: ProcessId },
     /// A server rejected a message from an older epoch's primary.
     RejectsStalePrimary { primary: ProcessId, epoch: u64, current_epoch: u64 },
     /// A primary appended a client's operation to its log.
     AppendsOperation { index: u64, epoch: u64, id: OpId, op: Op },
-    /// A backup stored the new entries from `first` to `last`.
-    StoresEntries { primary: ProcessId, first: u64, last: LogPosition },
+    /// A backup stored the new entries from `first_index` to `last_position`.
+    StoresEntries { primary: ProcessId, first_index: u64, last_position: LogPosition },
     /// A backup removed entries that the primary lacks.
     TruncatesLog {
         primary: ProcessId,
-        first: u64,
-        last: u64,
+        first_index: u64,
+        last_index: u64,
         /// The epoch of the first entry removed.
         epoch: u64,
     },
-    /// A backup discarded its whole log, which ended at `last`, because it diverged from the primary's.
-    DiscardsLog { primary: ProcessId, last: LogPosition },
+    /// A backup discarded its whole log, which ended at `last_position`, because it diverged from the primary's.
+    DiscardsLog { primary: ProcessId, last_position: LogPosition },
     /// A backup finished copying the log after discarding its own.
-    FinishesResync { last: LogPosition },
+    FinishesResync { last_position: LogPosition },
     /// A backup rejected entries because its log does not contain `prev`.
     RejectsMismatchedEntries {
         primary: ProcessId,
         prev: LogPosition,
         /// The epoch of the backup's entry at that index, if it has one.
-        conflict: Option<u64>,
+        conflict_epoch: Option<u64>,
     },
-    /// The entries from `first` to `last` were committed and applied.
+    /// The entries from `first_index` to `last_index` were committed and applied.
     CommitsEntries {
-        first: u64,
-        last: u64,
-        /// The number of servers known to have `last`; `None` on a backup.
+        first_index: u64,
+        last_index: u64,
+        /// The number of servers known to have `last_index`; `None` on a backup.
         copies: Option<u8>,
         /// The total number of servers.
-        servers: u8,
+        server_count: u8,
     },
     /// A semi-synchronous primary stopped waiting for backups.
     DegradesToAsync,
@@ -66,8 +66,8 @@ pub enum Note {
     ResumesSemiSync { backup: ProcessId },
     /// A new primary deferred a read until it knows the commit index.
     DefersReadUntilCommit { id: OpId },
-    /// A read was answered from the entries applied up to `through`.
-    ServesRead { id: OpId, through: u64 },
+    /// A read was answered from the entries applied up to `applied_index`.
+    ServesRead { id: OpId, applied_index: u64 },
     /// A retry of a committed operation was answered without being appended again.
     AnswersDuplicateOp { id: OpId },
     /// A backup redirected a client.
@@ -80,19 +80,19 @@ pub enum Note {
     StartsFailover {
         epoch: u64,
         /// The previous primary, if the monitor knows it.
-        silent: Option<ProcessId>,
+        failed_primary: Option<ProcessId>,
     },
     /// The monitor received a server's log position.
-    ReceivesLogReport { from: ProcessId, last: LogPosition, copying: bool },
+    ReceivesLogPosition { from: ProcessId, last_position: LogPosition, resyncing: bool },
     /// Too few eligible servers have reported to guarantee that one has every acknowledged write.
-    AwaitsMoreLogReports { heard: u8, needs: u8 },
-    /// The monitor promoted `who`, whose log ends at `last`.
+    AwaitsMoreLogPositions { received: u8, required: u8 },
+    /// The monitor promoted `server`, whose log ends at `last_position`.
     PromotesServer {
-        who: ProcessId,
+        server: ProcessId,
         epoch: u64,
-        last: LogPosition,
+        last_position: LogPosition,
         /// The servers that reported.
-        heard: Members,
+        responders: Members,
     },
     /// The monitor changed the in-sync set, which starts a new epoch with the same primary.
     ChangesInSyncSet { epoch: u64, primary: ProcessId, in_sync: Members },
@@ -101,10 +101,10 @@ pub enum Note {
         id: OpId,
         server: ProcessId,
         /// True after a timeout, false after a redirect.
-        after_silence: bool,
+        after_timeout: bool,
     },
-    /// A client ignored a server whose epoch is older than the `newest` it has seen.
-    ClientIgnoresStaleServer { server: ProcessId, epoch: u64, newest: u64 },
+    /// A client ignored a server whose epoch is older than the `latest_epoch` it has seen.
+    ClientIgnoresStaleServer { server: ProcessId, epoch: u64, latest_epoch: u64 },
     /// A client dropped an operation because its queue was full.
     ClientQueueFull { op: Op },
 }

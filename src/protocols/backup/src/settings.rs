@@ -3,7 +3,7 @@
 use model::scenario::{Scenario, ValidationError};
 use model::settings::{RULES_HEADING, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_client_links, check_that, ensure};
+use model::validation::{WithErrorPath as _, check_client_links, check_that, ensure};
 
 use super::config::{AckPolicy, BrokenBackupRules, PrimaryBackupConfig, PromotionPolicy, RejoinPolicy};
 

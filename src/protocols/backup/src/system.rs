@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::ProcessId;
@@ -29,8 +29,8 @@ impl System for Backup {
             "reply",
             "redirect",
         ],
-        fault_timers: &["failover", "heartbeat"],
-        inspector_rows: &[
+        early_fireable_timers: &["failover", "heartbeat"],
+        inspector_row_keys: &[
             "epoch",
             "primary",
             "in sync",
@@ -63,17 +63,17 @@ impl System for Backup {
         Self { node_count: nodes, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(_shape: &MessageShape) -> bool {
+    fn draws_messages_as(_shape: &MessageShape) -> bool {
         true
     }
 
-    fn hunt_profile(_config: &PrimaryBackupConfig, nodes: u8) -> HuntProfile {
+    fn fault_search_profile(_config: &PrimaryBackupConfig, nodes: u8) -> FaultSearchProfile {
         let monitor = nodes.checked_sub(1).map(ProcessId);
-        HuntProfile {
+        FaultSearchProfile {
             leader_role: Some("primary"),
             recovers_wiped_disks: true,
-            node_kept_by_shrinking: monitor,
-            ..HuntProfile::default()
+            node_exempt_from_shrinking: monitor,
+            ..FaultSearchProfile::default()
         }
     }
 }

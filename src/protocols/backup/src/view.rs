@@ -34,7 +34,7 @@ impl ProtocolView for Backup {
                 epoch: disk.epoch.number,
                 log: if keeps_log { state::log_view(&disk.log, 0) } else { LogView::default() },
                 inspector_groups: vec![state::on_disk(disk, keeps_log)],
-                ..ServerDisplay::with_role_name("Crashed")
+                ..ServerDisplay::follower_named("Crashed")
             },
         }
     }
@@ -46,8 +46,8 @@ impl ProtocolView for Backup {
 
     fn timer_display(&self, timer: Timer) -> TimerDisplay {
         match timer {
-            Timer::FailoverTimeout => TimerDisplay::RoleTimeout(self.config.failover_timeout),
-            Timer::Heartbeat | Timer::LogQueryTimeout => TimerDisplay::Periodic(self.config.heartbeat_interval),
+            Timer::FailoverTimeout => TimerDisplay::RoleChangeTimeout(self.config.failover_timeout),
+            Timer::Heartbeat | Timer::LogPositionQueryTimeout => TimerDisplay::Periodic(self.config.heartbeat_interval),
             Timer::ShipEntries
             | Timer::SemiSyncTimeout
             | Timer::NextClientOp
@@ -87,7 +87,7 @@ impl ProtocolView for Backup {
             | Note::DegradesToAsync
             | Note::ResumesSemiSync { .. }
             | Note::StartsFailover { .. }
-            | Note::AwaitsMoreLogReports { .. }
+            | Note::AwaitsMoreLogPositions { .. }
             | Note::PromotesServer { .. } => EventKind::RoleChange,
             Note::RefusesAdminRequest { .. } => EventKind::ActionRefused,
             // Backups commit later, and the overview needs only one mark per commit.
@@ -99,14 +99,14 @@ impl ProtocolView for Backup {
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
             Note::BecomesPrimary { epoch, .. } | Note::AdoptsInSyncSet { epoch, .. } => {
-                Some(TimelineChange::Role(Role::Leader, epoch))
+                Some(TimelineChange::RoleChanged(Role::Leader, epoch))
             }
             Note::FollowsPrimary { epoch, .. }
             | Note::StepsDown { epoch, .. }
             | Note::EntersFailoverEpoch { epoch, .. }
             | Note::MonitorBoots { epoch, .. }
             | Note::StartsFailover { epoch, .. }
-            | Note::ChangesInSyncSet { epoch, .. } => Some(TimelineChange::Role(Role::Follower, epoch)),
+            | Note::ChangesInSyncSet { epoch, .. } => Some(TimelineChange::RoleChanged(Role::Follower, epoch)),
             Note::CommitsEntries { .. } => Some(TimelineChange::Committed),
             Note::AppendsOperation { index, epoch, id, .. } => Some(TimelineChange::Appended { id, index, epoch }),
             _ => None,
@@ -130,8 +130,10 @@ impl ReplicatedLog<Self> for Backup {
             Note::AppendsOperation { index, .. } | Note::AppendsNoOp { index, .. } => {
                 Some(LogChange::Appended(index, index))
             }
-            Note::StoresEntries { first, last, .. } => Some(LogChange::Appended(first, last.index)),
-            Note::CommitsEntries { first, last, .. } => Some(LogChange::Committed(first, last)),
+            Note::StoresEntries { first_index, last_position: last, .. } => {
+                Some(LogChange::Appended(first_index, last.index))
+            }
+            Note::CommitsEntries { first_index, last_index, .. } => Some(LogChange::Committed(first_index, last_index)),
             _ => None,
         }
     }

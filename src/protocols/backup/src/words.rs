@@ -4,7 +4,7 @@ mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
-use model::words::{Describe, Names, approximate_span, describe_admin};
+use model::words::{Describe, Names, describe_admin, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -25,8 +25,8 @@ impl Describe for Backup {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
         match note {
-            Note::BecomesPrimary { epoch, resumes: false, .. } => format!("{me} becomes primary of epoch {epoch}"),
-            Note::BecomesPrimary { epoch, resumes: true, .. } => {
+            Note::BecomesPrimary { epoch, was_primary: false, .. } => format!("{me} becomes primary of epoch {epoch}"),
+            Note::BecomesPrimary { epoch, was_primary: true, .. } => {
                 format!("{me} is primary of epoch {epoch}, as its disk says")
             }
             Note::AppendsNoOp { index, epoch } => {
@@ -38,13 +38,13 @@ impl Describe for Backup {
             Note::FollowsPrimary { primary, epoch } => {
                 format!("{me} follows {}, the primary of epoch {epoch}", name(primary))
             }
-            Note::StepsDown { epoch, by, .. } => {
-                format!("{me} steps down: it hears of epoch {epoch} from {}", name(by))
+            Note::StepsDown { epoch, learned_from, .. } => {
+                format!("{me} steps down: it hears of epoch {epoch} from {}", name(learned_from))
             }
-            Note::EntersFailoverEpoch { epoch, from_epoch: 0, by } => {
-                format!("{me} enters epoch {epoch}, hearing of it from {}", name(by))
+            Note::EntersFailoverEpoch { epoch, from_epoch: 0, learned_from } => {
+                format!("{me} enters epoch {epoch}, hearing of it from {}", name(learned_from))
             }
-            Note::EntersFailoverEpoch { epoch, from_epoch, by } => {
+            Note::EntersFailoverEpoch { epoch, from_epoch, learned_from: by } => {
                 let by = name(by);
                 format!("{me} takes nothing of epoch {from_epoch} any more: it hears of epoch {epoch} from {by}")
             }
@@ -54,35 +54,37 @@ impl Describe for Backup {
             Note::AppendsOperation { index, epoch, op, .. } => {
                 format!("{me} takes in {op} as entry {index}, epoch {epoch}")
             }
-            Note::StoresEntries { primary, first, last } => {
+            Note::StoresEntries { primary, first_index: first, last_position: last } => {
                 let of = if *first == last.index { "" } else { "the last of " };
                 format!("{me} stores {}'s {}, {of}epoch {}", name(primary), entry_range(*first, last.index), last.epoch)
             }
-            Note::TruncatesLog { primary, first, last, epoch } if first == last => {
-                format!("{me} drops its entry {first}, epoch {epoch}: {} does not have it", name(primary))
+            Note::TruncatesLog { primary, first_index, last_index, epoch } if first_index == last_index => {
+                format!("{me} drops its entry {first_index}, epoch {epoch}: {} does not have it", name(primary))
             }
-            Note::TruncatesLog { primary, first, last, .. } => {
-                format!("{me} drops its {}: {} does not have them", entry_range(*first, *last), name(primary))
+            Note::TruncatesLog { primary, first_index, last_index: last, .. } => {
+                format!("{me} drops its {}: {} does not have them", entry_range(*first_index, *last), name(primary))
             }
-            Note::DiscardsLog { primary, last } => {
-                let (end, primary) = (log_end(*last), name(primary));
+            Note::DiscardsLog { primary, last_position } => {
+                let (end, primary) = (log_end(*last_position), name(primary));
                 format!("{me} throws away its whole log, which {end}: {primary} does not have all of it")
             }
-            Note::FinishesResync { last } => format!("{me} has copied the whole log again: it {}", log_end(*last)),
-            Note::RejectsMismatchedEntries { primary, prev, conflict } => {
+            Note::FinishesResync { last_position: last } => {
+                format!("{me} has copied the whole log again: it {}", log_end(*last))
+            }
+            Note::RejectsMismatchedEntries { primary, prev, conflict_epoch } => {
                 let (primary, LogPosition { index, epoch }) = (name(primary), prev);
-                let why = conflict.map(|own| format!("its entry {index} is of epoch {own}, not {epoch}"));
+                let why = conflict_epoch.map(|own| format!("its entry {index} is of epoch {own}, not {epoch}"));
                 let why = why.unwrap_or_else(|| format!("it has no entry {index}"));
                 format!("{me} refuses what {primary} sends: {why}")
             }
-            Note::CommitsEntries { first, last, copies: Some(copies), servers } => {
+            Note::CommitsEntries { first_index, last_index, copies: Some(copies), server_count: servers } => {
                 let verb = if *copies == 1 { "has" } else { "have" };
-                let what = if first == last { "it" } else { "them" };
-                format!("{me} commits {}: {copies} of {servers} {verb} {what}", entry_range(*first, *last))
+                let what = if first_index == last_index { "it" } else { "them" };
+                format!("{me} commits {}: {copies} of {servers} {verb} {what}", entry_range(*first_index, *last_index))
             }
-            Note::CommitsEntries { first, last, copies: None, .. } => {
-                let verb = if first == last { "is" } else { "are" };
-                format!("{me} learns that {} {verb} committed", entry_range(*first, *last))
+            Note::CommitsEntries { first_index, last_index, copies: None, .. } => {
+                let verb = if first_index == last_index { "is" } else { "are" };
+                format!("{me} learns that {} {verb} committed", entry_range(*first_index, *last_index))
             }
             Note::DegradesToAsync => {
                 format!("{me} continues without backups: none has confirmed anything for too long")
@@ -91,10 +93,10 @@ impl Describe for Backup {
             Note::DefersReadUntilCommit { id } => {
                 format!("{me} holds {}'s read: it does not know yet what is committed", name(&id.client))
             }
-            Note::ServesRead { id, through: 0 } => {
+            Note::ServesRead { id, applied_index: 0 } => {
                 format!("{me} answers {}'s read with nothing applied", name(&id.client))
             }
-            Note::ServesRead { id, through } => {
+            Note::ServesRead { id, applied_index: through } => {
                 format!("{me} answers {}'s read with what it has applied, up to entry {through}", name(&id.client))
             }
             Note::AnswersDuplicateOp { id } => format!("{me} answers {} again: this was done before", name(&id.client)),
@@ -110,35 +112,37 @@ impl Describe for Backup {
             Note::MonitorBoots { primary, epoch } => {
                 format!("{me} watches {}, the primary of epoch {epoch}", name(primary))
             }
-            Note::StartsFailover { epoch, silent: Some(silent) } => {
+            Note::StartsFailover { epoch, failed_primary: Some(silent) } => {
                 format!("{me} looks for a primary of epoch {epoch}: {} is silent", name(silent))
             }
-            Note::StartsFailover { epoch, silent: None } => format!("{me} looks for a primary of epoch {epoch}"),
-            Note::ReceivesLogReport { from, last, copying } => {
-                let copying = if *copying { ", and is not copied whole" } else { "" };
-                format!("{me} hears that {}'s log {}{copying}", name(from), log_end(*last))
+            Note::StartsFailover { epoch, failed_primary: None } => {
+                format!("{me} looks for a primary of epoch {epoch}")
             }
-            Note::AwaitsMoreLogReports { heard, needs } => {
+            Note::ReceivesLogPosition { from, last_position, resyncing } => {
+                let resyncing = if *resyncing { ", and is not copied whole" } else { "" };
+                format!("{me} hears that {}'s log {}{resyncing}", name(from), log_end(*last_position))
+            }
+            Note::AwaitsMoreLogPositions { received: heard, required: needs } => {
                 format!(
                     "{me} promotes nobody: it has heard from {heard} who count and needs {needs}, to miss no acknowledged write"
                 )
             }
-            Note::PromotesServer { who, epoch, last, heard } => {
-                let (who, end, heard) =
-                    (name(who), log_end(*last), names.join_with_and(&heard.iter().collect::<Vec<_>>()));
-                format!("{me} makes {who} primary of epoch {epoch}: its log {end}, and {heard} answered")
+            Note::PromotesServer { server: who, epoch, last_position, responders } => {
+                let (who, end, responders) =
+                    (name(who), log_end(*last_position), names.join_with_and(&responders.iter().collect::<Vec<_>>()));
+                format!("{me} makes {who} primary of epoch {epoch}: its log {end}, and {responders} answered")
             }
             Note::ChangesInSyncSet { epoch, primary, in_sync: members } => {
                 format!("{me} keeps {} as primary in epoch {epoch}: {}", name(primary), in_sync(names, *members))
             }
-            Note::ClientSwitchesServer { server, after_silence: true, .. } => {
+            Note::ClientSwitchesServer { server, after_timeout: true, .. } => {
                 format!("{me} has no answer and asks {}", name(server))
             }
-            Note::ClientSwitchesServer { server, after_silence: false, .. } => {
+            Note::ClientSwitchesServer { server, after_timeout: false, .. } => {
                 format!("{me} is sent on and asks {}", name(server))
             }
-            Note::ClientIgnoresStaleServer { server, epoch, newest } => {
-                format!("{me} does not heed {} in epoch {epoch}: it knows of epoch {newest}", name(server))
+            Note::ClientIgnoresStaleServer { server, epoch, latest_epoch } => {
+                format!("{me} does not heed {} in epoch {epoch}: it knows of epoch {latest_epoch}", name(server))
             }
             Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
         }
@@ -153,8 +157,8 @@ impl Describe for Backup {
             Message::ShipEntries { epoch, .. } | Message::HeartbeatToMonitor { epoch, .. } => {
                 format!("{kind} of epoch {epoch}")
             }
-            Message::EntriesStored { through, .. } => format!("{kind} up to entry {through}"),
-            Message::LogMismatch { prev, .. } => format!("{kind} at entry {prev}"),
+            Message::EntriesStored { match_index, .. } => format!("{kind} up to entry {match_index}"),
+            Message::LogMismatch { prev_index, .. } => format!("{kind} at entry {prev_index}"),
             Message::StaleEpoch { epoch } => format!("{kind} in epoch {epoch}"),
             Message::QueryLogPosition { epoch } | Message::ReportLogPosition { epoch, .. } => {
                 format!("{kind} for epoch {epoch}")
@@ -168,7 +172,7 @@ impl Describe for Backup {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Heartbeat => format!("{me}'s next heartbeat is due, {after} after the last"),
             Timer::ShipEntries => format!("{me} ships what is new, {after} after it did so last"),
@@ -176,42 +180,42 @@ impl Describe for Backup {
             Timer::FailoverTimeout => {
                 format!("{me}'s failover timer runs out: it has heard nothing from the primary for {after}")
             }
-            Timer::LogQueryTimeout => format!("{me} has waited {after} for answers"),
+            Timer::LogPositionQueryTimeout => format!("{me} has waited {after} for answers"),
             Timer::NextClientOp => format!("{me}'s next write is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
             Timer::ClientOpTimeout => format!("{me}'s patience ends after {after}"),
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
-            Violation::AckedWriteLost { primary, epoch, lacks, by, client } => {
+            Violation::AckedWriteLost { primary, epoch, missing_entry, acked_by: by, client } => {
                 let (by, client, primary) = (name(by), name(client), name(primary));
-                let lost = format!("entry {} of epoch {}", lacks.index, lacks.epoch);
+                let lost = format!("entry {} of epoch {}", missing_entry.index, missing_entry.epoch);
                 format!(
                     "{by} acknowledged {lost} to {client}, and {primary}, primary of epoch {epoch}, does not have it"
                 )
             }
-            Violation::AckedWithTooFewCopies { by, at, missing_on } => {
+            Violation::AckedWithTooFewCopies { acked_by, position, missing_on } => {
                 let verb = if missing_on.len() == 1 { "does" } else { "do" };
                 let missing_on = names.join_with_and(&missing_on.iter().collect::<Vec<_>>());
-                format!("{} acknowledges {}, which {missing_on} {verb} not have", name(by), entry(*at))
+                format!("{} acknowledges {}, which {missing_on} {verb} not have", name(acked_by), entry(*position))
             }
             Violation::TwoPrimariesInEpoch { epoch, first, second } => {
                 format!("{} is primary in epoch {epoch}, and {} was before", name(second), name(first))
             }
-            Violation::LogMatchingBroken { at: LogPosition { index, epoch }, first, second } => {
+            Violation::LogMatchingBroken { position: LogPosition { index, epoch }, first, second } => {
                 let (first, second) = (name(first), name(second));
                 format!("{first} and {second} both have entry {index} of epoch {epoch}, and differ up to it")
             }
-            Violation::OpAppendedTwice { primary, client, first, second } => {
+            Violation::OpAppendedTwice { primary, client, first_index, second_index } => {
                 let (primary, client) = (name(primary), name(client));
-                format!("{primary} has one operation of {client} as entry {first} and as entry {second}")
+                format!("{primary} has one operation of {client} as entry {first_index} and as entry {second_index}")
             }
         }
     }

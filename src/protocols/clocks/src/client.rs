@@ -8,10 +8,10 @@ use model::op::Op;
 use model::process::Handler;
 use sim::{OpId, ProcessId};
 
+use crate::causal_history::{CausalHistory, StepRecord};
 use crate::config::ClocksConfig;
 use crate::message::{Message, MessageBody};
 use crate::note::Note;
-use crate::past::{CausalHistory, StepRecord};
 use crate::stamp::{Clock, Stamp};
 use crate::{Ctx, Member, Timer, vector_slot};
 
@@ -95,11 +95,11 @@ impl ClientProtocol for Member {
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         let MessageBody::Reply { id, outcome } = message.body else { return None };
-        Some((id, ServerReply::Done(outcome)))
+        Some((id, ServerReply::Completed(outcome)))
     }
 
     fn switch_server_note(id: OpId, server: ProcessId, after_silence: bool) -> Note {
-        Note::ClientSwitchedServer { id, server, after_silence }
+        Note::ClientSwitchedServer { id, server, after_timeout: after_silence }
     }
 
     fn queue_full_note(op: Op) -> Note {

@@ -15,7 +15,7 @@ pub struct ClocksConfig {
     /// The interval at which unacknowledged writes are resent.
     pub resend_interval: Span,
     /// Rules broken on purpose. None by default.
-    pub broken_rules: ClocksRules,
+    pub broken_rules: BrokenClocksRules,
 }
 
 /// The kind of stamp that decides which of two writes to a key survives.
@@ -56,7 +56,7 @@ impl ConcurrentWritePolicy {
 
 /// Rules that a lab can break to show why they are needed. None is broken by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct ClocksRules {
+pub struct BrokenClocksRules {
     /// Processes ignore the stamps of received messages (breaks Lamport's second rule).
     pub no_merge_on_receive: bool,
     /// Writes and sends don't advance the clock (breaks Lamport's first rule).
@@ -83,7 +83,7 @@ impl Default for ClocksConfig {
             concurrent_write_policy: ConcurrentWritePolicy::KeepSiblings,
             max_hybrid_clock_lead: Span::from_millis(500),
             resend_interval: Span::from_millis(100),
-            broken_rules: ClocksRules::default(),
+            broken_rules: BrokenClocksRules::default(),
         }
     }
 }

@@ -7,7 +7,7 @@ use model::collections::chunked::ChunkedVec;
 use model::op::Outcome;
 use sim::{Disk, OpId, ProcessId};
 
-use crate::past::CausalHistory;
+use crate::causal_history::CausalHistory;
 use crate::stamp::Stamp;
 use crate::store::{Siblings, Store, Version};
 
@@ -15,7 +15,7 @@ use crate::store::{Siblings, Store, Version};
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ReplicaDisk {
     /// False on a wiped disk, until the replica has recovered its state from its peers.
-    pub is_recovered: bool,
+    pub is_intact_or_rebuilt: bool,
     /// The stamp of the latest event. `None` before the first one, or if `reset_clock_on_restart` is set.
     pub latest_stamp: Option<Stamp>,
     /// The causal history of that event.
@@ -52,14 +52,14 @@ pub enum DiskWrite {
     StoreVersion {
         version: Arc<Version>,
         /// The versions of its key that remain.
-        held: Siblings,
+        kept_versions: Siblings,
         /// Whether it originated at this replica.
-        own: bool,
+        is_local_write: bool,
     },
     /// A peer acknowledged these writes.
     RecordPeerAck {
-        by: ProcessId,
-        numbers: Vec<u32>,
+        peer: ProcessId,
+        acked_seqs: Vec<u32>,
     },
     /// Discards this replica's writes up to this number, which all peers have acknowledged.
     DiscardAckedWrites(u32),
@@ -72,8 +72,8 @@ pub enum DiskWrite {
 
 impl ReplicaDisk {
     /// Returns a new disk, which needs no recovery, unlike a wiped one.
-    pub fn new_recovered() -> Self {
-        Self { is_recovered: true, ..Self::default() }
+    pub fn new_intact() -> Self {
+        Self { is_intact_or_rebuilt: true, ..Self::default() }
     }
 
     /// Returns the sequence number of this replica's latest write.
@@ -144,7 +144,7 @@ impl Disk for ReplicaDisk {
     fn bytes(&self) -> usize {
         let maps = (self.received_seqs.len() + self.acked_seqs_by_peer.len()) * size_of::<(ProcessId, SeqSet)>()
             + self.last_reply_by_client.len() * size_of::<(ProcessId, (u32, Outcome))>();
-        size_of::<Self>() + self.store.memory_bytes() + self.own.clone_bytes() + maps
+        size_of::<Self>() + self.store.memory_bytes() + self.own.bytes_per_clone() + maps
     }
 
     fn apply(&mut self, write: &DiskWrite) {
@@ -152,17 +152,17 @@ impl Disk for ReplicaDisk {
             DiskWrite::SetLatestStamp(clock, past) => {
                 (self.latest_stamp, self.causal_history) = (clock.clone(), past.clone());
             }
-            DiskWrite::StoreVersion { version, held, own } => {
-                self.store.set_versions(&version.key, held.clone());
+            DiskWrite::StoreVersion { version, kept_versions, is_local_write } => {
+                self.store.set_versions(&version.key, kept_versions.clone());
                 self.received_seqs.entry(version.origin_replica).or_default().insert(version.seq);
-                if *own {
+                if *is_local_write {
                     self.own.push(Arc::clone(version));
                 }
             }
-            DiskWrite::RecordPeerAck { by, numbers } => {
-                let acked = self.acked_seqs_by_peer.entry(*by).or_default();
+            DiskWrite::RecordPeerAck { peer, acked_seqs } => {
+                let acked = self.acked_seqs_by_peer.entry(*peer).or_default();
                 acked.insert_through(self.discarded);
-                numbers.iter().for_each(|number| acked.insert(*number));
+                acked_seqs.iter().for_each(|number| acked.insert(*number));
             }
             DiskWrite::DiscardAckedWrites(through) => {
                 let count = through.saturating_sub(self.discarded);
@@ -184,7 +184,7 @@ impl Disk for ReplicaDisk {
                     }
                 }
             }
-            DiskWrite::RecoveryComplete(after) => (self.is_recovered, self.discarded) = (true, *after),
+            DiskWrite::RecoveryComplete(after) => (self.is_intact_or_rebuilt, self.discarded) = (true, *after),
         }
     }
 }

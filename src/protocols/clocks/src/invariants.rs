@@ -11,8 +11,8 @@ use model::collections::members::Members;
 use sim::{Monitor, ProcessId, Span, Time};
 
 use crate::Member;
+use crate::causal_history::StepRecord;
 use crate::config::{ClocksConfig, ConcurrentWritePolicy, StampKind};
-use crate::past::StepRecord;
 use crate::server::Replica;
 use crate::stamp::Stamp;
 use crate::store::{Version, WriteResolution};
@@ -35,15 +35,15 @@ pub struct InvariantChecker {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Violation {
     /// A write lost to one that happened before it.
-    CausallyLaterWriteLost { at: ProcessId, later: Arc<Version>, earlier: Arc<Version> },
-    /// An event of `who` has a stamp no higher than that of an earlier event of `after`.
-    StampNotIncreasing { who: ProcessId, after: ProcessId, earlier: Stamp, later: Stamp },
+    CausallyLaterWriteLost { replica: ProcessId, later: Arc<Version>, earlier: Arc<Version> },
+    /// An event of `process` has a stamp no higher than that of an earlier event of `earlier_process`.
+    StampNotIncreasing { process: ProcessId, earlier_process: ProcessId, earlier: Stamp, later: Stamp },
     /// One write has a lower vector than another, but did not happen before it.
     VectorOrderNotCausal { lower: Arc<Version>, higher: Arc<Version> },
-    /// A write was discarded in favor of `held`, although no later write replaced it.
-    ConcurrentWriteLost { at: ProcessId, lost: Arc<Version>, held: Arc<Version> },
-    /// A hybrid stamp is behind the wall clock (`wall`, in µs), or too far ahead of it.
-    HybridStampDrifted { who: ProcessId, stamp: Stamp, wall: i64 },
+    /// A write was discarded in favor of `kept`, although no later write replaced it.
+    ConcurrentWriteLost { replica: ProcessId, lost: Arc<Version>, kept: Arc<Version> },
+    /// A hybrid stamp is behind the wall clock (`wall_clock_us`, in µs), or too far ahead of it.
+    HybridStampDrifted { process: ProcessId, stamp: Stamp, wall_clock_us: i64 },
     /// Two replicas received the same writes but disagree on `key`.
     ReplicasDiverged { first: ProcessId, second: ProcessId, key: String },
 }
@@ -125,7 +125,7 @@ impl Monitor<Member> for InvariantChecker {
             return;
         }
         self.seen[who.index()].0 = record.step_id;
-        if member.replica().is_some_and(|replica| !replica.disk.is_recovered) {
+        if member.replica().is_some_and(|replica| !replica.disk.is_intact_or_rebuilt) {
             // A wiped replica's stamps need not exceed those from before the wipe.
             self.recovering = self.recovering.with(who);
             self.seen[who.index()].1 = None;
@@ -162,7 +162,7 @@ impl InvariantChecker {
         let mut check = |after: ProcessId, earlier: &Stamp, later: &Stamp| {
             if later.tracks_causality() && earlier.partial_cmp(later) != Some(Ordering::Less) {
                 let (earlier, later) = (earlier.clone(), later.clone());
-                found.push(Violation::StampNotIncreasing { who, after, earlier, later });
+                found.push(Violation::StampNotIncreasing { process: who, earlier_process: after, earlier, later });
             }
         };
         if let (Some((from, sent)), Some(arrival)) = (&record.received_stamp, record.event_stamps.first()) {
@@ -178,13 +178,19 @@ impl InvariantChecker {
 
     /// Bounded drift (Kulkarni et al. 2014): no hybrid stamp is behind its replica's wall clock, nor too far ahead.
     fn check_bound(&self, replica: &Replica, found: &mut Vec<Violation>) {
-        let wall = replica.last_step_record.wall_clock;
+        let wall = replica.last_step_record.wall_clock_us;
         let fits = |stamp: &&Stamp| match stamp {
-            Stamp::Hybrid { wall: time, .. } => *time >= wall && stamp.lead_over_wall_clock(wall) <= self.bound,
+            Stamp::Hybrid { physical_us: time, .. } => {
+                *time >= wall && stamp.ahead_of_wall_clock_by(wall) <= self.bound
+            }
             _ => true,
         };
         let out = replica.last_step_record.event_stamps.iter().find(|stamp| !fits(stamp));
-        found.extend(out.map(|stamp| Violation::HybridStampDrifted { who: replica.id(), stamp: stamp.clone(), wall }));
+        found.extend(out.map(|stamp| Violation::HybridStampDrifted {
+            process: replica.id(),
+            stamp: stamp.clone(),
+            wall_clock_us: wall,
+        }));
     }
 
     /// Checks which versions a write displaced or lost to.
@@ -203,11 +209,15 @@ impl InvariantChecker {
         for lost in discarded {
             if let Some(earlier) = kept.iter().find(|held| held.happened_before(lost)) {
                 let (later, earlier) = (Arc::clone(lost), Arc::clone(earlier));
-                found.push(Violation::CausallyLaterWriteLost { at, later, earlier });
+                found.push(Violation::CausallyLaterWriteLost { replica: at, later, earlier });
             }
             let replaced = kept.iter().any(|held| lost.happened_before(held));
             if let Some(held) = kept.last().filter(|_| self.keeps_concurrent && !replaced) {
-                found.push(Violation::ConcurrentWriteLost { at, lost: Arc::clone(lost), held: Arc::clone(held) });
+                found.push(Violation::ConcurrentWriteLost {
+                    replica: at,
+                    lost: Arc::clone(lost),
+                    kept: Arc::clone(held),
+                });
             }
         }
     }

@@ -9,13 +9,13 @@
 //! client counts. Messages also carry the true causal history (`past`), and the monitor uses only that to decide what
 //! happened first. Presentation is confined to `view` and `words`.
 
+mod causal_history;
 mod client;
 mod config;
 mod disk;
 mod invariants;
 mod message;
 mod note;
-mod past;
 mod server;
 mod settings;
 mod stamp;
@@ -29,15 +29,15 @@ use std::sync::Arc;
 use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
+use self::causal_history::StepRecord;
 use self::client::Client;
 use self::disk::ReplicaDisk;
 use self::invariants::{InvariantChecker, Violation};
 use self::message::{Message, MessageBody};
 use self::note::Note;
-use self::past::StepRecord;
 use self::server::Replica;
 use self::store::Version;
-pub use config::{ClocksConfig, ClocksRules, ConcurrentWritePolicy, StampKind};
+pub use config::{BrokenClocksRules, ClocksConfig, ConcurrentWritePolicy, StampKind};
 pub use stamp::{Clock, Stamp};
 
 /// A process's interface to the simulator during one step.
@@ -101,7 +101,7 @@ impl Protocol for Clocks {
     }
 
     fn disk(&self, _id: ProcessId) -> ReplicaDisk {
-        ReplicaDisk::new_recovered()
+        ReplicaDisk::new_intact()
     }
 
     fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> Member {

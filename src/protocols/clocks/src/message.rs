@@ -5,8 +5,8 @@ use std::sync::Arc;
 use model::op::{Op, Outcome};
 use sim::OpId;
 
+use crate::causal_history::CausalHistory;
 use crate::disk::{LastReplies, ReceivedWrites};
-use crate::past::CausalHistory;
 use crate::stamp::Stamp;
 use crate::store::Version;
 

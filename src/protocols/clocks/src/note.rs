@@ -16,7 +16,7 @@ pub enum Note {
     /// A replica starts accepting reads and writes.
     Booted {
         /// The stamp restored from disk, if any.
-        from: Option<Stamp>,
+        restored_stamp: Option<Stamp>,
     },
     /// A message arrived and advanced the receiver's clock.
     ClockAdvancedOnReceive(Stamp),
@@ -27,15 +27,15 @@ pub enum Note {
     /// A replica resent `count` unacknowledged writes.
     WritesResent { to: ProcessId, count: u32 },
     /// A replica ignored a message whose stamp was too far ahead of its wall clock.
-    StampTooFarAhead { from: ProcessId, ahead: Span, bound: Span },
-    /// A replica issues no stamps, because its wall clock is more than `bound` behind its latest stamp.
-    WaitingForWallClock { ahead: Span, bound: Span },
+    StampTooFarAhead { from: ProcessId, ahead_by: Span, max_ahead: Span },
+    /// A replica issues no stamps, because its wall clock is more than `max_ahead` behind its latest stamp.
+    WaitingForWallClock { ahead_by: Span, max_ahead: Span },
     /// A replica answered a retry without applying the operation again.
     RetryDeduplicated { id: OpId },
     /// A replica refused an admin command.
-    AdminCommandRefused { what: Admin },
-    /// A client switched to another replica, after a timeout if `after_silence` is set.
-    ClientSwitchedServer { id: OpId, server: ProcessId, after_silence: bool },
+    AdminCommandRefused { command: Admin },
+    /// A client switched to another replica, after a timeout if `after_timeout` is set.
+    ClientSwitchedServer { id: OpId, server: ProcessId, after_timeout: bool },
     /// A client dropped an operation because its queue was full.
     ClientQueueFull { op: Op },
     /// A replica booted from a wiped disk, and serves nothing until it has every peer's state.

@@ -6,7 +6,7 @@ use model::table;
 use model::validation::ensure;
 
 use crate::REPLICAS_MAX;
-use crate::config::{ClocksConfig, ClocksRules, ConcurrentWritePolicy, StampKind};
+use crate::config::{BrokenClocksRules, ClocksConfig, ConcurrentWritePolicy, StampKind};
 
 table!(ClocksConfig {
     resend_interval as "resend": Period, "Time", "Send again after",
@@ -20,7 +20,7 @@ table!(ClocksConfig {
     broken_rules as "rules": Table, RULES_HEADING;
 });
 
-table!(ClocksRules {
+table!(BrokenClocksRules {
     no_merge_on_receive: Switch, "", "Do not merge what is heard",
         "Nobody takes the stamps of messages into account: what happened later may have the lower stamp.";
     no_tick_on_write_or_send as "no_tick_on_send": Switch, "", "Do not count writes and sendings",

@@ -26,9 +26,9 @@ pub enum Stamp {
     /// The latest wall-clock time seen, with a counter to order events that share it.
     Hybrid {
         /// The time in µs, or `NO_TIME` if none has been seen.
-        wall: i64,
+        physical_us: i64,
         /// The number of events since that time was first seen.
-        count: u32,
+        logical: u32,
     },
 }
 
@@ -43,15 +43,15 @@ impl Stamp {
             StampKind::Wall => Self::Wall(NO_TIME),
             StampKind::Lamport => Self::Lamport(0),
             StampKind::Vector => Self::Vector(Arc::new(vec![0; usize::from(population)])),
-            StampKind::Hybrid => Self::Hybrid { wall: NO_TIME, count: 0 },
+            StampKind::Hybrid => Self::Hybrid { physical_us: NO_TIME, logical: 0 },
         }
     }
 
     /// Returns how far a hybrid stamp is ahead of `wall` (in µs). Zero if it is not ahead, or not hybrid.
     #[must_use]
-    pub fn lead_over_wall_clock(&self, wall: i64) -> Span {
+    pub fn ahead_of_wall_clock_by(&self, wall: i64) -> Span {
         match self {
-            Self::Hybrid { wall: of, .. } => Span(of.saturating_sub(wall).max(0).unsigned_abs()),
+            Self::Hybrid { physical_us: of, .. } => Span(of.saturating_sub(wall).max(0).unsigned_abs()),
             _ => Span::ZERO,
         }
     }
@@ -68,7 +68,9 @@ impl PartialOrd for Stamp {
         match (self, other) {
             (Self::Wall(a), Self::Wall(b)) => Some(a.cmp(b)),
             (Self::Lamport(a), Self::Lamport(b)) => Some(a.cmp(b)),
-            (Self::Hybrid { wall: a, count: c }, Self::Hybrid { wall: b, count: d }) => Some((a, c).cmp(&(b, d))),
+            (Self::Hybrid { physical_us: a, logical: c }, Self::Hybrid { physical_us: b, logical: d }) => {
+                Some((a, c).cmp(&(b, d)))
+            }
             (Self::Vector(a), Self::Vector(b)) => {
                 let pairs = || a.iter().zip(b.iter());
                 match (pairs().all(|(a, b)| a <= b), pairs().all(|(a, b)| a >= b)) {
@@ -98,10 +100,10 @@ impl fmt::Display for Stamp {
                 let counts: Vec<String> = counts.iter().map(u32::to_string).collect();
                 write!(f, "[{}]", counts.join(","))
             }
-            Self::Hybrid { wall: NO_TIME, count } => write!(f, "+{count}"),
-            Self::Hybrid { wall, count } => {
-                time(f, *wall)?;
-                write!(f, "+{count}")
+            Self::Hybrid { physical_us: NO_TIME, logical } => write!(f, "+{logical}"),
+            Self::Hybrid { physical_us, logical } => {
+                time(f, *physical_us)?;
+                write!(f, "+{logical}")
             }
         }
     }
@@ -136,13 +138,13 @@ impl Clock {
                     *own += 1;
                 }
             }
-            Stamp::Hybrid { wall: latest, count } if physical > *latest => (*latest, *count) = (physical, 0),
-            Stamp::Hybrid { count, .. } => *count += 1,
+            Stamp::Hybrid { physical_us: latest, logical } if physical > *latest => (*latest, *logical) = (physical, 0),
+            Stamp::Hybrid { logical, .. } => *logical += 1,
         }
     }
 
     /// Skips a vector clock's own count ahead after its state was lost, so that no count is used twice.
-    pub fn advance_own_count_to(&mut self, count: u32) {
+    pub fn raise_own_vector_entry(&mut self, count: u32) {
         if let Stamp::Vector(now) = &mut self.latest_stamp
             && let Some(own) = Arc::make_mut(now).get_mut(self.own)
         {
@@ -157,8 +159,11 @@ impl Clock {
             (Stamp::Vector(now), Stamp::Vector(theirs)) => {
                 Arc::make_mut(now).iter_mut().zip(theirs.iter()).for_each(|(now, theirs)| *now = (*now).max(*theirs));
             }
-            (Stamp::Hybrid { wall: latest, count }, Stamp::Hybrid { wall: theirs, count: their_count }) => {
-                (*latest, *count) = (*latest, *count).max((*theirs, *their_count));
+            (
+                Stamp::Hybrid { physical_us: latest, logical },
+                Stamp::Hybrid { physical_us: theirs, logical: their_count },
+            ) => {
+                (*latest, *logical) = (*latest, *logical).max((*theirs, *their_count));
             }
             _ => {}
         }

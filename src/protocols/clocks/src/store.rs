@@ -7,8 +7,8 @@ use std::sync::Arc;
 use litemap::LiteMap;
 use sim::{Digest, OpId, ProcessId};
 
+use crate::causal_history::CausalHistory;
 use crate::config::{ClocksConfig, ConcurrentWritePolicy, StampKind};
-use crate::past::CausalHistory;
 use crate::stamp::Stamp;
 
 /// One write to a key.

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 
@@ -16,8 +16,8 @@ impl System for Clocks {
         keyword: "clocks",
         roles: &["replica"],
         message_kinds: &["write", "confirmation", "request", "reply", "state"],
-        fault_timers: &["resend"],
-        inspector_rows: &["registers", "stamps", "writes taken in", "stamp kept", "latest stamp"],
+        early_fireable_timers: &["resend"],
+        inspector_row_keys: &["registers", "stamps", "writes taken in", "stamp kept", "latest stamp"],
         legend: &[
             (NodeMark::HeavyRing, "a replica"),
             (NodeMark::CountdownTicks, "ticks: time until it sends again what was not confirmed"),
@@ -29,11 +29,11 @@ impl System for Clocks {
         Self { replica_count: replicas, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         matches!(shape, MessageShape::Entries(_) | MessageShape::Ack | MessageShape::Request)
     }
 
-    fn hunt_profile(_config: &ClocksConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile { recovers_wiped_disks: true, ..HuntProfile::default() }
+    fn fault_search_profile(_config: &ClocksConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile { recovers_wiped_disks: true, ..FaultSearchProfile::default() }
     }
 }

@@ -80,7 +80,7 @@ impl ProtocolView for Clocks {
 
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match note {
-            Note::Booted { .. } => Some(TimelineChange::Role(Role::Leader, EPOCH)),
+            Note::Booted { .. } => Some(TimelineChange::RoleChanged(Role::Leader, EPOCH)),
             Note::WriteAccepted { version, .. } => {
                 let index = u64::from(version.seq) * 256 + u64::from(version.origin_replica.0);
                 Some(TimelineChange::Appended { id: version.op_id, index, epoch: EPOCH })
@@ -110,7 +110,7 @@ impl Quorums<Self> for Clocks {
 impl Timestamps<Self> for Clocks {
     fn process_stamp(&self, process: &Member) -> String {
         match &process.clock().latest_stamp {
-            Stamp::Wall(NO_TIME) | Stamp::Hybrid { wall: NO_TIME, .. } => String::new(),
+            Stamp::Wall(NO_TIME) | Stamp::Hybrid { physical_us: NO_TIME, .. } => String::new(),
             now => now.to_string(),
         }
     }

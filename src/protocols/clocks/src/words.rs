@@ -6,7 +6,7 @@ use core::cmp::Ordering;
 use std::sync::Arc;
 
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, approximate_span, count_with_noun, describe_admin, join_with_and};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, join_with_and};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -29,8 +29,8 @@ impl Describe for Clocks {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
         match note {
-            Note::Booted { from: None } => format!("{me} takes reads and writes"),
-            Note::Booted { from: Some(stamp) } => {
+            Note::Booted { restored_stamp: None } => format!("{me} takes reads and writes"),
+            Note::Booted { restored_stamp: Some(stamp) } => {
                 format!("{me} takes reads and writes again; its clock continues from {stamp}")
             }
             Note::RecoveryStarted => {
@@ -47,24 +47,24 @@ impl Describe for Clocks {
                 let writes = count_with_noun(u64::from(*writes), "write");
                 format!("{me} sends {} {writes} again that it has not confirmed", name(to))
             }
-            Note::StampTooFarAhead { from, ahead, bound } => {
-                let (from, ahead) = (name(from), approximate_span(*ahead));
+            Note::StampTooFarAhead { from, ahead_by: ahead, max_ahead: bound } => {
+                let (from, ahead) = (name(from), format_span_rounded(*ahead));
                 format!(
                     "{me} does not heed {from}: the stamp is {ahead} ahead of its own clock, and the bound is {bound}"
                 )
             }
-            Note::WaitingForWallClock { ahead, bound } => format!(
-                "{me} stamps nothing: its own clock is {} behind its latest stamp, and the bound is {bound}",
-                approximate_span(*ahead)
+            Note::WaitingForWallClock { ahead_by, max_ahead } => format!(
+                "{me} stamps nothing: its own clock is {} behind its latest stamp, and the bound is {max_ahead}",
+                format_span_rounded(*ahead_by)
             ),
             Note::RetryDeduplicated { id } => format!("{me} answers {} again: this was done before", name(&id.client)),
-            Note::AdminCommandRefused { what } => {
-                format!("{me} does not {}: nobody asks for that here", describe_admin(names, what))
+            Note::AdminCommandRefused { command } => {
+                format!("{me} does not {}: nobody asks for that here", describe_admin(names, command))
             }
-            Note::ClientSwitchedServer { server, after_silence: true, .. } => {
+            Note::ClientSwitchedServer { server, after_timeout: true, .. } => {
                 format!("{me} has no answer and asks {}", name(server))
             }
-            Note::ClientSwitchedServer { server, after_silence: false, .. } => {
+            Note::ClientSwitchedServer { server, after_timeout: false, .. } => {
                 format!("{me} is sent on and asks {}", name(server))
             }
             Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
@@ -87,7 +87,7 @@ impl Describe for Clocks {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::ResendWrites => format!("{me} has waited {after} for confirmation"),
             Timer::ClientNextOp => format!("{me}'s next write is due"),
@@ -96,7 +96,7 @@ impl Describe for Clocks {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
@@ -104,24 +104,24 @@ impl Describe for Clocks {
         let name = |id: &ProcessId| names.of(*id);
         let of = |version: &Version| format!("{}'s {}", name(&version.origin_replica), stamped(version));
         match violation {
-            Violation::CausallyLaterWriteLost { at, later, earlier } => {
-                format!("at {}, {} loses to {}, which happened before it", name(at), of(later), of(earlier))
+            Violation::CausallyLaterWriteLost { replica, later, earlier } => {
+                format!("at {}, {} loses to {}, which happened before it", name(replica), of(later), of(earlier))
             }
-            Violation::StampNotIncreasing { who, after, earlier, later } if who == after => {
+            Violation::StampNotIncreasing { process, earlier_process: after, earlier, later } if process == after => {
                 let earlier = if earlier == later { "the same".to_owned() } else { earlier.to_string() };
-                format!("{} has stamp {later}, and had {earlier} before", name(who))
+                format!("{} has stamp {later}, and had {earlier} before", name(process))
             }
-            Violation::StampNotIncreasing { who, after, earlier, later } => {
-                format!("{} has stamp {later} when it receives what {} sent with {earlier}", name(who), name(after))
+            Violation::StampNotIncreasing { process, earlier_process: after, earlier, later } => {
+                format!("{} has stamp {later} when it receives what {} sent with {earlier}", name(process), name(after))
             }
             Violation::VectorOrderNotCausal { lower, higher } => {
                 format!("{} is lower than {}, and did not happen before it", of(lower), of(higher))
             }
-            Violation::ConcurrentWriteLost { at, lost, held } => {
-                format!("at {}, {} is gone for {}, which did not happen after it", name(at), of(lost), of(held))
+            Violation::ConcurrentWriteLost { replica, lost, kept } => {
+                format!("at {}, {} is gone for {}, which did not happen after it", name(replica), of(lost), of(kept))
             }
-            Violation::HybridStampDrifted { who, stamp, wall } => {
-                format!("{} makes stamp {stamp} when its wall clock shows {}", name(who), Stamp::Wall(*wall))
+            Violation::HybridStampDrifted { process: who, stamp, wall_clock_us } => {
+                format!("{} makes stamp {stamp} when its wall clock shows {}", name(who), Stamp::Wall(*wall_clock_us))
             }
             Violation::ReplicasDiverged { first, second, key } => {
                 format!("{} and {} have taken in the same writes, and differ in {key}", name(first), name(second))

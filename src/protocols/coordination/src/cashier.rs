@@ -22,12 +22,12 @@ use crate::{CoordinationConfig, Ctx, Member, Message, Note, ProcessIdLayout, Ses
 pub struct Cashier {
     pub session: Session,
     pub program_step: CashierProgramStep,
-    /// Its sequence number in the lock queue, which is also its fencing token. Valid from [`Step::AwaitLock`].
+    /// Its sequence number in the lock queue, and so its fencing token. Valid from [`CashierProgramStep::AwaitLock`].
     pub fencing_token: u32,
-    /// The balance that it read. Valid from [`Step::ComputeNewBalance`].
+    /// The balance that it read. Valid from [`CashierProgramStep::ComputeNewBalance`].
     pub last_read_balance: i64,
     /// Whether it knows that it lost the lock this round, because the book rejected it or it stopped work.
-    pub lost_lock: bool,
+    pub knows_lock_lost: bool,
     /// Whether it learned this round that its session has expired.
     expired: bool,
     nth: u8,
@@ -58,7 +58,7 @@ impl Cashier {
             program_step: Step::RequestLock,
             fencing_token: 0,
             last_read_balance: 0,
-            lost_lock: false,
+            knows_lock_lost: false,
             expired: false,
             nth,
             book: layout.ledger_id(),
@@ -68,7 +68,7 @@ impl Cashier {
 
     /// Returns the fencing token, if the cashier believes that it holds the lock.
     pub fn held_fencing_token(&self) -> Option<u32> {
-        (self.program_step >= Step::ReadBalance && !self.lost_lock).then_some(self.fencing_token)
+        (self.program_step >= Step::ReadBalance && !self.knows_lock_lost).then_some(self.fencing_token)
     }
 
     /// Lists and watches the lock queue. A stale list is safe, because lower numbers only ever leave it.
@@ -77,7 +77,7 @@ impl Cashier {
     }
 
     fn send_to_book(&self, balance: Option<i64>, ctx: &mut Ctx<'_>) {
-        ctx.send(self.book, Message::LedgerRequest { token: self.fencing_token, balance });
+        ctx.send(self.book, Message::LedgerRequest { fencing_token: self.fencing_token, balance });
         ctx.set_timer(Timer::NextCashierStep, self.config.request_timeout);
     }
 
@@ -90,11 +90,11 @@ impl Cashier {
             }
             None => self.go_to(Step::ReleaseLock, ctx),
         }
-        self.lost_lock = balance.is_none();
+        self.knows_lock_lost = balance.is_none();
     }
 
     fn go_to(&mut self, step: Step, ctx: &mut Ctx<'_>) {
-        (self.program_step, self.lost_lock) = (step, false);
+        (self.program_step, self.knows_lock_lost) = (step, false);
         let CoordinationConfig { read_to_write_delay, cashier_step_delay, .. } = *self.config;
         let delay = if step == Step::ComputeNewBalance { read_to_write_delay } else { cashier_step_delay };
         ctx.set_timer(Timer::NextCashierStep, delay);
@@ -110,7 +110,7 @@ impl Handler<Member> for Cashier {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        if let Message::LedgerResponse { token, is_write, balance } = message {
+        if let Message::LedgerResponse { fencing_token: token, is_write, balance } = message {
             let awaited = if is_write { Step::WriteBalance } else { Step::ReadBalance };
             if (token, awaited) == (self.fencing_token, self.program_step) {
                 self.on_book_response(balance, ctx);
@@ -134,7 +134,7 @@ impl Handler<Member> for Cashier {
             (Step::AwaitLock, Some(CallResult::Children(queue))) if queue.contains(&self.fencing_token) => {
                 ctx.note(Note::WaitingForLock(self.fencing_token));
             }
-            (Step::AwaitLock, Some(CallResult::Children(_))) | (Step::ReleaseLock, Some(CallResult::Done)) => {
+            (Step::AwaitLock, Some(CallResult::Children(_))) | (Step::ReleaseLock, Some(CallResult::Succeeded)) => {
                 self.go_to(Step::RequestLock, ctx);
             }
             (Step::AwaitLock, _) if update.watch_fired => self.watch_queue(ctx),
@@ -150,9 +150,9 @@ impl Handler<Member> for Cashier {
             Step::ReadBalance | Step::ComputeNewBalance | Step::WriteBalance
                 if self.expired || self.session.may_have_expired =>
             {
-                ctx.note(Note::CashierAbandonedRound(self.expired));
+                ctx.note(Note::CashierAbortedCriticalSection(self.expired));
                 self.go_to(Step::ReleaseLock, ctx);
-                self.lost_lock = true;
+                self.knows_lock_lost = true;
             }
             Step::RequestLock => {
                 self.expired = false;

@@ -41,9 +41,9 @@ const PAGES_MAX: usize = 4;
 
 impl Client {
     pub fn new(nth: u8, layout: ProcessIdLayout, config: Arc<CoordinationConfig>, settings: &ClientConfig) -> Self {
-        let is_customer = settings.near.first().is_some_and(|near| layout.role_of(*near) != Role::Server);
+        let is_customer = settings.linked_servers.first().is_some_and(|near| layout.role_of(*near) != Role::Server);
         let all = || (0..layout.server_count).map(ProcessId).collect();
-        let servers = if settings.near.is_empty() { all() } else { settings.near.clone() };
+        let servers = if settings.linked_servers.is_empty() { all() } else { settings.linked_servers.clone() };
         Self {
             session: Session::new(servers, nth, Arc::clone(&config)),
             price_rollout: (nth == 0 && layout.shop_count > 0).then(|| Rollout::new(layout, Arc::clone(&config))),
@@ -60,14 +60,14 @@ impl Client {
 
     /// Returns the server or shop that gets its next request.
     pub fn next_request_target(&self) -> ProcessId {
-        let near = &self.settings.near;
+        let near = &self.settings.linked_servers;
         let completed = self.started as usize - usize::from(!self.queue.is_empty());
         if self.is_customer { near[completed % near.len()] } else { self.session.current_server() }
     }
 
     /// Generates the next operation, unless one is in flight. A price change is generated either way.
     fn generate_op(&mut self, ctx: &mut Ctx<'_>) {
-        let ClientConfig { write_every, op_kinds: ref does, .. } = self.settings;
+        let ClientConfig { op_interval: write_every, op_kinds: ref does, .. } = self.settings;
         if let Some(every) = write_every {
             ctx.set_timer(Timer::NextOp, every);
         }
@@ -147,7 +147,7 @@ impl Handler<Member> for Client {
         if !self.is_customer {
             self.session.start(ctx);
         }
-        if let Some(every) = self.settings.write_every {
+        if let Some(every) = self.settings.op_interval {
             ctx.set_timer(Timer::NextOp, every);
         }
     }
@@ -180,7 +180,7 @@ impl Handler<Member> for Client {
                 self.session.give_up();
                 self.complete(Outcome::Unknown, ctx);
             }
-            Timer::NextRolloutStage | Timer::RollbackDelay => {
+            Timer::NextRolloutStage | Timer::PriceRollbackDue => {
                 if let Some(op) = self.price_rollout.as_mut().and_then(|rollout| rollout.on_timer(timer, ctx)) {
                     self.push(op, ctx);
                 }
@@ -204,7 +204,7 @@ impl Handler<Member> for Client {
 fn outcome(op: &Op, answer: CallResult) -> Outcome {
     let reads_version = decode(op).command == Command::ReadVersion;
     match answer {
-        CallResult::Done | CallResult::SessionOpened(_) => Outcome::Written,
+        CallResult::Succeeded | CallResult::SessionOpened(_) => Outcome::Written,
         CallResult::ChildCreated(number) => Outcome::Value(Some(number.to_string())),
         CallResult::Value(found) if reads_version => {
             Outcome::Value(Some(found.map_or(0, |(_, version)| version).to_string()))

@@ -68,7 +68,7 @@ fn service_call(op: &Op) -> Option<StoreCall> {
         }
         Op::Delete { .. } if version.is_none() => Some(StoreCall::Delete(key.to_owned())),
         Op::Get { .. } | Op::Read { .. } => {
-            let is_local = matches!(op, Op::Read { how: ReadMode::Local, .. });
+            let is_local = matches!(op, Op::Read { mode: ReadMode::Local, .. });
             let kind = if is_local { ReadKind::Local } else { ReadKind::ThroughLog };
             let (key, kind) = key.strip_prefix("watch/").map_or((key, kind), |key| (key, ReadKind::LocalWithWatch));
             Some(StoreCall::Read(key.to_owned(), kind))

@@ -44,7 +44,7 @@ pub struct CoordinationConfig {
     /// The duration of a release.
     pub shop_redeploy_duration: Span,
     /// The rules that are broken on purpose. None by default.
-    pub broken_rules: CoordinationRules,
+    pub broken_rules: BrokenCoordinationRules,
 }
 
 /// The way that shops learn the price.
@@ -67,7 +67,7 @@ impl PriceDelivery {
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct CoordinationRules {
+pub struct BrokenCoordinationRules {
     /// Each server expires a session without the log, at a deadline based on the client's clock.
     pub expire_by_client_clock: bool,
     /// A client that switches servers doesn't register its watches again.
@@ -100,7 +100,7 @@ impl Default for CoordinationConfig {
             rollout_bake_time: Span::ZERO,
             static_price_shop_count: 0,
             shop_redeploy_duration: Span::from_secs(10),
-            broken_rules: CoordinationRules::default(),
+            broken_rules: BrokenCoordinationRules::default(),
         }
     }
 }

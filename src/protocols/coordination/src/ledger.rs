@@ -29,12 +29,17 @@ pub struct LedgerState {
     /// The highest fencing token checked so far.
     pub highest_fencing_token: u32,
     /// The fencing token of each cashier's latest write, for deduplication.
-    pub last_write_tokens: Vec<(ProcessId, u32)>,
+    pub last_write_token_by_cashier: Vec<(ProcessId, u32)>,
 }
 
 impl Default for LedgerState {
     fn default() -> Self {
-        Self { balance: OPENING_BALANCE, total_paid_out: 0, highest_fencing_token: 0, last_write_tokens: Vec::new() }
+        Self {
+            balance: OPENING_BALANCE,
+            total_paid_out: 0,
+            highest_fencing_token: 0,
+            last_write_token_by_cashier: Vec::new(),
+        }
     }
 }
 
@@ -46,26 +51,26 @@ impl Ledger {
 
 impl Handler<Member> for Ledger {
     fn on_message(&mut self, cashier: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        let Message::LedgerRequest { token, balance } = message else { return };
+        let Message::LedgerRequest { fencing_token: token, balance } = message else { return };
         let (state, is_write) = (&mut self.state, balance.is_some());
         let is_duplicate =
-            is_write && state.last_write_tokens.iter().any(|(by, latest)| *by == cashier && *latest >= token);
+            is_write && state.last_write_token_by_cashier.iter().any(|(by, latest)| *by == cashier && *latest >= token);
         let checks_token = self.config.fencing_enabled && (is_write || !self.config.broken_rules.fence_writes_only);
         if checks_token && !is_duplicate && token < state.highest_fencing_token {
-            ctx.note(Note::StaleTokenRejected { cashier, token, highest: state.highest_fencing_token });
-            return ctx.send(cashier, Message::LedgerResponse { token, is_write, balance: None });
+            ctx.note(Note::StaleTokenRejected { cashier, token, highest_token: state.highest_fencing_token });
+            return ctx.send(cashier, Message::LedgerResponse { fencing_token: token, is_write, balance: None });
         }
         if checks_token {
             state.highest_fencing_token = state.highest_fencing_token.max(token);
         }
         if let Some(to) = balance.filter(|_| !is_duplicate) {
-            ctx.note(Note::LedgerWriteAccepted { cashier, from: state.balance, to });
+            ctx.note(Note::LedgerWriteAccepted { cashier, old_balance: state.balance, new_balance: to });
             (state.balance, state.total_paid_out) = (to, state.total_paid_out + PAYOUT);
-            state.last_write_tokens.retain(|(by, _)| *by != cashier);
-            state.last_write_tokens.push((cashier, token));
+            state.last_write_token_by_cashier.retain(|(by, _)| *by != cashier);
+            state.last_write_token_by_cashier.push((cashier, token));
         }
         ctx.write(DiskWrite::Ledger(state.clone()));
         ctx.fsync();
-        ctx.send(cashier, Message::LedgerResponse { token, is_write, balance: Some(state.balance) });
+        ctx.send(cashier, Message::LedgerResponse { fencing_token: token, is_write, balance: Some(state.balance) });
     }
 }

@@ -61,7 +61,7 @@ use self::note::Note;
 use self::server::Server;
 use self::session::Session;
 use self::shop::Shop;
-pub use config::{CoordinationConfig, CoordinationRules, PriceDelivery, ProcessIdLayout, Role};
+pub use config::{BrokenCoordinationRules, CoordinationConfig, PriceDelivery, ProcessIdLayout, Role};
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
@@ -116,7 +116,7 @@ pub enum Timer {
     /// Operator: the next stage of a rollout.
     NextRolloutStage,
     /// Operator: the delay until it notices that lamps are being given away.
-    RollbackDelay,
+    PriceRollbackDue,
     /// Client: the next generated operation.
     NextOp,
     /// Client: the timeout for the whole operation.
@@ -138,7 +138,7 @@ impl Protocol for Coordination {
         ("sale", Timer::NextSale),
         ("release", Timer::ShopRedeployDone),
         ("stage", Timer::NextRolloutStage),
-        ("alarm", Timer::RollbackDelay),
+        ("alarm", Timer::PriceRollbackDue),
         ("write", Timer::NextOp),
         ("give_up", Timer::OpTimeout),
     ];
@@ -174,7 +174,9 @@ impl Protocol for Coordination {
             (Role::Server, Role::Client(nth)) => {
                 model::client::has_link_to_server(&self.clients[usize::from(nth)], first)
             }
-            (Role::Shop(_), Role::Client(nth)) => nth == 0 || self.clients[usize::from(nth)].near.contains(&first),
+            (Role::Shop(_), Role::Client(nth)) => {
+                nth == 0 || self.clients[usize::from(nth)].linked_servers.contains(&first)
+            }
             _ => false,
         }
     }

@@ -21,11 +21,11 @@ pub enum Message {
     /// A client's call, forwarded by a follower to the leader.
     ForwardToLeader(Arc<Proposal>),
     /// A follower's report to the leader that it has heard from a session.
-    SessionKeepAlive { session: u64, wall_clock: i64 },
+    SessionKeepAlive { session: u64, wall_clock_us: i64 },
     /// A cashier's request to read the balance, or to write it if `balance` is set.
-    LedgerRequest { token: u32, balance: Option<i64> },
+    LedgerRequest { fencing_token: u32, balance: Option<i64> },
     /// The book's response, which echoes the request's token. `balance` is `None` if the token is stale.
-    LedgerResponse { token: u32, is_write: bool, balance: Option<i64> },
+    LedgerResponse { fencing_token: u32, is_write: bool, balance: Option<i64> },
     /// A new price for a shop, from a script or a release.
     NewPrice(i64),
     /// A customer's request for a shop's page.
@@ -48,7 +48,7 @@ pub struct ClientRequest {
     pub watched_keys: Vec<String>,
     /// The pending call and its number, which increases with each call.
     pub pending_call: Option<(u64, StoreCall)>,
-    /// The client's wall clock, in µs. Used only under the `end_by_clock` rule.
+    /// The client's wall clock, in µs. Used only under `expire_by_client_clock`.
     pub wall_clock_micros: i64,
 }
 

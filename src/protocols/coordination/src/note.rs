@@ -13,10 +13,10 @@ pub enum Note {
     RaftRoleChanged(Role, u64),
     /// The leader has committed and applied the entry at this index.
     Committed(u64, Arc<Proposal>),
-    /// A server expires a silent client's session: the leader through the log or, under `end_by_clock`, any server.
-    ExpiringSession { client: ProcessId, silence: Span, bypasses_log: bool },
+    /// A server expires a silent client's session: the leader through the log, or any server if `bypasses_log`.
+    ExpiringSession { client: ProcessId, silent_for: Span, bypasses_log: bool },
     /// A server ignores this client, because the client has seen more of the log.
-    IgnoredClientAhead(ProcessId),
+    IgnoredClientWithNewerState(ProcessId),
     /// A client switches servers after a timeout.
     SwitchedServer { from: ProcessId, to: ProcessId },
     /// A client receives a watch event.
@@ -34,9 +34,9 @@ pub enum Note {
     /// A cashier sends this balance to the book.
     WritingBalance(i64),
     /// The book accepts a write, so the cashier pays out.
-    LedgerWriteAccepted { cashier: ProcessId, from: i64, to: i64 },
+    LedgerWriteAccepted { cashier: ProcessId, old_balance: i64, new_balance: i64 },
     /// The book rejects a read or a write.
-    StaleTokenRejected { cashier: ProcessId, token: u32, highest: u32 },
+    StaleTokenRejected { cashier: ProcessId, token: u32, highest_token: u32 },
     /// A shop starts showing this price.
     PriceChanged(i64),
     /// A shop serves this customer a page with this price.
@@ -48,5 +48,5 @@ pub enum Note {
     /// The operator notices that lamps are being given away and rolls back to this price.
     PriceRolledBack(i64),
     /// A cashier abandons its round because its session has expired (`true`) or may be about to (`false`).
-    CashierAbandonedRound(bool),
+    CashierAbortedCriticalSection(bool),
 }

@@ -107,7 +107,7 @@ impl Rollout {
             self.config.price_delivery == PriceDelivery::PushByScript || nth >= self.layout.dynamic_price_shop_count;
         if self.target_price <= 0 && !self.alarm_pending {
             self.alarm_pending = true;
-            ctx.set_timer(Timer::RollbackDelay, delay);
+            ctx.set_timer(Timer::PriceRollbackDue, delay);
         } else if gets_price_by_message && self.rolled_back_at.is_some_and(|at| ctx.clock().since(at) >= delay) {
             self.send_price(nth, nth + 1, ctx);
         }

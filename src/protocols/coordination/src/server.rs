@@ -73,7 +73,7 @@ impl Handler<Member> for Server {
             }
             Message::Request(request) => self.on_client_request(from, &request, ctx),
             Message::ForwardToLeader(proposal) => self.propose(&proposal, ctx),
-            Message::SessionKeepAlive { session, wall_clock } => self.renew(session, wall_clock, ctx),
+            Message::SessionKeepAlive { session, wall_clock_us } => self.renew(session, wall_clock_us, ctx),
             _ => {}
         }
     }
@@ -85,7 +85,7 @@ impl Handler<Member> for Server {
             // Only cashiers, shops and clients set these.
             Timer::SessionPing | Timer::ServerReplyTimeout | Timer::NextCashierStep => {}
             Timer::PollPrice | Timer::NextSale | Timer::ShopRedeployDone => {}
-            Timer::NextRolloutStage | Timer::RollbackDelay | Timer::NextOp | Timer::OpTimeout => {}
+            Timer::NextRolloutStage | Timer::PriceRollbackDue | Timer::NextOp | Timer::OpTimeout => {}
         }
     }
 
@@ -107,7 +107,7 @@ impl Server {
                 Effect::Fsync => ctx.fsync(),
                 // Of Raft's notes, only role changes matter here.
                 Effect::Note(note) => {
-                    if let Some(TimelineChange::Role(role, term)) = Raft::timeline_change(ctx.id(), &note) {
+                    if let Some(TimelineChange::RoleChanged(role, term)) = Raft::timeline_change(ctx.id(), &note) {
                         ctx.note(Note::RaftRoleChanged(role, term));
                     }
                 }
@@ -153,12 +153,12 @@ impl Server {
             let broadcast = self.config.broken_rules.expire_by_client_clock;
             for server in (0..self.layout.server_count).map(ProcessId) {
                 if server != ctx.id() && (broadcast || server == leader) {
-                    ctx.send(server, Message::SessionKeepAlive { session, wall_clock });
+                    ctx.send(server, Message::SessionKeepAlive { session, wall_clock_us: wall_clock });
                 }
             }
         }
         if request.last_seen_index > self.store.applied_index && !self.config.broken_rules.skip_last_seen_check {
-            return ctx.note(Note::IgnoredClientAhead(client));
+            return ctx.note(Note::IgnoredClientWithNewerState(client));
         }
         self.connections.retain(|known| known.client != client);
         self.connections.push(Connection { client, request: Arc::clone(request), sent: Sent::default() });
@@ -264,7 +264,7 @@ impl Server {
             let (session, late) = (*session, now - core::mem::replace(due, EXPIRY_PROPOSED));
             let Some(client) = self.store.client_of_session(Some(session)) else { continue };
             let silence = self.config.session_timeout + Span(late.unsigned_abs());
-            ctx.note(Note::ExpiringSession { client, silence, bypasses_log });
+            ctx.note(Note::ExpiringSession { client, silent_for: silence, bypasses_log });
             if bypasses_log {
                 self.store.end_session(session);
                 self.push_updates(ctx);

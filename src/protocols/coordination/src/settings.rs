@@ -6,7 +6,7 @@ use model::table;
 use model::validation::{check_client_links, ensure};
 
 use super::config::{
-    CASHIERS_MAX, CoordinationConfig, CoordinationRules, PriceDelivery, ProcessIdLayout, Role, SHOPS_MAX,
+    BrokenCoordinationRules, CASHIERS_MAX, CoordinationConfig, PriceDelivery, ProcessIdLayout, Role, SHOPS_MAX,
 };
 
 const LOCK: &str = "The lock";
@@ -46,7 +46,7 @@ table!(CoordinationConfig {
     broken_rules as "rules": Table, RULES_HEADING;
 });
 
-table!(CoordinationRules {
+table!(BrokenCoordinationRules {
     expire_by_client_clock as "end_by_clock": Switch, "", "End sessions by the holder's clock",
         "Each server ends a session by itself, at the time that its client named: the log still has the lock as taken.";
     lose_watches_on_reconnect as "lose_watches": Switch, "", "Lose watches on a new server",
@@ -80,10 +80,12 @@ impl Settings for CoordinationConfig {
                 .then(|| "clients don't talk to cashiers or to the book; name servers, or shops".to_owned())
         })?;
         for (nth, client) in scenario.clients.iter().enumerate() {
-            let shops = client.near.iter().filter(|near| layout.role_of(**near) != Role::Server).count();
-            ensure(shops == 0 || (nth > 0 && shops == client.near.len()), &format!("clients[{nth}].near"), || {
-                "a customer is near shops only, and comes after the first client, who sets the price".to_owned()
-            })?;
+            let shops = client.linked_servers.iter().filter(|near| layout.role_of(**near) != Role::Server).count();
+            ensure(
+                shops == 0 || (nth > 0 && shops == client.linked_servers.len()),
+                &format!("clients[{nth}].near"),
+                || "a customer is near shops only, and comes after the first client, who sets the price".to_owned(),
+            )?;
         }
         Ok(())
     }
@@ -103,7 +105,7 @@ impl Settings for CoordinationConfig {
         warnings
     }
 
-    fn add_or_hide_dials(&self, _scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, _scenario: &Scenario, dials: &mut Vec<Setting>) {
         dials.retain(|dial| match dial.heading {
             LOCK => self.cashier_count > 0,
             PRICE => self.shop_count > 0 && (self.static_price_shop_count > 0 || !dial.key.ends_with(".release")),

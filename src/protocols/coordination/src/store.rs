@@ -75,7 +75,7 @@ pub enum ReadKind {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CallResult {
     SessionOpened(u64),
-    Done,
+    Succeeded,
     /// The new child's sequence number.
     ChildCreated(u32),
     /// The key's value and version; `None` if there is no such key.
@@ -140,7 +140,7 @@ impl Store {
             StoreCall::Write { key, value, version } if is_open => self.write(key, value, *version, session),
             StoreCall::Delete(key) if is_open => {
                 self.remove(&|node| node.key == *key);
-                CallResult::Done
+                CallResult::Succeeded
             }
             StoreCall::Read(key, _) if is_open => self.read(key),
             _ => CallResult::SessionExpired,
@@ -148,7 +148,7 @@ impl Store {
     }
 
     fn write(&mut self, key: &str, value: &str, expected: Option<u32>, session: Option<u64>) -> CallResult {
-        let (mut key, mut result) = (key.to_owned(), CallResult::Done);
+        let (mut key, mut result) = (key.to_owned(), CallResult::Succeeded);
         if is_parent(&key) {
             self.last_sequence_number += 1;
             key = child_key(&key, self.last_sequence_number);
@@ -236,6 +236,6 @@ impl Store {
     /// Estimates the bytes that a clone doesn't share.
     pub fn estimated_bytes(&self) -> usize {
         let entries = self.znodes.len() + self.last_results.len();
-        size_of::<Self>() + entries * 2 * size_of::<Znode>() + self.changes.clone_bytes()
+        size_of::<Self>() + entries * 2 * size_of::<Znode>() + self.changes.bytes_per_clone()
     }
 }

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::settings::LiveSetting;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use protocol_raft::{Raft, RaftConfig};
@@ -45,8 +45,8 @@ impl System for Coordination {
             "acknowledgement",
             "mismatch",
         ],
-        fault_timers: &["election", "ping", "patience"],
-        inspector_rows: &[
+        early_fireable_timers: &["election", "ping", "patience"],
+        inspector_row_keys: &[
             "term",
             "applied",
             "keys",
@@ -71,7 +71,7 @@ impl System for Coordination {
             (NodeMark::HollowLogCell, "hollow: held, not known to be committed"),
             (NodeMark::EpochColour, "Colour and number are the term."),
         ],
-        special_keys: EXAMPLE_KEYS,
+        reserved_keys: EXAMPLE_KEYS,
         live_settings: &[
             LiveSetting { key: CANARIES, label: "Shops in the first stage", allowed_values: "1,3,6,12" },
             LiveSetting { key: BAKE, label: "Wait between stages", allowed_values: "0s,1s,3s,10s" },
@@ -90,18 +90,22 @@ impl System for Coordination {
         Self { layout, clients: scenario.clients.clone(), config, raft }
     }
 
-    fn uses_shape(_shape: &MessageShape) -> bool {
+    fn draws_messages_as(_shape: &MessageShape) -> bool {
         true
     }
 
     /// Like the roles, the shops with a file and the operator are determined by position.
-    fn hunt_profile(config: &CoordinationConfig, nodes: u8) -> HuntProfile {
+    fn fault_search_profile(config: &CoordinationConfig, nodes: u8) -> FaultSearchProfile {
         let with_file = |id: u8| u64::from(u32::from(nodes - id) <= config.static_price_shop_count);
         let by_position = (0..nodes).map(with_file).chain([u64::from(config.shop_count > 0)]).collect();
-        HuntProfile { leader_role: Some("leader"), config_id_by_process: by_position, ..HuntProfile::default() }
+        FaultSearchProfile {
+            leader_role: Some("leader"),
+            settings_fingerprint_by_process: by_position,
+            ..FaultSearchProfile::default()
+        }
     }
 
-    fn random_config(dice: &mut Dice, nodes: u8) -> CoordinationConfig {
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> CoordinationConfig {
         let cashier_count = if nodes > 4 { dice.in_range_as(0, 2) } else { 0 };
         CoordinationConfig { cashier_count, shop_count: dice.in_range_as(0, 1), ..CoordinationConfig::default() }
     }

@@ -46,7 +46,7 @@ impl ProtocolView for Coordination {
             (Role::Ledger, _) => "Book",
             _ => "Shop",
         };
-        ServerDisplay::with_role_name(role)
+        ServerDisplay::follower_named(role)
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {
@@ -93,14 +93,16 @@ impl ProtocolView for Coordination {
             | Note::LedgerBalanceRead(_)
             | Note::WritingBalance(_)
             | Note::StaleTokenRejected { .. } => EventKind::ClientOp,
-            Note::WaitingForLock(_) | Note::CashierAbandonedRound(_) | Note::ZeroPriceSale => EventKind::RequestStep,
+            Note::WaitingForLock(_) | Note::CashierAbortedCriticalSection(_) | Note::ZeroPriceSale => {
+                EventKind::RequestStep
+            }
             _ => EventKind::OtherProtocolStep,
         }
     }
 
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
-            Note::RaftRoleChanged(role, term) => Some(TimelineChange::Role(role, term)),
+            Note::RaftRoleChanged(role, term) => Some(TimelineChange::RoleChanged(role, term)),
             Note::Committed(..) | Note::LedgerWriteAccepted { .. } | Note::PriceChanged(_) => {
                 Some(TimelineChange::Committed)
             }

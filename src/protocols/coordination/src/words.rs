@@ -5,7 +5,7 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::op::Op;
 use model::view::Role;
-use model::words::{Describe, Names, approximate_span, count_with_noun, join_with_and};
+use model::words::{Describe, Names, count_with_noun, format_span_rounded, join_with_and};
 use protocol_raft::{self as raft};
 use sim::{ProcessId, Protocol as _, Span};
 
@@ -36,29 +36,29 @@ impl Describe for Coordination {
             Note::Committed(index, proposal) => {
                 format!("commits entry {index} for {}: {}", name(&proposal.client), call(&proposal.call))
             }
-            Note::ExpiringSession { client, silence, bypasses_log } => {
+            Note::ExpiringSession { client, silent_for, bypasses_log } => {
                 let how =
                     if *bypasses_log { "ends its session without the log" } else { "proposes to end its session" };
-                format!("has heard nothing from {} for {}, and {how}", name(client), approximate_span(*silence))
+                format!("has heard nothing from {} for {}, and {how}", name(client), format_span_rounded(*silent_for))
             }
-            Note::IgnoredClientAhead(client) => {
+            Note::IgnoredClientWithNewerState(client) => {
                 format!("does not answer {}, which has seen more of the log", name(client))
             }
             Note::SwitchedServer { from, to } => format!("has no answer from {} and moves to {}", name(from), name(to)),
             Note::WatchFired(change) => format!("is told that {} has changed", change.key),
             Note::SessionExpired => "learns that its session has ended".to_owned(),
             Note::ClientQueueFull => format!("drops an operation: {QUEUED_REQUESTS_MAX} wait already"),
-            Note::CashierAbandonedRound(true) => "stops work: its session has ended".to_owned(),
-            Note::CashierAbandonedRound(false) => "stops work: its session is about to end".to_owned(),
+            Note::CashierAbortedCriticalSection(true) => "stops work: its session has ended".to_owned(),
+            Note::CashierAbortedCriticalSection(false) => "stops work: its session is about to end".to_owned(),
             Note::WaitingForLock(number) => format!("waits for the lock with number {number}"),
             Note::LockAcquired(number) => format!("gets lock {number}"),
             Note::LedgerBalanceRead(balance) => format!("reads the balance: {balance}"),
             Note::WritingBalance(balance) => format!("writes the balance: {balance}"),
-            Note::LedgerWriteAccepted { cashier, from, to } => {
-                format!("accepts {}'s write: {from} becomes {to}", name(cashier))
+            Note::LedgerWriteAccepted { cashier, old_balance, new_balance } => {
+                format!("accepts {}'s write: {old_balance} becomes {new_balance}", name(cashier))
             }
-            Note::StaleTokenRejected { cashier, token, highest } => {
-                format!("rejects {}: its lock is {token}, and {highest} has been seen", name(cashier))
+            Note::StaleTokenRejected { cashier, token, highest_token } => {
+                format!("rejects {}: its lock is {token}, and {highest_token} has been seen", name(cashier))
             }
             Note::PriceChanged(price) => format!("now shows the price {price}"),
             Note::ShopPageServed(customer, price) => format!("gives {} a page with the price {price}", name(customer)),
@@ -84,7 +84,7 @@ impl Describe for Coordination {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Raft(raft::Timer::Election) => format!("{me} has heard from no leader for {after}"),
             Timer::Raft(_) => format!("{me}'s heartbeat is due"),
@@ -92,7 +92,7 @@ impl Describe for Coordination {
             Timer::ServerReplyTimeout => format!("{me} has waited {after} for its server"),
             Timer::NextCashierStep => format!("{me} goes on with its program after {after}"),
             Timer::ShopRedeployDone => format!("{me}'s release is done after {after}"),
-            Timer::RollbackDelay => format!("{me}'s alarm goes off after {after}"),
+            Timer::PriceRollbackDue => format!("{me}'s alarm goes off after {after}"),
             Timer::OpTimeout => format!("{me}'s patience ends after {after}"),
             Timer::SessionPing | Timer::PollPrice | Timer::NextSale | Timer::NextRolloutStage | Timer::NextOp => {
                 format!("{me}'s next {} is due", Self::timer_name(timer))
@@ -100,7 +100,7 @@ impl Describe for Coordination {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant as usize
     }
 
@@ -132,8 +132,10 @@ pub(super) fn message(message: &Message) -> String {
             let keys: Vec<&str> = response.watch_events.iter().map(|event| event.key.as_str()).collect();
             Some(format!("that {} changed", join_with_and(&keys)))
         }
-        Message::LedgerRequest { token, balance: None } => Some(format!("with lock {token}")),
-        Message::LedgerRequest { token, balance: Some(balance) } => Some(format!("of {balance} with lock {token}")),
+        Message::LedgerRequest { fencing_token, balance: None } => Some(format!("with lock {fencing_token}")),
+        Message::LedgerRequest { fencing_token: token, balance: Some(balance) } => {
+            Some(format!("of {balance} with lock {token}"))
+        }
         Message::LedgerResponse { balance: Some(amount), .. } | Message::NewPrice(amount) => Some(amount.to_string()),
         Message::ShopPageResponse(_, price) => Some(format!("with the price {price}")),
         _ => None,

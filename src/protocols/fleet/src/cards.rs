@@ -12,7 +12,7 @@ const MACHINE_BARS_MAX: usize = 10;
 
 pub(crate) fn cards(layout: &ResolvedFleet, names: &Names, world: &World<Fleet>) -> Cards {
     let now = world.now();
-    let report = Report { layout, monitor: world.monitor().projected_to(now), now };
+    let report = Report { layout, monitor: world.monitor().advanced_to(now), now };
     let mut cards = Cards { figures: report.figures(), ..Cards::default() };
     if let Some(prices) = &layout.config.prices {
         let items = report.bill(prices);
@@ -24,7 +24,7 @@ pub(crate) fn cards(layout: &ResolvedFleet, names: &Names, world: &World<Fleet>)
     let machines = (0..).map(ProcessId).take(layout.machine_count.min(MACHINE_BARS_MAX));
     cards.bars.extend(machines.map(|id| report.machine(id, names)));
     let resources = layout.config.shared_resources.len();
-    cards.spare_bar_slots = (layout.node_names.len() - resources).min(MACHINE_BARS_MAX) - cards.bars.len();
+    cards.reserved_bar_rows = (layout.node_names.len() - resources).min(MACHINE_BARS_MAX) - cards.bars.len();
     cards.bars.push(report.service());
     cards.legend = vec![(Fill::Faint, "up"), (Fill::FaultColour, "down")];
     if resources > 0 {
@@ -54,11 +54,11 @@ impl Report<'_> {
     }
 
     fn minutes(&self) -> u64 {
-        self.layout.span_to_minutes(self.now.since(Time::ZERO))
+        self.layout.sim_time_to_modelled_minutes(self.now.since(Time::ZERO))
     }
 
     fn minutes_down(&self) -> u64 {
-        self.layout.span_to_minutes(self.monitor.total_downtime(self.now))
+        self.layout.sim_time_to_modelled_minutes(self.monitor.total_downtime(self.now))
     }
 
     fn figures(&self) -> Vec<Figure> {
@@ -80,7 +80,7 @@ impl Report<'_> {
     fn bill(&self, prices: &Prices) -> [(&'static str, u64); 3] {
         let rent = self.layout.machine_count as u64 * u64::from(prices.per_machine_year) * self.minutes()
             + u64::from(prices.per_extra_room_year)
-                * self.layout.span_to_minutes(self.monitor.extra_room_occupancy(self.now));
+                * self.layout.sim_time_to_modelled_minutes(self.monitor.billable_extra_room_time(self.now));
         [
             ("Hardware", self.yearly(rent, YEAR)),
             ("Call-outs", self.yearly(self.monitor.technician_visits * u64::from(prices.per_technician_visit), 1)),
@@ -122,7 +122,7 @@ impl Report<'_> {
 
     fn service(&self) -> Bar {
         let fills = [Some(Fill::FaultColour), None].into_iter().cycle();
-        let segments = self.timeline(self.monitor.outage_boundaries.iter_from(0).copied().zip(fills));
+        let segments = self.timeline(self.monitor.outage_start_and_end_times.iter_from(0).copied().zip(fills));
         let value = if self.monitor.is_service_down() { "down" } else { "up" }.to_owned();
         Bar { title: "Service".to_owned(), summary: value, segments, capacity_marker: None, is_total: true }
     }

@@ -1,6 +1,6 @@
 //! Typed operator commands. No other file knows how they are encoded in an [`Op`].
 
-use model::op::{Op, POLICY_PREFIX};
+use model::op::{Op, POLICY_KEY_PREFIX};
 use sim::ProcessId;
 
 use crate::ResolvedFleet;
@@ -17,13 +17,13 @@ pub(crate) enum Command<'a> {
 impl<'a> Command<'a> {
     pub(crate) fn decode(op: &'a Op) -> Option<Self> {
         let Op::Put { key, value } = op else { return None };
-        Some(Self::Move { machine: key.strip_prefix(POLICY_PREFIX)?, room: value })
+        Some(Self::Move { machine: key.strip_prefix(POLICY_KEY_PREFIX)?, room: value })
     }
 }
 
 /// Returns the key that moves a machine.
 pub(crate) fn move_key(machine: &str) -> String {
-    [POLICY_PREFIX, machine].concat()
+    [POLICY_KEY_PREFIX, machine].concat()
 }
 
 /// Returns the machine and the room, if `op` moves a machine that is in use to a room that exists.

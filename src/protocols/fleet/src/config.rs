@@ -31,7 +31,8 @@ pub struct FleetConfig {
     /// The prices, if the lab shows a bill.
     pub prices: Option<Prices>,
     /// Rules broken on purpose. None by default.
-    pub rules: FleetRules,
+    #[serde(rename = "rules")]
+    pub broken_rules: BrokenFleetRules,
 }
 
 /// The number of machines that must be running for the service to be up.
@@ -106,7 +107,7 @@ pub struct Prices {
 
 /// Rules that a lab can break to show why they are needed. None is broken by default.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct FleetRules {
+pub struct BrokenFleetRules {
     /// Machines come back without a call-out.
     pub repair_without_technician: bool,
 }
@@ -124,7 +125,7 @@ impl Default for FleetConfig {
             shared_resources: Vec::new(),
             simulated_years: 1,
             prices: None,
-            rules: FleetRules::default(),
+            broken_rules: BrokenFleetRules::default(),
         }
     }
 }
@@ -191,24 +192,24 @@ impl ResolvedFleet {
             None if id.index() < self.machine_count => (self.config.mean_uptime_days, self.config.repair_hours),
             None => return None,
         };
-        Some(FailurePattern { mean_uptime: u64::from(days) * DAY, outage_length: u64::from(hours) * HOUR })
+        Some(FailurePattern { mean_uptime: u64::from(days) * DAY, outage_duration: u64::from(hours) * HOUR })
     }
 
     /// Returns the number of minutes that the whole run represents.
     #[must_use]
-    pub fn represented_minutes(&self) -> u64 {
+    pub fn modelled_duration_minutes(&self) -> u64 {
         u64::from(self.config.simulated_years) * YEAR
     }
 
     /// Converts represented minutes to simulated time.
     #[must_use]
-    pub fn minutes_to_span(&self, minutes: u64) -> Span {
-        Span(minutes * self.run_end.0 / self.represented_minutes())
+    pub fn modelled_minutes_to_sim_time(&self, minutes: u64) -> Span {
+        Span(minutes * self.run_end.0 / self.modelled_duration_minutes())
     }
 
     /// Converts simulated time to represented minutes, rounded.
     #[must_use]
-    pub fn span_to_minutes(&self, span: Span) -> u64 {
-        (span.0 * self.represented_minutes() + self.run_end.0 / 2) / self.run_end.0.max(1)
+    pub fn sim_time_to_modelled_minutes(&self, span: Span) -> u64 {
+        (span.0 * self.modelled_duration_minutes() + self.run_end.0 / 2) / self.run_end.0.max(1)
     }
 }

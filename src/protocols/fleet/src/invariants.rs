@@ -46,7 +46,7 @@ pub struct Invariants {
     serving: usize,
     failover_at: Option<Time>,
     /// The times at which the service went down and came back, alternating.
-    pub outage_boundaries: ChunkedVec<Time>,
+    pub outage_start_and_end_times: ChunkedVec<Time>,
     /// The total length of the outages that have ended.
     past_downtime: Span,
     pub technician_visits: u64,
@@ -64,7 +64,7 @@ impl Invariants {
             running_count: layout.machine_count,
             serving: 0,
             failover_at: None,
-            outage_boundaries: ChunkedVec::default(),
+            outage_start_and_end_times: ChunkedVec::default(),
             past_downtime: Span::ZERO,
             technician_visits: 0,
             reported: false,
@@ -73,28 +73,28 @@ impl Invariants {
     }
 
     /// Returns the state at `now`, assuming that nothing else happens until then.
-    pub fn projected_to(&self, now: Time) -> Self {
+    pub fn advanced_to(&self, now: Time) -> Self {
         let mut monitor = self.clone();
         monitor.advance_to(now);
         monitor
     }
 
     pub fn is_service_down(&self) -> bool {
-        self.outage_boundaries.len() % 2 == 1
+        self.outage_start_and_end_times.len() % 2 == 1
     }
 
     /// Returns the service's total downtime.
     pub fn total_downtime(&self, now: Time) -> Span {
         self.past_downtime
             + self
-                .outage_boundaries
+                .outage_start_and_end_times
                 .last()
                 .filter(|_| self.is_service_down())
                 .map_or(Span::ZERO, |since| now.since(*since))
     }
 
     /// Returns the total occupancy of all rooms but the first.
-    pub fn extra_room_occupancy(&self, now: Time) -> Span {
+    pub fn billable_extra_room_time(&self, now: Time) -> Span {
         let in_use = self.layout.room_ids.iter().filter(|room| self.machine_rooms.contains(&Some(**room))).count();
         self.extra_room_time.0 + Span(now.since(self.extra_room_time.1).0 * in_use.saturating_sub(1) as u64)
     }
@@ -136,7 +136,7 @@ impl Invariants {
         let enough = self.running_count >= needs.required_count(self.layout.machine_count);
         let needs_failover =
             enough && needs == RequiredMachines::One && self.machine_status(self.serving) != MachineStatus::Running;
-        let switch = self.layout.minutes_to_span(self.layout.config.failover_minutes.into());
+        let switch = self.layout.modelled_minutes_to_sim_time(self.layout.config.failover_minutes.into());
         self.failover_at = needs_failover.then(|| self.failover_at.unwrap_or(at + switch));
         if self.failover_at.take_if(|due| *due <= at).is_some() {
             let spare =
@@ -145,7 +145,7 @@ impl Invariants {
         }
         if (enough && self.failover_at.is_none()) == self.is_service_down() {
             self.past_downtime = self.total_downtime(at);
-            self.outage_boundaries.push(at);
+            self.outage_start_and_end_times.push(at);
         }
     }
 }
@@ -168,8 +168,8 @@ impl Monitor<Member> for Invariants {
         }
         match process {
             Some(Member::Operator(operator)) => {
-                let Some((machine, room)) = operator.last_move else { return };
-                self.extra_room_time = (self.extra_room_occupancy(at), at);
+                let Some((machine, room)) = operator.moved_machine_and_room else { return };
+                self.extra_room_time = (self.billable_extra_room_time(at), at);
                 self.machine_rooms[machine.index()] = Some(room);
                 self.update_machine(machine.index(), at);
             }
@@ -178,8 +178,8 @@ impl Monitor<Member> for Invariants {
             }
             _ if index >= self.layout.machine_count => return,
             Some(Member::Machine(machine)) if !was_up => {
-                self.technician_visits += u64::from(machine.needed_technician);
-                if !machine.needed_technician && !core::mem::replace(&mut self.reported, true) {
+                self.technician_visits += u64::from(machine.was_repaired_by_technician);
+                if !machine.was_repaired_by_technician && !core::mem::replace(&mut self.reported, true) {
                     violations.push(UnattendedRepair { machine: who });
                 }
                 self.update_machine(index, at);
@@ -198,8 +198,8 @@ impl Monitor<Member> for Invariants {
     }
 
     fn bytes(&self) -> usize {
-        let history: usize = self.status_history.iter().map(ChunkedVec::clone_bytes).sum();
+        let history: usize = self.status_history.iter().map(ChunkedVec::bytes_per_clone).sum();
         let nodes = 2 * self.up.len() + size_of_val(self.machine_rooms.as_slice());
-        size_of::<Self>() + nodes + history + self.outage_boundaries.clone_bytes()
+        size_of::<Self>() + nodes + history + self.outage_start_and_end_times.bytes_per_clone()
     }
 }

@@ -21,7 +21,7 @@ use sim::{Context, ProcessId, Protocol};
 
 use self::invariants::{Invariants, UnattendedRepair};
 use self::process::{Machine, MachineDisk, Note, Operator, Resource};
-pub use config::{FleetConfig, FleetRules, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
+pub use config::{BrokenFleetRules, FleetConfig, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
@@ -65,7 +65,7 @@ impl Protocol for Fleet {
         } else if layout.shared_resource(id).is_some() {
             Member::Resource(Box::new(Resource))
         } else {
-            Member::Machine(Box::new(Machine::new(*disk, &layout.config.rules)))
+            Member::Machine(Box::new(Machine::new(*disk, &layout.config.broken_rules)))
         }
     }
 

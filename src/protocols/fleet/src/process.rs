@@ -6,13 +6,13 @@ use model::op::{Op, Outcome};
 use model::process::Handler;
 use sim::{Disk, OpId, ProcessId};
 
-use crate::{Ctx, FleetRules, Member, ResolvedFleet, command};
+use crate::{BrokenFleetRules, Ctx, Member, ResolvedFleet, command};
 
 /// An event that a process records in the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// A technician repaired the machine. `call_outs` is its total so far.
-    Repaired { call_outs: u32 },
+    /// A technician repaired the machine. `technician_visits` is its total so far.
+    Repaired { technician_visits: u32 },
     /// An operator moved a machine, with immediate effect.
     MachineMoved { machine: ProcessId, room: ProcessId },
     /// An operator was asked for something other than a valid move.
@@ -55,23 +55,24 @@ impl Disk for MachineDisk {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Machine {
     pub disk: MachineDisk,
-    pub needed_technician: bool,
+    pub was_repaired_by_technician: bool,
 }
 
 impl Machine {
-    pub fn new(disk: MachineDisk, rules: &FleetRules) -> Self {
-        Self { disk, needed_technician: !disk.never_started && !rules.repair_without_technician }
+    pub fn new(disk: MachineDisk, rules: &BrokenFleetRules) -> Self {
+        Self { disk, was_repaired_by_technician: !disk.never_started && !rules.repair_without_technician }
     }
 }
 
 impl Handler<Member> for Machine {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        let write = if self.needed_technician { DiskWrite::RecordTechnicianVisit } else { DiskWrite::RecordBoot };
+        let write =
+            if self.was_repaired_by_technician { DiskWrite::RecordTechnicianVisit } else { DiskWrite::RecordBoot };
         self.disk.apply(&write);
         ctx.write(write);
         ctx.fsync();
-        if self.needed_technician {
-            ctx.note(Note::Repaired { call_outs: self.disk.technician_visits });
+        if self.was_repaired_by_technician {
+            ctx.note(Note::Repaired { technician_visits: self.disk.technician_visits });
         }
     }
 }
@@ -87,20 +88,20 @@ impl Handler<Member> for Resource {}
 pub struct Operator {
     layout: Arc<ResolvedFleet>,
     /// The machine and destination of the move in its latest step, for the monitor.
-    pub last_move: Option<(ProcessId, ProcessId)>,
+    pub moved_machine_and_room: Option<(ProcessId, ProcessId)>,
     pub move_count: u32,
 }
 
 impl Operator {
     pub fn new(layout: Arc<ResolvedFleet>) -> Self {
-        Self { layout, last_move: None, move_count: 0 }
+        Self { layout, moved_machine_and_room: None, move_count: 0 }
     }
 }
 
 impl Handler<Member> for Operator {
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
-        self.last_move = command::resolve_move(&op, &self.layout);
-        let Some((machine, room)) = self.last_move else { return ctx.note(Note::OpRefused { op }) };
+        self.moved_machine_and_room = command::resolve_move(&op, &self.layout);
+        let Some((machine, room)) = self.moved_machine_and_room else { return ctx.note(Note::OpRefused { op }) };
         self.move_count += 1;
         let id = OpId { client: ctx.id(), seq: self.move_count };
         ctx.invoke(id, op);

@@ -6,7 +6,7 @@ use model::table;
 use model::validation::ensure;
 use sim::ProcessId;
 
-use crate::config::{FleetConfig, FleetRules, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
+use crate::config::{BrokenFleetRules, FleetConfig, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
 
 /// The maximum number of shared resources.
 const SHARED_MAX: usize = 12;
@@ -34,7 +34,7 @@ table!(FleetConfig {
     simulated_years as "years": Number(1, 100), "Time", "Years",
         "How many years the run stands for. The figures are the average of a year.";
     prices: List(ListKind::Optional), "Prices in euros";
-    rules: Table, RULES_HEADING;
+    broken_rules as "rules": Table, RULES_HEADING;
 });
 
 table!(SharedResource {
@@ -52,7 +52,7 @@ table!(Prices {
     #[Always] per_downtime_hour as "hour_down": Number(0, PRICE_MAX), "", "An hour down", "What an hour without the service costs.";
 });
 
-table!(FleetRules {
+table!(BrokenFleetRules {
     repair_without_technician as "repairs_need_nobody": Switch, "", "Repairs need nobody",
         "Machines come back without a call-out, so spares look as if they made no work.";
 });
@@ -71,8 +71,9 @@ impl Settings for FleetConfig {
             || format!("there are only {} rooms; choose no more", layout.room_ids.len()),
         )?;
         let patterns = (0..layout.node_count()).filter_map(|id| layout.failure_pattern(ProcessId(id)));
-        let outages: u64 =
-            patterns.map(|pattern| layout.represented_minutes() / (pattern.mean_uptime + pattern.outage_length)).sum();
+        let outages: u64 = patterns
+            .map(|pattern| layout.modelled_duration_minutes() / (pattern.mean_uptime + pattern.outage_duration))
+            .sum();
         ensure(outages <= OUTAGES_MAX, "fleet.years", || {
             format!("that makes about {outages} outages, and {OUTAGES_MAX} is the most; choose fewer years or machines")
         })
@@ -88,7 +89,7 @@ impl Settings for FleetConfig {
         even.into_iter().chain(two).filter(|_| needs_majority).map(str::to_owned).collect()
     }
 
-    fn add_or_hide_dials(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
         let rooms = self.shared_resources.iter().filter(|shared| shared.is_room()).count();
         dials.retain_mut(|dial| {
             let available = match dial.key.as_str() {
@@ -96,7 +97,7 @@ impl Settings for FleetConfig {
                 "fleet.rooms" => rooms,
                 _ => return true,
             } as u64;
-            if let Dial::Number { value, most, .. } = &mut dial.dial {
+            if let Dial::Number { value, max: most, .. } = &mut dial.dial {
                 (*value, *most) = (value.or(Some(available)), available);
             }
             available > 1

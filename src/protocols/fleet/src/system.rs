@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::legend::NodeMark;
 use sim::Time;
 
@@ -16,9 +16,9 @@ impl System for Fleet {
     const DESCRIPTOR: Descriptor = Descriptor {
         keyword: "fleet",
         roles: &["machine"],
-        inspector_rows: &["call-outs"],
+        inspector_row_keys: &["call-outs"],
         legend: &[(NodeMark::ThinRing, "a machine, or something that machines share")],
-        special_keys: command::EXAMPLE_KEYS,
+        reserved_keys: command::EXAMPLE_KEYS,
         has_kv_clients: false,
         is_plain_store: false,
         has_frequent_crashes: true,
@@ -32,14 +32,14 @@ impl System for Fleet {
     }
 
     /// Machines are assigned to rooms round-robin, so a machine's room depends on its position.
-    fn hunt_profile(config: &FleetConfig, nodes: u8) -> HuntProfile {
+    fn fault_search_profile(config: &FleetConfig, nodes: u8) -> FaultSearchProfile {
         let layout = ResolvedFleet::new(config.clone(), vec![String::new(); nodes.into()], Time::ZERO);
         let room = |machine| layout.room_ids.iter().position(|room| Some(*room) == layout.initial_room(machine));
         let rooms = (0..layout.machine_count).map(|machine| room(machine).unwrap_or(0) as u64);
-        HuntProfile { config_id_by_process: rooms.collect(), ..HuntProfile::default() }
+        FaultSearchProfile { settings_fingerprint_by_process: rooms.collect(), ..FaultSearchProfile::default() }
     }
 
-    fn random_config(dice: &mut Dice, _nodes: u8) -> FleetConfig {
+    fn random_config(dice: &mut SeededRng, _nodes: u8) -> FleetConfig {
         let room = SharedResource::default();
         let second = dice.maybe(|dice| SharedResource { shared_by: dice.choose(&SharedBy::NAMED).1, ..room });
         FleetConfig {

@@ -3,7 +3,7 @@
 use model::background_faults::crash_or_restart;
 use model::op::Op;
 use model::protocol_view::{
-    BackgroundFaults, BackgroundNodes, ClientDisplay, Figures, ProtocolView, ServerDisplay, ServerState,
+    AutoHiddenNodes, BackgroundFaults, ClientDisplay, Figures, ProtocolView, ServerDisplay, ServerState,
 };
 use model::scenario::{Scenario, Scheduled};
 use model::view::{Cards, EventKind, Row, RowGroup, RowValue};
@@ -14,7 +14,7 @@ use crate::invariants::MachineStatus;
 use crate::{Fleet, Member, Note, SharedBy, cards};
 
 impl ProtocolView for Fleet {
-    model::capabilities!(figures, background_nodes, background_faults);
+    model::capabilities!(figures, auto_hidden_nodes, background_faults);
 
     fn server_count(&self) -> u8 {
         self.resolved.node_count()
@@ -35,10 +35,10 @@ impl ProtocolView for Fleet {
         let role = match self.resolved.shared_resource(id).map(|shared| shared.shared_by) {
             Some(SharedBy::MachinesInRoom) => "Room",
             Some(SharedBy::AllMachines) => "Shared by all",
-            None if self.is_background(id) => "Not in use",
+            None if self.is_hidden_while_healthy(id) => "Not in use",
             None => "Machine",
         };
-        ServerDisplay::with_role_name(role)
+        ServerDisplay::follower_named(role)
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {
@@ -75,8 +75,8 @@ impl Figures<Self> for Fleet {
     }
 }
 
-impl BackgroundNodes<Self> for Fleet {
-    fn is_background(&self, id: ProcessId) -> bool {
+impl AutoHiddenNodes<Self> for Fleet {
+    fn is_hidden_while_healthy(&self, id: ProcessId) -> bool {
         self.resolved.failure_pattern(id).is_none()
     }
 }
@@ -87,11 +87,11 @@ impl BackgroundFaults for Fleet {
         for (id, name) in (0..).map(ProcessId).zip(&layout.node_names) {
             let Some(pattern) = layout.failure_pattern(id) else { continue };
             let times = pattern.fail_and_recover_times(scenario.seed, name);
-            let within = times.take_while(|minute| *minute < layout.represented_minutes());
+            let within = times.take_while(|minute| *minute < layout.modelled_duration_minutes());
             changes.extend(within.zip([true, false].into_iter().cycle()).map(|(minute, fails)| (minute, id, fails)));
         }
         changes.sort_unstable();
-        let at = |minute| Time::ZERO + layout.minutes_to_span(minute);
+        let at = |minute| Time::ZERO + layout.modelled_minutes_to_sim_time(minute);
         changes.into_iter().map(|(minute, id, fails)| crash_or_restart(at(minute), id, fails)).collect()
     }
 }

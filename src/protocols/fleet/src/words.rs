@@ -21,7 +21,7 @@ impl Describe for Fleet {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         match note {
-            Note::Repaired { call_outs } => {
+            Note::Repaired { technician_visits: call_outs } => {
                 format!("Somebody has repaired {me}: that makes {}", count_with_noun((*call_outs).into(), "call-out"))
             }
             Note::MachineMoved { machine, room } => format!("{me} moves {} to {}", names.of(*machine), names.of(*room)),
@@ -37,7 +37,7 @@ impl Describe for Fleet {
         Some(format!("move {machine} to {room}"))
     }
 
-    fn invariant_of(_violation: &UnattendedRepair) -> usize {
+    fn violated_invariant_index(_violation: &UnattendedRepair) -> usize {
         0
     }
 
@@ -125,7 +125,7 @@ impl Explain for Fleet {
         let Kind::Noted(Note::Repaired { .. }) = event.kind else { return None };
         let failure =
             past.actions_on(event.process?, event.id).find(|action| matches!(action.kind, Kind::Crashed { .. }))?;
-        Some(Causes::root(CauseLink::AlsoCausedBy, failure.id))
+        Some(Causes::root_cause(CauseLink::AlsoCausedBy, failure.id))
     }
 
     fn key_causes<'a>(scene: &NarrationContext<'a, Fleet>, event: &Event<Fleet>) -> Option<KeyCauses<'a, Fleet>> {
@@ -136,7 +136,7 @@ impl Explain for Fleet {
         // A single failure takes the service down only because other machines are still down.
         let others = (0..).map(ProcessId).take(layout.machine_count).filter(|other| *other != who);
         let mut stopped: KeyCauses<'a, Fleet> =
-            others.filter_map(|other| scene.past.active_stop(other, event.id)).map(Some).collect();
+            others.filter_map(|other| scene.past.active_crash_or_pause(other, event.id)).map(Some).collect();
         let is_too_many = layout.machine_count - 1 - stopped.len()
             < layout.config.required_machines.required_count(layout.machine_count);
         stopped.truncate(KEY_CAUSES_MAX);

@@ -42,11 +42,11 @@ impl Cache {
         let settings = Settings { key_count: keys.map_or(settings.key_count, |keys| keys.key_count), ..settings };
         let node_count = config.initial_node_count(tier);
         let warm = first_start && index < node_count;
-        let placement = config.call_config_into_tier(tier).key_placement;
+        let placement = config.config_for_calls_to_tier(tier).key_placement;
         let map = keys.filter(|_| warm).and_then(|keys| KeyMap::new(placement, &keys, node_count));
         let mut cache = Self::new(settings, warm && map.is_none());
         if let Some(map) = map {
-            for key in (0..).take(map.home_nodes().len()).filter(|key| map.is_held_by(*key, index)) {
+            for key in (0..).take(map.primary_node_by_key().len()).filter(|key| map.is_held_by(*key, index)) {
                 cache.fill(key.into());
             }
         }

@@ -13,7 +13,7 @@ use model::process::Handler;
 use sim::{ProcessId, Span, Time};
 
 use super::calls::{Caller, Ended};
-use super::config::{ArrivalProcess, LoadConfig, LoadRules, Workload};
+use super::config::{ArrivalProcess, BrokenLoadRules, LoadConfig, Workload};
 use super::keys::{KeyMap, KeySampler};
 use super::message::{CallOptions, CallResult, Message, RequestId, ScalingMessage};
 use super::note::{CallFailure, Note};
@@ -31,7 +31,7 @@ pub(crate) const RATE_MAX: u32 = 10_000;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
     workload: Workload,
-    rules: LoadRules,
+    rules: BrokenLoadRules,
     pub requests_per_second: u32,
     /// The index of the next scheduled rate change.
     step: usize,
@@ -75,7 +75,7 @@ pub enum RequestEvent {
 impl Client {
     /// Creates a client that calls the first-tier nodes `targets`.
     pub fn new(config: &LoadConfig, targets: &[ProcessId]) -> Self {
-        let (workload, rules, pool) = (&config.workload, &config.rules, NodePool::new(config, targets));
+        let (workload, rules, pool) = (&config.workload, &config.broken_rules, NodePool::new(config, targets));
         let mut caller = Caller::new(&workload.call_config, targets, 0, 1, rules.overdraw_retry_budget);
         caller.routing.nodes_in_rotation = pool.rotation(rules);
         let Workload { key_distribution, closed_loop_users, think_time, .. } = *workload;
@@ -115,7 +115,7 @@ impl Client {
 
     fn begin_step(&mut self) {
         self.moves.clear();
-        self.outgoing_calls.routing.step_key_routes.clear();
+        self.outgoing_calls.routing.keys_routed_this_step.clear();
     }
 
     /// Adopts the pool's rotation. Returns whether it changed.
@@ -128,11 +128,11 @@ impl Client {
         if self.rotate(ctx) {
             let counts = [
                 self.outgoing_calls.routing.nodes_in_rotation.len(),
-                self.pool.member_count(),
+                self.pool.joined_node_count(),
                 self.pool.unhealthy_count(),
             ];
             let [called, of, unhealthy] = counts.map(|count| u32::try_from(count).unwrap_or(u32::MAX));
-            ctx.note(Note::NodesInRotationChanged { called, of, unhealthy });
+            ctx.note(Note::NodesInRotationChanged { in_rotation: called, pool_size: of, unhealthy });
         }
     }
 
@@ -169,7 +169,7 @@ impl Client {
         let before = self.requests_per_second;
         if rate != before {
             (self.requests_per_second, self.gap_remainder) = (rate, 0);
-            ctx.note(Note::RequestRateChanged { rate });
+            ctx.note(Note::RequestRateChanged { requests_per_second: rate });
         }
         let now = ctx.clock();
         self.next = match self.next {
@@ -241,10 +241,10 @@ impl Handler<Member> for Client {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         self.begin_step();
         match message {
-            Message::Answer { id, answer, .. } if id.is_health_check() => self.pool.on_answer(from, id, answer),
-            Message::Answer { id, request, answer, .. } => {
-                let waited_for = self.outgoing_calls.on_answer(id, answer, ctx);
-                if !waited_for && answer == CallResult::Succeeded && self.rules.count_ended_requests {
+            Message::Answer { id, result, .. } if id.is_health_check() => self.pool.on_answer(from, id, result),
+            Message::Answer { id, request, result, .. } => {
+                let waited_for = self.outgoing_calls.on_answer(id, result, ctx);
+                if !waited_for && result == CallResult::Succeeded && self.rules.count_ended_requests {
                     self.stats.answered += 1;
                     self.moves.push(RequestEvent::Ended(request.sequence, None));
                 }

@@ -3,7 +3,7 @@
 use model::choice::{choice_name, parse_choice};
 use model::op::Op;
 use model::settings::LiveSetting;
-use model::settings::text::{parse_percent, percent_digits};
+use model::settings::text::{format_percent_number, parse_percent};
 use sim::{Share, Span};
 
 use crate::client::{Client, RATE_MAX};
@@ -84,7 +84,7 @@ pub(crate) fn current_value(client: &Client, key: &str) -> Option<String> {
         "breaker" => calls.breaker_threshold.map_or_else(|| "none".to_owned(), |failures| failures.to_string()),
         "policy/machines" => client.pool.configured_size.to_string(),
         "policy/copies" => client.outgoing_calls.routing.key_map.as_ref()?.replica_count.to_string(),
-        "policy/may_remove" => percent_digits(client.pool.health_check?.max_removed_share) + "%",
+        "policy/may_remove" => format_percent_number(client.pool.health_check?.max_removed_share) + "%",
         _ => return None,
     })
 }

@@ -18,7 +18,8 @@ pub struct LoadConfig {
     /// The tiers, front to back.
     pub tiers: Vec<Tier>,
     /// The rules that are broken on purpose; none by default.
-    pub rules: LoadRules,
+    #[serde(rename = "rules")]
+    pub broken_rules: BrokenLoadRules,
     /// The zones, to which first-tier nodes are assigned round-robin.
     pub zones: Vec<Zone>,
     /// The control plane, which starts first-tier spares when other nodes fail their health checks.
@@ -109,9 +110,9 @@ impl Tier {
         const MILLION: u64 = 1_000_000;
         let mean = match self.service_time {
             ServiceTime::Fixed(span) | ServiceTime::Exponential(span) => span.0,
-            ServiceTime::Bimodal { usual, slow, share } => {
-                let share = u64::from(share.0);
-                (usual.0 * (MILLION - share) + slow.0 * share) / MILLION
+            ServiceTime::Bimodal { usual, slow, slow_share } => {
+                let slow_share = u64::from(slow_share.0);
+                (usual.0 * (MILLION - slow_share) + slow.0 * slow_share) / MILLION
             }
         };
         let others = self.nodes.len().saturating_sub(1) as u64;
@@ -161,7 +162,8 @@ pub enum ServiceTime {
         /// The service time of slow requests.
         slow: Span,
         /// The share of requests that are slow.
-        share: Share,
+        #[serde(rename = "share")]
+        slow_share: Share,
     },
 }
 
@@ -216,7 +218,7 @@ impl CallConfig {
     pub const RETRIES_MAX: u32 = 10;
     /// The upper limit of `initial_backoff`.
     pub const INITIAL_BACKOFF_MAX: Span = Span::from_secs(60);
-    /// The upper limit of `retry_budget_tokens`.
+    /// The upper limit of `max_retry_tokens`.
     pub const RETRY_TOKENS_MAX: u32 = 10_000;
 }
 
@@ -246,7 +248,7 @@ impl BalancingPolicy {
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct LoadRules {
+pub struct BrokenLoadRules {
     /// Queues accept requests even when full.
     pub ignore_queue_bound: bool,
     /// Nodes start every request immediately, ignoring their concurrency limit.
@@ -347,7 +349,7 @@ impl LoadConfig {
 
     /// Returns the settings for calls to the tier with this index.
     #[must_use]
-    pub fn call_config_into_tier(&self, tier: usize) -> &CallConfig {
+    pub fn config_for_calls_to_tier(&self, tier: usize) -> &CallConfig {
         tier.checked_sub(1).map_or(&self.workload.call_config, |before| &self.tiers[before].downstream_calls)
     }
 

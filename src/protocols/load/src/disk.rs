@@ -5,7 +5,7 @@ use sim::Disk;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct NodeDisk {
     /// Whether the node has its data and configuration. Without them it fails every request.
-    pub is_provisioned: bool,
+    pub has_data_and_config: bool,
     pub boot_count: u32,
 }
 

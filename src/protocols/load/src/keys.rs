@@ -92,7 +92,7 @@ impl KeyMap {
     }
 
     /// Returns each key's home node, indexed by key.
-    pub fn home_nodes(&self) -> &[u8] {
+    pub fn primary_node_by_key(&self) -> &[u8] {
         &self.homes
     }
 

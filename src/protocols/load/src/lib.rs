@@ -17,7 +17,7 @@ mod calls;
 mod client;
 mod command;
 mod config;
-mod control;
+mod control_plane;
 mod disk;
 mod invariants;
 mod keys;
@@ -35,7 +35,7 @@ use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol, Share, Span};
 
 use self::client::Client;
-use self::control::ControlPlaneNode;
+use self::control_plane::ControlPlaneNode;
 use self::disk::NodeDisk;
 use self::invariants::{Invariant, Invariants};
 use self::message::{CallId, Message};
@@ -43,8 +43,9 @@ use self::note::Note;
 use self::server::Server;
 use crate::message::{CallResult, ScalingMessage};
 pub use config::{
-    ArrivalProcess, BalancingPolicy, CacheConfig, CallConfig, ControlPlane, HealthCheck, KeyDistribution, KeyPlacement,
-    LoadConfig, LoadRules, Popularity, QueueOrder, RateChange, ServiceTime, SlowNode, Tier, Workload, Zone,
+    ArrivalProcess, BalancingPolicy, BrokenLoadRules, CacheConfig, CallConfig, ControlPlane, HealthCheck,
+    KeyDistribution, KeyPlacement, LoadConfig, Popularity, QueueOrder, RateChange, ServiceTime, SlowNode, Tier,
+    Workload, Zone,
 };
 
 /// The context of one step of a node or client.
@@ -57,7 +58,7 @@ fn random_below(count: u64, ctx: &mut Ctx<'_>) -> u64 {
 
 /// An exponentially distributed span with a mean of `mean / per`.
 fn exponential(mean: Span, per: u64, ctx: &mut Ctx<'_>) -> Span {
-    Span(model::chance::sample_exponential(ctx.random_span(Span::ZERO, Span(u64::MAX)).0, mean.0, per))
+    Span(model::distributions::sample_exponential(ctx.random_span(Span::ZERO, Span(u64::MAX)).0, mean.0, per))
 }
 
 /// Returns true with probability `share`.
@@ -84,7 +85,7 @@ pub enum Member {
     /// Sends requests.
     Client(Box<Client>),
     /// Starts spares.
-    Control(Box<ControlPlaneNode>),
+    ControlPlane(Box<ControlPlaneNode>),
 }
 
 /// The timers of nodes and clients.
@@ -108,7 +109,7 @@ impl Load {
     /// Returns the first-tier nodes that the `nth` client may call.
     fn first_tier(&self, nth: usize) -> Vec<ProcessId> {
         let Some(first) = self.config.tiers.first() else { return Vec::new() };
-        let near = &self.clients[nth].near;
+        let near = &self.clients[nth].linked_servers;
         first.nodes.iter().copied().filter(|node| near.is_empty() || near.contains(node)).collect()
     }
 }
@@ -130,12 +131,14 @@ impl Protocol for Load {
 
     /// Every node starts with its data.
     fn disk(&self, id: ProcessId) -> NodeDisk {
-        NodeDisk { is_provisioned: id.0 < self.node_count, boot_count: 0 }
+        NodeDisk { has_data_and_config: id.0 < self.node_count, boot_count: 0 }
     }
 
     fn boot(&self, id: ProcessId, disk: &NodeDisk) -> Member {
         match id.0.checked_sub(self.node_count) {
-            None if self.is_control(id) => Member::Control(Box::new(ControlPlaneNode::new(Arc::clone(&self.config)))),
+            None if self.is_control(id) => {
+                Member::ControlPlane(Box::new(ControlPlaneNode::new(Arc::clone(&self.config))))
+            }
             None => {
                 let tier = self.config.tier_of(id).expect("every node of a valid scenario is in a tier");
                 Member::Server(Box::new(Server::new(id, tier, Arc::clone(&self.config), *disk)))
@@ -185,14 +188,14 @@ impl Protocol for Load {
             Message::Scaling(ScalingMessage::NeedSpares { .. }) => "demand",
             Message::Scaling(ScalingMessage::StartSpare) => "start",
             Message::Scaling(ScalingMessage::SpareStatus { .. } | ScalingMessage::SpareReady(_)) => "status",
-            Message::Answer { answer: CallResult::Succeeded, .. } => "answer",
-            Message::Answer { answer: CallResult::Refused, .. } => "refusal",
-            Message::Answer { answer: CallResult::Failed, .. } => "failure",
+            Message::Answer { result: CallResult::Succeeded, .. } => "answer",
+            Message::Answer { result: CallResult::Refused, .. } => "refusal",
+            Message::Answer { result: CallResult::Failed, .. } => "failure",
         }
     }
 }
 
-model::impl_process!(Member { Server => server, Client => client, Control }: Msg = Message, Timer = Timer, Disk = NodeDisk, Note = Note);
+model::impl_process!(Member { Server => server, Client => client, ControlPlane }: Msg = Message, Timer = Timer, Disk = NodeDisk, Note = Note);
 
 impl Member {
     /// Whether this process still needs the answer to `call`.
@@ -201,7 +204,7 @@ impl Member {
         match self {
             Self::Server(server) => server.outgoing_calls.as_ref().is_some_and(|caller| caller.is_awaiting(call)),
             Self::Client(client) => client.outgoing_calls.is_awaiting(call) || client.pool.waits_for(call),
-            Self::Control(_) => false,
+            Self::ControlPlane(_) => false,
         }
     }
 }

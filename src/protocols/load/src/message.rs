@@ -53,8 +53,8 @@ impl Hash for CallOptions {
 /// Messages that bring a spare into service. They are resent with every round of health checks, so any may be lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ScalingMessage {
-    /// Client to control plane: `count` of its `in_use` nodes are unhealthy. The spares follow those nodes in the tier.
-    NeedSpares { count: u8, in_use: u8 },
+    /// Client to control plane: `count` of its `pool_size` nodes are unhealthy. The spares follow them in the tier.
+    NeedSpares { count: u8, pool_size: u8 },
     /// Control plane to spare.
     StartSpare,
     /// Spare to control plane.
@@ -81,15 +81,15 @@ pub enum Message {
         /// Counted from 1.
         attempt: u32,
         /// The caller's tier, counted from 1; 0 for a client.
-        tier: u32,
+        caller_tier: u32,
         options: CallOptions,
     },
     Answer {
         id: CallId,
         request: RequestId,
-        answer: CallResult,
+        result: CallResult,
         /// The responder's tier, counted from 1.
-        tier: u32,
+        responder_tier: u32,
     },
     Scaling(ScalingMessage),
 }
@@ -108,7 +108,7 @@ impl Message {
     /// Returns the sender's tier, counted from 1; 0 for a client.
     pub fn sender_tier(&self) -> u32 {
         match self {
-            Self::Call { tier, .. } | Self::Answer { tier, .. } => *tier,
+            Self::Call { caller_tier, .. } | Self::Answer { responder_tier: caller_tier, .. } => *caller_tier,
             Self::Scaling(_) => 0,
         }
     }

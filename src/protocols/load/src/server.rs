@@ -97,7 +97,7 @@ impl Server {
         let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
         let caller = config.tiers.get(index + 1).map(|next| {
             let (calls, keys) = (&tier.downstream_calls, config.workload.key_distribution);
-            let overdraws = config.rules.overdraw_retry_budget;
+            let overdraws = config.broken_rules.overdraw_retry_budget;
             let mut caller = Caller::new(calls, &next.nodes, number, disk.boot_count + 1, overdraws);
             caller.routing.key_map = keys.and_then(|keys| KeyMap::new(calls.key_placement, &keys, next.nodes.len()));
             caller
@@ -129,7 +129,7 @@ impl Server {
     }
 
     /// Returns its tier, counted from 1.
-    pub fn tier_number(&self) -> u32 {
+    pub fn one_based_tier(&self) -> u32 {
         u32::try_from(self.index + 1).unwrap_or(u32::MAX)
     }
 
@@ -142,7 +142,7 @@ impl Server {
         u32::try_from(self.working.len() + self.waiting.len()).unwrap_or(u32::MAX)
     }
 
-    pub fn downstream_wait_count(&self) -> usize {
+    pub fn requests_awaiting_downstream(&self) -> usize {
         self.waiting.len()
     }
 
@@ -161,7 +161,7 @@ impl Server {
 
     /// Whether it has lost its data, and so fails every request.
     pub fn has_lost_data(&self) -> bool {
-        !self.disk.is_provisioned
+        !self.disk.has_data_and_config
     }
 
     /// Whether its queue was full and has not drained since.
@@ -171,7 +171,7 @@ impl Server {
 
     fn begin_step(&mut self) {
         if let Some(caller) = &mut self.outgoing_calls {
-            caller.routing.step_key_routes.clear();
+            caller.routing.keys_routed_this_step.clear();
         }
     }
 
@@ -195,11 +195,11 @@ impl Server {
             return self.begin(job, ctx);
         }
         let (bound, order) = (self.tier_config().queue_capacity, self.tier_config().queue_order);
-        if self.queue_len() < bound || self.config.rules.ignore_queue_bound {
+        if self.queue_len() < bound || self.config.broken_rules.ignore_queue_bound {
             return self.queue.push_back(job);
         }
         if self.full.is_none() {
-            ctx.note(Note::QueueFull { tier: self.tier_number(), queued: self.queue_len() });
+            ctx.note(Note::QueueFull { tier: self.one_based_tier(), queued: self.queue_len() });
         }
         self.full = Some((self.full.map_or(self.stats.refused, |(before, _)| before), ctx.clock()));
         let rejected = match order {
@@ -216,7 +216,7 @@ impl Server {
 
     fn has_room(&self) -> bool {
         let limit = self.tier_config().concurrency_limit;
-        limit == 0 || self.active_request_count() < limit || self.config.rules.no_concurrency_limit
+        limit == 0 || self.active_request_count() < limit || self.config.broken_rules.no_concurrency_limit
     }
 
     fn begin(&mut self, job: Job, ctx: &mut Ctx<'_>) {
@@ -236,7 +236,7 @@ impl Server {
             ServiceTime::Fixed(span) => span,
             // A random service time is never zero.
             ServiceTime::Exponential(mean) => exponential(mean, 1, ctx).max(Span(1)),
-            ServiceTime::Bimodal { slow, share, .. } if happens_with(share, ctx) => slow,
+            ServiceTime::Bimodal { slow, slow_share, .. } if happens_with(slow_share, ctx) => slow,
             ServiceTime::Bimodal { usual, .. } => usual,
         };
         let others = tier.nodes.len().saturating_sub(1) as u64;
@@ -312,7 +312,7 @@ impl Server {
 
     fn answer(&self, job: &Job, answer: CallResult, ctx: &mut Ctx<'_>) {
         let (id, request) = (job.call, job.request);
-        ctx.send(job.from, Message::Answer { id, request, answer, tier: self.tier_number() });
+        ctx.send(job.from, Message::Answer { id, request, result: answer, responder_tier: self.one_based_tier() });
     }
 
     /// Ends a step: answers finished jobs, starts queued ones, and sets the timers.
@@ -371,7 +371,7 @@ impl Server {
         if self.queue_len() * 2 <= bound
             && let Some((before, _)) = self.full.take_if(|(_, last)| is_over(*last))
         {
-            ctx.note(Note::QueueDrained { tier: self.tier_number(), refused: self.stats.refused - before });
+            ctx.note(Note::QueueDrained { tier: self.one_based_tier(), refused_calls: self.stats.refused - before });
         }
     }
 }
@@ -382,7 +382,7 @@ impl Handler<Member> for Server {
         ctx.write(DiskWrite::IncrementBootCount);
         ctx.fsync();
         self.disk.boot_count += 1;
-        ctx.note(Note::Booted { tier: self.tier_number(), without_data: self.has_lost_data(), cold });
+        ctx.note(Note::Booted { tier: self.one_based_tier(), lost_data: self.has_lost_data(), cold_cache: cold });
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -394,9 +394,9 @@ impl Handler<Member> for Server {
                 self.stats.arrived += 1;
                 self.admit(Job { from, call: id, request, since: ctx.clock(), options, key: None }, ctx);
             }
-            Message::Answer { id, answer, .. } => {
+            Message::Answer { id, result, .. } => {
                 if let Some(caller) = &mut self.outgoing_calls {
-                    caller.on_answer(id, answer, ctx);
+                    caller.on_answer(id, result, ctx);
                 }
             }
         }

@@ -7,13 +7,13 @@ use model::scenario::{CheckResult, NODES_MAX, SPAN_MAX, Scenario, ValidationErro
 use model::settings::text::{self, SpanDisplay};
 use model::settings::{CustomValue, FieldRef, ListKind, RULES_HEADING, Setting, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_client_links, check_share, check_span_range, check_that};
+use model::validation::{WithErrorPath as _, check_client_links, check_share, check_span_range, check_that};
 use sim::Span;
 
 use super::client::RATE_MAX;
 use super::config::{
-    ArrivalProcess, BalancingPolicy, CacheConfig, CallConfig, KeyDistribution, KeyPlacement, LoadConfig, LoadRules,
-    Popularity, QueueOrder, RateChange, ServiceTime, SlowNode, Tier, Workload,
+    ArrivalProcess, BalancingPolicy, BrokenLoadRules, CacheConfig, CallConfig, KeyDistribution, KeyPlacement,
+    LoadConfig, Popularity, QueueOrder, RateChange, ServiceTime, SlowNode, Tier, Workload,
 };
 
 const TIERS_MAX: usize = 8;
@@ -28,7 +28,7 @@ table!(LoadConfig {
     tiers as "tier": List(ListKind::UpTo(TIERS_MAX)), "Tiers";
     zones as "zone": List(ListKind::UpTo(ZONES_MAX)), "Zones";
     control_plane as "control": List(ListKind::Optional), "Control plane";
-    rules: Table, RULES_HEADING;
+    broken_rules as "rules": Table, RULES_HEADING;
 });
 
 table!(Workload {
@@ -129,7 +129,7 @@ table!(CallConfig {
         "Which node a key is asked for at: any, by its hash modulo their number, on a ring, or by its range.";
 });
 
-table!(LoadRules {
+table!(BrokenLoadRules {
     ignore_queue_bound: Switch, "", "Ignore the queue's bound",
         "A queue takes in whatever comes: it grows without limit, and so do the waits.";
     no_concurrency_limit as "ignore_concurrency": Switch, "", "Ignore concurrency",
@@ -201,7 +201,7 @@ impl Settings for LoadConfig {
         all
     }
 
-    fn add_or_hide_dials(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
         dials.retain(|dial| self.has_use_for(&dial.key));
         for (nth, tier) in self.tiers.iter().enumerate() {
             let path = format!("load.tier.{nth}.");
@@ -222,7 +222,7 @@ impl Settings for LoadConfig {
         }
     }
 
-    fn set_extra_dial(&mut self, scenario: &mut Scenario, _key: &str, value: &str) -> CheckResult {
+    fn set_extra_control(&mut self, scenario: &mut Scenario, _key: &str, value: &str) -> CheckResult {
         machines::set_count(self, scenario, value)
     }
 }
@@ -276,8 +276,12 @@ impl CustomValue for ServiceTime {
         match *self {
             Self::Fixed(span) => vec![("", length(span))],
             Self::Exponential(mean) => vec![("mean", length(mean))],
-            Self::Bimodal { usual, slow, share } => {
-                vec![("usual", length(usual)), ("slow", length(slow)), ("share", text::percent_digits(share) + "%")]
+            Self::Bimodal { usual, slow, slow_share: share } => {
+                vec![
+                    ("usual", length(usual)),
+                    ("slow", length(slow)),
+                    ("share", text::format_percent_number(share) + "%"),
+                ]
             }
         }
     }
@@ -289,7 +293,7 @@ impl CustomValue for ServiceTime {
             [("", span)] => Self::Fixed(length(span)?),
             [("mean", mean)] => Self::Exponential(length(mean)?),
             [("share", share), ("slow", slow), ("usual", usual)] => {
-                Self::Bimodal { usual: length(usual)?, slow: length(slow)?, share: text::parse_percent(share)? }
+                Self::Bimodal { usual: length(usual)?, slow: length(slow)?, slow_share: text::parse_percent(share)? }
             }
             _ => return None,
         };
@@ -306,11 +310,11 @@ impl CustomValue for ServiceTime {
         match *self {
             Self::Fixed(span) => any(span),
             Self::Exponential(mean) => check_span_range((mean, mean), Span(1)),
-            Self::Bimodal { usual, slow, share } => any(usual.max(slow)).and_then(|()| check_share(share)),
+            Self::Bimodal { usual, slow, slow_share } => any(usual.max(slow)).and_then(|()| check_share(slow_share)),
         }
     }
 
-    fn dial_field(&mut self) -> Option<FieldRef<'_>> {
+    fn ui_editable_field(&mut self) -> Option<FieldRef<'_>> {
         let (Self::Fixed(span) | Self::Exponential(span) | Self::Bimodal { usual: span, .. }) = self;
         Some(FieldRef::Duration(span, SPAN_MAX))
     }

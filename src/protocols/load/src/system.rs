@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, SettingsDecoder, System};
+use model::system::{Descriptor, FaultSearchProfile, SettingsDecoder, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::{ProcessId, Span};
@@ -22,8 +22,8 @@ impl System for Load {
         keyword: "load",
         roles: &["busiest"],
         message_kinds: &["call", "answer", "refusal", "failure", "health check", "demand", "start", "status"],
-        fault_timers: &["service", "calls"],
-        inspector_rows: &[
+        early_fireable_timers: &["service", "calls"],
+        inspector_row_keys: &[
             "tier",
             "at work",
             "of them waiting",
@@ -52,7 +52,7 @@ impl System for Load {
             (NodeMark::HollowDotOrSegment, "hollow: a request that nobody waits for any more"),
             (NodeMark::EpochColour, "Colour and number are the tier."),
         ],
-        special_keys: SPECIAL_KEYS,
+        reserved_keys: SPECIAL_KEYS,
         live_settings: LIVE_SETTINGS,
         has_kv_clients: false,
         epoch_word: "tier",
@@ -60,23 +60,23 @@ impl System for Load {
         ..Descriptor::DEFAULT
     };
 
-    const READ_VERSION_2: Option<SettingsDecoder<LoadConfig>> = Some(super::config::v2::read);
+    const DECODE_V2_SHARE_LINK: Option<SettingsDecoder<LoadConfig>> = Some(super::config::v2::read);
 
     fn new(scenario: &Scenario, node_count: u8, config: Arc<LoadConfig>) -> Self {
         Self { node_count, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         *shape == MessageShape::Request
     }
 
-    fn hunt_profile(_config: &LoadConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile { leader_role: Some("busiest"), ..HuntProfile::default() }
+    fn fault_search_profile(_config: &LoadConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile { leader_role: Some("busiest"), ..FaultSearchProfile::default() }
     }
 
     /// The last node is its own tier, called by all others except a control plane. Rates are low because every request
     /// costs several events.
-    fn random_config(dice: &mut Dice, nodes: u8) -> LoadConfig {
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> LoadConfig {
         let step = |nth: u64| RateChange { at: Span::from_secs(4 * nth), requests_per_second: 20 };
         let steps = (1..dice.in_range(1, 3)).map(step).collect();
         let control =
@@ -85,7 +85,7 @@ impl System for Load {
         let tiers = [("front\"s", first..nodes - 1), ("database", nodes - 1..nodes)].map(|(name, ids)| {
             let (usual, slow) =
                 (dice.random_span_near(Span::from_millis(10)), dice.random_span_near(Span::from_millis(200)));
-            let mixed = ServiceTime::Bimodal { usual, slow, share: dice.random_share() };
+            let mixed = ServiceTime::Bimodal { usual, slow, slow_share: dice.random_share() };
             Tier {
                 name: name.to_owned(),
                 queue_capacity: 20,

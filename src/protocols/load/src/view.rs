@@ -35,8 +35,8 @@ impl ProtocolView for Load {
     fn invariant_applies(&self, nth: usize) -> bool {
         match Invariant::ALL[nth] {
             Invariant::KeysRoutedToReplicas => (0..self.config.tiers.len())
-                .any(|tier| self.config.call_config_into_tier(tier).key_placement != KeyPlacement::AnyNode),
-            Invariant::NodeRemovalLimit => self.config.workload.health_check.is_some(),
+                .any(|tier| self.config.config_for_calls_to_tier(tier).key_placement != KeyPlacement::AnyNode),
+            Invariant::EjectionLimit => self.config.workload.health_check.is_some(),
             _ => true,
         }
     }
@@ -52,12 +52,12 @@ impl ProtocolView for Load {
     fn brief_server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let (name, role) = match state {
             ServerState::Up(Member::Server(server)) => (state::role_name(server), state::role(server)),
-            ServerState::Up(Member::Control(_)) => ("Control plane", Role::Follower),
+            ServerState::Up(Member::ControlPlane(_)) => ("Control plane", Role::Follower),
             ServerState::Up(Member::Client(_)) => unreachable!("process {} is a node", id.0),
             ServerState::Down(_) => ("Crashed", Role::Follower),
         };
         let epoch = self.config.tier_of(id).map_or(0, |tier| tier as u64 + 1);
-        ServerDisplay { role, epoch, ..ServerDisplay::with_role_name(name) }
+        ServerDisplay { role, epoch, ..ServerDisplay::follower_named(name) }
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {
@@ -102,10 +102,10 @@ impl ProtocolView for Load {
             | Note::RequestRateChanged { .. }
             | Note::NodePoolResized { .. }
             | Note::ReplicaCountChanged(_)
-            | Note::RemovalLimitChanged(_)
+            | Note::EjectionLimitChanged(_)
             | Note::NodesInRotationChanged { .. }
             | Note::SpareJoined(_) => EventKind::ClientOp,
-            Note::Booted { without_data: false, cold: false, .. }
+            Note::Booted { lost_data: false, cold_cache: false, .. }
             | Note::SheddingLoad { .. }
             | Note::BreakerHalfOpen => EventKind::OtherProtocolStep,
             Note::Booted { .. } | Note::CacheWarm | Note::SpareStarting => EventKind::RoleChange,
@@ -115,9 +115,9 @@ impl ProtocolView for Load {
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
             Note::Booted { tier, .. } | Note::QueueDrained { tier, .. } => {
-                Some(TimelineChange::Role(Role::Follower, tier.into()))
+                Some(TimelineChange::RoleChanged(Role::Follower, tier.into()))
             }
-            Note::QueueFull { tier, .. } => Some(TimelineChange::Role(Role::Candidate, tier.into())),
+            Note::QueueFull { tier, .. } => Some(TimelineChange::RoleChanged(Role::Candidate, tier.into())),
             _ => None,
         }
     }

@@ -2,8 +2,8 @@
 
 mod headline;
 
-use model::settings::text::percent_digits;
-use model::words::{Describe, Names, approximate_span, with_commas};
+use model::settings::text::format_percent_number;
+use model::words::{Describe, Names, format_span_rounded, with_commas};
 use sim::{ProcessId, Protocol as _, Span};
 
 use super::calls::TENTHS_PER_TOKEN;
@@ -34,10 +34,10 @@ impl Describe for Load {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         match note {
-            Note::Booted { tier, without_data: true, .. } => {
+            Note::Booted { tier, lost_data: true, .. } => {
                 format!("{me} comes up in tier {tier} without its data: it fails whatever it is asked")
             }
-            Note::Booted { tier, cold: true, .. } => format!("{me} serves in tier {tier}, with an empty cache"),
+            Note::Booted { tier, cold_cache: true, .. } => format!("{me} serves in tier {tier}, with an empty cache"),
             Note::Booted { tier, .. } => format!("{me} serves in tier {tier}"),
             Note::QueueFull { queued: 0, .. } => {
                 format!("{me} is at work on all that it can be: it refuses what comes")
@@ -45,8 +45,8 @@ impl Describe for Load {
             Note::QueueFull { queued, .. } => {
                 format!("{me}'s queue is full: {} there, and it refuses more", count((*queued).into(), "waits", "wait"))
             }
-            Note::QueueDrained { refused, .. } => {
-                let calls = count((*refused).into(), "call", "calls");
+            Note::QueueDrained { refused_calls, .. } => {
+                let calls = count((*refused_calls).into(), "call", "calls");
                 format!("{me} is no longer full: it refused {calls} since it was")
             }
             Note::SheddingLoad { queued } => {
@@ -54,35 +54,38 @@ impl Describe for Load {
                 format!("{me} refuses what has waited for too long: {wait}")
             }
             Note::CacheWarm => format!("{me}'s cache is warm again"),
-            Note::CallsFailing { how } => format!("{me}'s calls begin to fail: {}", describe_failure(*how)),
-            Note::CallsRecovered { failed } => {
-                let calls = count((*failed).into(), "call", "calls");
+            Note::CallsFailing { failure } => format!("{me}'s calls begin to fail: {}", describe_failure(*failure)),
+            Note::CallsRecovered { failed_calls } => {
+                let calls = count((*failed_calls).into(), "call", "calls");
                 format!("{me}'s calls are answered again: {calls} had failed")
             }
             Note::RetryBudgetExhausted => format!("{me} has spent its retry budget: it does not try again"),
-            Note::BreakerOpened { failed } => {
-                let calls = count((*failed).into(), "call", "calls");
+            Note::BreakerOpened { failed_calls } => {
+                let calls = count((*failed_calls).into(), "call", "calls");
                 format!("{me}'s circuit breaker opens: {calls} in a row failed")
             }
             Note::BreakerHalfOpen => format!("{me}'s circuit breaker lets a single call through"),
             Note::BreakerClosed => format!("{me}'s circuit breaker closes: that call was answered"),
-            Note::RequestRateChanged { rate } => {
+            Note::RequestRateChanged { requests_per_second: rate } => {
                 format!("{me} begins {} a second from now on", count((*rate).into(), "request", "requests"))
             }
-            Note::NodePoolResized { nodes, moved } => {
-                let moved = moved
+            Note::NodePoolResized { node_count, keys_moved } => {
+                let keys_moved = keys_moved
                     .map_or_else(String::new, |keys| format!(": {} keys have a new home", with_commas(keys.into())));
-                format!("{me} uses {} from now on{moved}", count((*nodes).into(), "machine", "machines"))
+                format!("{me} uses {} from now on{keys_moved}", count((*node_count).into(), "machine", "machines"))
             }
             Note::ReplicaCountChanged(copies) => {
                 format!("{me} keeps {} of the hot key from now on", count((*copies).into(), "copy", "copies"))
             }
-            Note::RemovalLimitChanged(share) => {
-                format!("{me}'s health checker may remove {}% of the machines from now on", percent_digits(*share))
+            Note::EjectionLimitChanged(share) => {
+                format!(
+                    "{me}'s health checker may remove {}% of the machines from now on",
+                    format_percent_number(*share)
+                )
             }
-            Note::NodesInRotationChanged { called, of, unhealthy } => {
+            Note::NodesInRotationChanged { in_rotation, pool_size, unhealthy } => {
                 let fail = count((*unhealthy).into(), "fails its", "fail their");
-                format!("{me} calls {called} of its {of} machines from now on: {fail} health checks")
+                format!("{me} calls {in_rotation} of its {pool_size} machines from now on: {fail} health checks")
             }
             Note::SpareStarting => format!("{me} begins to start"),
             Note::SpareJoined(spare) => format!("{me} calls {} from now on: it has started", names.of(*spare)),
@@ -103,7 +106,7 @@ impl Describe for Load {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::NextRequest => format!("{me} has waited {after}: its next request is due, or its rate changes"),
             Timer::ServiceDone => format!("{me} finishes a request"),
@@ -113,42 +116,44 @@ impl Describe for Load {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: ProcessId| names.of(id);
         match *violation {
-            Violation::RequestsUnaccountedFor { who, begun, ended, inside } => {
+            Violation::RequestsUnaccountedFor { process: who, started, ended, in_flight } => {
                 let who = name(who);
-                format!("{begun} requests have begun at {who}, {ended} have ended there, and {inside} are there")
+                format!("{started} requests have begun at {who}, {ended} have ended there, and {in_flight} are there")
             }
-            Violation::LittlesLawMismatch { client, integral, sojourns } => format!(
-                "the number of {}'s requests in the system adds up to {integral} µs over time, their stopwatches to {sojourns} µs",
-                name(client)
-            ),
-            Violation::QueueTooLong { node, queued, bound } => {
-                format!("{queued} requests wait at {}, where {bound} may", name(node))
+            Violation::LittlesLawMismatch { client, in_flight_integral: integral, sojourn_time_sum: sojourns } => {
+                format!(
+                    "the number of {}'s requests in the system adds up to {integral} µs over time, their stopwatches to {sojourns} µs",
+                    name(client)
+                )
             }
-            Violation::ConcurrencyExceeded { node, active, bound } => {
-                format!("{} works on {active} requests at once, and may on {bound}", name(node))
+            Violation::QueueTooLong { node, queued, limit } => {
+                format!("{queued} requests wait at {}, where {limit} may", name(node))
             }
-            Violation::RetryBudgetOverdrawn { caller, left, retries } => format!(
+            Violation::ConcurrencyExceeded { node, active, limit } => {
+                format!("{} works on {active} requests at once, and may on {limit}", name(node))
+            }
+            Violation::RetryBudgetOverdrawn { caller, token_tenths_left, retries } => format!(
                 "{} sends {} again with {}.{} tokens left",
                 name(caller),
                 count(retries.into(), "call", "calls"),
-                left / TENTHS_PER_TOKEN,
-                left % TENTHS_PER_TOKEN
+                token_tenths_left / TENTHS_PER_TOKEN,
+                token_tenths_left % TENTHS_PER_TOKEN
             ),
-            Violation::RequestEndedTwice { client, number } => {
-                format!("request {number} of {} ends, and had ended before", name(client))
+            Violation::RequestEndedTwice { client, request_seq } => {
+                format!("request {request_seq} of {} ends, and had ended before", name(client))
             }
             Violation::KeyMisrouted { caller, key, node } => {
                 format!("{} asks {} for key {key}, which lives elsewhere", name(caller), name(node))
             }
-            Violation::RemovalLimitExceeded { client, removed, bound } => {
-                format!("{}'s health checker has removed {removed} machines, and may remove {bound}", name(client))
+            Violation::EjectionLimitExceeded { client, removed, limit } => {
+                format!("{}'s health checker has removed {removed} machines, and may remove {limit}", name(client))
             }
         }
     }

@@ -21,7 +21,7 @@ impl ClientProtocol for Member {
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         let Message::Reply { id, outcome } = message else { return None };
-        Some((id, ServerReply::Done(outcome)))
+        Some((id, ServerReply::Completed(outcome)))
     }
 
     fn switch_server_note(_id: OpId, server: ProcessId, _after_silence: bool) -> Note {

@@ -18,7 +18,7 @@ pub struct MergeConfig {
     /// The interval at which unacknowledged state is resent.
     pub state_resend_interval: Span,
     /// Rules broken on purpose. None by default.
-    pub broken_rules: MergeRules,
+    pub broken_rules: BrokenMergeRules,
 }
 
 /// The strategy for merging two lists.
@@ -60,7 +60,7 @@ impl CapacityCheck {
 
 /// Rules that a lab can break to show why they are needed. None is broken by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct MergeRules {
+pub struct BrokenMergeRules {
     /// Replicas send visitor increments instead of totals, and add every increment that arrives.
     pub non_idempotent_increments: bool,
     /// A replica that runs out of places uses those that it believes another has left.
@@ -74,7 +74,7 @@ impl Default for MergeConfig {
             initial_escrow_shares: Vec::new(),
             capacity_check: CapacityCheck::OwnEscrowShare,
             state_resend_interval: Span::from_millis(200),
-            broken_rules: MergeRules::default(),
+            broken_rules: BrokenMergeRules::default(),
         }
     }
 }

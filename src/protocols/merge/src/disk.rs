@@ -7,7 +7,7 @@ use sim::{Disk, OpId};
 
 use crate::state::CrdtState;
 
-/// A replica keeps a copy in memory and applies each [`Write`] to both that copy and its disk.
+/// A replica keeps a copy in memory and applies each [`ReplicaDiskWrite`] to both that copy and its disk.
 #[derive(Clone, Debug, Default)]
 pub struct ReplicaDisk {
     pub state: Arc<CrdtState>,
@@ -20,7 +20,7 @@ pub struct ReplicaDisk {
 pub struct ReplicaDiskWrite {
     pub state: Arc<CrdtState>,
     /// The operation that caused the change, if any.
-    pub client_reply: Option<(OpId, Outcome)>,
+    pub reply_to_cache: Option<(OpId, Outcome)>,
 }
 
 impl Disk for ReplicaDisk {
@@ -32,7 +32,7 @@ impl Disk for ReplicaDisk {
 
     fn apply(&mut self, write: &ReplicaDiskWrite) {
         self.state = Arc::clone(&write.state);
-        if let Some((id, outcome)) = &write.client_reply {
+        if let Some((id, outcome)) = &write.reply_to_cache {
             self.last_reply_per_client.retain(|(earlier, _)| earlier.client != id.client);
             self.last_reply_per_client.push((*id, outcome.clone()));
         }

@@ -2,7 +2,7 @@
 //!
 //! The monitor never merges. It records every update and derives a replica's expected values from those it has seen.
 
-mod truth;
+mod ground_truth;
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::config::{CapacityCheck, MergeConfig};
 use crate::state::{CrdtState, GCounterId, Totals};
 use crate::{Member, REPLICAS_MAX};
 
-pub(crate) use truth::GroundTruth;
+pub(crate) use ground_truth::GroundTruth;
 
 /// The counters that must be exact, in the order of [`RunningTotals`].
 const COUNTED: [GCounterId; 4] =
@@ -212,7 +212,7 @@ impl Monitor<Member> for Invariants {
         let Some(replica) = processes[who.index()].as_ref().and_then(Member::replica) else { return };
         let state = &replica.disk.state;
         let before = core::mem::replace(&mut self.seen[who.index()], Arc::clone(state));
-        if let Some(handled) = &replica.last_handled_update {
+        if let Some(handled) = &replica.update_handled_this_step {
             self.ground_truth.add(handled);
             if handled.was_applied {
                 self.record(who, &handled.update, state.version_vector);
@@ -231,10 +231,10 @@ impl Monitor<Member> for Invariants {
     }
 
     fn bytes(&self) -> usize {
-        let items: usize = self.items.iter().map(|item| item.changes.clone_bytes()).sum();
+        let items: usize = self.items.iter().map(|item| item.changes.bytes_per_clone()).sum();
         size_of::<Self>()
             + self.ground_truth.bytes()
             + items
-            + self.made.iter().map(ChunkedVec::clone_bytes).sum::<usize>()
+            + self.made.iter().map(ChunkedVec::bytes_per_clone).sum::<usize>()
     }
 }

@@ -37,7 +37,7 @@ use self::invariants::{Invariant, Invariants, Violation};
 use self::message::Message;
 use self::note::Note;
 use self::server::{HandledUpdate, Replica};
-pub use config::{CapacityCheck, ListMerge, MergeConfig, MergeRules};
+pub use config::{BrokenMergeRules, CapacityCheck, ListMerge, MergeConfig};
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;

@@ -9,10 +9,10 @@ use crate::state::CrdtState;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The sender's full state and own visitor count. `more` is the increment to add, under `add_whatever_comes`.
-    FullState { state: Arc<CrdtState>, visitors: i64, more: Option<i64> },
+    /// The sender's full state and own visitor count. Only `non_idempotent_increments` uses `visitor_increment`.
+    FullState { state: Arc<CrdtState>, own_visitor_count: i64, visitor_increment: Option<i64> },
     /// Acknowledges a merged state, with the numbers of its sender's own updates and visitors in that state.
-    StateAck { updates: i64, visitors: i64 },
+    StateAck { acked_updates: i64, acked_visitors: i64 },
     /// A client's operation. Retries have the same `id`.
     Request { id: OpId, op: Op },
     /// A replica's answer to a request.

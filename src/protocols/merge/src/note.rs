@@ -10,14 +10,14 @@ pub enum Note {
     UpdateApplied(Update),
     /// A replica has too few places for a request.
     InsufficientCapacity {
-        asked: u32,
+        requested: u32,
         /// The places that it has, or believes to be free.
-        left: i64,
+        available: i64,
     },
     StateMerged {
         from: ProcessId,
         /// The first key whose value changed, and its new value.
-        changed: Option<(String, Option<String>)>,
+        first_changed_key: Option<(String, Option<String>)>,
     },
     SwitchedServer(ProcessId),
     ClientQueueFull,

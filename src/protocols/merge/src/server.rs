@@ -29,7 +29,7 @@ pub struct HandledUpdate {
 pub struct Replica {
     pub disk: ReplicaDisk,
     /// The update handled in the latest step, for the monitor.
-    pub last_handled_update: Option<HandledUpdate>,
+    pub update_handled_this_step: Option<HandledUpdate>,
     /// By id, the peers that may lack an update that this replica merged, or have one that it lost.
     may_differ: [bool; REPLICAS_MAX],
     anti_entropy_scheduled: bool,
@@ -46,7 +46,7 @@ impl Replica {
         let (confirmed, may_differ, resend_scheduled, anti_entropy_scheduled) = Default::default();
         Self {
             disk,
-            last_handled_update: None,
+            update_handled_this_step: None,
             may_differ,
             anti_entropy_scheduled,
             confirmed,
@@ -62,7 +62,7 @@ impl Replica {
     }
 
     fn write(&mut self, state: Arc<CrdtState>, client_reply: Option<(OpId, Outcome)>, ctx: &mut Ctx<'_>) {
-        let write = ReplicaDiskWrite { state, client_reply };
+        let write = ReplicaDiskWrite { state, reply_to_cache: client_reply };
         self.disk.apply(&write);
         ctx.write(write);
         ctx.fsync();
@@ -77,7 +77,7 @@ impl Handler<Member> for Replica {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.last_handled_update = None;
+        self.update_handled_this_step = None;
         match message {
             Message::AntiEntropy { state, is_reply } => {
                 self.merge(from, &state, None, ctx);
@@ -85,12 +85,15 @@ impl Handler<Member> for Replica {
                     ctx.send(from, Message::AntiEntropy { state: Arc::clone(&self.disk.state), is_reply: true });
                 }
             }
-            Message::FullState { state, visitors, more } => {
-                self.merge(from, &state, more, ctx);
-                ctx.send(from, Message::StateAck { updates: state.version_vector[from.index()], visitors });
+            Message::FullState { state, own_visitor_count: visitors, visitor_increment } => {
+                self.merge(from, &state, visitor_increment, ctx);
+                ctx.send(
+                    from,
+                    Message::StateAck { acked_updates: state.version_vector[from.index()], acked_visitors: visitors },
+                );
             }
-            Message::StateAck { updates, visitors } => {
-                for (confirmed, now) in self.confirmed.iter_mut().zip([updates, visitors]) {
+            Message::StateAck { acked_updates, acked_visitors } => {
+                for (confirmed, now) in self.confirmed.iter_mut().zip([acked_updates, acked_visitors]) {
                     confirmed[from.index()] = confirmed[from.index()].max(now);
                 }
                 if self.lagging_peers().next().is_none() && core::mem::take(&mut self.resend_scheduled) {
@@ -135,8 +138,8 @@ impl Replica {
         {
             let left = self.available_places(counter);
             if left < asked.into() {
-                ctx.note(Note::InsufficientCapacity { asked, left });
-                self.last_handled_update = Some(HandledUpdate { op_id: id, update, was_applied: false });
+                ctx.note(Note::InsufficientCapacity { requested: asked, available: left });
+                self.update_handled_this_step = Some(HandledUpdate { op_id: id, update, was_applied: false });
                 let outcome = Outcome::ConditionFailed(Some(left.to_string()));
                 self.write(Arc::clone(&self.disk.state), Some((id, outcome.clone())), ctx);
                 return outcome;
@@ -150,7 +153,7 @@ impl Replica {
         ctx.note(Note::UpdateApplied(update.clone()));
         self.write(Arc::new(state), Some((id, Outcome::Written)), ctx);
         let more = if let Update::IncrementCounter(GCounterId::Visitors, more) = update { more } else { 0 };
-        self.last_handled_update = Some(HandledUpdate { op_id: id, update, was_applied: true });
+        self.update_handled_this_step = Some(HandledUpdate { op_id: id, update, was_applied: true });
         self.lagging_peers().for_each(|peer| self.send_state(peer, more.into(), ctx));
         self.schedule_resend(ctx);
         Outcome::Written
@@ -181,7 +184,7 @@ impl Replica {
         }
         let changed = state.keys().find(|key| before.read(key) != state.read(key));
         let changed = changed.map(|key| (key.to_owned(), state.read(key)));
-        ctx.note(Note::StateMerged { from, changed });
+        ctx.note(Note::StateMerged { from, first_changed_key: changed });
         if state != **before {
             self.may_differ.fill(true);
         }
@@ -196,7 +199,7 @@ impl Replica {
     }
 
     fn run_anti_entropy(&mut self, ctx: &mut Ctx<'_>) {
-        (self.last_handled_update, self.anti_entropy_scheduled) = (None, false);
+        (self.update_handled_this_step, self.anti_entropy_scheduled) = (None, false);
         for peer in self.anti_entropy_peers() {
             ctx.send(peer, Message::AntiEntropy { state: Arc::clone(&self.disk.state), is_reply: false });
         }
@@ -227,11 +230,11 @@ impl Replica {
     fn send_state(&self, to: ProcessId, more: i64, ctx: &mut Ctx<'_>) {
         let (state, more) =
             (Arc::clone(&self.disk.state), self.config.broken_rules.non_idempotent_increments.then_some(more));
-        ctx.send(to, Message::FullState { state, visitors: self.visitors(), more });
+        ctx.send(to, Message::FullState { state, own_visitor_count: self.visitors(), visitor_increment: more });
     }
 
     fn resend(&mut self, ctx: &mut Ctx<'_>) {
-        (self.last_handled_update, self.resend_scheduled) = (None, false);
+        (self.update_handled_this_step, self.resend_scheduled) = (None, false);
         self.lagging_peers()
             .for_each(|peer| self.send_state(peer, self.visitors() - self.confirmed[1][peer.index()], ctx));
         self.schedule_resend(ctx);

@@ -6,7 +6,7 @@ use model::table;
 use model::validation::ensure;
 
 use super::REPLICAS_MAX;
-use super::config::{COUNT_MAX, CapacityCheck, ListMerge, MergeConfig, MergeRules};
+use super::config::{BrokenMergeRules, COUNT_MAX, CapacityCheck, ListMerge, MergeConfig};
 
 table!(MergeConfig {
     list_merge_strategy as "lists": choice(&ListMerge::NAMED), "Merging", "How two lists become one",
@@ -19,7 +19,7 @@ table!(MergeConfig {
     broken_rules as "rules": Table, RULES_HEADING;
 });
 
-table!(MergeRules {
+table!(BrokenMergeRules {
     non_idempotent_increments as "add_whatever_comes": Switch, "", "Add whatever comes",
         "Replicas send how many more visitors came, not their totals: a message that arrives twice counts twice.";
     spend_peer_shares as "borrow_places": Switch, "", "Borrow places",
@@ -53,7 +53,7 @@ impl Settings for MergeConfig {
         lists.into_iter().chain(count).map(str::to_owned).collect()
     }
 
-    fn add_or_hide_dials(&self, _scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, _scenario: &Scenario, dials: &mut Vec<Setting>) {
         let of_places = |dial: &Setting| dial.key.ends_with(".limit") || dial.key.ends_with("_places");
         dials.retain(|dial| !self.initial_escrow_shares.is_empty() || !of_places(dial));
     }

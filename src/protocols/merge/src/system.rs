@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::{Scenario, Scheduled};
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::Action;
@@ -19,8 +19,8 @@ impl System for Merge {
         keyword: "merge",
         roles: &["replica"],
         message_kinds: &["copy", "confirmation", "request", "reply", "anti-entropy"],
-        fault_timers: &["resend"],
-        inspector_rows: &[
+        early_fireable_timers: &["resend"],
+        inspector_row_keys: &[
             "list",
             "crossed out",
             "visitors",
@@ -31,7 +31,7 @@ impl System for Merge {
             "updates known",
         ],
         legend: &[(NodeMark::ThinRing, "a replica")],
-        special_keys: command::EXAMPLE_KEYS,
+        reserved_keys: command::EXAMPLE_KEYS,
         is_plain_store: false,
         ..Descriptor::DEFAULT
     };
@@ -46,15 +46,18 @@ impl System for Merge {
         Self { replica_names: Arc::new(scenario.nodes.clone()), clients: scenario.clients.clone(), config, subject }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         matches!(shape, MessageShape::Ack | MessageShape::Request)
     }
 
-    fn hunt_profile(config: &MergeConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile { config_id_by_process: config.initial_escrow_shares.clone(), ..HuntProfile::default() }
+    fn fault_search_profile(config: &MergeConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile {
+            settings_fingerprint_by_process: config.initial_escrow_shares.clone(),
+            ..FaultSearchProfile::default()
+        }
     }
 
-    fn random_config(dice: &mut Dice, _nodes: u8) -> MergeConfig {
+    fn random_config(dice: &mut SeededRng, _nodes: u8) -> MergeConfig {
         MergeConfig { initial_escrow_shares: vec![dice.in_range(0, 9); 3], ..MergeConfig::default() }
     }
 }

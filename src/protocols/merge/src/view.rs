@@ -33,7 +33,7 @@ impl ProtocolView for Merge {
     }
 
     fn brief_server_display(&self, _id: ProcessId, _state: ServerState<'_, Self>) -> ServerDisplay {
-        ServerDisplay::with_role_name("Replica")
+        ServerDisplay::follower_named("Replica")
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {
@@ -51,7 +51,9 @@ impl ProtocolView for Merge {
 
     fn brief_message_display(&self, message: &Message) -> MessageDisplay {
         let (shape, label) = match message {
-            Message::FullState { visitors, more, .. } => (MessageShape::Reply, words::visitors_label(*visitors, *more)),
+            Message::FullState { own_visitor_count, visitor_increment: more, .. } => {
+                (MessageShape::Reply, words::visitors_label(*own_visitor_count, *more))
+            }
             Message::AntiEntropy { .. } => (MessageShape::Reply, String::new()),
             Message::Request { .. } => (MessageShape::Request, String::new()),
             Message::StateAck { .. } | Message::Reply { .. } => (MessageShape::Ack, String::new()),
@@ -61,7 +63,7 @@ impl ProtocolView for Merge {
 
     fn note_kind(note: &Note) -> EventKind {
         match note {
-            Note::UpdateApplied(_) | Note::StateMerged { changed: Some(_), .. } => EventKind::Commit,
+            Note::UpdateApplied(_) | Note::StateMerged { first_changed_key: Some(_), .. } => EventKind::Commit,
             Note::InsufficientCapacity { .. } => EventKind::RequestStep,
             _ => EventKind::OtherProtocolStep,
         }

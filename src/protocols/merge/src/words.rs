@@ -4,7 +4,7 @@ mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::op::Op;
-use model::words::{Describe, Names, approximate_span, count_with_noun};
+use model::words::{Describe, Names, count_with_noun, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::command::{Command, PLACES, VISITORS};
@@ -26,13 +26,13 @@ impl Describe for Merge {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let does = match note {
             Note::UpdateApplied(update) => describe_update(names, update),
-            Note::InsufficientCapacity { asked, left } => {
-                format!("is asked for {}, and has {left}", count_with_noun((*asked).into(), "place"))
+            Note::InsufficientCapacity { requested, available } => {
+                format!("is asked for {}, and has {available}", count_with_noun((*requested).into(), "place"))
             }
-            Note::StateMerged { from, changed: None } => {
+            Note::StateMerged { from, first_changed_key: None } => {
                 format!("merges {}'s copy, and no value changes", names.of(*from))
             }
-            Note::StateMerged { from, changed: Some((key, now)) } => {
+            Note::StateMerged { from, first_changed_key: Some((key, now)) } => {
                 let (from, now) = (names.of(*from), now.as_deref().unwrap_or("empty"));
                 match key.as_str() {
                     VISITORS | PLACES => format!("hears from {from}: its count is now {now}"),
@@ -62,7 +62,7 @@ impl Describe for Merge {
 
     fn describe_message(_names: &Names, message: &Message) -> String {
         match message {
-            Message::FullState { more: Some(more), .. } => format!("the news of {more} more"),
+            Message::FullState { visitor_increment: Some(more), .. } => format!("the news of {more} more"),
             Message::Request { op, .. } => Self::describe_custom_op(op)
                 .map_or_else(|| format!("request {op}"), |task| format!("a request to {task}")),
             _ => Self::kind(message).to_owned(),
@@ -70,7 +70,7 @@ impl Describe for Merge {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::ResendState => format!("{me} has waited {after} for confirmation, and sends again"),
             Timer::AntiEntropy => format!("{me}'s round of anti-entropy is due"),
@@ -80,7 +80,7 @@ impl Describe for Merge {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant as usize
     }
 

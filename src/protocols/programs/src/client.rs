@@ -44,7 +44,7 @@ impl Client {
             waiting: Vec::new(),
             near,
             numbering: if shares(nth) { (sharing(nth.into()), sharing(system.clients.len())) } else { (0, 1) },
-            every: config.write_every,
+            every: config.op_interval,
             timeout: config.timeout,
         }
     }
@@ -60,7 +60,7 @@ impl Client {
             .service_index_of_node(self.near[0])
             .is_some_and(|nth| config.service_by_index(nth).random_order_arrivals);
         let after = if at_random { exponential(every, io) } else { every };
-        io.set_deadline(Timer::NextOrder, 0, after);
+        io.set_deadline(Timer::NextCustomerOrder, 0, after);
     }
 
     pub(super) fn on_request(&mut self, op: Op, io: &mut Io<'_, '_>) {
@@ -128,7 +128,9 @@ impl Client {
         self.waiting.remove(index);
         let (count, outcome) = match response {
             Response::Success | Response::RowValue(..) => (&mut self.snapshot.acked_ops, Outcome::Written),
-            Response::Declined | Response::Failed(_, false) => (&mut self.snapshot.failed_ops, Outcome::Refused),
+            Response::DeclinedByBusinessRule | Response::Failed(_, false) => {
+                (&mut self.snapshot.failed_ops, Outcome::Refused)
+            }
             Response::Failed(_, true) => (&mut self.snapshot.timed_out_ops, Outcome::Unknown),
         };
         *count += 1;

@@ -1,6 +1,6 @@
 //! The typed commands that clients accept, and their encoding as [`Op`]s.
 
-use model::op::{Op, POLICY_PREFIX};
+use model::op::{Op, POLICY_KEY_PREFIX};
 
 /// The key under which the run's history records orders.
 const ORDERS: &str = "orders";
@@ -44,7 +44,7 @@ pub(super) fn encode_order(number: u32) -> Op {
 
 /// Returns the name of the service whose call mode a key sets.
 pub(super) fn call_mode_target(key: &str) -> Option<&str> {
-    key.strip_prefix(POLICY_PREFIX)
+    key.strip_prefix(POLICY_KEY_PREFIX)
 }
 
 #[test]

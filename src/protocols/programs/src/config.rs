@@ -35,7 +35,7 @@ pub struct ProgramsConfig {
     /// The pause after each instance in a rolling deployment.
     pub rolling_deploy_pause: Span,
     /// The rules to break on purpose. None by default.
-    pub broken_rules: ProgramsRules,
+    pub broken_rules: BrokenProgramsRules,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -139,7 +139,7 @@ impl CardStyle {
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct ProgramsRules {
+pub struct BrokenProgramsRules {
     /// A transaction may change a row that has changed since its snapshot.
     pub skip_write_conflict_check: bool,
     /// At serializable, the database forgets what transactions have read.
@@ -171,7 +171,7 @@ impl Default for ProgramsConfig {
             deliver_in_order: false,
             redelivery_timeout: Span::from_secs(1),
             rolling_deploy_pause: Span::from_secs(1),
-            broken_rules: ProgramsRules::default(),
+            broken_rules: BrokenProgramsRules::default(),
         }
     }
 }

@@ -80,7 +80,7 @@ pub enum DiskWrite {
     /// The current and the previous version.
     SetCurrentAndPrevVersion(u8, u8),
     /// The item handed out, and the order number.
-    RecordHandledOrder(Name, u32),
+    RecordOrderForDedup(Name, u32),
     Commit(Vec<RowWrite>, Vec<OutgoingMessage>),
     /// The statement, and the order number.
     ApplyTableStatement(TableStatement, u32),
@@ -107,7 +107,7 @@ impl Disk for DurableState {
                 self.received[from.index()].add(*seq);
             }
             DiskWrite::SetCurrentAndPrevVersion(now, before) => self.versions = Some((*now, *before)),
-            DiskWrite::RecordHandledOrder(item, order) => entry(&mut self.handled_orders, item).add(*order),
+            DiskWrite::RecordOrderForDedup(item, order) => entry(&mut self.handled_orders, item).add(*order),
             DiskWrite::Commit(rows, outbox) => {
                 self.commits += 1;
                 for RowWrite { row, value } in rows {

@@ -41,7 +41,7 @@ use self::note::Note;
 use crate::message::{Request, Statement};
 use client::Client;
 use code::Code;
-pub use config::{CallMode, Isolation, ProgramVersion, ProgramsConfig, ProgramsRules, ServiceConfig};
+pub use config::{BrokenProgramsRules, CallMode, Isolation, ProgramVersion, ProgramsConfig, ServiceConfig};
 use io::Io;
 use server::{Service, Store};
 
@@ -85,7 +85,7 @@ pub enum Timer {
     /// Store: an unacknowledged message is due for redelivery.
     Redeliver,
     /// Client: the next order is due.
-    NextOrder,
+    NextCustomerOrder,
     /// Client: an order times out.
     OrderTimeout,
 }
@@ -93,7 +93,7 @@ pub enum Timer {
 impl Programs {
     /// Returns the nodes that a client calls round-robin: by default, the instances of the first service.
     fn near(&self, nth: usize) -> &[ProcessId] {
-        let named = &self.clients[nth].near;
+        let named = &self.clients[nth].linked_servers;
         if named.is_empty() { &self.code.config.services[0].instance_nodes } else { named }
     }
 }
@@ -108,7 +108,7 @@ impl Protocol for Programs {
         ("patience", Timer::RequestTimeout),
         ("idle", Timer::IdleTransactionTimeout),
         ("redeliver", Timer::Redeliver),
-        ("write", Timer::NextOrder),
+        ("write", Timer::NextCustomerOrder),
         ("give_up", Timer::OrderTimeout),
     ];
 

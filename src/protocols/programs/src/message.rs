@@ -77,7 +77,7 @@ pub enum Response {
     /// The row's value and version.
     RowValue(i64, u32),
     /// The program ran `stop`, or the row holds too little.
-    Declined,
+    DeclinedByBusinessRule,
     /// The flag is set if the request may have taken effect, in whole or in part.
     Failed(Failure, bool),
 }

@@ -34,7 +34,7 @@ pub enum Note {
     /// The last field is the lock's holder.
     BlockedOnLock(ProcessId, Name, ProcessId),
     Committed {
-        by: ProcessId,
+        client: ProcessId,
         /// Excludes reads of its own writes.
         reads: Vec<RowVersion>,
         writes: Vec<RowVersion>,
@@ -46,9 +46,9 @@ pub enum Note {
     TableStatementRan(ProcessId, TableStatement, u32),
     MessageEnqueued {
         message_id: u32,
-        service: u8,
-        name: Name,
-        order: u32,
+        service_index: u8,
+        service_name: Name,
+        order_number: u32,
     },
     Redelivered(u32, ProcessId),
     MessageAcked(u32),
@@ -63,11 +63,11 @@ pub enum Note {
     /// Holds the text of the `undo:` line.
     Compensating(u32, Name),
     RequestFinished {
-        order: u32,
+        order_number: u32,
         origin: RequestOrigin,
         response: Response,
         /// The time spent waiting for a lane.
-        queued: Span,
+        queue_time: Span,
     },
     VersionDeployed(Name),
     /// A client received this node's response, or timed out.

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::ProcessId;
@@ -20,10 +20,10 @@ impl System for Programs {
         keyword: "programs",
         roles: &["service", "database", "queue"],
         message_kinds: &["request", "statement", "message", "release", "reply", "delivery", "confirmation"],
-        fault_timers: &["redeliver", "patience", "idle"],
-        inspector_rows: &["version", "requests", "line", "rows", "columns", "unconfirmed", "transactions", "locks"],
+        early_fireable_timers: &["redeliver", "patience", "idle"],
+        inspector_row_keys: &["version", "requests", "line", "rows", "columns", "unconfirmed", "transactions", "locks"],
         legend: &[(NodeMark::ThinRing, "a service, the database or the queue")],
-        special_keys: &["Shop", "policy/Packer"],
+        reserved_keys: &["Shop", "policy/Packer"],
         is_plain_store: false,
         ..Descriptor::DEFAULT
     };
@@ -32,16 +32,16 @@ impl System for Programs {
         Self { nodes, clients: scenario.clients.clone(), code: Arc::new(Code::new(config)) }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         matches!(shape, MessageShape::Ack | MessageShape::Request)
     }
 
-    fn hunt_profile(_config: &ProgramsConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile::default()
+    fn fault_search_profile(_config: &ProgramsConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile::default()
     }
 
     /// Builds a packer, and a shop whose versions together use every kind of step.
-    fn random_config(dice: &mut Dice, nodes: u8) -> ProgramsConfig {
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> ProgramsConfig {
         let lines = |text: &str| text.split("; ").map(str::to_owned).collect::<Vec<_>>();
         let version =
             |(name, text): &(&str, &str)| ProgramVersion { name: (*name).to_owned(), source_lines: lines(text) };
@@ -55,7 +55,7 @@ impl System for Programs {
             ("tidy", "wait for its turn; rename name to x; wait 30 ms; drop column x; add column name"),
         ];
         let packer = [("old", "expect; hand out parcel"), ("new", "expect gift; confirm; hand out bow if gift")];
-        let service = |name: &str, instance_nodes, versions: &[(&str, &str)], dice: &mut Dice| ServiceConfig {
+        let service = |name: &str, instance_nodes, versions: &[(&str, &str)], dice: &mut SeededRng| ServiceConfig {
             name: name.to_owned(),
             instance_nodes,
             program_versions: versions.iter().map(version).collect(),

@@ -41,10 +41,10 @@ impl Describe for Programs {
                 format!("{} waits for another request's lock on {row}", name(by))
             }
             Note::BlockedOnLock(by, row, holder) => format!("{} waits for {}'s lock on {row}", name(by), name(holder)),
-            Note::Committed { by, writes, .. } if writes.is_empty() => format!("{} commits", name(by)),
-            Note::Committed { by, writes, .. } => {
+            Note::Committed { client, writes, .. } if writes.is_empty() => format!("{} commits", name(client)),
+            Note::Committed { client, writes, .. } => {
                 let rows: Vec<String> = writes.iter().map(|it| format!("{} is now {}", it.row, it.value)).collect();
-                format!("{} commits: {}", name(by), join_with_and(&rows))
+                format!("{} commits: {}", name(client), join_with_and(&rows))
             }
             Note::StatementRejected(by, failure) => format!("{me} refuses {}: {}", name(by), reason(failure)),
             Note::RolledBack(by, false) => format!("{} rolls back", name(by)),
@@ -52,7 +52,9 @@ impl Describe for Programs {
             Note::TableStatementRan(by, what, order) => {
                 format!("{} has {me} {}", name(by), describe_change(what, *order))
             }
-            Note::MessageEnqueued { name, order, .. } => format!("{me} keeps order {order} for {name}"),
+            Note::MessageEnqueued { service_name: name, order_number, .. } => {
+                format!("{me} keeps order {order_number} for {name}")
+            }
             Note::Redelivered(order, to) => format!("{me} sends order {order} to {} again", name(to)),
             Note::MessageAcked(order) => format!("{me} crosses out order {order}"),
             Note::RequestAttemptStarted(order, false) => format!("{me} starts on order {order}"),
@@ -69,20 +71,24 @@ impl Describe for Programs {
             Note::Compensating(order, line) => {
                 format!("{me} undoes a step of order {order}: {}", line.trim_start_matches("undo: "))
             }
-            Note::RequestFinished { order, response: Response::Declined, .. } => {
-                format!("{me} says no to order {order}")
+            Note::RequestFinished { order_number, response: Response::DeclinedByBusinessRule, .. } => {
+                format!("{me} says no to order {order_number}")
             }
             Note::RequestFinished {
-                order, response: Response::Failed(failure @ Failure::Timeout(_), true), ..
+                order_number,
+                response: Response::Failed(failure @ Failure::Timeout(_), true),
+                ..
             } => {
-                format!("{me} gives up on order {order}, whose outcome is unknown: {}", reason(failure))
+                format!("{me} gives up on order {order_number}, whose outcome is unknown: {}", reason(failure))
             }
-            Note::RequestFinished { order, response: Response::Failed(failure, _), .. } => {
-                format!("order {order} fails at {me}: {}", reason(failure))
+            Note::RequestFinished { order_number, response: Response::Failed(failure, _), .. } => {
+                format!("order {order_number} fails at {me}: {}", reason(failure))
             }
-            Note::RequestFinished { order, .. } => format!("{me} finishes order {order}"),
+            Note::RequestFinished { order_number, .. } => format!("{me} finishes order {order_number}"),
             Note::VersionDeployed(version) => format!("{me} now runs the version “{version}”"),
-            Note::ClientOrderFinished(order, _, Response::Declined) => format!("order {order} from {me} is declined"),
+            Note::ClientOrderFinished(order, _, Response::DeclinedByBusinessRule) => {
+                format!("order {order} from {me} is declined")
+            }
             Note::ClientOrderFinished(order, _, Response::Failed(failure @ Failure::Timeout(_), true)) => {
                 format!("order {order} from {me} may or may not have gone through: {}", reason(failure))
             }
@@ -126,40 +132,43 @@ impl Describe for Programs {
             Timer::RequestTimeout | Timer::OrderTimeout => " stops waiting for an answer",
             Timer::IdleTransactionTimeout => " has heard nothing of a transaction for too long",
             Timer::Redeliver => " still has no confirmation",
-            Timer::NextOrder => return format!("The next order from {} is due", names.of(who)),
+            Timer::NextCustomerOrder => return format!("The next order from {} is due", names.of(who)),
         };
         [names.of(who), does].concat()
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
-        let (by, Violation { subject_name, actual, .. }) = (names.of(violation.process), violation);
+        let (by, Violation { affected_object_name: subject_name, actual, .. }) =
+            (names.of(violation.process), violation);
         match violation.invariant {
-            Invariant::MetricEquationsHold | Invariant::MetricsWithinLimits => describe_figure(violation, "is"),
+            Invariant::MetricEquationsHoldWhenIdle | Invariant::MetricsWithinLimits => describe_figure(violation, "is"),
             Invariant::NoLostUpdate => format!("{by} overwrites a change to {subject_name} that it never saw"),
             Invariant::Serializable => format!("{by}'s commit fits into no order: it closes a cycle at {subject_name}"),
             Invariant::NoLostMessage => format!("{subject_name} never does order {actual}: nobody has it any more"),
             Invariant::AtMostOnceSideEffect => format!("{by} hands out a second {subject_name} for order {actual}"),
             Invariant::Durability => format!("{by} has lost data that it had committed"),
-            Invariant::OrderRowsKeepData if subject_name.is_empty() => {
+            Invariant::NoOrderRowAllNull if subject_name.is_empty() => {
                 format!("{by} has lost {}", count_with_noun(actual.unsigned_abs(), "order"))
             }
-            Invariant::OrderRowsKeepData => {
+            Invariant::NoOrderRowAllNull => {
                 format!("dropping {subject_name} loses {}", count_with_noun(actual.unsigned_abs(), "order"))
             }
-            Invariant::FieldsForwarded => format!("{by} passes order {actual} on without its field {subject_name}"),
+            Invariant::ForwardingPreservesFields => {
+                format!("{by} passes order {actual} on without its field {subject_name}")
+            }
         }
     }
 }
 
 /// Describes a figure that violates its constraint. `verb` is "is" or "was".
 fn describe_figure(violation: &Violation, verb: &str) -> String {
-    let Violation { invariant, subject_name, actual, expected, .. } = violation;
+    let Violation { invariant, affected_object_name: subject_name, actual, expected, .. } = violation;
     let problem = match invariant {
-        Invariant::MetricEquationsHold => format!("but should be {expected}"),
+        Invariant::MetricEquationsHoldWhenIdle => format!("but should be {expected}"),
         _ if actual == expected => "which reaches its limit".to_owned(),
         _ => format!("{} its limit of {expected}", if actual < expected { "below" } else { "above" }),
     };

@@ -14,17 +14,22 @@ impl ClientProtocol for Member {
 
     fn build_request(pending: &PendingOp, carried: &ClientContext<'_>) -> Message {
         let context = carried.causal_context.cloned().unwrap_or_default();
-        Message::Request { id: pending.id, op: pending.op.clone(), context, wall: pending.wall_clock_start_us }
+        Message::Request {
+            id: pending.id,
+            op: pending.op.clone(),
+            causal_context: context,
+            wall_clock_us: pending.wall_clock_start_us,
+        }
     }
 
     fn causal_context(message: &Message, op: OpId) -> Option<&VersionVector> {
-        let Message::Reply { id, context, .. } = message else { return None };
+        let Message::Reply { id, causal_context: context, .. } = message else { return None };
         (*id == op && context.iter().next().is_some()).then_some(context)
     }
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         match message {
-            Message::Reply { id, outcome, .. } => Some((id, ServerReply::Done(outcome))),
+            Message::Reply { id, outcome, .. } => Some((id, ServerReply::Completed(outcome))),
             _ => None,
         }
     }

@@ -27,7 +27,7 @@ pub struct QuorumConfig {
     /// The coordinator's timeout for a server's response.
     pub replica_timeout: Span,
     /// Deliberate bugs, all off by default.
-    pub broken_rules: QuorumRules,
+    pub broken_rules: BrokenQuorumRules,
 }
 
 /// The way versions of a key are ordered.
@@ -53,7 +53,7 @@ impl Versioning {
 
 /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct QuorumRules {
+pub struct BrokenQuorumRules {
     /// Acknowledges a write as soon as one server has it, regardless of W.
     pub ack_after_one_copy: bool,
     /// Answers a read after the first response, regardless of R.
@@ -83,7 +83,7 @@ impl Default for QuorumConfig {
             anti_entropy_interval: None,
             hint_delivery_interval: Span::from_millis(500),
             replica_timeout: Span::from_millis(100),
-            broken_rules: QuorumRules::default(),
+            broken_rules: BrokenQuorumRules::default(),
         }
     }
 }

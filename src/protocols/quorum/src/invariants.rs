@@ -10,7 +10,7 @@ use litemap::LiteMap;
 use sim::{Monitor, OpId, ProcessId, Time};
 
 use super::Member;
-use super::config::{QuorumConfig, QuorumRules};
+use super::config::{BrokenQuorumRules, QuorumConfig};
 use super::disk::{Hints, Store};
 use super::ring::Ring;
 use super::server::{RequestMilestone, Server};
@@ -49,18 +49,18 @@ pub enum Violation {
         key: String,
         version: Arc<Version>,
         holders: Vec<ProcessId>,
-        need: u8,
+        write_quorum: u8,
     },
     /// A read missed a version that was acknowledged before the read began.
-    StaleRead { coordinator: ProcessId, key: String, version: Arc<Version>, answer: Arc<Versions> },
+    StaleRead { coordinator: ProcessId, key: String, missed_version: Arc<Version>, returned_versions: Arc<Versions> },
     /// A server replaced a version with an older one, or with nothing.
-    TimestampRegressed { who: ProcessId, key: String, version: Arc<Version>, now: Arc<Versions> },
+    TimestampRegressed { server: ProcessId, key: String, version: Arc<Version>, stored_versions: Arc<Versions> },
     /// A server dropped a version without storing a descendant of it.
-    SiblingDropped { who: ProcessId, key: String, version: Arc<Version>, now: Arc<Versions> },
+    SiblingDropped { server: ProcessId, key: String, version: Arc<Version>, stored_versions: Arc<Versions> },
     /// A server keeps a version alongside its descendant.
-    SupersededVersionKept { who: ProcessId, key: String, later: Arc<Version>, earlier: Arc<Version> },
+    SupersededVersionKept { server: ProcessId, key: String, later: Arc<Version>, earlier: Arc<Version> },
     /// A server dropped a hint before delivering it.
-    HintLost { who: ProcessId, replica: ProcessId, key: String, version: Arc<Version> },
+    HintLost { server: ProcessId, replica: ProcessId, key: String, version: Arc<Version> },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -198,7 +198,7 @@ impl InvariantChecker {
                 || held.is_some_and(|held| held.has_or_supersedes(version))
         };
         let version = old.iter().find(|version| !survives(version)).filter(|_| !target.wiped)?;
-        Some(Violation::HintLost { who, replica, key: key.to_owned(), version: Arc::new(version.clone()) })
+        Some(Violation::HintLost { server: who, replica, key: key.to_owned(), version: Arc::new(version.clone()) })
     }
 }
 
@@ -218,28 +218,28 @@ fn lost_version(who: ProcessId, key: &str, old: &Arc<Versions>, now: Option<&Arc
     let version = Arc::new(old.iter().find(|version| !now.has_or_supersedes(version))?.clone());
     let key = key.to_owned();
     Some(match version.clock {
-        VersionClock::Timestamp(_) => Violation::TimestampRegressed { who, key, version, now },
-        VersionClock::Vector(_) => Violation::SiblingDropped { who, key, version, now },
+        VersionClock::Timestamp(_) => Violation::TimestampRegressed { server: who, key, version, stored_versions: now },
+        VersionClock::Vector(_) => Violation::SiblingDropped { server: who, key, version, stored_versions: now },
     })
 }
 
 fn overwritten(who: ProcessId, key: &str, versions: &Versions) -> Option<Violation> {
     let (later, earlier) = versions.find_superseded_pair()?;
     let (later, earlier) = (Arc::new(later.clone()), Arc::new(earlier.clone()));
-    Some(Violation::SupersededVersionKept { who, key: key.to_owned(), later, earlier })
+    Some(Violation::SupersededVersionKept { server: who, key: key.to_owned(), later, earlier })
 }
 
 /// Checks of the replies to clients.
 impl InvariantChecker {
     fn check_milestones(&mut self, server: &Server, found: &mut Vec<Violation>) {
         let who = server.id();
-        for milestone in &server.volatile.request_milestones {
+        for milestone in &server.volatile.milestones_this_step {
             match milestone {
                 RequestMilestone::ReadStarted(id, key) => {
                     let (mut held, any_wiped) = (Versions::default(), self.seen.iter().any(|seen| seen.wiped));
                     for version in self.acknowledged.get(key).iter().flat_map(|versions| versions.iter()) {
                         if !any_wiped || self.holders(key, version, false).len() >= usize::from(self.write_quorum()) {
-                            held.insert(version, &QuorumRules::default());
+                            held.insert(version, &BrokenQuorumRules::default());
                         }
                     }
                     self.reads.insert((who, *id), Arc::new(held));
@@ -247,7 +247,7 @@ impl InvariantChecker {
                 RequestMilestone::WriteAcknowledged(_, key, version) => {
                     found.extend(self.too_few_copies(who, key, version));
                     let acknowledged = self.acknowledged.entry(key.clone()).or_default();
-                    Arc::make_mut(acknowledged).insert(version, &QuorumRules::default());
+                    Arc::make_mut(acknowledged).insert(version, &BrokenQuorumRules::default());
                 }
                 RequestMilestone::ReadAnswered(id, key, answer) => {
                     let before = self.reads.remove(&(who, *id));
@@ -280,7 +280,7 @@ impl InvariantChecker {
         let (holders, need) = (self.holders(key, version, true), self.write_quorum());
         let (key, version) = (key.to_owned(), Arc::clone(version));
         let too_few = holders.len() < usize::from(need);
-        too_few.then_some(Violation::AckedWithTooFewCopies { coordinator, key, version, holders, need })
+        too_few.then_some(Violation::AckedWithTooFewCopies { coordinator, key, version, holders, write_quorum: need })
     }
 
     fn stale_read(
@@ -294,6 +294,11 @@ impl InvariantChecker {
             return None;
         }
         let version = Arc::new(before.iter().find(|version| !answer.has_or_supersedes(version))?.clone());
-        Some(Violation::StaleRead { coordinator, key: key.to_owned(), version, answer: Arc::clone(answer) })
+        Some(Violation::StaleRead {
+            coordinator,
+            key: key.to_owned(),
+            missed_version: version,
+            returned_versions: Arc::clone(answer),
+        })
     }
 }

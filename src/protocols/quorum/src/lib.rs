@@ -38,7 +38,7 @@ use self::note::{Note, VersionSource};
 use self::ring::Ring;
 use self::server::{RequestKind, Server};
 use self::version::Versions;
-pub use config::{QuorumConfig, QuorumRules, Versioning};
+pub use config::{BrokenQuorumRules, QuorumConfig, Versioning};
 
 /// The simulator context for one step of a process.
 pub(crate) type Ctx<'a> = Context<'a, Member>;

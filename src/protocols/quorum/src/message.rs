@@ -22,16 +22,16 @@ pub enum Message {
         id: OpId,
         op: Op,
         /// The versions of the key that the client has seen.
-        context: VersionVector,
+        causal_context: VersionVector,
         /// The client's wall clock when it began the operation, in µs.
-        wall: i64,
+        wall_clock_us: i64,
     },
     /// The operation is complete, or unsupported.
     Reply {
         id: OpId,
         outcome: Outcome,
         /// The versions that this reply reveals to the client.
-        context: VersionVector,
+        causal_context: VersionVector,
     },
     ReplicaWrite {
         id: OpId,

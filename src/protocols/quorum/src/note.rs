@@ -51,20 +51,20 @@ pub enum Note {
         id: OpId,
         key: String,
         versions: Arc<Versions>,
-        from: Members,
+        responders: Members,
     },
     /// Sloppy quorum: a coordinator asks a fallback in place of a silent replica.
     FallbackServerAsked {
         id: OpId,
-        silent: ProcessId,
+        unresponsive: ProcessId,
         fallback: ProcessId,
     },
     /// A coordinator has too few responses and no server left to ask.
     QuorumNotReached {
         id: OpId,
-        have: u8,
-        need: u8,
-        silent: Members,
+        responses: u8,
+        required: u8,
+        unresponsive: Members,
     },
     HintStored {
         replica: ProcessId,
@@ -73,7 +73,7 @@ pub enum Note {
     },
     HandoffStarted {
         replica: ProcessId,
-        keys: u8,
+        key_count: u8,
     },
     /// A hint was delivered, so its holder drops it.
     HintDelivered {
@@ -91,20 +91,20 @@ pub enum Note {
         targets: Members,
     },
     AntiEntropyStarted {
-        with: ProcessId,
+        peer: ProcessId,
     },
     ReplicasInSync {
-        with: ProcessId,
+        peer: ProcessId,
     },
     /// Anti-entropy found differing ranges at a level of the Merkle tree.
     MerkleRangesDiffer {
-        with: ProcessId,
-        ranges: u16,
+        peer: ProcessId,
+        range_count: u16,
         level: u8,
     },
     DifferingRangesSent {
         to: ProcessId,
-        keys: u16,
+        key_count: u16,
         wants_reply: bool,
     },
     UnsupportedOp {

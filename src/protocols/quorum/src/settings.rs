@@ -3,9 +3,9 @@
 use model::scenario::{Scenario, ValidationError};
 use model::settings::{RULES_HEADING, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_that, ensure};
+use model::validation::{WithErrorPath as _, check_that, ensure};
 
-use super::config::{QuorumConfig, QuorumRules, Versioning};
+use super::config::{BrokenQuorumRules, QuorumConfig, Versioning};
 
 table!(QuorumConfig {
     #[Always] n: NodeCount, "Quorums", "Servers that hold a key (N)",
@@ -31,7 +31,7 @@ table!(QuorumConfig {
     broken_rules as "rules": Table, RULES_HEADING;
 });
 
-table!(QuorumRules {
+table!(BrokenQuorumRules {
     ack_after_one_copy as "ack_before_w": Switch, "", "Acknowledge before W have it",
         "One copy is enough to acknowledge a write: what is lost with it was promised.";
     read_from_one_replica as "answer_before_r": Switch, "", "Answer before R have answered",

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use model::words::Names;
@@ -20,8 +20,8 @@ impl System for Quorum {
             "request", "reply", "write", "stored", "read", "found", "repair", "hint", "accepted", "digests", "same",
             "range",
         ],
-        fault_timers: &["patience", "handoff", "anti_entropy"],
-        inspector_rows: &["keys", "shares keys with", "hints", "coordinates"],
+        early_fireable_timers: &["patience", "handoff", "anti_entropy"],
+        inspector_row_keys: &["keys", "shares keys with", "hints", "coordinates"],
         legend: &[
             (NodeMark::ThinRing, "a server"),
             (NodeMark::CountdownTicks, "ticks: time until it compares what it holds with another server"),
@@ -35,11 +35,11 @@ impl System for Quorum {
         Self { server_count, clients: scenario.clients.clone(), process_names, config }
     }
 
-    fn uses_shape(shape: &MessageShape) -> bool {
+    fn draws_messages_as(shape: &MessageShape) -> bool {
         *shape != MessageShape::VoteRefused
     }
 
-    fn hunt_profile(_config: &QuorumConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile { recovers_wiped_disks: true, ..HuntProfile::default() }
+    fn fault_search_profile(_config: &QuorumConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile { recovers_wiped_disks: true, ..FaultSearchProfile::default() }
     }
 }

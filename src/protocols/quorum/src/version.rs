@@ -11,7 +11,7 @@ use model::collections::vector::VersionVector;
 use model::op::Outcome;
 use sim::{Digest, OpId, ProcessId};
 
-use super::config::QuorumRules;
+use super::config::BrokenQuorumRules;
 
 /// A version of a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -35,7 +35,7 @@ pub enum VersionClock {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp {
     /// In µs, on the clock of the process that issued it.
-    pub wall_clock: i64,
+    pub wall_clock_us: i64,
     pub issued_by: ProcessId,
     pub op_id: OpId,
 }
@@ -91,7 +91,7 @@ impl Versions {
     }
 
     /// Adds a version unless it is already covered. Returns whether anything changed.
-    pub fn insert(&mut self, version: &Version, rules: &QuorumRules) -> bool {
+    pub fn insert(&mut self, version: &Version, rules: &BrokenQuorumRules) -> bool {
         if self.has_or_supersedes(version) {
             return false;
         }
@@ -109,7 +109,7 @@ impl Versions {
     }
 
     /// Adds all of `other`'s versions. Returns whether anything changed.
-    pub fn merge(&mut self, other: &Self, rules: &QuorumRules) -> bool {
+    pub fn merge(&mut self, other: &Self, rules: &BrokenQuorumRules) -> bool {
         let mut changed = false;
         for version in &other.0 {
             changed |= self.insert(version, rules);

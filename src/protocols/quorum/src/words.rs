@@ -5,7 +5,7 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
 use model::words::{
-    Describe, Names, approximate_span, count_with_noun, describe_admin, describe_op, describe_outcome, join_with_and,
+    Describe, Names, count_with_noun, describe_admin, describe_op, describe_outcome, format_span_rounded, join_with_and,
 };
 use sim::{ProcessId, Protocol as _, Span, Time};
 
@@ -69,15 +69,15 @@ impl Describe for Quorum {
                 let (client, holders) = (name(&id.client), members(names, *holders));
                 format!("{me} acknowledges {client}'s write of {key}: {holders} answered")
             }
-            Note::ReadAnswered { id, key, versions: of, from } => {
+            Note::ReadAnswered { id, key, versions: of, responders } => {
                 let (client, found, answered) =
-                    (name(&id.client), versions(names, of, join_with_and), members(names, *from));
+                    (name(&id.client), versions(names, of, join_with_and), members(names, *responders));
                 format!("{me} answers {client}'s read of {key} with {found}: {answered} answered")
             }
-            Note::FallbackServerAsked { silent, fallback, .. } => {
-                format!("{me} asks {} in place of {}, which is silent", name(fallback), name(silent))
+            Note::FallbackServerAsked { unresponsive, fallback, .. } => {
+                format!("{me} asks {} in place of {}, which is silent", name(fallback), name(unresponsive))
             }
-            Note::QuorumNotReached { id, have, need, silent } => {
+            Note::QuorumNotReached { id, responses: have, required: need, unresponsive: silent } => {
                 let (client, silent, verb) =
                     (name(&id.client), members(names, *silent), if silent.len() == 1 { "is" } else { "are" });
                 format!("{me} has {have} of {need} answers for {client}, and asks no further: {silent} {verb} silent")
@@ -85,8 +85,8 @@ impl Describe for Quorum {
             Note::HintStored { replica, key, versions } => {
                 format!("{me} keeps a hint for {}: {}", name(replica), held(names, key, versions))
             }
-            Note::HandoffStarted { replica, keys } => {
-                format!("{me} tries to deliver {} to {}", count_with_noun(u64::from(*keys), "hint"), name(replica))
+            Note::HandoffStarted { replica, key_count } => {
+                format!("{me} tries to deliver {} to {}", count_with_noun(u64::from(*key_count), "hint"), name(replica))
             }
             Note::HintDelivered { replica, key } => {
                 format!("{me} drops its hint for {}: it has {key} now", name(replica))
@@ -100,25 +100,25 @@ impl Describe for Quorum {
                 let each: Vec<String> = targets.iter().map(one).collect();
                 format!("{me} repairs {}: {}", join_with_and(&each), held(names, key, versions))
             }
-            Note::AntiEntropyStarted { with } => format!("{me} compares what it holds with {}", name(with)),
-            Note::ReplicasInSync { with } => format!("{me} learns that it holds the same as {}", name(with)),
-            Note::MerkleRangesDiffer { with, level: 0, .. } => {
-                format!("{me} finds that it does not hold the same as {}", name(with))
+            Note::AntiEntropyStarted { peer } => format!("{me} compares what it holds with {}", name(peer)),
+            Note::ReplicasInSync { peer } => format!("{me} learns that it holds the same as {}", name(peer)),
+            Note::MerkleRangesDiffer { peer, level: 0, .. } => {
+                format!("{me} finds that it does not hold the same as {}", name(peer))
             }
-            Note::MerkleRangesDiffer { with, ranges, level } => {
-                let differ = if *ranges == 1 { "differs" } else { "differ" };
-                let ranges = count_with_noun(u64::from(*ranges), "range");
-                format!("{me} finds {ranges} that {differ} from {}'s, on level {level} of the tree", name(with))
+            Note::MerkleRangesDiffer { peer, range_count, level } => {
+                let differ = if *range_count == 1 { "differs" } else { "differ" };
+                let range_count = count_with_noun(u64::from(*range_count), "range");
+                format!("{me} finds {range_count} that {differ} from {}'s, on level {level} of the tree", name(peer))
             }
-            Note::DifferingRangesSent { to, keys: 0, .. } => {
+            Note::DifferingRangesSent { to, key_count: 0, .. } => {
                 format!("{me} asks {} for the keys of these ranges, and has none", name(to))
             }
-            Note::DifferingRangesSent { to, keys, wants_reply: true } => {
-                let (to, keys) = (name(to), count_with_noun(u64::from(*keys), "key"));
-                format!("{me} sends {to} its {keys} of these ranges and asks for the rest")
+            Note::DifferingRangesSent { to, key_count, wants_reply: true } => {
+                let (to, key_count) = (name(to), count_with_noun(u64::from(*key_count), "key"));
+                format!("{me} sends {to} its {key_count} of these ranges and asks for the rest")
             }
-            Note::DifferingRangesSent { to, keys, wants_reply: false } => {
-                format!("{me} sends {} what it lacks: {}", name(to), count_with_noun(u64::from(*keys), "key"))
+            Note::DifferingRangesSent { to, key_count, wants_reply: false } => {
+                format!("{me} sends {} what it lacks: {}", name(to), count_with_noun(u64::from(*key_count), "key"))
             }
             Note::UnsupportedOp { id, op } => {
                 let (op, client) = (describe_op(names, op), name(&id.client));
@@ -137,7 +137,9 @@ impl Describe for Quorum {
         match message {
             Message::Request { op, .. } => format!("{kind} {op}"),
             Message::Reply { outcome, .. } => format!("{kind} {}", describe_outcome(outcome)),
-            Message::ReplicaWrite { key, version, hint: None, .. } => format!("{kind} {key} = {}", value(version)),
+            Message::ReplicaWrite { key, version, hint: None, .. } => {
+                format!("{kind} {key} = {}", value(version))
+            }
             Message::ReplicaWrite { key, version, hint: Some(replica), .. } => {
                 format!("{kind} {key} = {} for {}", value(version), names.of(*replica))
             }
@@ -158,7 +160,7 @@ impl Describe for Quorum {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::ReplicaTimeout => format!("{me} has waited {after} for those that it asked"),
             Timer::HintedHandoff => format!("{me}'s hints are due, {after} after it tried last"),
@@ -169,42 +171,42 @@ impl Describe for Quorum {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
-            Violation::AckedWithTooFewCopies { coordinator, key, version: of, holders, need } => {
+            Violation::AckedWithTooFewCopies { coordinator, key, version: of, holders, write_quorum } => {
                 let (coordinator, version, copies) = (name(coordinator), version(names, of), holders.len());
                 format!(
-                    "{coordinator} acknowledged {key} = {version} with {copies} of {need} copies: {}",
+                    "{coordinator} acknowledged {key} = {version} with {copies} of {write_quorum} copies: {}",
                     names.join_with_and(holders)
                 )
             }
-            Violation::StaleRead { coordinator, key, version: of, answer } => {
+            Violation::StaleRead { coordinator, key, missed_version: of, returned_versions: answer } => {
                 let (version, answer) = (version(names, of), versions(names, answer, join_with_and));
                 format!(
                     "{key} = {version} was acknowledged before, and {} answered a read with {answer}",
                     name(coordinator)
                 )
             }
-            Violation::TimestampRegressed { who, key, version: of, now } => {
-                let (who, version, now) = (name(who), version(names, of), versions(names, now, join_with_and));
-                format!("{who} held {key} = {version} and now holds {now}")
+            Violation::TimestampRegressed { server, key, version: of, stored_versions: now } => {
+                let (server, version, now) = (name(server), version(names, of), versions(names, now, join_with_and));
+                format!("{server} held {key} = {version} and now holds {now}")
             }
-            Violation::SiblingDropped { who, key, version: of, now } => {
-                let (who, version, now) = (name(who), version(names, of), versions(names, now, join_with_and));
-                format!("{who} held {key} = {version} and now holds {now}, which has not seen it")
+            Violation::SiblingDropped { server, key, version: of, stored_versions: now } => {
+                let (server, version, now) = (name(server), version(names, of), versions(names, now, join_with_and));
+                format!("{server} held {key} = {version} and now holds {now}, which has not seen it")
             }
-            Violation::SupersededVersionKept { who, key, later, earlier } => {
-                let (who, earlier, later) = (name(who), version(names, earlier), version(names, later));
-                format!("{who} has {key} = {earlier} beside {later}, which has seen it")
+            Violation::SupersededVersionKept { server, key, later, earlier } => {
+                let (server, earlier, later) = (name(server), version(names, earlier), version(names, later));
+                format!("{server} has {key} = {earlier} beside {later}, which has seen it")
             }
-            Violation::HintLost { who, replica, key, version: of } => {
-                let (who, replica, version) = (name(who), name(replica), version(names, of));
-                format!("{who} dropped its hint for {replica}, {key} = {version}, and {replica} does not have it")
+            Violation::HintLost { server, replica, key, version: of } => {
+                let (server, replica, version) = (name(server), name(replica), version(names, of));
+                format!("{server} dropped its hint for {replica}, {key} = {version}, and {replica} does not have it")
             }
         }
     }
@@ -218,7 +220,7 @@ fn value(version: &Version) -> &str {
 /// Formats a version's clock: `A 1.204 s`, or `c1 3, c2 1`.
 fn clock(names: &Names, clock: &VersionClock) -> String {
     match clock {
-        VersionClock::Timestamp(Timestamp { wall_clock, issued_by, .. }) => {
+        VersionClock::Timestamp(Timestamp { wall_clock_us: wall_clock, issued_by, .. }) => {
             let sign = if *wall_clock < 0 { "−" } else { "" };
             format!("{} {sign}{}", names.of(*issued_by), Time(wall_clock.unsigned_abs()))
         }

@@ -18,14 +18,14 @@ impl ClientProtocol for Member {
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         match message {
-            Message::ClientReply { id, outcome } => Some((id, ServerReply::Done(outcome))),
+            Message::ClientReply { id, outcome } => Some((id, ServerReply::Completed(outcome))),
             Message::NotLeader { id, leader } => Some((id, ServerReply::Redirect(leader))),
             _ => None,
         }
     }
 
     fn switch_server_note(id: OpId, server: ProcessId, after_silence: bool) -> Note {
-        Note::ClientSwitchesServer { id, server, after_silence }
+        Note::ClientSwitchesServer { id, server, after_timeout: after_silence }
     }
 
     fn queue_full_note(op: Op) -> Note {

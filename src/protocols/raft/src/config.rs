@@ -100,7 +100,7 @@ pub struct BrokenRaftRules {
 
 impl BrokenRaftRules {
     pub(crate) fn quorum_size_rule(&self) -> QuorumSizeRule {
-        if self.half_counts_as_quorum { QuorumSizeRule::Half } else { QuorumSizeRule::Majority }
+        if self.half_counts_as_quorum { QuorumSizeRule::HalfRoundedDown } else { QuorumSizeRule::Majority }
     }
 }
 

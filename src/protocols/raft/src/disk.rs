@@ -37,7 +37,7 @@ pub enum DiskWrite {
     /// Removes the entries from an index on.
     Truncate {
         /// The first index removed.
-        from: u64,
+        from_index: u64,
     },
     /// Stores a snapshot and drops the entries it covers. Later entries are kept only if the log has the snapshot's
     /// last entry (Figure 13, 6 and 7).
@@ -57,7 +57,7 @@ impl Disk for PersistentState {
         match write {
             &DiskWrite::TermAndVote { term, voted_for } => (self.term, self.voted_for) = (term, voted_for),
             DiskWrite::Append(entry) => self.log.push(entry.clone()),
-            DiskWrite::Truncate { from } => self.log.truncate_from(*from),
+            DiskWrite::Truncate { from_index } => self.log.truncate_from(*from_index),
             DiskWrite::Snapshot(snapshot) => {
                 self.log.compact_through(snapshot.last_included, snapshot.log_digest);
                 let covered = snapshot.last_included.index;

@@ -165,7 +165,7 @@ impl Protocol for Raft {
             Message::VoteResponse { granted: false, .. } => "refusal",
             Message::AppendEntries { entries, .. } if entries.is_empty() => "heartbeat",
             Message::AppendEntries { .. } => "AppendEntries",
-            Message::AppendResponse { answer, .. } => match answer {
+            Message::AppendResponse { result, .. } => match result {
                 AppendResult::LogMatches { .. } | AppendResult::SnapshotProgress { .. } => "acknowledgement",
                 AppendResult::LogMismatch { .. } => "mismatch",
                 AppendResult::StaleTerm => "refusal",

@@ -164,7 +164,7 @@ impl Log {
     /// The approximate number of bytes that a clone doesn't share.
     #[must_use]
     pub fn bytes_per_clone(&self) -> usize {
-        size_of::<Self>() + self.links.clone_bytes()
+        size_of::<Self>() + self.links.bytes_per_clone()
     }
 
     /// Adds an entry at the end.
@@ -204,7 +204,7 @@ impl Log {
 
     /// The index of the first entry that it holds whose term is at least `term`; one past the end if there is none.
     #[must_use]
-    pub fn first_index_from_term(&self, term: u64) -> u64 {
+    pub fn first_index_with_term_at_least(&self, term: u64) -> u64 {
         first_where(self.first_index(), self.last_index() + 1, |index| {
             self.get(index).is_none_or(|entry| entry.term >= term)
         })
@@ -283,9 +283,9 @@ mod tests {
     fn the_first_index_of_a_term_is_found_whether_the_log_has_it_or_not() {
         let log: Log = [1, 2, 2, 4, 4].into_iter().map(Entry::no_op).collect();
         for (term, first) in [(1, 1), (2, 2), (3, 4), (4, 4), (5, 6)] {
-            assert_eq!(log.first_index_from_term(term), first, "term {term}");
+            assert_eq!(log.first_index_with_term_at_least(term), first, "term {term}");
         }
-        assert_eq!(Log::default().first_index_from_term(1), 1);
+        assert_eq!(Log::default().first_index_with_term_at_least(1), 1);
     }
 
     #[test]

@@ -62,7 +62,7 @@ pub enum QuorumSizeRule {
     #[default]
     Majority,
     /// Half, rounded down: the rule broken on purpose. Two such quorums need not have a server in common.
-    Half,
+    HalfRoundedDown,
 }
 
 impl QuorumSizeRule {
@@ -71,8 +71,8 @@ impl QuorumSizeRule {
     pub const fn size(self, voters: u8) -> u8 {
         match self {
             Self::Majority => voters / 2 + 1,
-            Self::Half if voters < 2 => 1,
-            Self::Half => voters / 2,
+            Self::HalfRoundedDown if voters < 2 => 1,
+            Self::HalfRoundedDown => voters / 2,
         }
     }
 }

@@ -18,12 +18,12 @@ pub enum Message {
         /// The term that the election would be for: one more than the sender's.
         term: u64,
         /// Its last log entry.
-        last: LogPosition,
+        last_log: LogPosition,
     },
     /// The response to `RequestPreVote`.
     PreVoteResponse {
         /// The term that was asked for.
-        asked: u64,
+        proposed_term: u64,
         /// The voter's own term, so that a refused pre-candidate can catch up.
         term: u64,
         /// Whether the voter would vote for it.
@@ -34,9 +34,9 @@ pub enum Message {
         /// The candidate's term.
         term: u64,
         /// Its last log entry (`lastLogIndex`, `lastLogTerm`).
-        last: LogPosition,
+        last_log: LogPosition,
         /// Whether the leader told it to campaign, so voters grant it even if they hear that leader (thesis §4.2.3).
-        transfer: bool,
+        is_leader_transfer: bool,
     },
     /// The answer (`RequestVote` results).
     VoteResponse {
@@ -50,31 +50,31 @@ pub enum Message {
         /// The leader's term.
         term: u64,
         /// The entry that must precede the new ones (`prevLogIndex`, `prevLogTerm`).
-        prev: LogPosition,
+        prev_log: LogPosition,
         /// The entries.
         entries: Arc<[Entry]>,
         /// The leader's commit index (`leaderCommit`).
-        commit: u64,
+        leader_commit: u64,
         /// The leader's latest round of heartbeats (thesis §6.4).
-        round: u64,
+        heartbeat_round: u64,
     },
     /// A leader sends a chunk of its snapshot (Figure 13, `InstallSnapshot`).
     InstallSnapshot {
         /// The leader's term.
         term: u64,
         /// The chunk.
-        part: Arc<SnapshotChunk>,
+        chunk: Arc<SnapshotChunk>,
         /// The leader's latest round of heartbeats.
-        round: u64,
+        heartbeat_round: u64,
     },
     /// The response to `AppendEntries` and `InstallSnapshot`.
     AppendResponse {
         /// The follower's term, for the leader to catch up with.
         term: u64,
         /// Whether the logs agree, and how far.
-        answer: AppendResult,
+        result: AppendResult,
         /// The round that is answered.
-        round: u64,
+        heartbeat_round: u64,
     },
     /// A leader transfers leadership: the receiver must campaign immediately (thesis §3.10).
     TimeoutNow {
@@ -110,17 +110,17 @@ pub enum AppendResult {
     /// The follower's log matches the leader's up to and including this index.
     LogMatches {
         /// The last index that the request covered.
-        through: u64,
+        match_index: u64,
     },
-    /// The entry at `prev` is missing or has a different term.
+    /// The entry at `prev_log_index` is missing or has a different term.
     LogMismatch {
         /// The `prevLogIndex` that was refused, so that a late answer can be recognised.
-        prev: u64,
+        prev_log_index: u64,
         /// The term of the entry there, if there is one.
-        conflict: Option<u64>,
+        conflict_term: Option<u64>,
         /// The first index of that term, or one past the end of a log that is too short (§5.3, the last
         /// paragraphs: one refusal for each conflicting term, not for each entry).
-        first: u64,
+        conflict_index: u64,
     },
     /// The request's term is stale, so its sender must step down. If the sender leads the current term, it ignores
     /// this: it says nothing about the logs and acknowledges no round.
@@ -128,9 +128,9 @@ pub enum AppendResult {
     /// The follower has part of a snapshot and needs the rest.
     SnapshotProgress {
         /// The last index that the snapshot covers.
-        last: u64,
+        last_included_index: u64,
         /// The number of items received.
-        items: u32,
+        items_received: u32,
     },
 }
 

@@ -19,18 +19,18 @@ pub enum Note {
         /// The new term.
         term: u64,
         /// The time on its own clock since it heard from a leader or granted a vote.
-        silence: Span,
+        silent_for: Span,
         /// The last known leader.
-        leader: Option<ProcessId>,
+        last_leader: Option<ProcessId>,
     },
     /// The election timeout passed, and it asks whether it could win before it raises its term (thesis §9.6).
     StartsPreVote {
         /// The term that the election would be for.
         term: u64,
         /// The time on its own clock since it heard from a leader or granted a vote.
-        silence: Span,
+        silent_for: Span,
         /// The last known leader.
-        leader: Option<ProcessId>,
+        last_leader: Option<ProcessId>,
     },
     /// It granted a pre-vote (thesis §9.6).
     GrantsPreVote {
@@ -55,16 +55,16 @@ pub enum Note {
         /// The servers that voted for it, including itself if it is a voter.
         votes: Members,
         /// The number of voters.
-        of: u8,
+        voter_count: u8,
     },
     /// A leader has not heard from a quorum for an election timeout, and steps down (CheckQuorum, thesis §6.2).
     LosesQuorum {
         /// The term.
         term: u64,
         /// The servers it has heard from, including itself if it is a voter.
-        heard: Members,
+        heard_from: Members,
         /// The number of voters.
-        of: u8,
+        voter_count: u8,
     },
     /// A removed leader steps down, because the configuration without it is committed (§6).
     StepsDownAfterRemoval {
@@ -78,16 +78,16 @@ pub enum Note {
         /// Its previous term.
         from_term: u64,
         /// Whether it was the leader.
-        led: bool,
+        was_leader: bool,
         /// The server it learnt this from.
-        by: ProcessId,
+        learned_from: ProcessId,
     },
     /// A follower learnt of a higher term (§5.1).
     AdoptsHigherTerm {
         /// The term.
         term: u64,
         /// The server it learnt this from.
-        by: ProcessId,
+        learned_from: ProcessId,
     },
     /// A follower heard for the first time from the leader of its term.
     FollowsLeader {
@@ -135,18 +135,18 @@ pub enum Note {
         /// The leader.
         leader: ProcessId,
         /// The first index that is new.
-        first: u64,
+        first_index: u64,
         /// The last entry stored.
-        last: LogPosition,
+        last_position: LogPosition,
     },
     /// A follower removed entries that conflict with the leader's (§5.3).
     TruncatesLog {
         /// The leader.
         leader: ProcessId,
         /// The first index removed.
-        first: u64,
+        first_index: u64,
         /// The last index removed.
-        last: u64,
+        last_index: u64,
         /// The term of the first entry removed.
         term: u64,
     },
@@ -155,48 +155,48 @@ pub enum Note {
         /// The leader.
         leader: ProcessId,
         /// The preceding entry, according to the leader.
-        prev: LogPosition,
+        prev_log: LogPosition,
         /// The term that the follower has there, if it has an entry there.
-        has: Option<u64>,
+        conflict_term: Option<u64>,
     },
     /// The commit index grew, and the entries up to it were applied (§5.3, §5.4.2).
     CommitsEntries {
         /// The first index that is newly committed.
-        first: u64,
+        first_index: u64,
         /// The last newly committed index.
-        last: u64,
+        last_index: u64,
         /// The number of servers known to store the last entry; `None` on a follower.
         copies: Option<u8>,
         /// The number of voters.
-        of: u8,
+        voter_count: u8,
     },
     /// A leader detects that a follower has lost entries: its disk was wiped, or its fsync lied.
     DetectsFollowerLogLoss {
         /// The follower.
         follower: ProcessId,
         /// The first index that may be missing.
-        first: u64,
+        first_index: u64,
         /// The last index it had stored.
-        last: u64,
+        last_index: u64,
     },
     /// A server took a snapshot and dropped the entries that it covers (§7).
     CompactsLog {
         /// The last entry that the snapshot covers.
-        through: LogPosition,
+        last_included: LogPosition,
     },
     /// A leader begins to send its snapshot, because a follower needs entries that it no longer has (§7).
     SendsSnapshot {
         /// The target server.
         to: ProcessId,
         /// The last entry that it covers.
-        through: LogPosition,
+        last_included: LogPosition,
     },
     /// A follower has received a whole snapshot and replaces its state with it (§7).
     InstallsSnapshot {
         /// The leader.
         leader: ProcessId,
         /// The last entry that it covers.
-        through: LogPosition,
+        last_included: LogPosition,
     },
     /// A configuration was appended to its log: it takes effect immediately (§6).
     AdoptsMembership {
@@ -237,7 +237,7 @@ pub enum Note {
     /// A server refused an operator's request.
     RefusesAdminRequest {
         /// The request.
-        what: Admin,
+        command: Admin,
         /// The reason.
         why: AdminRefusalReason,
     },
@@ -251,18 +251,18 @@ pub enum Note {
         /// The operation's id.
         id: OpId,
         /// The round of heartbeats whose answers decide it.
-        round: u64,
+        heartbeat_round: u64,
         /// Whether a lease read found the lease expired or not yet acquired (thesis §6.4.1).
-        lease_out: bool,
+        lease_expired: bool,
     },
     /// A read was answered from the state machine, without a log entry.
     ServesRead {
         /// The operation's id.
         id: OpId,
         /// The read mode.
-        how: ReadMode,
+        mode: ReadMode,
         /// The last applied index.
-        through: u64,
+        applied_index: u64,
     },
     /// A duplicate of an applied operation is answered but not applied again (§8).
     AnswersDuplicateOp {
@@ -290,7 +290,7 @@ pub enum Note {
         /// The new server.
         server: ProcessId,
         /// Whether the previous server timed out rather than redirecting.
-        after_silence: bool,
+        after_timeout: bool,
     },
     /// A client dropped an operation because its queue was full.
     ClientQueueFull {
@@ -302,15 +302,15 @@ pub enum Note {
 /// The reason for refusing a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VoteRefusalReason {
-    /// The candidate's term is behind the voter's, `mine` (§5.1).
-    StaleTerm { mine: u64 },
+    /// The candidate's term is behind the voter's, `voter_term` (§5.1).
+    StaleTerm { voter_term: u64 },
     /// The voter has already voted in this term (§5.2).
-    AlreadyVoted { to: ProcessId },
+    AlreadyVoted { voted_for: ProcessId },
     /// The voter has heard from a leader within the shortest election timeout (thesis §4.2.3). `leader` may be the
     /// voter itself; it is `None` just after a restart, when the voter may have forgotten one.
     RecentLeaderContact { leader: Option<ProcessId> },
-    /// The candidate's last entry, `theirs`, is less up-to-date than the voter's, `mine` (§5.4.1).
-    CandidateLogBehind { theirs: LogPosition, mine: LogPosition },
+    /// The candidate's last entry, `candidate_last`, is less up-to-date than the voter's, `voter_last` (§5.4.1).
+    CandidateLogBehind { candidate_last: LogPosition, voter_last: LogPosition },
 }
 
 /// The reason for refusing an operator's request.

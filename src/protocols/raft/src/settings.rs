@@ -4,7 +4,7 @@ use model::op::ReadMode;
 use model::scenario::{MembershipAlgorithm, NODES_MAX, Scenario, ValidationError};
 use model::settings::{ListKind, RULES_HEADING, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_that, ensure};
+use model::validation::{WithErrorPath as _, check_that, ensure};
 use sim::{Action, ClockChange, Span};
 
 use super::config::{

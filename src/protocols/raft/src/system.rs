@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 
@@ -33,8 +33,8 @@ impl System for Raft {
             "InstallSnapshot",
             "TimeoutNow",
         ],
-        fault_timers: &["election", "heartbeat"],
-        inspector_rows: &[
+        early_fireable_timers: &["election", "heartbeat"],
+        inspector_row_keys: &[
             "currentTerm",
             "votedFor",
             "log",
@@ -80,25 +80,25 @@ impl System for Raft {
         Self { server_count, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(_shape: &MessageShape) -> bool {
+    fn draws_messages_as(_shape: &MessageShape) -> bool {
         true
     }
 
-    fn hunt_profile(config: &RaftConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile {
+    fn fault_search_profile(config: &RaftConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile {
             leader_role: Some("leader"),
             max_clock_drift_ppm: Some(config.max_clock_drift_ppm),
             membership_changes: Some(config.membership_change_method),
             has_spare_servers: !config.initial_voters.is_empty(),
             // Unless every server turns candidates away while it hears from a leader (thesis §4.2.3).
-            removed_servers_disrupt: !config.servers_without_pre_vote.is_empty()
+            removed_servers_can_depose: !config.servers_without_pre_vote.is_empty()
                 || !(config.pre_vote || config.check_quorum),
-            ..HuntProfile::default()
+            ..FaultSearchProfile::default()
         }
     }
 
-    fn random_config(dice: &mut Dice, nodes: u8) -> RaftConfig {
-        let servers = dice.maybe(|dice| dice.some_nodes(nodes)).unwrap_or_default();
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> RaftConfig {
+        let servers = dice.maybe(|dice| dice.random_nodes(nodes)).unwrap_or_default();
         let disk = |server| InitialDisk { server, term: dice.in_range(1, 9), ..InitialDisk::default() };
         RaftConfig { initial_disks: servers.into_iter().map(disk).collect(), ..RaftConfig::default() }
     }

@@ -73,7 +73,7 @@ impl ProtocolView for Raft {
 
     fn timer_display(&self, timer: Timer) -> TimerDisplay {
         match timer {
-            Timer::Election => TimerDisplay::RoleTimeout(self.config.election_timeout_range.1),
+            Timer::Election => TimerDisplay::RoleChangeTimeout(self.config.election_timeout_range.1),
             Timer::Heartbeat => TimerDisplay::Periodic(self.config.heartbeat_interval),
             Timer::LeaderTransferTimeout
             | Timer::DelayedFsync
@@ -98,12 +98,12 @@ impl ProtocolView for Raft {
             Message::PreVoteResponse { granted: false, .. } | Message::VoteResponse { granted: false, .. } => {
                 (MessageShape::VoteRefused, None)
             }
-            Message::InstallSnapshot { part, .. } => (MessageShape::Entries(vec![part.last_included.term]), None),
+            Message::InstallSnapshot { chunk, .. } => (MessageShape::Entries(vec![chunk.last_included.term]), None),
             Message::AppendEntries { entries, .. } if entries.is_empty() => (MessageShape::Heartbeat, None),
             Message::AppendEntries { entries, .. } => {
                 (MessageShape::Entries(entries.iter().map(|entry| entry.term).collect()), None)
             }
-            Message::AppendResponse { answer, .. } => match answer {
+            Message::AppendResponse { result, .. } => match result {
                 AppendResult::LogMatches { .. } | AppendResult::SnapshotProgress { .. } => (MessageShape::Ack, None),
                 AppendResult::LogMismatch { .. } => (MessageShape::LogMismatch, None),
                 AppendResult::StaleTerm => (MessageShape::VoteRefused, None),
@@ -139,18 +139,20 @@ impl ProtocolView for Raft {
     fn timeline_change(who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
             // It asks before it raises its term.
-            Note::StartsPreVote { term, .. } => Some(TimelineChange::Role(Role::Candidate, term.saturating_sub(1))),
+            Note::StartsPreVote { term, .. } => {
+                Some(TimelineChange::RoleChanged(Role::Candidate, term.saturating_sub(1)))
+            }
             // A pre-candidate that could win and may not even vote for itself.
             Note::RefusesVote { candidate, term, .. } if candidate == who => {
-                Some(TimelineChange::Role(Role::Follower, term.saturating_sub(1)))
+                Some(TimelineChange::RoleChanged(Role::Follower, term.saturating_sub(1)))
             }
             Note::LosesQuorum { term, .. } | Note::StepsDownAfterRemoval { term } => {
-                Some(TimelineChange::Role(Role::Follower, term))
+                Some(TimelineChange::RoleChanged(Role::Follower, term))
             }
-            Note::StartsElection { term, .. } => Some(TimelineChange::Role(Role::Candidate, term)),
-            Note::BecomesLeader { term, .. } => Some(TimelineChange::Role(Role::Leader, term)),
+            Note::StartsElection { term, .. } => Some(TimelineChange::RoleChanged(Role::Candidate, term)),
+            Note::BecomesLeader { term, .. } => Some(TimelineChange::RoleChanged(Role::Leader, term)),
             Note::StepsDown { term, .. } | Note::AdoptsHigherTerm { term, .. } => {
-                Some(TimelineChange::Role(Role::Follower, term))
+                Some(TimelineChange::RoleChanged(Role::Follower, term))
             }
             Note::CommitsEntries { .. } => Some(TimelineChange::Committed),
             Note::AppendsOperation { index, term, id, .. } => Some(TimelineChange::Appended { id, index, epoch: term }),
@@ -179,8 +181,10 @@ impl ReplicatedLog<Self> for Raft {
             Note::AppendsOperation { index, .. }
             | Note::AppendsNoOp { index, .. }
             | Note::AdoptsMembership { index, .. } => Some(LogChange::Appended(index, index)),
-            Note::StoresEntries { first, last, .. } => Some(LogChange::Appended(first, last.index)),
-            Note::CommitsEntries { first, last, .. } => Some(LogChange::Committed(first, last)),
+            Note::StoresEntries { first_index, last_position: last, .. } => {
+                Some(LogChange::Appended(first_index, last.index))
+            }
+            Note::CommitsEntries { first_index, last_index, .. } => Some(LogChange::Committed(first_index, last_index)),
             _ => None,
         }
     }
@@ -203,7 +207,9 @@ impl Quorums<Self> for Raft {
             Note::CommitsMembership { index, membership } => {
                 Some(QuorumChange::Committed(index, self.quorum_rule(membership)))
             }
-            Note::InstallsSnapshot { through, .. } => Some(QuorumChange::RevertedToCommitted(through.index)),
+            Note::InstallsSnapshot { last_included, .. } => {
+                Some(QuorumChange::RevertedToCommitted(last_included.index))
+            }
             _ => None,
         }
     }

@@ -5,7 +5,7 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
 use model::op::ReadMode;
-use model::words::{Describe, Names, approximate_span, count_with_noun, describe_admin};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -34,15 +34,17 @@ impl Describe for Raft {
         match note {
             Note::StartsElection { term, .. } => format!("{me} becomes candidate in term {term} and asks for votes"),
             Note::BecomesLeader { term, .. } => format!("{me} becomes leader of term {term}"),
-            Note::StepsDown { term, from_term, led, by } => {
-                let (what, by) = (if *led { "steps down" } else { "gives up its candidacy" }, name(by));
+            Note::StepsDown { term, from_term, was_leader, learned_from: by } => {
+                let (what, by) = (if *was_leader { "steps down" } else { "gives up its candidacy" }, name(by));
                 if term == from_term {
                     format!("{me} {what}: {by} leads term {term}")
                 } else {
                     format!("{me} {what}: it hears of term {term} from {by}")
                 }
             }
-            Note::AdoptsHigherTerm { term, by } => format!("{me} enters term {term}, hearing of it from {}", name(by)),
+            Note::AdoptsHigherTerm { term, learned_from: by } => {
+                format!("{me} enters term {term}, hearing of it from {}", name(by))
+            }
             Note::FollowsLeader { leader, term } => format!("{me} follows {}, the leader of term {term}", name(leader)),
             Note::GrantsVote { candidate, term } => format!("{me} votes for {} in term {term}", name(candidate)),
             Note::RefusesVote { candidate, term, why } => {
@@ -53,29 +55,29 @@ impl Describe for Raft {
                 format!("{me} takes in {op} as entry {index}, term {term}")
             }
             Note::AppendsNoOp { index, term } => format!("{me} begins term {term} with a no-op as entry {index}"),
-            Note::StoresEntries { leader, first, last } if *first == last.index => {
-                format!("{me} stores {}'s {}", name(leader), entry(*last))
+            Note::StoresEntries { leader, first_index, last_position } if *first_index == last_position.index => {
+                format!("{me} stores {}'s {}", name(leader), entry(*last_position))
             }
-            Note::StoresEntries { leader, first, last } => {
-                format!("{me} stores {}'s {}, up to term {}", name(leader), span(*first, last.index), last.term)
+            Note::StoresEntries { leader, first_index, last_position: last } => {
+                format!("{me} stores {}'s {}, up to term {}", name(leader), span(*first_index, last.index), last.term)
             }
-            Note::TruncatesLog { leader, first, last, term } => {
-                format!("{me} removes its {} of term {term}: {}'s log differs", span(*first, *last), name(leader))
+            Note::TruncatesLog { leader, first_index, last_index: last, term } => {
+                format!("{me} removes its {} of term {term}: {}'s log differs", span(*first_index, *last), name(leader))
             }
-            Note::RejectsAppend { leader, prev, has } => {
-                let has = has.map_or_else(
-                    || format!("it has no entry {}", prev.index),
-                    |term| format!("its entry {} is of term {term}, not {}", prev.index, prev.term),
+            Note::RejectsAppend { leader, prev_log, conflict_term } => {
+                let conflict_term = conflict_term.map_or_else(
+                    || format!("it has no entry {}", prev_log.index),
+                    |term| format!("its entry {} is of term {term}, not {}", prev_log.index, prev_log.term),
                 );
-                format!("{me} refuses what {} sends: {has}", name(leader))
+                format!("{me} refuses what {} sends: {conflict_term}", name(leader))
             }
-            Note::CommitsEntries { first, last, copies: Some(copies), of } => {
-                let what = if first == last { "it" } else { "them" };
-                format!("{me} commits {}: {copies} of {of} have stored {what}", span(*first, *last))
+            Note::CommitsEntries { first_index, last_index, copies: Some(copies), voter_count: of } => {
+                let what = if first_index == last_index { "it" } else { "them" };
+                format!("{me} commits {}: {copies} of {of} have stored {what}", span(*first_index, *last_index))
             }
-            Note::CommitsEntries { first, last, copies: None, .. } => {
-                let verb = if first == last { "is" } else { "are" };
-                format!("{me} learns that {} {verb} committed", span(*first, *last))
+            Note::CommitsEntries { first_index, last_index, copies: None, .. } => {
+                let verb = if first_index == last_index { "is" } else { "are" };
+                format!("{me} learns that {} {verb} committed", span(*first_index, *last_index))
             }
             Note::RedirectsClient { id, leader: Some(leader) } => {
                 format!("{me} turns {} away: {} leads", name(&id.client), name(leader))
@@ -83,10 +85,10 @@ impl Describe for Raft {
             Note::RedirectsClient { id, leader: None } => {
                 format!("{me} turns {} away: it knows no leader", name(&id.client))
             }
-            Note::ClientSwitchesServer { server, after_silence: true, .. } => {
+            Note::ClientSwitchesServer { server, after_timeout: true, .. } => {
                 format!("{me} has no answer and asks {}", name(server))
             }
-            Note::ClientSwitchesServer { server, after_silence: false, .. } => {
+            Note::ClientSwitchesServer { server, after_timeout: false, .. } => {
                 format!("{me} is sent on and asks {}", name(server))
             }
             Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
@@ -98,24 +100,24 @@ impl Describe for Raft {
                 let (candidate, why) = (name(candidate), vote_refused(names, who, *candidate, *why));
                 format!("{me} would not vote for {candidate} in term {term}: {why}")
             }
-            Note::LosesQuorum { term, heard, of } => {
-                let heard = heard.len();
-                format!("{me} steps down in term {term}: it has heard from only {heard} of {of}, too few to lead")
+            Note::LosesQuorum { term, heard_from, voter_count: of } => {
+                let heard_from = heard_from.len();
+                format!("{me} steps down in term {term}: it has heard from only {heard_from} of {of}, too few to lead")
             }
             Note::StepsDownAfterRemoval { term } => {
                 format!("{me} steps down in term {term}: the configuration without it is committed")
             }
-            Note::DetectsFollowerLogLoss { follower, first, last } => {
+            Note::DetectsFollowerLogLoss { follower, first_index: first, last_index: last } => {
                 format!("{me} finds that {} has lost {}, which it had stored", name(follower), span(*first, *last))
             }
-            Note::CompactsLog { through } => {
-                format!("{me} takes a snapshot up to {} and drops what it covers", entry(*through))
+            Note::CompactsLog { last_included } => {
+                format!("{me} takes a snapshot up to {} and drops what it covers", entry(*last_included))
             }
-            Note::SendsSnapshot { to, through } => {
-                format!("{me} sends {} its snapshot up to {}: the log before is gone", name(to), entry(*through))
+            Note::SendsSnapshot { to, last_included } => {
+                format!("{me} sends {} its snapshot up to {}: the log before is gone", name(to), entry(*last_included))
             }
-            Note::InstallsSnapshot { leader, through } => {
-                format!("{me} takes {}'s snapshot up to {}", name(leader), entry(*through))
+            Note::InstallsSnapshot { leader, last_included } => {
+                format!("{me} takes {}'s snapshot up to {}", name(leader), entry(*last_included))
             }
             Note::AdoptsMembership { index, membership } => {
                 format!("{me} follows the configuration of entry {index}: {}", configuration(names, *membership))
@@ -132,25 +134,25 @@ impl Describe for Raft {
             Note::BeginsLeaderTransfer { to } => format!("{me} begins to hand the leadership over to {}", name(to)),
             Note::SendsTimeoutNow { to } => format!("{me} tells {} to campaign: its log is complete", name(to)),
             Note::AbortsLeaderTransfer { to } => format!("{me} leads on: {} did not take over in time", name(to)),
-            Note::RefusesAdminRequest { what, why } => {
-                format!("{me} does not {}: {}", describe_admin(names, what), admin_refused(names, *why))
+            Note::RefusesAdminRequest { command, why } => {
+                format!("{me} does not {}: {}", describe_admin(names, command), admin_refused(names, *why))
             }
             Note::DefersReadUntilCommit { id } => {
                 format!("{me} holds {}'s read: nothing of its own term is committed yet", name(&id.client))
             }
-            Note::ChecksLeadershipForRead { id, round, lease_out: false } => {
+            Note::ChecksLeadershipForRead { id, heartbeat_round: round, lease_expired: false } => {
                 format!("{me} makes sure that it still leads, with round {round}, for {}'s read", name(&id.client))
             }
-            Note::ChecksLeadershipForRead { id, round, lease_out: true } => {
+            Note::ChecksLeadershipForRead { id, heartbeat_round: round, lease_expired: true } => {
                 let client = name(&id.client);
                 format!("{me} has no lease and makes sure with round {round} that it still leads, for {client}'s read")
             }
-            Note::ServesRead { id, how, through } => {
-                let through = match through {
+            Note::ServesRead { id, mode, applied_index } => {
+                let applied_index = match applied_index {
                     0 => "nothing applied".to_owned(),
-                    _ => format!("what it has applied, up to entry {through}"),
+                    _ => format!("what it has applied, up to entry {applied_index}"),
                 };
-                format!("{me} answers {}'s read {}, with {through}", name(&id.client), read_by(*how))
+                format!("{me} answers {}'s read {}, with {applied_index}", name(&id.client), read_by(*mode))
             }
             Note::AnswersDuplicateOp { id } => {
                 format!("{me} answers {} again: this was applied before", name(&id.client))
@@ -169,27 +171,27 @@ impl Describe for Raft {
         let kind = Self::kind(message);
         match message {
             Message::RequestPreVote { term, .. }
-            | Message::PreVoteResponse { asked: term, .. }
+            | Message::PreVoteResponse { proposed_term: term, .. }
             | Message::RequestVote { term, .. }
             | Message::VoteResponse { term, .. } => format!("{kind} for term {term}"),
-            Message::InstallSnapshot { part, .. } => {
-                let last = part.last_included.index;
-                format!("{kind} up to entry {last}, {}", items(part.item_offset, part.items.len() as u64))
+            Message::InstallSnapshot { chunk, .. } => {
+                let last = chunk.last_included.index;
+                format!("{kind} up to entry {last}, {}", items(chunk.item_offset, chunk.items.len() as u64))
             }
             Message::TimeoutNow { term } => format!("{kind} of term {term}"),
             Message::AppendEntries { term, entries, .. } if entries.is_empty() => format!("{kind} of term {term}"),
-            Message::AppendEntries { prev, entries, .. } => {
-                format!("{kind} with {}", span(prev.index + 1, prev.index + entries.len() as u64))
+            Message::AppendEntries { prev_log, entries, .. } => {
+                format!("{kind} with {}", span(prev_log.index + 1, prev_log.index + entries.len() as u64))
             }
-            Message::AppendResponse { term, answer, .. } => match answer {
-                AppendResult::LogMatches { through } => format!("{kind} up to entry {through}"),
-                AppendResult::SnapshotProgress { last, items } => {
+            Message::AppendResponse { term, result, .. } => match result {
+                AppendResult::LogMatches { match_index } => format!("{kind} up to entry {match_index}"),
+                AppendResult::SnapshotProgress { last_included_index, items_received } => {
                     format!(
-                        "{kind} of {} of the snapshot up to entry {last}",
-                        count_with_noun(u64::from(*items), "item")
+                        "{kind} of {} of the snapshot up to entry {last_included_index}",
+                        count_with_noun(u64::from(*items_received), "item")
                     )
                 }
-                AppendResult::LogMismatch { prev, .. } => format!("{kind} at entry {prev}"),
+                AppendResult::LogMismatch { prev_log_index, .. } => format!("{kind} at entry {prev_log_index}"),
                 AppendResult::StaleTerm => format!("{kind} in term {term}"),
             },
             Message::ClientRequest { op, .. } => format!("{kind} {op}"),
@@ -200,7 +202,7 @@ impl Describe for Raft {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Election => format!("{me}'s election timer runs out: it has heard from no leader for {after}"),
             Timer::Heartbeat => format!("{me}'s next heartbeat is due, {after} after the last"),
@@ -212,7 +214,7 @@ impl Describe for Raft {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
@@ -222,37 +224,37 @@ impl Describe for Raft {
             Violation::ElectionSafety { term, first, second } => {
                 format!("{} leads term {term}, and {} led it before", name(second), name(first))
             }
-            Violation::LeaderAppendOnly { leader, term, had, has } => {
+            Violation::LeaderAppendOnly { leader, term, previous_last_entry: had, term_now_at_index: has } => {
                 let has = has.map_or_else(|| "it has none".to_owned(), |has| format!("it has one of term {has}"));
                 format!("{}, leader of term {term}, had {}, and now {has} there", name(leader), entry(*had))
             }
-            Violation::LogMatching { at, first, second } => {
-                format!("{} and {} both have {}, and differ before it", name(first), name(second), entry(*at))
+            Violation::LogMatching { position, first, second } => {
+                format!("{} and {} both have {}, and differ before it", name(first), name(second), entry(*position))
             }
-            Violation::LeaderCompleteness { leader, term, lacks, committed_by, committed_in } => {
+            Violation::LeaderCompleteness { leader, term, missing_entry: lacks, committed_by, commit_term } => {
                 let (leader, lacks, by) = (name(leader), entry(*lacks), name(committed_by));
-                format!("{leader} leads term {term} without {lacks}, which {by} committed in term {committed_in}")
+                format!("{leader} leads term {term} without {lacks}, which {by} committed in term {commit_term}")
             }
-            Violation::StateMachineSafety { at, first, second, other_term } => {
+            Violation::StateMachineSafety { position, first, second, conflicting_term: other_term } => {
                 let (first, second) = (name(first), name(second));
-                format!("{first} applied {}, and {second} applies one of term {other_term} there", entry(*at))
+                format!("{first} applied {}, and {second} applies one of term {other_term} there", entry(*position))
             }
-            Violation::VotedTwice { who, term, first, second } => {
+            Violation::VotedTwice { server: who, term, first, second } => {
                 format!("{} votes for {} in term {term}, and voted for {} before", name(who), name(second), name(first))
             }
-            Violation::CommitIndexDecreased { who, from, to } => {
-                format!("{} knew the log to be committed up to entry {from}, and now only up to {to}", name(who))
+            Violation::CommitIndexDecreased { server, from, to } => {
+                format!("{} knew the log to be committed up to entry {from}, and now only up to {to}", name(server))
             }
-            Violation::NotAppliedExactlyOnce { who, at, effects, operations } => {
-                let operations = count_with_noun(*operations, "operation");
-                format!("of {operations} up to entry {at}, {effects} took effect at {}", name(who))
+            Violation::NotAppliedExactlyOnce { server, applied_index, applied_ops, distinct_ops } => {
+                let distinct_ops = count_with_noun(*distinct_ops, "operation");
+                format!("of {distinct_ops} up to entry {applied_index}, {applied_ops} took effect at {}", name(server))
             }
-            Violation::StaleRead { who, client, how, lacks, asked } => format!(
+            Violation::StaleRead { server, client, mode, missing_entry, commit_index_at_start: asked } => format!(
                 "{} answers {}'s read {} without {}, although entries up to {asked} were committed when it was asked",
-                name(who),
+                name(server),
                 name(client),
-                read_by(*how),
-                entry(*lacks)
+                read_by(*mode),
+                entry(*missing_entry)
             ),
         }
     }
@@ -286,9 +288,9 @@ fn end(last: LogPosition) -> String {
 /// The reason for refusing a vote, as a clause about the voter.
 fn vote_refused(names: &Names, who: ProcessId, candidate: ProcessId, why: VoteRefusalReason) -> String {
     match why {
-        VoteRefusalReason::StaleTerm { mine } => format!("it is in term {mine} already"),
-        VoteRefusalReason::AlreadyVoted { to } if to == who => "it has voted for itself".to_owned(),
-        VoteRefusalReason::AlreadyVoted { to } => format!("it has voted for {}", names.of(to)),
+        VoteRefusalReason::StaleTerm { voter_term } => format!("it is in term {voter_term} already"),
+        VoteRefusalReason::AlreadyVoted { voted_for } if voted_for == who => "it has voted for itself".to_owned(),
+        VoteRefusalReason::AlreadyVoted { voted_for } => format!("it has voted for {}", names.of(voted_for)),
         VoteRefusalReason::RecentLeaderContact { leader: Some(leader) } if leader == who => "it leads".to_owned(),
         VoteRefusalReason::RecentLeaderContact { leader: Some(leader) } => {
             format!("it hears from {}, which leads", names.of(leader))
@@ -296,8 +298,8 @@ fn vote_refused(names: &Names, who: ProcessId, candidate: ProcessId, why: VoteRe
         VoteRefusalReason::RecentLeaderContact { leader: None } => {
             "it came up so lately that a leader may count on it".to_owned()
         }
-        VoteRefusalReason::CandidateLogBehind { theirs, mine } => {
-            format!("{}'s log {}, its own {}", names.of(candidate), end(theirs), end(mine))
+        VoteRefusalReason::CandidateLogBehind { candidate_last, voter_last } => {
+            format!("{}'s log {}, its own {}", names.of(candidate), end(candidate_last), end(voter_last))
         }
     }
 }

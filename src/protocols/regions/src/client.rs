@@ -35,17 +35,17 @@ impl ClientProtocol for Member {
     const GIVE_UP_TIMER: Timer = Timer::ClientGiveUp;
 
     fn build_request(pending: &PendingOp, carried: &ClientContext<'_>) -> Message {
-        Message::Request { id: pending.id, op: pending.op.clone(), token: carried.session_token.to_vec() }
+        Message::Request { id: pending.id, op: pending.op.clone(), session_token: carried.session_token.to_vec() }
     }
 
     fn session_token(message: &Message) -> &[u64] {
-        if let Message::Reply { token, .. } = message { token } else { &[] }
+        if let Message::Reply { session_token: token, .. } = message { token } else { &[] }
     }
 
     fn decode_reply(message: Message) -> Option<(OpId, ServerReply)> {
         match message {
             Message::Reply { id, outcome: Outcome::Refused, .. } => Some((id, ServerReply::Refused)),
-            Message::Reply { id, outcome, .. } => Some((id, ServerReply::Done(outcome))),
+            Message::Reply { id, outcome, .. } => Some((id, ServerReply::Completed(outcome))),
             _ => None,
         }
     }

@@ -31,7 +31,7 @@ pub struct RegionsConfig {
     /// The time without a heartbeat after which a peer counts as unreachable.
     pub heartbeat_timeout: Span,
     /// Deliberate bugs, all off by default.
-    pub broken_rules: RegionsRules,
+    pub broken_rules: BrokenRegionsRules,
 }
 
 /// A key's choice between consistency and availability: a partition rules out having both (Gilbert and Lynch 2002).
@@ -84,7 +84,7 @@ impl SessionMode {
 
 /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct RegionsRules {
+pub struct BrokenRegionsRules {
     /// A node that can't reach the home sells stock even though the policy is `refuse`.
     pub sell_during_partition: bool,
     /// Merges the nodes' shares of a counter by maximum instead of by sum.
@@ -117,7 +117,7 @@ impl Default for RegionsConfig {
             initial_stock: 100,
             heartbeat_interval: Span::from_millis(100),
             heartbeat_timeout: Span::from_millis(400),
-            broken_rules: RegionsRules::default(),
+            broken_rules: BrokenRegionsRules::default(),
         }
     }
 }
@@ -134,7 +134,7 @@ pub enum Region {
 impl Region {
     /// Returns the region's number, from 1, which determines its hue.
     #[must_use]
-    pub const fn hue_number(self) -> u64 {
+    pub const fn colour_index(self) -> u64 {
         match self {
             Self::West => 1,
             Self::East => 2,

@@ -13,7 +13,7 @@ use crate::entry::{Entry, EntryId, Vector};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct DiskState {
     /// False after a wipe, until the node has caught up with all its peers.
-    pub is_recovered: bool,
+    pub is_intact_or_rebuilt: bool,
     /// Each node's latest known incarnation: the time of its restart after a wipe, in µs on its own clock, or 0.
     /// Messages from earlier incarnations are ignored.
     pub node_incarnations: Vector,
@@ -39,7 +39,7 @@ pub enum DiskWrite {
     SetCommitIndex(u64),
     RecordForwarding(ProcessId, ForwardingRecord),
     SetIncarnations(Vector),
-    MarkRecovered,
+    MarkRebuiltAfterWipe,
 }
 
 impl Disk for DiskState {
@@ -59,7 +59,7 @@ impl Disk for DiskState {
                 self.forwarding_records.insert(*client, *handled);
             }
             DiskWrite::SetIncarnations(since) => self.node_incarnations.clone_from(since),
-            DiskWrite::MarkRecovered => self.is_recovered = true,
+            DiskWrite::MarkRebuiltAfterWipe => self.is_intact_or_rebuilt = true,
         }
     }
 }
@@ -115,7 +115,9 @@ impl Log {
 
     /// Estimates the memory that a clone does not share.
     pub fn memory_bytes(&self) -> usize {
-        size_of::<Self>() + self.entries.clone_bytes() + self.streams.iter().map(ChunkedVec::clone_bytes).sum::<usize>()
+        size_of::<Self>()
+            + self.entries.bytes_per_clone()
+            + self.streams.iter().map(ChunkedVec::bytes_per_clone).sum::<usize>()
     }
 
     /// Appends an entry, which must be the next in its stream.

@@ -34,19 +34,19 @@ pub enum Effect {
     SetRegister {
         value: Option<String>,
         /// The writes that this one has seen and replaces.
-        replaces: Vec<EntryId>,
+        superseded: Vec<EntryId>,
         /// The replaced writes that had lost to a concurrent write.
-        lost: Vec<EntryId>,
+        superseded_losers: Vec<EntryId>,
     },
     /// No change, because the operation's precondition failed.
-    PreconditionFailed { found: Option<String> },
+    PreconditionFailed { actual_value: Option<String> },
 }
 
 impl Entry {
     /// Returns the outcome to report to the client.
     pub fn client_outcome(&self) -> Outcome {
         match &self.effect {
-            Effect::PreconditionFailed { found } => Outcome::ConditionFailed(found.clone()),
+            Effect::PreconditionFailed { actual_value } => Outcome::ConditionFailed(actual_value.clone()),
             Effect::AddToCounter(_) | Effect::SetRegister { .. } => Outcome::Written,
         }
     }

@@ -12,7 +12,7 @@ use model::collections::chunked::ChunkedVec;
 use model::collections::vector::merge_elementwise_max;
 use sim::{Monitor, OpId, ProcessId, Time};
 
-use crate::config::{PartitionPolicy, RegionsConfig, RegionsRules, SessionMode};
+use crate::config::{BrokenRegionsRules, PartitionPolicy, RegionsConfig, SessionMode};
 use crate::disk::Log;
 use crate::entry::{Entry, EntryId, Vector, covers};
 use crate::key::{LIKES, PROFILE, STOCK};
@@ -77,19 +77,25 @@ struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Violation {
     /// A node shows negative stock, although its policy was always `refuse`.
-    NegativeStock { node: ProcessId, pieces: u64 },
+    NegativeStock { node: ProcessId, oversold: u64 },
     /// A node has a different entry at an index of the home's stream than the home had.
     TotalOrderDiverged { index: u64, node: ProcessId },
     /// The home committed an entry that no majority has.
-    CommittedWithoutMajority { index: u64, copies: u8, needs: u8 },
+    CommittedWithoutMajority { index: u64, copies: u8, majority: u8 },
     /// A node that has every like shows a different total.
     LikesLost { node: ProcessId, counted: i64, expected: i64 },
     /// Two nodes with the same operations show different values.
-    ReplicasDiverged { first: ProcessId, second: ProcessId, key: String, one: Option<String>, other: Option<String> },
+    ReplicasDiverged {
+        first: ProcessId,
+        second: ProcessId,
+        key: String,
+        first_value: Option<String>,
+        second_value: Option<String>,
+    },
     /// A node with every operation counts too few conflicts.
     ConflictNotCounted { node: ProcessId, key: String, counted: u64, expected: u64 },
     /// A client's read missed one of its own acknowledged writes.
-    OwnWriteUnseen { client: ProcessId, node: ProcessId },
+    ReadMissedOwnWrite { client: ProcessId, node: ProcessId },
     /// A refused operation was executed.
     RefusedButExecuted { client: ProcessId, node: ProcessId },
 }
@@ -105,7 +111,7 @@ pub enum Invariant {
     ReplicasConverge,
     ConflictsCounted,
     ReadYourWrites,
-    RefusalIsFinal,
+    RefusedOpNeverExecutes,
 }
 
 impl Invariant {
@@ -117,7 +123,7 @@ impl Invariant {
         Self::ReplicasConverge,
         Self::ConflictsCounted,
         Self::ReadYourWrites,
-        Self::RefusalIsFinal,
+        Self::RefusedOpNeverExecutes,
     ];
 }
 
@@ -129,8 +135,8 @@ impl Violation {
             Self::LikesLost { .. } => Invariant::NoLikeLost,
             Self::ReplicasDiverged { .. } => Invariant::ReplicasConverge,
             Self::ConflictNotCounted { .. } => Invariant::ConflictsCounted,
-            Self::OwnWriteUnseen { .. } => Invariant::ReadYourWrites,
-            Self::RefusedButExecuted { .. } => Invariant::RefusalIsFinal,
+            Self::ReadMissedOwnWrite { .. } => Invariant::ReadYourWrites,
+            Self::RefusedButExecuted { .. } => Invariant::RefusedOpNeverExecutes,
         }
     }
 }
@@ -145,7 +151,7 @@ impl InvariantChecker {
             stream_lengths: vec![0; streams],
             commit_index: 0,
             order: ChunkedVec::default(),
-            reference: Store::new(regions.config.initial_stock, &RegionsRules::default()),
+            reference: Store::new(regions.config.initial_stock, &BrokenRegionsRules::default()),
             first_values: None,
             clients: vec![Session::default(); regions.clients.len()],
             last_replies: LiteMap::new(),
@@ -174,7 +180,7 @@ impl Monitor<Member> for InvariantChecker {
     }
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + self.order.clone_bytes() + self.reference.memory_bytes()
+        size_of::<Self>() + self.order.bytes_per_clone() + self.reference.memory_bytes()
     }
 }
 
@@ -191,7 +197,7 @@ impl InvariantChecker {
         }
         let max_ordered = seen.max_ordered.max(log.stream_len(self.nodes));
         let before = core::mem::replace(seen, NodeState { log: log.clone(), commit, max_ordered });
-        if !server.persistent.is_recovered && log.len() < before.log.len() {
+        if !server.persistent.is_intact_or_rebuilt && log.len() < before.log.len() {
             self.rebuild_reference();
         }
         self.stock_served |= server.policy_for(STOCK) == PartitionPolicy::AlwaysAvailable;
@@ -202,7 +208,7 @@ impl InvariantChecker {
         }
         let below = server.volatile.store.counter_value(STOCK);
         if below < 0 && !self.stock_served {
-            found.push(Violation::NegativeStock { node: server.id(), pieces: below.unsigned_abs() });
+            found.push(Violation::NegativeStock { node: server.id(), oversold: below.unsigned_abs() });
         }
         self.check_values(server, found);
     }
@@ -239,7 +245,7 @@ impl InvariantChecker {
     fn rebuild_reference(&mut self) {
         self.stream_lengths.fill(0);
         (self.commit_index, self.order, self.first_values) = (0, ChunkedVec::default(), None);
-        self.reference = Store::new(self.config.initial_stock, &RegionsRules::default());
+        self.reference = Store::new(self.config.initial_stock, &BrokenRegionsRules::default());
         self.clients.iter_mut().for_each(|client| client.last_refused = None);
         for (id, seen) in (0..).map(ProcessId).zip(self.seen.clone()) {
             self.update_reference(id, &seen.log, seen.commit, &mut Vec::new());
@@ -270,7 +276,7 @@ impl InvariantChecker {
         let copies = self.seen.iter().filter(|seen| seen.max_ordered >= index).count();
         if copies < usize::from(home.majority_size()) {
             let copies = u8::try_from(copies).unwrap_or(u8::MAX);
-            found.push(Violation::CommittedWithoutMajority { index, copies, needs: home.majority_size() });
+            found.push(Violation::CommittedWithoutMajority { index, copies, majority: home.majority_size() });
         }
     }
 
@@ -292,7 +298,7 @@ impl InvariantChecker {
                 found.push(Violation::ConflictNotCounted { node, key: key.to_owned(), counted, expected });
             }
         }
-        let (counted, expected) = (store.other_register_conflicts(), self.reference.other_register_conflicts());
+        let (counted, expected) = (store.non_profile_conflict_count(), self.reference.non_profile_conflict_count());
         if counted < expected {
             found.push(Violation::ConflictNotCounted { node, key: "other keys".to_owned(), counted, expected });
         }
@@ -304,8 +310,8 @@ impl InvariantChecker {
                     first: first_values.by,
                     second: node,
                     key: key.clone(),
-                    one: one.clone(),
-                    other,
+                    first_value: one.clone(),
+                    second_value: other,
                 }));
             }
             _ => self.first_values = Some(ReferenceValues { by: node, vector, values: values() }),
@@ -348,7 +354,7 @@ impl InvariantChecker {
         match what {
             ReplyKind::Write(wrote) => merge_elementwise_max(&mut session.wrote, wrote),
             ReplyKind::Read(vector) if !covers(vector, &session.wrote) => {
-                found.push(Violation::OwnWriteUnseen { client: who, node: by });
+                found.push(Violation::ReadMissedOwnWrite { client: who, node: by });
             }
             ReplyKind::Read(_) | ReplyKind::Other => {}
         }

@@ -1,6 +1,6 @@
 //! Typed keys. Policies are replicated as ordinary writes to `policy/…` keys, and only this module decodes them.
 
-use model::op::POLICY_PREFIX;
+use model::op::POLICY_KEY_PREFIX;
 
 pub(crate) const STOCK: &str = "stock";
 pub(crate) const LIKES: &str = "likes";
@@ -31,7 +31,7 @@ impl<'a> Key<'a> {
             STOCK => Self::Data(DataType::Stock),
             LIKES => Self::Data(DataType::Counter),
             READ_POLICY => Self::ReadPolicy,
-            _ => key.strip_prefix(POLICY_PREFIX).map_or(Self::Data(DataType::Register), Self::PolicyOf),
+            _ => key.strip_prefix(POLICY_KEY_PREFIX).map_or(Self::Data(DataType::Register), Self::PolicyOf),
         }
     }
 }

@@ -37,7 +37,7 @@ use self::invariants::InvariantChecker;
 use self::message::Message;
 use self::note::Note;
 use self::server::Server;
-pub use config::{PartitionPolicy, ReadLocation, Region, RegionsConfig, RegionsRules, SessionMode};
+pub use config::{BrokenRegionsRules, PartitionPolicy, ReadLocation, Region, RegionsConfig, SessionMode};
 
 /// The simulator context for one step of a process.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
@@ -93,7 +93,7 @@ impl Protocol for Regions {
 
     /// Marks the initial disk as complete, unlike a wiped one.
     fn disk(&self, _id: ProcessId) -> DiskState {
-        DiskState { is_recovered: true, ..DiskState::default() }
+        DiskState { is_intact_or_rebuilt: true, ..DiskState::default() }
     }
 
     fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
@@ -102,7 +102,7 @@ impl Protocol for Regions {
         };
         let nth = usize::from(nth);
         let mut client = Client::new(nth, self.node_count, &self.clients[nth]);
-        client.round_robin = self.config.session_mode != SessionMode::Sticky;
+        client.rotates_servers = self.config.session_mode != SessionMode::Sticky;
         Member::Client(Box::new(client))
     }
 

@@ -11,7 +11,7 @@ use crate::entry::EntryId;
 pub enum Note {
     BootedOrRecovered {
         region: Region,
-        home: bool,
+        is_home: bool,
     },
     /// A node has heard nothing from these peers for too long.
     PeersUnreachable {
@@ -21,48 +21,48 @@ pub enum Note {
     },
     PeerBecameReachable {
         peer: ProcessId,
-        home: bool,
+        is_home: bool,
     },
     /// A node executed an operation locally. `index` is its position in that node's log.
     ServedLocally {
         index: u64,
-        dot: EntryId,
+        entry_id: EntryId,
         id: OpId,
         op: Op,
         region: Region,
     },
     /// The home appended an operation to its stream. `index` is its position in the home's log.
-    OrderedByHome {
+    SequencedByHomeNode {
         index: u64,
-        dot: EntryId,
+        entry_id: EntryId,
         id: OpId,
         op: Op,
         region: Region,
     },
-    /// A node appended received entries at `first..=last` of its log.
+    /// A node appended received entries at `first_index..=last_index` of its log.
     EntriesReceived {
         from: ProcessId,
-        first: u64,
-        last: u64,
+        first_index: u64,
+        last_index: u64,
         /// The operation, if there is only one.
-        one: Option<Op>,
+        only_op: Option<Op>,
     },
-    /// The home committed `first..=last` of its stream, knowing that `copies` out of `of` nodes have them.
+    /// The home committed `first_index..=last_index` of its stream, which `copies` of `node_count` nodes have.
     CommittedByMajority {
-        first: u64,
-        last: u64,
+        first_index: u64,
+        last_index: u64,
         copies: u8,
-        of: u8,
+        node_count: u8,
     },
-    /// A node applied the committed entries `first..=last` of the home's stream.
+    /// A node applied the committed entries `first_index..=last_index` of the home's stream.
     CommittedEntriesApplied {
-        first: u64,
-        last: u64,
+        first_index: u64,
+        last_index: u64,
     },
-    /// The entries `first..=last` of a node's log are committed or replicated everywhere.
-    EntriesBecameStable {
-        first: u64,
-        last: u64,
+    /// The entries `first_index..=last_index` of a node's log are committed or replicated everywhere.
+    EntriesReplicatedOrCommitted {
+        first_index: u64,
+        last_index: u64,
     },
     OpForwarded {
         id: OpId,
@@ -78,7 +78,7 @@ pub enum Note {
     PreconditionFailed {
         id: OpId,
         op: Op,
-        found: Option<String>,
+        actual_value: Option<String>,
     },
     /// A request waits until the node has caught up with the client's session.
     WaitingForSessionToken {
@@ -102,7 +102,7 @@ pub enum Note {
     },
     /// A node found that more pieces were sold than were in stock.
     StockOversold {
-        pieces: u64,
+        quantity: u64,
     },
     AdminCommandRefused {
         admin: Admin,

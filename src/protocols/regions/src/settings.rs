@@ -3,10 +3,10 @@
 use model::scenario::{Scenario, ValidationError};
 use model::settings::{RULES_HEADING, Settings, max_latency};
 use model::table;
-use model::validation::{AtPath as _, check_that, ensure};
+use model::validation::{WithErrorPath as _, check_that, ensure};
 use sim::ProcessId;
 
-use super::config::{PartitionPolicy, ReadLocation, RegionsConfig, RegionsRules, SessionMode};
+use super::config::{BrokenRegionsRules, PartitionPolicy, ReadLocation, RegionsConfig, SessionMode};
 
 /// The maximum number of nodes, limited because every node sends heartbeats to every other.
 const REGIONS_NODES_MAX: usize = 16;
@@ -39,7 +39,7 @@ table!(RegionsConfig {
     broken_rules as "rules": Table, RULES_HEADING;
 });
 
-table!(RegionsRules {
+table!(BrokenRegionsRules {
     sell_during_partition as "sell_on_both_sides": Switch, "", "Sell on both sides",
         "A node that does not reach the home sells stock all the same: both sides sell the same pieces.";
     merge_counters_by_max as "max_merge": Switch, "", "Merge by the maximum",

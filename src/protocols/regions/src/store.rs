@@ -7,7 +7,7 @@
 use litemap::LiteMap;
 use sim::OpId;
 
-use crate::RegionsRules;
+use crate::BrokenRegionsRules;
 use crate::entry::{Effect, Entry, EntryId};
 use crate::key::{DataType, LIKES, PROFILE, STOCK};
 
@@ -25,7 +25,7 @@ pub struct Store {
 }
 
 impl Store {
-    pub fn new(pieces: u32, rules: &RegionsRules) -> Self {
+    pub fn new(pieces: u32, rules: &BrokenRegionsRules) -> Self {
         Self {
             pieces: pieces.into(),
             max_merge: rules.merge_counters_by_max,
@@ -43,7 +43,7 @@ impl Store {
             Effect::AddToCounter(amount) => {
                 self.counters.entry(key.to_owned()).or_default().add(entry.op_id, entry.entry_id.stream_id, *amount);
             }
-            Effect::SetRegister { value, replaces, lost } => {
+            Effect::SetRegister { value, superseded, superseded_losers } => {
                 let (forget, last_arrival_wins) = (self.forget_conflicts, self.last_arrival_wins);
                 let version = RegisterWrite {
                     entry_id: entry.entry_id,
@@ -52,7 +52,7 @@ impl Store {
                     value: value.clone(),
                 };
                 let register = self.registers.entry(key.to_owned()).or_default();
-                register.write(version, replaces, lost, entry.entry_id.stream_id == home, forget);
+                register.write(version, superseded, superseded_losers, entry.entry_id.stream_id == home, forget);
                 if forget {
                     register.forget(last_arrival_wins);
                 }
@@ -102,7 +102,7 @@ impl Store {
     }
 
     /// Counts the conflicts on all registers except `profile`.
-    pub fn other_register_conflicts(&self) -> u64 {
+    pub fn non_profile_conflict_count(&self) -> u64 {
         let others = self.registers.iter().filter(|(key, _)| *key != PROFILE);
         others.map(|(_, register)| register.conflicts(self.last_arrival_wins)).sum()
     }
@@ -113,7 +113,7 @@ impl Store {
     }
 
     /// Returns a counter's increments and decrements, by stream.
-    pub fn counter_totals_by_stream(&self, key: &str) -> (&[u64], &[u64]) {
+    pub fn increments_and_decrements_by_stream(&self, key: &str) -> (&[u64], &[u64]) {
         self.counters.get(key).map_or((&[], &[]), |counter| (&counter.up, &counter.down))
     }
 

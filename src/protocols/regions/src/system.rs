@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::settings::LiveSetting;
-use model::system::{Descriptor, HuntProfile, System};
+use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::ProcessId;
@@ -24,8 +24,8 @@ impl System for Regions {
         keyword: "regions",
         roles: &["home", "west", "east"],
         message_kinds: &["beat", "news", "stored", "forward", "answer", "request", "reply"],
-        fault_timers: &["beat"],
-        inspector_rows: &[
+        early_fireable_timers: &["beat"],
+        inspector_row_keys: &[
             "order up to",
             "settled up to",
             "served by each",
@@ -58,7 +58,7 @@ impl System for Regions {
             (NodeMark::HollowLogCell, "hollow: held, not known to be settled"),
             (NodeMark::EpochColour, "Colour and number are the region."),
         ],
-        special_keys: &[STOCK, LIKES, PROFILE],
+        reserved_keys: &[STOCK, LIKES, PROFILE],
         live_settings: &[
             policy_setting(DataType::Stock, "Policy for the stock"),
             policy_setting(DataType::Counter, "Policy for likes"),
@@ -75,20 +75,20 @@ impl System for Regions {
         Self { node_count, clients: scenario.clients.clone(), config }
     }
 
-    fn uses_shape(_shape: &MessageShape) -> bool {
+    fn draws_messages_as(_shape: &MessageShape) -> bool {
         true
     }
 
-    fn hunt_profile(config: &RegionsConfig, _nodes: u8) -> HuntProfile {
-        HuntProfile {
+    fn fault_search_profile(config: &RegionsConfig, _nodes: u8) -> FaultSearchProfile {
+        FaultSearchProfile {
             leader_role: Some("home"),
             recovers_wiped_disks: true,
-            node_kept_by_shrinking: config.home_node_override,
-            ..HuntProfile::default()
+            node_exempt_from_shrinking: config.home_node_override,
+            ..FaultSearchProfile::default()
         }
     }
 
-    fn random_config(dice: &mut Dice, nodes: u8) -> RegionsConfig {
+    fn random_config(dice: &mut SeededRng, nodes: u8) -> RegionsConfig {
         let last_west = dice.random_node(nodes - 1);
         let (west_nodes, east_nodes) =
             dice.maybe(|_| (0..nodes).map(ProcessId).partition(|id| *id <= last_west)).unwrap_or_default();

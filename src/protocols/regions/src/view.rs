@@ -35,7 +35,7 @@ impl ProtocolView for Regions {
                 role: Role::Follower,
                 role_name: "Crashed",
                 keeps_log: true,
-                epoch: region.hue_number(),
+                epoch: region.colour_index(),
                 log: state::log_view(&disk.log, 0, self),
                 inspector_groups: vec![state::on_disk(disk, self.node_count)],
                 kv_entries: Vec::new(),
@@ -89,12 +89,14 @@ impl ProtocolView for Regions {
 
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
-            Note::BootedOrRecovered { region, home } => {
-                Some(TimelineChange::Role(if home { Role::Leader } else { Role::Follower }, region.hue_number()))
-            }
+            Note::BootedOrRecovered { region, is_home: home } => Some(TimelineChange::RoleChanged(
+                if home { Role::Leader } else { Role::Follower },
+                region.colour_index(),
+            )),
             Note::CommittedByMajority { .. } => Some(TimelineChange::Committed),
-            Note::ServedLocally { dot, id, region, .. } | Note::OrderedByHome { dot, id, region, .. } => {
-                Some(TimelineChange::Appended { id, index: pack_dot(dot), epoch: region.hue_number() })
+            Note::ServedLocally { entry_id, id, region, .. }
+            | Note::SequencedByHomeNode { entry_id, id, region, .. } => {
+                Some(TimelineChange::Appended { id, index: pack_dot(entry_id), epoch: region.colour_index() })
             }
             _ => None,
         }
@@ -116,11 +118,13 @@ impl ReplicatedLog<Self> for Regions {
 
     fn log_change(&self, note: &Note) -> Option<LogChange> {
         match *note {
-            Note::ServedLocally { index, .. } | Note::OrderedByHome { index, .. } => {
+            Note::ServedLocally { index, .. } | Note::SequencedByHomeNode { index, .. } => {
                 Some(LogChange::Appended(index, index))
             }
-            Note::EntriesReceived { first, last, .. } => Some(LogChange::Appended(first, last)),
-            Note::EntriesBecameStable { first, last } => Some(LogChange::Committed(first, last)),
+            Note::EntriesReceived { first_index, last_index, .. } => Some(LogChange::Appended(first_index, last_index)),
+            Note::EntriesReplicatedOrCommitted { first_index, last_index } => {
+                Some(LogChange::Committed(first_index, last_index))
+            }
             _ => None,
         }
     }
@@ -152,7 +156,7 @@ impl Regions {
     fn region_of(&self, dot: EntryId) -> u64 {
         let is_ordered = dot.stream_id == self.node_count;
         let who = if is_ordered { self.config.home_node(self.node_count) } else { ProcessId(dot.stream_id) };
-        self.config.region_of(who, self.node_count).hue_number()
+        self.config.region_of(who, self.node_count).colour_index()
     }
 }
 
@@ -169,7 +173,7 @@ fn unpack_dot(index: u64) -> EntryId {
 /// Returns a node's persistent state, including unsynced writes, and its stable index.
 fn disk(state: ServerState<'_, Regions>) -> (&DiskState, u64) {
     match state {
-        ServerState::Up(Member::Server(server)) => (&server.persistent, server.volatile.stable_index),
+        ServerState::Up(Member::Server(server)) => (&server.persistent, server.volatile.replicated_or_committed_index),
         ServerState::Up(Member::Client(_)) => unreachable!("only nodes have a log"),
         ServerState::Down(disk) => (disk, 0),
     }

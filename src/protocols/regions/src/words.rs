@@ -3,7 +3,7 @@
 mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, approximate_span, count_with_noun, describe_admin};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -29,32 +29,32 @@ impl Describe for Regions {
             Note::RecoveryStarted => {
                 format!("{me}'s disk is empty: it serves nobody before it has caught up with all others")
             }
-            Note::BootedOrRecovered { region, home: true } => format!("{me} is the home, in the {}", region.name()),
-            Note::BootedOrRecovered { region, home: false } => format!("{me} serves in the {}", region.name()),
+            Note::BootedOrRecovered { region, is_home: true } => format!("{me} is the home, in the {}", region.name()),
+            Note::BootedOrRecovered { region, is_home: false } => format!("{me} serves in the {}", region.name()),
             Note::PeersUnreachable { peers, home } => {
                 let others = names.join_with_and(&peers.iter().collect::<Vec<_>>());
                 let home = home.map_or_else(String::new, |home| format!("; {} is the home", name(&home)));
                 format!("{me} does not hear from {others} any more{home}")
             }
-            Note::PeerBecameReachable { peer, home } => {
-                format!("{me} hears from {}{} again", the_home(*home), name(peer))
+            Note::PeerBecameReachable { peer, is_home } => {
+                format!("{me} hears from {}{} again", the_home(*is_home), name(peer))
             }
             Note::ServedLocally { id, op, .. } => format!("{me} serves {}'s {op} by itself", name(&id.client)),
-            Note::OrderedByHome { dot, id, op, .. } => {
-                format!("{me} puts {}'s {op} in order, as number {}", name(&id.client), dot.seq)
+            Note::SequencedByHomeNode { entry_id, id, op, .. } => {
+                format!("{me} puts {}'s {op} in order, as number {}", name(&id.client), entry_id.seq)
             }
-            Note::EntriesReceived { from, one: Some(op), .. } => format!("{me} learns of {op} from {}", name(from)),
-            Note::EntriesReceived { from, first, last, one: None } => {
-                format!("{me} learns of {} from {}", count_with_noun(last + 1 - first, "operation"), name(from))
+            Note::EntriesReceived { from, only_op: Some(op), .. } => format!("{me} learns of {op} from {}", name(from)),
+            Note::EntriesReceived { from, first_index, last_index: last, only_op: None } => {
+                format!("{me} learns of {} from {}", count_with_noun(last + 1 - first_index, "operation"), name(from))
             }
-            Note::CommittedByMajority { first, last, copies, of } => {
+            Note::CommittedByMajority { first_index, last_index: last, copies, node_count: of } => {
                 let verb = if *copies == 1 { "has" } else { "have" };
-                format!("{me} settles number {} of its order: {copies} of {of} {verb} it", span(*first, *last))
+                format!("{me} settles number {} of its order: {copies} of {of} {verb} it", span(*first_index, *last))
             }
-            Note::CommittedEntriesApplied { first, last } => {
-                format!("{me} lets number {} of the order take effect", span(*first, *last))
+            Note::CommittedEntriesApplied { first_index, last_index } => {
+                format!("{me} lets number {} of the order take effect", span(*first_index, *last_index))
             }
-            Note::EntriesBecameStable { first, last } => {
+            Note::EntriesReplicatedOrCommitted { first_index: first, last_index: last } => {
                 let (what, verb) = if first == last { ("entry", "is") } else { ("entries", "are") };
                 format!("{me} knows that {what} {} of its log {verb} settled or known everywhere", span(*first, *last))
             }
@@ -67,8 +67,8 @@ impl Describe for Regions {
             Note::OpRefused { id, op, why } => {
                 format!("{me} refuses {}'s {op}: {}", name(&id.client), describe_refusal(names, *why))
             }
-            Note::PreconditionFailed { id, op, found } => {
-                format!("{me} does not do {}'s {op}: it finds {}", name(&id.client), value(found.as_deref()))
+            Note::PreconditionFailed { id, op, actual_value } => {
+                format!("{me} does not do {}'s {op}: it finds {}", name(&id.client), value(actual_value.as_deref()))
             }
             Note::WaitingForSessionToken { id, op } => {
                 let client = name(&id.client);
@@ -83,8 +83,8 @@ impl Describe for Regions {
                 let (kept, lost) = (value(kept.as_deref()), value(lost.as_deref()));
                 format!("{me} finds a conflict on {key}: {kept} wins, and {lost} did not know of it")
             }
-            Note::StockOversold { pieces } => {
-                format!("{me} finds {} sold too many: a conflict on stock", count_with_noun(*pieces, "piece"))
+            Note::StockOversold { quantity } => {
+                format!("{me} finds {} sold too many: a conflict on stock", count_with_noun(*quantity, "piece"))
             }
             Note::AdminCommandRefused { admin } => {
                 format!("{me} does not {}: nobody asks for that here", describe_admin(names, admin))
@@ -101,7 +101,7 @@ impl Describe for Regions {
                 [one] => format!("{kind} of {one}"),
                 many => format!("{kind} of {}", count_with_noun(many.len() as u64, "operation")),
             },
-            Message::EntriesAck { through } => format!("{kind} up to number {through} of the order"),
+            Message::EntriesAck { stored_index } => format!("{kind} up to number {stored_index} of the order"),
             Message::ForwardRequest { id, op, .. } => format!("{kind} of {}'s {op}", names.of(id.client)),
             Message::ForwardResponse { id, .. } => format!("{kind} for {}", names.of(id.client)),
             Message::Request { op, .. } => format!("{kind} {op}"),
@@ -110,7 +110,7 @@ impl Describe for Regions {
     }
 
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
-        let (me, after) = (names.of(who), approximate_span(after));
+        let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Heartbeat => format!("{me}'s next beat is due, {after} after the last"),
             Timer::ClientNextOp => format!("{me}'s next deed is due"),
@@ -119,33 +119,33 @@ impl Describe for Regions {
         }
     }
 
-    fn invariant_of(violation: &Violation) -> usize {
+    fn violated_invariant_index(violation: &Violation) -> usize {
         violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
-            Violation::NegativeStock { node, pieces } => {
+            Violation::NegativeStock { node, oversold } => {
                 format!(
                     "{} shows {} below zero, though stock is agreed on",
                     name(node),
-                    count_with_noun(*pieces, "piece")
+                    count_with_noun(*oversold, "piece")
                 )
             }
             Violation::TotalOrderDiverged { index, node } => {
                 format!("{} has something else as number {index} of the order than the home had", name(node))
             }
-            Violation::CommittedWithoutMajority { index, copies, needs } => {
-                format!("number {index} of the order is settled, and {copies} have it, not {needs}")
+            Violation::CommittedWithoutMajority { index, copies, majority } => {
+                format!("number {index} of the order is settled, and {copies} have it, not {majority}")
             }
             Violation::LikesLost { node, counted, expected } => {
                 format!("{} has heard of {expected} likes and counts {counted}", name(node))
             }
-            Violation::ReplicasDiverged { first, second, key, one, other } => {
-                let (one, other) = (value(one.as_deref()), value(other.as_deref()));
+            Violation::ReplicasDiverged { first, second, key, first_value, second_value } => {
+                let (first_value, second_value) = (value(first_value.as_deref()), value(second_value.as_deref()));
                 format!(
-                    "{} and {} know the same, and {key} is {one} for the one and {other} for the other",
+                    "{} and {} know the same, and {key} is {first_value} for the one and {second_value} for the other",
                     name(first),
                     name(second)
                 )
@@ -154,7 +154,7 @@ impl Describe for Regions {
                 let conflicts = count_with_noun(*expected, "conflict");
                 format!("{} has heard of {conflicts} on {key} and counts {counted}", name(node))
             }
-            Violation::OwnWriteUnseen { client, node } => {
+            Violation::ReadMissedOwnWrite { client, node } => {
                 format!("{} reads at {} and does not see what it wrote before", name(client), name(node))
             }
             Violation::RefusedButExecuted { client, node } => {

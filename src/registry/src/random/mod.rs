@@ -6,8 +6,8 @@
 mod script;
 
 use model::chunks::AnyConfig as _;
-use model::dice::Dice;
 use model::op::OpKind;
+use model::rng::SeededRng;
 use model::scenario::{CLOCK_DRIFT_PPM_MAX, ClientConfig};
 use model::settings::{Choice, FieldRef, Table};
 use sim::{Network, Quality, Span, Time};
@@ -23,7 +23,7 @@ const A_WHILE: Span = Span::from_millis(300);
 /// If there is no such protocol, or [`model::system::System::random_config`] is not valid with three to seven nodes.
 #[must_use]
 pub fn scenario(name: &str, number: u64) -> Scenario {
-    let dice = &mut Dice::new(number);
+    let dice = &mut SeededRng::new(number);
     let nodes: u8 = dice.in_range_as(3, 7);
     let mut protocol = ProtocolConfig::all().find(|protocol| protocol.name() == name).expect("a protocol's name");
     protocol.randomize(dice, nodes);
@@ -52,14 +52,14 @@ pub fn scenario(name: &str, number: u64) -> Scenario {
         attempt(&mut scenario, |scenario| vary(values(scenario).swap_remove(nth), dice, nodes));
     }
     for nth in 0..scenario.clients.len() {
-        for node in dice.maybe(|dice| dice.some_nodes(nodes)).unwrap_or_default() {
-            attempt(&mut scenario, |scenario| scenario.clients[nth].near.push(node));
+        for node in dice.maybe(|dice| dice.random_nodes(nodes)).unwrap_or_default() {
+            attempt(&mut scenario, |scenario| scenario.clients[nth].linked_servers.push(node));
         }
     }
     let links = script::links(&scenario);
     for _ in 0..dice.in_range(0, 4) {
         let ((from, to), change) = (dice.choose(&links), dice.random_link_change());
-        let back = dice.maybe(|dice| (to, from, if dice.coin() { change } else { dice.random_link_change() }));
+        let back = dice.maybe(|dice| (to, from, if dice.random_bool() { change } else { dice.random_link_change() }));
         attempt(&mut scenario, |scenario| scenario.network.links.extend([(from, to, change)].into_iter().chain(back)));
     }
     scenario.script = script::script(&scenario, dice, nodes);
@@ -75,12 +75,12 @@ fn attempt(scenario: &mut Scenario, change: impl FnOnce(&mut Scenario)) {
     }
 }
 
-fn client(name: &str, dice: &mut Dice) -> ClientConfig {
+fn client(name: &str, dice: &mut SeededRng) -> ClientConfig {
     let deeds = [OpKind::Put, OpKind::Get, OpKind::Append, OpKind::Cas, OpKind::Delete, OpKind::Take];
     ClientConfig {
         name: name.to_owned(),
-        near: Vec::new(),
-        write_every: dice.maybe(|dice| Span(1_000 + dice.random_micros(1_000_000))),
+        linked_servers: Vec::new(),
+        op_interval: dice.maybe(|dice| Span(1_000 + dice.random_micros(1_000_000))),
         op_kinds: (0..dice.in_range(0, 4)).map(|_| dice.choose(&deeds)).collect(),
         timeout: Span(1_000 + dice.random_micros(5_000_000)),
     }
@@ -99,12 +99,12 @@ fn values(scenario: &mut Scenario) -> Vec<FieldRef<'_>> {
     flatten(scenario.protocol.settings().expect("tests have the code of every protocol"))
 }
 
-fn vary(place: FieldRef<'_>, dice: &mut Dice, nodes: u8) {
-    let number = |dice: &mut Dice, usual: u32, least: u32, most: u32| {
+fn vary(place: FieldRef<'_>, dice: &mut SeededRng, nodes: u8) {
+    let number = |dice: &mut SeededRng, usual: u32, least: u32, most: u32| {
         dice.in_range_as(least.into(), (2 * usual + 2).clamp(least, most).into())
     };
     match place {
-        FieldRef::Switch(on) => *on = dice.coin(),
+        FieldRef::Switch(on) => *on = dice.random_bool(),
         FieldRef::Choice(Choice { option_names: names, select: set, .. }) => {
             set(dice.in_range_as(0, names.len() as u64 - 1));
         }
@@ -132,7 +132,7 @@ fn vary(place: FieldRef<'_>, dice: &mut Dice, nodes: u8) {
         }
         FieldRef::Node(id) => *id = dice.random_node(nodes),
         FieldRef::OptionalNode(id) => *id = dice.maybe(|dice| dice.random_node(nodes)),
-        FieldRef::Nodes(ids) => *ids = dice.maybe(|dice| dice.some_nodes(nodes)).unwrap_or_default(),
+        FieldRef::Nodes(ids) => *ids = dice.maybe(|dice| dice.random_nodes(nodes)).unwrap_or_default(),
         // `System::random_config` has chosen these.
         FieldRef::Name(_) | FieldRef::Lines(..) | FieldRef::Custom(_) | FieldRef::Table(_) | FieldRef::List(..) => {}
     }

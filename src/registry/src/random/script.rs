@@ -1,7 +1,7 @@
 //! A random script, with every kind of action. A test of the authoring guide notices one that is missing.
 
-use model::dice::Dice;
 use model::op::{Admin, Op, ReadMode};
+use model::rng::SeededRng;
 use model::scenario::{CLOCK_DRIFT_PPM_MAX, Scheduled};
 use sim::{Action, By, ClockChange, MsgId, Pick, ProcessId, Span, Target, Time};
 
@@ -10,7 +10,7 @@ use crate::Scenario;
 /// How many actions a script has.
 const ACTIONS: u64 = 20;
 
-pub(super) fn script(scenario: &Scenario, dice: &mut Dice, nodes: u8) -> Vec<Scheduled> {
+pub(super) fn script(scenario: &Scenario, dice: &mut SeededRng, nodes: u8) -> Vec<Scheduled> {
     let author = Author { scenario, nodes, links: links(scenario) };
     let step = |_| Scheduled {
         at: Time(dice.random_micros(scenario.until.0)),
@@ -36,10 +36,10 @@ struct Author<'a> {
 }
 
 impl Author<'_> {
-    fn action(&self, dice: &mut Dice) -> Action<Op> {
+    fn action(&self, dice: &mut SeededRng) -> Action<Op> {
         let protocol = &self.scenario.protocol;
         let clients = self.scenario.clients.len() as u64;
-        let (who, (a, b), both) = (self.target(dice), dice.choose(&self.links), dice.coin());
+        let (who, (a, b), both) = (self.target(dice), dice.choose(&self.links), dice.random_bool());
         let (from, to) = (dice.maybe(|_| a.into()), dice.maybe(|_| b.into()));
         match dice.in_range(0, 26) {
             0 => Action::Partition { groups: self.groups(dice) },
@@ -48,7 +48,7 @@ impl Author<'_> {
             3 => Action::Cut { from: a.into(), to: b.into(), both },
             4 => Action::Heal { from: a.into(), to: b.into(), both },
             5 => Action::HealAll,
-            6 | 7 => Action::Shape { from, to, both, change: dice.maybe(Dice::random_link_change) },
+            6 | 7 => Action::Shape { from, to, both, change: dice.maybe(SeededRng::random_link_change) },
             8 => Action::DropMessage(self.pick(dice, from, to)),
             9 => Action::DelayMessage { pick: self.pick(dice, from, to), by: Span(dice.random_micros(1_000_000)) },
             10 => Action::DuplicateMessage(self.pick(dice, from, to)),
@@ -56,15 +56,15 @@ impl Author<'_> {
             12 => Action::CrashTorn { who, kept: dice.in_range_as(0, 9) },
             13 => Action::Restart(who),
             14 => Action::Wipe(who),
-            15 => Action::SetFsync { who, lies: dice.coin() },
+            15 => Action::SetFsync { who, lies: dice.random_bool() },
             16 => Action::Pause(who),
             17 => Action::Resume(who),
             18 => Action::Slow { who, times: dice.in_range_as(0, 99) },
             19 | 20 => Action::SetClock { who, change: clock(dice) },
-            21 if !protocol.fault_timers().is_empty() => {
-                Action::Expire { who, timer: dice.choose(protocol.fault_timers()).to_owned() }
+            21 if !protocol.early_fireable_timers().is_empty() => {
+                Action::Expire { who, timer: dice.choose(protocol.early_fireable_timers()).to_owned() }
             }
-            _ if protocol.accepts_admin() && (clients == 0 || dice.coin()) => {
+            _ if protocol.accepts_admin() && (clients == 0 || dice.random_bool()) => {
                 Action::Request { to: who, op: Op::Admin(self.admin(dice)) }
             }
             _ if clients == 0 => Action::HealAll,
@@ -76,20 +76,20 @@ impl Author<'_> {
     }
 
     /// A server by name, or by its role.
-    fn target(&self, dice: &mut Dice) -> Target {
+    fn target(&self, dice: &mut SeededRng) -> Target {
         let roles = self.scenario.protocol.roles();
-        if roles.is_empty() || dice.coin() {
+        if roles.is_empty() || dice.random_bool() {
             return dice.random_node(self.nodes).into();
         }
         Target::Role { role: dice.choose(roles).to_owned(), nth: dice.in_range_as(0, 2) }
     }
 
-    fn groups(&self, dice: &mut Dice) -> Vec<Vec<Target>> {
+    fn groups(&self, dice: &mut SeededRng) -> Vec<Vec<Target>> {
         let cut = dice.random_node(self.nodes - 1).0 + 1;
         [0..cut, cut..self.nodes].map(|ids| ids.map(|id| ProcessId(id).into()).collect()).into()
     }
 
-    fn pick(&self, dice: &mut Dice, from: Option<Target>, to: Option<Target>) -> Pick {
+    fn pick(&self, dice: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> Pick {
         if dice.in_range(0, 3) == 0 {
             return Pick::Id(MsgId(dice.in_range_as(0, 1_000)));
         }
@@ -98,14 +98,14 @@ impl Author<'_> {
         Pick::Fitting { kind, from, to, nth: dice.in_range_as(0, 3) }
     }
 
-    fn op(&self, dice: &mut Dice) -> Op {
-        let (keys, live) = (self.scenario.protocol.special_keys(), self.scenario.protocol.live_settings());
-        let keys = if keys.is_empty() || dice.coin() { &["x", "y", "a b", "\"\\"] } else { keys };
+    fn op(&self, dice: &mut SeededRng) -> Op {
+        let (keys, live) = (self.scenario.protocol.reserved_keys(), self.scenario.protocol.live_settings());
+        let keys = if keys.is_empty() || dice.random_bool() { &["x", "y", "a b", "\"\\"] } else { keys };
         let (key, value) = (dice.choose(keys).to_owned(), (dice.in_range_as::<i32>(0, 22) - 2).to_string());
         match dice.in_range(0, if live.is_empty() { 6 } else { 7 }) {
             0 => Op::Put { key, value },
             1 => Op::Get { key },
-            2 => Op::Read { key, how: dice.choose(&ReadMode::NAMED).1 },
+            2 => Op::Read { key, mode: dice.choose(&ReadMode::NAMED).1 },
             3 => Op::Append { key, value },
             4 => Op::Cas { key, expected: dice.maybe(|_| "ü #".to_owned()), value },
             5 => Op::Delete { key },
@@ -119,10 +119,10 @@ impl Author<'_> {
         }
     }
 
-    fn admin(&self, dice: &mut Dice) -> Admin {
+    fn admin(&self, dice: &mut SeededRng) -> Admin {
         match dice.in_range(0, 5) {
             0 => Admin::CompactLog,
-            1 => Admin::Reconfigure(dice.some_nodes(self.nodes)),
+            1 => Admin::Reconfigure(dice.random_nodes(self.nodes)),
             _ => dice.choose(&[Admin::TransferLeader, Admin::AddLearner, Admin::AddVoter, Admin::Remove])(
                 dice.random_node(self.nodes),
             ),
@@ -130,7 +130,7 @@ impl Author<'_> {
     }
 }
 
-fn clock(dice: &mut Dice) -> ClockChange {
+fn clock(dice: &mut SeededRng) -> ClockChange {
     let us = dice.random_micros(5_000_000).cast_signed();
     let ppm: i32 = dice.in_range_as(0, CLOCK_DRIFT_PPM_MAX.into());
     dice.choose(&[ClockChange::Step(us), ClockChange::Step(-us), ClockChange::Drift(ppm), ClockChange::Drift(-ppm)])

@@ -27,7 +27,7 @@ fn text(dial: &Dial) -> String {
         Dial::DurationRange { low, high, .. } => format!("{}..{}", length(*low), length(*high)),
         Dial::Number { value, .. } => or_never(value.map(|value| value.to_string())),
         Dial::Percentage(Share(ppm)) => format!("{}.{:04}%", ppm / 10_000, ppm % 10_000),
-        Dial::Choice { value, of } => of[*value].to_owned(),
+        Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
     }
 }
 
@@ -53,7 +53,7 @@ fn assert_warnings(base: &Scenario, cases: &[(&[(&str, &str)], &str)]) {
 fn every_setting_can_be_set_to_what_it_is() {
     let mut changed = scenario();
     changed.network.quality.loss = Share(500);
-    changed.clients[0].write_every = Some(Span(12_500));
+    changed.clients[0].op_interval = Some(Span(12_500));
     for before in [scenario(), changed] {
         for setting in settings(&before) {
             let mut after = before.clone();

@@ -37,9 +37,9 @@ fn it_sends_the_kinds_and_draws_the_shapes_that_it_declares() {
         }
         for shape in &explained {
             assert_eq!(
-                protocol.uses_shape(shape),
+                protocol.draws_messages_as(shape),
                 seen.contains(shape),
-                "{name}: `uses_shape` is wrong about {shape:?}"
+                "{name}: `draws_messages_as` is wrong about {shape:?}"
             );
         }
     }

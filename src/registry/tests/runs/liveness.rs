@@ -62,8 +62,8 @@ fn cluster(leader: &str, mode: Mode, seed: u64, near: &str) -> Scenario {
     network.quality.latency = Latency::Fixed(TICK);
     let writer = ClientConfig {
         name: "c1".to_owned(),
-        near: near.bytes().map(|name| ProcessId(name - b'A')).collect(),
-        write_every: Some(TICK),
+        linked_servers: near.bytes().map(|name| ProcessId(name - b'A')).collect(),
+        op_interval: Some(TICK),
         op_kinds: Vec::new(),
         timeout: Span(TICK.0 * 40),
     };

@@ -60,9 +60,9 @@ fn reads_are_fresh(run: &Timeline<Raft>) -> usize {
     let (mut committed, mut asked, mut served) = (0, Vec::new(), 0);
     for event in trace.between(Time::ZERO, END) {
         match &event.kind {
-            EventKind::Noted(Note::CommitsEntries { last, .. }) => committed = committed.max(*last),
+            EventKind::Noted(Note::CommitsEntries { last_index, .. }) => committed = committed.max(*last_index),
             EventKind::Invoked { id, .. } => asked.push((*id, committed)),
-            EventKind::Noted(Note::ServesRead { id, how, through }) if *how != ReadMode::Local => {
+            EventKind::Noted(Note::ServesRead { id, mode: how, applied_index: through }) if *how != ReadMode::Local => {
                 let floor = asked.iter().rfind(|(other, _)| other == id).map_or(0, |(_, floor)| *floor);
                 assert!(*through >= floor, "{id:?} was read {how:?} at {through}, and {floor} was committed");
                 served += 1;

@@ -39,7 +39,7 @@ fn split_with_the_leader_in_the_minority() -> (Scenario, u64) {
         .expect("A leads for some seed");
     let mut scenario = five(seed);
     scenario.clients.push(model::scenario::ClientConfig {
-        near: vec![ProcessId(2), ProcessId(3), ProcessId(4)],
+        linked_servers: vec![ProcessId(2), ProcessId(3), ProcessId(4)],
         ..writer("c2", Some(150))
     });
     let groups = vec![targets("AB"), targets("CDE")];
@@ -338,7 +338,7 @@ fn the_same_scenario_has_the_same_trace_as_when_it_was_written_down() {
 #[test]
 fn a_run_reads_as_it_did_when_it_was_written_down() {
     let mut scenario = five(1);
-    scenario.clients[0].write_every = Some(sim::Span::from_millis(700));
+    scenario.clients[0].op_interval = Some(sim::Span::from_millis(700));
     let groups = vec![targets("AC"), targets("BDE")];
     let leader = Target::Role { role: "leader".into(), nth: 0 };
     scenario.script = vec![
@@ -349,7 +349,7 @@ fn a_run_reads_as_it_did_when_it_was_written_down() {
     ];
     let mut run = start(&scenario);
     run.seek(ms(3_200));
-    let key = run.events(Time::ZERO, ms(3_200)).into_iter().filter(|event| event.kind.belongs_in_summary());
+    let key = run.events(Time::ZERO, ms(3_200)).into_iter().filter(|event| event.kind.belongs_in_run_summary());
     let told: Vec<String> = key.map(|event| format!("{}: {}\n", event.at, event.text)).collect();
     let told = told.concat();
     assert_eq!(told, include_str!("golden/account.txt"), "if the words changed on purpose, write this down:\n{told}");

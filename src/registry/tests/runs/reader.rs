@@ -181,7 +181,7 @@ fn an_election_by_a_fast_clock_leads_back_to_the_clock() {
     run.seek(ms(6_000));
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "clock run fast: it gains 500 ms a second"]);
-    assert_eq!(chain[1].link_to_cause, Some(CauseLink::ClockWrong));
+    assert_eq!(chain[1].link_to_cause, Some(CauseLink::ClockSkewed));
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
     });
     let chain = run.why(late.expect("it arrives").id);
     assert_eq!(chain[0].link_to_cause, Some(CauseLink::MessageDelayed));
-    assert_eq!(chain[1].link_to_cause, Some(CauseLink::SentBecause), "{}", told(&chain));
+    assert_eq!(chain[1].link_to_cause, Some(CauseLink::MessageSentDueTo), "{}", told(&chain));
 }
 
 #[test]
@@ -244,7 +244,7 @@ fn what_a_script_could_not_do_stands_in_the_short_account() {
     let run = run_of(1, 3_000, vec![action_at(2_000, Action::Restart(target("A")))]);
     let refused = find(&run, 2_000, "The lesson can't restart A: A is running");
     assert_eq!(refused.kind, EventKind::ActionRefused);
-    assert!(refused.kind.belongs_in_summary());
+    assert!(refused.kind.belongs_in_run_summary());
 }
 
 /// A run with every action, a dozen of each fault.
@@ -493,7 +493,7 @@ fn a_reader_is_offered_what_the_protocol_does_and_nothing_that_it_refuses() {
         Op::Delete { key: key() },
         Op::Append { key: key(), value: value() },
         Op::Cas { key: key(), expected: None, value: value() },
-        Op::Read { key: key(), how: ReadMode::Index },
+        Op::Read { key: key(), mode: ReadMode::Index },
     ];
     for protocol in [ProtocolConfig::Raft(RaftConfig::default()), ProtocolConfig::Quorum(QuorumConfig::default())] {
         for op in &ops {

@@ -15,7 +15,7 @@ use crate::common::{action_at, broken, first, five, leaders, ms, target, targets
 fn run_with(config: PrimaryBackupConfig, script: Vec<sim::Scheduled<Op>>) -> Run {
     let mut network = sim::Network::default();
     network.quality.latency = Latency::Fixed(Span::from_millis(10));
-    let near_a = ClientConfig { near: vec![A], ..writer("E", Some(100)) };
+    let near_a = ClientConfig { linked_servers: vec![A], ..writer("E", Some(100)) };
     let scenario = Scenario {
         protocol: ProtocolConfig::Backup(config),
         nodes: ["A", "B", "C", "D"].map(str::to_owned).to_vec(),
@@ -116,7 +116,12 @@ fn each_side_of_a_cut_is_served_if_its_primary_may_answer_there() {
         let able = run.overview().availability;
         let late = able.into_iter().rfind(|able| able.from <= ms(5_000)).expect("there is a last span");
         let side = |who| {
-            late.sides.iter().find(|side| side.members.contains(&ProcessId(who))).unwrap().committing_server.is_some()
+            late.sides
+                .iter()
+                .find(|side| side.members.contains(&ProcessId(who)))
+                .unwrap()
+                .server_able_to_commit
+                .is_some()
         };
         (side(0), side(1))
     };

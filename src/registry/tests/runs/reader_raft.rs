@@ -164,7 +164,7 @@ fn a_snapshot_begins_the_strip_later_and_nothing_acknowledged_is_missing() {
 fn reads_that_wait_and_leases_are_seen() {
     let mut scenario = five(1);
     scenario.clients = vec![writer("c1", None)];
-    let read = |how| Op::Read { key: "x".into(), how };
+    let read = |how| Op::Read { key: "x".into(), mode: how };
     let c1 = || Target::Process(ProcessId(5));
     scenario.script = vec![
         action_at(2_000, Action::Request { to: c1(), op: read(ReadMode::Index) }),

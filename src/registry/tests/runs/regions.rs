@@ -12,7 +12,7 @@ const HASHES: &str = include_str!("golden/regions.txt");
 fn shop(name: &'static str, config: RegionsConfig) -> (&'static str, Scenario) {
     let side = |ids: core::ops::Range<u8>| ids.map(|id| Target::Process(ProcessId(id))).collect();
     let client = |name: &str, near: core::ops::Range<u8>, every: u64| ClientConfig {
-        near: near.map(ProcessId).collect(),
+        linked_servers: near.map(ProcessId).collect(),
         op_kinds: vec![OpKind::Take, OpKind::Append, OpKind::Put, OpKind::Get],
         ..testing::writer(name, every, 2_000)
     };

@@ -66,10 +66,10 @@ fn said(stakes: &BusinessImpact) -> String {
         .iter()
         .map(|tally| format!("{}/{}/{}", tally.succeeded, tally.refused_or_failed, tally.timed_out));
     let side = |side: &model::view::StockView| {
-        let members: String = side.side_servers.iter().map(|id| char::from(b'A' + id.0)).collect();
+        let members: String = side.partition_servers.iter().map(|id| char::from(b'A' + id.0)).collect();
         format!("{members} {} there {} gone {} owed", side.in_stock, side.sold, side.oversold)
     };
-    let shelf: Vec<String> = stakes.stock_per_side.iter().map(side).collect();
+    let shelf: Vec<String> = stakes.stock_per_partition.iter().map(side).collect();
     let ledger = format!("{} | {}", rows(&stakes.ledger.reported_to_clients), rows(&stakes.ledger.recorded_by_servers));
     [tallies.collect::<Vec<_>>().join(", "), shelf.join(", "), ledger].join("; ")
 }
@@ -78,10 +78,14 @@ fn said(stakes: &BusinessImpact) -> String {
 #[track_caller]
 fn check(scenario: &Scenario, key: &str, expected: &[(u64, &str)]) {
     let mut run = scenario.start().unwrap_or_else(|invalid| panic!("{invalid}"));
-    let of = ImpactQuery { op_kinds_to_count: vec![None], stock_key: Some(key.into()), ledger_key: Some(key.into()) };
+    let of = ImpactQuery {
+        op_kinds_to_count: vec![None],
+        stock_level_key: Some(key.into()),
+        payment_amounts_key: Some(key.into()),
+    };
     let look = |run: &mut Run, ms: u64| {
         run.seek(Time(ms * 1_000));
-        said(&run.stakes(&of))
+        said(&run.business_impact(&of))
     };
     for (ms, expected) in expected.iter().chain(expected.iter().rev()) {
         assert_eq!(look(&mut run, *ms), *expected, "at {ms} ms");
@@ -130,7 +134,7 @@ fn each_side_of_a_cut_sells_the_things_that_it_sees() {
         ],
     );
     for (client, near) in shop.clients.iter_mut().zip(0..) {
-        client.near = vec![ProcessId(near)];
+        client.linked_servers = vec![ProcessId(near)];
     }
     check(
         &shop,
@@ -161,10 +165,13 @@ fn a_write_that_no_majority_has_is_not_recorded() {
     let script = vec![(1_000, put(3, "5")), (2_000, Action::Isolate(Target::Role { role: "leader".into(), nth: 0 }))];
     let cluster = scenario(ProtocolConfig::Raft(config), 3, 1, script);
     let mut run = testing::run_until(&cluster, Time(1_900_000));
-    let of =
-        ImpactQuery { stock_key: Some("lamps".into()), ledger_key: Some("lamps".into()), ..ImpactQuery::default() };
-    let stakes = run.stakes(&of);
-    assert_eq!((stakes.stock_per_side.len(), stakes.stock_per_side[0].in_stock), (1, 5));
+    let of = ImpactQuery {
+        stock_level_key: Some("lamps".into()),
+        payment_amounts_key: Some("lamps".into()),
+        ..ImpactQuery::default()
+    };
+    let stakes = run.business_impact(&of);
+    assert_eq!((stakes.stock_per_partition.len(), stakes.stock_per_partition[0].in_stock), (1, 5));
     assert_eq!(
         (
             LedgerRow::sum_successful(&stakes.ledger.reported_to_clients),
@@ -173,7 +180,7 @@ fn a_write_that_no_majority_has_is_not_recorded() {
         (5, 5)
     );
     run.seek(Time(1_005_000));
-    assert_eq!(run.stakes(&of).ledger.recorded_by_servers, [], "it has not come to the leader yet");
+    assert_eq!(run.business_impact(&of).ledger.recorded_by_servers, [], "it has not come to the leader yet");
 }
 
 #[test]
@@ -195,7 +202,7 @@ fn what_is_offered_to_servers_under_load_is_counted_by_its_end() {
     let of = ImpactQuery { op_kinds_to_count: vec![None], ..ImpactQuery::default() };
     let counts = |run: &mut Run, ms: u64| {
         run.seek(Time(ms * 1_000));
-        run.stakes(&of).outcome_counts[0]
+        run.business_impact(&of).outcome_counts[0]
     };
     let (early, late) = (counts(&mut run, 2_000), counts(&mut run, 5_000));
     assert!((90..=100).contains(&early.succeeded) && early.refused_or_failed > 200, "{early:?}");
@@ -216,18 +223,18 @@ fn stores_of_all_kinds_tell_who_was_served_and_what_is_left() {
         let mut run = scenario(protocol, nodes, 2, script()).start().unwrap();
         let of = ImpactQuery {
             op_kinds_to_count: vec![None, Some(OpKind::Take)],
-            stock_key: Some("lamps".into()),
-            ledger_key: None,
+            stock_level_key: Some("lamps".into()),
+            payment_amounts_key: None,
         };
         for (ms, accepted, there) in [(1_500, 1, 5), (2_500, 2, 3), (1_500, 1, 5)] {
             run.seek(Time(ms * 1_000));
-            let stakes = run.stakes(&of);
+            let stakes = run.business_impact(&of);
             assert_eq!(
                 (stakes.outcome_counts[0].succeeded, stakes.outcome_counts[1].succeeded),
                 (accepted, 0),
                 "{name} at {ms} ms"
             );
-            assert_eq!(stakes.stock_per_side.first().map(|side| side.in_stock), Some(there), "{name} at {ms} ms");
+            assert_eq!(stakes.stock_per_partition.first().map(|side| side.in_stock), Some(there), "{name} at {ms} ms");
         }
     }
 }
@@ -254,7 +261,8 @@ fn each_value_that_a_list_offers_is_taken_and_stands_afterwards() {
 fn a_dependency_says_how_long_its_cached_answer_is_still_good() {
     use protocol_app::config::{Dependency, LookupSchedule};
 
-    let auth = Dependency { cache_ttl: Some(Span::from_secs(5)), ..Dependency::used(LookupSchedule::EachRequest) };
+    let auth =
+        Dependency { cache_ttl: Some(Span::from_secs(5)), ..Dependency::with_schedule(LookupSchedule::EachRequest) };
     let config = AppConfig { dependencies: vec![auth], ..AppConfig::default() };
     let script = vec![(100, ask(3, Op::Get { key: "x".to_owned() })), (1_000, Action::Crash(ProcessId(2).into()))];
     let mut run = scenario(ProtocolConfig::App(config), 3, 1, script).start().unwrap();

@@ -1,8 +1,8 @@
 //! Which position of a switch is shown as pressed.
 
 use model::Op;
+use model::active_action::{has_detectable_effect, index_of_active_action};
 use model::scenario::Scheduled;
-use model::switch::{action_in_effect_index, has_detectable_effect};
 use model::testing::{self, A, B};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Scenario};
@@ -31,7 +31,7 @@ fn pressed_after(done: &[Action<Op>], acts: &[Action<Op>]) -> Vec<Option<usize>>
     let mut run = scenario.start().expect("the scenario is valid");
     let look = |nth: u64| {
         run.seek(Time(500_000 + 1_000_000 * nth));
-        action_in_effect_index(&run, acts)
+        index_of_active_action(&run, acts)
     };
     (0..).take(done.len() + 1).map(look).collect()
 }

@@ -3,7 +3,7 @@
 use model::op::{Admin, Op, OpKind, ReadMode};
 use model::scenario::{
     CLIENT_OP_KINDS_MAX, CLIENTS_MAX, CLOCK_DRIFT_PPM_MAX, ClientConfig, LINK_OVERRIDES_MAX, NODES_MAX,
-    SCRIPT_ACTIONS_MAX, SCRIPT_NODE_MENTIONS_MAX, SLOWDOWN_MAX, SPAN_MAX, Scheduled, TORN_WRITES_MAX,
+    SCRIPT_ACTIONS_MAX, SCRIPT_NODE_REFERENCES_MAX, SLOWDOWN_MAX, SPAN_MAX, Scheduled, TORN_WRITES_MAX,
 };
 use model::testing;
 use protocol_raft::config::{
@@ -15,7 +15,7 @@ use registry::{ProtocolConfig, Scenario};
 use sim::{Action, By, Change, ClockChange, Latency, Pick, ProcessId, Quality, Share, Span, Target, Time};
 
 fn good() -> Scenario {
-    let clients = vec![ClientConfig { near: vec![ProcessId(0)], ..testing::client("c1", 1_000) }];
+    let clients = vec![ClientConfig { linked_servers: vec![ProcessId(0)], ..testing::client("c1", 1_000) }];
     testing::scenario(ProtocolConfig::Raft(RaftConfig::default()), "ABC".chars(), clients, Time(1_000_000))
 }
 
@@ -69,8 +69,12 @@ fn who_takes_part_is_checked() {
             "clients[0].does",
             "16 is the most",
         ),
-        (refused(|scenario| scenario.clients[0].near = vec![ProcessId(3)]), "clients[0].near[0]", "no server"),
-        (refused(|scenario| scenario.clients[0].near = vec![ProcessId(1); 2]), "clients[0].near[1]", "twice"),
+        (
+            refused(|scenario| scenario.clients[0].linked_servers = vec![ProcessId(3)]),
+            "clients[0].near[0]",
+            "no server",
+        ),
+        (refused(|scenario| scenario.clients[0].linked_servers = vec![ProcessId(1); 2]), "clients[0].near[1]", "twice"),
     ] {
         assert_eq!(found.0, place);
         assert!(found.1.contains(words), "{place}: {}", found.1);
@@ -96,7 +100,7 @@ fn spans_are_checked() {
             "network.latency",
             "too short",
         ),
-        (refused(|scenario| scenario.clients[0].write_every = Some(Span(10))), "clients[0].write_every", "too short"),
+        (refused(|scenario| scenario.clients[0].op_interval = Some(Span(10))), "clients[0].write_every", "too short"),
         (refused(|scenario| scenario.clients[0].timeout = Span::ZERO), "clients[0].timeout", "too short"),
         (refused(|scenario| scenario.until = Time::ZERO), "until", "more than 0 ms"),
         (refused(|scenario| scenario.until = Time(u64::MAX)), "until", "600000 ms"),
@@ -191,7 +195,7 @@ fn settings_of_primary_backup_replication_are_checked() {
         (refused_backup(|scenario, _| scenario.nodes.truncate(1)), "nodes", "the last node is the monitor"),
         (refused_backup(|scenario, _| scenario.nodes[1] = "monitor".into()), "nodes[1]", "the name of a part"),
         (
-            refused_backup(|scenario, _| scenario.clients[0].near = vec![ProcessId(0), ProcessId(2)]),
+            refused_backup(|scenario, _| scenario.clients[0].linked_servers = vec![ProcessId(0), ProcessId(2)]),
             "clients[0].near[1]",
             "C is the monitor",
         ),
@@ -320,7 +324,7 @@ fn actions_are_checked() {
         (Action::DelayMessage { pick: pick(None, None, None), by: SPAN_MAX + Span(1) }, "too long"),
         (ask(process(3), Op::Append { key: String::new(), value: "1".into() }), "the key is empty"),
         (ask(process(3), Op::Append { key: "x".into(), value: long.clone() }), "the value has to be"),
-        (ask(process(3), Op::Read { key: long.clone(), how: ReadMode::Local }), "the key has to be"),
+        (ask(process(3), Op::Read { key: long.clone(), mode: ReadMode::Local }), "the key has to be"),
         (ask(process(3), Op::Delete { key: "a\nb".into() }), "without line breaks"),
         (
             ask(process(3), Op::Cas { key: "x".into(), expected: Some(long.clone()), value: "1".into() }),
@@ -409,17 +413,17 @@ fn a_script_names_no_more_members_than_it_may() {
     scenario.nodes = (0..100).map(|n| n.to_string()).collect();
     let all = (0..100).map(process).collect();
     let split = Action::Partition { groups: vec![all, vec![process(100)]] };
-    scenario.script = vec![act(split); SCRIPT_NODE_MENTIONS_MAX / 101 + 1];
+    scenario.script = vec![act(split); SCRIPT_NODE_REFERENCES_MAX / 101 + 1];
     let invalid = scenario.validate().expect_err("it names too many");
-    assert_eq!(invalid.path, format!("script[{}]", SCRIPT_NODE_MENTIONS_MAX / 101));
+    assert_eq!(invalid.path, format!("script[{}]", SCRIPT_NODE_REFERENCES_MAX / 101));
     assert!(invalid.problem.contains("20000 is the most"), "{invalid}");
 }
 
 #[test]
 fn every_kind_of_message_that_is_sent_can_be_picked() {
     let mut scenario = good();
-    scenario.clients[0].write_every = Some(Span::from_millis(20));
-    scenario.clients[0].near = Vec::new();
+    scenario.clients[0].op_interval = Some(Span::from_millis(20));
+    scenario.clients[0].linked_servers = Vec::new();
     scenario.until = Time(20_000_000);
     let leader = || Target::Role { role: "leader".into(), nth: 0 };
     scenario.script =

@@ -7,7 +7,7 @@ use super::{begun, ms, quiet};
 #[test]
 fn the_latest_key_comes_first_and_the_first_value_is_new() {
     let mut lab = quiet();
-    lab.scenario.clients.iter_mut().for_each(|client| client.write_every = None);
+    lab.scenario.clients.iter_mut().for_each(|client| client.op_interval = None);
     let state = begun(lab);
     assert_eq!(state.keys_on_offer(), ["x", "y", "z"]);
     assert_eq!(state.values_on_offer()[0], "1");

@@ -43,7 +43,7 @@ pub(super) fn strip(story: &RunOverview, axis: Axis, top: f32) -> Markup {
             let side = side(span, story.server_lanes[i].process);
             let Some(able) = side.and_then(|s| span.sides.get(s)) else { continue };
             let y = top + 6.0 + ROW * row as f32;
-            let class = match (able.committing_server, able.serves_reads) {
+            let class = match (able.server_able_to_commit, able.serves_reads) {
                 (Some(_), _) => "able is-commits",
                 (None, Some(true)) => "able is-reads",
                 (None, _) => "able is-none",
@@ -91,7 +91,7 @@ fn gaps_drawn(story: &RunOverview, axis: Axis, y: f32) -> Markup {
 }
 
 fn commits(span: &AvailabilitySpan) -> bool {
-    span.sides.iter().any(|s| s.committing_server.is_some())
+    span.sides.iter().any(|s| s.server_able_to_commit.is_some())
 }
 
 fn reads(span: &AvailabilitySpan) -> bool {
@@ -163,7 +163,7 @@ fn now_words(shot: &Snapshot) -> Markup {
             @let members: Vec<&str> = side.members.iter().map(|&id| name(id)).collect();
             (members.join(", ")) ": "
             @if shot.view.epoch_word.is_empty() { (served(side)) } @else {
-                @match side.committing_server {
+                @match side.server_able_to_commit {
                     Some(leader) => { (name(leader)) " can commit" }
                     None => { "nobody can commit" @if side.serves_reads == Some(false) { " or read" } }
                 }
@@ -177,13 +177,13 @@ fn now_words(shot: &Snapshot) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use model::view::SideAvailability;
+    use model::view::PartitionAvailability;
 
     #[test]
     fn gaps_that_touch_are_one_and_end_at_the_moment_looked_at() {
-        let side = |commits: bool| SideAvailability {
+        let side = |commits: bool| PartitionAvailability {
             members: vec![ProcessId(0)],
-            committing_server: commits.then_some(ProcessId(0)),
+            server_able_to_commit: commits.then_some(ProcessId(0)),
             serves_reads: Some(commits),
         };
         let span = |from, to, can| AvailabilitySpan { from: Time(from), to: Time(to), sides: vec![side(can)] };

@@ -57,7 +57,7 @@ fn until(mut records: Vec<OpRecord>, now: Time) -> Vec<OpRecord> {
     records.retain(|record| record.invoked_at <= now);
     for record in &mut records {
         record.completion.take_if(|(at, _)| *at > now);
-        record.log_entries.clear();
+        record.log_indexes_and_epochs.clear();
     }
     records
 }

@@ -8,7 +8,7 @@ mod stops;
 
 use maud::{Markup, html};
 use model::dials;
-use model::settings::text::percent_digits;
+use model::settings::text::format_percent_number;
 use model::settings::{Dial, Setting};
 use registry::Scenario;
 use sim::Span;
@@ -87,9 +87,9 @@ fn field(setting: &Setting) -> Markup {
                 aria-checked=(if *on { "true" } else { "false" })
                 data-do="dial" data-value=(if *on { "false" } else { "true" }) { (if *on { "On" } else { "Off" }) }
         },
-        Dial::Choice { value, of } => html! {
+        Dial::Choice { selected_index: value, options } => html! {
             span.group role="group" aria-label=(label) {
-                @for (i, name) in of.iter().enumerate() { (press(&name.replace('_', " "), name, i == *value)) }
+                @for (i, name) in options.iter().enumerate() { (press(&name.replace('_', " "), name, i == *value)) }
             }
         },
         other => slider(setting, other),
@@ -136,9 +136,11 @@ pub(crate) fn told(dial: &Dial) -> String {
         Dial::Toggle(on) => if *on { "on" } else { "off" }.to_owned(),
         Dial::Duration { value, .. } => value.map_or_else(|| "never".to_owned(), |span| span.to_string()),
         Dial::DurationRange { low, high, .. } => [&ms(*low), " to ", &ms(*high), " ms"].concat(),
-        Dial::Percentage(share) => [&percent_digits(*share), " %"].concat(),
+        Dial::Percentage(share) => [&format_percent_number(*share), " %"].concat(),
         Dial::Number { value, .. } => value.map_or_else(|| "never".to_owned(), |number| number.to_string()),
-        Dial::Choice { value, of } => of.get(*value).copied().unwrap_or_default().replace('_', " "),
+        Dial::Choice { selected_index: value, options: of } => {
+            of.get(*value).copied().unwrap_or_default().replace('_', " ")
+        }
     }
 }
 
@@ -258,14 +260,19 @@ mod tests {
         let (least, most) = (Span(1), Span::from_secs(1));
         vec![
             setting("raft.pre_vote", Dial::Toggle(true)),
-            setting("raft.heartbeat", Dial::Duration { value: Some(Span(12_500)), least, most }),
-            setting("clients.c1.write_every", Dial::Duration { value: None, least, most }),
+            setting("raft.heartbeat", Dial::Duration { value: Some(Span(12_500)), min: least, max: most }),
+            setting("clients.c1.write_every", Dial::Duration { value: None, min: least, max: most }),
             setting(
                 "raft.election_timeout",
-                Dial::DurationRange { low: Span::from_millis(150), high: Span::from_millis(300), least, most },
+                Dial::DurationRange {
+                    low: Span::from_millis(150),
+                    high: Span::from_millis(300),
+                    min: least,
+                    max: most,
+                },
             ),
-            setting("raft.batch", Dial::Number { value: Some(64), least: 1, most: 1_000 }),
-            setting("raft.reads", Dial::Choice { value: 1, of: vec!["log", "index", "lease"] }),
+            setting("raft.batch", Dial::Number { value: Some(64), min: 1, max: 1_000 }),
+            setting("raft.reads", Dial::Choice { selected_index: 1, options: vec!["log", "index", "lease"] }),
         ]
     }
 
@@ -289,7 +296,7 @@ mod tests {
     #[test]
     fn shares_are_written_exactly() {
         for (ppm, text) in [(0, "0"), (20_000, "2"), (501, "0.0501"), (1_000_000, "100")] {
-            assert_eq!(percent_digits(Share(ppm)), text);
+            assert_eq!(format_percent_number(Share(ppm)), text);
         }
     }
 
@@ -307,7 +314,7 @@ mod tests {
     #[test]
     fn what_differs_from_the_lessons_own_is_marked_and_said() {
         let mut turned = all();
-        turned[1].dial = Dial::Duration { value: None, least: Span(1), most: Span::from_secs(1) };
+        turned[1].dial = Dial::Duration { value: None, min: Span(1), max: Span::from_secs(1) };
         let html = rows(&turned, &all(), "In the lesson").into_string();
         assert_eq!(html.matches("is-changed").count(), 1);
         assert!(html.contains("In the lesson: 12.5 ms."), "{html}");

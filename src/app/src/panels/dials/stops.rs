@@ -13,14 +13,14 @@ const SHARES: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 
 #[must_use]
 pub(super) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
     let (mut values, at) = match dial {
-        Dial::Duration { value, least, most } => {
+        Dial::Duration { value, min, max } => {
             let around = value.map_or(400_000, |span| span.0);
-            let (found, at) = around_value(around, least.0, most.0);
+            let (found, at) = around_value(around, min.0, max.0);
             let at = value.map(|_| at);
             (found.into_iter().map(|us| Span(us).to_string()).collect::<Vec<_>>(), at)
         }
-        Dial::DurationRange { low, high, least, most } => {
-            let fits = |(low, high): &(u64, u64)| *low >= least.0.max(1) && *high <= most.0;
+        Dial::DurationRange { low, high, min, max } => {
+            let fits = |(low, high): &(u64, u64)| *low >= min.0.max(1) && *high <= max.0;
             let times = [(1, 8), (1, 4), (1, 2), (1, 1), (2, 1), (4, 1), (8, 1)];
             let scaled = times.iter().map(|(by, to)| (low.0 * by / to, high.0 * by / to)).filter(fits);
             let found: Vec<(u64, u64)> = scaled.collect();
@@ -33,8 +33,8 @@ pub(super) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
                 at,
             )
         }
-        Dial::Number { value, least, most } => {
-            let (found, at) = around_value(value.unwrap_or(10), *least, *most);
+        Dial::Number { value, min, max } => {
+            let (found, at) = around_value(value.unwrap_or(10), *min, *max);
             (found.iter().map(ToString::to_string).collect(), value.map(|_| at))
         }
         Dial::Percentage(Share(now)) => {
@@ -44,7 +44,7 @@ pub(super) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
                 found.sort_unstable();
             }
             let at = found.iter().position(|ppm| ppm == now);
-            (found.iter().map(|ppm| [&super::percent_digits(Share(*ppm)), "%"].concat()).collect(), at)
+            (found.iter().map(|ppm| [&super::format_percent_number(Share(*ppm)), "%"].concat()).collect(), at)
         }
         Dial::Toggle(_) | Dial::Choice { .. } => return None,
     };
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn stops_are_round_and_hold_the_value() {
-        let span = |value| Dial::Duration { value, least: Span(1_000), most: Span::from_secs(60) };
+        let span = |value| Dial::Duration { value, min: Span(1_000), max: Span::from_secs(60) };
         let heartbeat = written(&span(Some(Span(45_000))), false);
         assert_eq!(heartbeat.0, "2 ms | 5 ms | 10 ms | 20 ms | 45 ms | 50 ms | 100 ms | 200 ms | 500 ms | 1000 ms");
         assert_eq!(heartbeat.1, 4);
@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn a_range_is_stretched_as_a_whole() {
         let (low, high) = (Span::from_millis(150), Span::from_millis(300));
-        let range = Dial::DurationRange { low, high, least: Span(1_000), most: Span::from_secs(1) };
+        let range = Dial::DurationRange { low, high, min: Span(1_000), max: Span::from_secs(1) };
         let (values, at) = written(&range, false);
         assert!(values.contains("75 ms..150 ms | 150 ms..300 ms | 300 ms..600 ms"), "{values}");
         assert_eq!(at, 3);
@@ -102,10 +102,7 @@ mod tests {
     #[test]
     fn shares_and_counts_have_theirs() {
         assert_eq!(written(&Dial::Percentage(Share(30_000)), false).1, 3);
-        assert_eq!(
-            written(&Dial::Number { value: Some(3), least: 1, most: 9 }, false),
-            ("1 | 2 | 3 | 5".to_owned(), 2)
-        );
+        assert_eq!(written(&Dial::Number { value: Some(3), min: 1, max: 9 }, false), ("1 | 2 | 3 | 5".to_owned(), 2));
         assert!(stops(&Dial::Toggle(true), false).is_none());
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn cards(state: &LabState) -> Markup {
                 ul.bars { @for one in &cards.bars { (bar(one, &said)) } }
                 p.bars-key aria-hidden="true" { @for (fill, words) in &cards.legend { span.(filled(*fill)) { (said(words)) } } }
                 // So that nothing under the picture moves when a machine is added.
-                @if cards.spare_bar_slots > 0 { div.bars aria-hidden="true" { @for _ in 0..cards.spare_bar_slots { i {} } } }
+                @if cards.reserved_bar_rows > 0 { div.bars aria-hidden="true" { @for _ in 0..cards.reserved_bar_rows { i {} } } }
             }
         }
     }
@@ -41,7 +41,7 @@ fn figure(figure: &Figure, said: &dyn Fn(&str) -> String) -> Markup {
     let number = html! { strong { @if figure.value < 0 { "-" } (with_commas(figure.value.unsigned_abs())) } };
     let name = said(&figure.name);
     html! {
-        span.is-wrong[figure.wrong] data-figure=(figure.name) {
+        span.is-wrong[figure.indicates_error] data-figure=(figure.name) {
             @if name.starts_with(['%', '€']) { (number) " " (name) } @else { (name) " " (number) } " "
         }
     }

@@ -2,7 +2,7 @@
 //! what the machines can do. Above it is their queue.
 
 use maud::{Markup, html};
-use model::chart::{AVERAGING_WINDOW_COUNT, METRICS_WINDOW, WindowCounts};
+use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::view::Status;
 use sim::Time;
 
@@ -39,7 +39,7 @@ pub(super) fn load(state: &LabState) -> Markup {
         (queue(state))
         p.load-figures {
             @for (class, words, count) in figures {
-                span.(class) { strong { (grouped(rate(&windows, AVERAGING_WINDOW_COUNT, count))) } " " span { (words) } }
+                span.(class) { strong { (grouped(rate(&windows, MOVING_AVERAGE_WINDOWS, count))) } " " span { (words) } }
             }
         }
         (chart(state, &shot, &windows))

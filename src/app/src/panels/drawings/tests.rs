@@ -13,8 +13,8 @@ use crate::lab::fixture::lab;
 fn bench(mut lab: Lab, stake: Stake) -> LabState {
     lab.scenario.script.clear();
     lab.scenario.clients.truncate(1);
-    lab.scenario.clients[0].near.clear();
-    lab.scenario.clients[0].write_every = None;
+    lab.scenario.clients[0].linked_servers.clear();
+    lab.scenario.clients[0].op_interval = None;
     let run = lab.start();
     let mut state = LabState::new(lab, run);
     state.telling.stake = stake;

@@ -23,7 +23,7 @@ pub(super) fn traffic(state: &LabState) -> Markup {
     let whole = crate::panels::charts::round_up(i64::from(most) + 1) as f32;
     let peers = |nth: usize| {
         (0..measured.len())
-            .filter(|other| measured[*other].replica_group == measured[nth].replica_group)
+            .filter(|other| measured[*other].peer_group_id == measured[nth].peer_group_id)
             .collect::<Vec<_>>()
     };
     html! {

@@ -11,7 +11,8 @@ use crate::stage::words::name;
 #[must_use]
 pub(crate) fn store(state: &LabState) -> Markup {
     let shot = state.whole_shot();
-    let shown = state.selected().and_then(|id| shot.node(id)).filter(|n| !n.is_background).or_else(|| leader(&shot));
+    let shown =
+        state.selected().and_then(|id| shot.node(id)).filter(|n| !n.is_hidden_while_healthy).or_else(|| leader(&shot));
     let Some(node) = shown else { return html! {} };
     let alone = peers(&shot, node).next().is_none();
     html! {
@@ -36,7 +37,7 @@ fn leader(shot: &Snapshot) -> Option<&NodeView> {
 /// The other servers that keep what this one keeps: a shop's services have nothing that its database has.
 fn peers<'s>(shot: &'s Snapshot, node: &NodeView) -> impl Iterator<Item = &'s NodeView> {
     let (id, keeps_log) = (node.id, node.keeps_log);
-    shot.view.nodes.iter().filter(move |n| n.id != id && n.keeps_log == keeps_log && !n.is_background)
+    shot.view.nodes.iter().filter(move |n| n.id != id && n.keeps_log == keeps_log && !n.is_hidden_while_healthy)
 }
 
 fn row(shot: &Snapshot, node: &NodeView, pair: &model::view::StoreEntry, alone: bool) -> Markup {

@@ -223,7 +223,7 @@ fn request(client: ProcessId, name: &str, fields: &Fields) -> Result<Action<Op>,
             Op::Cas { key, expected, value: value()? }
         }
         "get" => match how(&fields.text("how")) {
-            Some(how) => Op::Read { key, how },
+            Some(how) => Op::Read { key, mode: how },
             None => Op::Get { key },
         },
         _ => return Err(GONE),

@@ -53,7 +53,7 @@ fn offered(run: &Run) -> Vec<&'static str> {
     let text = String::new;
     let ops = [
         ("reads", Op::Get { key: text() }),
-        ("reads-so", Op::Read { key: text(), how: ReadMode::Log }),
+        ("reads-so", Op::Read { key: text(), mode: ReadMode::Log }),
         ("appends", Op::Append { key: text(), value: text() }),
         ("deletes", Op::Delete { key: text() }),
         ("compares", Op::Cas { key: text(), expected: None, value: text() }),

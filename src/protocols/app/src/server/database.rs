@@ -59,7 +59,7 @@ impl Database {
         for (key, current) in database.disk.failed_conditional_writes.iter_from(0) {
             database.outcomes.insert(*key, Outcome::ConditionFailed(current.clone()));
         }
-        if database.config.rules.volatile_dedup_keys {
+        if database.config.broken_rules.volatile_dedup_keys {
             database.outcomes = LiteMap::new();
         }
         database
@@ -93,7 +93,7 @@ impl Database {
         }
         let (index, boot_count) = (self.disk.row_count() + 1, self.disk.boot_count);
         apply_to_table(&mut self.current_values, &op);
-        ctx.note(Note::WritesRow { index, start: boot_count, id, op: op.clone() });
+        ctx.note(Note::WritesRow { index, boot_count, id, op: op.clone() });
         let row = Row { op_id: id, op: op.clone(), idempotency_key: key, sent_by: service, request_id, boot_count };
         self.write(DiskWrite::AppendRow(row), ctx);
         ctx.fsync();
@@ -122,11 +122,13 @@ impl Handler<Member> for Database {
         let start = self.disk.boot_count + 1;
         self.write(DiskWrite::SetBootCount(start), ctx);
         ctx.fsync();
-        ctx.note(Note::Booted { part: NodeRole::Database, start });
+        ctx.note(Note::Booted { role: NodeRole::Database, boot_count: start });
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        let Message::Statement { ticket, connection, id, key, op } = message else { return };
+        let Message::Statement { request_id: ticket, connection, id, idempotency_key: key, op } = message else {
+            return;
+        };
         let due = ctx.clock() + self.config.statement_duration;
         self.pending_statements.push(PendingStatement {
             op,
@@ -150,7 +152,7 @@ impl Handler<Member> for Database {
         for work in self.pending_statements.drain(..due).collect::<Vec<_>>() {
             let (ticket, connection, service) = (work.request_id, work.connection, work.service);
             let outcome = self.execute(work, ctx);
-            ctx.send(service, Message::StatementResult { ticket, connection, outcome });
+            ctx.send(service, Message::StatementResult { request_id: ticket, connection, outcome });
         }
         self.reset_timer(ctx);
     }

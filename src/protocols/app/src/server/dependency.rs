@@ -12,12 +12,12 @@ pub struct DependencyServer;
 
 impl Handler<Member> for DependencyServer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.note(Note::Booted { part: NodeRole::Dependency, start: 1 });
+        ctx.note(Note::Booted { role: NodeRole::Dependency, boot_count: 1 });
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        if let Message::DependencyLookup { request } = message {
-            ctx.send(from, Message::LookupReply { request });
+        if let Message::DependencyLookup { request_seq: request } = message {
+            ctx.send(from, Message::LookupReply { request_seq: request });
         }
     }
 

@@ -11,9 +11,9 @@ use model::process::Handler;
 use sim::{Disk as _, OpId, ProcessId, Time};
 
 use crate::config::AppConfig;
+use crate::dependency_cache::{DependencyCache, Readiness};
 use crate::disk::{DiskState, DiskWrite};
 use crate::message::{IdempotencyKey, Message, RequestId};
-use crate::needs::{DependencyCache, Readiness};
 use crate::note::{Note, RefusalReason};
 use crate::{Ctx, Member, NodeRole, Timer};
 
@@ -26,7 +26,7 @@ pub struct Service {
     pub queued_requests: VecDeque<PendingRequest>,
     pub dependency_cache: DependencyCache,
     /// The requests reported as failed in the current step even though they had been sent to the database.
-    pub just_reported_failed: Vec<RequestId>,
+    pub failures_reported_this_step: Vec<RequestId>,
     database: ProcessId,
     request_count: u32,
     config: Arc<AppConfig>,
@@ -51,7 +51,7 @@ pub struct PendingRequest {
 /// The thing a request is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum WaitingFor {
-    Connection,
+    PoolConnection,
     /// Answers from these dependencies.
     Dependencies(Vec<ProcessId>),
     /// The database's result, after this many attempts.
@@ -71,7 +71,7 @@ impl Service {
             active_requests: Vec::new(),
             queued_requests: VecDeque::new(),
             dependency_cache,
-            just_reported_failed: Vec::new(),
+            failures_reported_this_step: Vec::new(),
             database,
             request_count: 0,
             config,
@@ -94,18 +94,18 @@ impl Handler<Member> for Service {
         self.disk.apply(&write);
         ctx.write(write);
         ctx.fsync();
-        ctx.note(Note::Booted { part: NodeRole::Service, start });
+        ctx.note(Note::Booted { role: NodeRole::Service, boot_count: start });
         self.dependency_cache.start(ctx);
         self.reset_timer(ctx);
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.just_reported_failed.clear();
+        self.failures_reported_this_step.clear();
         match message {
-            Message::Request { id, attempt, key, op } => self.accept(id, attempt, key, op, ctx),
-            Message::LookupReply { request } => self.on_answer(from, request, ctx),
-            Message::StatementResult { ticket, connection, outcome } => {
-                self.on_result(ticket, connection, outcome, ctx);
+            Message::Request { id, attempt, idempotency_key, op } => self.accept(id, attempt, idempotency_key, op, ctx),
+            Message::LookupReply { request_seq } => self.on_answer(from, request_seq, ctx),
+            Message::StatementResult { request_id, connection, outcome } => {
+                self.on_result(request_id, connection, outcome, ctx);
             }
             _ => {}
         }
@@ -113,7 +113,7 @@ impl Handler<Member> for Service {
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
-        self.just_reported_failed.clear();
+        self.failures_reported_this_step.clear();
         match timer {
             Timer::EarliestTimeout => self.on_deadline(ctx),
             Timer::PollDependency(node) => self.dependency_cache.refresh(node, ctx),
@@ -137,20 +137,20 @@ impl Service {
         self.request_count += 1;
         let request_id = RequestId { boot_count: self.disk.boot_count, sequence: self.request_count };
         let (since, deadline) = (ctx.clock(), ctx.clock() + self.config.database_timeout);
-        let waiting_for = WaitingFor::Connection;
+        let waiting_for = WaitingFor::PoolConnection;
         let job = PendingRequest { request_id, op, waiting_for, connection: 0, op_id, attempt, key, since, deadline };
         if self.has_free_connection() {
             self.start_job(job, ctx);
         } else if self.queue_len() < self.config.pool_queue_capacity {
-            ctx.note(Note::QueuesRequest { id: op_id, op: job.op.clone(), waiting: self.queue_len() + 1 });
+            ctx.note(Note::QueuesRequest { id: op_id, op: job.op.clone(), queue_len: self.queue_len() + 1 });
             self.queued_requests.push_back(job);
         } else {
-            self.refuse(&job, RefusalReason::QueueFull { waiting: self.queue_len() }, ctx);
+            self.refuse(&job, RefusalReason::QueueFull { queue_len: self.queue_len() }, ctx);
         }
     }
 
     fn has_free_connection(&self) -> bool {
-        self.connections_in_use() < self.config.connection_pool_size || self.config.rules.no_pool_limit
+        self.connections_in_use() < self.config.connection_pool_size || self.config.broken_rules.no_pool_limit
     }
 
     /// Gives a request the first free connection.
@@ -158,7 +158,7 @@ impl Service {
         let free = |connection: &u32| self.active_requests.iter().all(|other| other.connection != *connection);
         job.connection = (0..).find(free).unwrap_or_default();
         let (used, pool) = (self.connections_in_use() + 1, self.config.connection_pool_size);
-        ctx.note(Note::AcquiresConnection { id: job.op_id, op: job.op.clone(), used, pool });
+        ctx.note(Note::AcquiresConnection { id: job.op_id, op: job.op.clone(), in_use: used, pool_size: pool });
         job.since = ctx.clock();
         match self.dependency_cache.begin(job.request_id.sequence, &job.op, ctx) {
             Readiness::Ready => {
@@ -183,7 +183,7 @@ impl Service {
 
     fn reply(&mut self, job: &PendingRequest, outcome: Outcome, ctx: &mut Ctx<'_>) {
         if outcome == Outcome::Refused && matches!(job.waiting_for, WaitingFor::Database(_)) {
-            self.just_reported_failed.push(job.request_id);
+            self.failures_reported_this_step.push(job.request_id);
         }
         ctx.send(job.op_id.client, Message::Reply { id: job.op_id, attempt: job.attempt, outcome });
     }
@@ -226,10 +226,10 @@ impl Service {
             job.since = now;
         }
         job.deadline = now + self.config.database_timeout;
-        let op = latest.filter(|_| self.config.rules.requests_share_state).unwrap_or_else(|| job.op.clone());
+        let op = latest.filter(|_| self.config.broken_rules.requests_share_state).unwrap_or_else(|| job.op.clone());
         let (ticket, connection, id, key) = (job.request_id, job.connection, job.op_id, job.key);
-        ctx.send(self.database, Message::Statement { ticket, connection, id, key, op });
-        if self.config.rules.ack_before_commit && job.op.is_write() {
+        ctx.send(self.database, Message::Statement { request_id: ticket, connection, id, idempotency_key: key, op });
+        if self.config.broken_rules.ack_before_commit && job.op.is_write() {
             let job = self.finish_job(index, ctx);
             ctx.note(Note::AcksBeforeCommit { id: job.op_id, op: job.op.clone() });
             self.reply(&job, Outcome::Written, ctx);
@@ -237,7 +237,7 @@ impl Service {
     }
 
     fn on_result(&mut self, ticket: RequestId, connection: u32, outcome: Outcome, ctx: &mut Ctx<'_>) {
-        let mixes = self.config.rules.accept_mismatched_results;
+        let mixes = self.config.broken_rules.accept_mismatched_results;
         let matches_result = |job: &PendingRequest| {
             let is_own = if mixes { job.connection == connection } else { job.request_id == ticket };
             is_own && matches!(job.waiting_for, WaitingFor::Database(_))
@@ -269,7 +269,7 @@ impl Service {
         let job = self.active_requests[index].clone();
         let waited = ctx.clock().since(job.since);
         match &job.waiting_for {
-            WaitingFor::Connection => {}
+            WaitingFor::PoolConnection => {}
             WaitingFor::Dependencies(nodes) => {
                 self.dependency_cache.record_timeouts(nodes, ctx);
                 self.refuse(&job, RefusalReason::DependencyTimeout(nodes[0], waited), ctx);
@@ -280,7 +280,7 @@ impl Service {
                 self.send_statement(index, ctx);
             }
             WaitingFor::Database(_) => {
-                let reports_failure = self.config.rules.report_timeout_as_failure;
+                let reports_failure = self.config.broken_rules.report_timeout_as_failure;
                 ctx.note(Note::GivesUpOnDatabase { id: job.op_id, op: job.op.clone(), waited, reports_failure });
                 self.reply(&job, if reports_failure { Outcome::Refused } else { Outcome::Unknown }, ctx);
                 self.finish_job(index, ctx);

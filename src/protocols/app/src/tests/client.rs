@@ -84,7 +84,7 @@ fn a_browser_that_finds_no_address_sends_nothing() {
     let dns = Dependency {
         called_by: DependencyCaller::Browser,
         cache_ttl: Some(Span::from_secs(5)),
-        ..Dependency::used(LookupSchedule::EachRequest)
+        ..Dependency::with_schedule(LookupSchedule::EachRequest)
     };
     let config = AppConfig { dependencies: vec![dns], ..without_retries() };
     check(config.clone(), vec![], Outcome::Written, 1);

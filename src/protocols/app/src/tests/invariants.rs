@@ -1,7 +1,7 @@
 //! Each breakable rule and the invariant that it protects.
 
 use super::*;
-use crate::AppRules;
+use crate::BrokenAppRules;
 
 /// Checks the invariants violated under these faults when Ann orders at 100 ms and Bob at 200 ms.
 fn check(config: AppConfig, faults: Vec<At>, breaks: &[&'static str]) {
@@ -14,11 +14,11 @@ fn check(config: AppConfig, faults: Vec<At>, breaks: &[&'static str]) {
 }
 
 /// Runs the same scenario with the rule broken and with it followed.
-fn breaks(rule: fn(&mut AppRules), config: AppConfig, faults: &[At], invariant: &'static str) {
-    let mut rules = AppRules::default();
-    check(AppConfig { rules: rules.clone(), ..config.clone() }, faults.to_vec(), &[]);
+fn breaks(rule: fn(&mut BrokenAppRules), config: AppConfig, faults: &[At], invariant: &'static str) {
+    let mut rules = BrokenAppRules::default();
+    check(AppConfig { broken_rules: rules.clone(), ..config.clone() }, faults.to_vec(), &[]);
     rule(&mut rules);
-    check(AppConfig { rules, ..config }, faults.to_vec(), &[invariant]);
+    check(AppConfig { broken_rules: rules, ..config }, faults.to_vec(), &[invariant]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn a_mixed_up_result_acknowledges_a_lost_order() {
 #[test]
 fn requests_that_share_a_variable_create_a_phantom_order() {
     let mut scenario = shop(AppConfig {
-        rules: AppRules { requests_share_state: true, ..AppRules::default() },
+        broken_rules: BrokenAppRules { requests_share_state: true, ..BrokenAppRules::default() },
         ..with_dependency(LookupSchedule::EachRequest, None)
     });
     scenario.clients.push(client("Bob"));
@@ -82,7 +82,7 @@ fn requests_that_share_a_variable_create_a_phantom_order() {
     assert_eq!(broken_invariants(&shared), ["No order from nowhere"]);
     assert_eq!(rows(&shared), ["cart + salt", "cart + salt"]);
     let StandaloneConfig(config) = &mut scenario.protocol;
-    config.rules.requests_share_state = false;
+    config.broken_rules.requests_share_state = false;
     let run = run(scenario, script());
     assert_eq!(broken_invariants(&run), Vec::<&str>::new());
     assert_eq!(rows(&run), ["cart + tea", "cart + salt"]);

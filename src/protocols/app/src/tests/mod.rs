@@ -42,7 +42,7 @@ fn without_keys() -> AppConfig {
 }
 
 fn with_dependency(used: LookupSchedule, cached: Option<u64>) -> AppConfig {
-    let dependency = Dependency { cache_ttl: cached.map(Span::from_millis), ..Dependency::used(used) };
+    let dependency = Dependency { cache_ttl: cached.map(Span::from_millis), ..Dependency::with_schedule(used) };
     AppConfig { dependencies: vec![dependency], ..without_retries() }
 }
 

@@ -44,11 +44,11 @@ fn a_request_that_queues_too_long_is_refused() {
 
 #[test]
 fn a_dependency_that_is_slow_uses_up_the_connections() {
-    let auth = Dependency { timeout: Span::from_secs(2), ..Dependency::used(LookupSchedule::EachRequest) };
+    let auth = Dependency { timeout: Span::from_secs(2), ..Dependency::with_schedule(LookupSchedule::EachRequest) };
     let config = AppConfig { connection_pool_size: 2, pool_queue_capacity: 0, ..without_retries() };
     let (mut scenario, _) = crowd(AppConfig { dependencies: vec![auth], ..config }, 6);
     for client in &mut scenario.clients {
-        client.write_every = Some(Span::from_millis(500));
+        client.op_interval = Some(Span::from_millis(500));
     }
     let run = run(scenario, vec![(10_000, slow(900))]);
     assert!(has_event(&run, "no connection is free"));
@@ -59,11 +59,12 @@ fn a_dependency_that_is_slow_uses_up_the_connections() {
 #[test]
 fn the_timeout_limits_the_impact_of_a_slow_dependency() {
     let read = |timeout| {
-        let auth = Dependency { timeout: Span::from_millis(timeout), ..Dependency::used(LookupSchedule::EachWrite) };
+        let auth =
+            Dependency { timeout: Span::from_millis(timeout), ..Dependency::with_schedule(LookupSchedule::EachWrite) };
         let config = AppConfig { connection_pool_size: 2, pool_queue_capacity: 4, ..without_retries() };
         let (mut scenario, _) = crowd(AppConfig { dependencies: vec![auth], ..config }, 7);
         for (nth, client) in scenario.clients.iter_mut().enumerate() {
-            client.write_every = Some(Span::from_millis(240 + 10 * nth as u64));
+            client.op_interval = Some(Span::from_millis(240 + 10 * nth as u64));
             client.op_kinds = vec![if nth < 4 { OpKind::Append } else { OpKind::Get }];
         }
         let run = run(scenario, vec![(0, slow(1_000))]);

@@ -4,13 +4,13 @@ use super::*;
 
 /// Three clients that order and read, two dependencies, and a fault of each kind.
 fn busy() -> (Scenario, Vec<At>) {
-    let auth = Dependency::used(LookupSchedule::EachRequest);
+    let auth = Dependency::with_schedule(LookupSchedule::EachRequest);
     let dns = Dependency { called_by: DependencyCaller::Browser, cache_ttl: Some(Span::from_secs(3)), ..auth };
     let mut scenario =
         shop(AppConfig { connection_pool_size: 2, dependencies: vec![dns, auth], ..AppConfig::default() });
     scenario.clients = ["Ann", "Bob", "Cid"].map(client).to_vec();
     for (client, ms) in scenario.clients.iter_mut().zip([170, 230, 310]) {
-        client.write_every = Some(Span::from_millis(ms));
+        client.op_interval = Some(Span::from_millis(ms));
         client.op_kinds = vec![model::op::OpKind::Append, model::op::OpKind::Get];
     }
     scenario.until = Time(20_000_000);

@@ -14,12 +14,12 @@ fn every_message_kind_is_in_the_descriptor() {
     let ticket = RequestId { boot_count: 1, sequence: 1 };
     let op = Op::Get { key: "cart".to_owned() };
     let messages = [
-        Message::Request { id, attempt: 0, key: None, op: op.clone() },
+        Message::Request { id, attempt: 0, idempotency_key: None, op: op.clone() },
         Message::Reply { id, attempt: 0, outcome: Outcome::Refused },
-        Message::Statement { ticket, connection: 0, id, key: None, op },
-        Message::StatementResult { ticket, connection: 0, outcome: Outcome::Written },
-        Message::DependencyLookup { request: 0 },
-        Message::LookupReply { request: 0 },
+        Message::Statement { request_id: ticket, connection: 0, id, idempotency_key: None, op },
+        Message::StatementResult { request_id: ticket, connection: 0, outcome: Outcome::Written },
+        Message::DependencyLookup { request_seq: 0 },
+        Message::LookupReply { request_seq: 0 },
     ];
     assert_eq!(messages.map(|message| App::kind(&message)), App::DESCRIPTOR.message_kinds);
 }

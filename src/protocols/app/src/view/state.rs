@@ -9,9 +9,9 @@ use sim::OpId;
 
 use crate::NodeRole;
 use crate::config::{AppConfig, Dependency, DependencyCaller, LookupSchedule};
+use crate::dependency_cache::CachedDependency;
 use crate::disk::{DiskState, Row as OrderRow};
 use crate::message::{IdempotencyKey, Message};
-use crate::needs::CachedDependency;
 use crate::server::database::Database;
 use crate::server::service::{PendingRequest, Service, WaitingFor};
 
@@ -22,7 +22,7 @@ pub(super) fn service(service: &Service, config: &AppConfig) -> ServerDisplay {
     ServerDisplay {
         epoch: service.disk.boot_count,
         inspector_groups: groups,
-        ..ServerDisplay::with_role_name("Service")
+        ..ServerDisplay::follower_named("Service")
     }
 }
 
@@ -31,7 +31,7 @@ const REQUESTS_SHOWN: usize = 4;
 
 fn requests(service: &Service, config: &AppConfig) -> RowGroup {
     let stage = |job: &PendingRequest| match &job.waiting_for {
-        WaitingFor::Connection => format!("{} waits", job.op),
+        WaitingFor::PoolConnection => format!("{} waits", job.op),
         WaitingFor::Dependencies(_) => format!("{} waits for a dependency", job.op),
         WaitingFor::Database(_) => format!("{} is at the database", job.op),
     };
@@ -57,10 +57,10 @@ fn needs(service: &Service) -> Option<RowGroup> {
     };
     let mut rows = Vec::new();
     for (key, nodes) in [
-        ("asks at each request", of(|need| need.config.used == LookupSchedule::EachRequest)),
-        ("asks at each write", of(|need| need.config.used == LookupSchedule::EachWrite)),
-        ("asks from time to time", of(|need| matches!(need.config.used, LookupSchedule::Periodic(_)))),
-        ("asks at start", of(|need| need.config.used == LookupSchedule::AtStartup)),
+        ("asks at each request", of(|need| need.config.lookup_schedule == LookupSchedule::EachRequest)),
+        ("asks at each write", of(|need| need.config.lookup_schedule == LookupSchedule::EachWrite)),
+        ("asks from time to time", of(|need| matches!(need.config.lookup_schedule, LookupSchedule::Periodic(_)))),
+        ("asks at start", of(|need| need.config.lookup_schedule == LookupSchedule::AtStartup)),
         ("has no answer from", of(|need| need.last_lookup_timed_out)),
     ] {
         rows.extend(nodes.map(|value| Row { key, value }));
@@ -99,7 +99,7 @@ pub(super) fn database(database: &Database) -> ServerDisplay {
 pub(super) fn dependency(dependency: Option<&Dependency>) -> ServerDisplay {
     let group = |rows| RowGroup { title: "In the background", remark: "nobody draws it", rows };
     let groups = dependency.map(dependency_rows).map(group).into_iter().collect();
-    ServerDisplay { epoch: 1, inspector_groups: groups, ..ServerDisplay::with_role_name("Dependency") }
+    ServerDisplay { epoch: 1, inspector_groups: groups, ..ServerDisplay::follower_named("Dependency") }
 }
 
 fn dependency_rows(dependency: &Dependency) -> Vec<Row> {
@@ -107,7 +107,7 @@ fn dependency_rows(dependency: &Dependency) -> Vec<Row> {
         DependencyCaller::Service => "each service",
         DependencyCaller::Browser => "each browser",
     };
-    let used = match dependency.used {
+    let used = match dependency.lookup_schedule {
         LookupSchedule::EachRequest => "at each request".to_owned(),
         LookupSchedule::EachWrite => "at each write".to_owned(),
         LookupSchedule::Periodic(every) => format!("every {every}"),
@@ -167,13 +167,13 @@ pub(super) fn fields(message: &Message) -> Vec<Row> {
         text("idempotency key", words)
     };
     match message {
-        Message::Request { id, attempt, key: by, op } => {
+        Message::Request { id, attempt, idempotency_key: by, op } => {
             vec![text("operation", op.to_string()), number(id), text("try", (attempt + 1).to_string()), key(by)]
         }
         Message::Reply { id, attempt, outcome } => {
             vec![text("outcome", describe_outcome(outcome)), number(id), text("try", (attempt + 1).to_string())]
         }
-        Message::Statement { connection, key: by, op, .. } => {
+        Message::Statement { connection, idempotency_key: by, op, .. } => {
             vec![text("operation", op.to_string()), text("connection", (connection + 1).to_string()), key(by)]
         }
         Message::StatementResult { connection, outcome, .. } => {

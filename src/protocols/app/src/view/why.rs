@@ -26,17 +26,17 @@ impl Explain for App {
             Kind::Noted(Note::RefusesRequest { why: RefusalReason::DependencyTimeout(node, waited), .. }) => {
                 Some(explain_silent_node(past, event, who, *node, event.at - *waited))
             }
-            Kind::Noted(Note::DependencyTimesOut { node }) => {
+            Kind::Noted(Note::DependencyTimesOut { dependency }) => {
                 let asked = |other: &&Event| {
-                    other.process == Some(who) && matches!(other.kind, Kind::Sent { to, .. } if to == *node)
+                    other.process == Some(who) && matches!(other.kind, Kind::Sent { to, .. } if to == *dependency)
                 };
                 let since = past.events_before(event.id).find(asked).map_or(Time::ZERO, |sent| sent.at);
-                Some(explain_silent_node(past, event, who, *node, since))
+                Some(explain_silent_node(past, event, who, *dependency, since))
             }
             Kind::Noted(
-                Note::RefusesRequest { why: RefusalReason::DependencyUnavailable(node), .. }
-                | Note::BlockedByDependency { dependency: node, .. },
-            ) => explain_missing_answer(past, event, who, *node),
+                Note::RefusesRequest { why: RefusalReason::DependencyUnavailable(dependency), .. }
+                | Note::BlockedByDependency { dependency, .. },
+            ) => explain_missing_answer(past, event, who, *dependency),
             _ => None,
         }
     }
@@ -68,7 +68,8 @@ impl Explain for App {
                 ..
             }) => {
                 let takes_last = |by, note: &Note| {
-                    by == who && matches!(note, Note::AcquiresConnection { used, pool, .. } if used == pool)
+                    by == who
+                        && matches!(note, Note::AcquiresConnection { in_use, pool_size, .. } if in_use == pool_size)
                 };
                 Some(vec![past.active_fault(event.id), noted(&takes_last)])
             }
@@ -80,11 +81,12 @@ impl Explain for App {
 /// Traces a missing or expired answer back to the lookup that timed out.
 fn explain_missing_answer(past: &Past<'_, App>, event: &Event, who: ProcessId, node: ProcessId) -> Option<Causes> {
     let misses = |other: &&Event| {
-        let this = matches!(&other.kind, Kind::Noted(Note::DependencyTimesOut { node: missed }) if *missed == node);
+        let this =
+            matches!(&other.kind, Kind::Noted(Note::DependencyTimesOut { dependency: missed }) if *missed == node);
         this && other.process == Some(who)
     };
     let missed = past.events_before(event.id).find(misses)?;
-    Some(Causes::non_root(CauseLink::NothingHeardSince(missed.at), missed.id))
+    Some(Causes::intermediate_cause(CauseLink::NothingHeardSince(missed.at), missed.id))
 }
 
 /// Explains why `who` heard nothing from `node`.
@@ -97,11 +99,11 @@ fn explain_silent_node(past: &Past<'_, App>, event: &Event, who: ProcessId, node
     };
     let lost = past.events_since(since, event).find(between);
     let degraded = |from, to| past.active_link_change((from, to), event.id);
-    match lost.or_else(|| past.active_stop(node, event.id)).or_else(|| past.active_slowdown(node, event.id)) {
-        Some(found) => Causes::non_root(because, found.id),
+    match lost.or_else(|| past.active_crash_or_pause(node, event.id)).or_else(|| past.active_slowdown(node, event.id)) {
+        Some(found) => Causes::intermediate_cause(because, found.id),
         None => match degraded(who, node).or_else(|| degraded(node, who)) {
-            Some(action) => Causes::root(CauseLink::LinkDegraded, action.id),
-            None => event.cause.map_or_else(Causes::none, |cause| Causes::root(because, cause)),
+            Some(action) => Causes::root_cause(CauseLink::LinkDegraded, action.id),
+            None => event.cause.map_or_else(Causes::none, |cause| Causes::root_cause(because, cause)),
         },
     }
 }
@@ -131,8 +133,8 @@ fn explain_timeout(past: &Past<'_, App>, event: &Event, who: ProcessId, since: T
     let mut recent = past.actions_before(event.id).take_while(|action| action.at >= since);
     let found = found.or_else(|| recent.find(|action| matches!(action.kind, Kind::Crashed { .. })));
     match found.or_else(|| past.active_fault(event.id)) {
-        Some(found) if matches!(found.kind, Kind::Delayed { .. }) => Causes::root(because, found.id),
-        Some(found) => Causes::non_root(because, found.id),
-        None => event.cause.map_or_else(Causes::none, |cause| Causes::root(because, cause)),
+        Some(found) if matches!(found.kind, Kind::Delayed { .. }) => Causes::root_cause(because, found.id),
+        Some(found) => Causes::intermediate_cause(because, found.id),
+        None => event.cause.map_or_else(Causes::none, |cause| Causes::root_cause(because, cause)),
     }
 }

@@ -24,23 +24,23 @@ impl Narrate for App {
             Note::BlockedByDependency { dependency, .. } => {
                 narrate_effect(scene, who, unavailable_reason(scene, event, who, *dependency), "can't send the request")
             }
-            Note::DependencyTimesOut { node } if can_use_cached(scene, event, who, *node) => {
-                let silent = scene.describe_silence(event, who, *node, None);
+            Note::DependencyTimesOut { dependency } if can_use_cached(scene, event, who, *dependency) => {
+                let silent = scene.explain_no_response(event, who, *dependency, None);
                 Narration::turning_point(format!("{silent}, but {me} still has its last answer."))
             }
-            Note::RetriesRequest { op, after: RetryReason::NoReply, .. } => {
+            Note::RetriesRequest { op, reason: RetryReason::NoReply, .. } => {
                 let waited = format_span(scene.protocol.config.browser_retry_timeout);
                 Narration::intermediate(format!("{me} has had no answer for {waited}, so it sends {op} again."))
             }
             Note::RetriesStatement { waited, .. } => {
-                let silent = scene.describe_silence(event, who, database, Some(*waited));
-                Narration::intermediate(scene.cause_sentence(&silent, who, "asks again"))
+                let silent = scene.explain_no_response(event, who, database, Some(*waited));
+                Narration::intermediate(scene.cause_effect_sentence(&silent, who, "asks again"))
             }
             Note::GivesUpOnDatabase { id, waited, reports_failure, .. } => {
                 let client = scene.name(id.client);
                 let says = if *reports_failure { "that it failed" } else { "that it does not know" };
-                let silent = scene.describe_silence(event, who, database, Some(*waited));
-                Narration::client_impact(scene.cause_sentence(&silent, who, &format!("tells {client} {says}")))
+                let silent = scene.explain_no_response(event, who, database, Some(*waited));
+                Narration::client_impact(scene.cause_effect_sentence(&silent, who, &format!("tells {client} {says}")))
             }
             Note::AcksBeforeCommit { id, .. } => {
                 Narration::intermediate(format!("{me} tells {} that it is done before it is.", scene.name(id.client)))
@@ -77,11 +77,11 @@ impl Narrate for App {
                 format!("{database} has {op} from {}, who never asked for it.", name(client)),
                 format!("{database} has done what {} never asked for.", name(client)),
             ]),
-            Violation::PoolExceeded { service, used, pool } => {
+            Violation::PoolExceeded { service, in_use, pool_size } => {
                 format!(
-                    "{} uses {}, but may use only {pool}.",
+                    "{} uses {}, but may use only {pool_size}.",
                     name(service),
-                    count_with_noun(u64::from(*used), "connection")
+                    count_with_noun(u64::from(*in_use), "connection")
                 )
             }
         }
@@ -101,7 +101,7 @@ impl Narrate for App {
 
 /// `auth is down, so S turns c1 away.` Uses the first wording of the cause that fits.
 fn narrate_effect(scene: &Scene<'_>, who: ProcessId, why: [String; 2], effect: &str) -> Option<Narration> {
-    Narration::client_impact(first_fitting_text(why.map(|why| scene.cause_sentence(&why, who, effect))))
+    Narration::client_impact(first_fitting_text(why.map(|why| scene.cause_effect_sentence(&why, who, effect))))
 }
 
 /// Returns a long and a short wording of the reason for a refusal.
@@ -112,14 +112,14 @@ fn refusal_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, why: Re
             format!("All {pool} of {} are in use", scene.name(who))
         }
         RefusalReason::DependencyUnavailable(node) => return unavailable_reason(scene, event, who, node),
-        RefusalReason::DependencyTimeout(node, waited) => scene.describe_silence(event, who, node, Some(waited)),
+        RefusalReason::DependencyTimeout(node, waited) => scene.explain_no_response(event, who, node, Some(waited)),
     };
     [why.clone(), why]
 }
 
 /// Returns a long and a short wording of why a dependency's answer is unavailable.
 fn unavailable_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> [String; 2] {
-    let silent = scene.describe_silence(event, who, node, None);
+    let silent = scene.explain_no_response(event, who, node, None);
     if had_answer(scene, event, who, node) {
         return [format!("{silent}, and its last answer has expired"), silent];
     }
@@ -129,15 +129,16 @@ fn unavailable_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, nod
 /// Whether a process can keep using an unresponsive dependency's last answer.
 fn can_use_cached(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> bool {
     let dependency = scene.protocol.dependency_config(node);
-    dependency.is_some_and(|dependency| !dependency.used.is_request_driven()) && had_answer(scene, event, who, node)
+    dependency.is_some_and(|dependency| !dependency.lookup_schedule.is_request_driven())
+        && had_answer(scene, event, who, node)
 }
 
 /// Whether a dependency whose answers are cached has answered since the process started.
 fn had_answer(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> bool {
     let dependency = scene.protocol.dependency_config(node);
-    let lasts =
-        dependency.is_some_and(|dependency| dependency.cache_ttl.is_some() || !dependency.used.is_request_driven());
-    let stopped = scene.past.active_stop(node, event.id);
+    let lasts = dependency
+        .is_some_and(|dependency| dependency.cache_ttl.is_some() || !dependency.lookup_schedule.is_request_driven());
+    let stopped = scene.past.active_crash_or_pause(node, event.id);
     let restarted = scene.past.actions_on(who, event.id).next();
     lasts && stopped.is_some_and(|stop| restarted.is_none_or(|restart| restart.id < stop.id))
 }

@@ -19,7 +19,7 @@ impl Server {
         if last < first {
             return;
         }
-        ctx.note(Note::CommitsEntries { first, last, copies, servers: self.servers });
+        ctx.note(Note::CommitsEntries { first_index: first, last_index: last, copies, server_count: self.servers });
         for index in first..=last {
             self.volatile.commit_index = index;
             self.apply(index, ctx);

@@ -48,12 +48,12 @@ impl Server {
         let conflict = self.persistent.log.epoch_at(prev.index);
         let keeps_tail = self.config.broken_rules.keep_diverged_tail && conflict.is_some();
         if conflict != Some(prev.epoch) && !keeps_tail {
-            ctx.note(Note::RejectsMismatchedEntries { primary, prev, conflict });
+            ctx.note(Note::RejectsMismatchedEntries { primary, prev, conflict_epoch: conflict });
             if conflict.is_some() && self.config.rejoin_policy == RejoinPolicy::DiscardLogAndResync {
                 return self.discard(primary, prev.index, ctx);
             }
             let first = conflict.map_or(self.persistent.log.last_index() + 1, |epoch| {
-                self.persistent.log.first_index_from_epoch(epoch)
+                self.persistent.log.first_index_with_epoch_at_least(epoch)
             });
             return self.send_mismatch(primary, prev.index, conflict, first, ctx);
         }
@@ -71,12 +71,16 @@ impl Server {
             for entry in fresh {
                 self.append(entry.clone(), ctx);
             }
-            ctx.note(Note::StoresEntries { primary, first, last: self.persistent.log.last_position() });
+            ctx.note(Note::StoresEntries {
+                primary,
+                first_index: first,
+                last_position: self.persistent.log.last_position(),
+            });
         }
         self.finish_resync(end, ctx);
         self.commit_through(commit.min(through), None, ctx);
         let epoch = self.persistent.epoch.number;
-        self.send(primary, Message::EntriesStored { epoch, through }, ctx);
+        self.send(primary, Message::EntriesStored { epoch, match_index: through }, ctx);
     }
 
     /// Counts the leading `entries` that are already in the log. They and everything after them stay, because a late
@@ -90,22 +94,26 @@ impl Server {
 
     fn send_mismatch(&mut self, primary: ProcessId, prev: u64, conflict: Option<u64>, first: u64, ctx: &mut Ctx<'_>) {
         let epoch = self.persistent.epoch.number;
-        self.send(primary, Message::LogMismatch { epoch, prev, conflict, first }, ctx);
+        self.send(
+            primary,
+            Message::LogMismatch { epoch, prev_index: prev, conflict_epoch: conflict, conflict_index: first },
+            ctx,
+        );
     }
 
     /// Removes the divergent entries from `first` on.
     fn remove_from(&mut self, first: u64, primary: ProcessId, ctx: &mut Ctx<'_>) {
         let Some(epoch) = self.persistent.log.epoch_at(first) else { return };
         let last = self.persistent.log.last_index();
-        self.write(DiskWrite::Truncate { from: first }, ctx);
-        ctx.note(Note::TruncatesLog { primary, first, last, epoch });
+        self.write(DiskWrite::Truncate { from_index: first }, ctx);
+        ctx.note(Note::TruncatesLog { primary, first_index: first, last_index: last, epoch });
         self.roll_back_store(first);
     }
 
     /// Discards the whole log. Until the resync ends, the server may lack acknowledged writes and is ineligible for
     /// promotion.
     fn discard(&mut self, primary: ProcessId, refused: u64, ctx: &mut Ctx<'_>) {
-        ctx.note(Note::DiscardsLog { primary, last: self.persistent.log.last_position() });
+        ctx.note(Note::DiscardsLog { primary, last_position: self.persistent.log.last_position() });
         self.write(DiskWrite::DiscardLog, ctx);
         self.roll_back_store(1);
         self.send_mismatch(primary, refused, None, 1, ctx);
@@ -115,7 +123,7 @@ impl Server {
     fn finish_resync(&mut self, end: u64, ctx: &mut Ctx<'_>) {
         if self.persistent.resyncing && self.persistent.log.last_index() >= end {
             self.write(DiskWrite::FinishResync, ctx);
-            ctx.note(Note::FinishesResync { last: self.persistent.log.last_position() });
+            ctx.note(Note::FinishesResync { last_position: self.persistent.log.last_position() });
         }
     }
 }

@@ -17,7 +17,7 @@ impl Server {
     /// Becomes primary, and opens the epoch with a no-op entry unless the log already has one.
     pub(super) fn become_primary(&mut self, resumes: bool, ctx: &mut Ctx<'_>) {
         let EpochRecord { number: epoch, in_sync_servers: in_sync, .. } = self.persistent.epoch;
-        ctx.note(Note::BecomesPrimary { epoch, in_sync, resumes });
+        ctx.note(Note::BecomesPrimary { epoch, in_sync, was_primary: resumes });
         let next = self.persistent.log.last_index() + 1;
         if self.persistent.log.last_position().epoch < epoch {
             self.append(Entry::no_op(epoch), ctx);
@@ -25,8 +25,8 @@ impl Server {
         }
         let (now, begin) = (ctx.clock(), self.persistent.log.last_index());
         self.primary_state = Some(Box::new(PrimaryState {
-            takeover_epoch: epoch,
-            takeover_index: begin,
+            promotion_epoch: epoch,
+            last_index_at_promotion: begin,
             last_shippable_index: begin,
             backup_progress: self.peers().iter().map(|peer| (peer, BackupProgress::new(next, now))).collect(),
             pending_seq_by_client: Default::default(),
@@ -65,7 +65,7 @@ impl Server {
     fn proposed_in_sync(&self, ctx: &Ctx<'_>) -> Members {
         let in_sync = self.persistent.epoch.in_sync_servers;
         let (Some(state), AckPolicy::AllInSync) = (&self.primary_state, self.config.ack_policy) else { return in_sync };
-        let caught_up = self.volatile.commit_index.max(state.takeover_index);
+        let caught_up = self.volatile.commit_index.max(state.last_index_at_promotion);
         let qualifies = |id: ProcessId, progress: &BackupProgress| {
             let responsive = ctx.clock().since(progress.last_heard_at) <= self.config.failover_timeout;
             responsive && (in_sync.contains(id) || progress.match_index >= caught_up)
@@ -100,7 +100,7 @@ impl Server {
     /// Serves a read, or defers it while a new primary does not yet know its commit index.
     fn on_read(&mut self, id: OpId, key: &str, ctx: &mut Ctx<'_>) {
         match &mut self.primary_state {
-            Some(state) if self.volatile.commit_index < state.takeover_index => {
+            Some(state) if self.volatile.commit_index < state.last_index_at_promotion => {
                 if !state.deferred_reads.iter().any(|(held, _)| *held == id) {
                     state.deferred_reads.push((id, key.to_owned()));
                     ctx.note(Note::DefersReadUntilCommit { id });
@@ -111,7 +111,7 @@ impl Server {
     }
 
     fn serve_read(&mut self, id: OpId, key: &str, ctx: &mut Ctx<'_>) {
-        ctx.note(Note::ServesRead { id, through: self.volatile.commit_index });
+        ctx.note(Note::ServesRead { id, applied_index: self.volatile.commit_index });
         let epoch = if self.is_primary() { self.epoch_for_clients() } else { 0 };
         let outcome = self.volatile.state_machine.read(key);
         self.send(id.client, Message::ClientReply { id, outcome, epoch }, ctx);
@@ -157,7 +157,7 @@ impl Server {
     pub(super) fn advance_commit(&mut self, ctx: &mut Ctx<'_>) {
         let Some(state) = &self.primary_state else { return };
         let (held, before) = (self.replicated_index(state), self.volatile.commit_index);
-        if held >= state.takeover_index && held > before {
+        if held >= state.last_index_at_promotion && held > before {
             let copies = state.backup_progress.values().filter(|progress| progress.match_index >= held).count();
             self.commit_through(held, u8::try_from(copies + 1).ok(), ctx);
             self.serve_deferred_reads(ctx);

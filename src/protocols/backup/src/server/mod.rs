@@ -64,18 +64,18 @@ impl Handler<Member> for Server {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         self.volatile.writes_acked_this_step.clear();
         match message {
-            Message::ShipEntries { epoch, prev, entries, commit, end } => {
+            Message::ShipEntries { epoch, prev, entries, commit_index, last_index } => {
                 if self.accept_primary(from, epoch, ctx) {
-                    self.on_entries(from, prev, &entries, commit, end, ctx);
+                    self.on_entries(from, prev, &entries, commit_index, last_index, ctx);
                 }
             }
-            Message::EntriesStored { epoch, through } => {
+            Message::EntriesStored { epoch, match_index } => {
                 self.observe_epoch(epoch, from, ctx);
-                self.on_ack(from, epoch, through, ctx);
+                self.on_ack(from, epoch, match_index, ctx);
             }
-            Message::LogMismatch { epoch, prev, conflict, first } => {
+            Message::LogMismatch { epoch, prev_index, conflict_epoch, conflict_index } => {
                 self.observe_epoch(epoch, from, ctx);
-                self.on_mismatch(from, epoch, prev, conflict, first, ctx);
+                self.on_mismatch(from, epoch, prev_index, conflict_epoch, conflict_index, ctx);
             }
             Message::StaleEpoch { epoch } => self.observe_epoch(epoch, from, ctx),
             Message::QueryLogPosition { epoch } => self.on_log_query(from, epoch, ctx),
@@ -113,7 +113,7 @@ impl Handler<Member> for Server {
         });
         size_of::<Self>()
             + self.persistent.log.bytes_per_clone()
-            + self.volatile.state_machine.clone_bytes()
+            + self.volatile.state_machine.bytes_per_clone()
             + primary_bytes
     }
 }
@@ -143,13 +143,13 @@ impl Server {
         let (from_epoch, number) = (self.persistent.epoch.number, epoch.number);
         self.write(DiskWrite::SetEpoch(epoch), ctx);
         if let Some(state) = self.primary_state.take() {
-            ctx.note(Note::StepsDown { epoch: number, from_epoch, by });
+            ctx.note(Note::StepsDown { epoch: number, from_epoch, learned_from: by });
             for timer in [Timer::Heartbeat, Timer::ShipEntries, Timer::SemiSyncTimeout] {
                 ctx.cancel_timer(timer);
             }
             state.waiting_ops().for_each(|id| self.redirect(id, ctx));
         } else if epoch.primary.is_none() {
-            ctx.note(Note::EntersFailoverEpoch { epoch: number, from_epoch, by });
+            ctx.note(Note::EntersFailoverEpoch { epoch: number, from_epoch, learned_from: by });
         }
         if let Some(primary) = epoch.primary {
             ctx.note(Note::FollowsPrimary { primary, epoch: number });
@@ -166,14 +166,14 @@ impl Server {
             return self.reject_stale(from, ctx);
         }
         self.observe_epoch(epoch, from, ctx);
-        self.volatile.last_log_report_epoch = epoch;
+        self.volatile.last_position_report_epoch = epoch;
         self.report(epoch, ctx);
     }
 
     /// Reports the log position to the monitor. An `epoch` of 0 asks for the current epoch.
     fn report(&mut self, epoch: u64, ctx: &mut Ctx<'_>) {
         let (last, copying) = (self.persistent.log.last_position(), self.persistent.resyncing);
-        self.send(self.monitor(), Message::ReportLogPosition { epoch, last, copying }, ctx);
+        self.send(self.monitor(), Message::ReportLogPosition { epoch, last_position: last, resyncing: copying }, ctx);
     }
 
     /// Becomes primary or, if it already is, adopts the new in-sync set.
@@ -184,7 +184,7 @@ impl Server {
         // The appointment rests on a report from before the disk was wiped.
         if self.config.fence_stale_primaries
             && self.persistent.resyncing
-            && self.volatile.last_log_report_epoch != epoch
+            && self.volatile.last_position_report_epoch != epoch
         {
             return;
         }

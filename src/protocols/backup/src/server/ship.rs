@@ -78,7 +78,7 @@ impl Server {
         let log = &self.persistent.log;
         let prev = log.position_at(prev).expect("what comes before a backup's next entry is in the primary's log");
         let (epoch, commit, end) = (self.persistent.epoch.number, self.volatile.commit_index, log.last_index());
-        self.send(to, Message::ShipEntries { epoch, prev, entries, commit, end }, ctx);
+        self.send(to, Message::ShipEntries { epoch, prev, entries, commit_index: commit, last_index: end }, ctx);
     }
 
     /// Returns a backup's progress and the last index that may be shipped.
@@ -92,7 +92,7 @@ impl Server {
 impl Server {
     /// Records a backup's reply and returns its progress, or `None` if the reply predates this primary's takeover.
     fn record_reply(&mut self, from: ProcessId, epoch: u64, ctx: &Ctx<'_>) -> Option<&mut BackupProgress> {
-        let since = self.primary_state.as_ref()?.takeover_epoch;
+        let since = self.primary_state.as_ref()?.promotion_epoch;
         let (progress, _) = self.progress_mut(from).filter(|_| epoch >= since)?;
         progress.last_heard_at = ctx.clock();
         Some(progress)
@@ -129,8 +129,8 @@ impl Server {
         ctx: &mut Ctx<'_>,
     ) {
         let log = &self.persistent.log;
-        let own_range =
-            conflict.map(|epoch| (log.first_index_from_epoch(epoch), log.first_index_from_epoch(epoch + 1)));
+        let own_range = conflict
+            .map(|epoch| (log.first_index_with_epoch_at_least(epoch), log.first_index_with_epoch_at_least(epoch + 1)));
         let target = own_range.filter(|(start, end)| start < end).map_or(first, |(_, end)| end);
         let Some(progress) = self.record_reply(from, epoch, ctx) else { return };
         let is_current = if progress.probing_for_match {

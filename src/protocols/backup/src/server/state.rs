@@ -12,7 +12,7 @@ pub struct VolatileState {
     /// The store, with all committed entries applied.
     pub state_machine: KvStateMachine,
     /// The epoch of the last report to the monitor.
-    pub last_log_report_epoch: u64,
+    pub last_position_report_epoch: u64,
     pub writes_acked_this_step: Vec<AcknowledgedWrite>,
 }
 
@@ -27,10 +27,10 @@ pub struct AcknowledgedWrite {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryState {
     /// The epoch in which it became primary. Later epochs changed only the in-sync set.
-    pub takeover_epoch: u64,
+    pub promotion_epoch: u64,
     /// The last log index at takeover, which covers every earlier acknowledged write. A backup has not caught up, and
     /// nothing can commit, until the log is replicated this far.
-    pub takeover_index: u64,
+    pub last_index_at_promotion: u64,
     /// The last index that may be shipped: the end of the log, unless shipping is periodic.
     pub last_shippable_index: u64,
     pub backup_progress: LiteMap<ProcessId, BackupProgress>,

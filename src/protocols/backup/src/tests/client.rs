@@ -22,7 +22,7 @@ fn ignores_servers_from_an_older_epoch() {
     let mut client = client();
     client.receive(A, Message::NotPrimary { id: id(1), primary: Some(B), epoch: 2 });
     let effects = client.receive(A, reply(1));
-    assert_eq!(notes(&effects), [&Note::ClientIgnoresStaleServer { server: A, epoch: 1, newest: 2 }]);
+    assert_eq!(notes(&effects), [&Note::ClientIgnoresStaleServer { server: A, epoch: 1, latest_epoch: 2 }]);
     assert_eq!(done(&client), 0);
     client.receive(B, reply(2));
     assert_eq!(done(&client), 1);

@@ -14,7 +14,7 @@ fn ships(config: PrimaryBackupConfig, log: &[u64], epoch: u64, prev: (u64, u64),
 #[test]
 fn stores_matching_entries_and_acknowledges_only_those() {
     let usual = PrimaryBackupConfig::default;
-    let stored = |through| Message::EntriesStored { epoch: 2, through };
+    let stored = |through| Message::EntriesStored { epoch: 2, match_index: through };
     assert_eq!(ships(usual(), &[1, 1], 2, (1, 2), &[2]), (vec![1, 1, 2], stored(3)));
     assert_eq!(ships(usual(), &[1, 1], 2, (1, 1), &[1, 2]), (vec![1, 1, 2], stored(3)));
     assert_eq!(ships(usual(), &[1, 1, 1], 2, (1, 1), &[1]), (vec![1, 1, 1], stored(2)));
@@ -25,7 +25,12 @@ fn stores_matching_entries_and_acknowledges_only_those() {
 #[test]
 fn rejects_a_gap_or_conflict_with_a_retry_hint() {
     let usual = PrimaryBackupConfig::default;
-    let differs = |prev, conflict, first| Message::LogMismatch { epoch: 3, prev, conflict, first };
+    let differs = |prev, conflict, first| Message::LogMismatch {
+        epoch: 3,
+        prev_index: prev,
+        conflict_epoch: conflict,
+        conflict_index: first,
+    };
     assert_eq!(ships(usual(), &[1, 1], 3, (3, 5), &[3]), (vec![1, 1], differs(5, None, 3)));
     assert_eq!(ships(usual(), &[1, 2, 2], 3, (3, 3), &[3]), (vec![1, 2, 2], differs(3, Some(2), 2)));
 }
@@ -37,7 +42,7 @@ fn truncates_divergent_entries_and_rebuilds_the_store() {
     backup.receive_entries(A, 1, (0, 0), vec![Entry::no_op(1), entry(1, 1, "7"), entry(1, 2, "8")], 3);
     assert_eq!(backup.server().volatile.state_machine.value("x"), Some("8"));
     let effects = backup.receive_entries(C, 2, (1, 2), vec![Entry::no_op(2)], 2);
-    assert!(notes(&effects).contains(&&Note::TruncatesLog { primary: C, first: 3, last: 3, epoch: 1 }));
+    assert!(notes(&effects).contains(&&Note::TruncatesLog { primary: C, first_index: 3, last_index: 3, epoch: 1 }));
     assert_eq!((backup.log(), backup.commit()), (vec![1, 1, 2], 2));
     assert_eq!(backup.server().volatile.state_machine.value("x"), Some("7"), "entry 3 was applied, and is undone");
 }
@@ -47,20 +52,26 @@ fn a_backup_that_discards_its_log_is_ineligible_until_resynced() {
     let discards =
         || PrimaryBackupConfig { rejoin_policy: RejoinPolicy::DiscardLogAndResync, ..PrimaryBackupConfig::default() };
     let (log, answer) = ships(discards(), &[1, 1, 1], 2, (1, 2), &[2]);
-    assert_eq!((log, answer), (vec![], Message::LogMismatch { epoch: 2, prev: 2, conflict: None, first: 1 }));
+    assert_eq!(
+        (log, answer),
+        (vec![], Message::LogMismatch { epoch: 2, prev_index: 2, conflict_epoch: None, conflict_index: 1 })
+    );
 
     let mut backup = Harness::backup_with(discards(), &[1, 1, 1], 0);
     backup.receive_entries(C, 2, (2, 3), no_ops(&[2]), 0);
     assert!(backup.disk.resyncing && backup.log().is_empty(), "what stands before the entries is another's");
     let entries = no_ops(&[1, 1]).into();
-    backup.receive(C, Message::ShipEntries { epoch: 2, prev: LogPosition::default(), entries, commit: 0, end: 3 });
+    backup.receive(
+        C,
+        Message::ShipEntries { epoch: 2, prev: LogPosition::default(), entries, commit_index: 0, last_index: 3 },
+    );
     backup.crash_and_restart();
     assert!(backup.disk.resyncing, "half of it does not do, and a crash does not make it whole");
     let report = backup.receive(M, Message::QueryLogPosition { epoch: 2 });
     let last = LogPosition { epoch: 1, index: 2 };
-    assert_eq!(sent_to(&report, M), [&Message::ReportLogPosition { epoch: 2, last, copying: true }]);
+    assert_eq!(sent_to(&report, M), [&Message::ReportLogPosition { epoch: 2, last_position: last, resyncing: true }]);
     let effects = backup.receive_entries(C, 2, (1, 2), no_ops(&[2]), 0);
-    assert!(notes(&effects).contains(&&Note::FinishesResync { last: LogPosition { epoch: 2, index: 3 } }));
+    assert!(notes(&effects).contains(&&Note::FinishesResync { last_position: LogPosition { epoch: 2, index: 3 } }));
     assert!(!backup.disk.resyncing);
 }
 
@@ -68,7 +79,7 @@ fn a_backup_that_discards_its_log_is_ineligible_until_resynced() {
 fn a_backup_that_keeps_its_tail_appends_after_what_the_primary_lacks() {
     let keeps = || breaking(BrokenBackupRules { keep_diverged_tail: true, ..BrokenBackupRules::default() });
     let (log, answer) = ships(keeps(), &[1, 1, 1], 2, (1, 2), &[2, 2]);
-    assert_eq!((log, answer), (vec![1, 1, 1, 2], Message::EntriesStored { epoch: 2, through: 4 }));
+    assert_eq!((log, answer), (vec![1, 1, 1, 2], Message::EntriesStored { epoch: 2, match_index: 4 }));
     let (log, _) = ships(keeps(), &[1, 1, 1], 2, (2, 3), &[2]);
     assert_eq!(log, [1, 1, 1, 2]);
 }
@@ -139,7 +150,7 @@ fn a_wiped_server_is_eligible_again_after_a_resync() {
     let report = |backup: &mut Harness, epoch| {
         let effects = backup.receive(M, Message::QueryLogPosition { epoch });
         let reports = sent(&effects);
-        let [(M, Message::ReportLogPosition { copying, .. })] = reports[..] else { panic!("{reports:?}") };
+        let [(M, Message::ReportLogPosition { resyncing: copying, .. })] = reports[..] else { panic!("{reports:?}") };
         *copying
     };
     let asks_anew = backup.receive(M, Message::QueryLogPosition { epoch: 2 });
@@ -157,7 +168,7 @@ fn a_wiped_server_accepts_no_entries_until_the_monitor_supplies_the_epoch() {
     // A stale primary does not know it is stale, so its messages say nothing about the current epoch.
     backup.receive(A, Message::StaleEpoch { epoch: 2 });
     let effects = backup.receive_entries(A, 2, (0, 0), no_ops(&[1, 2]), 2);
-    let asks = Message::ReportLogPosition { epoch: 0, last: LogPosition::default(), copying: true };
+    let asks = Message::ReportLogPosition { epoch: 0, last_position: LogPosition::default(), resyncing: true };
     assert_eq!(sent(&effects), [(M, &asks)]);
     backup.receive(M, Message::StaleEpoch { epoch: 3 });
     let effects = backup.receive_entries(A, 2, (0, 0), no_ops(&[1, 2]), 2);

@@ -33,7 +33,7 @@ fn acknowledges_once_the_required_backups_have_the_write() {
 fn write_and_failover_quorums_overlap() {
     for ack in [AckPolicy::PrimaryOnly, AckPolicy::OneBackup, AckPolicy::AllInSync] {
         for counted in 1..=9 {
-            let (copies, reports) = (ack.write_quorum(counted), ack.log_reports_needed(counted));
+            let (copies, reports) = (ack.write_quorum(counted), ack.failover_read_quorum(counted));
             assert!((1..=counted).contains(&copies) && (1..=counted).contains(&reports), "{ack:?} of {counted}");
             assert_eq!(copies + reports, counted + 1, "{ack:?} of {counted}");
         }
@@ -44,7 +44,7 @@ fn write_and_failover_quorums_overlap() {
 fn opens_its_epoch_only_once_across_restarts() {
     let mut primary = Harness::primary(PrimaryBackupConfig::default());
     let effects = primary.crash_and_restart();
-    assert!(matches!(notes(&effects)[..], [Note::BecomesPrimary { epoch: 1, resumes: true, .. }]), "{effects:?}");
+    assert!(matches!(notes(&effects)[..], [Note::BecomesPrimary { epoch: 1, was_primary: true, .. }]), "{effects:?}");
     assert_eq!(primary.log(), [1]);
     assert_eq!(primary.commit(), 0, "it does not know any more who has what");
     primary.receive_ack(B, 1);
@@ -102,8 +102,14 @@ fn steps_down_and_redirects_clients_on_a_later_epoch() {
     for news in [
         Message::StaleEpoch { epoch: 2 },
         Message::QueryLogPosition { epoch: 2 },
-        Message::EntriesStored { epoch: 2, through: 1 },
-        Message::ShipEntries { epoch: 2, prev: LogPosition::default(), entries: Arc::default(), commit: 0, end: 0 },
+        Message::EntriesStored { epoch: 2, match_index: 1 },
+        Message::ShipEntries {
+            epoch: 2,
+            prev: LogPosition::default(),
+            entries: Arc::default(),
+            commit_index: 0,
+            last_index: 0,
+        },
     ] {
         let mut primary = Harness::primary(PrimaryBackupConfig::default());
         primary.receive_write(1, "7");

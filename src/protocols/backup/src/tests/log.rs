@@ -18,7 +18,7 @@ fn a_later_epoch_is_fresher_than_a_longer_log() {
 #[test]
 fn finds_the_first_index_of_each_epoch() {
     let log = log(&[1, 1, 3, 3, 3, 6]);
-    let found: Vec<u64> = (0..=7).map(|epoch| log.first_index_from_epoch(epoch)).collect();
+    let found: Vec<u64> = (0..=7).map(|epoch| log.first_index_with_epoch_at_least(epoch)).collect();
     assert_eq!(found, [1, 1, 3, 3, 6, 6, 6, 7]);
     assert_eq!((log.epoch_at(0), log.epoch_at(5), log.epoch_at(7)), (Some(0), Some(3), None));
 }

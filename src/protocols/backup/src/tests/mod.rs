@@ -125,7 +125,7 @@ impl Harness {
     /// Delivers a backup's acknowledgement of the entries up to `through`.
     fn receive_ack(&mut self, from: ProcessId, through: u64) -> Vec<MemberEffect> {
         let epoch = self.epoch().number;
-        self.receive(from, Message::EntriesStored { epoch, through })
+        self.receive(from, Message::EntriesStored { epoch, match_index: through })
     }
 
     fn receive_write(&mut self, seq: u32, value: &str) -> Vec<MemberEffect> {
@@ -143,7 +143,10 @@ impl Harness {
     ) -> Vec<MemberEffect> {
         let end = prev.1 + entries.len() as u64;
         let prev = LogPosition { epoch: prev.0, index: prev.1 };
-        self.receive(from, Message::ShipEntries { epoch, prev, entries: entries.into(), commit, end })
+        self.receive(
+            from,
+            Message::ShipEntries { epoch, prev, entries: entries.into(), commit_index: commit, last_index: end },
+        )
     }
 }
 

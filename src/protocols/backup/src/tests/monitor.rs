@@ -19,11 +19,11 @@ impl Harness {
 
     fn reports_copying(&mut self, from: ProcessId, last: (u64, u64), copying: bool) -> Option<ProcessId> {
         let (epoch, last) = (self.epoch().number, LogPosition { epoch: last.0, index: last.1 });
-        appointed(&self.receive(from, Message::ReportLogPosition { epoch, last, copying }))
+        appointed(&self.receive(from, Message::ReportLogPosition { epoch, last_position: last, resyncing: copying }))
     }
 
     fn decides(&mut self) -> Option<ProcessId> {
-        appointed(&self.expire(Timer::LogQueryTimeout))
+        appointed(&self.expire(Timer::LogPositionQueryTimeout))
     }
 }
 
@@ -96,9 +96,9 @@ fn promotes_despite_wiped_disks_once_all_have_reported() {
 fn with_ack_one_all_but_one_must_report() {
     let mut monitor = in_failover(with(AckPolicy::OneBackup));
     monitor.reports(B, (1, 8));
-    let effects = monitor.expire(Timer::LogQueryTimeout);
-    assert_eq!(notes(&effects), [&Note::AwaitsMoreLogReports { heard: 1, needs: 2 }]);
-    assert!(notes(&monitor.expire(Timer::LogQueryTimeout)).is_empty(), "it says so once");
+    let effects = monitor.expire(Timer::LogPositionQueryTimeout);
+    assert_eq!(notes(&effects), [&Note::AwaitsMoreLogPositions { received: 1, required: 2 }]);
+    assert!(notes(&monitor.expire(Timer::LogPositionQueryTimeout)).is_empty(), "it says so once");
     monitor.reports(C, (1, 9));
     assert_eq!(monitor.decides(), Some(C));
     assert_eq!(monitor.epoch().in_sync_servers, members("ABC"));
@@ -153,7 +153,7 @@ fn a_resyncing_server_is_ineligible() {
 fn ignores_reports_from_an_earlier_failover() {
     let mut monitor = in_failover(PrimaryBackupConfig::default());
     let last = LogPosition { epoch: 1, index: 9 };
-    monitor.receive(B, Message::ReportLogPosition { epoch: 1, last, copying: false });
+    monitor.receive(B, Message::ReportLogPosition { epoch: 1, last_position: last, resyncing: false });
     assert_eq!(monitor.decides(), None);
 }
 
@@ -164,7 +164,7 @@ fn resumes_from_its_disk_after_a_restart() {
     assert_eq!(notes(&effects), [&Note::MonitorBoots { primary: A, epoch: 1 }]);
     monitor.expire(Timer::FailoverTimeout);
     let effects = monitor.crash_and_restart();
-    let resumed = Note::StartsFailover { epoch: 2, silent: None };
+    let resumed = Note::StartsFailover { epoch: 2, failed_primary: None };
     assert_eq!(notes(&effects), [&resumed], "the same epoch: nobody was appointed");
     monitor.reports(B, (1, 1));
     monitor.decides();

@@ -39,7 +39,7 @@ fn messages_respect_the_batch_limit() {
         primary.receive_write(seq, "7");
     }
     primary.crash_and_restart();
-    primary.receive(B, Message::LogMismatch { epoch: 1, prev: 129, conflict: None, first: 2 });
+    primary.receive(B, Message::LogMismatch { epoch: 1, prev_index: 129, conflict_epoch: None, conflict_index: 2 });
     let effects = primary.receive_ack(B, 65);
     assert_eq!(shipped(&effects, B), [(66, 129)]);
 }
@@ -50,7 +50,10 @@ fn probing_skips_back_by_whole_epochs() {
         let mut backup = Harness::backup_with(PrimaryBackupConfig::default(), log, 0);
         backup.receive(M, Message::AppointPrimary { epoch: 9, in_sync: members("B") });
         let prev = log.len() as u64;
-        let effects = backup.receive(C, Message::LogMismatch { epoch: 9, prev, conflict, first });
+        let effects = backup.receive(
+            C,
+            Message::LogMismatch { epoch: 9, prev_index: prev, conflict_epoch: conflict, conflict_index: first },
+        );
         shipped(&effects, C)[0].0
     };
     assert_eq!(goes_back(&[1, 1, 1], None, 2), 2, "its log is too short");
@@ -63,7 +66,8 @@ fn a_late_rejection_does_not_lower_the_match_index() {
     let mut primary = Harness::primary(PrimaryBackupConfig::default());
     primary.receive_write(1, "7");
     primary.receive_ack(B, 2);
-    let effects = primary.receive(B, Message::LogMismatch { epoch: 1, prev: 1, conflict: None, first: 1 });
+    let effects =
+        primary.receive(B, Message::LogMismatch { epoch: 1, prev_index: 1, conflict_epoch: None, conflict_index: 1 });
     assert_eq!(shipped(&effects, B), []);
     assert_eq!(primary.progress(B).match_index, 2);
 }
@@ -87,6 +91,6 @@ fn an_ack_past_the_end_of_the_log_is_capped() {
 fn ignores_replies_from_an_earlier_epoch() {
     let mut backup = Harness::backup_with(with(AckPolicy::OneBackup), &[1], 0);
     backup.receive(M, Message::AppointPrimary { epoch: 2, in_sync: members("ABC") });
-    backup.receive(C, Message::EntriesStored { epoch: 1, through: 2 });
+    backup.receive(C, Message::EntriesStored { epoch: 1, match_index: 2 });
     assert_eq!((backup.progress(C).match_index, backup.commit()), (0, 0));
 }

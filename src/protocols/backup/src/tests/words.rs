@@ -15,7 +15,7 @@ fn names() -> Names {
 
 #[track_caller]
 fn assert_readable(text: &str) {
-    testing::assert_readable(text);
+    testing::assert_well_formed_event_text(text);
     assert!(!text.contains('–'), "`{text}`");
 }
 
@@ -32,47 +32,47 @@ fn every_note_is_a_sentence() {
     let (epoch, from_epoch, by, primary) = (3, 2, B, B);
     let (all, alone) = (Members::first_n(3), Members::first_n(1));
     for what in [
-        Note::BecomesPrimary { epoch, in_sync: all, resumes: false },
-        Note::BecomesPrimary { epoch, in_sync: all, resumes: true },
+        Note::BecomesPrimary { epoch, in_sync: all, was_primary: false },
+        Note::BecomesPrimary { epoch, in_sync: all, was_primary: true },
         Note::AppendsNoOp { index: 7, epoch },
         Note::AdoptsInSyncSet { epoch, in_sync: all },
         Note::AdoptsInSyncSet { epoch, in_sync: alone },
         Note::FollowsPrimary { primary, epoch },
-        Note::StepsDown { epoch, from_epoch, by },
-        Note::EntersFailoverEpoch { epoch, from_epoch, by },
-        Note::EntersFailoverEpoch { epoch, from_epoch: 0, by },
+        Note::StepsDown { epoch, from_epoch, learned_from: by },
+        Note::EntersFailoverEpoch { epoch, from_epoch, learned_from: by },
+        Note::EntersFailoverEpoch { epoch, from_epoch: 0, learned_from: by },
         Note::RejectsStalePrimary { primary, epoch: 2, current_epoch: 3 },
         Note::AppendsOperation { index: 7, epoch, id: id(1), op: put("7") },
-        Note::StoresEntries { primary, first: 5, last: at(3, 7) },
-        Note::TruncatesLog { primary, first: 5, last: 7, epoch },
-        Note::DiscardsLog { primary, last: at(3, 7) },
-        Note::FinishesResync { last: at(3, 7) },
-        Note::FinishesResync { last: at(0, 0) },
-        Note::RejectsMismatchedEntries { primary, prev: at(3, 7), conflict: None },
-        Note::RejectsMismatchedEntries { primary, prev: at(3, 7), conflict: Some(2) },
-        Note::CommitsEntries { first: 5, last: 7, copies: Some(2), servers: 3 },
-        Note::CommitsEntries { first: 7, last: 7, copies: Some(1), servers: 3 },
-        Note::CommitsEntries { first: 7, last: 7, copies: None, servers: 3 },
+        Note::StoresEntries { primary, first_index: 5, last_position: at(3, 7) },
+        Note::TruncatesLog { primary, first_index: 5, last_index: 7, epoch },
+        Note::DiscardsLog { primary, last_position: at(3, 7) },
+        Note::FinishesResync { last_position: at(3, 7) },
+        Note::FinishesResync { last_position: at(0, 0) },
+        Note::RejectsMismatchedEntries { primary, prev: at(3, 7), conflict_epoch: None },
+        Note::RejectsMismatchedEntries { primary, prev: at(3, 7), conflict_epoch: Some(2) },
+        Note::CommitsEntries { first_index: 5, last_index: 7, copies: Some(2), server_count: 3 },
+        Note::CommitsEntries { first_index: 7, last_index: 7, copies: Some(1), server_count: 3 },
+        Note::CommitsEntries { first_index: 7, last_index: 7, copies: None, server_count: 3 },
         Note::DegradesToAsync,
         Note::ResumesSemiSync { backup: B },
         Note::DefersReadUntilCommit { id: id(1) },
-        Note::ServesRead { id: id(1), through: 0 },
-        Note::ServesRead { id: id(1), through: 7 },
+        Note::ServesRead { id: id(1), applied_index: 0 },
+        Note::ServesRead { id: id(1), applied_index: 7 },
         Note::AnswersDuplicateOp { id: id(1) },
         Note::RedirectsClient { id: id(1), primary: Some(B) },
         Note::RedirectsClient { id: id(1), primary: None },
         Note::RefusesAdminRequest { admin: Admin::CompactLog },
         Note::MonitorBoots { primary, epoch },
-        Note::StartsFailover { epoch, silent: Some(B) },
-        Note::StartsFailover { epoch, silent: None },
-        Note::ReceivesLogReport { from: B, last: at(3, 7), copying: false },
-        Note::ReceivesLogReport { from: B, last: at(0, 0), copying: true },
-        Note::AwaitsMoreLogReports { heard: 1, needs: 2 },
-        Note::PromotesServer { who: B, epoch, last: at(3, 7), heard: all },
+        Note::StartsFailover { epoch, failed_primary: Some(B) },
+        Note::StartsFailover { epoch, failed_primary: None },
+        Note::ReceivesLogPosition { from: B, last_position: at(3, 7), resyncing: false },
+        Note::ReceivesLogPosition { from: B, last_position: at(0, 0), resyncing: true },
+        Note::AwaitsMoreLogPositions { received: 1, required: 2 },
+        Note::PromotesServer { server: B, epoch, last_position: at(3, 7), responders: all },
         Note::ChangesInSyncSet { epoch, primary, in_sync: alone },
-        Note::ClientSwitchesServer { id: id(1), server: B, after_silence: true },
-        Note::ClientSwitchesServer { id: id(1), server: B, after_silence: false },
-        Note::ClientIgnoresStaleServer { server: B, epoch: 2, newest: 3 },
+        Note::ClientSwitchesServer { id: id(1), server: B, after_timeout: true },
+        Note::ClientSwitchesServer { id: id(1), server: B, after_timeout: false },
+        Note::ClientIgnoresStaleServer { server: B, epoch: 2, latest_epoch: 3 },
         Note::ClientQueueFull { op: put("7") },
     ] {
         assert_readable(&describe(&what));
@@ -81,14 +81,15 @@ fn every_note_is_a_sentence() {
 
 #[test]
 fn singular_and_plural_agree() {
-    let commits = |first, copies| describe(&Note::CommitsEntries { first, last: 7, copies, servers: 3 });
+    let commits =
+        |first, copies| describe(&Note::CommitsEntries { first_index: first, last_index: 7, copies, server_count: 3 });
     assert_eq!(commits(7, Some(1)), "A commits entry 7: 1 of 3 has it");
     assert_eq!(commits(5, Some(2)), "A commits entries 5 to 7: 2 of 3 have them");
     assert_eq!(commits(7, None), "A learns that entry 7 is committed");
-    let stores = |first| describe(&Note::StoresEntries { primary: B, first, last: at(3, 7) });
+    let stores = |first| describe(&Note::StoresEntries { primary: B, first_index: first, last_position: at(3, 7) });
     assert_eq!(stores(7), "A stores B's entry 7, epoch 3");
     assert_eq!(stores(5), "A stores B's entries 5 to 7, the last of epoch 3");
-    let removes = |first| describe(&Note::TruncatesLog { primary: B, first, last: 7, epoch: 2 });
+    let removes = |first| describe(&Note::TruncatesLog { primary: B, first_index: first, last_index: 7, epoch: 2 });
     assert_eq!(removes(7), "A drops its entry 7, epoch 2: B does not have it");
     assert_eq!(removes(5), "A drops its entries 5 to 7: B does not have them");
     let counts = |count| describe(&Note::AdoptsInSyncSet { epoch: 3, in_sync: Members::first_n(count) });
@@ -99,18 +100,32 @@ fn singular_and_plural_agree() {
 #[test]
 fn every_message_has_a_kind_and_a_description() {
     let entries: Arc<[Entry]> = [Entry::no_op(3)].into();
-    let ship = |entries: Arc<[Entry]>| Message::ShipEntries { epoch: 3, prev: at(2, 6), entries, commit: 6, end: 7 };
+    let ship = |entries: Arc<[Entry]>| Message::ShipEntries {
+        epoch: 3,
+        prev: at(2, 6),
+        entries,
+        commit_index: 6,
+        last_index: 7,
+    };
     let in_sync = Members::first_n(3);
     let outcome = Outcome::Written;
     let all = [
         (ship(entries), "entries", "entry 7"),
         (ship(Arc::default()), "heartbeat", "heartbeat of epoch 3"),
         (Message::HeartbeatToMonitor { epoch: 3, in_sync }, "heartbeat", "heartbeat of epoch 3"),
-        (Message::EntriesStored { epoch: 3, through: 7 }, "acknowledgement", "acknowledgement up to entry 7"),
-        (Message::LogMismatch { epoch: 3, prev: 6, conflict: None, first: 4 }, "mismatch", "mismatch at entry 6"),
+        (Message::EntriesStored { epoch: 3, match_index: 7 }, "acknowledgement", "acknowledgement up to entry 7"),
+        (
+            Message::LogMismatch { epoch: 3, prev_index: 6, conflict_epoch: None, conflict_index: 4 },
+            "mismatch",
+            "mismatch at entry 6",
+        ),
         (Message::StaleEpoch { epoch: 3 }, "refusal", "refusal in epoch 3"),
         (Message::QueryLogPosition { epoch: 3 }, "inquiry", "inquiry for epoch 3"),
-        (Message::ReportLogPosition { epoch: 3, last: at(2, 6), copying: false }, "report", "report for epoch 3"),
+        (
+            Message::ReportLogPosition { epoch: 3, last_position: at(2, 6), resyncing: false },
+            "report",
+            "report for epoch 3",
+        ),
         (Message::AppointPrimary { epoch: 3, in_sync }, "appointment", "appointment to primary of epoch 3"),
         (Message::ClientRequest { id: id(1), op: put("7") }, "request", "request x = 7"),
         (Message::ClientReply { id: id(1), outcome, epoch: 3 }, "reply", "reply"),
@@ -132,7 +147,7 @@ fn every_timer_has_a_description_and_a_name() {
         Timer::ShipEntries,
         Timer::SemiSyncTimeout,
         Timer::FailoverTimeout,
-        Timer::LogQueryTimeout,
+        Timer::LogPositionQueryTimeout,
         Timer::NextClientOp,
         Timer::ClientRetry,
         Timer::ClientOpTimeout,
@@ -147,11 +162,15 @@ fn every_timer_has_a_description_and_a_name() {
 #[test]
 fn every_violation_names_its_invariant_and_evidence() {
     let violations = [
-        Violation::AckedWriteLost { primary: B, epoch: 2, lacks: at(1, 7), by: A, client: CLIENT },
+        Violation::AckedWriteLost { primary: B, epoch: 2, missing_entry: at(1, 7), acked_by: A, client: CLIENT },
         Violation::TwoPrimariesInEpoch { epoch: 2, first: A, second: B },
-        Violation::LogMatchingBroken { at: at(2, 7), first: A, second: B },
-        Violation::OpAppendedTwice { primary: A, client: CLIENT, first: 5, second: 7 },
-        Violation::AckedWithTooFewCopies { by: A, at: at(1, 7), missing_on: Members::first_n(3).without(A) },
+        Violation::LogMatchingBroken { position: at(2, 7), first: A, second: B },
+        Violation::OpAppendedTwice { primary: A, client: CLIENT, first_index: 5, second_index: 7 },
+        Violation::AckedWithTooFewCopies {
+            acked_by: A,
+            position: at(1, 7),
+            missing_on: Members::first_n(3).without(A),
+        },
     ];
     for (place, what) in violations.iter().enumerate() {
         let (invariant, facts) = (what.invariant(), Backup::describe_violation(&names(), what));

@@ -36,7 +36,7 @@ pub(super) fn monitor(monitor: &FailoverMonitor) -> ServerDisplay {
     ServerDisplay {
         epoch: monitor.persistent.epoch.number,
         inspector_groups: groups,
-        ..ServerDisplay::with_role_name("Monitor")
+        ..ServerDisplay::follower_named("Monitor")
     }
 }
 
@@ -160,33 +160,33 @@ fn store(server: &Server, apply_duplicates: bool) -> Vec<StoreEntry> {
 pub(super) fn fields(message: &Message) -> Vec<Row> {
     let epoch = |epoch: u64| epoch_row("epoch", epoch);
     match message {
-        Message::ShipEntries { epoch: of, prev, entries, commit, end } => {
+        Message::ShipEntries { epoch: of, prev, entries, commit_index, last_index } => {
             let labels: Vec<String> = entries.iter().map(|entry| entry.command.to_string()).collect();
             vec![
                 epoch(*of),
                 number("after entry", prev.index),
                 epoch_row("of epoch", prev.epoch),
                 text("entries", join_with_and(&labels)),
-                number("commit index", *commit),
-                number("end of the log", *end),
+                number("commit index", *commit_index),
+                number("end of the log", *last_index),
             ]
         }
-        Message::EntriesStored { epoch: of, through } => vec![epoch(*of), number("stored up to", *through)],
-        Message::LogMismatch { epoch: of, prev, conflict, first } => {
-            let mut rows = vec![epoch(*of), number("refused after entry", *prev)];
-            rows.extend(conflict.map(|epoch| epoch_row("has epoch", epoch)));
-            rows.push(number("goes on at entry", *first));
+        Message::EntriesStored { epoch: of, match_index } => vec![epoch(*of), number("stored up to", *match_index)],
+        Message::LogMismatch { epoch: of, prev_index, conflict_epoch, conflict_index } => {
+            let mut rows = vec![epoch(*of), number("refused after entry", *prev_index)];
+            rows.extend(conflict_epoch.map(|epoch| epoch_row("has epoch", epoch)));
+            rows.push(number("goes on at entry", *conflict_index));
             rows
         }
         Message::StaleEpoch { epoch: of } | Message::QueryLogPosition { epoch: of } => vec![epoch(*of)],
         Message::HeartbeatToMonitor { epoch: of, in_sync } | Message::AppointPrimary { epoch: of, in_sync } => {
             vec![epoch(*of), nodes("in sync", *in_sync)]
         }
-        Message::ReportLogPosition { epoch: of, last, copying } => vec![
+        Message::ReportLogPosition { epoch: of, last_position, resyncing } => vec![
             epoch(*of),
-            number("log ends at entry", last.index),
-            epoch_row("of epoch", last.epoch),
-            text("whole", if *copying { "no" } else { "yes" }.to_owned()),
+            number("log ends at entry", last_position.index),
+            epoch_row("of epoch", last_position.epoch),
+            text("whole", if *resyncing { "no" } else { "yes" }.to_owned()),
         ],
         Message::ClientRequest { id, op } => {
             vec![text("operation", op.to_string()), number("number", u64::from(id.seq))]

@@ -24,7 +24,7 @@ impl Explain for Backup {
                 Some(silence(*set_at).explain_silent_backups())
             }
             Kind::TimerFired { timer: Timer::ClientRetry | Timer::ClientOpTimeout, set_at } => {
-                Some(Causes::of_timeout(past, event, *set_at))
+                Some(Causes::blame_timeout_on_message(past, event, *set_at))
             }
             Kind::TimerFired { timer: Timer::Heartbeat | Timer::ShipEntries, .. } => {
                 Some(why_primary(past, event, who))
@@ -40,11 +40,11 @@ impl Explain for Backup {
         let noted = |is: &dyn Fn(ProcessId, &Note) -> bool| past.latest_note(event.id, is);
         let promoted = || noted(&|_, note| matches!(note, Note::PromotesServer { .. }));
         match &event.kind {
-            Kind::Noted(Note::TruncatesLog { first, epoch, .. }) => {
-                Some(vec![promoted(), scene.ack_or_invoke_event(*first, *epoch, event.id)])
+            Kind::Noted(Note::TruncatesLog { first_index, epoch, .. }) => {
+                Some(vec![promoted(), scene.ack_or_invoke_event(*first_index, *epoch, event.id)])
             }
-            Kind::Violated(Violation::AckedWriteLost { lacks, .. }) => {
-                Some(vec![promoted(), scene.ack_or_invoke_event(lacks.index, lacks.epoch, event.id)])
+            Kind::Violated(Violation::AckedWriteLost { missing_entry, .. }) => {
+                Some(vec![promoted(), scene.ack_or_invoke_event(missing_entry.index, missing_entry.epoch, event.id)])
             }
             // The latest crash, pause or repair of a server that joined or left the in-sync set.
             Kind::Noted(Note::AdoptsInSyncSet { in_sync, .. }) => {
@@ -70,13 +70,13 @@ impl Explain for Backup {
 /// Traces a promotion back to the start of its failover.
 fn why_promoted(past: &Past<'_, Backup>, promoted: &Event, who: ProcessId) -> Causes {
     let start = past.latest_note(promoted.id, &|by, note| by == who && matches!(note, Note::StartsFailover { .. }));
-    start.map_or_else(Causes::none, |start| Causes::non_root(CauseLink::VotesRequestedBy, start.id))
+    start.map_or_else(Causes::none, |start| Causes::intermediate_cause(CauseLink::VotesRequestedBy, start.id))
 }
 
 /// Traces a heartbeat or shipping timer back to the server's takeover.
 fn why_primary(past: &Past<'_, Backup>, fired: &Event, who: ProcessId) -> Causes {
     let began = past.latest_note(fired.id, &|by, note| by == who && matches!(note, Note::BecomesPrimary { .. }));
-    began.map_or_else(Causes::none, |event| Causes::root(CauseLink::LeaderSince(event.at), event.id))
+    began.map_or_else(Causes::none, |event| Causes::root_cause(CauseLink::LeaderSince(event.at), event.id))
 }
 
 /// The interval during which a timer ran without being reset.
@@ -94,21 +94,22 @@ impl<'a> Silence<'_, 'a> {
     /// single messages above general slowdowns. Falls back to the event that set the timer.
     fn explain_silent_primary(&self) -> Causes {
         let heard = CauseLink::NothingHeardSince(self.since);
-        let set_by = self.fired.cause.map_or_else(Causes::none, |set_by| Causes::root(CauseLink::TimerSetBy, set_by));
+        let set_by =
+            self.fired.cause.map_or_else(Causes::none, |set_by| Causes::root_cause(CauseLink::TimerSetBy, set_by));
         let Some(primary) = self.primary() else { return set_by };
         let beats = |message: &Message, from, to| {
             matches!(message, Message::HeartbeatToMonitor { .. }) && (from, to) == (primary, self.who)
         };
         if let Some(lost) = self.first_lost(|loss| !matches!(loss, Loss::Chance | Loss::NoLink), beats) {
-            return Causes::non_root(heard, lost);
+            return Causes::intermediate_cause(heard, lost);
         }
-        if let Some(stop) = self.past.active_stop(primary, self.fired.id) {
-            return Causes::root(heard, stop.id);
+        if let Some(stop) = self.past.active_crash_or_pause(primary, self.fired.id) {
+            return Causes::root_cause(heard, stop.id);
         }
         if let Some(event) = self.first_delayed(beats).or_else(|| self.first_lost(|loss| loss == Loss::Chance, beats)) {
-            return Causes::root(heard, event);
+            return Causes::root_cause(heard, event);
         }
-        self.slowdown(primary).map_or(set_by, |(because, action)| Causes::root(because, action))
+        self.slowdown(primary).map_or(set_by, |(because, action)| Causes::root_cause(because, action))
     }
 
     /// Explains why no backup answered: the first lost entry or reply, or else the fault that stopped a backup.
@@ -120,21 +121,23 @@ impl<'a> Silence<'_, 'a> {
             _ => false,
         };
         if let Some(lost) = self.first_lost(|_| true, between) {
-            return Causes::non_root(because, lost);
+            return Causes::intermediate_cause(because, lost);
         }
         let mut others = self
             .past
             .actions_before(self.fired.id)
             .filter_map(|action| action.process)
             .filter(|&other| other != self.who);
-        let stop = others.find_map(|other| self.past.active_stop(other, self.fired.id));
-        stop.map_or_else(Causes::none, |stop| Causes::root(because, stop.id))
+        let stop = others.find_map(|other| self.past.active_crash_or_pause(other, self.fired.id));
+        stop.map_or_else(Causes::none, |stop| Causes::root_cause(because, stop.id))
     }
 
     /// Returns the silent primary that the monitor named in the same step.
     fn primary(&self) -> Option<ProcessId> {
         self.past.trace.between(self.fired.at, self.fired.at).find_map(|event| match event.kind {
-            Kind::Noted(Note::StartsFailover { silent, .. }) if event.cause == Some(self.fired.id) => silent,
+            Kind::Noted(Note::StartsFailover { failed_primary, .. }) if event.cause == Some(self.fired.id) => {
+                failed_primary
+            }
             _ => None,
         })
     }
@@ -173,7 +176,7 @@ impl<'a> Silence<'_, 'a> {
         let link = || past.active_link_change((primary, self.who), fired);
         let fast_clock = || past.active_clock_drift(self.who, fired).filter(|(ppm, _)| *ppm > 0);
         let slow_clock = || past.active_clock_drift(primary, fired).filter(|(ppm, _)| *ppm < 0);
-        let clock = || fast_clock().or_else(slow_clock).map(|(_, action)| (CauseLink::ClockWrong, action.id));
+        let clock = || fast_clock().or_else(slow_clock).map(|(_, action)| (CauseLink::ClockSkewed, action.id));
         slow.map(|action| (CauseLink::SlowProcess, action.id))
             .or_else(|| link().map(|action| (CauseLink::LinkDegraded, action.id)))
             .or_else(clock)
@@ -187,14 +190,14 @@ fn heal_cause(past: &Past<'_, Backup>, delivered: &Event, from: ProcessId, sent:
     let heal = past.heal_before_delivery(delivered)?;
     let enters = |event: &Event| event.process == Some(from) && entered_epoch(&event.kind) == Some(epoch);
     let older = !past.events_between(sent, heal.id).any(enters);
-    older.then(|| Causes::root(CauseLink::LinkHealed, heal.id))
+    older.then(|| Causes::root_cause(CauseLink::LinkHealed, heal.id))
 }
 
 /// Returns the epoch that a node enters with this event, if any.
 fn entered_epoch(kind: &sim::EventKindOf<Backup>) -> Option<u64> {
     match kind {
         Kind::Noted(
-            Note::BecomesPrimary { epoch, resumes: false, .. }
+            Note::BecomesPrimary { epoch, was_primary: false, .. }
             | Note::AdoptsInSyncSet { epoch, .. }
             | Note::FollowsPrimary { epoch, .. }
             | Note::StepsDown { epoch, .. }

@@ -12,15 +12,15 @@ impl Narrate for Backup {
         let who = event.process?;
         let (me, name) = (scene.name(who), |id: &ProcessId| scene.name(*id));
         match note {
-            Note::StartsFailover { silent: Some(silent), .. } => {
-                let why = scene.describe_silence(event, who, *silent, scene.timer_elapsed(event));
-                Narration::intermediate(scene.cause_sentence(&why, who, "looks for a new primary"))
+            Note::StartsFailover { failed_primary: Some(silent), .. } => {
+                let why = scene.explain_no_response(event, who, *silent, scene.fired_timer_duration(event));
+                Narration::intermediate(scene.cause_effect_sentence(&why, who, "looks for a new primary"))
             }
-            Note::PromotesServer { who: next, .. } => narrate_promotion(scene, event, who, *next),
-            Note::AwaitsMoreLogReports { heard, needs } => {
-                let have = if *heard == 1 { "has" } else { "have" };
+            Note::PromotesServer { server: next, .. } => narrate_promotion(scene, event, who, *next),
+            Note::AwaitsMoreLogPositions { received, required } => {
+                let have = if *received == 1 { "has" } else { "have" };
                 Narration::turning_point(format!(
-                    "Only {heard} of {needs} {have} answered {me}, so nobody becomes primary yet."
+                    "Only {received} of {required} {have} answered {me}, so nobody becomes primary yet."
                 ))
             }
             Note::StepsDown { epoch, .. } => {
@@ -33,8 +33,8 @@ impl Narrate for Backup {
                 "{} is no longer primary, so {me} refuses what it sends.",
                 name(primary)
             )),
-            Note::TruncatesLog { primary, first, epoch, .. } => {
-                scene.narrate_truncation(event, *primary, *first, *epoch)
+            Note::TruncatesLog { primary, first_index, epoch, .. } => {
+                scene.narrate_truncation(event, *primary, *first_index, *epoch)
             }
             Note::DiscardsLog { primary, .. } => Narration::turning_point(format!(
                 "{} does not have all that {me} has, so {me} copies its whole log.",
@@ -54,28 +54,28 @@ impl Narrate for Backup {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let name = |id: &ProcessId| scene.name(*id);
         match violation {
-            Violation::AckedWriteLost { primary, lacks, by, client, .. } => {
-                let what = scene.op_of_entry(lacks.index, lacks.epoch).map(|asked| asked.op.to_string());
+            Violation::AckedWriteLost { primary, missing_entry: lacks, acked_by: by, client, .. } => {
+                let what = scene.op_in_log_entry(lacks.index, lacks.epoch).map(|asked| asked.op.to_string());
                 let what = what.unwrap_or_else(|| "a write".to_owned());
                 model::headline::first_fitting_text([
                     format!("{} accepted {what}, but {}, now primary, does not have it.", name(by), name(primary)),
                     format!("{}'s write was accepted, but the new primary does not have it.", name(client)),
                 ])
             }
-            Violation::AckedWithTooFewCopies { by, missing_on, .. } => {
+            Violation::AckedWithTooFewCopies { acked_by, missing_on, .. } => {
                 let missing_on: Vec<ProcessId> = missing_on.iter().collect();
                 let verb = if missing_on.len() == 1 { "does" } else { "do" };
                 format!(
                     "{} accepts a write that {} {verb} not have yet.",
-                    name(by),
+                    name(acked_by),
                     scene.names.join_with_and(&missing_on)
                 )
             }
             Violation::TwoPrimariesInEpoch { epoch, first, second } => {
                 format!("{} and {} are both primary in epoch {epoch}.", name(first), name(second))
             }
-            Violation::LogMatchingBroken { first, second, at } => {
-                format!("{} and {} agree on entry {}, but differ before it.", name(first), name(second), at.index)
+            Violation::LogMatchingBroken { first, second, position } => {
+                format!("{} and {} agree on entry {}, but differ before it.", name(first), name(second), position.index)
             }
             Violation::OpAppendedTwice { primary, client, .. } => {
                 format!("{} asked once, but {} has it in its log twice.", name(client), name(primary))
@@ -92,20 +92,20 @@ fn narrate_promotion(
     next: ProcessId,
 ) -> Option<Narration> {
     let silent = scene.past.events_before(event.id).find_map(|other| match other.kind {
-        Kind::Noted(Note::StartsFailover { silent, .. }) => Some(silent),
+        Kind::Noted(Note::StartsFailover { failed_primary, .. }) => Some(failed_primary),
         _ => None,
     });
     let (me, next_name) = (scene.name(monitor), scene.name(next));
     let Some(silent) = silent.flatten().filter(|silent| *silent != next) else {
         return Narration::turning_point(format!("{next_name} has answered, so {me} makes it primary."));
     };
-    let why = match scene.describe_silence(event, monitor, silent, None) {
+    let why = match scene.explain_no_response(event, monitor, silent, None) {
         why if why.starts_with(me) && !why.contains("can't") => format!("{} was silent", scene.name(silent)),
         why => why,
     };
     let old = scene.claimed_leaders_at(event.at).into_iter().find(|leader| *leader != next);
-    let headline = scene.cause_sentence(&why, monitor, &format!("makes {next_name} primary"));
-    Narration::turning_point(scene.mention_stale_leader(headline, old))
+    let headline = scene.cause_effect_sentence(&why, monitor, &format!("makes {next_name} primary"));
+    Narration::turning_point(scene.append_stale_leader_remark(headline, old))
 }
 
 /// Narrates a change to the in-sync set.
@@ -125,10 +125,14 @@ fn narrate_in_sync_change(
     })?;
     let (me, others) = (scene.name(who), |set: Members, not: Members| set.iter().find(|id| !not.contains(*id)));
     if let Some(gone) = others(before, now) {
-        let why = scene.describe_silence(event, who, gone, None);
+        let why = scene.explain_no_response(event, who, gone, None);
         let why = if why.starts_with(me) { format!("{} is too far behind", scene.name(gone)) } else { why };
         let whom = if why.starts_with(me) { scene.name(gone) } else { "it" };
-        return Narration::turning_point(scene.cause_sentence(&why, who, &format!("no longer waits for {whom}")));
+        return Narration::turning_point(scene.cause_effect_sentence(
+            &why,
+            who,
+            &format!("no longer waits for {whom}"),
+        ));
     }
     let back = others(now, before)?;
     Narration::turning_point(format!("{} has caught up, so {me} waits for it again.", scene.name(back)))

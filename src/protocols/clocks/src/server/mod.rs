@@ -12,11 +12,11 @@ use model::op::{Admin, Op, Outcome, checked_decrement};
 use model::process::Handler;
 use sim::{Disk as _, OpId, ProcessId};
 
+use crate::causal_history::{CausalHistory, StepRecord};
 use crate::config::ClocksConfig;
 use crate::disk::{DiskWrite, ReplicaDisk};
 use crate::message::{Message, MessageBody};
 use crate::note::Note;
-use crate::past::{CausalHistory, StepRecord};
 use crate::stamp::{Clock, Stamp};
 use crate::store::{Version, WriteResolution, read, resolve};
 use crate::{Ctx, Member, Timer, vector_slot};
@@ -59,10 +59,10 @@ impl Replica {
 impl Handler<Member> for Replica {
     /// Starts recovery if the disk was wiped, and otherwise resumes sending unacknowledged writes.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        if !self.disk.is_recovered {
+        if !self.disk.is_intact_or_rebuilt {
             return self.start_recovery(ctx);
         }
-        ctx.note(Note::Booted { from: self.disk.latest_stamp.clone() });
+        ctx.note(Note::Booted { restored_stamp: self.disk.latest_stamp.clone() });
         self.schedule_resend(ctx);
     }
 
@@ -82,7 +82,7 @@ impl Handler<Member> for Replica {
             MessageBody::ReplicateWrites(writes) => self.on_writes(from, &writes, ctx),
             MessageBody::AckWrites(numbers) => self.on_ack(from, numbers, ctx),
             MessageBody::StateTransfer(all) => self.on_state(from, &all, ctx),
-            MessageBody::Request { id, op } if self.disk.is_recovered => self.on_operation(id, &op, ctx),
+            MessageBody::Request { id, op } if self.disk.is_intact_or_rebuilt => self.on_operation(id, &op, ctx),
             // Only clients get replies.
             MessageBody::Request { .. } | MessageBody::Reply { .. } => {}
         }
@@ -94,7 +94,7 @@ impl Handler<Member> for Replica {
         if timer != Timer::ResendWrites {
             return;
         }
-        if !self.disk.is_recovered {
+        if !self.disk.is_intact_or_rebuilt {
             return self.request_state(ctx);
         }
         let through = self.resend_through.take();
@@ -114,7 +114,7 @@ impl Handler<Member> for Replica {
 
     /// This protocol has no admin commands.
     fn on_admin(&mut self, admin: Admin, ctx: &mut Ctx<'_>) {
-        ctx.note(Note::AdminCommandRefused { what: admin });
+        ctx.note(Note::AdminCommandRefused { command: admin });
     }
 
     fn bytes(&self) -> usize {
@@ -197,7 +197,7 @@ impl Replica {
     }
 
     fn on_ack(&mut self, by: ProcessId, numbers: Vec<u32>, ctx: &mut Ctx<'_>) {
-        self.write(DiskWrite::RecordPeerAck { by, numbers }, ctx);
+        self.write(DiskWrite::RecordPeerAck { peer: by, acked_seqs: numbers }, ctx);
         let through = self.disk.seq_acked_by_all(self.peers());
         self.write(DiskWrite::DiscardAckedWrites(through), ctx);
         if self.all_acked() && self.resend_through.take().is_some() {
@@ -219,9 +219,14 @@ impl Replica {
     fn hold(&mut self, version: &Arc<Version>, ctx: &mut Ctx<'_>) -> WriteResolution {
         let resolution = resolve(self.disk.store.versions_of_key(&version.key), version, &self.config);
         // After a wipe, peers may send back this replica's earlier writes.
-        let own = version.origin_replica == self.id && self.disk.is_recovered && version.seq > self.disk.last_own_seq();
+        let own = version.origin_replica == self.id
+            && self.disk.is_intact_or_rebuilt
+            && version.seq > self.disk.last_own_seq();
         let held = resolution.kept_versions.clone();
-        self.write(DiskWrite::StoreVersion { version: Arc::clone(version), held, own }, ctx);
+        self.write(
+            DiskWrite::StoreVersion { version: Arc::clone(version), kept_versions: held, is_local_write: own },
+            ctx,
+        );
         self.last_step_record.write_resolutions.push(resolution.clone());
         resolution
     }
@@ -231,9 +236,9 @@ impl Replica {
 impl Replica {
     /// Returns whether to process a message: not if its stamp is too far ahead of the wall clock.
     fn accepts_stamp(&self, from: ProcessId, stamp: &Stamp, ctx: &mut Ctx<'_>) -> bool {
-        let (ahead, bound) = (stamp.lead_over_wall_clock(ctx.wall()), self.config.max_hybrid_clock_lead);
+        let (ahead, bound) = (stamp.ahead_of_wall_clock_by(ctx.wall()), self.config.max_hybrid_clock_lead);
         if ahead > bound && !self.config.broken_rules.accept_far_future_stamps {
-            ctx.note(Note::StampTooFarAhead { from, ahead, bound });
+            ctx.note(Note::StampTooFarAhead { from, ahead_by: ahead, max_ahead: bound });
             return false;
         }
         self.can_stamp(ctx)
@@ -242,10 +247,10 @@ impl Replica {
     /// Returns whether the clock may issue stamps: not while the wall clock is too far behind it.
     fn can_stamp(&self, ctx: &mut Ctx<'_>) -> bool {
         let (ahead, bound) =
-            (self.clock.latest_stamp.lead_over_wall_clock(ctx.wall()), self.config.max_hybrid_clock_lead);
+            (self.clock.latest_stamp.ahead_of_wall_clock_by(ctx.wall()), self.config.max_hybrid_clock_lead);
         let waits = ahead > bound && !self.config.broken_rules.accept_far_future_stamps;
         if waits {
-            ctx.note(Note::WaitingForWallClock { ahead, bound });
+            ctx.note(Note::WaitingForWallClock { ahead_by: ahead, max_ahead: bound });
         }
         !waits
     }

@@ -30,7 +30,7 @@ impl Replica {
     pub(super) fn start_recovery(&mut self, ctx: &mut Ctx<'_>) {
         ctx.note(Note::RecoveryStarted);
         let after = u32::try_from(ctx.clock().0).unwrap_or(u32::MAX);
-        self.clock.advance_own_count_to(after);
+        self.clock.raise_own_vector_entry(after);
         let mut numbers = SeqSet::default();
         numbers.insert_through(after);
         let mine: ReceivedWrites = [(self.id(), numbers)].into_iter().collect();
@@ -45,7 +45,7 @@ impl Replica {
             self.continue_recovery(ctx);
             self.finish_step(ctx);
         }
-        if !self.disk.is_recovered {
+        if !self.disk.is_intact_or_rebuilt {
             ctx.set_timer(Timer::ResendWrites, self.config.resend_interval);
         }
     }
@@ -56,7 +56,7 @@ impl Replica {
             if self.recovery.again {
                 let after = self.received_through(self.id());
                 self.write(DiskWrite::RecoveryComplete(after), ctx);
-                ctx.note(Note::Booted { from: self.disk.latest_stamp.clone() });
+                ctx.note(Note::Booted { restored_stamp: self.disk.latest_stamp.clone() });
                 return;
             }
             self.recovery = Recovery { again: true, ..Recovery::default() };
@@ -91,7 +91,7 @@ impl Replica {
         // Ignore a reply meant for an incarnation from before the latest wipe.
         let own_seqs = state.received_seqs.get(&self.id());
         let knows_me = own_seqs.is_some_and(|seqs| seqs.contiguous_prefix_end() >= self.received_through(self.id()));
-        if !self.disk.is_recovered && state.is_second_round == self.recovery.again && knows_me {
+        if !self.disk.is_intact_or_rebuilt && state.is_second_round == self.recovery.again && knows_me {
             self.recovery.answered = self.recovery.answered.with(from);
             if self.peers().all(|peer| self.recovery.answered.contains(peer)) {
                 self.continue_recovery(ctx);

@@ -14,9 +14,9 @@ use super::disk::SeqSet;
 use super::stamp::NO_TIME;
 use super::store::{Siblings, read, resolve};
 use super::*;
+use crate::causal_history::CausalHistory;
 use crate::disk::DiskWrite;
 use crate::message::RecoveryState;
-use crate::past::CausalHistory;
 use crate::store::Store;
 
 type Scenario = model::scenario::Scenario<StandaloneConfig<Clocks>>;
@@ -26,7 +26,7 @@ fn vector(counts: &[u32]) -> Stamp {
 }
 
 fn hybrid(wall: i64, count: u32) -> Stamp {
-    Stamp::Hybrid { wall, count }
+    Stamp::Hybrid { physical_us: wall, logical: count }
 }
 
 fn stamping(timestamp_kind: StampKind) -> ClocksConfig {
@@ -284,14 +284,18 @@ fn a_replica_keeps_its_own_writes_until_everybody_has_them() {
     let mut disk = ReplicaDisk::default();
     for write in writes(StampKind::Lamport, 1) {
         let version = Version { origin_replica: A, seq: disk.last_own_seq() + 1, ..(*write).clone() };
-        disk.apply(&DiskWrite::StoreVersion { version: Arc::new(version), held: Vec::new(), own: true });
+        disk.apply(&DiskWrite::StoreVersion {
+            version: Arc::new(version),
+            kept_versions: Vec::new(),
+            is_local_write: true,
+        });
     }
     let left = |disk: &ReplicaDisk, by| disk.unacked_writes(by, 4).map(|version| version.seq).collect::<Vec<_>>();
     assert_eq!((disk.last_own_seq(), left(&disk, B)), (5, vec![1, 2, 3, 4]));
-    disk.apply(&DiskWrite::RecordPeerAck { by: B, numbers: vec![1, 2, 4] });
+    disk.apply(&DiskWrite::RecordPeerAck { peer: B, acked_seqs: vec![1, 2, 4] });
     assert_eq!((left(&disk, B), left(&disk, C)), (vec![3], vec![1, 2, 3, 4]));
     assert_eq!(disk.seq_acked_by_all([B, C].into_iter()), 0);
-    disk.apply(&DiskWrite::RecordPeerAck { by: C, numbers: vec![1, 2, 3, 4, 5] });
+    disk.apply(&DiskWrite::RecordPeerAck { peer: C, acked_seqs: vec![1, 2, 3, 4, 5] });
     assert_eq!(disk.seq_acked_by_all([B, C].into_iter()), 2);
     disk.apply(&DiskWrite::DiscardAckedWrites(2));
     assert_eq!((disk.last_own_seq(), left(&disk, B), left(&disk, C)), (5, vec![3], vec![]));
@@ -352,7 +356,7 @@ fn a_wiped_replica_asks_all_peers_twice_and_skips_to_unused_sequence_numbers() {
     assert_eq!(asks(&hears(B, false), true), 0, "that was the answer to the first time");
     hears(B, true);
     hears(C, true);
-    assert!(replica.disk.is_recovered && !replica.disk.store.versions_of_key("x").is_empty());
+    assert!(replica.disk.is_intact_or_rebuilt && !replica.disk.store.versions_of_key("x").is_empty());
     assert_eq!(replica.disk.last_own_seq(), 5_000);
     assert!(replica.clock.latest_stamp > Stamp::Lamport(40), "its next write is later than all that anybody had");
 }
@@ -466,14 +470,14 @@ fn replicas_that_lack_an_acknowledged_write_are_reported() {
     assert!(run.missing_acked_writes(C).len() <= recent);
     let overview = run.overview();
     assert!(overview.availability.iter().all(|availability| {
-        availability.sides.iter().all(|side| side.committing_server.is_some() && side.serves_reads == Some(true))
+        availability.sides.iter().all(|side| side.server_able_to_commit.is_some() && side.serves_reads == Some(true))
     }));
 }
 
 #[test]
 fn a_lost_later_write_is_explained_by_both_writes_and_the_wrong_clock() {
     let mut wall = scenario(stamping(StampKind::Wall));
-    wall.clients[0].write_every = None;
+    wall.clients[0].op_interval = None;
     let mut run = wall.start().expect("it can be run");
     let mut act = |ms: u64, action| {
         run.seek(Time(ms * 1_000));

@@ -18,7 +18,7 @@ impl Explain for Clocks {
             Kind::Noted(Note::VersionsReconciled(resolution))
                 if !resolution.kept_versions.contains(&resolution.incoming_version) =>
             {
-                Some(Causes::non_root(
+                Some(Causes::intermediate_cause(
                     CauseLink::AlsoCausedBy,
                     find_accept_event(past, event.id, resolution.winner()?)?,
                 ))
@@ -31,7 +31,7 @@ impl Explain for Clocks {
                 later_lost(past, event, later, earlier)
             }
             Kind::TimerFired { timer: Timer::ClientRetry | Timer::ClientGiveUp | Timer::ResendWrites, set_at } => {
-                Some(Causes::of_timeout(past, event, *set_at))
+                Some(Causes::blame_timeout_on_message(past, event, *set_at))
             }
             Kind::TimerFired { timer: Timer::ClientNextOp, .. } => Some(Causes::none()),
             _ => None,
@@ -44,13 +44,13 @@ fn later_lost(past: &Past<'_, Clocks>, broken: &Event, later: &Version, earlier:
     let accepted = |version| find_accept_event(past, broken.id, version);
     let because = |event: EventId| {
         let same_step = past.trace.get(event).is_some_and(|event| event.cause == broken.cause);
-        (if same_step { CauseLink::ViolatingStep } else { CauseLink::AlsoCausedBy }, event)
+        (if same_step { CauseLink::StepThatViolatedInvariant } else { CauseLink::AlsoCausedBy }, event)
     };
     let mut events: Vec<(CauseLink, EventId)> = accepted(later).map(because).into_iter().collect();
     events.extend(accepted(earlier).map(|event| (CauseLink::AlsoCausedBy, event)));
     let wrong =
         [earlier, later].into_iter().find_map(|version| last_clock_change(past, version.origin_replica, broken.id));
-    events.extend(wrong.map(|action| (CauseLink::ClockWrong, action)));
+    events.extend(wrong.map(|action| (CauseLink::ClockSkewed, action)));
     (!events.is_empty()).then_some(Causes { events, has_deeper_causes: false })
 }
 
@@ -67,5 +67,5 @@ fn last_clock_change(past: &Past<'_, Clocks>, who: ProcessId, before: EventId) -
 }
 
 fn blame_clock(past: &Past<'_, Clocks>, who: ProcessId, before: EventId) -> Option<Causes> {
-    last_clock_change(past, who, before).map(|action| Causes::root(CauseLink::ClockWrong, action))
+    last_clock_change(past, who, before).map(|action| Causes::root_cause(CauseLink::ClockSkewed, action))
 }

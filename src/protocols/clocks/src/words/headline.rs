@@ -11,9 +11,9 @@ impl Narrate for Clocks {
         let me = scene.name(event.process?);
         match note {
             Note::VersionsReconciled(resolution) => narrate_resolution(me, resolution),
-            Note::StampTooFarAhead { from, ahead, .. } => {
-                let (from, ahead) = (scene.name(*from), format_span(*ahead));
-                Narration::turning_point(format!("{from}'s stamp is {ahead} ahead, so {me} ignores what it sends."))
+            Note::StampTooFarAhead { from, ahead_by, .. } => {
+                let (from, ahead_by) = (scene.name(*from), format_span(*ahead_by));
+                Narration::turning_point(format!("{from}'s stamp is {ahead_by} ahead, so {me} ignores what it sends."))
             }
             Note::WaitingForWallClock { .. } => {
                 Narration::turning_point(format!("{me}'s clock is behind its own last stamp, so it takes no writes."))
@@ -28,17 +28,17 @@ impl Narrate for Clocks {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let name = |id: &ProcessId| scene.name(*id);
         match violation {
-            Violation::CausallyLaterWriteLost { at, later, earlier } => first_fitting_text([
+            Violation::CausallyLaterWriteLost { replica, later, earlier } => first_fitting_text([
                 format!(
                     "{} was written later, but {} keeps {}.",
                     later.describe_write(),
-                    name(at),
+                    name(replica),
                     earlier.describe_write()
                 ),
-                format!("{} keeps the earlier of two writes.", name(at)),
+                format!("{} keeps the earlier of two writes.", name(replica)),
             ]),
-            Violation::StampNotIncreasing { who, .. } => {
-                format!("{} gives something that happened later no higher stamp.", name(who))
+            Violation::StampNotIncreasing { process, .. } => {
+                format!("{} gives something that happened later no higher stamp.", name(process))
             }
             Violation::VectorOrderNotCausal { lower, higher } => first_fitting_text([
                 format!(
@@ -48,12 +48,12 @@ impl Narrate for Clocks {
                 ),
                 "A write has a lower stamp than another, but did not come first.".to_owned(),
             ]),
-            Violation::ConcurrentWriteLost { at, lost, .. } => first_fitting_text([
-                format!("{} is gone at {}, although nobody has replaced it.", lost.describe_write(), name(at)),
-                format!("A write is gone at {}, although nobody has replaced it.", name(at)),
+            Violation::ConcurrentWriteLost { replica, lost, .. } => first_fitting_text([
+                format!("{} is gone at {}, although nobody has replaced it.", lost.describe_write(), name(replica)),
+                format!("A write is gone at {}, although nobody has replaced it.", name(replica)),
             ]),
-            Violation::HybridStampDrifted { who, .. } => {
-                format!("{}'s stamp is too far from the time of day.", name(who))
+            Violation::HybridStampDrifted { process, .. } => {
+                format!("{}'s stamp is too far from the time of day.", name(process))
             }
             Violation::ReplicasDiverged { first, second, key } => {
                 format!("{} and {} know the same writes, but differ on {key}.", name(first), name(second))

@@ -2,7 +2,7 @@
 //!
 //! The monitor applies the committed log to its own store and compares every server and client with that.
 
-mod tally;
+mod shop_stats;
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use crate::ledger::{LedgerState, OPENING_BALANCE, PAYOUT};
 use crate::store::Store;
 use crate::{Cashier, CoordinationConfig, Member, ProcessIdLayout, Server, Session};
 
-pub(crate) use tally::ShopStats;
+pub(crate) use shop_stats::ShopStats;
 
 /// The monitor's state. Only the first violation of each invariant is reported.
 #[derive(Clone, Debug)]
@@ -162,13 +162,13 @@ impl Monitor<Member> for Invariants {
 
     fn bytes(&self) -> usize {
         let observed = self.observed.len() * size_of::<Observed>();
-        size_of::<Self>() + self.reference_store.estimated_bytes() + self.digests.clone_bytes() + observed
+        size_of::<Self>() + self.reference_store.estimated_bytes() + self.digests.bytes_per_clone() + observed
     }
 }
 
 impl Invariants {
     /// Returns whether the service has lost committed entries, so that it no longer matches [`Self::reference_store`].
-    pub fn has_lost_entries(&self) -> bool {
+    pub fn has_lost_committed_entries(&self) -> bool {
         self.reported[Invariant::Durability as usize]
     }
 
@@ -235,7 +235,7 @@ impl Invariants {
 
     fn check_book(&mut self, book: ProcessId, ledger: &LedgerState, report: Report<'_>) {
         let paid_out = ledger.total_paid_out == self.last_seen_ledger.total_paid_out + PAYOUT;
-        let wrote = ledger.last_write_tokens.last().filter(|_| paid_out);
+        let wrote = ledger.last_write_token_by_cashier.last().filter(|_| paid_out);
         if let Some(&(cashier, token)) = wrote {
             if self.config.fencing_enabled && token < self.highest_checked {
                 report(Invariant::NoStaleTokenWrites, cashier, token.into(), self.highest_checked.into());

@@ -43,8 +43,8 @@ fn write(key: &str, version: Option<u32>) -> StoreCall {
 #[test]
 fn only_the_first_write_with_a_given_version_succeeds() {
     let mut service = Service::with_two_sessions();
-    assert_eq!(service.submit(0, write("x", Some(0))), Some(CallResult::Done));
-    assert_eq!(service.submit(0, write("x", Some(1))), Some(CallResult::Done));
+    assert_eq!(service.submit(0, write("x", Some(0))), Some(CallResult::Succeeded));
+    assert_eq!(service.submit(0, write("x", Some(1))), Some(CallResult::Succeeded));
     assert_eq!(service.submit(1, write("x", Some(1))), Some(CallResult::VersionConflict(2)));
 }
 

@@ -52,13 +52,13 @@ fn holder() -> Harness<Coordination> {
     respond(&mut cashier, Some(CallResult::ChildCreated(1)), None);
     assert_eq!(respond(&mut cashier, Some(CallResult::Children(vec![1, 2])), None).notes(), [Note::LockAcquired(1)]);
     cashier.fire_timer(Timer::NextCashierStep);
-    cashier.receive(BOOK, Message::LedgerResponse { token: 1, is_write: false, balance: Some(1_000) });
+    cashier.receive(BOOK, Message::LedgerResponse { fencing_token: 1, is_write: false, balance: Some(1_000) });
     cashier
 }
 
 fn writes(cashier: &mut Harness<Coordination>) -> bool {
     cashier.fire_timer(Timer::NextCashierStep).sent()
-        == [(BOOK, Message::LedgerRequest { token: 1, balance: Some(990) })]
+        == [(BOOK, Message::LedgerRequest { fencing_token: 1, balance: Some(990) })]
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn a_holder_stops_after_two_thirds_of_its_session_without_an_answer() {
     cashier.advance_ms(6_600).fire_timer(Timer::ServerReplyTimeout);
     assert!(writes(&mut cashier));
     cashier.advance_ms(100).fire_timer(Timer::ServerReplyTimeout);
-    assert_eq!(cashier.fire_timer(Timer::NextCashierStep).notes(), [Note::CashierAbandonedRound(false)]);
+    assert_eq!(cashier.fire_timer(Timer::NextCashierStep).notes(), [Note::CashierAbortedCriticalSection(false)]);
     assert!(!writes(&mut cashier));
 }
 
@@ -75,7 +75,7 @@ fn a_holder_stops_after_two_thirds_of_its_session_without_an_answer() {
 fn a_holder_stops_when_its_session_has_ended() {
     let mut cashier = holder();
     respond(&mut cashier, None, Some(1));
-    assert_eq!(cashier.fire_timer(Timer::NextCashierStep).notes(), [Note::CashierAbandonedRound(true)]);
+    assert_eq!(cashier.fire_timer(Timer::NextCashierStep).notes(), [Note::CashierAbortedCriticalSection(true)]);
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn the_book_deduplicates_writes_and_rejects_stale_tokens_across_restarts() {
     let mut book = process(BOOK);
     let mut balances = Vec::new();
     for (token, balance) in [(1, Some(990)), (1, Some(980)), (3, None), (2, Some(970))] {
-        let sent = book.receive(CASHIER, Message::LedgerRequest { token, balance }).sent();
+        let sent = book.receive(CASHIER, Message::LedgerRequest { fencing_token: token, balance }).sent();
         let [(_, Message::LedgerResponse { balance, .. })] = sent[..] else { panic!("the book answers") };
         balances.push(balance);
         book.restart();
@@ -109,7 +109,7 @@ fn set_price(operator: &mut Harness<Coordination>, price: &str) {
 /// Acknowledges the operator's pending write and returns its value.
 fn acknowledge_write(operator: &mut Harness<Coordination>) -> Option<String> {
     let (_, Some((_, StoreCall::Write { value, .. }))) = pending_call(operator) else { return None };
-    respond(operator, Some(CallResult::Done), None);
+    respond(operator, Some(CallResult::Succeeded), None);
     Some(value)
 }
 
@@ -143,8 +143,8 @@ fn a_rollback_skips_a_price_that_only_canaries_had_and_is_repeated_until_it_is_s
         set_price(operator, price);
         acknowledge_write(operator);
     }
-    assert!(operator.receive(3, Message::ZeroPriceSale).sets_timer(Timer::RollbackDelay));
-    assert_eq!(operator.fire_timer(Timer::RollbackDelay).notes(), [Note::PriceRolledBack(10)]);
+    assert!(operator.receive(3, Message::ZeroPriceSale).sets_timer(Timer::PriceRollbackDue));
+    assert_eq!(operator.fire_timer(Timer::PriceRollbackDue).notes(), [Note::PriceRolledBack(10)]);
     operator.fire_timer(Timer::OpTimeout);
     operator.fire_timer(Timer::OpTimeout);
     assert_eq!([acknowledge_write(operator), acknowledge_write(operator)], [Some("10".to_owned()), None]);

@@ -36,7 +36,7 @@ impl CardBuilder<'_> {
         let is_down = self.world.process(layout.ledger_id()).is_none();
         let ledger = if is_down { &self.world.disk(layout.ledger_id()).ledger } else { &monitor.last_seen_ledger };
         let taken_off = OPENING_BALANCE - ledger.balance;
-        let booked = Figure::new("Taken off the book", taken_off).wrong(taken_off != monitor.total_paid_out);
+        let booked = Figure::new("Taken off the book", taken_off).with_error_flag(taken_off != monitor.total_paid_out);
         cards.figures.extend([Figure::new("Paid out", monitor.total_paid_out), booked]);
         cards
             .card_rows
@@ -47,7 +47,7 @@ impl CardBuilder<'_> {
             highest => format!("highest number seen: {highest}"),
         };
         let book = Card::new("Cash book", format!("Balance {}", ledger.balance), remark);
-        cards.card_rows.push(vec![self.lock_service(), book.with_fault_of(self.world, layout.ledger_id())]);
+        cards.card_rows.push(vec![self.lock_service(), book.with_fault_label_of(self.world, layout.ledger_id())]);
     }
 
     /// Returns the fencing token, session and client of the lock holder, according to the log.
@@ -60,7 +60,9 @@ impl CardBuilder<'_> {
     /// Returns the committed store, or the leader's if committed entries were lost.
     fn store(&self) -> &Store {
         let monitor = self.world.monitor();
-        self.leader().filter(|_| monitor.has_lost_entries()).map_or(&monitor.reference_store, |leader| &leader.store)
+        self.leader()
+            .filter(|_| monitor.has_lost_committed_entries())
+            .map_or(&monitor.reference_store, |leader| &leader.store)
     }
 
     /// Returns the newest leader, ignoring paused ones because they serve nobody.
@@ -93,7 +95,10 @@ impl CardBuilder<'_> {
         let title = ["Cashier ", self.names.of(id)].concat();
         let Some(Member::Cashier(cashier)) = self.world.process(id) else {
             let lines = PROGRAM.map(|step| CardLine::new(words::step(step), Emphasis::Plain)).into();
-            return Card { lines, ..Card::new(&title, "Down".to_owned(), String::new()).with_fault_of(self.world, id) };
+            return Card {
+                lines,
+                ..Card::new(&title, "Down".to_owned(), String::new()).with_fault_label_of(self.world, id)
+            };
         };
         let (current, held_token) = (cashier.program_step, cashier.held_fencing_token());
         let is_holder = self.holder().map(|(number, ..)| number) == Some(cashier.fencing_token);
@@ -103,13 +108,13 @@ impl CardBuilder<'_> {
             Some(number) if current == Step::ReleaseLock => format!("Releases lock {number}"),
             Some(number) if is_stale_holder => format!("Thinks it has lock {number}"),
             Some(number) => format!("Has lock {number}"),
-            None if cashier.lost_lock => "Lost the lock".to_owned(),
+            None if cashier.knows_lock_lost => "Lost the lock".to_owned(),
             None if current == Step::AwaitLock => format!("Waits for lock {}", cashier.fencing_token),
             None => "No lock".to_owned(),
         };
         let tone = if is_stale_holder { Emphasis::Error } else { Emphasis::Plain };
         let lines = PROGRAM.map(|step| program_line(cashier, step)).into();
-        Card { lines, emphasis: tone, ..Card::new(&title, value, String::new()) }.with_fault_of(self.world, id)
+        Card { lines, emphasis: tone, ..Card::new(&title, value, String::new()) }.with_fault_label_of(self.world, id)
     }
 }
 
@@ -137,7 +142,7 @@ impl CardBuilder<'_> {
         let shops = || (0..layout.shop_count).map(|nth| layout.shop_id(nth));
         if config.static_price_shop_count > 0 {
             let seconds = |span: Span| ((span.0 + 500_000) / 1_000_000).cast_signed();
-            let [releases, outages] = stats.deploy_and_leaderless_time(self.world.now()).map(seconds);
+            let [releases, outages] = stats.time_deploying_and_time_leaderless(self.world.now()).map(seconds);
             cards.figures.push(Figure::new("Seconds lost to releases", releases));
             cards.figures.push(Figure::new("Seconds lost to the store", outages));
         } else {
@@ -146,7 +151,7 @@ impl CardBuilder<'_> {
         }
         if config.sale_interval.is_some() {
             let given_away = stats.zero_price_sales;
-            cards.figures.push(Figure::new("Lamps given away", given_away.into()).wrong(given_away > 0));
+            cards.figures.push(Figure::new("Lamps given away", given_away.into()).with_error_flag(given_away > 0));
         }
         cards.card_rows.push([self.source(wanted)].into_iter().chain(self.customers()).collect());
         cards.card_rows.push(shops().map(|id| self.shop(id, wanted)).collect());
@@ -217,7 +222,7 @@ impl CardBuilder<'_> {
             _ => Emphasis::Plain,
         };
         Card { emphasis: tone, ..Card::new(self.names.of(id), price.to_string(), remark.to_owned()) }
-            .with_fault_of(self.world, id)
+            .with_fault_label_of(self.world, id)
     }
 }
 

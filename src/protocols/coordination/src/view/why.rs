@@ -18,16 +18,17 @@ impl Explain for Coordination {
         let latest = |predicate: &dyn Fn(ProcessId, &Note) -> bool| past.latest_note(event.id, predicate);
         let expiry = |owner: Option<ProcessId>| {
             let predicate = |_, note: &Note| matches!(note, Note::ExpiringSession { client, .. } if owner.is_none_or(|id| id == *client));
-            latest(&predicate).map(|expires| Causes::non_root(CauseLink::AlsoCausedBy, expires.id))
+            latest(&predicate).map(|expires| Causes::intermediate_cause(CauseLink::AlsoCausedBy, expires.id))
         };
         match &event.kind {
-            Kind::Noted(Note::ExpiringSession { client, silence, .. }) => {
-                let because = CauseLink::NothingHeardSince(event.at - *silence);
-                let stop = past.active_stop(*client, event.id).map(|stop| Causes::root(because, stop.id));
-                stop.or_else(|| first_undelivered(past, event, *client, event.at - *silence))
+            Kind::Noted(Note::ExpiringSession { client, silent_for, .. }) => {
+                let because = CauseLink::NothingHeardSince(event.at - *silent_for);
+                let stop =
+                    past.active_crash_or_pause(*client, event.id).map(|stop| Causes::root_cause(because, stop.id));
+                stop.or_else(|| first_undelivered(past, event, *client, event.at - *silent_for))
             }
-            Kind::Noted(Note::SessionExpired | Note::CashierAbandonedRound(true)) => expiry(Some(who)),
-            Kind::Noted(Note::CashierAbandonedRound(false)) => {
+            Kind::Noted(Note::SessionExpired | Note::CashierAbortedCriticalSection(true)) => expiry(Some(who)),
+            Kind::Noted(Note::CashierAbortedCriticalSection(false)) => {
                 first_undelivered(past, event, who, past.actions_before(event.id).next()?.at)
             }
             Kind::Noted(Note::StaleTokenRejected { cashier, .. }) => expiry(Some(*cashier)),
@@ -41,15 +42,15 @@ impl Explain for Coordination {
                     _ => false,
                 })?;
                 let by_expiry = matches!(&freed.kind, Kind::Noted(Note::Committed(_, proposal)) if proposal.call == StoreCall::ExpireSession);
-                if by_expiry { expiry(None) } else { Some(Causes::root(CauseLink::AlsoCausedBy, freed.id)) }
+                if by_expiry { expiry(None) } else { Some(Causes::root_cause(CauseLink::AlsoCausedBy, freed.id)) }
             }
             Kind::Noted(Note::PriceChanged(_) | Note::ZeroPriceSale) => {
                 let stage =
                     latest(&|_, note| matches!(note, Note::RolloutStageStarted(..) | Note::PriceRolledBack(_)))?;
-                Some(Causes::non_root(CauseLink::AlsoCausedBy, stage.id))
+                Some(Causes::intermediate_cause(CauseLink::AlsoCausedBy, stage.id))
             }
             Kind::Noted(Note::PriceRolledBack(_)) => latest(&|_, note| *note == Note::ZeroPriceSale)
-                .map(|giveaway| Causes::non_root(CauseLink::AlsoCausedBy, giveaway.id)),
+                .map(|giveaway| Causes::intermediate_cause(CauseLink::AlsoCausedBy, giveaway.id)),
             Kind::Noted(Note::ShopPageServed(_, price)) => {
                 let change = latest(&|_, note| matches!(note, Note::RolloutStageStarted(..)))?;
                 let current =
@@ -57,11 +58,11 @@ impl Explain for Coordination {
                 first_undelivered(past, event, who, change.at).filter(|_| !current)
             }
             Kind::TimerFired { timer: Timer::ServerReplyTimeout | Timer::OpTimeout, set_at } => {
-                Some(Causes::of_timeout(past, event, *set_at))
+                Some(Causes::blame_timeout_on_message(past, event, *set_at))
             }
             Kind::TimerFired { timer: Timer::NextCashierStep, .. } => {
                 let resumed = past.actions_on(who, event.id).next().filter(|act| act.at == event.at)?;
-                Some(Causes::root(CauseLink::ProcessPaused, resumed.id))
+                Some(Causes::root_cause(CauseLink::ProcessPaused, resumed.id))
             }
             Kind::TimerFired {
                 timer: Timer::NextOp | Timer::SessionPing | Timer::NextSale | Timer::PollPrice, ..
@@ -91,7 +92,7 @@ impl Explain for Coordination {
                 Some(vec![noted(&|_, note| matches!(note, Note::ExpiringSession { .. })), read, between])
             }
             Invariant::BalanceMatchesPayouts | Invariant::Durability => {
-                Some(vec![past.state_loss_fault(who, EventId(0), event.id)])
+                Some(vec![past.latest_wipe_or_crash(who, EventId(0), event.id)])
             }
             _ => None,
         }
@@ -106,5 +107,5 @@ fn first_undelivered(past: &Past<'_, Coordination>, event: &Event, who: ProcessI
         _ => false,
     };
     let first = past.events_since(since, event).find(is_undelivered)?;
-    Some(Causes::non_root(CauseLink::NothingHeardSince(since), first.id))
+    Some(Causes::intermediate_cause(CauseLink::NothingHeardSince(since), first.id))
 }

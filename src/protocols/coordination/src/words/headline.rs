@@ -24,20 +24,20 @@ impl Narrate for Coordination {
             Note::RaftRoleChanged(Role::Leader, _) => {
                 Narration::turning_point(format!("{me} is elected, so the service is up again."))
             }
-            Note::ExpiringSession { client, silence, bypasses_log } => {
+            Note::ExpiringSession { client, silent_for: silence, bypasses_log } => {
                 let (client, silence) = (scene.name(client), format_span(silence));
                 let ends = if bypasses_log { "ends" } else { "proposes to end" };
                 Narration::turning_point(format!("{client} has been silent for {silence}, so {me} {ends} its session."))
             }
-            Note::CashierAbandonedRound(true) => {
+            Note::CashierAbortedCriticalSection(true) => {
                 Narration::turning_point(format!("{me}'s session has ended, so it stops work."))
             }
-            Note::CashierAbandonedRound(false) => {
+            Note::CashierAbortedCriticalSection(false) => {
                 Narration::turning_point(format!("{me} is warned that its session may end, so it stops work."))
             }
             Note::SwitchedServer { from, .. } => {
-                let silence = scene.describe_silence(event, who, from, None);
-                Narration::intermediate(scene.cause_sentence(&silence, who, "tries another server"))
+                let silence = scene.explain_no_response(event, who, from, None);
+                Narration::intermediate(scene.cause_effect_sentence(&silence, who, "tries another server"))
             }
             Note::SessionExpired => {
                 Narration::intermediate(format!("{me} only now learns that its session has ended."))
@@ -48,14 +48,14 @@ impl Narrate for Coordination {
             Note::LedgerBalanceRead(balance) => {
                 Narration::turning_point(format!("{me} has read {balance}, and counts out the coins."))
             }
-            Note::LedgerWriteAccepted { cashier, to, .. } => Narration::turning_point(format!(
-                "The book accepts {to}, so {} pays out {PAYOUT}.",
+            Note::LedgerWriteAccepted { cashier, new_balance, .. } => Narration::turning_point(format!(
+                "The book accepts {new_balance}, so {} pays out {PAYOUT}.",
                 scene.name(cashier)
             )),
-            Note::StaleTokenRejected { cashier, token, highest } => {
+            Note::StaleTokenRejected { cashier, token, highest_token } => {
                 let cashier = scene.name(cashier);
                 Narration::turning_point(format!(
-                    "The book has seen lock {highest}, so it rejects {cashier}'s lock {token}."
+                    "The book has seen lock {highest_token}, so it rejects {cashier}'s lock {token}."
                 ))
             }
             Note::RolloutStageStarted(price, shops) => Narration::turning_point(format!(
@@ -137,7 +137,7 @@ impl Narrate for Coordination {
         match (scene.past.events_between(event.id, end.op.invoke_event).find_map(page), end.outcome) {
             (Some((shop, served)), Outcome::Value(Some(price))) => {
                 let text = format!("{}'s page comes from {shop}, which shows {price}.", scene.name(client));
-                Narration::turning_point(text).map(|narration| narration.explained_by(Some(served)))
+                Narration::turning_point(text).map(|narration| narration.with_explaining_event(Some(served)))
             }
             // A key can change without a plain write: by session expiry, a new child or a conditional write.
             (_, Outcome::Value(_)) if scene.was_user_requested(end.op) && !end.previous_op_failed => {

@@ -10,7 +10,7 @@ impl Caller {
         if let Some(key) = task.options.key
             && let Some(holder) = self.holder(key, task, ctx)
         {
-            self.routing.step_key_routes.push((key, holder));
+            self.routing.keys_routed_this_step.push((key, holder));
             return Some(holder);
         }
         let rotation = core::mem::take(&mut self.routing.nodes_in_rotation);

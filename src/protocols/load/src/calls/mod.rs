@@ -5,7 +5,7 @@
 mod breaker;
 mod budget;
 mod choose;
-mod reach;
+mod routing;
 
 use std::collections::VecDeque;
 
@@ -19,7 +19,7 @@ use crate::{Ctx, Timer};
 
 pub(crate) use breaker::CircuitBreaker;
 pub(crate) use budget::{RetryBudget, TENTHS_PER_TOKEN};
-pub(crate) use reach::Routing;
+pub(crate) use routing::Routing;
 
 /// A caller has recovered once no call has failed for this long.
 const RECOVERY_PERIOD: Span = Span::from_secs(1);
@@ -69,10 +69,10 @@ pub struct CallStats {
     pub retries: u32,
     pub hedges: u32,
     /// Tasks that were answered.
-    pub answered_tasks: u32,
+    pub answered_logical_calls: u32,
     pub timed_out_calls: u32,
     /// Answers that arrived when they were no longer needed.
-    pub wasted_answers: u32,
+    pub unneeded_answers: u32,
     /// Calls that carried a write to an additional replica.
     pub replica_writes: u32,
 }
@@ -245,7 +245,7 @@ impl Caller {
         let left = task.deadline.map_or(timeout, |deadline| deadline.since(ctx.clock()).min(timeout));
         let time_left_us = u32::try_from(left.0).ok().filter(|_| self.config.propagate_deadline);
         let options = CallOptions { time_left_us, ..task.options };
-        ctx.send(*to, Message::Call { id: call, request: task.request, attempt, tier: self.tier, options });
+        ctx.send(*to, Message::Call { id: call, request: task.request, attempt, caller_tier: self.tier, options });
         if let Some(task) = self.tasks.get_mut(&id) {
             (task.attempts, task.in_flight, task.last) = (attempt, task.in_flight + 1, target);
         }
@@ -255,7 +255,7 @@ impl Caller {
     pub(crate) fn on_answer(&mut self, id: CallId, answer: CallResult, ctx: &mut Ctx<'_>) -> bool {
         let open = if id.boot_count == self.boot { self.open.remove(&id.sequence) } else { None };
         let Some(open) = open else {
-            self.stats.wasted_answers += 1;
+            self.stats.unneeded_answers += 1;
             return false;
         };
         self.targets[open.target].1 -= 1;
@@ -266,7 +266,7 @@ impl Caller {
         };
         self.record_outcome(id.sequence, failure.is_some(), ctx);
         if !self.tasks.contains_key(&open.task) {
-            self.stats.wasted_answers += 1;
+            self.stats.unneeded_answers += 1;
             return false;
         }
         match failure {
@@ -328,7 +328,7 @@ impl Caller {
         } else if let Some(failed) =
             self.breaker.fail(call, self.config.breaker_threshold, ctx.clock() + self.config.breaker_cooldown)
         {
-            ctx.note(Note::BreakerOpened { failed });
+            ctx.note(Note::BreakerOpened { failed_calls: failed });
         }
     }
 
@@ -336,10 +336,10 @@ impl Caller {
         let now = ctx.clock();
         self.retry_budget.deposit();
         if let Some((failed, _)) = self.failing.take_if(|(_, last)| now.since(*last) >= RECOVERY_PERIOD) {
-            ctx.note(Note::CallsRecovered { failed });
+            ctx.note(Note::CallsRecovered { failed_calls: failed });
         }
         let Some(task) = self.tasks.remove(&id) else { return };
-        self.stats.answered_tasks += 1;
+        self.stats.answered_logical_calls += 1;
         let Some(left) = self.owners.get_mut(&task.owner) else { return };
         *left -= 1;
         if *left == 0 {
@@ -353,7 +353,7 @@ impl Caller {
         let now = ctx.clock();
         let failed = self.failing.map_or(0, |(failed, _)| failed);
         if failed == 0 {
-            ctx.note(Note::CallsFailing { how: failure });
+            ctx.note(Note::CallsFailing { failure });
         }
         self.failing = Some((failed + 1, now));
         let Some(task) = self.tasks.get_mut(&id) else { return };

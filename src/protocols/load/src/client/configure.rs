@@ -49,7 +49,7 @@ impl Client {
                 self.pool.resize(nodes as usize);
                 self.rotate(ctx);
                 let moved = self.remap();
-                ctx.note(Note::NodePoolResized { nodes, moved });
+                ctx.note(Note::NodePoolResized { node_count: nodes, keys_moved: moved });
             }
             Command::Replicas(count) => {
                 self.outgoing_calls.routing.key_map.as_mut()?.replica_count = count;
@@ -57,7 +57,7 @@ impl Client {
             }
             Command::RemovalLimit(share) => {
                 self.pool.health_check.as_mut()?.max_removed_share = share;
-                ctx.note(Note::RemovalLimitChanged(share));
+                ctx.note(Note::EjectionLimitChanged(share));
                 self.rotate_and_report(ctx);
             }
         }
@@ -70,7 +70,8 @@ impl Client {
         let mut map = KeyMap::new(placement, &self.workload.key_distribution?, self.pool.configured_size)?;
         let old = routing.key_map.take()?;
         map.replica_count = old.replica_count;
-        let moved = map.home_nodes().iter().zip(old.home_nodes()).filter(|(new, old)| new != old).count();
+        let moved =
+            map.primary_node_by_key().iter().zip(old.primary_node_by_key()).filter(|(new, old)| new != old).count();
         (routing.key_map, routing.stale) = (Some(map), self.rules.route_by_stale_key_map.then_some(old));
         u32::try_from(moved).ok()
     }

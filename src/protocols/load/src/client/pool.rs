@@ -5,7 +5,7 @@ use core::cmp::Reverse;
 use sim::{ProcessId, Share};
 
 use crate::message::{CallId, CallOptions, CallResult, Message, RequestId, ScalingMessage};
-use crate::{Ctx, HealthCheck, LoadConfig, LoadRules, Timer};
+use crate::{BrokenLoadRules, Ctx, HealthCheck, LoadConfig, Timer};
 
 /// The first tier, as a client sees it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -63,7 +63,7 @@ impl NodePool {
         spare.map(|spare| *spare = PoolNode::new(id, true)).is_some()
     }
 
-    pub fn member_count(&self) -> usize {
+    pub fn joined_node_count(&self) -> usize {
         self.nodes.iter().filter(|node| node.has_joined).count()
     }
 
@@ -72,19 +72,19 @@ impl NodePool {
     }
 
     /// Returns the number of nodes that the health checker may take out of rotation.
-    pub fn removal_limit(&self) -> usize {
+    pub fn max_ejected_nodes(&self) -> usize {
         let share = self.health_check.map_or(0, |check| check.max_removed_share.0);
-        self.member_count() * share as usize / Share::ALL.0 as usize
+        self.joined_node_count() * share as usize / Share::ALL.0 as usize
     }
 
     /// Returns the indices of the nodes to call. The nodes that have been failing longest are removed first.
-    pub(super) fn rotation(&self, rules: &LoadRules) -> Vec<usize> {
+    pub(super) fn rotation(&self, rules: &BrokenLoadRules) -> Vec<usize> {
         let mut removed = self.unhealthy_count();
         if !rules.ignore_removal_limit {
-            removed = removed.min(self.removal_limit());
+            removed = removed.min(self.max_ejected_nodes());
         }
         // If no node seems healthy, the checker is more likely at fault, so it fails open.
-        if removed == self.member_count() && !rules.remove_all_unhealthy {
+        if removed == self.joined_node_count() && !rules.remove_all_unhealthy {
             removed = 0;
         }
         let rank = |index: usize| (!self.nodes[index].unhealthy, Reverse(self.nodes[index].failed), index);
@@ -124,7 +124,10 @@ impl NodePool {
         let (id, request) = (CallId::for_health_check(self.round), RequestId { client: ctx.id(), sequence: 0 });
         for node in self.nodes.iter_mut().filter(|node| node.has_joined) {
             node.unanswered = true;
-            ctx.send(node.id, Message::Call { id, request, attempt: 1, tier: 0, options: CallOptions::default() });
+            ctx.send(
+                node.id,
+                Message::Call { id, request, attempt: 1, caller_tier: 0, options: CallOptions::default() },
+            );
         }
     }
 
@@ -139,7 +142,7 @@ impl NodePool {
         if let (Some(control), Ok(count @ 1..), Ok(in_use)) =
             (self.control, u8::try_from(missing), u8::try_from(self.configured_size))
         {
-            ctx.send(control, Message::Scaling(ScalingMessage::NeedSpares { count, in_use }));
+            ctx.send(control, Message::Scaling(ScalingMessage::NeedSpares { count, pool_size: in_use }));
         }
     }
 }

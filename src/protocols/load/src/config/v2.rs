@@ -5,7 +5,9 @@
 use serde::Deserialize;
 use sim::{ProcessId, Share, Span};
 
-use crate::{ArrivalProcess, BalancingPolicy, LoadConfig, LoadRules, QueueOrder, RateChange, ServiceTime, SlowNode};
+use crate::{
+    ArrivalProcess, BalancingPolicy, BrokenLoadRules, LoadConfig, QueueOrder, RateChange, ServiceTime, SlowNode,
+};
 
 #[derive(Deserialize)]
 struct Workload {
@@ -48,14 +50,14 @@ struct Calls {
 /// Decodes the settings from the start of `bytes`, and returns them with the remaining bytes.
 pub(crate) fn read(bytes: &[u8]) -> Option<(LoadConfig, &[u8])> {
     let ((old, tiers, rules), rest): ((Workload, Vec<Tier>, [bool; 6]), _) = postcard::take_from_bytes(bytes).ok()?;
-    let rules = LoadRules {
+    let rules = BrokenLoadRules {
         ignore_queue_bound: rules[0],
         no_concurrency_limit: rules[1],
         overdraw_retry_budget: rules[2],
         omit_refused_from_stats: rules[3],
         reset_latency_on_retry: rules[4],
         count_ended_requests: rules[5],
-        ..LoadRules::default()
+        ..BrokenLoadRules::default()
     };
     let workload = crate::Workload {
         requests_per_second: old.rate,
@@ -66,7 +68,7 @@ pub(crate) fn read(bytes: &[u8]) -> Option<(LoadConfig, &[u8])> {
         ..crate::Workload::default()
     };
     let tiers = tiers.into_iter().map(Into::into).collect();
-    Some((LoadConfig { workload, tiers, rules, ..LoadConfig::default() }, rest))
+    Some((LoadConfig { workload, tiers, broken_rules: rules, ..LoadConfig::default() }, rest))
 }
 
 impl From<Tier> for crate::Tier {

@@ -49,7 +49,7 @@ impl Ledger {
                         self.ended_us += at.since(since).0;
                         meters.ended(at.since(since), failure);
                     }
-                    None => violations.push(Violation::RequestEndedTwice { client: who, number }),
+                    None => violations.push(Violation::RequestEndedTwice { client: who, request_seq: number }),
                 },
             }
         }
@@ -58,11 +58,20 @@ impl Ledger {
         let ended = u64::from(answered) + u64::from(refused) + u64::from(timed_out);
         let (begun, inside) = (u64::from(offered), u64::from(client.in_flight()));
         if begun != ended + inside {
-            violations.push(Violation::RequestsUnaccountedFor { who, begun, ended, inside });
+            violations.push(Violation::RequestsUnaccountedFor {
+                process: who,
+                started: begun,
+                ended,
+                in_flight: inside,
+            });
         }
         let sojourns = self.ended_us + (self.open.len() as u64 * at.0).saturating_sub(self.since);
         if self.integral != sojourns {
-            violations.push(Violation::LittlesLawMismatch { client: who, integral: self.integral, sojourns });
+            violations.push(Violation::LittlesLawMismatch {
+                client: who,
+                in_flight_integral: self.integral,
+                sojourn_time_sum: sojourns,
+            });
         }
     }
 

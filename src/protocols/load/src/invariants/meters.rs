@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 use model::chart::{
-    AVERAGING_WINDOW_COUNT, LatencyHistogram, METRICS_WINDOW, Metrics, NodeCounts, NodeMetrics, WindowCounts,
+    LatencyHistogram, METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, Metrics, NodeCounts, NodeMetrics, WindowCounts,
 };
 use model::collections::chunked::ChunkedVec;
 use sim::{ProcessId, Span, Time};
@@ -69,7 +69,7 @@ impl Meters {
             }
             let latencies = core::mem::take(&mut self.latencies);
             self.open.latency_buckets = latencies.iter().map(|(bucket, count)| (*bucket, *count)).collect();
-            let next = WindowCounts { in_progress: self.open.in_progress, ..WindowCounts::default() };
+            let next = WindowCounts { in_flight_at_end: self.open.in_flight_at_end, ..WindowCounts::default() };
             self.closed.push(core::mem::replace(&mut self.open, next));
             self.end += METRICS_WINDOW;
         }
@@ -97,7 +97,7 @@ impl Meters {
 
     /// Records a change in one client's number of requests in flight.
     pub(super) fn in_system(&mut self, before: u32, now: u32) {
-        self.open.in_progress = (self.open.in_progress + now).saturating_sub(before);
+        self.open.in_flight_at_end = (self.open.in_flight_at_end + now).saturating_sub(before);
     }
 
     pub(super) fn called(&mut self, extra: u32, hedges: u32, wasted: u32) {
@@ -132,7 +132,7 @@ impl Meters {
         meters.advance_to(at);
         let node = |(index, meter): (usize, &Meter)| NodeMetrics {
             id: ProcessId(u8::try_from(index).unwrap_or(u8::MAX)),
-            replica_group: meter.group,
+            peer_group_id: meter.group,
             concurrency_limit: meter.slots,
             windows: meter.closed.iter_from(0).copied().collect(),
         };
@@ -143,18 +143,18 @@ impl Meters {
         }
     }
 
-    /// Returns the last [`AVERAGING_WINDOW_COUNT`] windows of [`Self::until`], for their counts only: trailing windows
+    /// Returns the last [`MOVING_AVERAGE_WINDOWS`] windows of [`Self::until`], for their counts only: trailing windows
     /// without any event are left out, and the last one may lack its latencies.
     pub(super) fn recent(&self, at: Time) -> impl Iterator<Item = &WindowCounts> {
         // Windows that have ended but aren't closed yet: the open one, followed by empty ones.
         let overdue = usize::try_from(at.0 / METRICS_WINDOW.0).unwrap_or(usize::MAX).saturating_sub(self.closed.len());
-        let first = self.closed.len().saturating_sub(AVERAGING_WINDOW_COUNT.saturating_sub(overdue));
-        self.closed.iter_from(first).chain((1..=AVERAGING_WINDOW_COUNT).contains(&overdue).then_some(&self.open))
+        let first = self.closed.len().saturating_sub(MOVING_AVERAGE_WINDOWS.saturating_sub(overdue));
+        self.closed.iter_from(first).chain((1..=MOVING_AVERAGE_WINDOWS).contains(&overdue).then_some(&self.open))
     }
 
     pub(super) fn bytes(&self) -> usize {
-        let nodes: usize = self.nodes.iter().map(|node| size_of::<Meter>() + node.closed.clone_bytes()).sum();
-        size_of::<Self>() + nodes + self.closed.clone_bytes() + self.latencies.len() * size_of::<(u16, u32)>()
+        let nodes: usize = self.nodes.iter().map(|node| size_of::<Meter>() + node.closed.bytes_per_clone()).sum();
+        size_of::<Self>() + nodes + self.closed.bytes_per_clone() + self.latencies.len() * size_of::<(u16, u32)>()
     }
 }
 
@@ -165,8 +165,8 @@ impl Meter {
 
     fn advance_to(&mut self, at: Time) {
         let passed = at.since(self.since).0;
-        self.open.active_request_us += u64::from(self.active) * passed;
-        self.open.queued_request_us += u64::from(self.waiting()) * passed;
+        self.open.active_time_integral_us += u64::from(self.active) * passed;
+        self.open.queue_time_integral_us += u64::from(self.waiting()) * passed;
         self.since = at;
     }
 }
@@ -183,7 +183,7 @@ fn recent_windows_count_the_same_as_the_end_of_all_measures() {
                 .windows
                 .iter()
                 .rev()
-                .take(AVERAGING_WINDOW_COUNT)
+                .take(MOVING_AVERAGE_WINDOWS)
                 .map(|one| one.requests_started)
                 .sum();
             assert_eq!(meters.recent(at).map(|one| one.requests_started).sum::<u32>(), all);

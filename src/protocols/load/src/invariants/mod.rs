@@ -83,13 +83,18 @@ impl Invariants {
         let ended = u64::from(completed) + u64::from(refused) + u64::from(failed);
         let inside = u64::from(queued) + u64::from(active);
         if u64::from(arrived) != ended + inside {
-            violations.push(Violation::RequestsUnaccountedFor { who: node, begun: arrived.into(), ended, inside });
+            violations.push(Violation::RequestsUnaccountedFor {
+                process: node,
+                started: arrived.into(),
+                ended,
+                in_flight: inside,
+            });
         }
         if queued > tier.queue_capacity {
-            violations.push(Violation::QueueTooLong { node, queued, bound: tier.queue_capacity });
+            violations.push(Violation::QueueTooLong { node, queued, limit: tier.queue_capacity });
         }
         if tier.concurrency_limit > 0 && active > tier.concurrency_limit {
-            violations.push(Violation::ConcurrencyExceeded { node, active, bound: tier.concurrency_limit });
+            violations.push(Violation::ConcurrencyExceeded { node, active, limit: tier.concurrency_limit });
         }
     }
 
@@ -103,9 +108,9 @@ impl Invariants {
         let (before, now) = (core::mem::replace(&mut account.stats, caller.stats), caller.stats);
         let hedges = now.hedges - before.hedges;
         let extra = (now.retries - before.retries) + hedges;
-        let wasted = now.wasted_answers - before.wasted_answers;
+        let wasted = now.unneeded_answers - before.unneeded_answers;
         self.meters.called(extra + (now.replica_writes - before.replica_writes), hedges, wasted);
-        for &(key, index) in &caller.routing.step_key_routes {
+        for &(key, index) in &caller.routing.keys_routed_this_step {
             if !caller.routing.key_map.as_ref().is_some_and(|map| map.is_held_by(key, index)) {
                 let target = caller.in_flight_by_node().nth(index);
                 violations.extend(target.map(|(node, _)| Violation::KeyMisrouted { caller: id, key, node }));
@@ -118,22 +123,29 @@ impl Invariants {
         if account.budget.replace(tokens) != Some(tokens) {
             account.left = tokens * TENTHS_PER_TOKEN;
         }
-        account.left = (account.left + now.answered_tasks - before.answered_tasks).min(tokens * TENTHS_PER_TOKEN);
+        account.left =
+            (account.left + now.answered_logical_calls - before.answered_logical_calls).min(tokens * TENTHS_PER_TOKEN);
         match account.left.checked_sub(extra * TENTHS_PER_TOKEN) {
             Some(left) => account.left = left,
-            None => violations.push(Violation::RetryBudgetOverdrawn { caller: id, left: account.left, retries: extra }),
+            None => violations.push(Violation::RetryBudgetOverdrawn {
+                caller: id,
+                token_tenths_left: account.left,
+                retries: extra,
+            }),
         }
     }
 }
 
 /// Checks that a health checker stays within its limit and never removes every node.
 fn check_rotation_limit(id: ProcessId, client: &Client, violations: &mut Vec<Violation>) {
-    let Some(members) = client.pool.health_check.map(|_| client.pool.member_count()) else { return };
-    let counts =
-        [members - client.outgoing_calls.routing.nodes_in_rotation.len(), client.pool.removal_limit().min(members - 1)];
+    let Some(members) = client.pool.health_check.map(|_| client.pool.joined_node_count()) else { return };
+    let counts = [
+        members - client.outgoing_calls.routing.nodes_in_rotation.len(),
+        client.pool.max_ejected_nodes().min(members - 1),
+    ];
     let [removed, bound] = counts.map(|count| u32::try_from(count).unwrap_or(u32::MAX));
     if removed > bound {
-        violations.push(Violation::RemovalLimitExceeded { client: id, removed, bound });
+        violations.push(Violation::EjectionLimitExceeded { client: id, removed, limit: bound });
     }
 }
 
@@ -154,7 +166,7 @@ impl Monitor<Member> for Invariants {
                 self.check_server(at, who, Some(server), violations);
                 self.check_caller(who, server.outgoing_calls.as_ref(), violations);
             }
-            Some(Member::Control(_)) | None => {
+            Some(Member::ControlPlane(_)) | None => {
                 self.check_server(at, who, None, violations);
                 self.check_caller(who, None, violations);
             }

@@ -15,7 +15,7 @@ pub enum Invariant {
     /// A key is requested only from nodes that hold it.
     KeysRoutedToReplicas,
     /// A health checker leaves enough nodes in rotation.
-    NodeRemovalLimit,
+    EjectionLimit,
 }
 
 impl Invariant {
@@ -27,29 +27,29 @@ impl Invariant {
         Self::RetriesWithinBudget,
         Self::RequestEndsOnce,
         Self::KeysRoutedToReplicas,
-        Self::NodeRemovalLimit,
+        Self::EjectionLimit,
     ];
 }
 
 /// A violation, with its evidence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Violation {
-    /// At a client or node, `begun` differs from `ended + inside`.
-    RequestsUnaccountedFor { who: ProcessId, begun: u64, ended: u64, inside: u64 },
+    /// At a client or node, `started` differs from `ended + in_flight`.
+    RequestsUnaccountedFor { process: ProcessId, started: u64, ended: u64, in_flight: u64 },
     /// The number of requests in flight, integrated over time, differs from the sum of their sojourn times (in µs).
-    LittlesLawMismatch { client: ProcessId, integral: u64, sojourns: u64 },
+    LittlesLawMismatch { client: ProcessId, in_flight_integral: u64, sojourn_time_sum: u64 },
     /// More requests wait than the queue's capacity allows.
-    QueueTooLong { node: ProcessId, queued: u32, bound: u32 },
+    QueueTooLong { node: ProcessId, queued: u32, limit: u32 },
     /// More requests are active, including those that wait for the next tier, than the limit allows.
-    ConcurrencyExceeded { node: ProcessId, active: u32, bound: u32 },
-    /// A caller made `retries` retries with only `left` tenths of a token.
-    RetryBudgetOverdrawn { caller: ProcessId, left: u32, retries: u32 },
+    ConcurrencyExceeded { node: ProcessId, active: u32, limit: u32 },
+    /// A caller made `retries` retries with only `token_tenths_left` tenths of a token.
+    RetryBudgetOverdrawn { caller: ProcessId, token_tenths_left: u32, retries: u32 },
     /// The client counted an outcome for a request that was no longer in flight.
-    RequestEndedTwice { client: ProcessId, number: u32 },
+    RequestEndedTwice { client: ProcessId, request_seq: u32 },
     /// `node` holds no replica of `key` in the caller's current map.
     KeyMisrouted { caller: ProcessId, key: u16, node: ProcessId },
-    /// `bound` is the health checker's limit, or all nodes but one if that is lower.
-    RemovalLimitExceeded { client: ProcessId, removed: u32, bound: u32 },
+    /// `limit` is the health checker's limit, or all nodes but one if that is lower.
+    EjectionLimitExceeded { client: ProcessId, removed: u32, limit: u32 },
 }
 
 impl Violation {
@@ -62,7 +62,7 @@ impl Violation {
             Self::RetryBudgetOverdrawn { .. } => Invariant::RetriesWithinBudget,
             Self::RequestEndedTwice { .. } => Invariant::RequestEndsOnce,
             Self::KeyMisrouted { .. } => Invariant::KeysRoutedToReplicas,
-            Self::RemovalLimitExceeded { .. } => Invariant::NodeRemovalLimit,
+            Self::EjectionLimitExceeded { .. } => Invariant::EjectionLimit,
         }
     }
 }

@@ -16,14 +16,14 @@ pub(super) fn dial(load: &LoadConfig, scenario: &Scenario) -> Option<Setting> {
     let alike = matches!(&load.tiers[..], [tier] if tier.slow_nodes.is_empty())
         && load.workload.initial_pool_size.is_none()
         && scenario.network.links.is_empty()
-        && scenario.clients.iter().all(|client| client.near.is_empty())
+        && scenario.clients.iter().all(|client| client.linked_servers.is_empty())
         && scenario.script.iter().all(|act| act.by == By::Reader);
     (alike && scenario.nodes.len() <= MACHINES_MAX.into()).then(|| Setting {
         key: "load.machines".to_owned(),
         label: "Machines".to_owned(),
         heading: "Tiers",
         help: "How many machines share the load. Changing it undoes your faults.",
-        dial: Dial::Number { value: Some(scenario.nodes.len() as u64), least: 1, most: MACHINES_MAX.into() },
+        dial: Dial::Number { value: Some(scenario.nodes.len() as u64), min: 1, max: MACHINES_MAX.into() },
     })
 }
 

@@ -2,7 +2,7 @@
 
 use model::scenario::{SPAN_MAX, Scenario, ValidationError};
 use model::table;
-use model::validation::{AtPath as _, check_that, ensure};
+use model::validation::{WithErrorPath as _, check_that, ensure};
 
 use crate::{ControlPlane, HealthCheck, KeyPlacement, LoadConfig, Zone};
 
@@ -31,13 +31,14 @@ pub(super) fn check(load: &LoadConfig, scenario: &Scenario) -> Result<(), Valida
     ensure(load.initial_node_count(0) <= there, "load.client.in_use", || {
         format!("the first tier has {there} nodes; choose 1 to {there}")
     })?;
-    let keyed = |tier| load.call_config_into_tier(tier).key_placement != KeyPlacement::AnyNode;
+    let keyed = |tier| load.config_for_calls_to_tier(tier).key_placement != KeyPlacement::AnyNode;
     let problem = "keys have a home, but requests have no keys; add [load.client.keys]";
     check_that(client.key_distribution.is_some() || !(0..load.tiers.len()).any(keyed), problem)
         .at("load.client.keys")?;
     let whole = keyed(0) || client.initial_pool_size.is_some() || !load.zones.is_empty();
     let problem = "with homes, spares or zones every client has to know the whole first tier; leave `near` out";
-    check_that(!whole || scenario.clients.iter().all(|client| client.near.is_empty()), problem).at("clients")?;
+    check_that(!whole || scenario.clients.iter().all(|client| client.linked_servers.is_empty()), problem)
+        .at("clients")?;
     let problem = "a check has to end before the next begins; choose a shorter timeout";
     check_that(client.health_check.is_none_or(|check| check.timeout < check.interval), problem)
         .at("load.client.check.timeout")?;

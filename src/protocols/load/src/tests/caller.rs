@@ -51,7 +51,7 @@ fn a_circuit_breaker_stops_calling_but_for_a_probe_now_and_then() {
 
 #[test]
 fn a_hedge_goes_to_another_node_and_cuts_the_tail() {
-    let service_time = ServiceTime::Bimodal { usual: millis(10), slow: millis(500), share: Share(20_000) };
+    let service_time = ServiceTime::Bimodal { usual: millis(10), slow: millis(500), slow_share: Share(20_000) };
     let tier = Tier { concurrency_limit: 0, service_time, ..Tier::default() };
     let of = |hedge_after| {
         let calls = CallConfig { hedge_after, ..CallConfig::default() };

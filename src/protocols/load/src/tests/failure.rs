@@ -23,7 +23,7 @@ fn one_retry_keeps_a_database_down_after_a_short_pause() {
     assert!(goodput(&metrics, 1, 5) >= 95);
     assert!(goodput(&metrics, 10, 60) <= 5, "{}", goodput(&metrics, 10, 60));
     let busy: u64 =
-        metrics.nodes[0].windows_between(secs(10), secs(60)).iter().map(|window| window.active_request_us).sum();
+        metrics.nodes[0].windows_between(secs(10), secs(60)).iter().map(|window| window.active_time_integral_us).sum();
     assert!(busy >= 3 * 49_900_000, "and it is at work all the time");
 }
 
@@ -88,7 +88,10 @@ fn a_pool_whose_next_tier_hangs_is_used_up() {
     assert_eq!(view.nodes[0].role_name, "Full");
     let metrics = run.metrics().unwrap();
     assert!(
-        metrics.nodes[0].windows_between(secs(10), secs(20)).iter().all(|window| window.active_request_us > 1_990_000)
+        metrics.nodes[0]
+            .windows_between(secs(10), secs(20))
+            .iter()
+            .all(|window| window.active_time_integral_us > 1_990_000)
     );
     assert!(goodput(&metrics, 10, 20) == 0);
 }

@@ -6,7 +6,7 @@ use crate::{CacheConfig, KeyDistribution, KeyPlacement, Popularity};
 
 fn homes(home: KeyPlacement, nodes: usize) -> Vec<u8> {
     let keys = KeyDistribution { key_count: 10_000, ..KeyDistribution::default() };
-    KeyMap::new(home, &keys, nodes).unwrap().home_nodes().to_vec()
+    KeyMap::new(home, &keys, nodes).unwrap().primary_node_by_key().to_vec()
 }
 
 /// The new homes of the keys that move when there is one more node than this.

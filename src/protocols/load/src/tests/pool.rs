@@ -54,7 +54,7 @@ fn a_checker_that_reaches_nobody_calls_everybody() {
     load(&mut scenario).workload.health_check = Some(HealthCheck { timeout: MS, ..HealthCheck::default() });
     assert_eq!(figures(&scenario, "In rotation", [4]), [6]);
     assert!(goodput(&measured(&scenario), 0, 5) >= 98);
-    load(&mut scenario).rules.remove_all_unhealthy = true;
+    load(&mut scenario).broken_rules.remove_all_unhealthy = true;
     let run = run(&scenario);
     assert_eq!((broken_invariants(&run), goodput(&run.metrics().unwrap(), 2, 5)), (vec!["Removal limit"], 0));
 }

@@ -13,7 +13,7 @@ fn a_closed_loop_has_the_throughput_of_the_machine_repairman_model() {
         let metrics = measured(&scenario(&[(1, tier)], workload, 400));
         let found = total(&metrics.windows, |window| window.answered_in_time) as f64 / 400.0;
         assert!((found - a_second).abs() <= a_second * 0.04, "{found} a second of {users} users");
-        assert!(metrics.windows.iter().all(|window| window.in_progress <= users && window.refused_or_failed == 0));
+        assert!(metrics.windows.iter().all(|window| window.in_flight_at_end <= users && window.refused_or_failed == 0));
     }
 }
 

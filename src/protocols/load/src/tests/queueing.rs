@@ -6,7 +6,7 @@ use crate::{ArrivalProcess, BalancingPolicy, SlowNode};
 /// Returns a call's mean time at a node in µs: by Little's law, the total time divided by the number of calls.
 fn mean_at_node(metrics: &Metrics, node: usize) -> u64 {
     let windows = &metrics.nodes[node].windows;
-    windows.iter().map(|window| window.active_request_us + window.queued_request_us).sum::<u64>()
+    windows.iter().map(|window| window.active_time_integral_us + window.queue_time_integral_us).sum::<u64>()
         / arrived(metrics, node)
 }
 
@@ -20,7 +20,7 @@ fn the_mean_time_in_system_is_that_of_an_m_m_1_queue() {
         let mean = mean_at_node(&metrics, 0);
         let off = mean.abs_diff(expected_us) * 100 / expected_us;
         assert!(off <= percent, "at {rate} a second: {mean} µs, not {expected_us} µs");
-        let busy: u64 = metrics.nodes[0].windows.iter().map(|window| window.active_request_us).sum();
+        let busy: u64 = metrics.nodes[0].windows.iter().map(|window| window.active_time_integral_us).sum();
         let busy_percent = busy / 1_000_000;
         assert!(busy_percent.abs_diff(u64::from(rate) / 10) <= 2, "at work for {busy_percent} percent");
     }
@@ -32,7 +32,7 @@ fn evenly_spaced_requests_never_queue() {
     let client = Workload { arrivals: ArrivalProcess::EvenlySpaced, ..demand(1_000, CallConfig::default()) };
     let metrics = measured(&scenario(&[(1, tier)], client, 20));
     assert_eq!(mean_at_node(&metrics, 0), 900);
-    assert!(metrics.nodes[0].windows.iter().all(|window| window.queued_request_us == 0));
+    assert!(metrics.nodes[0].windows.iter().all(|window| window.queue_time_integral_us == 0));
     assert_eq!(total(&metrics.windows, |window| window.requests_started), 19_999);
 }
 
@@ -49,7 +49,7 @@ fn what_is_above_capacity_fills_the_queue_and_is_refused() {
 
 #[test]
 fn a_fan_out_of_100_with_1_percent_slow_calls_is_slow_63_percent_of_the_time() {
-    let service = ServiceTime::Bimodal { usual: millis(10), slow: Span::from_secs(1), share: Share(10_000) };
+    let service = ServiceTime::Bimodal { usual: millis(10), slow: Span::from_secs(1), slow_share: Share(10_000) };
     let tier = Tier { concurrency_limit: 0, service_time: service, ..Tier::default() };
     let slow = |fan_out| {
         let calls = CallConfig { fan_out, timeout: Span::from_secs(5), ..CallConfig::default() };

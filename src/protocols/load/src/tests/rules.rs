@@ -1,10 +1,10 @@
 //! Each rule that can be broken, and the invariant that catches it.
 
 use super::*;
-use crate::LoadRules;
+use crate::BrokenLoadRules;
 
 /// A node that is asked for more than it can do, by a client that retries and hedges within a budget.
-fn overloaded(rules: LoadRules) -> Scenario {
+fn overloaded(rules: BrokenLoadRules) -> Scenario {
     let calls = CallConfig {
         timeout: millis(100),
         max_retries: 2,
@@ -14,25 +14,25 @@ fn overloaded(rules: LoadRules) -> Scenario {
     };
     let tier = Tier { queue_capacity: 20, concurrency_limit: 2, ..Tier::default() };
     let mut scenario = scenario(&[(1, tier)], demand(300, calls), 10);
-    load(&mut scenario).rules = rules;
+    load(&mut scenario).broken_rules = rules;
     scenario
 }
 
 #[test]
 fn no_invariant_is_violated_when_all_rules_are_kept() {
-    measured(&overloaded(LoadRules::default()));
+    measured(&overloaded(BrokenLoadRules::default()));
 }
 
 #[test]
 fn each_broken_rule_is_caught_by_its_invariant() {
-    let none = LoadRules::default;
+    let none = BrokenLoadRules::default;
     for (invariant, rules) in [
-        ("Bounded queue", LoadRules { ignore_queue_bound: true, ..none() }),
-        ("Bounded concurrency", LoadRules { no_concurrency_limit: true, ..none() }),
-        ("Retry budget", LoadRules { overdraw_retry_budget: true, ..none() }),
-        ("Conservation", LoadRules { omit_refused_from_stats: true, ..none() }),
-        ("Little's law", LoadRules { reset_latency_on_retry: true, ..none() }),
-        ("One answer", LoadRules { count_ended_requests: true, ..none() }),
+        ("Bounded queue", BrokenLoadRules { ignore_queue_bound: true, ..none() }),
+        ("Bounded concurrency", BrokenLoadRules { no_concurrency_limit: true, ..none() }),
+        ("Retry budget", BrokenLoadRules { overdraw_retry_budget: true, ..none() }),
+        ("Conservation", BrokenLoadRules { omit_refused_from_stats: true, ..none() }),
+        ("Little's law", BrokenLoadRules { reset_latency_on_retry: true, ..none() }),
+        ("One answer", BrokenLoadRules { count_ended_requests: true, ..none() }),
     ] {
         let run = run(&overloaded(rules));
         assert!(
@@ -46,7 +46,7 @@ fn each_broken_rule_is_caught_by_its_invariant() {
 #[test]
 fn measuring_from_the_last_try_makes_what_is_slow_look_fast() {
     let p99 = |reset_latency_on_retry| {
-        let mut scenario = overloaded(LoadRules { reset_latency_on_retry, ..LoadRules::default() });
+        let mut scenario = overloaded(BrokenLoadRules { reset_latency_on_retry, ..BrokenLoadRules::default() });
         load(&mut scenario).workload.call_config.max_retry_tokens = None;
         percentile(&run(&scenario).metrics().unwrap(), 99, 2, 10)
     };

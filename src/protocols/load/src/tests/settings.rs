@@ -41,7 +41,7 @@ fn invalid_settings_are_rejected_with_their_path() {
             "load.client.step[1]",
             "put them in order",
         ),
-        (|lab| lab.clients[0].near = vec![node(2)], "clients[0].near[0]", "clients call the first tier"),
+        (|lab| lab.clients[0].linked_servers = vec![node(2)], "clients[0].near[0]", "clients call the first tier"),
     ];
     for (change, place, problem) in cases {
         let mut scenario = two_tiers();
@@ -76,7 +76,7 @@ fn every_dial_can_be_set_to_what_it_shows() {
             Dial::DurationRange { low, high, .. } => format!("{}us..{}us", low.0, high.0),
             Dial::Number { value: Some(number), .. } => number.to_string(),
             Dial::Percentage(Share(ppm)) => format!("{}%", ppm / 10_000),
-            Dial::Choice { value, of } => of[*value].to_owned(),
+            Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
         };
         assert_eq!(dials::set(&mut scenario, &setting.key, &text), Ok(()), "{}", setting.key);
         assert_eq!(scenario, before, "{}", setting.key);

@@ -23,7 +23,7 @@ fn troubled() -> Scenario {
 fn a_pause_is_reported_by_state_changes_not_per_request() {
     let run = run(&troubled());
     let events = run.events(Time::ZERO, run.end_time());
-    let summary = events.iter().filter(|event| event.kind.belongs_in_summary() && event.at > secs(1));
+    let summary = events.iter().filter(|event| event.kind.belongs_in_run_summary() && event.at > secs(1));
     let told: Vec<&str> = summary.map(|event| event.text.as_str()).collect();
     for words in [
         "The lesson pauses N1",

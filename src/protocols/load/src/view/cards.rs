@@ -3,7 +3,7 @@
 mod keys;
 mod zones;
 
-use model::chart::{AVERAGING_WINDOW_COUNT, Metrics, WindowCounts};
+use model::chart::{MOVING_AVERAGE_WINDOWS, Metrics, WindowCounts};
 use model::view::{Cards, Figure};
 use model::words::Names;
 use sim::World;
@@ -33,7 +33,7 @@ fn figure(name: &str, value: usize) -> Figure {
 }
 
 fn recent<T>(windows: &[T]) -> &[T] {
-    &windows[windows.len().saturating_sub(AVERAGING_WINDOW_COUNT)..]
+    &windows[windows.len().saturating_sub(MOVING_AVERAGE_WINDOWS)..]
 }
 
 /// Returns the rounded percentage of finished requests that failed or were late.

@@ -37,7 +37,7 @@ fn at_work(server: &Server) -> RowGroup {
     let active = of(server.active_request_count().into(), tier.concurrency_limit);
     let mut rows = vec![text("tier", tier.name.clone()), text("at work", active)];
     if server.outgoing_calls.is_some() {
-        rows.push(number("of them waiting", server.downstream_wait_count() as u64));
+        rows.push(number("of them waiting", server.requests_awaiting_downstream() as u64));
     }
     if tier.concurrency_limit > 0 {
         rows.push(text("queue", format!("{} of {}", server.queue_len(), tier.queue_capacity)));
@@ -77,7 +77,7 @@ pub(super) fn client(client: &Client) -> Vec<RowGroup> {
     ];
     if client.pool.health_check.is_some() {
         let in_rotation = client.outgoing_calls.routing.nodes_in_rotation.len();
-        rows.push(text("in rotation", format!("{in_rotation} of {}", client.pool.member_count())));
+        rows.push(text("in rotation", format!("{in_rotation} of {}", client.pool.joined_node_count())));
     }
     vec![RowGroup { title: "Its requests", remark: "since the start", rows }, calls(&client.outgoing_calls)]
 }
@@ -104,7 +104,7 @@ fn calls(caller: &Caller) -> RowGroup {
 }
 
 pub(super) fn on_disk(disk: &NodeDisk) -> RowGroup {
-    let data = if disk.is_provisioned { "there" } else { "missing" };
+    let data = if disk.has_data_and_config { "there" } else { "missing" };
     let rows = vec![text("data", data.to_owned()), number("times it came up", disk.boot_count.into())];
     RowGroup { title: "On disk", remark: "survives a crash", rows }
 }

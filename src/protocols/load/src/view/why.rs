@@ -21,14 +21,14 @@ impl Explain for Load {
                 let because = CauseLink::NothingHeardSince(*set_at);
                 let found =
                     last_lost_message(past, event, who).or_else(|| past.active_fault(event.id).map(|act| act.id));
-                Some(found.map_or_else(Causes::none, |found| Causes::root(because, found)))
+                Some(found.map_or_else(Causes::none, |found| Causes::root_cause(because, found)))
             }
             Kind::Noted(Note::QueueFull { .. } | Note::SheddingLoad { .. }) => {
                 let slow = past.active_slowdown(who, event.id).map(|act| (CauseLink::SlowProcess, act.id));
                 let paused = || past.actions_on(who, event.id).find(|act| matches!(act.kind, Kind::Paused { .. }));
                 let paused = || paused().map(|act| (CauseLink::ProcessPaused, act.id));
                 let (because, act) = slow.or_else(paused)?;
-                Some(Causes::root(because, act))
+                Some(Causes::root_cause(because, act))
             }
             _ => None,
         }
@@ -38,8 +38,8 @@ impl Explain for Load {
         let (past, who) = (&scene.past, event.process?);
         let noted = |is: &dyn Fn(&Note) -> bool| past.latest_note(event.id, &|_, note| is(note));
         let is_change = |note: &Note| match note {
-            Note::Booted { cold, without_data, .. } => *cold || *without_data,
-            Note::NodesInRotationChanged { called, of, .. } => called < of,
+            Note::Booted { cold_cache, lost_data, .. } => *cold_cache || *lost_data,
+            Note::NodesInRotationChanged { in_rotation, pool_size, .. } => in_rotation < pool_size,
             _ => matches!(note, Note::RequestRateChanged { .. } | Note::NodePoolResized { .. }),
         };
         // The latest change that added load or removed capacity.
@@ -60,7 +60,7 @@ impl Explain for Load {
                     noted(&|note| matches!(note, Note::CallsFailing { .. })).filter(|fails| fails.id > paused.id);
                 Some(vec![Some(paused), fails])
             }
-            Note::CallsFailing { how: CallFailure::TimedOut }
+            Note::CallsFailing { failure: CallFailure::TimedOut }
                 if past.active_fault(event.id).is_some() || last_lost_message(past, event, who).is_some() =>
             {
                 None

@@ -1,8 +1,8 @@
 //! This protocol's narration for [`model::headline`].
 
-use model::chart::{AVERAGING_WINDOW_COUNT, METRICS_WINDOW, WindowCounts};
+use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::headline::{
-    Completion, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span, latest_repair,
+    Completion, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span, latest_fault_repair,
     narrate_completion,
 };
 use model::op::{Op, Outcome};
@@ -18,10 +18,10 @@ impl Narrate for Load {
         let who = event.process?;
         let (me, workload) = (scene.name(who), &scene.protocol.config.workload);
         match note {
-            Note::Booted { without_data: true, .. } => {
+            Note::Booted { lost_data: true, .. } => {
                 Narration::turning_point(format!("{me} is back without its data, so every request to it fails."))
             }
-            Note::Booted { cold: true, .. } if event.at > Time::ZERO => {
+            Note::Booted { cold_cache: true, .. } if event.at > Time::ZERO => {
                 let next = next_tier(scene, who);
                 Narration::turning_point(format!("{me} is back with an empty cache, so {next} gets every request."))
             }
@@ -37,14 +37,14 @@ impl Narrate for Load {
                 "{me}'s cache is warm again, so {} has less to do.",
                 next_tier(scene, who)
             )),
-            Note::CallsFailing { how } => narrate_failure(scene, event, who, *how),
+            Note::CallsFailing { failure } => narrate_failure(scene, event, who, *failure),
             // Calls are answered again, but possibly after the client's deadline.
             Note::CallsRecovered { .. }
                 if workload.response_deadline.is_some_and(|due| due < workload.call_config.timeout) =>
             {
                 Narration::turning_point(format!("{me} gets all its answers again, although some may be late."))
             }
-            Note::CallsRecovered { .. } => Narration::turning_point(match latest_repair(scene, event) {
+            Note::CallsRecovered { .. } => Narration::turning_point(match latest_fault_repair(scene, event) {
                 Some((repair, _)) => format!("{repair}, and {me} gets its answers in time."),
                 None => format!("{me} gets its answers in time again."),
             }),
@@ -57,14 +57,14 @@ impl Narrate for Load {
             Note::BreakerClosed => {
                 Narration::turning_point(format!("A single call was answered, so {me} calls as before."))
             }
-            Note::RequestRateChanged { rate } => {
+            Note::RequestRateChanged { requests_per_second: rate } => {
                 Narration::turning_point(format!("{me} now sends {} requests a second.", with_commas((*rate).into())))
             }
-            Note::NodePoolResized { .. } | Note::ReplicaCountChanged(_) | Note::RemovalLimitChanged(_) => {
+            Note::NodePoolResized { .. } | Note::ReplicaCountChanged(_) | Note::EjectionLimitChanged(_) => {
                 Narration::turning_point(Self::describe_note(scene.names, who, note) + ".")
             }
-            Note::NodesInRotationChanged { called, of, unhealthy } => {
-                Narration::turning_point(narrate_rotation(*called, *of, *unhealthy))
+            Note::NodesInRotationChanged { in_rotation, pool_size, unhealthy } => {
+                Narration::turning_point(narrate_rotation(*in_rotation, *pool_size, *unhealthy))
             }
             Note::SpareStarting => {
                 Narration::turning_point("Machines fail their health checks, so replacements are started.")
@@ -95,17 +95,17 @@ impl Narrate for Load {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let name = |id: ProcessId| scene.name(id);
         match *violation {
-            Violation::RequestsUnaccountedFor { who, .. } => {
-                format!("Requests at {} have neither ended nor are they still there.", name(who))
+            Violation::RequestsUnaccountedFor { process, .. } => {
+                format!("Requests at {} have neither ended nor are they still there.", name(process))
             }
             Violation::LittlesLawMismatch { client, .. } => {
                 format!("The times that {} measures do not add up to what was in the system.", name(client))
             }
-            Violation::QueueTooLong { node, queued, bound } => {
-                format!("{queued} requests wait at {}, but only {bound} may.", name(node))
+            Violation::QueueTooLong { node, queued, limit } => {
+                format!("{queued} requests wait at {}, but only {limit} may.", name(node))
             }
-            Violation::ConcurrencyExceeded { node, active, bound } => {
-                format!("{} works on {active} requests at once, but may only on {bound}.", name(node))
+            Violation::ConcurrencyExceeded { node, active, limit } => {
+                format!("{} works on {active} requests at once, but may only on {limit}.", name(node))
             }
             Violation::RetryBudgetOverdrawn { caller, .. } => {
                 format!("{} retries although its budget is spent.", name(caller))
@@ -114,8 +114,8 @@ impl Narrate for Load {
             Violation::KeyMisrouted { caller, node, .. } => {
                 format!("{} asks {} for a key that lives elsewhere.", name(caller), name(node))
             }
-            Violation::RemovalLimitExceeded { removed, bound, .. } => {
-                format!("The health checker has removed {removed} machines, but may only remove {bound}.")
+            Violation::EjectionLimitExceeded { removed, limit, .. } => {
+                format!("The health checker has removed {removed} machines, but may only remove {limit}.")
             }
         }
     }
@@ -146,7 +146,7 @@ impl Narrate for Load {
         let sum = |count: fn(&WindowCounts) -> u32| world.monitor().recent_windows(world.now()).map(count).sum::<u32>();
         let failed = sum(|window| window.answered_late + window.refused_or_failed + window.timed_out);
         let ended = failed + sum(|window| window.answered_in_time);
-        let recent = format!("In the last {},", format_span(Span(METRICS_WINDOW.0 * AVERAGING_WINDOW_COUNT as u64)));
+        let recent = format!("In the last {},", format_span(Span(METRICS_WINDOW.0 * MOVING_AVERAGE_WINDOWS as u64)));
         Some(match (failed, failed * 100 / ended.max(1)) {
             _ if ended == 0 => format!("{recent} no request was answered."),
             (0, _) => format!("{recent} every request was answered in time."),
@@ -160,7 +160,7 @@ impl Narrate for Load {
         let Kind::Delivered { sent, .. } = event.kind else { return None };
         let to_client = event.process?.0 >= scene.protocol.node_count;
         match &scene.past.trace.get(sent).filter(|_| to_client)?.kind {
-            Kind::Sent { message: Message::Answer { answer: CallResult::Succeeded, id, .. }, .. }
+            Kind::Sent { message: Message::Answer { result: CallResult::Succeeded, id, .. }, .. }
                 if !id.is_health_check() =>
             {
                 Narration::routine(NO_FAILURES_HEADLINE)
@@ -186,7 +186,7 @@ fn narrate_rotation(called: u32, of: u32, unhealthy: u32) -> String {
 fn narrate_full_queue(scene: &NarrationContext<'_, Load>, event: &Event<Load>, who: ProcessId, queued: u32) -> String {
     let (me, queued) = (scene.name(who), with_commas(queued.into()));
     let past = &scene.past;
-    let stops = past.active_stop(who, event.id).or_else(|| past.active_slowdown(who, event.id));
+    let stops = past.active_crash_or_pause(who, event.id).or_else(|| past.active_slowdown(who, event.id));
     let was_hit = past.actions_on(who, event.id).next().is_some() && stops.is_none();
     let failing = past.events_before(event.id).find_map(|other| match other.kind {
         Kind::Noted(Note::CallsFailing { .. }) => Some(true),
@@ -208,7 +208,7 @@ fn narrate_failure(
 ) -> Option<Narration> {
     let me = scene.name(who);
     let full = |_, note: &Note| matches!(note, Note::QueueFull { .. });
-    let empty = |_, note: &Note| matches!(note, Note::Booted { without_data: true, .. });
+    let empty = |_, note: &Note| matches!(note, Note::Booted { lost_data: true, .. });
     let (to_blame, text): (_, fn(&str, &str) -> String) = match how {
         CallFailure::TimedOut => {
             let is_down = |zone: &&Zone| {

@@ -27,7 +27,12 @@ fn copies() -> Vec<CrdtState> {
         let mut state = all.first().cloned().unwrap_or_default();
         // The replicas use the same stamps, so that ties are covered.
         for (wall, update) in (1..).zip(updates) {
-            state.apply_update(id, &update, &Stamp::Hybrid { wall, count: 0 }, ListMerge::UnionWithTombstones);
+            state.apply_update(
+                id,
+                &update,
+                &Stamp::Hybrid { physical_us: wall, logical: 0 },
+                ListMerge::UnionWithTombstones,
+            );
             all.push(state.clone());
         }
     }

@@ -15,7 +15,7 @@ const LINES_MAX: usize = 5;
 pub(super) fn cards(system: &Merge, names: &Names, world: &World<Merge>) -> Cards {
     let (truth, subject) = (&world.monitor().ground_truth, system.subject.as_str());
     // Clients that generate their own operations change every kind of value.
-    let shows_all = system.clients.iter().any(|client| client.write_every.is_some());
+    let shows_all = system.clients.iter().any(|client| client.op_interval.is_some());
     let mut figures = Vec::new();
     if subject == VISITORS || shows_all {
         figures.push(Figure::new("Really came", truth.counter_value(GCounterId::Visitors)));
@@ -26,8 +26,8 @@ pub(super) fn cards(system: &Merge, names: &Names, world: &World<Merge>) -> Card
     }
     if subject == PLACES || (shows_all && !system.config.initial_escrow_shares.is_empty()) {
         let inside = truth.counter_value(GCounterId::PeopleAdmitted);
-        figures.push(Figure::new("Inside", inside).wrong(inside > system.config.total_capacity()));
-        figures.push(Figure::new("Turned away", truth.people_turned_away));
+        figures.push(Figure::new("Inside", inside).with_error_flag(inside > system.config.total_capacity()));
+        figures.push(Figure::new("Turned away", truth.rejected_admissions));
     }
     let card = |id: ProcessId| {
         let (state, name) = (state_of(world, id), names.of(id));

@@ -48,11 +48,11 @@ pub(super) fn store(state: &CrdtState) -> Vec<StoreEntry> {
 
 pub(super) fn fields(message: &Message) -> Vec<Row> {
     match message {
-        Message::FullState { visitors, more: more @ Some(_), .. } => {
-            vec![text(VISITORS, Some(words::visitors_label(*visitors, *more)))]
+        Message::FullState { own_visitor_count, visitor_increment: more @ Some(_), .. } => {
+            vec![text(VISITORS, Some(words::visitors_label(*own_visitor_count, *more)))]
         }
         Message::FullState { state, .. } | Message::AntiEntropy { state, .. } => values(state),
-        Message::StateAck { updates, .. } => vec![text("updates", Some(updates.to_string()))],
+        Message::StateAck { acked_updates, .. } => vec![text("updates", Some(acked_updates.to_string()))],
         Message::Request { op, .. } => vec![text("operation", Some(op.to_string()))],
         Message::Reply { outcome, .. } => vec![text("outcome", Some(describe_outcome(outcome)))],
     }

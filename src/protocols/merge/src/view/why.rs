@@ -37,7 +37,7 @@ impl Explain for Merge {
                     |other: &&Event| matches!(other.kind, Kind::Dropped { from, to, .. } if from == who || to == who);
                 let first = past.events_since(*set_at, event).find(lost);
                 let because = CauseLink::NothingHeardSince(*set_at);
-                Some(first.map_or_else(Causes::none, |lost| Causes::non_root(because, lost.id)))
+                Some(first.map_or_else(Causes::none, |lost| Causes::intermediate_cause(because, lost.id)))
             }
             Kind::TimerFired { timer: Timer::NextOp | Timer::AntiEntropy, .. } => Some(Causes::none()),
             _ => None,
@@ -53,7 +53,7 @@ impl Explain for Merge {
         let lost = so_far.find(|other| matches!(&other.kind, Kind::Violated(violation) if has_lost(violation)));
         if let Some(lost) = lost {
             let update = past.latest_note(lost.id, &|by, note| by == who && matches!(note, Note::UpdateApplied(_)))?;
-            return Some(vec![past.state_loss_fault(who, update.id, event.id), Some(update)]);
+            return Some(vec![past.latest_wipe_or_crash(who, update.id, event.id), Some(update)]);
         }
         // An update is counted twice because its sender never got the confirmation.
         if violation.invariant == Invariant::CounterMatchesUpdates
@@ -62,7 +62,8 @@ impl Explain for Merge {
             let is_lost =
                 |other: &&Event| matches!(other.kind, Kind::Dropped { from, to, .. } if (from, to) == (who, sender));
             let confirmation = past.events_before(event.id).find(is_lost)?;
-            let merged = |by, note: &Note| by == who && matches!(note, Note::StateMerged { changed: Some(_), .. });
+            let merged =
+                |by, note: &Note| by == who && matches!(note, Note::StateMerged { first_changed_key: Some(_), .. });
             return Some(vec![Some(confirmation), past.latest_note(confirmation.id, &merged)]);
         }
         let admits =

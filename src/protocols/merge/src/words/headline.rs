@@ -16,11 +16,13 @@ impl Narrate for Merge {
         let sentence =
             || first_fitting_text([Self::describe_note(scene.names, who, note) + ".", format!("{me}'s copy changes.")]);
         match note {
-            Note::UpdateApplied(_) | Note::StateMerged { changed: Some(_), .. } => Narration::turning_point(sentence()),
-            Note::InsufficientCapacity { asked, left } => {
+            Note::UpdateApplied(_) | Note::StateMerged { first_changed_key: Some(_), .. } => {
+                Narration::turning_point(sentence())
+            }
+            Note::InsufficientCapacity { requested, available: left } => {
                 let left =
                     if *left == 0 { "no places".to_owned() } else { count_with_noun(left.unsigned_abs(), "place") };
-                Narration::turning_point(format!("{me} has {left} left, so it turns down a request for {asked}."))
+                Narration::turning_point(format!("{me} has {left} left, so it turns down a request for {requested}."))
             }
             _ => None,
         }

@@ -20,7 +20,7 @@ use super::{DurableState, Isolation, Message, Note, ProgramsProcess};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Invariant {
     /// Whenever all work is finished, the figures' equations hold.
-    MetricEquationsHold,
+    MetricEquationsHoldWhenIdle,
     /// The figures' inequalities always hold.
     MetricsWithinLimits,
     /// A transaction overwrites only the version that it read.
@@ -32,23 +32,23 @@ pub enum Invariant {
     /// Nothing is handed out twice for one order.
     AtMostOnceSideEffect,
     /// An order in the table has a value in some column.
-    OrderRowsKeepData,
+    NoOrderRowAllNull,
     /// A message that is passed on keeps its fields.
-    FieldsForwarded,
+    ForwardingPreservesFields,
     /// The database keeps what it has committed.
     Durability,
 }
 
 impl Invariant {
     pub const ALL: [Self; 9] = [
-        Self::MetricEquationsHold,
+        Self::MetricEquationsHoldWhenIdle,
         Self::MetricsWithinLimits,
         Self::NoLostUpdate,
         Self::Serializable,
         Self::NoLostMessage,
         Self::AtMostOnceSideEffect,
-        Self::OrderRowsKeepData,
-        Self::FieldsForwarded,
+        Self::NoOrderRowAllNull,
+        Self::ForwardingPreservesFields,
         Self::Durability,
     ];
 
@@ -56,8 +56,8 @@ impl Invariant {
     pub(super) fn applies(self, code: &Code) -> bool {
         let config = &code.config;
         match self {
-            Self::MetricEquationsHold | Self::MetricsWithinLimits => {
-                code.figures.iter().any(|figure| invariant_of(figure) == Some(self))
+            Self::MetricEquationsHoldWhenIdle | Self::MetricsWithinLimits => {
+                code.figures.iter().any(|figure| violated_invariant_index(figure) == Some(self))
             }
             Self::NoLostUpdate => config.isolation_level >= Isolation::RepeatableRead,
             Self::Serializable => config.isolation_level == Isolation::Serializable,
@@ -65,16 +65,16 @@ impl Invariant {
                 code.has_step(&|step| matches!(step, Step::Call(_) | Step::Outbox(_) | Step::Send(..)))
             }
             Self::AtMostOnceSideEffect => code.has_step(&|step| matches!(step, Step::HandOut(_))),
-            Self::OrderRowsKeepData => !config.initial_order_columns.is_empty(),
-            Self::FieldsForwarded => code.has_step(&|step| matches!(step, Step::Expect(_))),
+            Self::NoOrderRowAllNull => !config.initial_order_columns.is_empty(),
+            Self::ForwardingPreservesFields => code.has_step(&|step| matches!(step, Step::Expect(_))),
             Self::Durability => config.database_node.is_some(),
         }
     }
 }
 
-fn invariant_of(figure: &FigureSpec) -> Option<Invariant> {
+fn violated_invariant_index(figure: &FigureSpec) -> Option<Invariant> {
     let is_equation = figure.constraint.as_ref()?.is_equation();
-    Some(if is_equation { Invariant::MetricEquationsHold } else { Invariant::MetricsWithinLimits })
+    Some(if is_equation { Invariant::MetricEquationsHoldWhenIdle } else { Invariant::MetricsWithinLimits })
 }
 
 /// A violated invariant, with the facts that contradict it.
@@ -83,7 +83,7 @@ pub struct Violation {
     pub invariant: Invariant,
     pub process: ProcessId,
     /// The name of the figure, row, service, item, column or field.
-    pub subject_name: Name,
+    pub affected_object_name: Name,
     /// The figure's value, the order number, or a count of orders or transactions.
     pub actual: i64,
     /// The figure's expected value or limit.
@@ -174,7 +174,7 @@ impl InvariantMonitor {
 
     /// Returns whether a figure fails its constraint and its invariant has been reported as violated.
     pub(super) fn is_wrong(&self, figure: &FigureSpec) -> bool {
-        invariant_of(figure).is_some_and(|invariant| self.reported[invariant as usize])
+        violated_invariant_index(figure).is_some_and(|invariant| self.reported[invariant as usize])
             && self.check_figure(figure).is_some()
     }
 
@@ -188,7 +188,7 @@ impl InvariantMonitor {
         let values = |operand: &Operand| self.value(operand);
         let condition = figure.constraint.as_ref().filter(|condition| !condition.holds(&values))?;
         let (actual, expected) = condition.sides(&values);
-        Some((invariant_of(figure)?, figure.label.clone(), actual, expected))
+        Some((violated_invariant_index(figure)?, figure.label.clone(), actual, expected))
     }
 
     fn count(&mut self, node: ProcessId, counter: Counter, more: i64) {
@@ -208,21 +208,21 @@ impl InvariantMonitor {
     /// Updates the totals from a note, and checks the invariants that it affects.
     fn record(&mut self, who: ProcessId, member: &ProgramsProcess, note: &Note, report: Report<'_>) {
         match note {
-            Note::Committed { by, reads, writes } => {
+            Note::Committed { client, reads, writes } => {
                 writes.iter().for_each(|write| *self.amount(&write.row) = write.value);
                 if Invariant::NoLostUpdate.applies(&self.code) {
-                    report(*by, order::lost_update(reads, writes).map(|row| (Invariant::NoLostUpdate, row, 0, 0)));
+                    report(*client, order::lost_update(reads, writes).map(|row| (Invariant::NoLostUpdate, row, 0, 0)));
                 }
                 if Invariant::Serializable.applies(&self.code) && !self.reported[Invariant::Serializable as usize] {
-                    report(*by, self.history.commit(reads, writes).map(|row| (Invariant::Serializable, row, 0, 0)));
+                    report(*client, self.history.commit(reads, writes).map(|row| (Invariant::Serializable, row, 0, 0)));
                 }
             }
             Note::TableStatementRan(_, TableStatement::Insert(_), order) => self.stored.add(*order),
             Note::TableStatementRan(by, TableStatement::DropColumn(column), _) => {
                 let lost = self.lost_orders(&member.disk);
-                report(*by, (lost > 0).then(|| (Invariant::OrderRowsKeepData, column.clone(), lost.into(), 0)));
+                report(*by, (lost > 0).then(|| (Invariant::NoOrderRowAllNull, column.clone(), lost.into(), 0)));
             }
-            &Note::MessageEnqueued { message_id, service, order, .. } => {
+            &Note::MessageEnqueued { message_id, service_index: service, order_number: order, .. } => {
                 let origin = RequestOrigin::QueuedMessage(who, message_id);
                 self.unprocessed.push(Unprocessed { nth: self.enqueued, origin, service, order, left_store: false });
                 self.enqueued += 1;
@@ -237,15 +237,20 @@ impl InvariantMonitor {
             }
             Note::OrderForwarded(order, came, goes) => {
                 let lost = came.iter().find(|field| !goes.contains(field));
-                report(who, lost.map(|field| (Invariant::FieldsForwarded, field.clone(), (*order).into(), 0)));
+                report(
+                    who,
+                    lost.map(|field| (Invariant::ForwardingPreservesFields, field.clone(), (*order).into(), 0)),
+                );
             }
             Note::RequestFinished { response: Response::Failed(..), .. } => self.count(who, Counter::Errors, 1),
-            Note::RequestFinished { origin, response, queued, .. } => {
+            Note::RequestFinished { origin, response, queue_time, .. } => {
                 self.count(who, Counter::Done, (*response == Response::Success).into());
-                self.count(who, Counter::Queued, queued.0.cast_signed());
+                self.count(who, Counter::Queued, queue_time.0.cast_signed());
                 self.unprocessed.retain(|job| job.origin != *origin);
             }
-            Note::ClientOrderFinished(_, node, Response::Declined) => self.count(*node, Counter::Declined, 1),
+            Note::ClientOrderFinished(_, node, Response::DeclinedByBusinessRule) => {
+                self.count(*node, Counter::Declined, 1);
+            }
             Note::ClientOrderFinished(_, node, Response::Failed(..)) => self.count(*node, Counter::Failed, 1),
             Note::ClientOrderFinished(_, node, _) => self.count(*node, Counter::Accepted, 1),
             _ => {}
@@ -270,8 +275,8 @@ impl InvariantMonitor {
             // Row versions start over.
             self.history = order::History::default();
             report(who, Some((Invariant::Durability, "".into(), disk.commits.into(), committed.into())));
-            let orders = if Invariant::OrderRowsKeepData.applies(&self.code) { self.lost_orders(disk) } else { 0 };
-            report(who, (orders > 0).then(|| (Invariant::OrderRowsKeepData, "".into(), orders.into(), 0)));
+            let orders = if Invariant::NoOrderRowAllNull.applies(&self.code) { self.lost_orders(disk) } else { 0 };
+            report(who, (orders > 0).then(|| (Invariant::NoOrderRowAllNull, "".into(), orders.into(), 0)));
         }
     }
 
@@ -292,7 +297,7 @@ fn reporter(reported: &mut [bool], violations: &mut Vec<Violation>) -> impl FnMu
         if let Some((invariant, subject_name, actual, expected)) = found
             && !core::mem::replace(&mut reported[invariant as usize], true)
         {
-            violations.push(Violation { invariant, process, subject_name, actual, expected });
+            violations.push(Violation { invariant, process, affected_object_name: subject_name, actual, expected });
         }
     }
 }
@@ -353,7 +358,9 @@ impl Monitor<ProgramsProcess> for InvariantMonitor {
         }
         report(who, lost.filter(|_| !is_in_flight));
         for figure in &self.code.figures {
-            if (self.busy.is_empty() && !has_requests) || invariant_of(figure) == Some(Invariant::MetricsWithinLimits) {
+            if (self.busy.is_empty() && !has_requests)
+                || violated_invariant_index(figure) == Some(Invariant::MetricsWithinLimits)
+            {
                 report(who, self.check_figure(figure));
             }
         }

@@ -63,7 +63,7 @@ impl History {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        self.0.clone_bytes()
+        self.0.bytes_per_clone()
     }
 }
 

@@ -163,7 +163,7 @@ impl Database {
                 return Err(Failure::ConcurrentUpdate(name));
             }
             RowAccess::Read | RowAccess::ReadForUpdate => (None, Response::RowValue(value, version)),
-            RowAccess::SubtractIfEnough(amount) if value < amount => (None, Response::Declined),
+            RowAccess::SubtractIfEnough(amount) if value < amount => (None, Response::DeclinedByBusinessRule),
             RowAccess::SubtractIfEnough(amount) => (Some(value.wrapping_sub(amount)), Response::Success),
             RowAccess::Add(amount) => (Some(value.wrapping_add(amount)), Response::Success),
             RowAccess::Write(value, _) => (Some(value), Response::Success),
@@ -194,7 +194,7 @@ impl Database {
         }
         self.check_serializable(transaction, io)?;
         io.note(match response {
-            Response::Declined => Note::RowValueTooLow(by, name, value),
+            Response::DeclinedByBusinessRule => Note::RowValueTooLow(by, name, value),
             _ => Note::RowAccessed(by, name, access, written.unwrap_or(value)),
         });
         Ok(Some(response))
@@ -216,12 +216,17 @@ impl Database {
         io.write(DiskWrite::Commit(writes, outbox));
         self.committed.push(footprint.commit(io.disk.commits, &self.footprints()));
         if !reads.is_empty() || !versions.is_empty() {
-            io.note(Note::Committed { by, reads, writes: versions });
+            io.note(Note::Committed { client: by, reads, writes: versions });
         }
         for nth in kept..io.disk.outbox.len() {
             let pending = &io.disk.outbox[nth];
             let (service, name) = (pending.service, code.config.service_by_index(pending.service).name.as_str().into());
-            io.note(Note::MessageEnqueued { message_id: pending.number, service, name, order: pending.order.number });
+            io.note(Note::MessageEnqueued {
+                message_id: pending.number,
+                service_index: service,
+                service_name: name,
+                order_number: pending.order.number,
+            });
         }
     }
 

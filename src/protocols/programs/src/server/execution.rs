@@ -126,7 +126,7 @@ impl Execution {
             }
             Step::Commit if self.scope == TransactionScope::Begin => self.scope = TransactionScope::Autocommit,
             Step::Commit => return self.query(Statement::Commit, io),
-            Step::Stop => return self.abort(Response::Declined, io),
+            Step::Stop => return self.abort(Response::DeclinedByBusinessRule, io),
             Step::Respond => self.respond(Response::Success, io),
             Step::Read(row, lock) => {
                 if self.scope == TransactionScope::Autocommit {
@@ -227,7 +227,7 @@ impl Execution {
                 return self.retry(failure, io);
             }
             (Response::Failed(failure, _), _) => return self.fail(failure, io),
-            (Response::Declined, _) => return self.abort(Response::Declined, io),
+            (Response::DeclinedByBusinessRule, _) => return self.abort(Response::DeclinedByBusinessRule, io),
         }
         self.next_line()
     }
@@ -330,7 +330,7 @@ impl Execution {
             return io.note(Note::DuplicateSkipped(order, item.clone()));
         }
         if self.config(io).deduplicates_orders {
-            io.write(DiskWrite::RecordHandledOrder(item.clone(), order));
+            io.write(DiskWrite::RecordOrderForDedup(item.clone(), order));
         }
         self.may_have_effect = true;
         io.note(Note::SideEffectPerformed(order, item.clone()));

@@ -113,7 +113,7 @@ impl Service {
     fn end(&mut self, index: usize, response: Response, io: &mut Io<'_, '_>) {
         let mut request = self.requests.remove(index);
         let (order, origin, queued) = (request.order.number, request.origin, request.queued);
-        io.note(Note::RequestFinished { order, origin, response: response.clone(), queued });
+        io.note(Note::RequestFinished { order_number: order, origin, response: response.clone(), queue_time: queued });
         request.respond(response.clone(), io);
         self.latest = Some((response, request.program.1));
         for next in &mut self.requests {

@@ -1,6 +1,6 @@
 //! Selects a lab's dials: those that affect its programs, plus one for the length of its outages.
 
-use model::scenario::{CheckResult, INTERVAL_MIN, SPAN_MAX, Scenario};
+use model::scenario::{CheckResult, SPAN_MAX, Scenario, TIMER_INTERVAL_MIN};
 use model::settings::{Dial, RULES_HEADING, Setting};
 use sim::{Action, By, Span, Time};
 
@@ -26,7 +26,7 @@ pub(super) fn adjust(config: &ProgramsConfig, scenario: &Scenario, dials: &mut V
                 let Some(service) = nth.parse().ok().and_then(|nth: usize| config.services.get(nth)) else {
                     return true;
                 };
-                if let ("runs", Dial::Number { most, .. }) = (key, &mut dial.dial) {
+                if let ("runs", Dial::Number { max: most, .. }) = (key, &mut dial.dial) {
                     *most = service.program_versions.len() as u64;
                 }
                 match key {
@@ -56,7 +56,7 @@ pub(super) fn adjust(config: &ProgramsConfig, scenario: &Scenario, dials: &mut V
             label: "Each outage lasts".to_owned(),
             heading: "Outages",
             help: "How long after each of the lesson's crashes the machine restarts.",
-            dial: Dial::Duration { value, least: INTERVAL_MIN, most: SPAN_MAX },
+            dial: Dial::Duration { value, min: TIMER_INTERVAL_MIN, max: SPAN_MAX },
         };
         let precedes = |dial: &&Setting| dial.heading != RULES_HEADING && dial.key.starts_with("programs.");
         dials.insert(dials.iter().take_while(precedes).count(), dial);
@@ -65,7 +65,7 @@ pub(super) fn adjust(config: &ProgramsConfig, scenario: &Scenario, dials: &mut V
 
 /// Moves each of the lesson's restarts to the given time after its crash.
 pub(super) fn set_outages(scenario: &mut Scenario, value: &str) -> CheckResult {
-    let length = value.parse::<Span>().ok().filter(|length| (INTERVAL_MIN..=SPAN_MAX).contains(length));
+    let length = value.parse::<Span>().ok().filter(|length| (TIMER_INTERVAL_MIN..=SPAN_MAX).contains(length));
     let length = length.ok_or_else(|| format!("`{value}` is not a length of time from 1ms to 10min, such as 200ms"))?;
     for (crash, restart) in outages(scenario) {
         scenario.script[restart].at = (crash + length).min(scenario.until);

@@ -10,7 +10,7 @@ use model::validation::ensure;
 use sim::{ProcessId, Span};
 
 use super::config::{CardStyle, ProgramParameter, ROWS_MAX, SERVICES_MAX};
-use super::{CallMode, Isolation, ProgramVersion, ProgramsConfig, ProgramsRules, ServiceConfig};
+use super::{BrokenProgramsRules, CallMode, Isolation, ProgramVersion, ProgramsConfig, ServiceConfig};
 
 const VERSIONS_MAX: u32 = 8;
 const LINES_MAX: usize = 16;
@@ -60,7 +60,7 @@ table!(ProgramVersion {
     #[Required] source_lines as "steps": Lines(LINES_MAX);
 });
 
-table!(ProgramsRules {
+table!(BrokenProgramsRules {
     skip_write_conflict_check as "skip_snapshot_check": Switch, "", "Overwrite what has changed",
         "A transaction may change a row that has changed since its snapshot, so updates are lost.";
     skip_read_set_tracking as "forget_reads": Switch, "", "Forget what was read", "Serializable no longer notices write skew.";
@@ -97,7 +97,7 @@ impl Settings for ProgramsConfig {
             ensure(!has_repeat, &place, || format!("give each version of {name} a name of its own"))?;
         }
         for (nth, client) in scenario.clients.iter().enumerate() {
-            let asks_services = client.near.iter().all(|node| self.service_index_of_node(*node).is_some());
+            let asks_services = client.linked_servers.iter().all(|node| self.service_index_of_node(*node).is_some());
             ensure(asks_services, &format!("clients[{nth}]"), || "a client can be near services only".to_owned())?;
         }
         texts::check(self)
@@ -113,11 +113,11 @@ impl Settings for ProgramsConfig {
         level.into_iter().map(str::to_owned).collect()
     }
 
-    fn add_or_hide_dials(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
+    fn adjust_settings_controls(&self, scenario: &Scenario, dials: &mut Vec<Setting>) {
         dials::adjust(self, scenario, dials);
     }
 
-    fn set_extra_dial(&mut self, scenario: &mut Scenario, _key: &str, value: &str) -> CheckResult {
+    fn set_extra_control(&mut self, scenario: &mut Scenario, _key: &str, value: &str) -> CheckResult {
         dials::set_outages(scenario, value)
     }
 }

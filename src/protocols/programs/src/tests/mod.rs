@@ -29,8 +29,8 @@ fn scenario(programs: &[&str], every: Span, change: impl FnOnce(&mut ProgramsCon
         ..ServiceConfig::default()
     };
     let client = |(id, _): (ProcessId, _)| ClientConfig {
-        near: vec![id],
-        write_every: Some(every),
+        linked_servers: vec![id],
+        op_interval: Some(every),
         ..testing::client(&format!("c{}", id.0), 20_000)
     };
     let mut config = ProgramsConfig {
@@ -52,7 +52,10 @@ fn scenario(programs: &[&str], every: Span, change: impl FnOnce(&mut ProgramsCon
 fn process(programs: &[&str], id: u8, change: impl FnOnce(&mut ProgramsConfig)) -> Harness<Programs> {
     let scenario = scenario(programs, Span::from_secs(1), change);
     let StandaloneConfig(config) = scenario.protocol.clone();
-    Harness::new(Programs::new(&scenario.with(()), u8::try_from(scenario.nodes.len()).unwrap(), config.into()), id)
+    Harness::new(
+        Programs::new(&scenario.with_protocol(()), u8::try_from(scenario.nodes.len()).unwrap(), config.into()),
+        id,
+    )
 }
 
 /// Returns a scenario's figures at the given time.

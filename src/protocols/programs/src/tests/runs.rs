@@ -1,5 +1,5 @@
 use model::dials;
-use model::dice::Dice;
+use model::rng::SeededRng;
 use model::scenario::Scheduled;
 use model::testing;
 use sim::{Action, By, ProcessId, Span, Time};
@@ -8,9 +8,10 @@ use super::{figures, lines, scenario};
 use crate::Isolation;
 
 /// Generates a transaction on three rows that reads and then runs one or two more statements, or sometimes a lone one.
-fn transaction(dice: &mut Dice) -> String {
+fn transaction(dice: &mut SeededRng) -> String {
     let any = ["read #", "read # for update", "write # = 5", "write # = 7", "add 1 to #", "take 2 from #"];
-    let statement = |dice: &mut Dice, shapes: &[&str]| dice.choose(shapes).replace('#', dice.choose(&["a", "b", "c"]));
+    let statement =
+        |dice: &mut SeededRng, shapes: &[&str]| dice.choose(shapes).replace('#', dice.choose(&["a", "b", "c"]));
     if dice.in_range(0, 5) == 0 {
         return statement(dice, &any);
     }
@@ -21,7 +22,7 @@ fn transaction(dice: &mut Dice) -> String {
 
 /// Returns the invariants that four services violate with random transactions.
 fn violated_invariants(seed: u64, forget_reads: bool) -> Vec<&'static str> {
-    let dice = &mut Dice::new(seed);
+    let dice = &mut SeededRng::new(seed);
     let programs = [(); 4].map(|()| transaction(dice));
     let scenario = scenario(&programs.each_ref().map(String::as_str), Span::from_millis(60), |config| {
         (config.isolation_level, config.broken_rules.skip_read_set_tracking) = (Isolation::Serializable, forget_reads);

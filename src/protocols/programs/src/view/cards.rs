@@ -66,7 +66,7 @@ impl Picture<'_> {
         let disk = self.system.code.config.database_node.map(|database| self.disk(database));
         let value = figure.value.value(&|operand| monitor.value_on(disk, operand));
         let failures = matches!(figure.value.0[..], [(_, Operand::Counter(_, Counter::Failed | Counter::Errors))]);
-        Figure::new(&figure.label, value).wrong(monitor.is_wrong(figure) || failures && value > 0)
+        Figure::new(&figure.label, value).with_error_flag(monitor.is_wrong(figure) || failures && value > 0)
     }
 
     /// Shows the version that the oldest request is running, or else the one that the latest request ran.
@@ -99,7 +99,7 @@ impl Picture<'_> {
             _ => (count_with_noun(requests.len() as u64, "request"), Emphasis::Plain),
         };
         Card { lines, emphasis: tone, ..Card::new(self.names.of(id), value, String::new()) }
-            .with_fault_of(self.world, id)
+            .with_fault_label_of(self.world, id)
     }
 
     fn text(&self, line: &Line) -> String {
@@ -153,7 +153,7 @@ impl Picture<'_> {
             (_, [request, ..]) => (format!("order {}", request.order.number), Emphasis::Plain),
             (_, []) => (String::new(), Emphasis::Plain),
         };
-        Card { emphasis: tone, ..Card::new(self.names.of(id), value, remark) }.with_fault_of(self.world, id)
+        Card { emphasis: tone, ..Card::new(self.names.of(id), value, remark) }.with_fault_label_of(self.world, id)
     }
 
     /// Shows a store's contents, one per line if `tall`.
@@ -190,7 +190,7 @@ impl Picture<'_> {
                 Card { lines, ..Card::new(title, head.to_owned(), String::new()) }
             }
         };
-        card.with_fault_of(self.world, id)
+        card.with_fault_label_of(self.world, id)
     }
 }
 
@@ -198,7 +198,7 @@ impl Picture<'_> {
 fn describe_response(response: &Response, names: &Names) -> (String, Emphasis) {
     let words: [&str; 2] = match response {
         Response::Success | Response::RowValue(..) => return ("done".to_owned(), Emphasis::Plain),
-        Response::Declined => return ("said no".to_owned(), Emphasis::Plain),
+        Response::DeclinedByBusinessRule => return ("said no".to_owned(), Emphasis::Plain),
         Response::Failed(Failure::Timeout(_), true) => ["outcome unknown", ""],
         Response::Failed(Failure::Timeout(who), false) => ["can't reach ", names.of(*who)],
         Response::Failed(Failure::UnknownColumn(column) | Failure::NullInColumn(column), _) => ["no ", column],

@@ -39,7 +39,7 @@ impl ProtocolView for Programs {
             config if config.queue_node == Some(id) => "Queue",
             _ => "Service",
         };
-        ServerDisplay::with_role_name(role)
+        ServerDisplay::follower_named(role)
     }
 
     fn client_display(&self, process: &ProgramsProcess) -> ClientDisplay {
@@ -68,7 +68,7 @@ impl ProtocolView for Programs {
                 (MessageShape::Request, Some(order.number))
             }
             Message::Request { .. } => (MessageShape::Request, None),
-            Message::Response { response: Response::Declined | Response::Failed(..), .. } => {
+            Message::Response { response: Response::DeclinedByBusinessRule | Response::Failed(..), .. } => {
                 (MessageShape::Rejection, None)
             }
             Message::Response { .. } | Message::Ack(_) => (MessageShape::Ack, None),
@@ -92,7 +92,9 @@ impl ProtocolView for Programs {
             | Note::MessageEnqueued { .. }
             | Note::Redelivered(..)
             | Note::DuplicateSkipped(..) => EventKind::RequestStep,
-            Note::RequestFinished { response: Response::Declined | Response::Failed(..), .. } => EventKind::RequestStep,
+            Note::RequestFinished { response: Response::DeclinedByBusinessRule | Response::Failed(..), .. } => {
+                EventKind::RequestStep
+            }
             _ => EventKind::OtherProtocolStep,
         }
     }

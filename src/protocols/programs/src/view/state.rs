@@ -68,7 +68,7 @@ pub(super) fn fields(code: &Code, message: &Message) -> Vec<Row> {
         },
         Message::DeliverQueued(_, order) => return of_order(order),
         Message::Response { response: Response::RowValue(value, version), .. } => format!("{value}, version {version}"),
-        Message::Response { response: Response::Declined, .. } => "no".to_owned(),
+        Message::Response { response: Response::DeclinedByBusinessRule, .. } => "no".to_owned(),
         Message::Response { response: Response::Failed(..), .. } => "failed".to_owned(),
         Message::Response { response: Response::Success, .. } | Message::Ack(_) => "done".to_owned(),
     };

@@ -38,10 +38,10 @@ impl Explain for Programs {
                     _ => false,
                 };
                 let mut recent = past.events_before(event.id).take_while(|other| event.at.since(other.at) <= RECENT);
-                let trace = |lost: &Event| Causes::non_root(CauseLink::NothingHeardSince(lost.at), lost.id);
+                let trace = |lost: &Event| Causes::intermediate_cause(CauseLink::NothingHeardSince(lost.at), lost.id);
                 Some(recent.find(lost).map_or_else(Causes::none, trace))
             }
-            Kind::TimerFired { timer: Timer::NextOrder, .. } => Some(Causes::none()),
+            Kind::TimerFired { timer: Timer::NextCustomerOrder, .. } => Some(Causes::none()),
             _ => None,
         }
     }
@@ -53,7 +53,9 @@ impl Explain for Programs {
         let deployment = |before: &Event, instance: &dyn Fn(ProcessId) -> bool| {
             past.latest_note(before.id, &|by, note| instance(by) && matches!(note, Note::VersionDeployed(_)))
         };
-        let enqueued = |of: u32| noted(&|_, note| matches!(note, Note::MessageEnqueued { order, .. } if *order == of));
+        let enqueued = |of: u32| {
+            noted(&|_, note| matches!(note, Note::MessageEnqueued { order_number, .. } if *order_number == of))
+        };
         Some(match &event.kind {
             Kind::Noted(
                 Note::StatementRejected(_, Failure::ConcurrentUpdate(row)) | Note::RowValueTooLow(_, row, _),
@@ -68,10 +70,10 @@ impl Explain for Programs {
                     &|_, note| matches!(note, Note::RowAccessed(by, of, access, _) if (by, of) == (holder, row) && *access != RowAccess::Read),
                 )]
             }
-            Kind::Noted(Note::RequestFinished { response: Response::Declined, .. } | Note::Compensating(..)) => {
-                last_read(past, event, who)?
-            }
-            Kind::Noted(Note::ClientOrderFinished(_, instance, Response::Declined)) => {
+            Kind::Noted(
+                Note::RequestFinished { response: Response::DeclinedByBusinessRule, .. } | Note::Compensating(..),
+            ) => last_read(past, event, who)?,
+            Kind::Noted(Note::ClientOrderFinished(_, instance, Response::DeclinedByBusinessRule)) => {
                 last_read(past, event, *instance)?
             }
             Kind::Noted(Note::DuplicateSkipped(order, item)) => {
@@ -88,15 +90,15 @@ impl Explain for Programs {
                 | Note::StatementRejected(instance, Failure::UnknownColumn(column) | Failure::NullInColumn(column)),
             ) => vec![last_schema_change(past, event, column), deployment(event, &|by| by == *instance)],
             Kind::Noted(Note::RequestFinished {
-                order,
+                order_number,
                 response: Response::Failed(Failure::UnknownField(_), _),
                 ..
             }) => {
-                let sender = enqueued(*order).and_then(|enqueued| deployment(enqueued, &|by| by != who));
-                vec![deployment(event, &|by| by == who), enqueued(*order), sender]
+                let sender = enqueued(*order_number).and_then(|enqueued| deployment(enqueued, &|by| by != who));
+                vec![deployment(event, &|by| by == who), enqueued(*order_number), sender]
             }
             Kind::Violated(violation) => match violation.invariant {
-                Invariant::MetricEquationsHold | Invariant::MetricsWithinLimits | Invariant::NoLostMessage
+                Invariant::MetricEquationsHoldWhenIdle | Invariant::MetricsWithinLimits | Invariant::NoLostMessage
                     if let Some(crash) = crash() =>
                 {
                     // The crash's consequences, and the last work that completed before it.
@@ -106,24 +108,24 @@ impl Explain for Programs {
                     let sent =
                         before(|note| matches!(note, Note::MessageEnqueued { .. } | Note::SideEffectPerformed(..)));
                     let committed = before(|note| matches!(note, Note::Committed { .. }));
-                    let fault = past.state_loss_fault(crash.process?, EventId(crash.id.0 - 1), event.id);
+                    let fault = past.latest_wipe_or_crash(crash.process?, EventId(crash.id.0 - 1), event.id);
                     vec![fault, followed.or(committed), sent]
                 }
-                Invariant::MetricEquationsHold
+                Invariant::MetricEquationsHoldWhenIdle
                 | Invariant::MetricsWithinLimits
                 | Invariant::NoLostUpdate
                 | Invariant::Serializable => stale_read(past, event)?,
                 Invariant::AtMostOnceSideEffect => {
                     let order = u32::try_from(violation.actual).ok()?;
                     let again = noted(&|_, note| matches!(note, Note::Redelivered(of, _) if *of == order))?;
-                    let first = Note::SideEffectPerformed(order, violation.subject_name.clone());
+                    let first = Note::SideEffectPerformed(order, violation.affected_object_name.clone());
                     vec![Some(again), past.latest_note(again.id, &|_, note| *note == first)]
                 }
-                Invariant::FieldsForwarded => {
+                Invariant::ForwardingPreservesFields => {
                     vec![noted(&|by, note| by == who && matches!(note, Note::UnknownFieldSkipped(..)))]
                 }
-                Invariant::Durability => vec![past.state_loss_fault(who, EventId(0), event.id)],
-                Invariant::NoLostMessage | Invariant::OrderRowsKeepData => return None,
+                Invariant::Durability => vec![past.latest_wipe_or_crash(who, EventId(0), event.id)],
+                Invariant::NoLostMessage | Invariant::NoOrderRowAllNull => return None,
             },
             _ => return None,
         })
@@ -165,7 +167,7 @@ fn last_schema_change<'a>(past: &Past<'a, Programs>, event: &Event, column: &Nam
 /// Finds the latest commit with a stale read. Returns that read, the commit that made it stale, and the commit itself.
 fn stale_read<'a>(past: &Past<'a, Programs>, event: &Event) -> Option<KeyCauses<'a, Programs>> {
     past.events_before(event.id).find_map(|commit| {
-        let Kind::Noted(Note::Committed { by, reads, .. }) = &commit.kind else { return None };
+        let Kind::Noted(Note::Committed { client: by, reads, .. }) = &commit.kind else { return None };
         reads.iter().find_map(|read| {
             let latest = last_write(past, commit.id, &read.row)?;
             let Kind::Noted(Note::Committed { writes, .. }) = &latest.kind else { return None };

@@ -62,17 +62,19 @@ impl Narrate for Programs {
             Note::RolledBack(_, true) => Narration::turning_point(sentence("rolls back")),
             Note::Compensating(..) => Narration::turning_point(sentence("undoes a step")),
             Note::SoftDependencyFailed(Failure::Timeout(silent)) => {
-                let cause = scene.describe_silence(event, who, *silent, None);
-                Narration::client_impact(scene.cause_sentence(&cause, who, "does without it"))
+                let cause = scene.explain_no_response(event, who, *silent, None);
+                Narration::client_impact(scene.cause_effect_sentence(&cause, who, "does without it"))
             }
-            Note::RequestFinished { order, response: Response::Failed(Failure::UnknownField(field), _), .. } => {
-                let long = format!("{me} doesn't know the field {field}, so order {order} fails.");
+            Note::RequestFinished {
+                order_number, response: Response::Failed(Failure::UnknownField(field), _), ..
+            } => {
+                let long = format!("{me} doesn't know the field {field}, so order {order_number} fails.");
                 Narration::client_impact(first_fitting_text([long, format!("{me} fails on a field.")]))
             }
             Note::ClientOrderFinished(order, _, Response::Failed(failure, may_have_effect)) => {
                 let cause = match failure {
-                    Failure::Timeout(silent) if scene.past.active_stop(*silent, event.id).is_some() => {
-                        scene.describe_silence(event, who, *silent, None)
+                    Failure::Timeout(silent) if scene.past.active_crash_or_pause(*silent, event.id).is_some() => {
+                        scene.explain_no_response(event, who, *silent, None)
                     }
                     Failure::Timeout(_) => super::describe_failure(scene.names, failure),
                     _ if failure.is_retryable() => "The database refuses it".to_owned(),
@@ -87,7 +89,7 @@ impl Narrate for Programs {
                 let long = format!("{cause}, so order {order} {ends}.");
                 Narration::client_impact(first_fitting_text([long, format!("Order {order} {ends}.")]))
             }
-            Note::ClientOrderFinished(order, by, Response::Declined) => {
+            Note::ClientOrderFinished(order, by, Response::DeclinedByBusinessRule) => {
                 Narration::client_impact(format!("{} says no to order {}.", scene.name(*by), order_label(*order)))
             }
             Note::ClientOrderFinished(order, by, _) => {
@@ -101,9 +103,9 @@ impl Narrate for Programs {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let facts = Self::describe_violation(scene.names, violation) + ".";
         let starts_with_verb =
-            violation.invariant == Invariant::OrderRowsKeepData && !violation.subject_name.is_empty();
+            violation.invariant == Invariant::NoOrderRowAllNull && !violation.affected_object_name.is_empty();
         let facts = if starts_with_verb { capitalize(&facts) } else { facts };
-        let (invariant, _) = Self::INVARIANTS[Self::invariant_of(violation)];
+        let (invariant, _) = Self::INVARIANTS[Self::violated_invariant_index(violation)];
         first_fitting_text([facts, format!("A promise is broken: “{invariant}”.")])
     }
 
@@ -118,8 +120,9 @@ impl Narrate for Programs {
         if headline.violated_invariant.is_some() {
             let EventKind::Violated(violation) = &scene.past.trace.get(headline.event)?.kind else { return None };
             let of_figure =
-                matches!(violation.invariant, Invariant::MetricEquationsHold | Invariant::MetricsWithinLimits);
-            let figure = code.figures.iter().find(|figure| of_figure && figure.label == violation.subject_name)?;
+                matches!(violation.invariant, Invariant::MetricEquationsHoldWhenIdle | Invariant::MetricsWithinLimits);
+            let figure =
+                code.figures.iter().find(|figure| of_figure && figure.label == violation.affected_object_name)?;
             let (condition, values) = (figure.constraint.as_ref()?, |operand: &Operand| monitor.value(operand));
             if !condition.holds(&values) {
                 let (actual, expected) = condition.sides(&values);

@@ -22,7 +22,7 @@ impl Server {
         let next = &mut self.volatile.next_anti_entropy_peer;
         let Some(&with) = peers.get(usize::from(*next) % peers.len().max(1)) else { return };
         *next = next.wrapping_add(1);
-        ctx.note(Note::AntiEntropyStarted { with });
+        ctx.note(Note::AntiEntropyStarted { peer: with });
         let digests = self.merkle_tree(with).digests(core::iter::once(MerkleNode::ROOT)).into();
         self.send(with, Message::MerkleDigests { digests }, ctx);
     }
@@ -37,11 +37,11 @@ impl Server {
             return self.send(from, Message::DigestsMatch, ctx);
         };
         let ranges = u16::try_from(differ.len()).unwrap_or(u16::MAX);
-        ctx.note(Note::MerkleRangesDiffer { with: from, ranges, level: first.level });
+        ctx.note(Note::MerkleRangesDiffer { peer: from, range_count: ranges, level: first.level });
         if first.is_leaf() {
             let rows: KeyVersions = rows(differ.iter().flat_map(|leaf| tree.keys_in(*leaf)));
             let keys = u16::try_from(rows.len()).unwrap_or(u16::MAX);
-            ctx.note(Note::DifferingRangesSent { to: from, keys, wants_reply: true });
+            ctx.note(Note::DifferingRangesSent { to: from, key_count: keys, wants_reply: true });
             self.send(from, Message::SyncDifferingKeys { leaves: differ.into(), rows, wants_reply: true }, ctx);
         } else {
             let digests = tree.digests(differ.into_iter().flat_map(MerkleNode::children)).into();
@@ -72,7 +72,7 @@ impl Server {
         let rows: KeyVersions = rows(lacking);
         if !rows.is_empty() {
             let keys = u16::try_from(rows.len()).unwrap_or(u16::MAX);
-            ctx.note(Note::DifferingRangesSent { to: from, keys, wants_reply: false });
+            ctx.note(Note::DifferingRangesSent { to: from, key_count: keys, wants_reply: false });
             self.send(from, Message::SyncDifferingKeys { leaves: leaves.into(), rows, wants_reply: false }, ctx);
         }
     }

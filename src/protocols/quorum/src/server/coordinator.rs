@@ -8,7 +8,7 @@ use model::op::{Op, Outcome};
 use sim::{OpId, ProcessId, Span, Time};
 
 use super::{RequestMilestone, Server};
-use crate::config::{QuorumRules, Versioning};
+use crate::config::{BrokenQuorumRules, Versioning};
 use crate::message::{Attempt, Message};
 use crate::note::{Note, VersionSource};
 use crate::version::{Timestamp, Version, VersionClock, Versions};
@@ -25,7 +25,7 @@ pub struct PendingRequest {
     pub response_slots: Vec<ResponseSlot>,
     pub replied_to_client: bool,
     /// The timeout of the current round, on the coordinator's clock; `None` if no server is left to ask.
-    pub round_deadline: Option<Time>,
+    pub response_deadline: Option<Time>,
     /// Whether the client has retried since the replicas were asked.
     retried: bool,
     /// Every server asked so far.
@@ -69,7 +69,7 @@ impl PendingRequest {
     }
 
     /// Syntactic reconciliation (§4.4): the versions in the responses that no other version replaces.
-    pub fn merge_responses(&self, rules: &QuorumRules) -> Versions {
+    pub fn merge_responses(&self, rules: &BrokenQuorumRules) -> Versions {
         let mut all = Versions::default();
         if let RequestKind::Get(answers) = &self.kind {
             for (_, versions) in answers {
@@ -94,7 +94,8 @@ impl Server {
         }
         // A new request means that the client has stopped waiting for its older ones.
         let pending = &mut self.volatile.pending_requests;
-        pending.retain(|old, request| old.client != id.client || old.seq > id.seq || request.round_deadline.is_some());
+        pending
+            .retain(|old, request| old.client != id.client || old.seq > id.seq || request.response_deadline.is_some());
         let put = |value| RequestKind::Put(Arc::new(self.new_version(id, value, context, wall, ctx)));
         let (key, kind) = match &op {
             Op::Put { key, value } => (key, put(Some(value.clone()))),
@@ -102,7 +103,7 @@ impl Server {
             Op::Get { key } => (key, RequestKind::Get(Vec::new())),
             Op::Read { .. } | Op::Append { .. } | Op::Cas { .. } | Op::Take { .. } | Op::Admin(_) => {
                 ctx.note(Note::UnsupportedOp { id, op });
-                let reply = Message::Reply { id, outcome: Outcome::Refused, context: VersionVector::default() };
+                let reply = Message::Reply { id, outcome: Outcome::Refused, causal_context: VersionVector::default() };
                 return self.send(id.client, reply, ctx);
             }
         };
@@ -110,7 +111,7 @@ impl Server {
         let replicas: Vec<ProcessId> = self.ring.replicas_for_key(&key).collect();
         ctx.note(Note::CoordinatingRequest { id, op, replicas: replicas.clone() });
         if matches!(kind, RequestKind::Get(_)) {
-            self.volatile.request_milestones.push(RequestMilestone::ReadStarted(id, key.clone()));
+            self.volatile.milestones_this_step.push(RequestMilestone::ReadStarted(id, key.clone()));
         }
         let slot = |&replica| ResponseSlot { intended_replica: replica, last_server_asked: replica, answered_by: None };
         let mut request = PendingRequest {
@@ -120,7 +121,7 @@ impl Server {
             kind,
             response_slots: replicas.iter().map(slot).collect(),
             replied_to_client: false,
-            round_deadline: Some(ctx.clock() + self.config.replica_timeout),
+            response_deadline: Some(ctx.clock() + self.config.replica_timeout),
             retried: false,
             asked: replicas.into_iter().collect(),
         };
@@ -136,7 +137,7 @@ impl Server {
     fn on_client_retry(&mut self, mut request: PendingRequest, ctx: &mut Ctx<'_>) {
         if request.replied_to_client {
             self.reply(&request, ctx);
-        } else if request.round_deadline.is_some() {
+        } else if request.response_deadline.is_some() {
             request.retried = true;
         } else {
             self.retry_silent(&mut request, ctx);
@@ -148,7 +149,7 @@ impl Server {
     /// Resends the request, with the same version, to the replicas that have not responded.
     fn retry_silent(&mut self, request: &mut PendingRequest, ctx: &mut Ctx<'_>) {
         request.retried = false;
-        request.round_deadline = Some(ctx.clock() + self.config.replica_timeout);
+        request.response_deadline = Some(ctx.clock() + self.config.replica_timeout);
         request.asked =
             request.responders().union(request.response_slots.iter().map(|slot| slot.intended_replica).collect());
         for nth in 0..request.response_slots.len() {
@@ -170,7 +171,9 @@ impl Server {
         wall: i64,
         ctx: &Ctx<'_>,
     ) -> Version {
-        let timestamp = |wall_clock, issued_by| VersionClock::Timestamp(Timestamp { wall_clock, issued_by, op_id: id });
+        let timestamp = |wall_clock, issued_by| {
+            VersionClock::Timestamp(Timestamp { wall_clock_us: wall_clock, issued_by, op_id: id })
+        };
         let clock = match self.config.versioning {
             Versioning::LwwCoordinatorClock => timestamp(ctx.wall(), self.id),
             Versioning::LwwClientClock => timestamp(wall, id.client),
@@ -251,7 +254,7 @@ impl Server {
             self.reply(&request, ctx);
         }
         let all = request.silent().is_empty();
-        if !(request.replied_to_client && (all || request.round_deadline.is_none())) {
+        if !(request.replied_to_client && (all || request.response_deadline.is_none())) {
             self.volatile.pending_requests.insert(request.op_id, request);
             return;
         }
@@ -279,18 +282,23 @@ impl Server {
                 let holders = request.responders();
                 ctx.note(Note::WriteAcknowledged { id, key: key.clone(), holders });
                 let milestone = RequestMilestone::WriteAcknowledged(id, key, Arc::clone(version));
-                self.volatile.request_milestones.push(milestone);
+                self.volatile.milestones_this_step.push(milestone);
                 (Outcome::Written, Versions::from(Version::clone(version)).causal_context())
             }
             RequestKind::Get(_) => {
                 let versions = Arc::new(request.merge_responses(&self.config.broken_rules));
                 let from = request.responders();
-                ctx.note(Note::ReadAnswered { id, key: key.clone(), versions: Arc::clone(&versions), from });
-                self.volatile.request_milestones.push(RequestMilestone::ReadAnswered(id, key, Arc::clone(&versions)));
+                ctx.note(Note::ReadAnswered {
+                    id,
+                    key: key.clone(),
+                    versions: Arc::clone(&versions),
+                    responders: from,
+                });
+                self.volatile.milestones_this_step.push(RequestMilestone::ReadAnswered(id, key, Arc::clone(&versions)));
                 (versions.read_outcome(), versions.causal_context())
             }
         };
-        self.send(id.client, Message::Reply { id, outcome, context }, ctx);
+        self.send(id.client, Message::Reply { id, outcome, causal_context: context }, ctx);
     }
 }
 
@@ -298,7 +306,7 @@ impl Server {
 impl Server {
     /// One timer serves all pending requests: it fires at the earliest deadline.
     fn reset_request_timer(&mut self, ctx: &mut Ctx<'_>) {
-        let first = self.volatile.pending_requests.values().filter_map(|request| request.round_deadline).min();
+        let first = self.volatile.pending_requests.values().filter_map(|request| request.response_deadline).min();
         if first == self.volatile.request_timer_deadline {
             return;
         }
@@ -313,7 +321,7 @@ impl Server {
     pub(super) fn on_request_timeout(&mut self, ctx: &mut Ctx<'_>) {
         // A timer that an action expires early still times out the earliest request.
         let until = self.volatile.request_timer_deadline.take().unwrap_or_default().max(ctx.clock());
-        let is_due = |request: &&PendingRequest| request.round_deadline.is_some_and(|deadline| deadline <= until);
+        let is_due = |request: &&PendingRequest| request.response_deadline.is_some_and(|deadline| deadline <= until);
         let expired: Vec<OpId> =
             self.volatile.pending_requests.values().filter(is_due).map(|request| request.op_id).collect();
         for id in expired {
@@ -334,7 +342,7 @@ impl Server {
             }
             let replica = request.response_slots[nth].intended_replica;
             if let Some(fallback) = self.next_fallback(&request).filter(|_| is_put || !request.replied_to_client) {
-                ctx.note(Note::FallbackServerAsked { id, silent: replica, fallback });
+                ctx.note(Note::FallbackServerAsked { id, unresponsive: replica, fallback });
                 request.response_slots[nth].last_server_asked = fallback;
                 request.asked = request.asked.with(fallback);
                 self.ask(&mut request, nth, ctx);
@@ -345,12 +353,12 @@ impl Server {
             }
         }
         if asks_more {
-            request.round_deadline = Some(ctx.clock() + self.config.replica_timeout);
+            request.response_deadline = Some(ctx.clock() + self.config.replica_timeout);
         } else {
-            request.round_deadline = None;
+            request.response_deadline = None;
             if !request.replied_to_client && request.responders().len() < self.quorum_size(&request) {
                 let (have, need, silent) = (request.responders().len(), self.quorum_size(&request), request.silent());
-                ctx.note(Note::QuorumNotReached { id, have, need, silent });
+                ctx.note(Note::QuorumNotReached { id, responses: have, required: need, unresponsive: silent });
                 if request.retried {
                     self.retry_silent(&mut request, ctx);
                 }

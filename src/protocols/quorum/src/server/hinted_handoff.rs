@@ -46,7 +46,7 @@ impl Server {
         for replica in targets.iter() {
             let hints = Arc::clone(&self.persistent.hints);
             let batch = || hints.iter().filter(|((of, _), _)| *of == replica).take(HINT_BATCH_MAX);
-            ctx.note(Note::HandoffStarted { replica, keys: u8::try_from(batch().count()).unwrap_or(u8::MAX) });
+            ctx.note(Note::HandoffStarted { replica, key_count: u8::try_from(batch().count()).unwrap_or(u8::MAX) });
             for ((_, key), versions) in batch() {
                 let message = Message::HintedHandoff { key: key.clone(), versions: Arc::clone(versions) };
                 self.send(replica, message, ctx);

@@ -47,7 +47,7 @@ pub struct Volatile {
     pub next_anti_entropy_peer: u8,
     pub handoff_timer_set: bool,
     /// The current step's milestones, for the invariant checker.
-    pub request_milestones: Vec<RequestMilestone>,
+    pub milestones_this_step: Vec<RequestMilestone>,
 }
 
 /// A point in a request's life at which invariants are checked.
@@ -100,9 +100,11 @@ impl Handler<Member> for Server {
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.volatile.request_milestones.clear();
+        self.volatile.milestones_this_step.clear();
         match message {
-            Message::Request { id, op, context, wall } => self.coordinate(id, op, context, wall, ctx),
+            Message::Request { id, op, causal_context, wall_clock_us: wall } => {
+                self.coordinate(id, op, causal_context, wall, ctx);
+            }
             Message::ReplicaWrite { id, attempt, key, version, hint } => {
                 self.local_put(&key, &version, hint, from, ctx);
                 self.send(from, Message::WriteAck { id, attempt }, ctx);
@@ -117,7 +119,7 @@ impl Handler<Member> for Server {
             Message::HintedHandoff { key, versions } => self.on_handoff(from, key, &versions, ctx),
             Message::HandoffAck { key, digest } => self.on_accepted(from, &key, digest, ctx),
             Message::MerkleDigests { digests } => self.on_tree(from, &digests, ctx),
-            Message::DigestsMatch => ctx.note(Note::ReplicasInSync { with: from }),
+            Message::DigestsMatch => ctx.note(Note::ReplicasInSync { peer: from }),
             Message::SyncDifferingKeys { leaves, rows, wants_reply } => {
                 self.on_range(from, &leaves, &rows, wants_reply, ctx);
             }
@@ -128,7 +130,7 @@ impl Handler<Member> for Server {
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
-        self.volatile.request_milestones.clear();
+        self.volatile.milestones_this_step.clear();
         match timer {
             Timer::ReplicaTimeout => self.on_request_timeout(ctx),
             Timer::HintedHandoff => self.on_handoff_timer(ctx),
@@ -140,7 +142,7 @@ impl Handler<Member> for Server {
 
     /// Refuses every admin command, because there are no roles to hand over.
     fn on_admin(&mut self, admin: Admin, ctx: &mut Ctx<'_>) {
-        self.volatile.request_milestones.clear();
+        self.volatile.milestones_this_step.clear();
         ctx.note(Note::AdminCommandRefused { admin });
     }
 

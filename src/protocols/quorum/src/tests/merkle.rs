@@ -12,7 +12,7 @@ const RING: (u8, u32) = (3, 3);
 
 fn versions(wall: i64) -> Versions {
     let id = OpId { client: ProcessId(9), seq: 1 };
-    let mark = VersionClock::Timestamp(Timestamp { wall_clock: wall, issued_by: ProcessId(0), op_id: id });
+    let mark = VersionClock::Timestamp(Timestamp { wall_clock_us: wall, issued_by: ProcessId(0), op_id: id });
     Versions::from(Version { op_id: id, clock: mark, value: Some("7".to_owned()) })
 }
 

@@ -54,7 +54,7 @@ impl Harness {
     }
 
     fn request(&mut self, seq: u32, op: Op, context: VersionVector) -> Vec<(ProcessId, Message)> {
-        self.receive(C1, Message::Request { id: id(seq), op, context, wall: 77 })
+        self.receive(C1, Message::Request { id: id(seq), op, causal_context: context, wall_clock_us: 77 })
     }
 
     fn fire(&mut self, timer: Timer) -> Vec<(ProcessId, Message)> {
@@ -78,7 +78,7 @@ fn id(seq: u32) -> OpId {
 }
 
 fn timestamp(wall_clock: i64, issued_by: ProcessId) -> VersionClock {
-    VersionClock::Timestamp(Timestamp { wall_clock, issued_by, op_id: id(1) })
+    VersionClock::Timestamp(Timestamp { wall_clock_us: wall_clock, issued_by, op_id: id(1) })
 }
 
 fn stamped(wall: i64) -> Version {
@@ -271,7 +271,9 @@ fn a_sloppy_quorum_replaces_silent_replicas_with_fallbacks() {
     let hints: LiteMap<ProcessId, Option<ProcessId>> = asked
         .into_iter()
         .filter_map(
-            |(to, message)| if let Message::ReplicaWrite { hint, .. } = message { Some((to, hint)) } else { None },
+            |(to, message)| {
+                if let Message::ReplicaWrite { hint, .. } = message { Some((to, hint)) } else { None }
+            },
         )
         .collect();
     assert_eq!(hints, [(preferred[3], Some(preferred[1])), (preferred[4], Some(preferred[2]))].into_iter().collect());
@@ -355,7 +357,7 @@ fn read_modify_write_is_unsupported() {
 #[test]
 fn a_deleted_key_leaves_a_tombstone_unless_that_rule_is_broken() {
     for delete_without_tombstone in [false, true] {
-        let broken_rules = QuorumRules { delete_without_tombstone, ..Default::default() };
+        let broken_rules = BrokenQuorumRules { delete_without_tombstone, ..Default::default() };
         let mut a = Harness::new(A, 3, QuorumConfig { broken_rules, ..QuorumConfig::default() });
         a.request(1, put("7"), VersionVector::default());
         a.now += Span(1);

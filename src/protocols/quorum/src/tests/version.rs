@@ -13,7 +13,7 @@ fn stamped(wall: i64, by: u8, value: &str) -> Version {
     let id = id(9, u32::try_from(wall).unwrap());
     Version {
         op_id: id,
-        clock: VersionClock::Timestamp(Timestamp { wall_clock: wall, issued_by: ProcessId(by), op_id: id }),
+        clock: VersionClock::Timestamp(Timestamp { wall_clock_us: wall, issued_by: ProcessId(by), op_id: id }),
         value: Some(value.to_owned()),
     }
 }
@@ -26,7 +26,7 @@ fn vector(numbers: &[(u8, u32)]) -> Version {
     Version { op_id: id(client, seq), clock: VersionClock::Vector(vector), value: Some(format!("{client}.{seq}")) }
 }
 
-fn reconciled(versions: &[&Version], rules: &QuorumRules) -> Versions {
+fn reconciled(versions: &[&Version], rules: &BrokenQuorumRules) -> Versions {
     let mut reconciled = Versions::default();
     for version in versions {
         reconciled.insert(version, rules);
@@ -74,7 +74,7 @@ fn a_version_replaces_ancestors_but_not_siblings() {
 
 #[test]
 fn merging_is_order_independent_and_idempotent() {
-    let rules = QuorumRules::default();
+    let rules = BrokenQuorumRules::default();
     let stamps = [stamped(1, 0, "a"), stamped(2, 0, "b"), stamped(2, 1, "c"), stamped(1, 2, "d")];
     let vectors =
         [vector(&[(1, 1)]), vector(&[(1, 1), (2, 1)]), vector(&[(3, 1)]), vector(&[(1, 2)]), vector(&[(3, 1), (1, 3)])];
@@ -92,7 +92,7 @@ fn merging_is_order_independent_and_idempotent() {
 
 #[test]
 fn only_a_descendant_replaces_a_version() {
-    let rules = QuorumRules::default();
+    let rules = BrokenQuorumRules::default();
     let all = [vector(&[(1, 1)]), vector(&[(2, 1)]), vector(&[(1, 1), (3, 1)]), vector(&[(2, 1), (1, 2)])];
     let all: Vec<&Version> = all.iter().collect();
     for order in permutations(&all) {
@@ -105,16 +105,16 @@ fn only_a_descendant_replaces_a_version() {
 #[test]
 fn a_broken_rule_drops_siblings_or_keeps_what_is_overwritten() {
     let (one, other, both) = (vector(&[(1, 1)]), vector(&[(2, 1)]), vector(&[(1, 1), (2, 1), (3, 1)]));
-    let drops = QuorumRules { drop_siblings: true, ..QuorumRules::default() };
+    let drops = BrokenQuorumRules { drop_siblings: true, ..BrokenQuorumRules::default() };
     assert_eq!(reconciled(&[&one, &other], &drops), Versions::from(other.clone()));
-    let keeps = QuorumRules { keep_ancestor_versions: true, ..QuorumRules::default() };
+    let keeps = BrokenQuorumRules { keep_ancestor_versions: true, ..BrokenQuorumRules::default() };
     let kept = reconciled(&[&one, &other, &both], &keeps);
     assert_eq!((kept.len(), kept.find_superseded_pair().map(|(later, _)| later)), (3, Some(&both)));
 }
 
 #[test]
 fn a_reader_gets_all_siblings_and_has_seen_them() {
-    let rules = QuorumRules::default();
+    let rules = BrokenQuorumRules::default();
     let (one, other) = (vector(&[(1, 1)]), vector(&[(2, 1)]));
     let both = reconciled(&[&one, &other], &rules);
     assert_eq!(both.read_outcome(), Outcome::Siblings(vec![Some("1.1".into()), Some("2.1".into())]));

@@ -6,7 +6,7 @@ use model::collections::members::Members;
 use model::collections::vector::VersionVector;
 use model::op::{Admin, Op, Outcome};
 use model::system::System as _;
-use model::testing::assert_readable;
+use model::testing::assert_well_formed_event_text;
 use model::words::{Describe as _, Names};
 use sim::OpId;
 
@@ -26,7 +26,7 @@ fn id() -> OpId {
 }
 
 fn stamped(value: Option<&str>) -> Version {
-    let clock = VersionClock::Timestamp(Timestamp { wall_clock: -1_204_000, issued_by: ProcessId(0), op_id: id() });
+    let clock = VersionClock::Timestamp(Timestamp { wall_clock_us: -1_204_000, issued_by: ProcessId(0), op_id: id() });
     Version { op_id: id(), clock, value: value.map(str::to_owned) }
 }
 
@@ -50,15 +50,15 @@ fn notes() -> Vec<Note> {
         ways.map(|source| Note::VersionsStored { key: key(), versions: held(), source }).collect();
     for few in [Members::first_n(1), Members::first_n(2)] {
         notes.push(Note::WriteAcknowledged { id: id(), key: key(), holders: few });
-        notes.push(Note::ReadAnswered { id: id(), key: key(), versions: Arc::default(), from: few });
-        notes.push(Note::QuorumNotReached { id: id(), have: 1, need: 2, silent: few });
+        notes.push(Note::ReadAnswered { id: id(), key: key(), versions: Arc::default(), responders: few });
+        notes.push(Note::QuorumNotReached { id: id(), responses: 1, required: 2, unresponsive: few });
         notes.push(Note::ReadRepairSent { key: key(), versions: held(), targets: few });
     }
     for (ranges, level) in [(1, 0), (1, 2), (3, 4)] {
-        notes.push(Note::MerkleRangesDiffer { with: B, ranges, level });
+        notes.push(Note::MerkleRangesDiffer { peer: B, range_count: ranges, level });
     }
     for (keys, wants_reply) in [(0, true), (1, true), (2, false)] {
-        notes.push(Note::DifferingRangesSent { to: B, keys, wants_reply });
+        notes.push(Note::DifferingRangesSent { to: B, key_count: keys, wants_reply });
     }
     let cas = Op::Cas { key: key(), expected: None, value: "1".to_owned() };
     notes.extend([
@@ -66,13 +66,13 @@ fn notes() -> Vec<Note> {
         Note::DeletedWithoutTombstone { key: key() },
         Note::StaleWriteIgnored { key: key(), coordinator: A },
         Note::StaleWriteIgnored { key: key(), coordinator: B },
-        Note::FallbackServerAsked { id: id(), silent: B, fallback: C },
+        Note::FallbackServerAsked { id: id(), unresponsive: B, fallback: C },
         Note::HintStored { replica: B, key: key(), versions: held() },
-        Note::HandoffStarted { replica: B, keys: 1 },
+        Note::HandoffStarted { replica: B, key_count: 1 },
         Note::HintDelivered { replica: B, key: key() },
         Note::HintDroppedBeforeAck { replica: B, key: key() },
-        Note::AntiEntropyStarted { with: B },
-        Note::ReplicasInSync { with: B },
+        Note::AntiEntropyStarted { peer: B },
+        Note::ReplicasInSync { peer: B },
         Note::UnsupportedOp { id: id(), op: cas },
         Note::AdminCommandRefused { admin: Admin::CompactLog },
         Note::ClientSwitchedServer { id: id(), server: B },
@@ -84,7 +84,7 @@ fn notes() -> Vec<Note> {
 #[test]
 fn every_note_reads_as_a_sentence() {
     for note in notes() {
-        assert_readable(&Quorum::describe_note(&names(), ProcessId(0), &note));
+        assert_well_formed_event_text(&Quorum::describe_note(&names(), ProcessId(0), &note));
     }
 }
 
@@ -100,8 +100,8 @@ fn every_message_reads_as_a_phrase_and_has_a_kind_that_an_author_can_name() {
         hint,
     };
     let messages = [
-        Message::Request { id: id(), op: op(), context: VersionVector::default(), wall: 0 },
-        Message::Reply { id: id(), outcome: Outcome::Written, context: VersionVector::default() },
+        Message::Request { id: id(), op: op(), causal_context: VersionVector::default(), wall_clock_us: 0 },
+        Message::Reply { id: id(), outcome: Outcome::Written, causal_context: VersionVector::default() },
         write(None, None),
         write(Some("7"), Some(B)),
         Message::WriteAck { id: id(), attempt: Time(7) },
@@ -122,7 +122,7 @@ fn every_message_reads_as_a_phrase_and_has_a_kind_that_an_author_can_name() {
     kinds.dedup();
     assert_eq!(kinds, Quorum::DESCRIPTOR.message_kinds);
     for message in &messages {
-        assert_readable(&Quorum::describe_message(&names(), message));
+        assert_well_formed_event_text(&Quorum::describe_message(&names(), message));
     }
 }
 
@@ -138,7 +138,7 @@ fn every_timer_reads_as_a_sentence_and_its_name_round_trips() {
         Timer::ClientGiveUp,
     ];
     for timer in timers {
-        assert_readable(&Quorum::describe_timer(&names(), ProcessId(0), timer, Span::from_millis(500)));
+        assert_well_formed_event_text(&Quorum::describe_timer(&names(), ProcessId(0), timer, Span::from_millis(500)));
         assert_eq!(Quorum::timer_named(Quorum::timer_name(timer)), Some(timer));
     }
 }
@@ -153,17 +153,22 @@ fn every_violation_reads_as_a_sentence_and_has_an_invariant() {
             key: key(),
             version: version(),
             holders: vec![who],
-            need: 2,
+            write_quorum: 2,
         },
-        Violation::StaleRead { coordinator: who, key: key(), version: version(), answer: Arc::default() },
-        Violation::TimestampRegressed { who, key: key(), version: version(), now: now() },
-        Violation::SiblingDropped { who, key: key(), version: version(), now: now() },
-        Violation::SupersededVersionKept { who, key: key(), later: version(), earlier: version() },
-        Violation::HintLost { who, replica: ProcessId(1), key: key(), version: version() },
+        Violation::StaleRead {
+            coordinator: who,
+            key: key(),
+            missed_version: version(),
+            returned_versions: Arc::default(),
+        },
+        Violation::TimestampRegressed { server: who, key: key(), version: version(), stored_versions: now() },
+        Violation::SiblingDropped { server: who, key: key(), version: version(), stored_versions: now() },
+        Violation::SupersededVersionKept { server: who, key: key(), later: version(), earlier: version() },
+        Violation::HintLost { server: who, replica: ProcessId(1), key: key(), version: version() },
     ];
     for (violation, invariant) in violations.iter().zip(Invariant::ALL) {
         let facts = Quorum::describe_violation(&names(), violation);
-        assert_readable(&facts);
+        assert_well_formed_event_text(&facts);
         assert_eq!(violation.invariant(), invariant);
     }
     assert_eq!(Quorum::INVARIANTS.len(), Invariant::ALL.len());

@@ -73,8 +73,8 @@ pub(super) fn fields(quorum: &Quorum, message: &Message) -> Vec<Row> {
     };
     let key = |key: &str| text("key", key.to_owned());
     match message {
-        Message::Request { op, context: vector, .. } => vec![text("operation", op.to_string()), context(vector)],
-        Message::Reply { outcome, context: vector, .. } => {
+        Message::Request { op, causal_context: vector, .. } => vec![text("operation", op.to_string()), context(vector)],
+        Message::Reply { outcome, causal_context: vector, .. } => {
             vec![text("outcome", describe_outcome(outcome)), context(vector)]
         }
         Message::ReplicaWrite { key: of_key, version, hint, .. } => {

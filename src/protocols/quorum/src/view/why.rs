@@ -91,5 +91,5 @@ fn why_timed_out(
         _ => false,
     };
     let found = past.events_since(since, fired).find(is_held_up);
-    found.map_or_else(Causes::none, |event| Causes::non_root(CauseLink::NothingHeardSince(since), event.id))
+    found.map_or_else(Causes::none, |event| Causes::intermediate_cause(CauseLink::NothingHeardSince(since), event.id))
 }

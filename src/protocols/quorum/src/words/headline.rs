@@ -14,16 +14,20 @@ impl Narrate for Quorum {
         let (me, name) = (scene.name(who), |id: &ProcessId| scene.name(*id));
         match note {
             Note::WriteAcknowledged { id, holders, .. } => narrate_acknowledgement(scene, *id, *holders),
-            Note::QuorumNotReached { id, silent, .. } => {
+            Note::QuorumNotReached { id, unresponsive: silent, .. } => {
                 let (silent, verb) = (members(scene, *silent), if silent.len() == 1 { "is" } else { "are" });
                 Narration::client_impact(format!(
                     "{silent} {verb} silent, so {me} has no answer for {}.",
                     name(&id.client)
                 ))
             }
-            Note::FallbackServerAsked { silent, fallback, .. } => {
-                let silent = scene.describe_silence(event, who, *silent, scene.timer_elapsed(event));
-                Narration::intermediate(scene.cause_sentence(&silent, who, &format!("asks {} instead", name(fallback))))
+            Note::FallbackServerAsked { unresponsive: silent, fallback, .. } => {
+                let silent = scene.explain_no_response(event, who, *silent, scene.fired_timer_duration(event));
+                Narration::intermediate(scene.cause_effect_sentence(
+                    &silent,
+                    who,
+                    &format!("asks {} instead", name(fallback)),
+                ))
             }
             Note::HintDelivered { replica, key } => {
                 Narration::intermediate(format!("{} has {key} now, so {me} no longer has to keep it.", name(replica)))
@@ -39,15 +43,15 @@ impl Narrate for Quorum {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let name = |id: &ProcessId| scene.name(*id);
         match violation {
-            Violation::AckedWithTooFewCopies { coordinator, key, version, holders, need } => {
+            Violation::AckedWithTooFewCopies { coordinator, key, version, holders, write_quorum: need } => {
                 let (coordinator, copies) = (name(coordinator), holders.len());
                 first_fitting_text([
                     format!("{coordinator} accepted {key} = {} with {copies} of {need} copies.", value(version)),
                     format!("{coordinator} accepted a write with {copies} of {need} copies."),
                 ])
             }
-            Violation::StaleRead { coordinator, key, version, .. } => first_fitting_text([
-                match &version.value {
+            Violation::StaleRead { coordinator, key, missed_version, .. } => first_fitting_text([
+                match &missed_version.value {
                     Some(value) => {
                         format!("{key} = {value} was accepted, but a read at {} misses it.", name(coordinator))
                     }
@@ -55,21 +59,21 @@ impl Narrate for Quorum {
                 },
                 format!("A write was accepted, but a read at {} misses it.", name(coordinator)),
             ]),
-            Violation::TimestampRegressed { who, key, version, .. } => first_fitting_text([
-                format!("{} gave up {key} = {} for something older.", name(who), value(version)),
-                format!("{} gave up a value for something older.", name(who)),
+            Violation::TimestampRegressed { server, key, version, .. } => first_fitting_text([
+                format!("{} gave up {key} = {} for something older.", name(server), value(version)),
+                format!("{} gave up a value for something older.", name(server)),
             ]),
-            Violation::SiblingDropped { who, key, version, .. } => first_fitting_text([
-                format!("{} dropped {key} = {}, although nothing has replaced it.", name(who), value(version)),
-                format!("{} dropped a value, although nothing has replaced it.", name(who)),
+            Violation::SiblingDropped { server, key, version, .. } => first_fitting_text([
+                format!("{} dropped {key} = {}, although nothing has replaced it.", name(server), value(version)),
+                format!("{} dropped a value, although nothing has replaced it.", name(server)),
             ]),
-            Violation::SupersededVersionKept { who, key, earlier, .. } => first_fitting_text([
-                format!("{} still has {key} = {}, although it was replaced.", name(who), value(earlier)),
-                format!("{} still has a value that was replaced.", name(who)),
+            Violation::SupersededVersionKept { server, key, earlier, .. } => first_fitting_text([
+                format!("{} still has {key} = {}, although it was replaced.", name(server), value(earlier)),
+                format!("{} still has a value that was replaced.", name(server)),
             ]),
-            Violation::HintLost { who, replica, key, .. } => first_fitting_text([
-                format!("{} no longer keeps {key} for {}, who never got it.", name(who), name(replica)),
-                format!("{} lost what it kept for {}.", name(who), name(replica)),
+            Violation::HintLost { server, replica, key, .. } => first_fitting_text([
+                format!("{} no longer keeps {key} for {}, who never got it.", name(server), name(replica)),
+                format!("{} lost what it kept for {}.", name(server), name(replica)),
             ]),
         }
     }

@@ -104,9 +104,9 @@ impl Monitor<Member> for InvariantChecker {
         let lists = self.seen.len() * size_of::<Seen>() + self.leaders.len() * size_of::<(u64, ProcessId)>();
         size_of::<Self>()
             + lists
-            + self.prefixes.clone_bytes()
-            + self.committed.clone_bytes()
-            + self.store.clone_bytes()
+            + self.prefixes.bytes_per_clone()
+            + self.committed.bytes_per_clone()
+            + self.store.bytes_per_clone()
     }
 }
 
@@ -154,7 +154,7 @@ impl InvariantChecker {
             && before == term
             && first != vote
         {
-            found.push(Violation::VotedTwice { who, term, first, second: vote });
+            found.push(Violation::VotedTwice { server: who, term, first, second: vote });
         }
     }
 
@@ -207,7 +207,12 @@ impl InvariantChecker {
                 || log.prefix_digest(before.end.index) == Some(before.digest);
             if before.led == Some(term) && !kept {
                 let has = log.term_at(before.end.index);
-                found.push(Violation::LeaderAppendOnly { leader, term, had: before.end, has });
+                found.push(Violation::LeaderAppendOnly {
+                    leader,
+                    term,
+                    previous_last_entry: before.end,
+                    term_now_at_index: has,
+                });
             }
             self.check_matching(leader, log, found);
         }
@@ -225,7 +230,7 @@ impl InvariantChecker {
                 None => {}
                 Some(known) if known.digest == digest => return,
                 Some(LogPrefix { first_seen_on: first, .. }) => {
-                    found.push(Violation::LogMatching { at: LogPosition { term, index }, first, second: who });
+                    found.push(Violation::LogMatching { position: LogPosition { term, index }, first, second: who });
                 }
             }
         }
@@ -236,7 +241,7 @@ impl InvariantChecker {
         let (who, commit) = (server.id(), server.volatile.commit_index);
         let seen = &mut self.seen[who.index()];
         if commit < seen.commit {
-            found.push(Violation::CommitIndexDecreased { who, from: seen.commit, to: commit });
+            found.push(Violation::CommitIndexDecreased { server: who, from: seen.commit, to: commit });
             // Entries that are committed again are applied again.
             seen.applied = seen.applied.min(commit);
         }
@@ -295,7 +300,12 @@ impl InvariantChecker {
         if let Some(&Committed { effects: operations, .. }) = self.committed_at(at)
             && effects != operations
         {
-            found.push(Violation::NotAppliedExactlyOnce { who: server.id(), at, effects, operations });
+            found.push(Violation::NotAppliedExactlyOnce {
+                server: server.id(),
+                applied_index: at,
+                applied_ops: effects,
+                distinct_ops: operations,
+            });
         }
     }
 
@@ -323,7 +333,12 @@ impl InvariantChecker {
         let Some(first) = self.committed_at(at.index) else { return };
         let (other_term, second) = (at.term, server.id());
         let at = LogPosition { term: first.term, index: at.index };
-        found.push(Violation::StateMachineSafety { at, first: first.by, second, other_term });
+        found.push(Violation::StateMachineSafety {
+            position: at,
+            first: first.by,
+            second,
+            conflicting_term: other_term,
+        });
     }
 
     fn committed_at(&self, index: u64) -> Option<&Committed> {
@@ -355,7 +370,13 @@ impl InvariantChecker {
             {
                 let lacks = LogPosition { term: lacks.term, index: served.applied_index + 1 };
                 let (who, how) = (server.id(), served.mode);
-                found.push(Violation::StaleRead { who, client, how, lacks, asked: read.committed });
+                found.push(Violation::StaleRead {
+                    server: who,
+                    client,
+                    mode: how,
+                    missing_entry: lacks,
+                    commit_index_at_start: read.committed,
+                });
             }
         }
     }
@@ -369,5 +390,11 @@ fn holds(log: &Log, index: u64, committed: &Committed) -> bool {
 fn completeness(leader: &Server, index: u64, committed: &Committed) -> Violation {
     let Committed { term, by: committed_by, in_term: committed_in, .. } = *committed;
     let (lacks, term) = (LogPosition { term, index }, leader.persistent.term);
-    Violation::LeaderCompleteness { leader: leader.id(), term, lacks, committed_by, committed_in }
+    Violation::LeaderCompleteness {
+        leader: leader.id(),
+        term,
+        missing_entry: lacks,
+        committed_by,
+        commit_term: committed_in,
+    }
 }

@@ -10,38 +10,44 @@ use crate::log::LogPosition;
 pub enum Violation {
     /// Two leaders in one term.
     ElectionSafety { term: u64, first: ProcessId, second: ProcessId },
-    /// A leader changed or removed an entry: its log ended at `had`, and `has` is the term now at that index, if any.
-    LeaderAppendOnly { leader: ProcessId, term: u64, had: LogPosition, has: Option<u64> },
-    /// Two logs share the position `at` and differ at or before it.
-    LogMatching { at: LogPosition, first: ProcessId, second: ProcessId },
-    /// A leader lacks an entry that was committed in the earlier term `committed_in`.
-    LeaderCompleteness { leader: ProcessId, term: u64, lacks: LogPosition, committed_by: ProcessId, committed_in: u64 },
-    /// Two servers applied different entries at one index: `first` the one `at`, `second` one of `other_term`.
-    StateMachineSafety { at: LogPosition, first: ProcessId, second: ProcessId, other_term: u64 },
+    /// A leader changed `previous_last_entry`, or removed it if `term_now_at_index` is `None`.
+    LeaderAppendOnly { leader: ProcessId, term: u64, previous_last_entry: LogPosition, term_now_at_index: Option<u64> },
+    /// Two logs share the position `position` and differ at or before it.
+    LogMatching { position: LogPosition, first: ProcessId, second: ProcessId },
+    /// A leader lacks an entry that was committed in the earlier term `commit_term`.
+    LeaderCompleteness {
+        leader: ProcessId,
+        term: u64,
+        missing_entry: LogPosition,
+        committed_by: ProcessId,
+        commit_term: u64,
+    },
+    /// At one index, `first` applied the entry at `position` and `second` one of `conflicting_term`.
+    StateMachineSafety { position: LogPosition, first: ProcessId, second: ProcessId, conflicting_term: u64 },
     /// A server voted for two candidates in one term.
-    VotedTwice { who: ProcessId, term: u64, first: ProcessId, second: ProcessId },
+    VotedTwice { server: ProcessId, term: u64, first: ProcessId, second: ProcessId },
     /// A running server's commit index fell.
-    CommitIndexDecreased { who: ProcessId, from: u64, to: u64 },
+    CommitIndexDecreased { server: ProcessId, from: u64, to: u64 },
     /// A server applied some operation more than once, or not at all.
     NotAppliedExactlyOnce {
-        who: ProcessId,
+        server: ProcessId,
         /// The index up to which it has applied its log.
-        at: u64,
+        applied_index: u64,
         /// The number of operations that took effect in its store.
-        effects: u64,
+        applied_ops: u64,
         /// The number of distinct operations up to that index.
-        operations: u64,
+        distinct_ops: u64,
     },
     /// A non-local read missed an entry that was committed before it began.
     StaleRead {
         /// The server that answered.
-        who: ProcessId,
+        server: ProcessId,
         client: ProcessId,
-        how: ReadMode,
+        mode: ReadMode,
         /// The first committed entry that the answer does not reflect.
-        lacks: LogPosition,
+        missing_entry: LogPosition,
         /// The highest committed index when the read began.
-        asked: u64,
+        commit_index_at_start: u64,
     },
 }
 

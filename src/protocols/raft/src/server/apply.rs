@@ -20,7 +20,7 @@ impl Server {
         }
         let voters = self.membership().old_and_new_voters();
         let copies = copies.map(|copies| copies.intersection(voters).len());
-        ctx.note(Note::CommitsEntries { first, last, copies, of: voters.len() });
+        ctx.note(Note::CommitsEntries { first_index: first, last_index: last, copies, voter_count: voters.len() });
         self.volatile.commit_index = last;
         while self.volatile.last_applied < self.volatile.commit_index {
             self.volatile.last_applied += 1;

@@ -36,12 +36,12 @@ impl Server {
     fn pre_campaign(&mut self, ctx: &mut Ctx<'_>) {
         let term = self.persistent.term + 1;
         let silence = now(ctx).since(self.volatile.election_timer_reset_at);
-        ctx.note(Note::StartsPreVote { term, silence, leader: self.volatile.leader.take() });
+        ctx.note(Note::StartsPreVote { term, silent_for: silence, last_leader: self.volatile.leader.take() });
         self.role = Role::PreCandidate { votes: Members::EMPTY.with(self.id) };
         self.restart_election_timer(ctx);
         let last = self.persistent.log.last_position();
         for voter in self.other_voters().iter() {
-            self.send(voter, Message::RequestPreVote { term, last }, ctx);
+            self.send(voter, Message::RequestPreVote { term, last_log: last }, ctx);
         }
         self.campaign_if_it_could_win(ctx);
     }
@@ -74,13 +74,13 @@ impl Server {
             return;
         }
         let silence = now(ctx).since(self.volatile.election_timer_reset_at);
-        ctx.note(Note::StartsElection { term, silence, leader: self.volatile.leader.take() });
+        ctx.note(Note::StartsElection { term, silent_for: silence, last_leader: self.volatile.leader.take() });
         self.write_ballot(term, Some(self.id), ctx);
         self.role = Role::Candidate { votes: Members::EMPTY.with(self.id) };
         self.restart_election_timer(ctx);
         let last = self.persistent.log.last_position();
         for voter in self.other_voters().iter() {
-            self.send(voter, Message::RequestVote { term, last, transfer }, ctx);
+            self.send(voter, Message::RequestVote { term, last_log: last, is_leader_transfer: transfer }, ctx);
         }
         self.lead_if_elected(ctx);
     }
@@ -103,7 +103,7 @@ impl Server {
             return;
         }
         let (term, voters) = (self.persistent.term, self.membership().old_and_new_voters());
-        ctx.note(Note::BecomesLeader { term, votes: votes.intersection(voters), of: voters.len() });
+        ctx.note(Note::BecomesLeader { term, votes: votes.intersection(voters), voter_count: voters.len() });
         self.role = Role::Leader(Box::default());
         self.volatile.leader = Some(self.id);
         self.sync_progress_with_membership(ctx);
@@ -136,7 +136,7 @@ impl Server {
     /// request within the minimum election timeout of hearing from a current leader, it does not update its term or
     /// grant its vote" (thesis §4.2.3).
     pub(super) fn ignores_term_of(&self, message: &Message, ctx: &Ctx<'_>) -> bool {
-        let asks = matches!(message, Message::RequestVote { transfer: false, .. });
+        let asks = matches!(message, Message::RequestVote { is_leader_transfer: false, .. });
         asks && self.check_quorum() && self.hears_leader(now(ctx))
     }
 
@@ -162,7 +162,11 @@ impl Server {
             Some(why) => Note::RefusesPreVote { candidate, term, why },
         });
         let granted = refused.is_none();
-        self.send(candidate, Message::PreVoteResponse { asked: term, term: self.persistent.term, granted }, ctx);
+        self.send(
+            candidate,
+            Message::PreVoteResponse { proposed_term: term, term: self.persistent.term, granted },
+            ctx,
+        );
     }
 
     /// Figure 2, RequestVote RPC, "receiver implementation". Whether the candidate is in the voter's configuration
@@ -198,16 +202,16 @@ impl Server {
     ) -> Option<VoteRefusalReason> {
         let (mine, last) = (self.persistent.term, self.persistent.log.last_position());
         if term < mine {
-            return Some(VoteRefusalReason::StaleTerm { mine });
+            return Some(VoteRefusalReason::StaleTerm { voter_term: mine });
         }
         if is_sticky {
             let leader = if self.is_leader() { Some(self.id) } else { self.volatile.last_heard_leader };
             return Some(VoteRefusalReason::RecentLeaderContact { leader });
         }
         if let Some(to) = self.persistent.voted_for.filter(|&to| term == mine && to != candidate) {
-            return Some(VoteRefusalReason::AlreadyVoted { to });
+            return Some(VoteRefusalReason::AlreadyVoted { voted_for: to });
         }
         let behind = theirs < last && !self.config.broken_rules.skip_up_to_date_check;
-        behind.then_some(VoteRefusalReason::CandidateLogBehind { theirs, mine: last })
+        behind.then_some(VoteRefusalReason::CandidateLogBehind { candidate_last: theirs, voter_last: last })
     }
 }

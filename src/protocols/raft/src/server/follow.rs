@@ -32,13 +32,17 @@ impl Server {
         let log = &self.persistent.log;
         if log.position_at(prev.index) != Some(prev) {
             let conflict = log.term_at(prev.index);
-            let first = conflict.map_or(log.last_index() + 1, |term| log.first_index_from_term(term));
-            ctx.note(Note::RejectsAppend { leader, prev, has: conflict });
-            return Some(AppendResult::LogMismatch { prev: prev.index, conflict, first });
+            let first = conflict.map_or(log.last_index() + 1, |term| log.first_index_with_term_at_least(term));
+            ctx.note(Note::RejectsAppend { leader, prev_log: prev, conflict_term: conflict });
+            return Some(AppendResult::LogMismatch {
+                prev_log_index: prev.index,
+                conflict_term: conflict,
+                conflict_index: first,
+            });
         }
         self.store(leader, prev.index, entries, ctx);
         self.commit_through(commit.min(through), None, ctx);
-        Some(AppendResult::LogMatches { through })
+        Some(AppendResult::LogMatches { match_index: through })
     }
 
     /// The part of a message that comes after the snapshot. The entries that the snapshot covers are committed, so they
@@ -76,7 +80,7 @@ impl Server {
     pub(super) fn answer_leader(&mut self, to: ProcessId, answer: Option<AppendResult>, round: u64, ctx: &mut Ctx<'_>) {
         let term = self.persistent.term;
         if let Some(answer) = answer {
-            self.send(to, Message::AppendResponse { term, answer, round }, ctx);
+            self.send(to, Message::AppendResponse { term, result: answer, heartbeat_round: round }, ctx);
         }
     }
 
@@ -93,14 +97,14 @@ impl Server {
         for entry in fresh {
             self.append(entry.clone(), ctx);
         }
-        ctx.note(Note::StoresEntries { leader, first, last });
+        ctx.note(Note::StoresEntries { leader, first_index: first, last_position: last });
     }
 
     fn remove_from(&mut self, first: u64, leader: ProcessId, ctx: &mut Ctx<'_>) {
         let Some(term) = self.persistent.log.term_at(first) else { return };
         let last = self.persistent.log.last_index();
-        self.write(DiskWrite::Truncate { from: first }, ctx);
-        ctx.note(Note::TruncatesLog { leader, first, last, term });
+        self.write(DiskWrite::Truncate { from_index: first }, ctx);
+        ctx.note(Note::TruncatesLog { leader, first_index: first, last_index: last, term });
         if self.volatile.membership_history.truncate_from(first) {
             let now = self.volatile.membership_history.latest();
             ctx.note(Note::RevertsMembership { index: now.index, membership: now.membership });

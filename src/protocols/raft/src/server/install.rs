@@ -39,7 +39,7 @@ impl Server {
         let snapshot = Snapshot { last_included, log_digest, state_machine, configuration };
         self.write(DiskWrite::Snapshot(Arc::new(snapshot)), ctx);
         self.volatile.membership_history.compact_through(applied);
-        ctx.note(Note::CompactsLog { through: last_included });
+        ctx.note(Note::CompactsLog { last_included });
     }
 }
 
@@ -65,16 +65,19 @@ impl Server {
         // following it and reply": what the snapshot covers is committed, and is there already.
         if last.index <= self.volatile.commit_index || self.persistent.log.position_at(last.index) == Some(last) {
             self.commit_through(last.index, None, ctx);
-            return Some(AppendResult::LogMatches { through: last.index });
+            return Some(AppendResult::LogMatches { match_index: last.index });
         }
         if part.item_offset == self.items_received(part) {
             self.write(DiskWrite::SnapshotChunk(Arc::clone(part)), ctx);
             if part.is_last_chunk {
                 self.install(leader, ctx);
-                return Some(AppendResult::LogMatches { through: last.index });
+                return Some(AppendResult::LogMatches { match_index: last.index });
             }
         }
-        Some(AppendResult::SnapshotProgress { last: last.index, items: self.items_received(part) })
+        Some(AppendResult::SnapshotProgress {
+            last_included_index: last.index,
+            items_received: self.items_received(part),
+        })
     }
 
     /// The number of items already received of this chunk's snapshot.
@@ -94,6 +97,6 @@ impl Server {
         self.volatile.commit_index = snapshot.last_included.index;
         self.volatile.last_applied = snapshot.last_included.index;
         self.volatile.membership_history = configurations_of(snapshot.configuration, &self.persistent);
-        ctx.note(Note::InstallsSnapshot { leader, through: snapshot.last_included });
+        ctx.note(Note::InstallsSnapshot { leader, last_included: snapshot.last_included });
     }
 }

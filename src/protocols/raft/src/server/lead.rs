@@ -166,7 +166,11 @@ impl Server {
             return false;
         }
         let voters = self.membership().old_and_new_voters();
-        ctx.note(Note::LosesQuorum { term: self.persistent.term, heard: heard.intersection(voters), of: voters.len() });
+        ctx.note(Note::LosesQuorum {
+            term: self.persistent.term,
+            heard_from: heard.intersection(voters),
+            voter_count: voters.len(),
+        });
         self.volatile.leader = None;
         self.become_follower(None, ctx);
         true
@@ -202,12 +206,18 @@ impl Server {
         progress.last_heard_at = now(ctx);
         progress.acked_heartbeat_round = progress.acked_heartbeat_round.max(round);
         match answer {
-            AppendResult::LogMatches { through } => self.on_match(from, through, ctx),
-            AppendResult::LogMismatch { prev, first, .. } if self.is_matched_at(from, prev) => {
-                self.on_suspected_loss(from, first, round, ctx);
+            AppendResult::LogMatches { match_index } => self.on_match(from, match_index, ctx),
+            AppendResult::LogMismatch { prev_log_index: prev, conflict_index, .. }
+                if self.is_matched_at(from, prev) =>
+            {
+                self.on_suspected_loss(from, conflict_index, round, ctx);
             }
-            AppendResult::LogMismatch { prev, conflict, first } => self.on_mismatch(from, prev, conflict, first, ctx),
-            AppendResult::SnapshotProgress { last, items } => self.on_chunk_stored(from, last, items, ctx),
+            AppendResult::LogMismatch { prev_log_index: prev, conflict_term, conflict_index: first } => {
+                self.on_mismatch(from, prev, conflict_term, first, ctx);
+            }
+            AppendResult::SnapshotProgress { last_included_index: last, items_received: items } => {
+                self.on_chunk_stored(from, last, items, ctx);
+            }
             AppendResult::StaleTerm => {}
         }
         self.on_round_answered(round, ctx);
@@ -229,7 +239,8 @@ impl Server {
     /// (end of §5.3).
     fn on_mismatch(&mut self, from: ProcessId, prev: u64, conflict: Option<u64>, first: u64, ctx: &mut Ctx<'_>) {
         let log = &self.persistent.log;
-        let ours = conflict.map(|term| (log.first_index_from_term(term), log.first_index_from_term(term + 1)));
+        let ours = conflict
+            .map(|term| (log.first_index_with_term_at_least(term), log.first_index_with_term_at_least(term + 1)));
         let after_term = ours.filter(|(start, end)| start < end).map(|(_, end)| end);
         let Some(progress) = self.progress_mut(from) else { return };
         if progress.is_current_rejection(prev) {
@@ -252,7 +263,7 @@ impl Server {
         if round >= *progress.suspected_log_loss_round.get_or_insert(next_round) {
             let last = progress.match_index;
             *progress = FollowerProgress::new(first.min(last), progress.last_heard_at);
-            ctx.note(Note::DetectsFollowerLogLoss { follower: from, first, last });
+            ctx.note(Note::DetectsFollowerLogLoss { follower: from, first_index: first, last_index: last });
             self.replicate(from, &mut Batch::default(), ctx);
         }
     }

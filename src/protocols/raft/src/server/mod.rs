@@ -99,19 +99,25 @@ impl Handler<Member> for Server {
             self.adopt_term(term, from, leads, ctx);
         }
         match message {
-            Message::RequestPreVote { term, last } => self.on_request_pre_vote(from, term, last, ctx),
-            Message::PreVoteResponse { asked, granted, .. } => self.on_pre_vote(from, asked, granted, ctx),
-            Message::RequestVote { term, last, transfer } => self.on_request_vote(from, term, last, transfer, ctx),
+            Message::RequestPreVote { term, last_log } => self.on_request_pre_vote(from, term, last_log, ctx),
+            Message::PreVoteResponse { proposed_term: asked, granted, .. } => {
+                self.on_pre_vote(from, asked, granted, ctx);
+            }
+            Message::RequestVote { term, last_log, is_leader_transfer } => {
+                self.on_request_vote(from, term, last_log, is_leader_transfer, ctx);
+            }
             Message::VoteResponse { term, granted } => self.on_vote(from, term, granted, ctx),
-            Message::AppendEntries { term, prev, entries, commit, round } => {
-                let answer = self.on_append(from, term, prev, &entries, commit, ctx);
-                self.answer_leader(from, answer, round, ctx);
+            Message::AppendEntries { term, prev_log, entries, leader_commit, heartbeat_round } => {
+                let answer = self.on_append(from, term, prev_log, &entries, leader_commit, ctx);
+                self.answer_leader(from, answer, heartbeat_round, ctx);
             }
-            Message::InstallSnapshot { term, part, round } => {
-                let answer = self.on_install_snapshot(from, term, &part, ctx);
-                self.answer_leader(from, answer, round, ctx);
+            Message::InstallSnapshot { term, chunk, heartbeat_round } => {
+                let answer = self.on_install_snapshot(from, term, &chunk, ctx);
+                self.answer_leader(from, answer, heartbeat_round, ctx);
             }
-            Message::AppendResponse { term, answer, round } => self.on_append_response(from, term, answer, round, ctx),
+            Message::AppendResponse { term, result, heartbeat_round: round } => {
+                self.on_append_response(from, term, result, round, ctx);
+            }
             Message::TimeoutNow { term } => self.on_timeout_now(term, ctx),
             Message::ClientRequest { id, op } => self.on_operation(id, op, ctx),
             // Only clients get these.
@@ -147,7 +153,7 @@ impl Handler<Member> for Server {
             Admin::TargetedByRole(..) => Ok(()),
         };
         if let Err(why) = done {
-            ctx.note(Note::RefusesAdminRequest { what: admin, why });
+            ctx.note(Note::RefusesAdminRequest { command: admin, why });
         }
         self.sync(ctx);
     }
@@ -155,7 +161,7 @@ impl Handler<Member> for Server {
     fn bytes(&self) -> usize {
         let followers = self.leadership().map_or(0, |leadership| leadership.follower_progress.len());
         let leadership = followers * size_of::<(ProcessId, FollowerProgress)>();
-        size_of::<Self>() + self.persistent.bytes() + self.volatile.state_machine.clone_bytes() + leadership
+        size_of::<Self>() + self.persistent.bytes() + self.volatile.state_machine.bytes_per_clone() + leadership
     }
 }
 
@@ -191,7 +197,7 @@ impl Server {
         self.write_ballot(term, None, ctx);
         self.volatile.leader = None;
         match self.role {
-            Role::Follower => ctx.note(Note::AdoptsHigherTerm { term, by }),
+            Role::Follower => ctx.note(Note::AdoptsHigherTerm { term, learned_from: by }),
             _ => self.step_down(from_term, by, leads, ctx),
         }
     }
@@ -199,7 +205,7 @@ impl Server {
     /// Steps down because of a message from `by`. The vote is kept, because it was cast in this term.
     fn step_down(&mut self, from_term: u64, by: ProcessId, by_leader: bool, ctx: &mut Ctx<'_>) {
         let led = self.is_leader();
-        ctx.note(Note::StepsDown { term: self.persistent.term, from_term, led, by });
+        ctx.note(Note::StepsDown { term: self.persistent.term, from_term, was_leader: led, learned_from: by });
         self.become_follower(by_leader.then_some(by), ctx);
     }
 

@@ -37,7 +37,7 @@ impl Server {
             return;
         }
         if let Some(leadership) = self.leadership_mut() {
-            leadership.pending_reads.push(PendingRead { id, key, mode: how, round_and_read_index: None });
+            leadership.pending_reads.push(PendingRead { id, key, mode: how, heartbeat_round_and_read_index: None });
         }
         if committed {
             self.check_leadership_for_reads(ctx);
@@ -60,10 +60,10 @@ impl Server {
         let HeartbeatRounds { latest_round, uses_leases, .. } = leadership.heartbeat_rounds;
         let in_flight = leadership.pending_reads.iter().any(|read| read.round() == Some(latest_round));
         let round = latest_round + 1;
-        for read in leadership.pending_reads.iter_mut().filter(|read| read.round_and_read_index.is_none()) {
-            read.round_and_read_index = Some((round, commit));
+        for read in leadership.pending_reads.iter_mut().filter(|read| read.heartbeat_round_and_read_index.is_none()) {
+            read.heartbeat_round_and_read_index = Some((round, commit));
             let lease_out = uses_leases && read.mode == ReadMode::Lease;
-            ctx.note(Note::ChecksLeadershipForRead { id: read.id, round, lease_out });
+            ctx.note(Note::ChecksLeadershipForRead { id: read.id, heartbeat_round: round, lease_expired: lease_out });
         }
         if !in_flight {
             self.begin_round_of_reads(ctx);
@@ -112,7 +112,7 @@ impl Server {
     pub(super) fn serve_read(&mut self, id: OpId, key: &str, how: ReadMode, ctx: &mut Ctx<'_>) {
         let (outcome, through) = (self.volatile.state_machine.read(key), self.volatile.last_applied);
         self.volatile.reads_served_this_step.push(ServedRead { id, mode: how, applied_index: through });
-        ctx.note(Note::ServesRead { id, how, through });
+        ctx.note(Note::ServesRead { id, mode: how, applied_index: through });
         self.send(id.client, Message::ClientReply { id, outcome }, ctx);
     }
 }
@@ -151,10 +151,10 @@ impl Server {
         let Some(leadership) = self.leadership_mut() else { return };
         let rounds = &mut leadership.heartbeat_rounds;
         rounds.latest_round += 1;
-        if rounds.unacked_start_times.len() == ROUNDS_MAX {
-            rounds.unacked_start_times.pop_front();
+        if rounds.unacked_round_start_times.len() == ROUNDS_MAX {
+            rounds.unacked_round_start_times.pop_front();
         }
-        rounds.unacked_start_times.push_back(now(ctx));
+        rounds.unacked_round_start_times.push_back(now(ctx));
     }
 
     /// Finds the latest round up to `newest` that a quorum has acknowledged. Returns whether it advanced.
@@ -195,7 +195,7 @@ impl Server {
 
 impl PendingRead {
     fn round(&self) -> Option<u64> {
-        self.round_and_read_index.map(|(round, _)| round)
+        self.heartbeat_round_and_read_index.map(|(round, _)| round)
     }
 }
 
@@ -204,9 +204,9 @@ impl HeartbeatRounds {
     fn confirm(&mut self, round: u64) -> Option<Time> {
         self.quorum_acked_round = round;
         let later = usize::try_from(self.latest_round - round).unwrap_or(usize::MAX);
-        let place = self.unacked_start_times.len().checked_sub(later.saturating_add(1))?;
-        let began = self.unacked_start_times.get(place).copied();
-        self.unacked_start_times.drain(..=place);
+        let place = self.unacked_round_start_times.len().checked_sub(later.saturating_add(1))?;
+        let began = self.unacked_round_start_times.get(place).copied();
+        self.unacked_round_start_times.drain(..=place);
         began
     }
 }

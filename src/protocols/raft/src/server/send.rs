@@ -85,16 +85,20 @@ impl Server {
 
     fn send_append(&mut self, to: ProcessId, prev: LogPosition, entries: Arc<[Entry]>, ctx: &mut Ctx<'_>) {
         let (term, commit, round) = (self.persistent.term, self.volatile.commit_index, self.round());
-        self.send(to, Message::AppendEntries { term, prev, entries, commit, round }, ctx);
+        self.send(
+            to,
+            Message::AppendEntries { term, prev_log: prev, entries, leader_commit: commit, heartbeat_round: round },
+            ctx,
+        );
     }
 
     /// "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has
     /// already discarded the next log entry that it needs to send" (§7).
     fn begin_snapshot(&mut self, to: ProcessId, ctx: &mut Ctx<'_>) {
         let snapshot = self.persistent.snapshot.clone().expect("only a snapshot lets a log begin later");
-        ctx.note(Note::SendsSnapshot { to, through: snapshot.last_included });
+        ctx.note(Note::SendsSnapshot { to, last_included: snapshot.last_included });
         if let Some(progress) = self.progress_mut(to) {
-            progress.replication_state = ReplicationState::SendingSnapshot { snapshot, items: 0 };
+            progress.replication_state = ReplicationState::SendingSnapshot { snapshot, items_acked: 0 };
             progress.clear_in_flight();
         }
         self.send_chunk(to, ctx);
@@ -104,18 +108,22 @@ impl Server {
     fn send_chunk(&mut self, to: ProcessId, ctx: &mut Ctx<'_>) {
         let count = self.config.keys_per_snapshot_chunk;
         let Some(progress) = self.progress_mut(to) else { return };
-        let ReplicationState::SendingSnapshot { snapshot, items } = &progress.replication_state else { return };
+        let ReplicationState::SendingSnapshot { snapshot, items_acked: items } = &progress.replication_state else {
+            return;
+        };
         let part = snapshot.chunk(*items, count);
         progress.in_flight_end_indexes.push_back(u64::from(part.item_offset) + part.items.len() as u64);
         let (term, round) = (self.persistent.term, self.round());
-        self.send(to, Message::InstallSnapshot { term, part: Arc::new(part), round }, ctx);
+        self.send(to, Message::InstallSnapshot { term, chunk: Arc::new(part), heartbeat_round: round }, ctx);
     }
 
     /// Continues a snapshot from the follower's item count. A lower count than before means that it lost some, unless
     /// the answer is stale.
     pub(super) fn on_chunk_stored(&mut self, from: ProcessId, last: u64, stored: u32, ctx: &mut Ctx<'_>) {
         let Some(progress) = self.progress_mut(from) else { return };
-        let ReplicationState::SendingSnapshot { snapshot, items } = &mut progress.replication_state else { return };
+        let ReplicationState::SendingSnapshot { snapshot, items_acked: items } = &mut progress.replication_state else {
+            return;
+        };
         if snapshot.last_included.index == last && (stored > *items || (stored < *items && progress.reply_overdue)) {
             *items = stored;
             progress.clear_in_flight();

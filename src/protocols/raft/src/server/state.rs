@@ -28,7 +28,7 @@ pub struct VolatileState {
     /// The local time at which it last heard from a leader of its term, or restarted and so may have forgotten one. It
     /// refuses votes for the minimum election timeout after that (thesis §4.2.3).
     pub last_leader_contact_at: Option<Time>,
-    /// The leader of `leader_contact_at`; `None` after a restart.
+    /// The leader of `last_leader_contact_at`; `None` after a restart.
     pub last_heard_leader: Option<ProcessId>,
     /// The configurations of its log and its snapshot (§6).
     pub membership_history: ConfigurationHistory,
@@ -105,8 +105,8 @@ pub enum ReplicationState {
     Probing,
     /// The logs agree: messages follow each other without waiting, up to a window (pipelining).
     Pipelining,
-    /// The follower needs compacted entries, so it gets this snapshot in chunks; it has acknowledged `items` items.
-    SendingSnapshot { snapshot: Arc<Snapshot>, items: u32 },
+    /// The follower needs compacted entries, so it gets this snapshot in chunks.
+    SendingSnapshot { snapshot: Arc<Snapshot>, items_acked: u32 },
 }
 
 /// A read that waits to be served without the log (thesis §6.4).
@@ -118,7 +118,7 @@ pub struct PendingRead {
     pub mode: ReadMode,
     /// The round of heartbeats that has to be acknowledged first, and the commit index when the read came (its
     /// `readIndex`). `None` while no entry of the leader's own term is committed.
-    pub round_and_read_index: Option<(u64, u64)>,
+    pub heartbeat_round_and_read_index: Option<(u64, u64)>,
 }
 
 /// Rounds of heartbeats (thesis §6.4): each message of a leader carries the latest, each answer repeats it.
@@ -128,7 +128,7 @@ pub struct HeartbeatRounds {
     /// The latest round that a quorum is known to have acknowledged.
     pub quorum_acked_round: u64,
     /// The start times of the unconfirmed rounds, oldest first, on the leader's clock.
-    pub unacked_start_times: VecDeque<Time>,
+    pub unacked_round_start_times: VecDeque<Time>,
     /// The start of the lease, which is when the confirmed round began (thesis §6.4.1).
     pub lease_start: Option<Time>,
     /// Whether leases are in use, in which case each heartbeat begins a round.

@@ -65,7 +65,7 @@ impl Server {
         if let Some(transfer) = leadership.leader_transfer.take_if(|transfer| !voters.contains(transfer.target)) {
             let what = Admin::TransferLeader(transfer.target);
             ctx.cancel_timer(Timer::LeaderTransferTimeout);
-            ctx.note(Note::RefusesAdminRequest { what, why: AdminRefusalReason::TargetNotVoter });
+            ctx.note(Note::RefusesAdminRequest { command: what, why: AdminRefusalReason::TargetNotVoter });
         }
     }
 

@@ -81,7 +81,8 @@ fn a_transfer_to_a_server_that_is_removed_meanwhile_is_given_up_at_once_s3_10() 
     a.asked(Admin::Reconfigure(vec![A, B, D]));
     a.asked(Admin::TransferLeader(C));
     let effects = a.acknowledges(B, 2);
-    let refusal = Note::RefusesAdminRequest { what: Admin::TransferLeader(C), why: AdminRefusalReason::TargetNotVoter };
+    let refusal =
+        Note::RefusesAdminRequest { command: Admin::TransferLeader(C), why: AdminRefusalReason::TargetNotVoter };
     assert!(
         notes(&effects).contains(&&refusal)
             && effects.contains(&Effect::CancelTimer { timer: Timer::LeaderTransferTimeout })
@@ -137,7 +138,7 @@ fn no_change_begins_before_the_leader_has_committed_an_entry_of_its_term_s4_1() 
         a.acknowledges(B, 1);
         let effects = a.asked(Admin::AddVoter(D));
         let why = AdminRefusalReason::NoCommitInCurrentTerm;
-        let refusal = Note::RefusesAdminRequest { what: Admin::AddVoter(D), why };
+        let refusal = Note::RefusesAdminRequest { command: Admin::AddVoter(D), why };
         assert_eq!(notes(&effects).contains(&&refusal), held_back, "{changes:?} {change_at_once}");
         if held_back {
             a.acknowledges(B, 2);

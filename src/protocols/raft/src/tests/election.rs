@@ -103,7 +103,7 @@ fn a_candidate_follows_the_leader_of_its_own_or_a_later_term_and_keeps_its_vote_
         let mut a = Bench::of(3);
         a.time_out();
         let answer = a.appends(B, leader_term, (0, 0), &[], 0);
-        assert_eq!(answer, AppendResult::LogMatches { through: 0 });
+        assert_eq!(answer, AppendResult::LogMatches { match_index: 0 });
         assert_eq!(a.server().role, Role::Follower);
         assert_eq!((a.term(), a.server().volatile.leader), (leader_term, Some(B)));
         assert_eq!(a.server().persistent.voted_for, (leader_term == 1).then_some(A));
@@ -126,7 +126,7 @@ fn stepping_down_within_a_term_keeps_the_vote_of_that_term_s5_2() {
 #[test]
 fn the_election_timer_restarts_only_on_a_granted_vote_or_the_current_leader_s5_2() {
     let mut a = Bench::follower(5, 3, &[1, 2]);
-    let ask = |term, last| Message::RequestVote { term, last, transfer: false };
+    let ask = |term, last| Message::RequestVote { term, last_log: last, is_leader_transfer: false };
     let (good, bad) = (LogPosition { term: 2, index: 2 }, LogPosition { term: 1, index: 9 });
     let append = |term| append_entries(term, (0, 0), Vec::new(), 0);
     for (message, restarts) in [
@@ -136,7 +136,7 @@ fn the_election_timer_restarts_only_on_a_granted_vote_or_the_current_leader_s5_2
         (append(4), false),
         (append(5), true),
         (Message::VoteResponse { term: 9, granted: true }, false),
-        (Message::RequestPreVote { term: 10, last: good }, false),
+        (Message::RequestPreVote { term: 10, last_log: good }, false),
     ] {
         let effects = a.hear(B, message.clone());
         assert_eq!(resets_election_timer(&effects), restarts, "{message:?}");
@@ -146,8 +146,10 @@ fn the_election_timer_restarts_only_on_a_granted_vote_or_the_current_leader_s5_2
 #[test]
 fn a_leader_that_learns_of_a_higher_term_steps_down_s5_1() {
     let mut a = Bench::leader(3, 2, &[1]);
-    let effects =
-        a.hear(B, Message::AppendResponse { term: 5, answer: AppendResult::LogMatches { through: 1 }, round: 0 });
+    let effects = a.hear(
+        B,
+        Message::AppendResponse { term: 5, result: AppendResult::LogMatches { match_index: 1 }, heartbeat_round: 0 },
+    );
     assert_eq!((&a.server().role, a.term()), (&Role::Follower, 5));
     assert!(resets_election_timer(&effects), "a follower needs an election timer, and a leader had none");
     assert!(effects.contains(&Effect::CancelTimer { timer: Timer::Heartbeat }));
@@ -177,7 +179,7 @@ fn a_server_that_forgets_votes_gives_a_second_one_after_a_crash() {
 fn a_server_that_answers_before_its_fsync_forgets_in_a_crash_what_it_said() {
     let config = breaking(BrokenRaftRules { ack_before_fsync: true, ..BrokenRaftRules::default() });
     let mut a = Bench::with(3, config, PersistentState::default());
-    let asked = Message::RequestVote { term: 1, last: LogPosition::default(), transfer: false };
+    let asked = Message::RequestVote { term: 1, last_log: LogPosition::default(), is_leader_transfer: false };
     let effects = a.hear(B, asked);
     assert!(effects.contains(&Effect::SetTimer { timer: Timer::DelayedFsync, after: FLUSH_AFTER }));
     a.crash_and_restart();

@@ -5,13 +5,23 @@ use super::*;
 #[test]
 fn a_follower_takes_what_matches_and_nothing_else_s5_3() {
     for (prev, entries, answer, log) in [
-        ((2, 2), &[3][..], AppendResult::LogMatches { through: 3 }, &[1, 2, 3][..]),
-        ((1, 1), &[3, 3], AppendResult::LogMatches { through: 3 }, &[1, 3, 3]),
-        ((0, 0), &[1, 2, 3], AppendResult::LogMatches { through: 3 }, &[1, 2, 3]),
-        ((0, 0), &[1], AppendResult::LogMatches { through: 1 }, &[1, 2]),
-        ((1, 1), &[], AppendResult::LogMatches { through: 1 }, &[1, 2]),
-        ((1, 2), &[3], AppendResult::LogMismatch { prev: 2, conflict: Some(2), first: 2 }, &[1, 2]),
-        ((3, 5), &[3], AppendResult::LogMismatch { prev: 5, conflict: None, first: 3 }, &[1, 2]),
+        ((2, 2), &[3][..], AppendResult::LogMatches { match_index: 3 }, &[1, 2, 3][..]),
+        ((1, 1), &[3, 3], AppendResult::LogMatches { match_index: 3 }, &[1, 3, 3]),
+        ((0, 0), &[1, 2, 3], AppendResult::LogMatches { match_index: 3 }, &[1, 2, 3]),
+        ((0, 0), &[1], AppendResult::LogMatches { match_index: 1 }, &[1, 2]),
+        ((1, 1), &[], AppendResult::LogMatches { match_index: 1 }, &[1, 2]),
+        (
+            (1, 2),
+            &[3],
+            AppendResult::LogMismatch { prev_log_index: 2, conflict_term: Some(2), conflict_index: 2 },
+            &[1, 2],
+        ),
+        (
+            (3, 5),
+            &[3],
+            AppendResult::LogMismatch { prev_log_index: 5, conflict_term: None, conflict_index: 3 },
+            &[1, 2],
+        ),
     ] {
         let mut a = Bench::follower(3, 3, &[1, 2]);
         assert_eq!(a.appends(B, 3, prev, entries, 0), answer, "{prev:?} {entries:?}");
@@ -23,7 +33,7 @@ fn a_follower_takes_what_matches_and_nothing_else_s5_3() {
 fn an_older_message_that_arrives_late_does_not_shorten_a_matching_log_s5_3() {
     let mut a = Bench::follower(3, 2, &[]);
     a.appends(B, 2, (0, 0), &[1, 2, 2], 3);
-    assert_eq!(a.appends(B, 2, (0, 0), &[1], 1), AppendResult::LogMatches { through: 1 });
+    assert_eq!(a.appends(B, 2, (0, 0), &[1], 1), AppendResult::LogMatches { match_index: 1 });
     assert_eq!((a.log(), a.commit()), (vec![1, 2, 2], 3));
 }
 

@@ -41,7 +41,7 @@ fn a_server_takes_a_snapshot_of_what_it_applied_and_drops_that_from_its_log_s7()
     assert_eq!(a.server().persistent.snapshot, None, "not within the step that applies the entry");
     let effects = a.acknowledges(C, 3);
     let last = LogPosition { term: 1, index: 3 };
-    assert!(notes(&effects).contains(&&Note::CompactsLog { through: last }));
+    assert!(notes(&effects).contains(&&Note::CompactsLog { last_included: last }));
     let log = &a.server().persistent.log;
     assert_eq!((log.snapshot_position(), log.last_position(), log.get(3)), (last, last, None));
     assert_eq!((log.prefix_digest(3), log.prefix_digest(2)), (digests[3], None));
@@ -52,10 +52,13 @@ fn a_server_takes_a_snapshot_of_what_it_applied_and_drops_that_from_its_log_s7()
 #[test]
 fn a_snapshot_can_be_asked_for_but_not_of_nothing_s7() {
     let mut a = Bench::leader(3, 1, &[]);
-    let refusal = Note::RefusesAdminRequest { what: Admin::CompactLog, why: AdminRefusalReason::NothingToCompact };
+    let refusal = Note::RefusesAdminRequest { command: Admin::CompactLog, why: AdminRefusalReason::NothingToCompact };
     assert_eq!(notes(&a.asked(Admin::CompactLog)), [&refusal]);
     a.acknowledges(B, 1);
-    assert_eq!(notes(&a.asked(Admin::CompactLog)), [&Note::CompactsLog { through: LogPosition { term: 1, index: 1 } }]);
+    assert_eq!(
+        notes(&a.asked(Admin::CompactLog)),
+        [&Note::CompactsLog { last_included: LogPosition { term: 1, index: 1 } }]
+    );
     assert_eq!(notes(&a.asked(Admin::CompactLog)), [&refusal]);
 }
 
@@ -67,7 +70,7 @@ fn a_follower_behind_the_leaders_log_gets_its_snapshot_in_chunks_and_then_the_re
     cluster.beats(A, 1);
     cluster.act(A, Bench::beat);
     while let Some((from, to, message)) = cluster.waiting.pop_front() {
-        if let Message::InstallSnapshot { part, .. } = &message {
+        if let Message::InstallSnapshot { chunk: part, .. } = &message {
             chunks.push((part.item_offset, part.items.len(), part.is_last_chunk));
         }
         cluster.act(to, |bench| bench.hear(from, message));
@@ -115,9 +118,9 @@ fn chunks() -> Vec<Arc<SnapshotChunk>> {
 }
 
 fn gets(bench: &mut Bench, part: &Arc<SnapshotChunk>) -> AppendResult {
-    let effects = bench.hear(B, Message::InstallSnapshot { term: 2, part: Arc::clone(part), round: 0 });
+    let effects = bench.hear(B, Message::InstallSnapshot { term: 2, chunk: Arc::clone(part), heartbeat_round: 0 });
     match sent(&effects)[..] {
-        [(B, Message::AppendResponse { answer, .. })] => *answer,
+        [(B, Message::AppendResponse { result, .. })] => *result,
         ref other => panic!("one answer, not {other:?}"),
     }
 }
@@ -126,12 +129,20 @@ fn gets(bench: &mut Bench, part: &Arc<SnapshotChunk>) -> AppendResult {
 fn a_transfer_of_a_snapshot_goes_on_after_a_crash_where_it_was_s7() {
     let chunks = chunks();
     let mut a = Bench::of(3);
-    assert_eq!(gets(&mut a, &chunks[1]), AppendResult::SnapshotProgress { last: 5, items: 0 }, "not without the first");
-    assert_eq!(gets(&mut a, &chunks[0]), AppendResult::SnapshotProgress { last: 5, items: 2 });
-    assert_eq!(gets(&mut a, &chunks[0]), AppendResult::SnapshotProgress { last: 5, items: 2 }, "once is enough");
+    assert_eq!(
+        gets(&mut a, &chunks[1]),
+        AppendResult::SnapshotProgress { last_included_index: 5, items_received: 0 },
+        "not without the first"
+    );
+    assert_eq!(gets(&mut a, &chunks[0]), AppendResult::SnapshotProgress { last_included_index: 5, items_received: 2 });
+    assert_eq!(
+        gets(&mut a, &chunks[0]),
+        AppendResult::SnapshotProgress { last_included_index: 5, items_received: 2 },
+        "once is enough"
+    );
     a.crash_and_restart();
     assert_eq!((a.commit(), a.log().len()), (0, 0), "half a snapshot is none");
-    assert_eq!(gets(&mut a, &chunks[1]), AppendResult::LogMatches { through: 5 });
+    assert_eq!(gets(&mut a, &chunks[1]), AppendResult::LogMatches { match_index: 5 });
     assert_eq!((a.commit(), a.server().persistent.log.last_position()), (5, LogPosition { term: 2, index: 5 }));
     assert_eq!(a.server().volatile.state_machine.cached_outcome(id(3)), Some(&Outcome::Written), "with the sessions");
     a.crash_and_restart();
@@ -148,7 +159,7 @@ fn a_log_that_conflicts_with_a_snapshot_goes_and_one_that_holds_its_last_entry_s
     assert_eq!((a.log(), a.server().persistent.log.last_index()), (vec![], 5));
 
     let mut a = Bench::follower(3, 2, &[1, 2, 2, 2, 2, 2]);
-    assert_eq!(gets(&mut a, &chunks[0]), AppendResult::LogMatches { through: 5 }, "it has all of that");
+    assert_eq!(gets(&mut a, &chunks[0]), AppendResult::LogMatches { match_index: 5 }, "it has all of that");
     assert_eq!((a.log(), a.commit()), (vec![1, 2, 2, 2, 2, 2], 5));
 }
 
@@ -158,10 +169,10 @@ fn an_append_that_begins_before_the_snapshot_is_taken_from_where_it_is_new_s7() 
     for piece in &chunks() {
         gets(&mut a, piece);
     }
-    assert_eq!(a.appends(B, 2, (1, 1), &[2, 2, 2, 2, 2, 2], 6), AppendResult::LogMatches { through: 7 });
+    assert_eq!(a.appends(B, 2, (1, 1), &[2, 2, 2, 2, 2, 2], 6), AppendResult::LogMatches { match_index: 7 });
     assert_eq!((a.log(), a.commit()), (vec![2, 2], 6));
-    assert_eq!(a.appends(B, 2, (1, 1), &[2, 2], 7), AppendResult::LogMatches { through: 3 });
-    assert_eq!(a.appends(B, 2, (0, 0), &[], 7), AppendResult::LogMatches { through: 0 });
+    assert_eq!(a.appends(B, 2, (1, 1), &[2, 2], 7), AppendResult::LogMatches { match_index: 3 });
+    assert_eq!(a.appends(B, 2, (0, 0), &[], 7), AppendResult::LogMatches { match_index: 0 });
     assert_eq!((a.log(), a.commit()), (vec![2, 2], 6));
 }
 

@@ -155,8 +155,8 @@ fn counting_copies_of_old_terms_loses_a_committed_entry_as_in_figure_8() {
     assert_eq!(
         violations,
         [
-            Violation::LeaderCompleteness { leader: E, term: 5, lacks, committed_by: A, committed_in: 4 },
-            Violation::StateMachineSafety { at: lacks, first: A, second: E, other_term: 3 },
+            Violation::LeaderCompleteness { leader: E, term: 5, missing_entry: lacks, committed_by: A, commit_term: 4 },
+            Violation::StateMachineSafety { position: lacks, first: A, second: E, conflicting_term: 3 },
         ]
     );
 }
@@ -183,7 +183,7 @@ fn crash_between_two_votes(rules: BrokenRaftRules) -> Vec<Violation> {
 #[test]
 fn a_forgotten_vote_elects_two_leaders_in_one_term() {
     let rules = BrokenRaftRules { skip_persisting_vote: true, ..BrokenRaftRules::default() };
-    let twice = Violation::VotedTwice { who: A, term: 2, first: B, second: C };
+    let twice = Violation::VotedTwice { server: A, term: 2, first: B, second: C };
     let both = Violation::ElectionSafety { term: 2, first: B, second: C };
     assert_eq!(crash_between_two_votes(rules), [twice, both]);
     assert_eq!(crash_between_two_votes(BrokenRaftRules::default()), []);
@@ -202,7 +202,10 @@ fn a_leader_that_changes_its_log_is_detected() {
             }
         });
         let had = LogPosition { term: 2, index: 3 };
-        assert_eq!(cluster.violations[0], Violation::LeaderAppendOnly { leader: A, term: 2, had, has });
+        assert_eq!(
+            cluster.violations[0],
+            Violation::LeaderAppendOnly { leader: A, term: 2, previous_last_entry: had, term_now_at_index: has }
+        );
     }
 }
 
@@ -214,7 +217,7 @@ fn logs_that_meet_again_after_they_parted_are_detected() {
     assert_eq!(cluster.violations, []);
     cluster.tamper(C, |server| server.persistent.log = log([1, 2, 3]));
     let at = LogPosition { term: 3, index: 3 };
-    assert_eq!(cluster.violations, [Violation::LogMatching { at, first: B, second: C }]);
+    assert_eq!(cluster.violations, [Violation::LogMatching { position: at, first: B, second: C }]);
 }
 
 #[test]
@@ -237,7 +240,7 @@ fn a_second_vote_in_a_term_is_detected_across_a_crash() {
     cluster.restart(A);
     assert_eq!(cluster.violations, [], "its disk has no vote: it has not voted twice yet");
     cluster.tamper(A, |server| server.persistent.voted_for = Some(C));
-    assert_eq!(cluster.violations, [Violation::VotedTwice { who: A, term: 1, first: B, second: C }]);
+    assert_eq!(cluster.violations, [Violation::VotedTwice { server: A, term: 1, first: B, second: C }]);
 }
 
 #[test]
@@ -260,7 +263,7 @@ fn a_commit_index_that_falls_is_detected_unless_a_crash_took_it() {
     assert_eq!(cluster.violations, []);
     cluster.times_out(A, 1);
     cluster.tamper(A, |server| server.volatile.commit_index = 1);
-    assert_eq!(cluster.violations, [Violation::CommitIndexDecreased { who: A, from: 3, to: 1 }]);
+    assert_eq!(cluster.violations, [Violation::CommitIndexDecreased { server: A, from: 3, to: 1 }]);
 }
 
 /// A client's operation comes to a leader twice.
@@ -278,7 +281,10 @@ fn sent_twice(rules: BrokenRaftRules) -> Vec<Violation> {
 #[test]
 fn an_operation_that_takes_effect_twice_is_detected_s8() {
     let violations = sent_twice(BrokenRaftRules { apply_duplicate_ops: true, ..BrokenRaftRules::default() });
-    assert_eq!(violations, [Violation::NotAppliedExactlyOnce { who: A, at: 4, effects: 2, operations: 1 }]);
+    assert_eq!(
+        violations,
+        [Violation::NotAppliedExactlyOnce { server: A, applied_index: 4, applied_ops: 2, distinct_ops: 1 }]
+    );
     assert_eq!(sent_twice(BrokenRaftRules::default()), []);
 }
 
@@ -305,7 +311,8 @@ fn a_read_that_misses_what_was_committed_before_it_was_asked_for_is_detected() {
             server.volatile.reads_served_this_step.push(ServedRead { id, mode: how, applied_index: through });
         });
         let lacks = LogPosition { term: 2, index: 2 };
-        let stale = Violation::StaleRead { who: A, client, how, lacks, asked: 2 };
+        let stale =
+            Violation::StaleRead { server: A, client, mode: how, missing_entry: lacks, commit_index_at_start: 2 };
         assert_eq!(cluster.violations, if seen { vec![stale] } else { Vec::new() }, "{how:?} up to entry {through}");
     }
 }

@@ -80,7 +80,7 @@ fn a_leader_finds_where_logs_part_with_one_refusal_for_a_short_log_and_each_term
         while let Some((from, to, message)) = cluster.waiting.pop_front() {
             seen += usize::from(matches!(
                 message,
-                Message::AppendResponse { answer: AppendResult::LogMismatch { .. }, .. }
+                Message::AppendResponse { result: AppendResult::LogMismatch { .. }, .. }
             ));
             cluster.act(to, |bench| bench.hear(from, message));
             assert!(seen < 20, "the leader makes progress");
@@ -96,8 +96,8 @@ fn an_old_refusal_moves_nothing_back_s5_3() {
     a.acknowledges(B, 3);
     let before = a.progress(B).clone();
     for prev in 1..=3 {
-        let stale = AppendResult::LogMismatch { prev, conflict: None, first: 1 };
-        assert!(sent(&a.hear(B, Message::AppendResponse { term: 3, answer: stale, round: 0 })).is_empty());
+        let stale = AppendResult::LogMismatch { prev_log_index: prev, conflict_term: None, conflict_index: 1 };
+        assert!(sent(&a.hear(B, Message::AppendResponse { term: 3, result: stale, heartbeat_round: 0 })).is_empty());
         let now = a.progress(B);
         assert_eq!(
             (now.next_index, now.match_index, &now.replication_state),
@@ -113,7 +113,8 @@ fn a_late_refusal_of_what_it_sent_when_it_led_before_moves_nothing_back_s5_3() {
     a.acknowledges(B, 3);
     let before = [B, C].map(|follower| a.progress(follower).clone());
     for follower in [B, C, B, C] {
-        let effects = a.hear(follower, Message::AppendResponse { term: 3, answer: AppendResult::StaleTerm, round: 0 });
+        let effects =
+            a.hear(follower, Message::AppendResponse { term: 3, result: AppendResult::StaleTerm, heartbeat_round: 0 });
         assert!(sent(&effects).is_empty() && notes(&effects).is_empty());
     }
     assert_eq!([B, C].map(|follower| a.progress(follower).clone()), before);
@@ -137,7 +138,7 @@ fn a_follower_whose_disk_was_wiped_is_detected_counts_no_more_and_is_filled_agai
             notes(&effects).into_iter().filter(|note| matches!(note, Note::DetectsFollowerLogLoss { .. })).cloned(),
         );
     }
-    assert_eq!(found, [Note::DetectsFollowerLogLoss { follower: C, first: 1, last: 2 }]);
+    assert_eq!(found, [Note::DetectsFollowerLogLoss { follower: C, first_index: 1, last_index: 2 }]);
     cluster.beats(A, 1);
     let (a, c) = (cluster.at(A), cluster.at(C));
     assert_eq!((c.log(), a.progress(C).match_index, c.commit()), (vec![1, 1], 2, 2));
@@ -151,8 +152,8 @@ fn late_copies_of_a_refusal_take_nothing_back_however_many_s5_3() {
         let round = a.server().round();
         a.beat();
         for _ in 0..3 {
-            let answer = AppendResult::LogMismatch { prev: 3, conflict: None, first: 1 };
-            let effects = a.hear(B, Message::AppendResponse { term: 3, answer, round });
+            let answer = AppendResult::LogMismatch { prev_log_index: 3, conflict_term: None, conflict_index: 1 };
+            let effects = a.hear(B, Message::AppendResponse { term: 3, result: answer, heartbeat_round: round });
             assert!(sent(&effects).is_empty() && notes(&effects).is_empty(), "{effects:?}");
         }
         assert_eq!(a.progress(B).match_index, 3);
@@ -258,8 +259,8 @@ fn a_message_that_overtakes_another_costs_one_refusal_s5_3() {
     a.acknowledges(B, 1);
     a.hear(CLIENT, request(1, "7"));
     a.hear(OTHER, Message::ClientRequest { id: OpId { client: OTHER, seq: 1 }, op: put("8").into() });
-    let short = AppendResult::LogMismatch { prev: 2, conflict: None, first: 2 };
-    let again = a.hear(B, Message::AppendResponse { term: 1, answer: short, round: 0 });
+    let short = AppendResult::LogMismatch { prev_log_index: 2, conflict_term: None, conflict_index: 2 };
+    let again = a.hear(B, Message::AppendResponse { term: 1, result: short, heartbeat_round: 0 });
     assert_eq!((carried(&again, B), a.progress(B).replication_state.clone()), (vec![2], ReplicationState::Probing));
     a.acknowledges(B, 2);
     a.acknowledges(B, 3);
@@ -352,7 +353,7 @@ fn a_leader_that_steps_down_sends_its_clients_to_the_next_one_s8() {
     let mut a = Bench::leader(3, 1, &[]);
     a.acknowledges(B, 1);
     a.hear(CLIENT, request(1, "7"));
-    let op = Op::Read { key: "x".into(), how: model::op::ReadMode::Index }.into();
+    let op = Op::Read { key: "x".into(), mode: model::op::ReadMode::Index }.into();
     a.hear(OTHER, Message::ClientRequest { id: OpId { client: OTHER, seq: 4 }, op });
     let effects = a.hear(C, append_entries(2, (1, 1), Vec::new(), 1));
     let away = |client, seq| (client, Message::NotLeader { id: OpId { client, seq }, leader: Some(C) });

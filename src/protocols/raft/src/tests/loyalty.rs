@@ -8,9 +8,11 @@ fn pre_votes() -> RaftConfig {
 
 fn ask_pre_vote(bench: &mut Bench, from: ProcessId, term: u64, last: (u64, u64)) -> bool {
     let last = LogPosition { term: last.0, index: last.1 };
-    let effects = bench.hear(from, Message::RequestPreVote { term, last });
+    let effects = bench.hear(from, Message::RequestPreVote { term, last_log: last });
     match sent(&effects)[..] {
-        [(to, &Message::PreVoteResponse { asked, granted, .. })] if to == from && asked == term => granted,
+        [(to, &Message::PreVoteResponse { proposed_term: asked, granted, .. })] if to == from && asked == term => {
+            granted
+        }
         ref other => panic!("one answer to {from:?}, not {other:?}"),
     }
 }
@@ -19,15 +21,15 @@ fn ask_pre_vote(bench: &mut Bench, from: ProcessId, term: u64, last: (u64, u64))
 fn a_server_raises_its_term_only_once_a_majority_would_vote_for_it_s9_6() {
     let mut a = Bench::with(5, pre_votes(), stored(2, &[1]));
     let effects = a.time_out();
-    let asked = Message::RequestPreVote { term: 3, last: LogPosition { term: 1, index: 1 } };
+    let asked = Message::RequestPreVote { term: 3, last_log: LogPosition { term: 1, index: 1 } };
     assert_eq!(sent(&effects), [B, C, D, E].map(|to| (to, &asked)));
     assert_eq!(a.term(), 2);
-    a.hear(B, Message::PreVoteResponse { asked: 3, term: 2, granted: true });
-    a.hear(B, Message::PreVoteResponse { asked: 3, term: 2, granted: true });
-    a.hear(D, Message::PreVoteResponse { asked: 2, term: 1, granted: true });
-    a.hear(E, Message::PreVoteResponse { asked: 3, term: 2, granted: false });
+    a.hear(B, Message::PreVoteResponse { proposed_term: 3, term: 2, granted: true });
+    a.hear(B, Message::PreVoteResponse { proposed_term: 3, term: 2, granted: true });
+    a.hear(D, Message::PreVoteResponse { proposed_term: 2, term: 1, granted: true });
+    a.hear(E, Message::PreVoteResponse { proposed_term: 3, term: 2, granted: false });
     assert!(matches!(a.server().role, Role::PreCandidate { votes } if votes == members("AB")));
-    a.hear(C, Message::PreVoteResponse { asked: 3, term: 2, granted: true });
+    a.hear(C, Message::PreVoteResponse { proposed_term: 3, term: 2, granted: true });
     assert!(matches!(a.server().role, Role::Candidate { votes } if votes == members("A")));
     assert_eq!((a.term(), a.server().persistent.voted_for), (3, Some(A)));
 }
@@ -104,11 +106,11 @@ fn a_pre_candidate_keeps_its_vote_s9_6() {
 fn a_refused_pre_candidate_catches_up_with_a_higher_term_s5_1() {
     let mut a = Bench::with(3, pre_votes(), stored(1, &[1]));
     a.time_out();
-    a.hear(B, Message::PreVoteResponse { asked: 2, term: 7, granted: false });
+    a.hear(B, Message::PreVoteResponse { proposed_term: 2, term: 7, granted: false });
     assert_eq!((&a.server().role, a.term()), (&Role::Follower, 7));
     a.wait(400);
     a.time_out();
-    a.hear(B, Message::PreVoteResponse { asked: 8, term: 7, granted: true });
+    a.hear(B, Message::PreVoteResponse { proposed_term: 8, term: 7, granted: true });
     assert_eq!(a.term(), 8);
 }
 
@@ -154,7 +156,7 @@ fn a_server_that_hears_from_a_leader_does_not_even_take_a_candidates_term_s4_2_3
 /// The leader it names when it refuses C its vote.
 fn leader_named_in_refusal(bench: &mut Bench) -> Option<ProcessId> {
     let last = LogPosition { term: 1, index: 1 };
-    match notes(&bench.hear(C, Message::RequestVote { term: 5, last, transfer: false }))[..] {
+    match notes(&bench.hear(C, Message::RequestVote { term: 5, last_log: last, is_leader_transfer: false }))[..] {
         [&Note::RefusesVote { why: VoteRefusalReason::RecentLeaderContact { leader }, .. }] => leader,
         ref other => panic!("a refusal, not {other:?}"),
     }
@@ -228,7 +230,7 @@ fn a_leader_that_hears_from_no_quorum_for_an_election_timeout_steps_down_in_its_
         a.acknowledges(B, 0);
         let effects = a.beat();
         assert_eq!(a.server().is_leader(), leads);
-        let lost = Note::LosesQuorum { term: 3, heard: members("AB"), of: 5 };
+        let lost = Note::LosesQuorum { term: 3, heard_from: members("AB"), voter_count: 5 };
         assert_eq!(notes(&effects).contains(&&lost), !leads);
         let turned_away = Message::NotLeader { id: id(1), leader: None };
         assert_eq!(sent(&effects).contains(&(CLIENT, &turned_away)), !leads);

@@ -52,8 +52,8 @@ fn a_quorum_is_more_than_half_of_each_half_s6() {
 fn two_majorities_have_a_server_in_common_and_two_halves_need_not() {
     for count in 1..=9 {
         assert!(2 * QuorumSizeRule::Majority.size(count) > count);
-        assert!(2 * QuorumSizeRule::Half.size(count) <= count || count == 1);
-        assert!(QuorumSizeRule::Half.size(count) > 0);
+        assert!(2 * QuorumSizeRule::HalfRoundedDown.size(count) <= count || count == 1);
+        assert!(QuorumSizeRule::HalfRoundedDown.size(count) > 0);
     }
 }
 

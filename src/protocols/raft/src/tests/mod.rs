@@ -78,7 +78,7 @@ impl Bench {
         self.time_out();
         let voters: Vec<ProcessId> = self.server().membership().old_and_new_voters().without(self.id).iter().collect();
         for &voter in &voters {
-            self.hear(voter, Message::PreVoteResponse { asked: term, term: term - 1, granted: true });
+            self.hear(voter, Message::PreVoteResponse { proposed_term: term, term: term - 1, granted: true });
         }
         for &voter in &voters {
             self.hear(voter, Message::VoteResponse { term, granted: true });
@@ -150,7 +150,7 @@ impl Bench {
     /// Asks for its vote and says whether it is given.
     fn asks_for_vote(&mut self, candidate: ProcessId, term: u64, last: (u64, u64)) -> bool {
         let last = LogPosition { term: last.0, index: last.1 };
-        let effects = self.hear(candidate, Message::RequestVote { term, last, transfer: false });
+        let effects = self.hear(candidate, Message::RequestVote { term, last_log: last, is_leader_transfer: false });
         match sent(&effects)[..] {
             [(to, Message::VoteResponse { granted, .. })] if to == candidate => *granted,
             ref other => panic!("one answer to {candidate:?}, not {other:?}"),
@@ -172,7 +172,7 @@ impl Bench {
     ) -> AppendResult {
         let effects = self.hear(from, append_entries(term, prev, entries, commit));
         match sent(&effects)[..] {
-            [(to, Message::AppendResponse { answer, .. })] if to == from => *answer,
+            [(to, Message::AppendResponse { result, .. })] if to == from => *result,
             ref other => panic!("one answer to {from:?}, not {other:?}"),
         }
     }
@@ -184,7 +184,14 @@ impl Bench {
 
     fn acknowledges_round(&mut self, from: ProcessId, through: u64, round: u64) -> Vec<MemberEffect> {
         let term = self.term();
-        self.hear(from, Message::AppendResponse { term, answer: AppendResult::LogMatches { through }, round })
+        self.hear(
+            from,
+            Message::AppendResponse {
+                term,
+                result: AppendResult::LogMatches { match_index: through },
+                heartbeat_round: round,
+            },
+        )
     }
 }
 
@@ -224,11 +231,15 @@ fn outcomes(effects: &[MemberEffect]) -> Vec<(OpId, Outcome)> {
 /// `AppendEntries` of round 0, with entries that follow (term, index).
 fn append_entries(term: u64, prev: (u64, u64), entries: Vec<Entry>, commit: u64) -> Message {
     let prev = LogPosition { term: prev.0, index: prev.1 };
-    Message::AppendEntries { term, prev, entries: entries.into(), commit, round: 0 }
+    Message::AppendEntries { term, prev_log: prev, entries: entries.into(), leader_commit: commit, heartbeat_round: 0 }
 }
 
 fn mismatch(term: u64, prev: u64, first: u64) -> Message {
-    Message::AppendResponse { term, answer: AppendResult::LogMismatch { prev, conflict: None, first }, round: 0 }
+    Message::AppendResponse {
+        term,
+        result: AppendResult::LogMismatch { prev_log_index: prev, conflict_term: None, conflict_index: first },
+        heartbeat_round: 0,
+    }
 }
 
 fn id(seq: u32) -> OpId {
@@ -240,7 +251,7 @@ fn request(seq: u32, value: &str) -> Message {
 }
 
 fn read(seq: u32, how: model::op::ReadMode) -> Message {
-    Message::ClientRequest { id: id(seq), op: Op::Read { key: "x".into(), how }.into() }
+    Message::ClientRequest { id: id(seq), op: Op::Read { key: "x".into(), mode: how }.into() }
 }
 
 /// Servers whose messages wait until the test delivers them.

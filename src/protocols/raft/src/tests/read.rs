@@ -79,7 +79,8 @@ fn a_client_that_asks_again_sooner_than_a_majority_answers_does_not_lose_its_pla
 fn a_late_refusal_of_a_round_of_an_earlier_leadership_confirms_none_of_this_one_s6_4() {
     let mut a = leader(with_pre_vote_and_check_quorum());
     a.hear(CLIENT, read(2, ReadMode::Index));
-    let refused = Message::AppendResponse { term: a.term(), answer: AppendResult::StaleTerm, round: round(&a) + 9 };
+    let refused =
+        Message::AppendResponse { term: a.term(), result: AppendResult::StaleTerm, heartbeat_round: round(&a) + 9 };
     assert_eq!(outcomes(&a.hear(B, refused)), []);
     a.beat();
     assert_eq!(outcomes(&a.acknowledges_round(B, 2, 0)), [], "nor a later one");
@@ -92,7 +93,7 @@ fn reads_that_come_while_a_round_is_in_flight_share_the_next_s6_4() {
     a.hear(CLIENT, read(2, ReadMode::Index));
     let others = [70, 71, 72].map(|client| OpId { client: ProcessId(client), seq: 1 });
     for id in others {
-        let op = Op::Read { key: "x".into(), how: ReadMode::Index };
+        let op = Op::Read { key: "x".into(), mode: ReadMode::Index };
         assert!(sent(&a.hear(id.client, Message::ClientRequest { id, op: op.into() })).is_empty());
     }
     let first = a.acknowledges_round(B, 2, before + 1);
@@ -110,7 +111,7 @@ fn a_leader_in_the_minority_never_answers_a_read_that_it_has_to_confirm_s6_4() {
         assert_eq!(outcomes(&a.beat()), []);
     }
     let Role::Leader(leadership) = &a.server().role else { panic!("it leads") };
-    assert!((leadership.pending_reads.len(), leadership.heartbeat_rounds.unacked_start_times.len()) <= (1, 64));
+    assert!((leadership.pending_reads.len(), leadership.heartbeat_rounds.unacked_round_start_times.len()) <= (1, 64));
 }
 
 #[test]

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::{Admin, Op, Outcome, ReadMode};
-use model::playback::{Playback, RunDetails, RunQueries};
+use model::playback::{BranchAndCausalityTools, Playback, RunQueries};
 use model::protocol_view::{ProtocolView, Quorums, ReadSource, TimelineChange};
 use model::scenario::{Scenario, Scheduled};
 use model::simulation::Simulation;
 use model::testing::{self, StandaloneConfig};
-use model::view::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, EventKind, SideAvailability, Verdict};
+use model::view::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, EventKind, PartitionAvailability, Verdict};
 use sim::{
     Action, By, Chance, Change, EventId, EventKind as Kind, Latency, MsgId, Pick, ProcessId, Purpose, Quality, Share,
     Span, Target, Time,
@@ -77,7 +77,7 @@ fn run_of(seed: u64, script: Vec<Scheduled>, set: impl Fn(&mut RaftConfig)) -> S
     let scenario = Scenario { seed, network, script, ..base };
     scenario.validate().expect("it can be run");
     let raft = Raft { server_count: 5, clients: scenario.clients.clone(), config: Arc::new(config) };
-    Simulation::new(scenario.with(()), raft)
+    Simulation::new(scenario.with_protocol(()), raft)
 }
 
 /// The arrows of a span by a walk through the whole trace.
@@ -168,7 +168,7 @@ fn the_points_of_a_diagram_are_events_at_processes_and_say_where_epochs_begin() 
                 Kind::Noted(note) => {
                     let (Some(who), Some(point)) = (event.process, point) else { continue };
                     roles += u32::from(point.kind == EventKind::RoleChange);
-                    if let Some(TimelineChange::Role(_, epoch)) = Raft::timeline_change(who, note) {
+                    if let Some(TimelineChange::RoleChanged(_, epoch)) = Raft::timeline_change(who, note) {
                         let new = epoch > epochs[who.index()];
                         assert_eq!(point.new_epoch, new.then_some(epoch), "{event:?}");
                         epochs[who.index()] = epoch;
@@ -192,7 +192,11 @@ fn a_diagram_is_bounded_and_says_so() {
 }
 
 /// Availability, computed from the state of the world.
-fn naive_availability(run: &Simulation<Raft>, quorum: QuorumSizeRule, readers: ReadSource) -> Vec<SideAvailability> {
+fn naive_availability(
+    run: &Simulation<Raft>,
+    quorum: QuorumSizeRule,
+    readers: ReadSource,
+) -> Vec<PartitionAvailability> {
     let world = run.timeline().world();
     let ids = || (0..5).map(ProcessId);
     let whole = |a: ProcessId, b: ProcessId| a == b || !(world.is_cut(a, b) || world.is_cut(b, a));
@@ -214,7 +218,7 @@ fn naive_availability(run: &Simulation<Raft>, quorum: QuorumSizeRule, readers: R
         let can = runs(id) && server.is_leader() && server.membership().is_quorum(reached, quorum);
         can.then_some(server.persistent.term)
     };
-    let mut sides: Vec<SideAvailability> = Vec::new();
+    let mut sides: Vec<PartitionAvailability> = Vec::new();
     for id in ids() {
         if sides.iter().any(|side| side.members.contains(&id)) {
             continue;
@@ -228,7 +232,7 @@ fn naive_availability(run: &Simulation<Raft>, quorum: QuorumSizeRule, readers: R
             ReadSource::AnyServer => Some(members.iter().any(|&id| runs(id))),
             ReadSource::LeaseHolder => None,
         };
-        sides.push(SideAvailability { members, committing_server: commits, serves_reads: reads });
+        sides.push(PartitionAvailability { members, server_able_to_commit: commits, serves_reads: reads });
     }
     sides
 }
@@ -263,8 +267,9 @@ fn availability_agrees_with_the_world() {
         spans += check_availability(seed, QuorumSizeRule::Majority, |config| {
             (config.check_quorum, config.default_read_mode) = (true, ReadMode::Lease);
         });
-        spans +=
-            check_availability(seed, QuorumSizeRule::Half, |config| config.broken_rules.half_counts_as_quorum = true);
+        spans += check_availability(seed, QuorumSizeRule::HalfRoundedDown, |config| {
+            config.broken_rules.half_counts_as_quorum = true;
+        });
     }
     assert!(spans > 300, "{spans} spans");
 }

@@ -51,14 +51,14 @@ fn a_leader_hands_over_to_another_voter_and_to_nobody_else_s3_10() {
         (D, AdminRefusalReason::NoSuchServer),
     ] {
         let what = Admin::TransferLeader(to);
-        assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { what, why }]);
+        assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
     }
     a.asked(Admin::TransferLeader(B));
     let (what, why) = (Admin::TransferLeader(B), AdminRefusalReason::TransferringLeadership { to: B });
-    assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { what, why }]);
+    assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
     let mut b = Bench::follower(3, 1, &[]);
     let (what, why) = (Admin::TransferLeader(C), AdminRefusalReason::NotLeader { leader: None });
-    assert_eq!(notes(&b.asked(what.clone())), [&Note::RefusesAdminRequest { what, why }]);
+    assert_eq!(notes(&b.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
 }
 
 #[test]
@@ -67,7 +67,8 @@ fn only_a_voter_of_the_same_term_heeds_the_call_to_campaign_s3_10() {
         let mut a =
             Bench::with(3, RaftConfig { initial_voters: voters, ..with_pre_vote_and_check_quorum() }, stored(3, &[1]));
         let effects = a.hear(B, Message::TimeoutNow { term });
-        let asks = Message::RequestVote { term: 4, last: LogPosition { term: 1, index: 1 }, transfer: true };
+        let asks =
+            Message::RequestVote { term: 4, last_log: LogPosition { term: 1, index: 1 }, is_leader_transfer: true };
         assert_eq!(sent(&effects).contains(&(B, &asks)), heeds);
     }
 }

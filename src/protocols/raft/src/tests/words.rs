@@ -19,7 +19,7 @@ fn names() -> Names {
 
 #[track_caller]
 fn reads(text: &str) {
-    testing::assert_readable(text);
+    testing::assert_well_formed_event_text(text);
     assert!(!text.contains("Reads"), "`{text}`");
 }
 
@@ -43,13 +43,13 @@ fn memberships() -> [Membership; 4] {
 
 fn votes_refused() -> [VoteRefusalReason; 7] {
     [
-        VoteRefusalReason::StaleTerm { mine: 3 },
-        VoteRefusalReason::AlreadyVoted { to: A },
-        VoteRefusalReason::AlreadyVoted { to: C },
+        VoteRefusalReason::StaleTerm { voter_term: 3 },
+        VoteRefusalReason::AlreadyVoted { voted_for: A },
+        VoteRefusalReason::AlreadyVoted { voted_for: C },
         VoteRefusalReason::RecentLeaderContact { leader: Some(A) },
         VoteRefusalReason::RecentLeaderContact { leader: Some(C) },
         VoteRefusalReason::RecentLeaderContact { leader: None },
-        VoteRefusalReason::CandidateLogBehind { theirs: at(0, 0), mine: at(2, 7) },
+        VoteRefusalReason::CandidateLogBehind { candidate_last: at(0, 0), voter_last: at(2, 7) },
     ]
 }
 
@@ -57,46 +57,51 @@ fn notes() -> Vec<Note> {
     let silence = Span::from_millis(200);
     let (leader, candidate, to, term) = (B, B, B, 3);
     let mut notes = vec![
-        Note::StartsElection { term, silence, leader: Some(B) },
-        Note::StartsPreVote { term, silence, leader: None },
+        Note::StartsElection { term, silent_for: silence, last_leader: Some(B) },
+        Note::StartsPreVote { term, silent_for: silence, last_leader: None },
         Note::GrantsPreVote { candidate, term },
-        Note::BecomesLeader { term, votes: Members::first_n(2), of: 3 },
-        Note::LosesQuorum { term, heard: Members::first_n(1), of: 3 },
+        Note::BecomesLeader { term, votes: Members::first_n(2), voter_count: 3 },
+        Note::LosesQuorum { term, heard_from: Members::first_n(1), voter_count: 3 },
         Note::StepsDownAfterRemoval { term },
-        Note::AdoptsHigherTerm { term, by: B },
+        Note::AdoptsHigherTerm { term, learned_from: B },
         Note::FollowsLeader { leader, term },
         Note::GrantsVote { candidate, term },
         Note::AppendsOperation { index: 7, term, id: id(), op: put("7").into() },
         Note::AppendsNoOp { index: 7, term },
-        Note::StoresEntries { leader, first: 7, last: at(3, 7) },
-        Note::StoresEntries { leader, first: 5, last: at(3, 7) },
-        Note::TruncatesLog { leader, first: 5, last: 7, term },
-        Note::RejectsAppend { leader, prev: at(3, 7), has: None },
-        Note::RejectsAppend { leader, prev: at(3, 7), has: Some(2) },
-        Note::DetectsFollowerLogLoss { follower: B, first: 5, last: 7 },
-        Note::CompactsLog { through: at(3, 7) },
-        Note::SendsSnapshot { to, through: at(3, 7) },
-        Note::InstallsSnapshot { leader, through: at(3, 7) },
+        Note::StoresEntries { leader, first_index: 7, last_position: at(3, 7) },
+        Note::StoresEntries { leader, first_index: 5, last_position: at(3, 7) },
+        Note::TruncatesLog { leader, first_index: 5, last_index: 7, term },
+        Note::RejectsAppend { leader, prev_log: at(3, 7), conflict_term: None },
+        Note::RejectsAppend { leader, prev_log: at(3, 7), conflict_term: Some(2) },
+        Note::DetectsFollowerLogLoss { follower: B, first_index: 5, last_index: 7 },
+        Note::CompactsLog { last_included: at(3, 7) },
+        Note::SendsSnapshot { to, last_included: at(3, 7) },
+        Note::InstallsSnapshot { leader, last_included: at(3, 7) },
         Note::BeginsLeaderTransfer { to },
         Note::SendsTimeoutNow { to },
         Note::AbortsLeaderTransfer { to },
         Note::DefersReadUntilCommit { id: id() },
-        Note::ChecksLeadershipForRead { id: id(), round: 4, lease_out: false },
-        Note::ChecksLeadershipForRead { id: id(), round: 4, lease_out: true },
+        Note::ChecksLeadershipForRead { id: id(), heartbeat_round: 4, lease_expired: false },
+        Note::ChecksLeadershipForRead { id: id(), heartbeat_round: 4, lease_expired: true },
         Note::AnswersDuplicateOp { id: id() },
         Note::RedirectsClient { id: id(), leader: Some(B) },
         Note::RedirectsClient { id: id(), leader: None },
         Note::RejectsOperation { id: id(), why: OpRejectReason::TransferringLeadership { to } },
         Note::RejectsOperation { id: id(), why: OpRejectReason::TooManyUncommitted },
-        Note::ClientSwitchesServer { id: id(), server: B, after_silence: true },
-        Note::ClientSwitchesServer { id: id(), server: B, after_silence: false },
+        Note::ClientSwitchesServer { id: id(), server: B, after_timeout: true },
+        Note::ClientSwitchesServer { id: id(), server: B, after_timeout: false },
         Note::ClientQueueFull { op: put("7") },
     ];
     for led in [false, true] {
-        notes.extend([2, 3].map(|from_term| Note::StepsDown { term, from_term, led, by: B }));
+        notes.extend([2, 3].map(|from_term| Note::StepsDown { term, from_term, was_leader: led, learned_from: B }));
     }
     for copies in [None, Some(2)] {
-        notes.extend([5, 7].map(|first| Note::CommitsEntries { first, last: 7, copies, of: 3 }));
+        notes.extend([5, 7].map(|first| Note::CommitsEntries {
+            first_index: first,
+            last_index: 7,
+            copies,
+            voter_count: 3,
+        }));
     }
     for why in votes_refused() {
         notes.push(Note::RefusesVote { candidate, term, why });
@@ -108,7 +113,7 @@ fn notes() -> Vec<Note> {
         notes.extend([0, 7].map(|index| Note::RevertsMembership { index, membership }));
     }
     for how in [ReadMode::Log, ReadMode::Index, ReadMode::Lease, ReadMode::Local] {
-        notes.extend([0, 7].map(|through| Note::ServesRead { id: id(), how, through }));
+        notes.extend([0, 7].map(|through| Note::ServesRead { id: id(), mode: how, applied_index: through }));
     }
     let wishes = [
         Admin::TransferLeader(B),
@@ -118,7 +123,9 @@ fn notes() -> Vec<Note> {
         Admin::Reconfigure(vec![A, B]),
         Admin::CompactLog,
     ];
-    notes.extend(wishes.map(|what| Note::RefusesAdminRequest { what, why: AdminRefusalReason::WouldChangeNothing }));
+    notes.extend(
+        wishes.map(|what| Note::RefusesAdminRequest { command: what, why: AdminRefusalReason::WouldChangeNothing }),
+    );
     for why in [
         AdminRefusalReason::NotLeader { leader: Some(B) },
         AdminRefusalReason::NotLeader { leader: None },
@@ -130,7 +137,7 @@ fn notes() -> Vec<Note> {
         AdminRefusalReason::WouldRemoveLastVoter,
         AdminRefusalReason::NothingToCompact,
     ] {
-        notes.push(Note::RefusesAdminRequest { what: Admin::CompactLog, why });
+        notes.push(Note::RefusesAdminRequest { command: Admin::CompactLog, why });
     }
     notes
 }
@@ -141,7 +148,7 @@ fn every_note_is_described() {
         reads(&Raft::describe_note(&names(), A, &said));
     }
     let refuses = Note::RefusesAdminRequest {
-        what: Admin::AddVoter(C),
+        command: Admin::AddVoter(C),
         why: AdminRefusalReason::MembershipChangePending { index: 7 },
     };
     assert_eq!(
@@ -156,29 +163,29 @@ fn every_message_is_described_and_has_a_kind() {
     let snapshot = Snapshot { last_included: last, ..Snapshot::default() };
     let entries = |count: u64| -> Arc<[Entry]> { (0..count).map(|_| Entry::no_op(term)).collect() };
     let answers = [
-        AppendResult::LogMatches { through: 7 },
-        AppendResult::LogMismatch { prev: 7, conflict: Some(2), first: 5 },
-        AppendResult::SnapshotProgress { last: 7, items: 4 },
+        AppendResult::LogMatches { match_index: 7 },
+        AppendResult::LogMismatch { prev_log_index: 7, conflict_term: Some(2), conflict_index: 5 },
+        AppendResult::SnapshotProgress { last_included_index: 7, items_received: 4 },
         AppendResult::StaleTerm,
     ];
     let mut messages = vec![
-        Message::RequestPreVote { term, last },
-        Message::PreVoteResponse { asked: term, term, granted: true },
-        Message::PreVoteResponse { asked: term, term, granted: false },
-        Message::RequestVote { term, last, transfer: false },
-        Message::RequestVote { term, last, transfer: true },
+        Message::RequestPreVote { term, last_log: last },
+        Message::PreVoteResponse { proposed_term: term, term, granted: true },
+        Message::PreVoteResponse { proposed_term: term, term, granted: false },
+        Message::RequestVote { term, last_log: last, is_leader_transfer: false },
+        Message::RequestVote { term, last_log: last, is_leader_transfer: true },
         Message::VoteResponse { term, granted: true },
         Message::VoteResponse { term, granted: false },
-        Message::AppendEntries { term, prev: last, entries: entries(0), commit: 7, round },
-        Message::AppendEntries { term, prev: last, entries: entries(2), commit: 7, round },
-        Message::InstallSnapshot { term, part: Arc::new(snapshot.chunk(0, 4)), round },
+        Message::AppendEntries { term, prev_log: last, entries: entries(0), leader_commit: 7, heartbeat_round: round },
+        Message::AppendEntries { term, prev_log: last, entries: entries(2), leader_commit: 7, heartbeat_round: round },
+        Message::InstallSnapshot { term, chunk: Arc::new(snapshot.chunk(0, 4)), heartbeat_round: round },
         Message::TimeoutNow { term },
         Message::ClientRequest { id: id(), op: put("7").into() },
         Message::ClientReply { id: id(), outcome: Outcome::ConditionFailed(None) },
         Message::NotLeader { id: id(), leader: Some(B) },
         Message::NotLeader { id: id(), leader: None },
     ];
-    messages.extend(answers.map(|answer| Message::AppendResponse { term, answer, round }));
+    messages.extend(answers.map(|answer| Message::AppendResponse { term, result: answer, heartbeat_round: round }));
     for said in &messages {
         reads(&Raft::describe_message(&names(), said));
         reads(<Raft as Protocol>::kind(said));
@@ -208,11 +215,17 @@ fn every_property_has_its_description() {
         reads(name);
         reads(invariant);
     }
-    let stale = Violation::StaleRead { who: A, client: ProcessId(3), how: ReadMode::Lease, lacks: at(2, 7), asked: 8 };
+    let stale = Violation::StaleRead {
+        server: A,
+        client: ProcessId(3),
+        mode: ReadMode::Lease,
+        missing_entry: at(2, 7),
+        commit_index_at_start: 8,
+    };
     for said in [
-        Violation::VotedTwice { who: A, term: 3, first: B, second: C },
-        Violation::CommitIndexDecreased { who: A, from: 7, to: 5 },
-        Violation::NotAppliedExactlyOnce { who: A, at: 7, effects: 3, operations: 2 },
+        Violation::VotedTwice { server: A, term: 3, first: B, second: C },
+        Violation::CommitIndexDecreased { server: A, from: 7, to: 5 },
+        Violation::NotAppliedExactlyOnce { server: A, applied_index: 7, applied_ops: 3, distinct_ops: 2 },
         stale,
     ] {
         reads(&Raft::describe_violation(&names(), &said));

@@ -183,7 +183,7 @@ fn leaders_only(leadership: &LeaderState) -> RowGroup {
         Row { key: "matchIndex", value: per_node(|progress| progress.match_index) },
     ];
     let sent = |progress: &FollowerProgress| match &progress.replication_state {
-        ReplicationState::SendingSnapshot { items, .. } => Some(u64::from(*items)),
+        ReplicationState::SendingSnapshot { items_acked, .. } => Some(u64::from(*items_acked)),
         ReplicationState::Probing | ReplicationState::Pipelining => None,
     };
     let snapshots = leadership.follower_progress.iter().filter_map(|(&id, progress)| Some((id, sent(progress)?)));
@@ -197,7 +197,11 @@ fn leaders_only(leadership: &LeaderState) -> RowGroup {
     }
     if !leadership.pending_reads.is_empty() {
         rows.push(number("reads that wait", leadership.pending_reads.len() as u64));
-        let index = leadership.pending_reads.iter().find_map(|read| read.round_and_read_index).map(|(_, index)| index);
+        let index = leadership
+            .pending_reads
+            .iter()
+            .find_map(|read| read.heartbeat_round_and_read_index)
+            .map(|(_, index)| index);
         rows.extend(index.map(|index| number("readIndex", index)));
     }
     if leadership.heartbeat_rounds.uses_leases {
@@ -212,50 +216,58 @@ fn leaders_only(leadership: &LeaderState) -> RowGroup {
 pub(super) fn fields(message: &Message) -> Vec<Row> {
     let term = |term: u64| epoch("term", term);
     match message {
-        Message::RequestPreVote { term: t, last } | Message::RequestVote { term: t, last, .. } => {
-            let mut rows = vec![term(*t), number("lastLogIndex", last.index), epoch("lastLogTerm", last.term)];
-            if let Message::RequestVote { transfer: true, .. } = message {
+        Message::RequestPreVote { term: t, last_log } | Message::RequestVote { term: t, last_log, .. } => {
+            let mut rows = vec![term(*t), number("lastLogIndex", last_log.index), epoch("lastLogTerm", last_log.term)];
+            if let Message::RequestVote { is_leader_transfer: true, .. } = message {
                 rows.push(yes_no("leadershipTransfer", true));
             }
             rows
         }
-        Message::PreVoteResponse { asked, term: t, granted } => {
-            vec![term(*t), epoch("asked term", *asked), yes_no("voteGranted", *granted)]
+        Message::PreVoteResponse { proposed_term, term: t, granted } => {
+            vec![term(*t), epoch("asked term", *proposed_term), yes_no("voteGranted", *granted)]
         }
         Message::VoteResponse { term: t, granted } => vec![term(*t), yes_no("voteGranted", *granted)],
         Message::TimeoutNow { term: t } => vec![term(*t)],
-        Message::InstallSnapshot { term: t, part, .. } => vec![
+        Message::InstallSnapshot { term: t, chunk, .. } => vec![
             term(*t),
-            number("lastIncludedIndex", part.last_included.index),
-            epoch("lastIncludedTerm", part.last_included.term),
-            number("offset", u64::from(part.item_offset)),
-            number("items", part.items.len() as u64),
-            yes_no("done", part.is_last_chunk),
+            number("lastIncludedIndex", chunk.last_included.index),
+            epoch("lastIncludedTerm", chunk.last_included.term),
+            number("offset", u64::from(chunk.item_offset)),
+            number("items", chunk.items.len() as u64),
+            yes_no("done", chunk.is_last_chunk),
         ],
-        Message::AppendEntries { term: t, prev, entries, commit, .. } => {
+        Message::AppendEntries { term: t, prev_log, entries, leader_commit, .. } => {
             let labels: Vec<String> = entries.iter().map(entry_label).collect();
             let labels: Vec<&str> = labels.iter().map(String::as_str).collect();
             vec![
                 term(*t),
-                number("prevLogIndex", prev.index),
-                epoch("prevLogTerm", prev.term),
+                number("prevLogIndex", prev_log.index),
+                epoch("prevLogTerm", prev_log.term),
                 text("entries", join_with_and(&labels)),
-                number("leaderCommit", *commit),
+                number("leaderCommit", *leader_commit),
             ]
         }
-        Message::AppendResponse { term: t, answer: AppendResult::LogMatches { through }, .. } => {
-            vec![term(*t), yes_no("success", true), number("matchIndex", *through)]
+        Message::AppendResponse { term: t, result: AppendResult::LogMatches { match_index }, .. } => {
+            vec![term(*t), yes_no("success", true), number("matchIndex", *match_index)]
         }
-        Message::AppendResponse { term: t, answer: AppendResult::SnapshotProgress { last, items }, .. } => {
-            vec![term(*t), number("lastIncludedIndex", *last), number("items", u64::from(*items))]
+        Message::AppendResponse {
+            term: t,
+            result: AppendResult::SnapshotProgress { last_included_index: last, items_received },
+            ..
+        } => {
+            vec![term(*t), number("lastIncludedIndex", *last), number("items", u64::from(*items_received))]
         }
-        Message::AppendResponse { term: t, answer: AppendResult::LogMismatch { conflict, first, .. }, .. } => {
+        Message::AppendResponse {
+            term: t,
+            result: AppendResult::LogMismatch { conflict_term, conflict_index, .. },
+            ..
+        } => {
             let mut rows = vec![term(*t), yes_no("success", false)];
-            rows.extend(conflict.map(|term| epoch("conflictTerm", term)));
-            rows.push(number("conflictIndex", *first));
+            rows.extend(conflict_term.map(|term| epoch("conflictTerm", term)));
+            rows.push(number("conflictIndex", *conflict_index));
             rows
         }
-        Message::AppendResponse { term: t, answer: AppendResult::StaleTerm, .. } => {
+        Message::AppendResponse { term: t, result: AppendResult::StaleTerm, .. } => {
             vec![term(*t), yes_no("success", false)]
         }
         Message::ClientRequest { id, op } => {

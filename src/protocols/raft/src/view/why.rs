@@ -20,14 +20,16 @@ impl Explain for Raft {
         match &event.kind {
             Kind::Noted(Note::BecomesLeader { term, votes, .. }) => Some(why_elected(past, event, who, *term, *votes)),
             Kind::Noted(Note::StartsElection { term, .. }) => why_it_could_win(past, event, who, *term),
-            Kind::Noted(Note::LosesQuorum { term, heard, .. }) => Some(why_no_quorum(past, event, who, *term, *heard)),
+            Kind::Noted(Note::LosesQuorum { term, heard_from, .. }) => {
+                Some(why_no_quorum(past, event, who, *term, *heard_from))
+            }
             Kind::TimerFired { timer: Timer::Election, set_at } => Some(why_silent(past, event, who, *set_at)),
             Kind::TimerFired { timer: Timer::Heartbeat, .. } => Some(why_heartbeat(past, event, who)),
             Kind::TimerFired { timer: Timer::ClientRetry | Timer::ClientOpTimeout, set_at } => {
-                Some(Causes::of_timeout(past, event, *set_at))
+                Some(Causes::blame_timeout_on_message(past, event, *set_at))
             }
             Kind::TimerFired { timer: Timer::LeaderTransferTimeout, .. } => {
-                event.cause.map(|began| Causes::non_root(CauseLink::TimerSetBy, began))
+                event.cause.map(|began| Causes::intermediate_cause(CauseLink::TimerSetBy, began))
             }
             Kind::TimerFired { timer: Timer::NextClientOp | Timer::DelayedFsync, .. } => Some(Causes::none()),
             Kind::Delivered { from, sent, .. } => why_delivered(past, event, *from, *sent),
@@ -44,12 +46,12 @@ impl Explain for Raft {
         };
         let mut servers = (0..scene.protocol.server_count).map(ProcessId);
         let violation = match &event.kind {
-            Kind::Noted(Note::TruncatesLog { leader, first, term, .. }) => {
+            Kind::Noted(Note::TruncatesLog { leader, first_index: first, term, .. }) => {
                 let appended = |_, note: &Note| matches!(note, Note::AppendsOperation { index, term: of, .. } if (index, of) == (first, term));
                 return Some(vec![elected(*leader), noted(&appended)]);
             }
             // Unless the message was delayed, the cause is the server that began that term.
-            Kind::Noted(Note::StepsDown { term, led: true, .. })
+            Kind::Noted(Note::StepsDown { term, was_leader: true, .. })
                 if !was_held_back(past, past.trace.get(event.cause?)?) =>
             {
                 let began = |_, note: &Note| matches!(note, Note::StartsElection { term: of, .. } if of == term);
@@ -67,23 +69,27 @@ impl Explain for Raft {
         match *violation {
             Violation::VotedTwice { term, first, .. } => {
                 let first = vote(who, first, term)?;
-                Some(vec![past.state_loss_fault(who, first.id, event.id), Some(first)])
+                Some(vec![past.latest_wipe_or_crash(who, first.id, event.id), Some(first)])
             }
             Violation::ElectionSafety { term, first, second } => {
                 let (voter, first, second) =
                     servers.find_map(|voter| Some((voter, vote(voter, first, term)?, vote(voter, second, term)?)))?;
-                Some(vec![past.state_loss_fault(voter, first.id.min(second.id), event.id), Some(first), Some(second)])
+                Some(vec![
+                    past.latest_wipe_or_crash(voter, first.id.min(second.id), event.id),
+                    Some(first),
+                    Some(second),
+                ])
             }
-            Violation::LeaderCompleteness { leader, term, lacks, committed_by, .. } => {
+            Violation::LeaderCompleteness { leader, term, missing_entry: lacks, committed_by, .. } => {
                 let commits = |by, note: &Note| {
                     by == committed_by
-                        && matches!(note, Note::CommitsEntries { first, last, .. } if (*first..=*last).contains(&lacks.index))
+                        && matches!(note, Note::CommitsEntries { first_index, last_index, .. } if (*first_index..=*last_index).contains(&lacks.index))
                 };
                 // A voter that has stored the entry would have refused, had it not lost it.
                 let lost_it = |voter: ProcessId| {
-                    let has_it = |note: &Note| matches!(note, Note::StoresEntries { first, last, .. } if *first <= lacks.index && *last == lacks);
+                    let has_it = |note: &Note| matches!(note, Note::StoresEntries { first_index, last_position: last, .. } if *first_index <= lacks.index && *last == lacks);
                     let (stored, voted) = (noted(&|by, note| by == voter && has_it(note))?, vote(voter, leader, term)?);
-                    Some((past.state_loss_fault(voter, stored.id, voted.id)?, stored))
+                    Some((past.latest_wipe_or_crash(voter, stored.id, voted.id)?, stored))
                 };
                 let is_own_term = |commit| !is_of_old_term(past, commit, lacks.term);
                 Some(match servers.find_map(lost_it).filter(|_| noted(&commits).is_some_and(is_own_term)) {
@@ -91,7 +97,7 @@ impl Explain for Raft {
                     None => vec![elected(leader), noted(&commits)],
                 })
             }
-            Violation::StaleRead { lacks, .. } => {
+            Violation::StaleRead { missing_entry: lacks, .. } => {
                 let successor = noted(&|by, note| by != who && matches!(note, Note::BecomesLeader { .. }));
                 let slow_clock = past.active_clock_drift(who, event.id).map(|(_, act)| act);
                 Some(vec![successor, scene.ack_or_invoke_event(lacks.index, lacks.term, event.id), slow_clock])
@@ -135,8 +141,8 @@ fn why_it_could_win(past: &Past<'_, Raft>, campaigns: &Event, who: ProcessId, te
     let pre_voter = |event: &Event| match event.kind {
         Kind::Delivered { from, sent, .. } if event.process == Some(who) => {
             let sent = past.sent_message(sent);
-            let granted = matches!(sent, Some(Message::PreVoteResponse { asked, granted: true, .. })
-                if *asked == term);
+            let granted = matches!(sent, Some(Message::PreVoteResponse { proposed_term, granted: true, .. })
+                if *proposed_term == term);
             granted.then_some(from)
         }
         _ => None,
@@ -198,11 +204,11 @@ fn why_no_quorum(past: &Past<'_, Raft>, steps_down: &Event, who: ProcessId, term
         _ => false,
     };
     if let Some(lost) = past.events_since(since.at, steps_down).find(lost) {
-        return Causes::non_root(because, lost.id);
+        return Causes::intermediate_cause(because, lost.id);
     }
     let mut stops = past.actions_before(steps_down.id).filter_map(|act| act.process).filter(|&other| missing(other));
-    let stop = stops.find_map(|other| past.active_stop(other, steps_down.id));
-    stop.map_or_else(Causes::none, |stop| Causes::root(because, stop.id))
+    let stop = stops.find_map(|other| past.active_crash_or_pause(other, steps_down.id));
+    stop.map_or_else(Causes::none, |stop| Causes::root_cause(because, stop.id))
 }
 
 /// Traces a heartbeat back to the leader's election.
@@ -210,7 +216,7 @@ fn why_heartbeat(past: &Past<'_, Raft>, fired: &Event, who: ProcessId) -> Causes
     let leads =
         |event: &&Event| event.process == Some(who) && matches!(event.kind, Kind::Noted(Note::BecomesLeader { .. }));
     let elected = past.events_before(fired.id).find(leads);
-    elected.map_or_else(Causes::none, |event| Causes::root(CauseLink::LeaderSince(event.at), event.id))
+    elected.map_or_else(Causes::none, |event| Causes::root_cause(CauseLink::LeaderSince(event.at), event.id))
 }
 
 /// The interval in which a timer ran.
@@ -236,23 +242,23 @@ fn why_silent(past: &Past<'_, Raft>, fired: &Event, who: ProcessId, since: Time)
         Loss::Chance | Loss::NoLink => false,
     };
     if let Some(lost) = silence.lost(deliberate) {
-        return Causes::non_root(heard, lost);
+        return Causes::intermediate_cause(heard, lost);
     }
-    if let Some(stop) = leader.and_then(|leader| past.active_stop(leader, fired.id)) {
-        return Causes::root(heard, stop.id);
+    if let Some(stop) = leader.and_then(|leader| past.active_crash_or_pause(leader, fired.id)) {
+        return Causes::root_cause(heard, stop.id);
     }
     if let Some(held) = silence.delayed() {
-        return Causes::root(heard, held);
+        return Causes::root_cause(heard, held);
     }
     if let Some(lost) = silence.lost(|loss, _| loss == Loss::Chance) {
-        return Causes::root(heard, lost);
+        return Causes::root_cause(heard, lost);
     }
     if let Some((because, act)) = leader.and_then(|leader| silence.slowdown(leader)) {
-        return Causes::root(because, act);
+        return Causes::root_cause(because, act);
     }
     match (silence.candidacy(), fired.cause) {
-        (Some(candidacy), _) => Causes::non_root(CauseLink::AttemptFailed(since), candidacy),
-        (None, Some(set_by)) => Causes::root(CauseLink::TimerSetBy, set_by),
+        (Some(candidacy), _) => Causes::intermediate_cause(CauseLink::AttemptFailed(since), candidacy),
+        (None, Some(set_by)) => Causes::root_cause(CauseLink::TimerSetBy, set_by),
         (None, None) => Causes::none(),
     }
 }
@@ -261,10 +267,10 @@ impl<'a> Silence<'_, 'a> {
     /// The last leader the server knew.
     fn leader(&self) -> Option<ProcessId> {
         self.past.trace.between(self.fired.at, self.fired.at).find_map(|event| match event.kind {
-            Kind::Noted(Note::StartsElection { leader, .. } | Note::StartsPreVote { leader, .. })
+            Kind::Noted(Note::StartsElection { last_leader, .. } | Note::StartsPreVote { last_leader, .. })
                 if event.cause == Some(self.fired.id) =>
             {
-                leader
+                last_leader
             }
             _ => None,
         })
@@ -310,7 +316,7 @@ impl<'a> Silence<'_, 'a> {
         let link = || past.active_link_change((leader, self.who), fired);
         let fast_clock = || past.active_clock_drift(self.who, fired).filter(|(ppm, _)| *ppm > 0);
         let slow_clock = || past.active_clock_drift(leader, fired).filter(|(ppm, _)| *ppm < 0);
-        let clock = || fast_clock().or_else(slow_clock).map(|(_, act)| (CauseLink::ClockWrong, act.id));
+        let clock = || fast_clock().or_else(slow_clock).map(|(_, act)| (CauseLink::ClockSkewed, act.id));
         slow.map(|act| (CauseLink::SlowProcess, act.id))
             .or_else(|| link().map(|act| (CauseLink::LinkDegraded, act.id)))
             .or_else(clock)
@@ -335,7 +341,7 @@ fn why_delivered(past: &Past<'_, Raft>, delivered: &Event, from: ProcessId, sent
     let heal = past.heal_before_delivery(delivered)?;
     let enters = |event: &Event| event.process == Some(from) && entered(&event.kind) == Some(term);
     let older = !past.events_between(sent, heal.id).any(enters);
-    older.then(|| Causes::root(CauseLink::LinkHealed, heal.id))
+    older.then(|| Causes::root_cause(CauseLink::LinkHealed, heal.id))
 }
 
 /// The term that a server enters in this event.

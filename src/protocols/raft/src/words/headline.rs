@@ -21,18 +21,22 @@ impl Narrate for Raft {
         let who = event.process?;
         let (me, name) = (scene.name(who), |id: &ProcessId| scene.name(*id));
         match note {
-            Note::StartsElection { silence, leader, .. } => campaign(scene, event, who, *silence, *leader),
-            Note::StartsPreVote { silence, leader, .. } => {
-                let cause = describe_silence(scene, event, who, *silence, *leader);
-                Narration::intermediate(scene.cause_sentence(&cause, who, "asks who would vote for it"))
+            Note::StartsElection { silent_for, last_leader, .. } => {
+                campaign(scene, event, who, *silent_for, *last_leader)
             }
-            Note::BecomesLeader { term, votes, of } => {
-                let text = format!("{me} has {} of {of} votes, so it leads term {term}.", votes.len());
+            Note::StartsPreVote { silent_for, last_leader, .. } => {
+                let cause = describe_silence(scene, event, who, *silent_for, *last_leader);
+                Narration::intermediate(scene.cause_effect_sentence(&cause, who, "asks who would vote for it"))
+            }
+            Note::BecomesLeader { term, votes, voter_count } => {
+                let text = format!("{me} has {} of {voter_count} votes, so it leads term {term}.", votes.len());
                 let old = scene.claimed_leaders_at(event.at).into_iter().find(|leader| *leader != who);
-                Narration::turning_point(scene.mention_stale_leader(text, old))
+                Narration::turning_point(scene.append_stale_leader_remark(text, old))
             }
-            Note::StepsDown { term, led: true, by, .. } => steps_down(scene, event, who, *term, *by),
-            Note::LosesQuorum { heard, of, .. } => {
+            Note::StepsDown { term, was_leader: true, learned_from: by, .. } => {
+                steps_down(scene, event, who, *term, *by)
+            }
+            Note::LosesQuorum { heard_from: heard, voter_count: of, .. } => {
                 Narration::turning_point(format!("{me} hears from only {} of {of}, so it steps down.", heard.len()))
             }
             Note::StepsDownAfterRemoval { .. } => {
@@ -41,7 +45,9 @@ impl Narrate for Raft {
             Note::RefusesVote { candidate, why, .. } | Note::RefusesPreVote { candidate, why, .. } => {
                 refuses_vote(scene, who, *candidate, *why)
             }
-            Note::TruncatesLog { leader, first, term, .. } => scene.narrate_truncation(event, *leader, *first, *term),
+            Note::TruncatesLog { leader, first_index, term, .. } => {
+                scene.narrate_truncation(event, *leader, *first_index, *term)
+            }
             Note::SendsSnapshot { to, .. } => {
                 Narration::intermediate(format!("{} is too far behind, so {me} sends it a snapshot.", name(to)))
             }
@@ -66,12 +72,12 @@ impl Narrate for Raft {
             Note::AbortsLeaderTransfer { to } => {
                 Narration::turning_point(format!("{} did not take over in time, so {me} still leads.", name(to)))
             }
-            Note::RefusesAdminRequest { what, why } => {
-                let what = describe_admin(scene.names, what);
+            Note::RefusesAdminRequest { command, why } => {
+                let command = describe_admin(scene.names, command);
                 let why = admin_refused(scene.names, *why);
                 Narration::turning_point(first_fitting_text([
-                    format!("{me} does not {what}: {why}."),
-                    format!("{me} does not {what}."),
+                    format!("{me} does not {command}: {why}."),
+                    format!("{me} does not {command}."),
                 ]))
             }
             _ => None,
@@ -84,40 +90,40 @@ impl Narrate for Raft {
             Violation::ElectionSafety { term, first, second } => {
                 format!("{} and {} were both elected in term {term}.", name(first), name(second))
             }
-            Violation::LeaderAppendOnly { leader, had, .. } => {
+            Violation::LeaderAppendOnly { leader, previous_last_entry: had, .. } => {
                 format!("{} leads, but it has changed entry {} of its own log.", name(leader), had.index)
             }
-            Violation::LogMatching { at, first, second } => {
-                format!("{} and {} agree on entry {}, but differ before it.", name(first), name(second), at.index)
+            Violation::LogMatching { position, first, second } => {
+                format!("{} and {} agree on entry {}, but differ before it.", name(first), name(second), position.index)
             }
-            Violation::LeaderCompleteness { leader, lacks, committed_by, .. } => {
-                let (leader, index) = (name(leader), lacks.index);
-                let asked = scene.op_of_entry(index, lacks.term);
+            Violation::LeaderCompleteness { leader, missing_entry, committed_by, .. } => {
+                let (leader, index) = (name(leader), missing_entry.index);
+                let asked = scene.op_in_log_entry(index, missing_entry.term);
                 let what = asked.map_or_else(|| format!("entry {index}"), |asked| asked.op.to_string());
                 first_fitting_text([
                     format!("{} committed {what}, but the new leader {leader} does not have it.", name(committed_by)),
                     format!("The new leader {leader} lacks an entry that was committed."),
                 ])
             }
-            Violation::StateMachineSafety { at, first, second, .. } => {
-                format!("{} and {} have applied different entries {}.", name(first), name(second), at.index)
+            Violation::StateMachineSafety { position, first, second, .. } => {
+                format!("{} and {} have applied different entries {}.", name(first), name(second), position.index)
             }
-            Violation::VotedTwice { who, term, first, second } => {
-                format!("{} voted for {} and for {} in term {term}.", name(who), name(first), name(second))
+            Violation::VotedTwice { server, term, first, second } => {
+                format!("{} voted for {} and for {} in term {term}.", name(server), name(first), name(second))
             }
-            Violation::CommitIndexDecreased { who, from, to } => {
-                format!("{} had {from} entries committed, and now knows of only {to}.", name(who))
+            Violation::CommitIndexDecreased { server, from, to } => {
+                format!("{} had {from} entries committed, and now knows of only {to}.", name(server))
             }
-            Violation::NotAppliedExactlyOnce { who, effects, operations, .. } => {
-                format!("{operations} operations were asked for, but {effects} took effect at {}.", name(who))
+            Violation::NotAppliedExactlyOnce { server, applied_ops, distinct_ops, .. } => {
+                format!("{distinct_ops} operations were asked for, but {applied_ops} took effect at {}.", name(server))
             }
-            Violation::StaleRead { who, client, .. } => {
+            Violation::StaleRead { server, client, .. } => {
                 let read = scene.pending_op(*client, at);
                 let latest = read.and_then(|read| latest_acked_write(scene, read.op.key()?, read.invoked_at));
                 let what = latest.map_or_else(|| "A write".to_owned(), |write| write.op.to_string());
                 first_fitting_text([
-                    format!("{what} was accepted, but {} answers {} without it.", name(who), name(client)),
-                    format!("{} answers {} with an old value.", name(who), name(client)),
+                    format!("{what} was accepted, but {} answers {} without it.", name(server), name(client)),
+                    format!("{} answers {} with an old value.", name(server), name(client)),
                 ])
             }
         }
@@ -184,7 +190,7 @@ fn campaign(
     let asked_before = scene.previous_role_span(who, event.at).is_some_and(|band| band.role == Role::Candidate);
     let cause = || describe_silence(scene, event, who, silence, leader);
     Narration::intermediate(match (asked_before, one) {
-        (false, true) => scene.cause_sentence(&cause(), who, "asks for votes"),
+        (false, true) => scene.cause_effect_sentence(&cause(), who, "asks for votes"),
         (false, false) => format!("{}, so {names} ask for votes.", cause()),
         (true, true) => match LostElection::before(&scene.past, event).map(|lost| lost.votes.len()) {
             Some(1) => format!("{names} got only its own vote, so it asks again."),

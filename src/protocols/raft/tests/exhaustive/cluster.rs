@@ -495,22 +495,22 @@ impl fmt::Display for Step {
 
 fn describe(message: &Message) -> String {
     match message {
-        Message::RequestVote { term, last, .. } => {
-            format!("RequestVote in term {term}, log ends at {} (term {})", last.index, last.term)
+        Message::RequestVote { term, last_log, .. } => {
+            format!("RequestVote in term {term}, log ends at {} (term {})", last_log.index, last_log.term)
         }
         Message::VoteResponse { term, granted } => {
             format!("{} in term {term}", if *granted { "vote" } else { "no vote" })
         }
-        Message::AppendEntries { term, prev, entries, commit, .. } => {
+        Message::AppendEntries { term, prev_log, entries, leader_commit, .. } => {
             let terms: Vec<u64> = entries.iter().map(|entry| entry.term).collect();
-            let prev = format!("{} (term {})", prev.index, prev.term);
-            format!("AppendEntries in term {term}, after {prev} entries of terms {terms:?}, commit {commit}")
+            let prev_log = format!("{} (term {})", prev_log.index, prev_log.term);
+            format!("AppendEntries in term {term}, after {prev_log} entries of terms {terms:?}, commit {leader_commit}")
         }
-        Message::AppendResponse { term, answer: AppendResult::LogMatches { through }, .. } => {
-            format!("logs match through {through}, in term {term}")
+        Message::AppendResponse { term, result: AppendResult::LogMatches { match_index }, .. } => {
+            format!("logs match through {match_index}, in term {term}")
         }
-        Message::AppendResponse { term, answer: AppendResult::LogMismatch { prev, .. }, .. } => {
-            format!("logs differ at {prev}, in term {term}")
+        Message::AppendResponse { term, result: AppendResult::LogMismatch { prev_log_index, .. }, .. } => {
+            format!("logs differ at {prev_log_index}, in term {term}")
         }
         other => format!("{other:?}"),
     }

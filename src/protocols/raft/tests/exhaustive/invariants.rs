@@ -108,7 +108,7 @@ fn durability(state: &State) -> bool {
 /// A server lacks an entry that it once sent as a leader.
 fn truncated(state: &State) -> bool {
     state.packets.iter().any(|packet| {
-        let Message::AppendEntries { prev, entries, .. } = &packet.message else { return false };
+        let Message::AppendEntries { prev_log: prev, entries, .. } = &packet.message else { return false };
         let log = &state.nodes[packet.from.index()].server().persistent.log;
         (prev.index + 1..).zip(entries.iter()).any(|(index, entry)| log.get(index) != Some(entry))
     })

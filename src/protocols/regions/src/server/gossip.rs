@@ -20,7 +20,7 @@ pub(crate) const BATCH_MAX: usize = 32;
 pub struct SendProgress {
     pub sent_vector: Vector,
     /// The value of `sent_vector` at the last check.
-    pub vector_at_last_check: Vector,
+    pub sent_vector_at_last_check: Vector,
     pub last_checked_at: Time,
 }
 
@@ -39,7 +39,11 @@ impl Server {
         let (have, incarnations) =
             (self.persistent.log.version_vector(self.nodes + 1), self.persistent.node_incarnations.clone());
         let (commit, hears) = (self.persistent.commit_index, self.volatile.live_peers);
-        self.send(peer, Message::Heartbeat { have, commit, hears, incarnations }, ctx);
+        self.send(
+            peer,
+            Message::Heartbeat { version_vector: have, commit_index: commit, live_peers: hears, incarnations },
+            ctx,
+        );
     }
 
     pub(super) fn on_heartbeat(
@@ -55,12 +59,12 @@ impl Server {
         self.volatile.last_heartbeats.insert(from, heard);
         if !self.volatile.live_peers.contains(from) {
             self.volatile.live_peers = self.volatile.live_peers.with(from);
-            ctx.note(Note::PeerBecameReachable { peer: from, home: from == self.home });
+            ctx.note(Note::PeerBecameReachable { peer: from, is_home: from == self.home });
         }
         self.commit_through(commit, ctx);
         self.commit_replicated(ctx);
         self.catch_up(from, ctx);
-        if !self.persistent.is_recovered {
+        if !self.persistent.is_intact_or_rebuilt {
             self.continue_recovery(None, ctx);
         }
         self.advance_stable_index(ctx);
@@ -80,7 +84,11 @@ impl Server {
             }
             pushed[stream] = entry.entry_id.seq;
             self.record_sent(peer, pushed, ctx);
-            self.send(peer, Message::Entries { entries: [Arc::clone(entry)].into(), commit, incarnation }, ctx);
+            self.send(
+                peer,
+                Message::Entries { entries: [Arc::clone(entry)].into(), commit_index: commit, incarnation },
+                ctx,
+            );
         }
     }
 
@@ -105,7 +113,7 @@ impl Server {
         self.record_sent(peer, known, ctx);
         let (commit, incarnation) =
             (self.persistent.commit_index, component(&self.persistent.node_incarnations, self.id));
-        self.send(peer, Message::Entries { entries: entries.into(), commit, incarnation }, ctx);
+        self.send(peer, Message::Entries { entries: entries.into(), commit_index: commit, incarnation }, ctx);
     }
 
     /// Returns a peer's version vector, including entries in flight to it.
@@ -123,8 +131,11 @@ impl Server {
         if let Some(pushed) = self.volatile.send_progress.get_mut(&peer) {
             pushed.sent_vector = sent_vector;
         } else {
-            let progress =
-                SendProgress { vector_at_last_check: sent_vector.clone(), sent_vector, last_checked_at: ctx.clock() };
+            let progress = SendProgress {
+                sent_vector_at_last_check: sent_vector.clone(),
+                sent_vector,
+                last_checked_at: ctx.clock(),
+            };
             self.volatile.send_progress.insert(peer, progress);
         }
     }
@@ -136,8 +147,8 @@ impl Server {
         if now.since(pushed.last_checked_at) < self.config.heartbeat_timeout {
             return;
         }
-        if covers(have, &pushed.vector_at_last_check) {
-            (pushed.vector_at_last_check, pushed.last_checked_at) = (pushed.sent_vector.clone(), now);
+        if covers(have, &pushed.sent_vector_at_last_check) {
+            (pushed.sent_vector_at_last_check, pushed.last_checked_at) = (pushed.sent_vector.clone(), now);
         } else {
             self.volatile.send_progress.remove(&peer);
         }
@@ -153,8 +164,9 @@ impl Server {
         for entry in entries.iter().filter(ours) {
             let end = &mut reach[usize::from(entry.entry_id.stream_id)];
             // The home accepts entries of its own stream only while it recovers from a wipe.
-            let is_own_stream =
-                self.is_home() && entry.entry_id.stream_id == self.home_stream_id() && self.persistent.is_recovered;
+            let is_own_stream = self.is_home()
+                && entry.entry_id.stream_id == self.total_order_stream_id()
+                && self.persistent.is_intact_or_rebuilt;
             if entry.entry_id.seq == *end + 1 && !is_own_stream {
                 *end += 1;
                 fresh.push(Arc::clone(entry));
@@ -162,7 +174,12 @@ impl Server {
         }
         let last = first - 1 + fresh.len() as u64;
         if last >= first {
-            ctx.note(Note::EntriesReceived { from, first, last, one: (fresh.len() == 1).then(|| fresh[0].op.clone()) });
+            ctx.note(Note::EntriesReceived {
+                from,
+                first_index: first,
+                last_index: last,
+                only_op: (fresh.len() == 1).then(|| fresh[0].op.clone()),
+            });
         }
         let before = self.count_conflicts(fresh.iter());
         for entry in &fresh {
@@ -172,9 +189,9 @@ impl Server {
         self.commit_through(commit, ctx);
         let ordered = self.ordered_len();
         if ordered > ordered_before {
-            self.send(self.home, Message::EntriesAck { through: ordered }, ctx);
+            self.send(self.home, Message::EntriesAck { stored_index: ordered }, ctx);
         }
-        if !self.persistent.is_recovered {
+        if !self.persistent.is_intact_or_rebuilt {
             self.continue_recovery(Some(from), ctx);
         }
         self.resume_waiting(ctx);
@@ -182,9 +199,9 @@ impl Server {
 
     /// Extends the stable prefix of the log: ordered entries must be committed, and local ones replicated everywhere.
     fn advance_stable_index(&mut self, ctx: &mut Ctx<'_>) {
-        let first = self.volatile.stable_index + 1;
+        let first = self.volatile.replicated_or_committed_index + 1;
         let is_stable = |EntryId { stream_id, seq }| {
-            if stream_id == self.home_stream_id() {
+            if stream_id == self.total_order_stream_id() {
                 return seq <= self.persistent.commit_index;
             }
             let mut heard = self.volatile.last_heartbeats.values();
@@ -192,8 +209,8 @@ impl Server {
         };
         let count = self.persistent.log.iter_from(first).take_while(|entry| is_stable(entry.entry_id)).count() as u64;
         if count > 0 {
-            self.volatile.stable_index += count;
-            ctx.note(Note::EntriesBecameStable { first, last: first + count - 1 });
+            self.volatile.replicated_or_committed_index += count;
+            ctx.note(Note::EntriesReplicatedOrCommitted { first_index: first, last_index: first + count - 1 });
         }
     }
 }

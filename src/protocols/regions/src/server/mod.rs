@@ -62,8 +62,8 @@ impl Handler<Member> for Server {
             self.volatile.last_heartbeats.insert(peer, heard);
         }
         self.volatile.live_peers = self.peers();
-        ctx.note(Note::BootedOrRecovered { region: self.region(), home: self.is_home() });
-        if !self.persistent.is_recovered {
+        ctx.note(Note::BootedOrRecovered { region: self.region(), is_home: self.is_home() });
+        if !self.persistent.is_intact_or_rebuilt {
             self.begin_recovery(ctx);
         }
         self.on_heartbeat_timer(ctx);
@@ -75,24 +75,24 @@ impl Handler<Member> for Server {
             // Ignore a heartbeat that was sent before the sender's disk was wiped.
             Message::Heartbeat { incarnations, .. }
                 if component(&incarnations, from) < component(&self.persistent.node_incarnations, from) => {}
-            Message::Heartbeat { have, commit, hears, incarnations } => {
-                self.merge_incarnations(from, &have, &incarnations, ctx);
-                self.on_heartbeat(from, have, commit, hears, ctx);
+            Message::Heartbeat { version_vector, commit_index, live_peers, incarnations } => {
+                self.merge_incarnations(from, &version_vector, &incarnations, ctx);
+                self.on_heartbeat(from, version_vector, commit_index, live_peers, ctx);
             }
-            Message::Entries { entries, commit, incarnation } => {
+            Message::Entries { entries, commit_index, incarnation } => {
                 if incarnation >= component(&self.persistent.node_incarnations, from) {
-                    self.on_entries(from, &entries, commit, ctx);
+                    self.on_entries(from, &entries, commit_index, ctx);
                 }
             }
             // The client will retry, here or elsewhere.
-            Message::ForwardRequest { .. } | Message::Request { .. } if !self.persistent.is_recovered => {}
-            Message::EntriesAck { through } => self.on_stored(from, through, ctx),
-            Message::ForwardRequest { id, op, needs } => self.on_forward(from, id, op, needs, ctx),
-            Message::ForwardResponse { id, outcome, seen, commit } => {
-                self.on_answer(from, id, outcome, seen, commit, ctx);
+            Message::ForwardRequest { .. } | Message::Request { .. } if !self.persistent.is_intact_or_rebuilt => {}
+            Message::EntriesAck { stored_index } => self.on_stored(from, stored_index, ctx),
+            Message::ForwardRequest { id, op, required_vector } => self.on_forward(from, id, op, required_vector, ctx),
+            Message::ForwardResponse { id, outcome, served_vector, commit_index } => {
+                self.on_answer(from, id, outcome, served_vector, commit_index, ctx);
             }
-            Message::Request { id, op, token } => {
-                self.handle_request(WaitingRequest::new(id.client, id, op, token), ctx);
+            Message::Request { id, op, session_token } => {
+                self.handle_request(WaitingRequest::new(id.client, id, op, session_token), ctx);
             }
             // Only clients get these.
             Message::Reply { .. } => {}
@@ -125,7 +125,7 @@ impl Server {
     /// Handles a request, or queues it until the node has caught up with the client's session.
     fn handle_request(&mut self, request: WaitingRequest, ctx: &mut Ctx<'_>) {
         // A client has one operation outstanding, so its older requests are obsolete.
-        let (OpId { client, seq }, waiting) = (request.op_id, &mut self.volatile.awaiting_catch_up);
+        let (OpId { client, seq }, waiting) = (request.op_id, &mut self.volatile.requests_awaiting_catch_up);
         if waiting.iter().any(|other| other.op_id.client == client && other.op_id.seq > seq) {
             return;
         }
@@ -134,15 +134,15 @@ impl Server {
         if !waits {
             return self.dispatch(request, ctx);
         }
-        if !request.wait_note_emitted {
+        if !request.is_wait_traced {
             ctx.note(Note::WaitingForSessionToken { id: request.op_id, op: request.op.clone() });
         }
-        self.volatile.awaiting_catch_up.push(WaitingRequest { wait_note_emitted: true, ..request });
+        self.volatile.requests_awaiting_catch_up.push(WaitingRequest { is_wait_traced: true, ..request });
     }
 
     /// Retries the queued requests and deferred replies.
     fn resume_waiting(&mut self, ctx: &mut Ctx<'_>) {
-        for request in core::mem::take(&mut self.volatile.awaiting_catch_up) {
+        for request in core::mem::take(&mut self.volatile.requests_awaiting_catch_up) {
             self.handle_request(request, ctx);
         }
         for (through, id, outcome) in core::mem::take(&mut self.volatile.deferred_replies) {
@@ -174,8 +174,8 @@ impl Server {
     fn read<'o>(&self, op: &'o Op) -> Option<(&'o str, bool)> {
         use model::op::ReadMode;
         match op {
-            Op::Get { key } => Some((key, self.reads_at_home())),
-            Op::Read { key, how } => Some((key, *how != ReadMode::Local)),
+            Op::Get { key } => Some((key, self.routes_reads_to_home_node())),
+            Op::Read { key, mode: how } => Some((key, *how != ReadMode::Local)),
             _ => None,
         }
     }
@@ -193,7 +193,7 @@ impl Server {
             return self.reply(id, outcome, seen, ctx);
         }
         let commit = self.persistent.commit_index;
-        self.send(requester, Message::ForwardResponse { id, outcome, seen, commit }, ctx);
+        self.send(requester, Message::ForwardResponse { id, outcome, served_vector: seen, commit_index: commit }, ctx);
     }
 
     fn reply(&mut self, id: OpId, outcome: Outcome, seen: Vector, ctx: &mut Ctx<'_>) {
@@ -206,7 +206,7 @@ impl Server {
         };
         self.volatile.replies_this_step.push(SentReply { op_id: id, kind });
         let token = if self.config.session_mode == SessionMode::CausalToken { seen } else { Vector::new() };
-        self.send(id.client, Message::Reply { id, outcome, token }, ctx);
+        self.send(id.client, Message::Reply { id, outcome, session_token: token }, ctx);
     }
 }
 
@@ -234,7 +234,7 @@ impl Server {
     }
 
     /// Returns the number of the home's stream.
-    pub fn home_stream_id(&self) -> u8 {
+    pub fn total_order_stream_id(&self) -> u8 {
         self.nodes
     }
 
@@ -251,7 +251,7 @@ impl Server {
     }
 
     /// Whether the home serves reads that don't specify a mode, as far as this node knows.
-    pub fn reads_at_home(&self) -> bool {
+    pub fn routes_reads_to_home_node(&self) -> bool {
         let stored =
             self.volatile.store.value_of(READ_POLICY).and_then(|word| parse_choice(&ReadLocation::NAMED, &word));
         stored.unwrap_or(self.config.read_location) == ReadLocation::HomeNode
@@ -266,7 +266,7 @@ impl Server {
 
     /// Returns the length of the local copy of the home's stream.
     fn ordered_len(&self) -> u64 {
-        self.persistent.log.stream_len(self.home_stream_id())
+        self.persistent.log.stream_len(self.total_order_stream_id())
     }
 
     fn caught_up(&self, needs: &[u64]) -> bool {
@@ -279,7 +279,7 @@ impl Server {
 
     /// Appends an entry to the log. Applies it at once unless it has to be committed first.
     fn append(&mut self, entry: &Arc<Entry>, ctx: &mut Ctx<'_>) {
-        let (ordered, dot) = (entry.entry_id.stream_id == self.home_stream_id(), entry.entry_id);
+        let (ordered, dot) = (entry.entry_id.stream_id == self.total_order_stream_id(), entry.entry_id);
         debug_assert_eq!(dot.seq, self.persistent.log.stream_len(dot.stream_id) + 1, "streams have no gaps");
         if let Some(ahead) = &mut self.volatile.speculative_store {
             ahead.apply(entry, self.nodes);
@@ -313,7 +313,7 @@ impl Server {
                 continue;
             }
             if DataType::of(&key) == DataType::Stock {
-                ctx.note(Note::StockOversold { pieces: now });
+                ctx.note(Note::StockOversold { quantity: now });
             } else {
                 let lost = store.losing_writes(&key).last().and_then(|version| version.value.clone());
                 ctx.note(Note::WriteConflict { kept: store.value_of(&key), lost, key });
@@ -328,8 +328,9 @@ impl Server {
             return;
         }
         self.write(DiskWrite::SetCommitIndex(last), ctx);
-        ctx.note(Note::CommittedEntriesApplied { first, last });
-        let entry = |seq| self.persistent.log.get_by_id(EntryId { stream_id: self.home_stream_id(), seq }).cloned();
+        ctx.note(Note::CommittedEntriesApplied { first_index: first, last_index: last });
+        let entry =
+            |seq| self.persistent.log.get_by_id(EntryId { stream_id: self.total_order_stream_id(), seq }).cloned();
         let entries: Vec<Arc<Entry>> = (first..=last).filter_map(entry).collect();
         let before = self.count_conflicts(entries.iter());
         for entry in &entries {

@@ -42,9 +42,9 @@ impl Server {
             return self.refuse(requester, id, &op, RefusalReason::UnsupportedOpForKey, ctx);
         };
         let timestamp = ahead.next_timestamp(ctx.wall());
-        let dot = EntryId { stream_id: self.home_stream_id(), seq: self.ordered_len() + 1 };
+        let dot = EntryId { stream_id: self.total_order_stream_id(), seq: self.ordered_len() + 1 };
         let index = self.persistent.log.len() + 1;
-        ctx.note(Note::OrderedByHome { index, dot, id, op: op.clone(), region: self.region() });
+        ctx.note(Note::SequencedByHomeNode { index, entry_id: dot, id, op: op.clone(), region: self.region() });
         let entry = Arc::new(Entry { entry_id: dot, op_id: id, op, timestamp, effect });
         self.append(&entry, ctx);
         self.volatile.ops_awaiting_commit.push((id, requester));
@@ -67,7 +67,8 @@ impl Server {
 
     /// Sends the outcome of a committed operation to its requester.
     fn answer_committed(&mut self, requester: ProcessId, id: OpId, index: u64, ctx: &mut Ctx<'_>) {
-        let Some(entry) = self.persistent.log.get_by_id(EntryId { stream_id: self.home_stream_id(), seq: index })
+        let Some(entry) =
+            self.persistent.log.get_by_id(EntryId { stream_id: self.total_order_stream_id(), seq: index })
         else {
             return;
         };
@@ -77,7 +78,7 @@ impl Server {
 
     /// Records that a peer has stored the home's stream up to an index.
     pub(super) fn on_stored(&mut self, from: ProcessId, through: u64, ctx: &mut Ctx<'_>) {
-        let order = usize::from(self.home_stream_id());
+        let order = usize::from(self.total_order_stream_id());
         let Some(heard) = self.volatile.last_heartbeats.get_mut(&from) else { return };
         if heard.version_vector.len() <= order {
             heard.version_vector.resize(order + 1, 0);
@@ -91,7 +92,7 @@ impl Server {
         if !self.is_home() {
             return;
         }
-        let order = usize::from(self.home_stream_id());
+        let order = usize::from(self.total_order_stream_id());
         let mine = self.ordered_len();
         let heard = self.volatile.last_heartbeats.values();
         let mut ends: Vec<u64> = heard.map(|heard| heard.version_vector.get(order).copied().unwrap_or(0)).collect();
@@ -108,7 +109,7 @@ impl Server {
         if through < first {
             return;
         }
-        ctx.note(Note::CommittedByMajority { first, last: through, copies, of: self.nodes });
+        ctx.note(Note::CommittedByMajority { first_index: first, last_index: through, copies, node_count: self.nodes });
         self.commit_through(through, ctx);
         let is_committed = |(id, _): &(OpId, ProcessId)| {
             let (seq, index) = self.volatile.last_ordered_op_by_client.get(&id.client).copied().unwrap_or((0, 0));

@@ -81,7 +81,7 @@ impl Server {
         ctx.note(Note::OpForwarded { id, op: op.clone(), to, home: self.home });
         let passed = ForwardedOp { requester, op: op.clone(), next_hop: to, sent_at: ctx.clock(), is_first_attempt };
         self.volatile.forwarded_ops.insert(id, passed);
-        self.send(to, Message::ForwardRequest { id, op, needs }, ctx);
+        self.send(to, Message::ForwardRequest { id, op, required_vector: needs }, ctx);
     }
 
     fn record_forwarding(&mut self, id: OpId, refused: bool, ctx: &mut Ctx<'_>) {
@@ -129,7 +129,7 @@ impl Server {
         if passed.requester != id.client {
             self.answer(passed.requester, id, outcome, seen, ctx);
         } else {
-            let order = usize::from(self.home_stream_id());
+            let order = usize::from(self.total_order_stream_id());
             let through = match outcome {
                 Outcome::Written | Outcome::ConditionFailed(_) => seen.get(order).copied().unwrap_or(0),
                 _ => 0,
@@ -168,7 +168,7 @@ impl Server {
 
     /// Returns the smallest version vector that includes the home's stream up to an index.
     pub(super) fn vector_with_ordered(&self, index: u64) -> Vector {
-        self.vector_with(EntryId { stream_id: self.home_stream_id(), seq: index })
+        self.vector_with(EntryId { stream_id: self.total_order_stream_id(), seq: index })
     }
 
     /// Marks peers as unreachable after too long a silence.

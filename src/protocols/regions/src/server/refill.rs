@@ -39,7 +39,7 @@ impl Server {
             // A wiped node has lost everything that was sent to it.
             self.volatile.send_progress.clear();
         }
-        if !self.persistent.is_recovered
+        if !self.persistent.is_intact_or_rebuilt
             && component(incarnations, self.id) == component(&self.persistent.node_incarnations, self.id)
         {
             let (informed, needs) = &mut self.volatile.wipe_recovery_acks;
@@ -55,9 +55,9 @@ impl Server {
     pub(super) fn continue_recovery(&mut self, from: Option<ProcessId>, ctx: &mut Ctx<'_>) {
         let (informed, needs) = &self.volatile.wipe_recovery_acks;
         if *informed == self.peers() && covers(&self.persistent.log.version_vector(self.nodes + 1), needs) {
-            self.write(DiskWrite::MarkRecovered, ctx);
+            self.write(DiskWrite::MarkRebuiltAfterWipe, ctx);
             self.commit_replicated(ctx);
-            ctx.note(Note::BootedOrRecovered { region: self.region(), home: self.is_home() });
+            ctx.note(Note::BootedOrRecovered { region: self.region(), is_home: self.is_home() });
         } else if let Some(from) = from {
             self.send_heartbeat(from, ctx);
         }

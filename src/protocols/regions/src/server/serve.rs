@@ -28,14 +28,14 @@ impl Server {
         let Some(effect) = effect(&op, &self.volatile.store) else {
             return self.refuse(id.client, id, &op, RefusalReason::UnsupportedOpForKey, ctx);
         };
-        if let Effect::PreconditionFailed { found } = effect {
-            ctx.note(Note::PreconditionFailed { id, op, found: found.clone() });
+        if let Effect::PreconditionFailed { actual_value: found } = effect {
+            ctx.note(Note::PreconditionFailed { id, op, actual_value: found.clone() });
             return self.reply(id, Outcome::ConditionFailed(found), Vector::new(), ctx);
         }
         let dot = EntryId { stream_id: self.id.0, seq: self.persistent.log.stream_len(self.id.0) + 1 };
         let timestamp = self.volatile.store.next_timestamp(ctx.wall());
         let index = self.persistent.log.len() + 1;
-        ctx.note(Note::ServedLocally { index, dot, id, op: op.clone(), region: self.region() });
+        ctx.note(Note::ServedLocally { index, entry_id: dot, id, op: op.clone(), region: self.region() });
         let entry = Arc::new(Entry { entry_id: dot, op_id: id, op, timestamp, effect });
         self.append(&entry, ctx);
         self.push(&entry, ctx);
@@ -54,10 +54,10 @@ impl Server {
 /// Computes an operation's effect on a store. Returns `None` if the key's data type does not support it.
 pub(crate) fn effect(op: &Op, store: &Store) -> Option<Effect> {
     let key = op.key()?;
-    let nothing = |found: Option<String>| Some(Effect::PreconditionFailed { found });
+    let nothing = |found: Option<String>| Some(Effect::PreconditionFailed { actual_value: found });
     let write = |value: Option<String>| {
         let (replaces, lost) = store.superseded_write_ids(key);
-        Some(Effect::SetRegister { value, replaces, lost })
+        Some(Effect::SetRegister { value, superseded: replaces, superseded_losers: lost })
     };
     match (DataType::of(key), op) {
         (DataType::Stock | DataType::Counter, Op::Append { .. } | Op::Take { .. }) => {

@@ -25,7 +25,7 @@ pub struct Volatile {
     /// After a wipe: the peers that know of it, and the join of their version vectors.
     pub wipe_recovery_acks: (Members, Vector),
     /// Requests waiting for the node to catch up.
-    pub awaiting_catch_up: Vec<WaitingRequest>,
+    pub requests_awaiting_catch_up: Vec<WaitingRequest>,
     /// Replies to writes, each waiting for the local commit index to reach the given index.
     pub deferred_replies: Vec<(u64, OpId, Outcome)>,
     pub forwarded_ops: LiteMap<OpId, ForwardedOp>,
@@ -36,7 +36,7 @@ pub struct Volatile {
     /// Each client's latest operation in the home's stream.
     pub last_ordered_op_by_client: LiteMap<ProcessId, (u32, u64)>,
     /// The log index up to which every entry is committed or replicated everywhere.
-    pub stable_index: u64,
+    pub replicated_or_committed_index: u64,
     /// The last step's replies to clients, for the invariant checker.
     pub replies_this_step: Vec<SentReply>,
 }
@@ -60,7 +60,7 @@ pub struct WaitingRequest {
     /// The entries that the node must apply first.
     pub required_vector: Vector,
     /// Whether the wait has been noted in the trace.
-    pub wait_note_emitted: bool,
+    pub is_wait_traced: bool,
 }
 
 /// A forwarded operation that awaits its response.
@@ -93,7 +93,7 @@ pub enum ReplyKind {
 
 impl WaitingRequest {
     pub(super) fn new(requester: ProcessId, op_id: OpId, op: Op, required_vector: Vector) -> Self {
-        Self { requester, op_id, op, required_vector, wait_note_emitted: false }
+        Self { requester, op_id, op, required_vector, is_wait_traced: false }
     }
 }
 
@@ -107,13 +107,13 @@ impl Volatile {
             live_peers: Members::EMPTY,
             send_progress: LiteMap::new(),
             wipe_recovery_acks: Default::default(),
-            awaiting_catch_up: Vec::new(),
+            requests_awaiting_catch_up: Vec::new(),
             deferred_replies: Vec::new(),
             forwarded_ops: LiteMap::new(),
             ops_awaiting_commit: Vec::new(),
             last_local_op_by_client: LiteMap::new(),
             last_ordered_op_by_client: LiteMap::new(),
-            stable_index: 0,
+            replicated_or_committed_index: 0,
             replies_this_step: Vec::new(),
         };
         for entry in disk.log.iter_from(1) {

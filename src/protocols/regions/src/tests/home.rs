@@ -10,7 +10,7 @@ fn home(initial_stock: u32) -> Harness {
 }
 
 fn forward(seq: u32, op_: Op) -> Message {
-    Message::ForwardRequest { id: op(CLIENT, seq), op: op_, needs: Vector::new() }
+    Message::ForwardRequest { id: op(CLIENT, seq), op: op_, required_vector: Vector::new() }
 }
 
 #[test]
@@ -18,9 +18,9 @@ fn the_home_answers_when_a_majority_has_it() {
     let mut home = home(10);
     let effects = home.request(op(CLIENT, 1), buy(1));
     assert_eq!((outcomes(&effects), entries_sent(&effects, D).len()), (Vec::new(), 1));
-    assert_eq!(outcomes(&home.receive(D, Message::EntriesAck { through: 1 })), [], "two of five have it");
+    assert_eq!(outcomes(&home.receive(D, Message::EntriesAck { stored_index: 1 })), [], "two of five have it");
     assert_eq!(home.value("stock").as_deref(), Some("10"));
-    assert_eq!(outcomes(&home.receive(E, Message::EntriesAck { through: 1 })), [(CLIENT, Outcome::Written)]);
+    assert_eq!(outcomes(&home.receive(E, Message::EntriesAck { stored_index: 1 })), [(CLIENT, Outcome::Written)]);
     assert_eq!(home.value("stock").as_deref(), Some("9"));
 }
 
@@ -29,8 +29,8 @@ fn the_home_decides_by_uncommitted_entries_too() {
     let mut home = home(1);
     home.request(op(CLIENT, 1), buy(1));
     home.request(op(OTHER, 1), buy(1));
-    home.receive(D, Message::EntriesAck { through: 2 });
-    let effects = home.receive(E, Message::EntriesAck { through: 2 });
+    home.receive(D, Message::EntriesAck { stored_index: 2 });
+    let effects = home.receive(E, Message::EntriesAck { stored_index: 2 });
     let sold_out = Outcome::ConditionFailed(Some("0".to_owned()));
     assert_eq!(outcomes(&effects), [(CLIENT, Outcome::Written), (OTHER, sold_out)], "the last piece is sold once");
 }
@@ -41,8 +41,8 @@ fn a_duplicate_is_ordered_once() {
     home.receive(A, forward(1, buy(1)));
     home.receive(B, forward(1, buy(1)));
     assert_eq!(home.server().persistent.log.len(), 1);
-    home.receive(D, Message::EntriesAck { through: 1 });
-    let effects = home.receive(E, Message::EntriesAck { through: 1 });
+    home.receive(D, Message::EntriesAck { stored_index: 1 });
+    let effects = home.receive(E, Message::EntriesAck { stored_index: 1 });
     assert_eq!(outcomes(&effects), [(A, Outcome::Written), (B, Outcome::Written)]);
     assert_eq!(outcomes(&home.receive(B, forward(1, buy(1)))), [(B, Outcome::Written)]);
     assert_eq!(home.value("stock").as_deref(), Some("9"));
@@ -79,8 +79,12 @@ fn a_node_forwards_to_the_home_or_refuses_if_it_is_unreachable() {
     let mut node = Harness::serving(A);
     let effects = node.request(op(CLIENT, 1), buy(1));
     assert!(sent(&effects).iter().any(|(to, message)| *to == C && matches!(message, Message::ForwardRequest { .. })));
-    let answer =
-        Message::ForwardResponse { id: op(CLIENT, 1), outcome: Outcome::Refused, seen: Vector::new(), commit: 0 };
+    let answer = Message::ForwardResponse {
+        id: op(CLIENT, 1),
+        outcome: Outcome::Refused,
+        served_vector: Vector::new(),
+        commit_index: 0,
+    };
     assert_eq!(outcomes(&node.receive(C, answer)), [(CLIENT, Outcome::Refused)]);
     node.loses_all_but(&[B, D, E]);
     let effects = node.request(op(CLIENT, 2), buy(1));
@@ -118,7 +122,8 @@ fn a_relay_forwards_for_a_node_that_cannot_reach_the_home() {
     let effects = relay.receive(A, forward(2, buy(1)));
     assert!(sent(&effects).iter().any(|(to, message)| *to == C && matches!(message, Message::ForwardRequest { .. })));
     let seen = vec![0, 0, 0, 0, 0, 1];
-    let answer = Message::ForwardResponse { id: op(CLIENT, 2), outcome: Outcome::Written, seen, commit: 1 };
+    let answer =
+        Message::ForwardResponse { id: op(CLIENT, 2), outcome: Outcome::Written, served_vector: seen, commit_index: 1 };
     assert_eq!(outcomes(&relay.receive(C, answer)), [(A, Outcome::Written)]);
 }
 
@@ -129,9 +134,10 @@ fn a_sticky_client_is_answered_once_its_node_has_the_write() {
     let order = entries_sent(&home.receive(A, forward(1, buy(1))), A);
     node.request(op(CLIENT, 1), buy(1));
     let seen = vec![0, 0, 0, 0, 0, 1];
-    let answer = Message::ForwardResponse { id: op(CLIENT, 1), outcome: Outcome::Written, seen, commit: 1 };
+    let answer =
+        Message::ForwardResponse { id: op(CLIENT, 1), outcome: Outcome::Written, served_vector: seen, commit_index: 1 };
     assert_eq!(outcomes(&node.receive(C, answer)), [], "the news is on its way");
-    let effects = node.receive(C, Message::Entries { entries: order.into(), commit: 1, incarnation: 0 });
+    let effects = node.receive(C, Message::Entries { entries: order.into(), commit_index: 1, incarnation: 0 });
     assert_eq!(outcomes(&effects), [(CLIENT, Outcome::Written)]);
     let stock = outcomes(&node.request(op(CLIENT, 2), read("stock")));
     assert_eq!(stock, [(CLIENT, Outcome::Value(Some("99".to_owned())))], "it sees what it wrote");
@@ -144,7 +150,7 @@ fn a_committed_write_changes_a_policy() {
     assert_eq!(outcomes(&home.request(op(CLIENT, 1), like())), []);
     home.request(op(OTHER, 1), policy("serve"));
     for peer in [D, E] {
-        home.receive(peer, Message::EntriesAck { through: 2 });
+        home.receive(peer, Message::EntriesAck { stored_index: 2 });
     }
     assert_eq!(home.server().policy_for("likes"), PartitionPolicy::AlwaysAvailable);
     assert_eq!(outcomes(&home.request(op(CLIENT, 2), like())), [(CLIENT, Outcome::Written)], "alone, at once");

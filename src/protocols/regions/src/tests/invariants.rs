@@ -12,7 +12,7 @@ type Scenario = model::scenario::Scenario<StandaloneConfig<Regions>>;
 
 /// Returns a client that generates these operations.
 fn client(name: &str, near: &[ProcessId], every: u64, does: &[OpKind]) -> ClientConfig {
-    ClientConfig { near: near.to_vec(), op_kinds: does.to_vec(), ..testing::writer(name, every, 2_000) }
+    ClientConfig { linked_servers: near.to_vec(), op_kinds: does.to_vec(), ..testing::writer(name, every, 2_000) }
 }
 
 fn split() -> Action<Op> {
@@ -39,7 +39,7 @@ fn violations(scenario: &Scenario) -> Vec<(&'static str, String)> {
 }
 
 #[track_caller]
-fn check(breaks: fn(&mut RegionsRules), invariant: &str, facts: &str, mut scenario: Scenario) {
+fn check(breaks: fn(&mut BrokenRegionsRules), invariant: &str, facts: &str, mut scenario: Scenario) {
     assert_eq!(violations(&scenario), [], "{invariant}: with the rule kept");
     breaks(&mut scenario.protocol.0.broken_rules);
     let found = violations(&scenario);
@@ -105,7 +105,7 @@ fn a_wiped_node_recovers_its_streams_from_its_peers() {
     for who in [A, C] {
         for session_mode in [SessionMode::Sticky, SessionMode::CausalToken] {
             let mut scenario = shop(RegionsConfig { session_mode, ..serving() });
-            scenario.clients = vec![ClientConfig { write_every: None, ..client("w", &[who], 0, &[]) }];
+            scenario.clients = vec![ClientConfig { op_interval: None, ..client("w", &[who], 0, &[]) }];
             let asked = [(500, like()), (1_000, edit("red")), (1_500, buy(1)), (2_000, edit("blue")), (3_000, buy(1))];
             let wiped = [Action::Crash(who.into()), Action::Wipe(who.into()), Action::Restart(who.into())];
             let asks = |(ms, op)| action_at(ms, Action::Request { to: CLIENT.into(), op });

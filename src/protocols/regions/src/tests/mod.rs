@@ -34,7 +34,7 @@ struct Harness {
 impl Harness {
     fn of(id: ProcessId, config: RegionsConfig) -> Self {
         let config = Arc::new(config);
-        let disk = DiskState { is_recovered: true, ..DiskState::default() };
+        let disk = DiskState { is_intact_or_rebuilt: true, ..DiskState::default() };
         let member = boot(id, &config, &disk);
         let mut node = Self { id, member, config, disk, unsynced: Vec::new(), now: Time(1_000_000) };
         node.step(Member::start);
@@ -63,7 +63,7 @@ impl Harness {
     }
 
     fn request(&mut self, id: OpId, op: Op) -> Vec<MemberEffect> {
-        self.receive(id.client, Message::Request { id, op, token: Vector::new() })
+        self.receive(id.client, Message::Request { id, op, session_token: Vector::new() })
     }
 
     fn beat(&mut self) -> Vec<MemberEffect> {
@@ -160,11 +160,16 @@ fn refusals(effects: &[MemberEffect]) -> Vec<RefusalReason> {
 }
 
 fn heartbeat(have: &[u64], hears: Members) -> Message {
-    Message::Heartbeat { have: have.to_vec(), commit: 0, hears, incarnations: Vector::new() }
+    Message::Heartbeat {
+        version_vector: have.to_vec(),
+        commit_index: 0,
+        live_peers: hears,
+        incarnations: Vector::new(),
+    }
 }
 
 fn entries(entries: Vec<Arc<Entry>>) -> Message {
-    Message::Entries { entries: entries.into(), commit: 0, incarnation: 0 }
+    Message::Entries { entries: entries.into(), commit_index: 0, incarnation: 0 }
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn a_like_that_was_served_at_two_nodes_counts_once() {
     a.receive(D, entries(at_d));
     d.receive(A, entries(at_a));
     assert_eq!((a.value("likes").as_deref(), d.value("likes").as_deref()), (Some("1"), Some("1")));
-    let shares = |node: &Harness| node.server().volatile.store.counter_totals_by_stream("likes").0.to_vec();
+    let shares = |node: &Harness| node.server().volatile.store.increments_and_decrements_by_stream("likes").0.to_vec();
     assert_eq!(shares(&a)[0], 1, "for the first by number");
     assert_eq!(shares(&d)[..3], [1, 0, 0], "everywhere");
 }
@@ -95,7 +95,7 @@ fn stock_that_is_served_on_both_sides_can_be_sold_twice_and_that_is_counted() {
     assert_eq!(outcomes(&sold_out), [(CLIENT, Outcome::ConditionFailed(Some("0".to_owned())))], "as far as A knows");
     let effects = a.receive(D, entries(other));
     d.receive(A, entries(one));
-    assert!(testing::notes(&effects).contains(&&Note::StockOversold { pieces: 1 }), "{effects:?}");
+    assert!(testing::notes(&effects).contains(&&Note::StockOversold { quantity: 1 }), "{effects:?}");
     for node in [&a, &d] {
         assert_eq!(node.value("stock").as_deref(), Some("-1"));
         assert_eq!(node.server().volatile.store.conflict_count("stock"), 1);
@@ -108,10 +108,11 @@ fn a_node_that_lags_behind_a_token_lets_the_client_wait() {
     let (mut a, mut b) = (Harness::of(A, config()), Harness::of(B, config()));
     let effects = a.request(op(CLIENT, 1), edit("mine"));
     let token = sent(&effects).into_iter().find_map(|(_, message)| match message {
-        Message::Reply { token, .. } => Some(token.clone()),
+        Message::Reply { session_token, .. } => Some(session_token.clone()),
         _ => None,
     });
-    let ask = Message::Request { id: op(CLIENT, 2), op: read("profile"), token: token.expect("it has an answer") };
+    let ask =
+        Message::Request { id: op(CLIENT, 2), op: read("profile"), session_token: token.expect("it has an answer") };
     assert_eq!(outcomes(&b.receive(CLIENT, ask)), []);
     let effects = b.receive(A, entries(entries_sent(&effects, B)));
     assert_eq!(outcomes(&effects), [(CLIENT, Outcome::Value(Some("mine".to_owned())))]);

@@ -44,7 +44,7 @@ fn operations(seed: u64) -> Vec<Arc<Entry>> {
 }
 
 fn store() -> Store {
-    Store::new(5, &RegionsRules::default())
+    Store::new(5, &BrokenRegionsRules::default())
 }
 
 /// A key with its value, conflict count and losing values.
@@ -87,9 +87,10 @@ fn a_counter_is_the_sum_of_the_shares_and_with_the_rule_broken_their_maximum() {
         timestamp: 0,
         effect: Effect::AddToCounter(amount),
     };
-    for (rules, likes) in
-        [(RegionsRules::default(), 3), (RegionsRules { merge_counters_by_max: true, ..RegionsRules::default() }, 3 - 1)]
-    {
+    for (rules, likes) in [
+        (BrokenRegionsRules::default(), 3),
+        (BrokenRegionsRules { merge_counters_by_max: true, ..BrokenRegionsRules::default() }, 3 - 1),
+    ] {
         let mut store = Store::new(0, &rules);
         for (stream, seq, amount) in [(0, 1, 1), (1, 2, 3), (2, 3, -1)] {
             store.apply(&entry(stream, seq, amount), 5);

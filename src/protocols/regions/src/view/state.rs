@@ -19,8 +19,8 @@ pub(super) fn server(server: &Server, regions: &Regions) -> ServerDisplay {
         role: if home { Role::Leader } else { Role::Follower },
         role_name: if home { "Home" } else { "Node" },
         keeps_log: true,
-        epoch: region.hue_number(),
-        log: log_view(&server.persistent.log, server.volatile.stable_index, regions),
+        epoch: region.colour_index(),
+        log: log_view(&server.persistent.log, server.volatile.replicated_or_committed_index, regions),
         inspector_groups: vec![
             on_disk(&server.persistent, regions.node_count),
             shop(server),
@@ -47,14 +47,14 @@ fn shop(server: &Server) -> RowGroup {
     let store = &server.volatile.store;
     let per_node = |side: &[u64]| {
         let named = |(stream, amount): (usize, &u64)| Some((ProcessId(u8::try_from(stream).ok()?), *amount));
-        let shares = side.iter().enumerate().take(usize::from(server.home_stream_id())).filter_map(named);
+        let shares = side.iter().enumerate().take(usize::from(server.total_order_stream_id())).filter_map(named);
         RowValue::PerNode(shares.filter(|(_, amount)| *amount > 0).collect())
     };
     let shown = |key| store.value_of(key).unwrap_or_else(|| "nothing".to_owned());
     let mut rows = vec![text("stock", shown(STOCK)), text("likes", shown(LIKES)), text("profile", shown(PROFILE))];
     for (key, side) in [
-        ("likes served", store.counter_totals_by_stream(LIKES).0),
-        ("stock sold alone", store.counter_totals_by_stream(STOCK).1),
+        ("likes served", store.increments_and_decrements_by_stream(LIKES).0),
+        ("stock sold alone", store.increments_and_decrements_by_stream(STOCK).1),
     ] {
         let value = per_node(side);
         if value != RowValue::PerNode(Vec::new()) {
@@ -71,7 +71,7 @@ fn conflicts(server: &Server) -> RowGroup {
         number("likes conflicts", store.conflict_count(LIKES)),
         number("profile conflicts", store.conflict_count(PROFILE)),
     ];
-    let others = store.other_register_conflicts();
+    let others = store.non_profile_conflict_count();
     if others > 0 {
         rows.push(number("other conflicts", others));
     }
@@ -92,7 +92,7 @@ fn policies(server: &Server) -> RowGroup {
 }
 
 pub(super) fn read_policy(server: &Server) -> &'static str {
-    if server.reads_at_home() { "home" } else { "local" }
+    if server.routes_reads_to_home_node() { "home" } else { "local" }
 }
 
 /// Lists the node's reachable peers and its waiting requests.
@@ -104,7 +104,7 @@ fn reach(server: &Server) -> RowGroup {
     ];
     for (key, many) in [
         ("passed on, no answer", server.volatile.forwarded_ops.len()),
-        ("waits for news", server.volatile.awaiting_catch_up.len()),
+        ("waits for news", server.volatile.requests_awaiting_catch_up.len()),
         ("waits for a majority", server.volatile.ops_awaiting_commit.len()),
     ] {
         if many > 0 {
@@ -138,7 +138,7 @@ const PENDING_MAX: u64 = 64;
 
 /// Returns the store's values, with uncommitted entries as pending.
 fn store(server: &Server) -> Vec<StoreEntry> {
-    let (store, order) = (&server.volatile.store, server.home_stream_id());
+    let (store, order) = (&server.volatile.store, server.total_order_stream_id());
     let pair = |key: &str| StoreEntry { key: key.to_owned(), value: store.value_of(key), pending_writes: Vec::new() };
     let mut pairs: Vec<StoreEntry> = store.keys().take(STORE_KEYS_MAX).map(pair).collect();
     let from = server.persistent.commit_index + 1;
@@ -169,31 +169,31 @@ pub(super) fn fields(message: &Message) -> Vec<Row> {
     };
     let seq = |id: &OpId| number("number", u64::from(id.seq));
     match message {
-        Message::Heartbeat { have, commit, hears, .. } => {
-            let mut rows = streams(have);
-            rows.push(number("settled up to", *commit));
-            rows.push(Row { key: "hears from", value: RowValue::Nodes(hears.iter().collect()) });
+        Message::Heartbeat { version_vector, commit_index, live_peers, .. } => {
+            let mut rows = streams(version_vector);
+            rows.push(number("settled up to", *commit_index));
+            rows.push(Row { key: "hears from", value: RowValue::Nodes(live_peers.iter().collect()) });
             rows
         }
-        Message::Entries { entries, commit, .. } => {
+        Message::Entries { entries, commit_index, .. } => {
             let labels: Vec<String> = entries.iter().map(ToString::to_string).collect();
-            vec![text("operations", join_with_and(&labels)), number("settled up to", *commit)]
+            vec![text("operations", join_with_and(&labels)), number("settled up to", *commit_index)]
         }
-        Message::EntriesAck { through } => vec![number("order up to", *through)],
+        Message::EntriesAck { stored_index } => vec![number("order up to", *stored_index)],
         Message::ForwardRequest { id, op, .. } => {
             vec![text("operation", op.to_string()), seq(id)]
         }
-        Message::ForwardResponse { id, outcome, commit, .. } => {
-            vec![text("outcome", describe_outcome(outcome)), seq(id), number("settled up to", *commit)]
+        Message::ForwardResponse { id, outcome, commit_index, .. } => {
+            vec![text("outcome", describe_outcome(outcome)), seq(id), number("settled up to", *commit_index)]
         }
-        Message::Request { id, op, token } => {
+        Message::Request { id, op, session_token } => {
             let mut rows = vec![text("operation", op.to_string()), seq(id)];
-            rows.extend(streams(token).into_iter().filter(|_| !token.is_empty()));
+            rows.extend(streams(session_token).into_iter().filter(|_| !session_token.is_empty()));
             rows
         }
-        Message::Reply { id, outcome, token } => {
+        Message::Reply { id, outcome, session_token } => {
             let mut rows = vec![text("outcome", describe_outcome(outcome)), seq(id)];
-            rows.extend(streams(token).into_iter().filter(|_| !token.is_empty()));
+            rows.extend(streams(session_token).into_iter().filter(|_| !session_token.is_empty()));
             rows
         }
     }

@@ -39,7 +39,7 @@ impl Explain for Regions {
         if let Kind::Completed { id: done, outcome: Outcome::Written } = &event.kind {
             // A write is slow if it made a round trip to the home.
             let passed_on = noted(&|note| matches!(note, Note::OpForwarded { id, .. } if id == done))?;
-            let ordered = noted(&|note| matches!(note, Note::OrderedByHome { id, .. } if id == done));
+            let ordered = noted(&|note| matches!(note, Note::SequencedByHomeNode { id, .. } if id == done));
             return Some(vec![Some(passed_on), ordered]);
         }
         let is_about = |op: &Op| match &event.kind {
@@ -64,7 +64,7 @@ fn why_refused(past: &Past<'_, Regions>, refused: &Event, who: ProcessId, peer: 
         event.process == Some(who)
             && matches!(event.kind, Kind::Noted(Note::PeersUnreachable { peers, .. }) if peer.is_none_or(|peer| peers.contains(peer)))
     };
-    past.events_before(refused.id).find(lost).map(|lost| Causes::non_root(CauseLink::AlsoCausedBy, lost.id))
+    past.events_before(refused.id).find(lost).map(|lost| Causes::intermediate_cause(CauseLink::AlsoCausedBy, lost.id))
 }
 
 /// Explains a peer's missing heartbeats by a fault of the peer or of the link.
@@ -82,17 +82,17 @@ fn why_silent(past: &Past<'_, Regions>, lost: &Event, who: ProcessId, peer: Proc
         }
         _ => false,
     };
-    if let Some(stop) = past.active_stop(peer, lost.id) {
-        return Causes::root(because, stop.id);
+    if let Some(stop) = past.active_crash_or_pause(peer, lost.id) {
+        return Causes::root_cause(because, stop.id);
     }
     if let Some(event) = past.events_since(since, lost).find(on_the_link) {
-        return Causes::non_root(because, event.id);
+        return Causes::intermediate_cause(because, event.id);
     }
     if let Some(act) = past.active_slowdown(peer, lost.id) {
-        return Causes::root(CauseLink::SlowProcess, act.id);
+        return Causes::root_cause(CauseLink::SlowProcess, act.id);
     }
     let shaped = past.active_link_change((peer, who), lost.id);
-    shaped.map_or_else(Causes::none, |act| Causes::root(CauseLink::LinkDegraded, act.id))
+    shaped.map_or_else(Causes::none, |act| Causes::root_cause(CauseLink::LinkDegraded, act.id))
 }
 
 /// Explains a client's timeout by the first of its requests or responses that was lost or held up.
@@ -111,12 +111,12 @@ fn why_timed_out(past: &Past<'_, Regions>, fired: &Event, who: ProcessId, since:
     };
     let mut events = past.events_since(since, fired);
     let because = CauseLink::NothingHeardSince(since);
-    events.find(is_held_up).map_or_else(Causes::none, |event| Causes::non_root(because, event.id))
+    events.find(is_held_up).map_or_else(Causes::none, |event| Causes::intermediate_cause(because, event.id))
 }
 
 /// Finds the heal that let a message through, if it is the first on its link since then. Its contents may be older.
 fn enabling_heal(past: &Past<'_, Regions>, delivered: &Event, sent: EventId) -> Option<Causes> {
     past.sent_message(sent).filter(|message| matches!(message, Message::Heartbeat { .. } | Message::Entries { .. }))?;
     let heal = past.heal_before_delivery(delivered)?;
-    Some(Causes::root(CauseLink::LinkHealed, heal.id))
+    Some(Causes::root_cause(CauseLink::LinkHealed, heal.id))
 }

@@ -45,10 +45,10 @@ impl Narrate for Regions {
                 ),
                 format!("Both sides changed {key}: one change is shown, the other kept beside it."),
             ])),
-            Note::StockOversold { pieces } => {
-                let pieces = count_with_noun(*pieces, "piece");
+            Note::StockOversold { quantity } => {
+                let quantity = count_with_noun(*quantity, "piece");
                 Narration::turning_point(format!(
-                    "Both sides sold the same stock: {pieces} that they sold never existed."
+                    "Both sides sold the same stock: {quantity} that they sold never existed."
                 ))
             }
             Note::RecoveryStarted => {
@@ -61,14 +61,14 @@ impl Narrate for Regions {
     fn narrate_violation(scene: &NarrationContext<'_, Self>, _at: Time, violation: &Violation) -> String {
         let name = |id: &ProcessId| scene.name(*id);
         match violation {
-            Violation::NegativeStock { node, pieces } => {
-                format!("{} has sold {} more than there were.", name(node), count_with_noun(*pieces, "piece"))
+            Violation::NegativeStock { node, oversold } => {
+                format!("{} has sold {} more than there were.", name(node), count_with_noun(*oversold, "piece"))
             }
             Violation::TotalOrderDiverged { node, .. } => {
                 format!("{} has another order of events than the others.", name(node))
             }
-            Violation::CommittedWithoutMajority { copies, needs, .. } => {
-                format!("An operation is accepted with {copies} of the {needs} copies that it needs.")
+            Violation::CommittedWithoutMajority { copies, majority, .. } => {
+                format!("An operation is accepted with {copies} of the {majority} copies that it needs.")
             }
             Violation::LikesLost { node, counted, expected } => {
                 format!("{} has heard of {expected} likes, but counts {counted}.", name(node))
@@ -79,7 +79,7 @@ impl Narrate for Regions {
             Violation::ConflictNotCounted { node, key, .. } => {
                 format!("Both sides changed {key}, but {} has forgotten it.", name(node))
             }
-            Violation::OwnWriteUnseen { client, node } => {
+            Violation::ReadMissedOwnWrite { client, node } => {
                 format!("{} asks {}, and does not see its own last write.", name(client), name(node))
             }
             Violation::RefusedButExecuted { client, node } => {
@@ -121,7 +121,7 @@ fn narrate_local_op(
         format!("{me} can't ask {others}, so it accepts {client}'s {op} alone."),
         format!("{me} can't ask the other side, so it decides alone."),
     ]);
-    Narration::client_impact(text).map(|narration| narration.explained_by(Some(loses)))
+    Narration::client_impact(text).map(|narration| narration.with_explaining_event(Some(loses)))
 }
 
 /// Returns the node's latest loss of peers and its event, unless the node has regained a peer since.

@@ -27,7 +27,7 @@ pub(crate) fn five(seed: u64) -> Scenario {
 
 /// A client with a link to every server.
 pub(crate) fn writer(name: &str, every_ms: Option<u64>) -> ClientConfig {
-    ClientConfig { write_every: every_ms.map(Span::from_millis), ..testing::client(name, 2_000) }
+    ClientConfig { op_interval: every_ms.map(Span::from_millis), ..testing::client(name, 2_000) }
 }
 
 /// The running leaders at the cursor, as (letter, term).

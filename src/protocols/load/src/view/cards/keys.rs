@@ -28,10 +28,15 @@ pub(super) fn cards(context: &CardContext<'_>) -> Cards {
     let (front, in_use, map) = (&tiers[0], client.pool.configured_size, client.outgoing_calls.routing.key_map.as_ref());
     let (mut cards, mut busy) = (Cards::default(), Vec::new());
     cards.figures.extend((front.nodes.len() > 1).then(|| figure("Machines", in_use)));
-    cards.spare_bar_slots = front.nodes.len().min(BARS_MAX) - in_use.min(BARS_MAX);
+    cards.reserved_bar_rows = front.nodes.len().min(BARS_MAX) - in_use.min(BARS_MAX);
     match (client.initial_key_map.as_ref().zip(map), front.cache) {
         (Some((first, now)), Some(_)) => {
-            let moved = first.home_nodes().iter().zip(now.home_nodes()).filter(|(first, now)| first != now).count();
+            let moved = first
+                .primary_node_by_key()
+                .iter()
+                .zip(now.primary_node_by_key())
+                .filter(|(first, now)| first != now)
+                .count();
             cards.figures.push(figure("Keys moved", moved));
             cards.bars = cache_bars(context, first, now);
             cards.legend = vec![(Fill::Hue(1), "a colour for each old home"), (Fill::Hollow, "not cached yet")];
@@ -76,7 +81,7 @@ impl CardContext<'_> {
         let percent = percent_failing(recent(&self.metrics.windows));
         let name =
             if self.load.config.workload.response_deadline.is_some() { "% failing or late" } else { "% failing" };
-        figure(name, percent).wrong(percent > 1)
+        figure(name, percent).with_error_flag(percent > 1)
     }
 
     fn extra(&self) -> Figure {
@@ -126,12 +131,12 @@ fn cache_bars(context: &CardContext<'_>, first: &KeyMap, now: &KeyMap) -> Vec<Ba
         nodes.iter().map(|id| context.world.process(*id).and_then(Member::server)?.cache.as_ref()).collect();
     // Per node: the cached keys by original home, and the total number of keys assigned to it.
     let mut counts = vec![(vec![0_u64; first.node_count], 0_u64); nodes.len()];
-    for (key, (from, to)) in (0..).zip(first.home_nodes().iter().zip(now.home_nodes())) {
+    for (key, (from, to)) in (0..).zip(first.primary_node_by_key().iter().zip(now.primary_node_by_key())) {
         let Some((held, all)) = counts.get_mut(usize::from(*to)) else { continue };
         held[usize::from(*from)] += u64::from(caches[usize::from(*to)].is_some_and(|cache| cache.contains(key)));
         *all += 1;
     }
-    let fair = now.home_nodes().len() as u64 * 5 / 4 / first.node_count as u64;
+    let fair = now.primary_node_by_key().len() as u64 * 5 / 4 / first.node_count as u64;
     let whole = counts.iter().map(|(_, all)| *all).max().unwrap_or(0).max(fair);
     let bar = |(index, (held, all)): (usize, &(Vec<u64>, u64))| {
         let (mut segments, mut end) = (vec![BarSegment::new(0, *all, whole, Fill::Hollow)], 0);

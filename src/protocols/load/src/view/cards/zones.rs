@@ -14,9 +14,9 @@ pub(super) fn cards(context: &CardContext<'_>) -> Cards {
     let outage = config.zones.iter().filter_map(|zone| zone.fails_at).min().map_or(Time::ZERO, |at| Time::ZERO + at);
     let answered = 100 - percent_failing(context.metrics.windows_between(outage.min(now), now));
     let figures = vec![
-        figure("Machines", client.pool.member_count()),
+        figure("Machines", client.pool.joined_node_count()),
         figure("In rotation", client.outgoing_calls.routing.nodes_in_rotation.len()),
-        figure("% answered so far", answered).wrong(answered < 99),
+        figure("% answered so far", answered).with_error_flag(answered < 99),
     ];
     let mut bars: Vec<Bar> = (0..config.zones.len()).map(|zone| cells(context, zone)).collect();
     let failed = percent_failing(recent(&context.metrics.windows)) as u64;

@@ -3,12 +3,12 @@
 use sim::{Chance, Change, Latency, ProcessId, Purpose, Share, Span, Time};
 
 /// A random number generator that gives the same sequence for the same seed on every platform.
-pub struct Dice {
+pub struct SeededRng {
     chance: Chance,
     draws: u32,
 }
 
-impl Dice {
+impl SeededRng {
     /// Creates a generator with this seed.
     pub fn new(number: u64) -> Self {
         Self { chance: Chance::new(number), draws: 0 }
@@ -26,13 +26,13 @@ impl Dice {
     }
 
     /// Returns `true` half of the time.
-    pub fn coin(&mut self) -> bool {
+    pub fn random_bool(&mut self) -> bool {
         self.in_range(0, 1) == 0
     }
 
     /// Calls `make` half of the time.
     pub fn maybe<T>(&mut self, make: impl FnOnce(&mut Self) -> T) -> Option<T> {
-        if self.coin() { Some(make(self)) } else { None }
+        if self.random_bool() { Some(make(self)) } else { None }
     }
 
     /// Returns one of the choices.
@@ -55,7 +55,7 @@ impl Dice {
     pub fn random_span_near(&mut self, usual: Span) -> Span {
         let most = self.choose(&[usual.0 / 4, usual.0, usual.0 * 2, usual.0 * 3]);
         let us = self.in_range(usual.0 / 50, most);
-        Span(if self.coin() { us } else { us.next_multiple_of(1_000) })
+        Span(if self.random_bool() { us } else { us.next_multiple_of(1_000) })
     }
 
     /// Picks one of the first `nodes` nodes.
@@ -64,7 +64,7 @@ impl Dice {
     }
 
     /// Picks one or more distinct nodes among the first `nodes`.
-    pub fn some_nodes(&mut self, nodes: u8) -> Vec<ProcessId> {
+    pub fn random_nodes(&mut self, nodes: u8) -> Vec<ProcessId> {
         let first = self.random_node(nodes).0;
         (0..=self.random_node(nodes).0).map(|nth| ProcessId((first + nth) % nodes)).collect()
     }

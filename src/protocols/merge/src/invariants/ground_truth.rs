@@ -10,7 +10,7 @@ use crate::{HandledUpdate, Update};
 #[derive(Clone, Debug, Default)]
 pub struct GroundTruth {
     /// The number of people who were turned away and not admitted anywhere else.
-    pub people_turned_away: i64,
+    pub rejected_admissions: i64,
     sums: [i64; COUNTED.len()],
     /// By client and sequence number: whether the operation was counted, or `None` if no replica has handled it.
     counted: Vec<Vec<Option<bool>>>,
@@ -29,10 +29,10 @@ impl GroundTruth {
         *counted = Some(handled.was_applied || before == Some(true));
         match (before, handled.was_applied) {
             (None, true) => self.sums[nth] += more,
-            (None, false) => self.people_turned_away += more,
+            (None, false) => self.rejected_admissions += more,
             (Some(false), true) => {
                 self.sums[ADMITTED] += more;
-                self.people_turned_away -= more;
+                self.rejected_admissions -= more;
             }
             (Some(true), _) | (Some(false), false) => {}
         }

@@ -1,4 +1,4 @@
-//! Computes [`Stakes`] from the client history and the servers' stores and logs. Only
+//! Computes [`BusinessImpact`] from the client history and the servers' stores and logs. Only
 //! [`crate::protocol_view::Traffic::outcome_counts`] and [`crate::protocol_view::Figures::initial_stock`] are protocol-specific.
 
 use sim::{EventKind as Kind, OpId, ProcessId, Time};
@@ -15,8 +15,8 @@ impl<P: Narrate> Simulation<P> {
     pub(super) fn compute_stakes(&self, of: &ImpactQuery) -> BusinessImpact {
         BusinessImpact {
             outcome_counts: of.op_kinds_to_count.iter().map(|kind| self.tally(*kind)).collect(),
-            stock_per_side: of.stock_key.as_ref().map_or_else(Vec::new, |key| self.stock(key)),
-            ledger: of.ledger_key.as_ref().map_or_else(LedgerView::default, |key| self.ledger(key)),
+            stock_per_partition: of.stock_level_key.as_ref().map_or_else(Vec::new, |key| self.stock(key)),
+            ledger: of.payment_amounts_key.as_ref().map_or_else(LedgerView::default, |key| self.ledger(key)),
         }
     }
 
@@ -62,7 +62,7 @@ impl<P: Narrate> Simulation<P> {
         let view = |members: Vec<ProcessId>| {
             let number = self.number(&members, key)?;
             let (in_stock, oversold) = (count(number), count(-number));
-            Some(StockView { side_servers: members, in_stock, sold: first.saturating_sub(in_stock), oversold })
+            Some(StockView { partition_servers: members, in_stock, sold: first.saturating_sub(in_stock), oversold })
         };
         sides.into_iter().filter_map(view).collect()
     }

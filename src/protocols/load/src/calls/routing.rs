@@ -16,14 +16,14 @@ pub struct Routing {
     /// An outdated map that routes every other call (a broken rule).
     pub(crate) stale: Option<KeyMap>,
     /// The keys routed in this step and their target nodes, for the monitor.
-    pub step_key_routes: Vec<(u16, usize)>,
+    pub keys_routed_this_step: Vec<(u16, usize)>,
 }
 
 impl Routing {
     /// Puts all nodes in rotation, without key placement.
     pub(super) fn new(nodes: usize) -> Self {
         let nodes_in_rotation = (0..nodes).collect();
-        Self { nodes_in_rotation, joined: Vec::new(), key_map: None, stale: None, step_key_routes: Vec::new() }
+        Self { nodes_in_rotation, joined: Vec::new(), key_map: None, stale: None, keys_routed_this_step: Vec::new() }
     }
 
     /// Replaces the rotation. Returns whether it changed.

@@ -6,15 +6,15 @@ use sim::{ProcessId, Time};
 use super::Verdict;
 use crate::op::OpKind;
 
-/// Selects the [`Stakes`] to compute.
+/// Selects the [`BusinessImpact`] to compute.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ImpactQuery {
     /// Requests to count: those of one kind, or all.
     pub op_kinds_to_count: Vec<Option<OpKind>>,
     /// The key that holds the number of items in stock.
-    pub stock_key: Option<String>,
+    pub stock_level_key: Option<String>,
     /// The key whose writes are amounts.
-    pub ledger_key: Option<String>,
+    pub payment_amounts_key: Option<String>,
 }
 
 /// The request counts, stock and ledger at one moment.
@@ -24,7 +24,7 @@ pub struct BusinessImpact {
     pub outcome_counts: Vec<OutcomeCounts>,
     /// The stock as each side of a partition sees it, in order of id. One entry if nothing is cut, and none if no
     /// server holds the number.
-    pub stock_per_side: Vec<StockView>,
+    pub stock_per_partition: Vec<StockView>,
     /// The amounts.
     pub ledger: LedgerView,
 }
@@ -44,7 +44,7 @@ pub struct OutcomeCounts {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StockView {
     /// The servers of the side.
-    pub side_servers: Vec<ProcessId>,
+    pub partition_servers: Vec<ProcessId>,
     /// The items left.
     pub in_stock: u32,
     /// The items gone from the initial stock.

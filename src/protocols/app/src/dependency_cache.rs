@@ -60,7 +60,7 @@ impl DependencyCache {
     }
 
     /// Whether the latest lookup to `node` timed out.
-    pub fn has_timed_out(&self, node: ProcessId) -> bool {
+    pub fn last_lookup_timed_out(&self, node: ProcessId) -> bool {
         self.0.iter().any(|need| need.node == node && need.last_lookup_timed_out)
     }
 
@@ -71,7 +71,7 @@ impl DependencyCache {
     /// Sends the startup lookups and the first periodic ones.
     pub(super) fn start(&mut self, ctx: &mut Ctx<'_>) {
         for need in &mut self.0 {
-            if !need.config.used.is_request_driven() {
+            if !need.config.lookup_schedule.is_request_driven() {
                 need.send_lookup(ctx);
             }
         }
@@ -80,17 +80,18 @@ impl DependencyCache {
     /// Sends the lookups that a new request needs, and returns whether it can proceed.
     pub(super) fn begin(&self, request: u32, op: &Op, ctx: &mut Ctx<'_>) -> Readiness {
         let now = ctx.clock();
-        let needed = |need: &&CachedDependency| need.config.used != LookupSchedule::EachWrite || op.is_write();
+        let needed =
+            |need: &&CachedDependency| need.config.lookup_schedule != LookupSchedule::EachWrite || op.is_write();
         let missing: Vec<&CachedDependency> =
             self.0.iter().filter(needed).filter(|need| !need.has_fresh_answer(now)).collect();
-        if let Some(lacks) = missing.iter().find(|need| !need.config.used.is_request_driven()) {
+        if let Some(lacks) = missing.iter().find(|need| !need.config.lookup_schedule.is_request_driven()) {
             return Readiness::Unavailable(lacks.node);
         }
         if missing.is_empty() {
             return Readiness::Ready;
         }
         let asked = missing.iter().map(|need| {
-            ctx.send(need.node, Message::DependencyLookup { request });
+            ctx.send(need.node, Message::DependencyLookup { request_seq: request });
             need.node
         });
         Readiness::WaitFor(asked.collect())
@@ -100,12 +101,12 @@ impl DependencyCache {
     pub(super) fn on_answer(&mut self, from: ProcessId, request: u32, ctx: &mut Ctx<'_>) {
         let Some(need) = self.0.iter_mut().find(|need| need.node == from) else { return };
         if core::mem::take(&mut need.last_lookup_timed_out) {
-            ctx.note(Note::DependencyRecovers { from });
+            ctx.note(Note::DependencyRecovers { dependency: from });
         }
         if request == 0 {
             need.deadline = None;
         }
-        match (need.config.cache_ttl, need.config.used) {
+        match (need.config.cache_ttl, need.config.lookup_schedule) {
             (Some(cached), _) => need.valid_until = Some(ctx.clock() + cached),
             (None, LookupSchedule::EachRequest | LookupSchedule::EachWrite) => {}
             (None, LookupSchedule::Periodic(_) | LookupSchedule::AtStartup) => need.valid_until = Some(FOREVER),
@@ -137,7 +138,7 @@ impl DependencyCache {
         for need in self.0.iter_mut().filter(|need| need.deadline.is_some_and(|deadline| deadline <= now)) {
             need.deadline = None;
             need.mark_timed_out(ctx);
-            if need.config.used == LookupSchedule::AtStartup {
+            if need.config.lookup_schedule == LookupSchedule::AtStartup {
                 need.send_lookup(ctx);
             }
         }
@@ -150,16 +151,16 @@ impl CachedDependency {
     }
 
     fn send_lookup(&mut self, ctx: &mut Ctx<'_>) {
-        ctx.send(self.node, Message::DependencyLookup { request: 0 });
+        ctx.send(self.node, Message::DependencyLookup { request_seq: 0 });
         self.deadline = Some(ctx.clock() + self.config.timeout);
-        if let LookupSchedule::Periodic(every) = self.config.used {
+        if let LookupSchedule::Periodic(every) = self.config.lookup_schedule {
             ctx.set_timer(Timer::PollDependency(self.node), every);
         }
     }
 
     fn mark_timed_out(&mut self, ctx: &mut Ctx<'_>) {
         if !core::mem::replace(&mut self.last_lookup_timed_out, true) {
-            ctx.note(Note::DependencyTimesOut { node: self.node });
+            ctx.note(Note::DependencyTimesOut { dependency: self.node });
         }
     }
 }

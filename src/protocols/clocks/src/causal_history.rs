@@ -56,7 +56,7 @@ pub struct StepRecord {
     /// The stamps of the step's events, in order.
     pub event_stamps: Vec<Stamp>,
     /// The machine's wall-clock time, in µs.
-    pub wall_clock: i64,
+    pub wall_clock_us: i64,
     /// The resolution of each write that arrived.
     pub write_resolutions: Vec<WriteResolution>,
 }
@@ -65,6 +65,6 @@ impl StepRecord {
     /// Advances `past` by one step of `who`, and starts the record of that step.
     pub fn begin_step(who: ProcessId, past: &mut CausalHistory, ctx: &Ctx<'_>) -> Self {
         past.record_step(who, ctx.clock());
-        Self { step_id: past.latest_step_of(who), wall_clock: ctx.wall(), ..Self::default() }
+        Self { step_id: past.latest_step_of(who), wall_clock_us: ctx.wall(), ..Self::default() }
     }
 }

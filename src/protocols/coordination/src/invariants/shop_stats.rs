@@ -31,7 +31,7 @@ impl ShopStats {
 
     /// Returns the time with a release in progress and the time without an unpaused leader, up to `now`, which must not
     /// precede the latest step.
-    pub fn deploy_and_leaderless_time(&self, now: Time) -> [Span; 2] {
+    pub fn time_deploying_and_time_leaderless(&self, now: Time) -> [Span; 2] {
         [0, 1].map(|nth| self.spent[nth] + if self.ongoing[nth] { now.since(self.at) } else { Span::ZERO })
     }
 
@@ -55,7 +55,7 @@ impl ShopStats {
             let leads =
                 running.filter_map(|(member, _)| member.as_ref()?.server()).any(|server| server.raft().is_leader());
             (self.spent, self.ongoing, self.at) =
-                (self.deploy_and_leaderless_time(at), [processes.iter().flatten().any(releases), !leads], at);
+                (self.time_deploying_and_time_leaderless(at), [processes.iter().flatten().any(releases), !leads], at);
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::view::{LinkView, Status, View};
 /// while its node is down. Among writes to a live setting, the one with the current value matches. Among other writes,
 /// the latest acknowledged one does, or the first action until there is one.
 #[must_use]
-pub fn action_in_effect_index<C: AnyConfig>(run: &Run<C>, actions: &[Action<Op>]) -> Option<usize> {
+pub fn index_of_active_action<C: AnyConfig>(run: &Run<C>, actions: &[Action<Op>]) -> Option<usize> {
     if let Some(Action::Request { to, op }) = actions.first() {
         let (key, asked) = (op.key()?, id(to)?);
         if let Some(asked_for) = pending_action(&**run, actions) {
@@ -42,7 +42,7 @@ pub fn has_detectable_effect(action: &Action<Op>) -> bool {
 /// Returns the index of the latest action performed, if its request is still unanswered.
 fn pending_action(run: &dyn Playback, actions: &[Action<Op>]) -> Option<usize> {
     let now = run.cursor_time();
-    let script = run.base_scenario().script;
+    let script = run.scenario_without_protocol().script;
     let (at, nth) = script
         .iter()
         .rev()

@@ -33,9 +33,9 @@ impl Handler<Member> for ControlPlaneNode {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let once = |all: &mut Vec<ProcessId>| all.extend((!all.contains(&from)).then_some(from));
         match message {
-            Message::Scaling(ScalingMessage::NeedSpares { count, in_use }) => {
+            Message::Scaling(ScalingMessage::NeedSpares { count, pool_size }) => {
                 once(&mut self.clients);
-                let spares = self.config.tiers[0].nodes.get(usize::from(in_use)..).unwrap_or_default();
+                let spares = self.config.tiers[0].nodes.get(usize::from(pool_size)..).unwrap_or_default();
                 let mut asked = core::mem::take(&mut self.responding_spares);
                 for _ in spares {
                     if asked.len() >= count.into() {
