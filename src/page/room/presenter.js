@@ -54,6 +54,17 @@ const drawNotes = () => {
   tick(step);
 };
 
+/** Scales cards, bars or logs to fit the preview. They are HTML, which doesn't scale by itself as SVG does. */
+const fitPreview = () => {
+  const frame = part('thumbnail');
+  const [drawing] = all('.drawing', frame);
+  if (!drawing || frame.hidden) return;
+  Object.assign(frame.style, { position: 'relative', overflow: 'hidden' });
+  Object.assign(drawing.style, { display: 'flex', position: 'absolute', left: '50%', top: '50%', width: '36rem', padding: '.5rem' });
+  const scale = Math.min(frame.clientWidth / drawing.offsetWidth, frame.clientHeight / drawing.offsetHeight);
+  drawing.style.transform = `translate(-50%, -50%) scale(${scale})`;
+};
+
 const drawScreen = () => {
   const { closed, lab, place, large } = lead.screen;
   const there = hasScreen();
@@ -63,6 +74,7 @@ const drawScreen = () => {
   put(part('closed'), !there && closed && `The projector’s window was closed.${isRemote ? ' Open it again on the laptop.' : ''}`);
   put(part('shows'), there ? `The projector shows ${shows}.` : !closed && 'No window is open for the projector.');
   part('thumbnail').hidden = !there || !lab || Boolean(covered) || !part('thumbnail').firstChild;
+  fitPreview();
   part('desk="window"').hidden = isRemote || there;
   part('desk="send"').hidden = !hasRoom() || !there || Boolean(covered);
   part('drive').hidden = !there || Boolean(covered);

@@ -87,7 +87,8 @@ const look = async () => {
   if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
   told = JSON.stringify(now);
   // The picture is for a window of this browser only.
-  const drawing = plate && all('.drawing .load-areas, .stage-svg', plate).find(svg => svg.getBoundingClientRect().width > 0 && getComputedStyle(svg).visibility === 'visible');
+  const isShown = (/** @type {Element} */ part) => part.getBoundingClientRect().width > 0 && getComputedStyle(part).visibility === 'visible';
+  const drawing = plate && (all('.drawing .load-areas, .stage-svg', plate).find(isShown) ?? all('.drawing', plate).find(isShown));
   const picture = drawing?.outerHTML.replace(/ (style|tabindex|id)="[^"]*"/g, '') ?? '';
   if (picture !== pictured) channel.postMessage({ picture: pictured = picture });
 };

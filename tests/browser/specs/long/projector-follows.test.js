@@ -42,7 +42,22 @@ describe('a presenter', () => {
       await projector.locator(`#${lab}.is-filling[data-complete]:focus-within`).waitFor({ timeout: 60_000 });
       assert.equal(await momentOf(projector, lab), Number(ms), lesson);
     }
-    await page.locator('.desk-thumbnail').waitFor({ state: 'hidden' });
+    await page.locator('.desk-thumbnail .bars').first().waitFor();
+    assert.equal(await page.locator('.desk-thumbnail .stage-svg').count(), 0);
+  });
+
+  test('previews the whole of a lab that is drawn as cards', async () => {
+    await page.locator('#transactions-and-isolation a[href*="lab=the-card"]').first().dispatchEvent('click');
+    await projector.locator('#the-card.is-filling[data-complete]').waitFor({ timeout: 60_000 });
+    const titles = (root) => root.locator('[data-card]').evaluateAll((cards) => cards.map((card) => card.dataset.card).join());
+    const shown = await until('cards on the projector', () => titles(projector.locator('#the-card .drawing')), Boolean);
+    const preview = page.locator('.desk-thumbnail');
+    await until('the same cards in the preview', () => titles(preview), (previewed) => previewed === shown);
+    const [frame, cards] = [await preview.boundingBox(), await preview.locator('.cards').boundingBox()];
+    assert.ok(cards.height > frame.height / 3, 'the cards are large enough to recognise');
+    for (const [start, size] of [['x', 'width'], ['y', 'height']]) {
+      assert.ok(cards[start] >= frame[start] - 1 && cards[start] + cards[size] <= frame[start] + frame[size] + 1, `the cards fit in ${size}`);
+    }
   });
 
   test('holds no connection in a hidden tab', async () => {
