@@ -378,6 +378,7 @@ mod tests {
     fn a_lessons_own_words_survive_being_written_and_read() {
         let telling = Telling {
             says: vec![Said {
+                why_at: Some(Time(7)),
                 at: Time(300_000),
                 text: "*A* is cut off.".into(),
                 why: "B asks".into(),

@@ -282,12 +282,23 @@ pub struct LabBlock {
     pub row: String,
     /// Whether its challenge is as it is by the luck of the lab's seed, as the author says, and not with every other.
     pub by_luck: bool,
+    /// The claim on "Why?" in the run of its challenge's solution, if the author makes one.
+    pub solution_why: Option<SolutionWhy>,
     /// How what its challenge asks for is prevented, if the author says.
     pub prevented: Option<Prevented>,
     /// The moments of it that texts of the course link to.
     pub linked: BTreeSet<Time>,
     /// Where its block begins in the page's file, from 1.
     pub line: usize,
+}
+
+/// A claim on "Why?" beside one of the run's own sentences, which a reader sees after solving a challenge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SolutionWhy {
+    /// Words of the sentence.
+    pub headline: String,
+    /// Words that the causes in the answer contain.
+    pub because: Vec<String>,
 }
 
 /// The same lab with other settings, under which nothing can bring about what its challenge asks for.

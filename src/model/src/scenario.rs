@@ -59,6 +59,18 @@ pub struct ClientConfig {
     pub timeout: Span,
 }
 
+impl ClientConfig {
+    /// The time that a client waits for an answer, unless its lab sets another.
+    pub const DEFAULT_TIMEOUT: Span = Span::from_secs(1);
+
+    /// Returns a client that is linked to all servers and acts only when asked.
+    #[must_use]
+    pub fn idle(name: impl Into<String>) -> Self {
+        let (name, timeout) = (name.into(), Self::DEFAULT_TIMEOUT);
+        Self { name, linked_servers: Vec::new(), op_interval: None, op_kinds: Vec::new(), timeout }
+    }
+}
+
 /// An action with its time and author. Among simultaneous events, the lesson's actions come first and the reader's
 /// last.
 pub type Scheduled = sim::Scheduled<Op>;

@@ -6,7 +6,7 @@ use sim::{Process, ProcessId, Protocol};
 
 use crate::op::{Op, Outcome};
 use crate::rng::SeededRng;
-use crate::scenario::{MembershipAlgorithm, Scenario};
+use crate::scenario::{ClientConfig, MembershipAlgorithm, Scenario};
 use crate::settings::{LiveSetting, Settings};
 use crate::view::MessageShape;
 use crate::view::legend::Legend;
@@ -26,6 +26,11 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
 
     /// Builds the cluster of a valid scenario, which has this many nodes.
     fn new(scenario: &Scenario, nodes: u8, config: Arc<Self::Config>) -> Self;
+
+    /// Gives the nodes their roles if a lab names none and the settings need them. Returns a client that keeps them busy.
+    fn assign_default_roles(_config: &mut Self::Config, _nodes: u8) -> Option<ClientConfig> {
+        None
+    }
 
     /// Returns whether any of its messages is drawn in this shape, so that the legend has to explain it.
     fn draws_messages_as(shape: &MessageShape) -> bool {

@@ -3,6 +3,7 @@
 use core::any::Any;
 
 use model::rng::SeededRng;
+use model::scenario::ClientConfig;
 use model::settings::LiveSetting;
 use model::system::{FaultSearchProfile, System};
 use model::view::MessageShape;
@@ -91,6 +92,11 @@ impl ProtocolConfig {
     #[must_use]
     pub fn fault_search_profile(&self, nodes: usize) -> FaultSearchProfile {
         dispatch!(self, |P, config| P::fault_search_profile(config, u8::try_from(nodes).unwrap_or(u8::MAX)))
+    }
+
+    /// See [`System::assign_default_roles`].
+    pub fn assign_default_roles(&mut self, nodes: usize) -> Option<ClientConfig> {
+        dispatch!(self, |P, config| P::assign_default_roles(config, u8::try_from(nodes).unwrap_or(u8::MAX)))
     }
 
     /// See [`System::tier_count`].

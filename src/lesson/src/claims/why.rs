@@ -1,37 +1,60 @@
-//! What a lesson's sentences claim of "Why?": that the event which each names happens, and what its causes are.
+//! What a lesson claims of "Why?": that the event which it names happens, and what its causes are.
 
-use registry::Run;
-use sim::{Span, Time};
+use registry::{Run, Scenario};
+use sim::{EventId, Span, Time};
 
-use crate::course::LabBlock;
+use crate::course::{LabBlock, SolutionWhy};
 use crate::lab::Said;
 
-/// For each sentence that names an event: what is claimed, and what was found if that is false.
+/// The time between two looks at the headline. Few are shown for less.
+const LOOK_EVERY: usize = 10_000;
+
+/// For each sentence that names an event, and for the solution: what is claimed, and what was found if that is false.
 pub(super) fn replay(block: &LabBlock) -> Vec<(String, Result<(), String>)> {
-    let says = &block.telling.says;
-    if says.iter().all(|said| said.why.is_empty()) {
-        return Vec::new();
+    let (says, mut found) = (&block.telling.says, Vec::new());
+    if says.iter().any(|said| !said.why.is_empty())
+        && let Ok(mut run) = block.lab.scenario.start()
+    {
+        let ends = says.iter().skip(1).map(|next| next.at - Span(1)).chain([run.end_time()]);
+        for (said, until) in says.iter().zip(ends).filter(|(said, _)| !said.why.is_empty()) {
+            found
+                .push((format!("at {}: {}", said.at, claimed(&said.why, &said.because)), check(&mut run, said, until)));
+        }
     }
-    let Ok(mut run) = block.lab.scenario.start() else { return Vec::new() };
-    let ends = says.iter().skip(1).map(|next| next.at - Span(1)).chain([run.end_time()]);
-    let named = says.iter().zip(ends).filter(|(said, _)| !said.why.is_empty());
-    named.map(|(said, until)| (claimed(said), check(&mut run, said, until))).collect()
+    if let (Some(why), Some(solved)) = (&block.solution_why, block.lab.solved()) {
+        found
+            .push((format!("of its solution: {}", claimed(&why.headline, &why.because)), check_solution(&solved, why)));
+    }
+    found
 }
 
-fn claimed(said: &Said) -> String {
-    let names =
-        if said.because.is_empty() { "a cause".to_owned() } else { format!("\"{}\"", said.because.join("\" and \"")) };
-    format!("at {}: that Why? explains \"{}\", and names {names}", said.at, said.why)
+fn claimed(why: &str, because: &[String]) -> String {
+    let names = if because.is_empty() { "a cause".to_owned() } else { format!("\"{}\"", because.join("\" and \"")) };
+    format!("that Why? explains \"{why}\", and names {names}")
 }
 
 fn check(run: &mut Run, said: &Said, until: Time) -> Result<(), String> {
     run.seek(until);
     let event = said.event(run, until).ok_or_else(|| format!("no event up to {until} has these words"))?;
-    let causes: Vec<String> = run.short_cause_chain(event.id).into_iter().skip(1).map(|step| step.event.text).collect();
+    check_causes(run, event.id, &event.text, &said.because)
+}
+
+fn check_solution(solved: &Scenario, why: &SolutionWhy) -> Result<(), String> {
+    let mut run = solved.start().map_err(|invalid| invalid.to_string())?;
+    let headline = (0..=solved.until.0).step_by(LOOK_EVERY).find_map(|at| {
+        run.seek(Time(at));
+        run.headline().filter(|headline| headline.has_causal_chain && headline.text.contains(&why.headline))
+    });
+    let headline = headline.ok_or("no sentence that offers Why? has these words")?;
+    check_causes(&run, headline.event, &headline.text, &why.because)
+}
+
+fn check_causes(run: &Run, event: EventId, text: &str, because: &[String]) -> Result<(), String> {
+    let causes: Vec<String> = run.short_cause_chain(event).into_iter().skip(1).map(|step| step.event.text).collect();
     let is_named = |words: &String| causes.iter().any(|cause| cause.contains(words));
     match causes.as_slice() {
-        [] => Err(format!("nothing in the run has caused this: {}", event.text)),
-        _ if said.because.iter().all(is_named) => Ok(()),
-        _ => Err(format!("{}, because: {}", event.text, causes.join("; "))),
+        [] => Err(format!("nothing in the run has caused this: {text}")),
+        _ if because.iter().all(is_named) => Ok(()),
+        _ => Err(format!("{text}, because: {}", causes.join("; "))),
     }
 }

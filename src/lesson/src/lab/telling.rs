@@ -28,6 +28,8 @@ pub struct Said {
     pub text: String,
     /// Words of the event that "Why?" explains beside it; empty if there is nothing to ask.
     pub why: String,
+    /// The moment of that event, if its words are not enough to find it.
+    pub why_at: Option<Time>,
     /// Words that the causes in that answer contain. They are claims, so the page does without them.
     #[serde(skip)]
     pub because: Vec<String>,
@@ -35,13 +37,16 @@ pub struct Said {
 
 impl Said {
     /// The event that it names: the last up to its moment whose sentence has those words, or else the first from then
-    /// until `until`. Messages and timers are causes, and can't be named.
+    /// until `until`. Messages and timers are too many to search, so they need `why_at`.
     #[must_use]
     pub fn event(&self, run: &Run, until: Time) -> Option<EventView> {
         if self.why.is_empty() {
             return None;
         }
         let is_named = |event: &EventView| event.text.contains(&self.why);
+        if let Some(at) = self.why_at {
+            return run.events(at, until.min(at)).into_iter().find(is_named);
+        }
         let before = run.notable_events(Time::ZERO, self.at).into_iter().rfind(is_named);
         before.or_else(|| run.notable_events(self.at, until).into_iter().find(is_named))
     }

@@ -20,11 +20,11 @@ use super::settings::Reader;
 use super::spec::{
     AtSpec, BySpec, CasSpec, ChallengeSpec, ClaimSpec, ClientsSpec, ClockSpec, DelaySpec, DeleteSpec, DoSpec, EndsSpec,
     GoalSpec, LabSpec, LatencyText, NetworkSpec, PickSpec, ReadSpec, ReconfigureSpec, ServerSpec, ShareText, TakeSpec,
-    TransferSpec, WriteSpec, timeout_by_default,
+    TransferSpec, WriteSpec,
 };
 use super::telling::Told;
 use super::toml_text::TomlText;
-use crate::course::Prevented;
+use crate::course::{Prevented, SolutionWhy};
 use crate::lab::{Challenge, Claim, Lab, NamedGoal};
 use crate::problem::{Problems, near, suggest};
 
@@ -43,6 +43,7 @@ pub(crate) struct Built {
     pub(crate) told: Told,
     /// Whether its challenge is as it is by the luck of its seed.
     pub(crate) by_luck: bool,
+    pub(crate) solution_why: Option<SolutionWhy>,
     pub(crate) prevented: Option<Prevented>,
 }
 
@@ -59,6 +60,7 @@ pub(crate) fn lab_with_defaults(toml: TomlText<'_>, defaults: &str, problems: &m
     }
     let take = |name: &&'static str| Some((*name, document.get_mut().remove(*name)?));
     let tables: Vec<_> = ProtocolConfig::NAMES.iter().filter_map(take).collect();
+    let names_clients = document.get_ref().contains_key("clients");
     let mut spec = toml.checked(LabSpec::deserialize(Deserializer::from(document)), problems)?;
     let (own, mut lines, mut sound) = (spec.protocol.0.name(), Vec::new(), true);
     for (name, given) in tables {
@@ -71,7 +73,9 @@ pub(crate) fn lab_with_defaults(toml: TomlText<'_>, defaults: &str, problems: &m
             sound = false;
         }
     }
+    let default_client = spec.protocol.0.assign_default_roles(spec.nodes.len()).filter(|_| !names_clients);
     let clients = match &spec.clients {
+        _ if let Some(client) = &default_client => vec![client.name.clone()],
         ClientsSpec::Count(count) => (1..=*count).map(|n| format!("c{n}")).collect(),
         ClientsSpec::Each(each) => each.iter().map(|client| client.get_ref().name.clone()).collect(),
     };
@@ -84,7 +88,7 @@ pub(crate) fn lab_with_defaults(toml: TomlText<'_>, defaults: &str, problems: &m
         problems,
         sound,
     };
-    builder.lab(spec, lines)
+    builder.lab(spec, lines, default_client)
 }
 
 /// What is done to a lab by one `do`, written as in its own block.
@@ -123,7 +127,12 @@ struct Builder<'a, 'p, 'f> {
 
 impl Builder<'_, '_, '_> {
     /// `lines` has the line of each of the protocol's settings, by its path.
-    fn lab(&mut self, mut spec: LabSpec, mut lines: Vec<(String, usize)>) -> Option<Built> {
+    fn lab(
+        &mut self,
+        mut spec: LabSpec,
+        mut lines: Vec<(String, usize)>,
+        default_client: Option<ClientConfig>,
+    ) -> Option<Built> {
         let told = Told::of(&mut spec);
         check_id(spec.id.get_ref(), self.toml.line(&spec.id.span()), self.problems);
         let poster = self.moment(spec.poster.get_ref().0, &spec.poster.span(), "the poster");
@@ -146,7 +155,7 @@ impl Builder<'_, '_, '_> {
         let scenario = Scenario {
             protocol: spec.protocol.0,
             nodes: spec.nodes,
-            clients: self.clients(&spec.clients),
+            clients: default_client.map_or_else(|| self.clients(&spec.clients), |client| vec![client]),
             seed: spec.seed,
             network,
             script,
@@ -156,6 +165,8 @@ impl Builder<'_, '_, '_> {
         let mut spec_challenge = spec.challenge;
         let prevented = spec_challenge.as_mut().and_then(|challenge| challenge.prevented.take());
         let by_luck = spec_challenge.as_ref().is_some_and(|challenge| challenge.by_luck);
+        let claimed = spec_challenge.as_ref().filter(|it| !it.why.is_empty() || !it.because.is_empty());
+        let solution_why = claimed.map(|it| SolutionWhy { headline: it.why.clone(), because: it.because.clone() });
         let goal_lines: Vec<usize> = spec_challenge.iter().flat_map(|challenge| self.goal_lines(challenge)).collect();
         let challenge = spec_challenge.map(|challenge| self.challenge(challenge));
         if self.sound
@@ -209,20 +220,21 @@ impl Builder<'_, '_, '_> {
                 self.problems,
             )
         });
-        Some(Built { lab, claims, point: spec.point, leaves_out: spec.leaves_out, told, by_luck, prevented })
+        Some(Built {
+            lab,
+            claims,
+            point: spec.point,
+            leaves_out: spec.leaves_out,
+            told,
+            by_luck,
+            solution_why,
+            prevented,
+        })
     }
 
     fn clients(&mut self, spec: &ClientsSpec) -> Vec<ClientConfig> {
         match spec {
-            ClientsSpec::Count(count) => (1..=*count)
-                .map(|n| ClientConfig {
-                    name: format!("c{n}"),
-                    linked_servers: Vec::new(),
-                    op_interval: None,
-                    op_kinds: Vec::new(),
-                    timeout: timeout_by_default().0,
-                })
-                .collect(),
+            ClientsSpec::Count(count) => (1..=*count).map(|n| ClientConfig::idle(format!("c{n}"))).collect(),
             ClientsSpec::Each(each) => each
                 .iter()
                 .map(Spanned::get_ref)

@@ -162,6 +162,7 @@ impl<'a> Reader<'a, '_, '_> {
             telling,
             row: String::new(),
             by_luck: built.by_luck,
+            solution_why: built.solution_why,
             prevented: built.prevented,
             linked: BTreeSet::new(),
             line,

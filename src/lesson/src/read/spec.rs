@@ -230,8 +230,8 @@ pub(crate) struct ClientSpec {
 }
 
 /// How long a client waits unless the lab says otherwise.
-pub(crate) fn timeout_by_default() -> SpanText {
-    SpanText(Span::from_secs(1))
+fn timeout_by_default() -> SpanText {
+    SpanText(model::scenario::ClientConfig::DEFAULT_TIMEOUT)
 }
 
 /// `[network]`.
@@ -601,6 +601,10 @@ pub(crate) struct ChallengeSpec {
     #[serde(default)]
     pub(crate) hints: Vec<Spanned<String>>,
     pub(crate) solution: Vec<AtSpec>,
+    #[serde(default)]
+    pub(crate) why: String,
+    #[serde(default)]
+    pub(crate) because: Vec<String>,
     pub(crate) prevented: Option<Spanned<PreventedSpec>>,
 }
 

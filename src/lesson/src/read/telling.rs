@@ -87,7 +87,8 @@ impl Reader<'_, '_, '_> {
                 self.wrong(&place, "`because` is about no event".to_owned(), "name the sentence's event in `why`");
             }
             let text = plain_with_values(said.text.get_ref(), line, self.problems);
-            says.push(Said { at, text, why: said.why.clone(), because: said.because.clone() });
+            let why_at = said.why_at.map(|at| Time(at.0.0));
+            says.push(Said { at, text, why: said.why.clone(), why_at, because: said.because.clone() });
         }
         says
     }

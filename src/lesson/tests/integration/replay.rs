@@ -135,3 +135,22 @@ fn a_challenge_that_nobody_can_lose_or_that_its_solution_cannot_win_is_told() {
     assert_eq!(told.len(), 1, "{told:?}");
     assert_eq!(told[0].found, "the goals are reached by doing nothing");
 }
+
+#[test]
+fn a_file_needs_only_a_protocol_and_nodes() {
+    let all = ["'A'", "'B'", "'C'", "'D'", "'E'"];
+    for protocol in registry::ProtocolConfig::KEYWORDS {
+        let assigns_roles = ["load", "programs"].contains(protocol);
+        for nodes in if assigns_roles { 1..=5 } else { 3..=3 } {
+            let file = format!("protocol = '{protocol}'\nnodes = [{}]", all[..nodes].join(", "));
+            let (lab, _) = Lab::parse("file.toml", &file).unwrap_or_else(|problems| panic!("{file}: {problems:?}"));
+            let mut run = lab.scenario.start().expect("it runs");
+            run.seek(run.end_time());
+            let headline = run.headline().map(|headline| headline.text).unwrap_or_default();
+            assert!(
+                !assigns_roles || headline.contains("request") || headline.contains("accept"),
+                "{file}: {headline}"
+            );
+        }
+    }
+}

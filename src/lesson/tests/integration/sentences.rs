@@ -104,9 +104,23 @@ fn garbled(text: &str, protocol: &str) -> Option<&'static str> {
     if padded.windows(3).any(is_miscounted) {
         return Some("one of a plural");
     }
-    if ["  ", "Some(", "{", " ,", "..", "?", " none is", " none and", " of 1 are", "Only 1 of 2 have", " | ", "undo:"]
-        .iter()
-        .any(|odd| text.contains(odd))
+    if [
+        "  ",
+        "Some(",
+        "{",
+        " ,",
+        "..",
+        "?",
+        " none is",
+        " none and",
+        " of 1 are",
+        "Only 1 of 2 have",
+        " | ",
+        "undo:",
+        "he reader",
+    ]
+    .iter()
+    .any(|odd| text.contains(odd))
     {
         return Some("not a sentence");
     }

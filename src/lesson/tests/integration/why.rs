@@ -1,45 +1,32 @@
 //! "Why?" beside a lesson's sentences: every lab's point has a claim on it, and a false claim is found.
 
 use lesson::claims;
-use lesson::lab::Said;
+use lesson::course::LabBlock;
+use lesson::lab::{Drawing, Said};
 use model::scenario::Scheduled;
+use model::view::Status;
 use model::{Op, dials};
 use registry::Scenario;
-use sim::{Action, By, ProcessId, Time};
+use sim::{Action, By, ProcessId, Span, Time};
 
 use crate::common::COURSE;
 
-/// Labs whose point is an average over the whole run, or an outage that nothing in the run has caused. No event stands for
-/// it, so there is nothing to ask.
-const WITHOUT_AN_EVENT: [&str; 11] = [
-    "better-machines",
-    "four-machines",
-    "one-box",
-    "one-room",
-    "one-slow-call",
-    "same-utilisation",
-    "the-bill",
-    "the-last-few-percent",
-    "the-pipeline",
-    "three-machines",
-    "your-year",
-];
-
-/// In a challenge the reader brings the point about, and the run's own sentences tell of it.
+/// In a challenge the reader brings the point about, so its claim is on the run of its solution.
 #[test]
 fn every_lab_says_what_why_names() {
-    let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs()).filter(|block| block.lab.challenge.is_none());
-    let unclaimed = labs.filter(|block| block.telling.says.iter().all(|said| said.because.is_empty()));
-    let mut unclaimed: Vec<&str> = unclaimed.map(|block| block.lab.id.as_str()).collect();
-    unclaimed.sort_unstable();
-    assert_eq!(unclaimed, WITHOUT_AN_EVENT);
+    let is_claimed = |block: &LabBlock| {
+        let of_solution = block.solution_why.iter().map(|why| &why.because);
+        block.telling.says.iter().map(|said| &said.because).chain(of_solution).any(|because| !because.is_empty())
+    };
+    let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs());
+    let unclaimed: Vec<_> = labs.filter(|block| !is_claimed(block)).map(|block| &block.lab.id).collect();
+    assert!(unclaimed.is_empty(), "{unclaimed:?}");
 }
 
 fn found(why: &str, because: &str) -> Vec<String> {
-    let lesson = COURSE.lesson("the-replicated-log").expect("the lesson is there");
-    let mut block = lesson.page.lab("lost-vote").expect("the lab is there").clone();
+    let mut block = lab("lost-vote").clone();
     let (why, because) = (why.to_owned(), vec![because.to_owned()]);
-    block.telling.says = vec![Said { at: block.lab.scenario.until, text: String::new(), why, because }];
+    block.telling.says = vec![Said { at: block.lab.scenario.until, why, because, ..Said::default() }];
     claims::replay_lab("", &block).failed.into_iter().map(|failure| failure.found).collect()
 }
 
@@ -51,8 +38,12 @@ fn a_false_claim_is_told_with_the_causes_that_there_are() {
     assert!(found("takes a snapshot", "")[0].starts_with("no event"));
 }
 
-fn scenario_of(lab: &str) -> Scenario {
-    COURSE.lessons().find_map(|lesson| lesson.page.lab(lab)).expect("the lab is there").lab.scenario.clone()
+fn lab(id: &str) -> &'static LabBlock {
+    COURSE.lessons().find_map(|lesson| lesson.page.lab(id)).expect("the lab is there")
+}
+
+fn scenario_of(id: &str) -> Scenario {
+    lab(id).lab.scenario.clone()
 }
 
 fn add(scenario: &mut Scenario, at: Time, action: Action<Op>) {
@@ -93,7 +84,7 @@ fn a_lost_election_goes_back_to_the_cut_that_took_the_majority() {
     let action = Action::Isolate(ProcessId(0).into());
     add(&mut scenario, Time(1_200_000), action);
     let causes = causes(&scenario, "B got only its own vote");
-    assert!(causes.contains("The lesson cuts A, B and c1") && !causes.contains("The reader"), "{causes}");
+    assert!(causes.contains("The lesson cuts A, B and c1") && !causes.contains("You "), "{causes}");
 }
 
 fn headline_after_crash(lab: &str, node: u8, crash: Time, at: Time) -> String {
@@ -118,7 +109,10 @@ fn a_lost_election_names_every_fault_that_matters() {
     add(&mut scenario, Time(400_000), Action::Crash(ProcessId(4).into()));
     add(&mut scenario, Time(400_000), Action::Pause(ProcessId(3).into()));
     let causes = causes(&scenario, "got only 2 votes");
-    assert!(["crashes C", "crashes E", "pauses D"].iter().all(|fault| causes.contains(fault)), "{causes}");
+    assert!(
+        ["The lesson crashes C", "You crash E", "You pause D"].iter().all(|fault| causes.contains(fault)),
+        "{causes}"
+    );
 }
 
 #[test]
@@ -126,7 +120,7 @@ fn a_double_count_goes_back_to_the_lost_confirmation_and_not_to_another_cut() {
     let mut scenario = scenario_of("the-count");
     add(&mut scenario, Time(300_000), Action::Isolate(ProcessId(1).into()));
     let causes = causes(&scenario, "A counts 9");
-    assert!(causes.contains("drops confirmation from A to C") && !causes.contains("cuts B"), "{causes}");
+    assert!(causes.contains("drops confirmation from A to C") && !causes.contains("You cut"), "{causes}");
 }
 
 #[test]
@@ -139,4 +133,85 @@ fn a_shop_that_has_missed_the_price_is_named_once_all_is_quiet() {
         run.headline().expect("something has happened").text,
         "S2 shows 10, but the other shops that are up show 12."
     );
+}
+
+#[test]
+fn a_false_claim_on_a_solution_is_found() {
+    let mut block = lab("break-the-shop").clone();
+    block.solution_why.as_mut().expect("it has a claim").because = vec!["You crash DNS".to_owned()];
+    let [failure] = &claims::replay_lab("", &block).failed[..] else { panic!("DNS never crashes") };
+    assert!(failure.found.contains("You crash auth"), "{failure}");
+}
+
+#[test]
+fn a_no_after_an_abort_names_the_retry() {
+    let mut scenario = scenario_of("the-card");
+    dials::set(&mut scenario, "programs.isolation", "repeatable_read").expect("the lab has that setting");
+    let causes = causes(&scenario, "B says no");
+    assert!(
+        ["B reads card: 0", "B retries", "DB refuses B", "A commits"].iter().all(|it| causes.contains(it)),
+        "{causes}"
+    );
+}
+
+#[test]
+fn a_client_that_gives_up_blames_the_fault_that_lasted() {
+    for protocol in ["raft", "primary_backup", "quorum", "clocks", "merge", "regions"] {
+        let file = format!(
+            "protocol = '{protocol}'\nnodes = ['A', 'B', 'C']\nclients = [{{ name = 'c1', timeout = '2s' }}]\nat = [
+                {{ time = '1s', do = {{ write = {{ client = 'c1', key = 'x', value = '1' }} }} }},
+                {{ time = '1s', do = {{ drop_message = {{ from = 'c1' }} }} }},
+                {{ time = '1010ms', do = {{ isolate = 'c1' }} }},
+            ]"
+        );
+        let causes = causes(&file_scenario(&file), "gives up");
+        assert!(causes.contains("The lesson cuts") && !causes.contains("drops"), "{protocol}: {causes}");
+    }
+}
+
+fn file_scenario(text: &str) -> Scenario {
+    lesson::Lab::parse("file.toml", text).unwrap_or_else(|problems| panic!("{text}: {problems:?}")).0.scenario
+}
+
+#[test]
+fn a_price_that_the_store_never_got_is_not_the_latest() {
+    let mut run = file_scenario(
+        "protocol = 'coordination'\nnodes = ['A', 'P', 'Q']\nclients = 1\ncoordination = { shops = 2 }\nat = [
+            { time = '1s', do = { crash = 'A' } },
+            { time = '2s', do = { write = { client = 'c1', key = 'price', value = '12' } } },
+        ]",
+    )
+    .start()
+    .expect("it runs");
+    run.seek(Time(3_000_000));
+    let figure = &run.cards().figures[0];
+    assert_eq!((&*figure.name, figure.value), ("Shops on the latest price", 2));
+}
+
+/// A sentence about one event must not stay under cards whose figures have long moved on, unless a fault lasts.
+#[test]
+fn no_last_sentence_outlives_its_figures() {
+    let is_stale = |block: &&LabBlock| {
+        let Some(last) = block.telling.says.last().filter(|last| !last.why.is_empty()) else { return false };
+        let mut run = block.lab.scenario.start().expect("it runs");
+        let [soon, end] = [last.at + Span::from_secs(10), run.end_time()].map(|at| {
+            run.seek(at.min(run.end_time()));
+            run.cards().figures
+        });
+        soon != end && run.view().nodes.iter().all(|node| node.status == Status::Up)
+    };
+    let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs());
+    let with_cards = labs.filter(|block| block.telling.stake.picture == Some(Drawing::Cards));
+    let stale: Vec<_> = with_cards.filter(is_stale).map(|block| &block.lab.id).collect();
+    assert!(stale.is_empty(), "{stale:?}");
+}
+
+/// The claims of every lab are replayed by `cutset claims`. This checks only that a moment picks one event of many.
+#[test]
+fn a_sentence_can_name_a_message_by_its_moment() {
+    let mut block = lab("one-slow-call").clone();
+    block.claims.clear();
+    assert_eq!(claims::replay_lab("", &block).failed, []);
+    block.telling.says.iter_mut().for_each(|said| said.why_at = None);
+    assert!(claims::replay_lab("", &block).failed[0].found.starts_with("no event"));
 }

@@ -1,8 +1,9 @@
 //! The causes of an event that only its protocol knows.
 
-use sim::{Event, EventId, EventKind, Time};
+use sim::{Event, EventId, EventKind, Loss, Time};
 
 use super::context::NarrationContext;
+use crate::op::Outcome;
 use crate::past::Past;
 use crate::protocol_view::ProtocolView;
 use crate::view::CauseLink;
@@ -68,4 +69,45 @@ impl Causes {
         let first = past.events_since(since, timeout).find(is_undelivered);
         first.map_or_else(Self::none, |event| Self::intermediate_cause(CauseLink::NothingHeardSince(since), event.id))
     }
+}
+
+/// Returns the faults that made a client give up: those that kept messages from it, or from a server that it reached.
+/// A fault that ended in the first half of the wait is left out, because the client had time to recover from it.
+pub(crate) fn key_causes_of_timeout<'a, P: ProtocolView>(
+    ctx: &NarrationContext<'a, P>,
+    event: &Event<P>,
+) -> Option<KeyCauses<'a, P>> {
+    let EventKind::Completed { id, outcome: Outcome::Unknown } = event.kind else { return None };
+    let (past, began) = (&ctx.past, ctx.op(id)?.invoked_at);
+    let (mut involved, mut faults, mut stray_loss) = (vec![id.client], Vec::<&Event<P>>::new(), None);
+    for step in past.events_since(began, event) {
+        let is_late = step.at.since(began) >= event.at.since(step.at);
+        let fault = match (&step.kind, step.process) {
+            (&EventKind::Delivered { from, .. }, Some(to)) if from == id.client && !involved.contains(&to) => {
+                involved.push(to);
+                None
+            }
+            (&EventKind::Dropped { from, to, loss, .. }, _) if involved.contains(&from) || involved.contains(&to) => {
+                let cause = step.cause.and_then(|cause| past.trace.get(cause));
+                match loss {
+                    Loss::CutInFlight | Loss::SentIntoCut => cause.filter(|_| is_late || ctx.is_cut(event, from, to)),
+                    Loss::ReceiverDown => past.active_crash_or_pause(to, if is_late { step.id } else { event.id }),
+                    Loss::Chance | Loss::Picked(_) if from == id.client || to == id.client => {
+                        stray_loss = Some(step);
+                        None
+                    }
+                    _ => None,
+                }
+            }
+            (EventKind::Waits { from, .. }, Some(to)) if involved.contains(from) => {
+                past.active_pause(to, if is_late { step.id } else { event.id })
+            }
+            _ => None,
+        };
+        faults.extend(fault.filter(|fault| faults.iter().all(|known| known.id != fault.id)));
+    }
+    // A single lost message counts only if it was the last that happened to the client's request.
+    let is_retry = |step: &Event<P>| step.process == Some(id.client) && matches!(step.kind, EventKind::Sent { .. });
+    let stray_loss = stray_loss.filter(|lost| !past.events_between(event.id, lost.id).any(is_retry));
+    (!faults.is_empty()).then(|| stray_loss.into_iter().chain(faults).take(KEY_CAUSES_MAX).map(Some).collect())
 }

@@ -36,8 +36,7 @@ pub fn narrate_completion<P: Narrate>(
             let Some(write) = missed_write(ctx, completion) else {
                 return Narration::turning_point(outcome_sentence(me, op, outcome));
             };
-            let text = format!("{} was accepted, but {me} reads {}.", write.op, value(outcome));
-            Narration::turning_point(text).map(|narration| narration.with_explaining_event(active_cut(ctx, event)))
+            Narration::turning_point(format!("{} was accepted, but {me} reads {}.", write.op, value(outcome)))
         }
         _ => Narration::routine(NO_FAILURES_HEADLINE),
     }
@@ -84,15 +83,6 @@ fn missed_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, read: &Completion
         wrote && !before && write.op.key() == Some(key) && write.invoke_event < read.op.invoke_event
     };
     (!ctx.record.history.iter().any(may_be_source)).then_some(latest)
-}
-
-/// Returns the latest cut, unless a heal followed it.
-fn active_cut<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<EventId> {
-    let latest = ctx
-        .past
-        .actions_before(event.id)
-        .find(|action| matches!(action.kind, EventKind::Cut { .. } | EventKind::Healed { .. }));
-    latest.filter(|action| matches!(action.kind, EventKind::Cut { .. })).map(|action| action.id)
 }
 
 fn value(outcome: &Outcome) -> &str {

@@ -124,7 +124,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Returns whether the link between two processes is cut in either direction at an event.
-    fn is_cut(&self, event: &Event<P>, a: ProcessId, b: ProcessId) -> bool {
+    pub(super) fn is_cut(&self, event: &Event<P>, a: ProcessId, b: ProcessId) -> bool {
         let between = |links: &[(ProcessId, ProcessId)]| links.contains(&(a, b)) || links.contains(&(b, a));
         let latest = self.past.actions_before(event.id).find_map(|action| match &action.kind {
             EventKind::Cut { links, .. } if between(links) => Some(true),

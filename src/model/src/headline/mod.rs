@@ -18,6 +18,7 @@ use sim::{Event, EventId, EventKind, NoteOf, Span, Time, ViolationOf, World};
 use crate::op::{OpRecord, Outcome};
 use crate::words::task;
 
+pub(crate) use causes::key_causes_of_timeout;
 pub use causes::{Causes, Explain, KEY_CAUSES_MAX, KeyCauses};
 pub use client::NO_FAILURES_HEADLINE;
 pub use client::{latest_acked_write, latest_fault_repair, narrate_completion, outcome_sentence};

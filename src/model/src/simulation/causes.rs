@@ -4,7 +4,7 @@ use sim::{By, Event, EventId, EventKind as Kind, Loss};
 
 use super::Simulation;
 use crate::headline::Narrate;
-use crate::headline::{Causes, key_causes_of_read};
+use crate::headline::{Causes, key_causes_of_read, key_causes_of_timeout};
 use crate::protocol_view::kind;
 use crate::view::{CauseLink, CauseStep, EventKind};
 
@@ -28,7 +28,8 @@ impl<P: Narrate> Simulation<P> {
     /// Returns an event with its [key causes](crate::headline::Explain::key_causes), if any, without repetition.
     fn key_causes<'a>(&'a self, event: &'a Event<P>) -> Option<Chain<'a, P>> {
         let ctx = self.narration_context();
-        let mut causes = P::key_causes(&ctx, event).or_else(|| key_causes_of_read(&ctx, event))?;
+        let of_any_protocol = || key_causes_of_read(&ctx, event).or_else(|| key_causes_of_timeout(&ctx, event));
+        let mut causes = P::key_causes(&ctx, event).or_else(of_any_protocol)?;
         let first = causes.iter().flatten().next()?;
         // A lesson fires a timer early only to decide who goes first, so that is not a fault.
         let is_fault = |root: &&Event<P>| {

@@ -83,17 +83,17 @@ pub fn describe_event<'a, P: Describe>(
     let sent_message = |sent: EventId| SentMessage::find(names, trace, sent);
     match &event.kind {
         EventKind::Started => format!("{me} starts"),
-        EventKind::Crashed { by, kept: 0 } => format!("{} crashes {me}", author(*by)),
+        EventKind::Crashed { by, kept: 0 } => format!("{} {me}", acts(*by, "crash")),
         EventKind::Crashed { by, kept } => {
-            let (by, writes) = (author(*by), count_with_noun(u64::from(*kept), "write"));
-            format!("{by} crashes {me} in the middle of writing: {writes} without fsync reached its disk")
+            let (crashes, writes) = (acts(*by, "crash"), count_with_noun(u64::from(*kept), "write"));
+            format!("{crashes} {me} in the middle of writing: {writes} without fsync reached its disk")
         }
-        EventKind::Restarted { by } => format!("{} restarts {me}", author(*by)),
+        EventKind::Restarted { by } => format!("{} {me}", acts(*by, "restart")),
         EventKind::Cut { by, sides, links } => cut(names, *by, sides, links),
         EventKind::Healed { by, links } => healed(names, *by, links),
-        EventKind::Requested { by, op } => format!("{} asks {me} to {}", author(*by), task::<P>(names, op)),
+        EventKind::Requested { by, op } => format!("{} {me} to {}", acts(*by, "ask"), task::<P>(names, op)),
         EventKind::Refused { by, action, why } => {
-            format!("{} can't {}: {}", author(*by), describe_action(names, action), refusal_reason(names, why))
+            format!("{} {}: {}", acts(*by, "can't"), describe_action(names, action), refusal_reason(names, why))
         }
         EventKind::Sent { to, message, .. } => {
             format!("{me} sends {} {}", names.of(*to), P::describe_message(names, message))
@@ -109,7 +109,7 @@ pub fn describe_event<'a, P: Describe>(
                 }
                 Loss::ReceiverDown => format!("{what} from {from} is lost: {to} is down"),
                 Loss::Chance => format!("The link from {from} to {to} loses {what} by chance"),
-                Loss::Picked(by) => format!("{} drops {what} from {from} to {to}", author(*by)),
+                Loss::Picked(by) => format!("{} {what} from {from} to {to}", acts(*by, "drop")),
                 Loss::NoLink => format!("{what} from {from} is lost: there is no link to {to}"),
                 Loss::InboxFull => format!("{what} from {from} is lost: too much waits at {to} already"),
             }
@@ -137,33 +137,33 @@ pub fn describe_event<'a, P: Describe>(
                 P::describe_violation(names, violation)
             )
         }
-        EventKind::Wiped { by } => format!("{} empties {me}'s disk", author(*by)),
+        EventKind::Wiped { by } => format!("{} {me}'s disk", acts(*by, "empty")),
         EventKind::FsyncSet { by, lies: true } => {
-            format!("{} makes {me}'s fsync lie: it does nothing and says that it did", author(*by))
+            format!("{} {me}'s fsync lie: it does nothing and says that it did", acts(*by, "make"))
         }
-        EventKind::FsyncSet { by, lies: false } => format!("{} makes {me}'s fsync work again", author(*by)),
-        EventKind::Paused { by } => format!("{} pauses {me}", author(*by)),
-        EventKind::Resumed { by } => format!("{} resumes {me}", author(*by)),
-        EventKind::Slowed { by, times: 0 } => format!("{} makes {me} as fast as at first", author(*by)),
+        EventKind::FsyncSet { by, lies: false } => format!("{} {me}'s fsync work again", acts(*by, "make")),
+        EventKind::Paused { by } => format!("{} {me}", acts(*by, "pause")),
+        EventKind::Resumed { by } => format!("{} {me}", acts(*by, "resume")),
+        EventKind::Slowed { by, times: 0 } => format!("{} {me} as fast as at first", acts(*by, "make")),
         EventKind::Slowed { by, times } => {
-            format!("{} makes {me} slow: each input takes it {}", author(*by), work(*times))
+            format!("{} {me} slow: each input takes it {}", acts(*by, "make"), work(*times))
         }
-        EventKind::ClockSet { by, change } => clock_set(me, author(*by), *change),
+        EventKind::ClockSet { by, change } => clock_set(me, *by, *change),
         EventKind::Expired { by, timer } => {
-            format!("{} lets {me}'s {} timer run out before its time", author(*by), P::timer_name(*timer))
+            format!("{} {me}'s {} timer run out before its time", acts(*by, "let"), P::timer_name(*timer))
         }
         EventKind::Shaped { by, links, change } => {
-            let (by, links) = (author(*by), action::links(names, links));
+            let links = action::links(names, links);
             match change {
-                Some(change) => format!("{by} changes {links}: {}", action::change(change)),
-                None => format!("{by} makes {links} as at first"),
+                Some(change) => format!("{} {links}: {}", acts(*by, "change"), action::change(change)),
+                None => format!("{} {links} as at first", acts(*by, "make")),
             }
         }
         EventKind::Delayed { by, sent, due, .. } => {
-            format!("{} holds up {}: it arrives at {due}", author(*by), sent_message(*sent).with_route(names))
+            format!("{} up {}: it arrives at {due}", acts(*by, "hold"), sent_message(*sent).with_route(names))
         }
         EventKind::Duplicated { by: Some(by), sent, .. } => {
-            format!("{} doubles {}", author(*by), sent_message(*sent).with_route(names))
+            format!("{} {}", acts(*by, "double"), sent_message(*sent).with_route(names))
         }
         EventKind::Duplicated { by: None, sent, .. } => {
             let SentMessage { what, from, to } = sent_message(*sent);
@@ -177,11 +177,14 @@ pub fn describe_event<'a, P: Describe>(
     }
 }
 
-/// Names an author at the start of a sentence.
-fn author(by: By) -> &'static str {
-    match by {
-        By::Lesson => "The lesson",
-        By::Reader => "The reader",
+/// Begins a sentence with an author and a verb that agrees with it: `You crash`, `The lesson crashes`.
+fn acts(by: By, verb: &str) -> String {
+    match (by, verb) {
+        (By::Reader, _) => ["You ", verb].concat(),
+        (By::Lesson, "can't") => "The lesson can't".to_owned(),
+        (By::Lesson, "crash") => "The lesson crashes".to_owned(),
+        (By::Lesson, "empty") => "The lesson empties".to_owned(),
+        (By::Lesson, _) => ["The lesson ", verb, "s"].concat(),
     }
 }
 
@@ -189,7 +192,7 @@ fn author(by: By) -> &'static str {
 fn by_name(by: By) -> &'static str {
     match by {
         By::Lesson => "the lesson",
-        By::Reader => "the reader",
+        By::Reader => "you",
     }
 }
 
@@ -225,44 +228,45 @@ impl SentMessage {
 }
 
 fn cut(names: &Names, by: By, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
-    let author = author(by);
+    let cuts = acts(by, "cut");
     // A one-way cut contains no link in both directions.
     let one_way = links.first().is_some_and(|_| !links.iter().any(|&(a, b)| links.contains(&(b, a))));
     match (sides, links) {
         ([from, to], &[(a, b)]) if from.len() == 1 && to.len() == 1 => {
-            format!("{author} cuts the link from {} to {}", names.of(a), names.of(b))
+            format!("{cuts} the link from {} to {}", names.of(a), names.of(b))
         }
         ([a, b], _) if a.len() == 1 && b.len() == 1 => {
-            format!("{author} cuts the link between {} and {}", names.of(a[0]), names.of(b[0]))
+            format!("{cuts} the link between {} and {}", names.of(a[0]), names.of(b[0]))
         }
         ([first, rest @ ..], _) => {
             let rest: Vec<String> = rest.iter().map(|side| names.join_with_and(side)).collect();
-            let what = format!("{author} cuts {} from {}", names.join_with_and(first), rest.join(" from "));
+            let what = format!("{cuts} {} from {}", names.join_with_and(first), rest.join(" from "));
             if one_way { format!("{what}, one way only: {}", action::one_way(names, sides)) } else { what }
         }
-        ([], _) => format!("{author} cuts nothing"),
+        ([], _) => format!("{cuts} nothing"),
     }
 }
 
 fn healed(names: &Names, by: By, links: &[(ProcessId, ProcessId)]) -> String {
-    let author = author(by);
+    let heals = acts(by, "heal");
     match *links {
-        [(a, b)] => format!("{author} heals the link from {} to {}", names.of(a), names.of(b)),
+        [(a, b)] => format!("{heals} the link from {} to {}", names.of(a), names.of(b)),
         [(a, b), (c, d)] if (a, b) == (d, c) => {
-            format!("{author} heals the link between {} and {}", names.of(a), names.of(b))
+            format!("{heals} the link between {} and {}", names.of(a), names.of(b))
         }
-        _ => format!("{author} heals all links"),
+        _ => format!("{heals} all links"),
     }
 }
 
-fn clock_set(me: &str, author: &str, change: ClockChange) -> String {
+fn clock_set(me: &str, by: By, change: ClockChange) -> String {
+    let (sets, makes) = (acts(by, "set"), acts(by, "make"));
     match change {
-        ClockChange::Step(us) if us < 0 => format!("{author} sets {me}'s clock back by {}", distance(us)),
-        ClockChange::Step(us) => format!("{author} sets {me}'s clock ahead by {}", distance(us)),
-        ClockChange::Drift(0) => format!("{author} makes {me}'s clock run as true time does"),
+        ClockChange::Step(us) if us < 0 => format!("{sets} {me}'s clock back by {}", distance(us)),
+        ClockChange::Step(us) => format!("{sets} {me}'s clock ahead by {}", distance(us)),
+        ClockChange::Drift(0) => format!("{makes} {me}'s clock run as true time does"),
         ClockChange::Drift(ppm) => {
             let way = if ppm < 0 { "slow" } else { "fast" };
-            format!("{author} makes {me}'s clock run {way}: {}", drift(ppm))
+            format!("{makes} {me}'s clock run {way}: {}", drift(ppm))
         }
     }
 }

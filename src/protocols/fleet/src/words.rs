@@ -122,7 +122,10 @@ fn running_after(scene: &NarrationContext<'_, Fleet>, event: &Event<Fleet>) -> u
 
 impl Explain for Fleet {
     fn direct_causes(past: &Past<'_, Fleet>, event: &Event<Fleet>) -> Option<Causes> {
-        let Kind::Noted(Note::Repaired { .. }) = event.kind else { return None };
+        // A machine's repair and the end of a shared outage both go back to the failure.
+        if !matches!(event.kind, Kind::Noted(Note::Repaired { .. }) | Kind::Restarted { .. }) {
+            return None;
+        }
         let failure =
             past.actions_on(event.process?, event.id).find(|action| matches!(action.kind, Kind::Crashed { .. }))?;
         Some(Causes::root_cause(CauseLink::AlsoCausedBy, failure.id))
@@ -130,6 +133,14 @@ impl Explain for Fleet {
 
     fn key_causes<'a>(scene: &NarrationContext<'a, Fleet>, event: &Event<Fleet>) -> Option<KeyCauses<'a, Fleet>> {
         let layout = &scene.protocol.resolved;
+        // The cost of a room's outage depends on the machines that were moved in or out.
+        let is_room_outage = matches!(event.kind, Kind::Crashed { .. }) && layout.room_ids.contains(&event.process?);
+        if is_room_outage && !scene.op_history().is_empty() {
+            let moves = |id, note: &Note| matches!(note, Note::MachineMoved { machine, .. } if *machine == id);
+            let latest_move = |id| scene.past.latest_note(event.id, &|_, note| moves(id, note));
+            let moves = (0..layout.node_count()).map(ProcessId).filter_map(latest_move);
+            return Some(moves.take(KEY_CAUSES_MAX).map(Some).collect()).filter(|moves: &Vec<_>| !moves.is_empty());
+        }
         let who = event.process.filter(|who| {
             who.index() < layout.machine_count && matches!(event.kind, Kind::Crashed { .. } | Kind::Paused { .. })
         })?;

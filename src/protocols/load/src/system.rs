@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use model::rng::SeededRng;
-use model::scenario::Scenario;
+use model::scenario::{ClientConfig, Scenario};
 use model::system::{Descriptor, FaultSearchProfile, SettingsDecoder, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
@@ -64,6 +64,17 @@ impl System for Load {
 
     fn new(scenario: &Scenario, node_count: u8, config: Arc<LoadConfig>) -> Self {
         Self { node_count, clients: scenario.clients.clone(), config }
+    }
+
+    /// All nodes form one tier, as in the playground.
+    fn assign_default_roles(config: &mut LoadConfig, nodes: u8) -> Option<ClientConfig> {
+        config.tiers.is_empty().then(|| {
+            let is_free = |node: &ProcessId| config.control_plane.is_none_or(|control| control.node != *node);
+            let (name, nodes) = ("service".to_owned(), (0..nodes).map(ProcessId).filter(is_free).collect());
+            let service_time = ServiceTime::Exponential(Span::from_millis(20));
+            config.tiers.push(Tier { name, nodes, queue_capacity: 20, service_time, ..Tier::default() });
+            ClientConfig::idle("c1")
+        })
     }
 
     fn draws_messages_as(shape: &MessageShape) -> bool {

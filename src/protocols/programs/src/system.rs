@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use model::rng::SeededRng;
-use model::scenario::Scenario;
+use model::scenario::{ClientConfig, Scenario};
 use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
-use sim::ProcessId;
+use sim::{ProcessId, Span};
 
 use super::code::Code;
 use super::config::ProgramParameter;
@@ -30,6 +30,39 @@ impl System for Programs {
 
     fn new(scenario: &Scenario, nodes: u8, config: Arc<ProgramsConfig>) -> Self {
         Self { nodes, clients: scenario.clients.clone(), code: Arc::new(Code::new(config)) }
+    }
+
+    /// Builds the playground's shop, as far as the nodes go: the last is its database, and the one before sends its mail.
+    fn assign_default_roles(config: &mut ProgramsConfig, nodes: u8) -> Option<ClientConfig> {
+        let is_free = |node: &ProcessId| ![config.database_node, config.queue_node].contains(&Some(*node));
+        let mut shops: Vec<_> = (0..nodes).map(ProcessId).filter(is_free).collect();
+        if !config.services.is_empty() || shops.is_empty() {
+            return None;
+        }
+        let mut spare = || if shops.len() > 1 { shops.pop() } else { None };
+        config.database_node = config.database_node.or_else(&mut spare);
+        let mailer = spare();
+        let service = |name: &str, instance_nodes, program: &[&str]| {
+            let source_lines = program.iter().map(|line| (*line).to_owned()).collect();
+            let program_versions = vec![ProgramVersion { source_lines, ..ProgramVersion::default() }];
+            ServiceConfig { name: name.to_owned(), instance_nodes, program_versions, ..ServiceConfig::default() }
+        };
+        let mail = if mailer.is_some() { "call Mail" } else { "hand out mail" };
+        let transaction = ["begin", "add 1 to orders", mail, "commit"];
+        let has_database = config.database_node.is_some();
+        config.services.push(service("Shop", shops, if has_database { &transaction } else { &transaction[2..3] }));
+        let incoming_call_mode = crate::CallMode::Asynchronous;
+        config.services.extend(
+            mailer.map(|node| ServiceConfig { incoming_call_mode, ..service("Mail", vec![node], &["hand out mail"]) }),
+        );
+        if has_database && config.initial_rows.is_empty() {
+            config.initial_rows.push("orders = 0".to_owned());
+        }
+        if config.metric_formulas.is_empty() {
+            config.metric_formulas =
+                ["Accepted: Shop.accepted", "Failed: Shop.failed", "Mails sent: mail"].map(str::to_owned).into();
+        }
+        Some(ClientConfig { op_interval: Some(Span::from_millis(250)), ..ClientConfig::idle("c1") })
     }
 
     fn draws_messages_as(shape: &MessageShape) -> bool {

@@ -454,7 +454,7 @@ fn branches_have_names_and_are_compared_and_deleted() {
     assert!(kept.unwrap().at > ms(2_000));
     let acted = acted.unwrap();
     assert_eq!((acted.at, acted.kind), (ms(2_000), EventKind::Fault));
-    assert!(acted.text.starts_with("The reader crashes"), "{acted:?}");
+    assert!(acted.text.starts_with("You crash"), "{acted:?}");
     assert_eq!(run.first_difference(0, 0), None);
     assert_eq!(run.first_difference(0, 9), None);
     let refused = |result: Result<(), model::Refusal>| result.unwrap_err().to_string();

@@ -232,7 +232,7 @@ describe('gestures', () => {
     await menu(plate).locator('[data-fill="title"]', { hasText: /from \w+ to \w+/ }).waitFor();
     await menu(plate).locator('[data-act="drop"]').click();
     await menu(plate).waitFor({ state: 'detached' });
-    await until('the loss in the log', () => plate.root.locator('[data-part="events"]').textContent(), (said) => said.includes('The reader drops'));
+    await until('the loss in the log', () => plate.root.locator('[data-part="events"]').textContent(), (said) => said.includes('You drop'));
     assert.equal((await plate.state()).us, us);
     await context.close();
   });

@@ -17,6 +17,7 @@ pub(crate) struct SaidSpec {
     pub(crate) text: Spanned<String>,
     #[serde(default)]
     pub(crate) why: String,
+    pub(crate) why_at: Option<SpanText>,
     #[serde(default)]
     pub(crate) because: Vec<String>,
 }

@@ -495,5 +495,5 @@ fn a_lost_later_write_is_explained_by_both_writes_and_the_wrong_clock() {
     assert!(violation.starts_with("The promise “Causality” is broken: at A, A's x = new, stamp"), "{violation}");
     assert!(later.starts_with("A takes in x = new and stamps it"), "{later}");
     assert!(earlier.starts_with("A takes in x = old and stamps it"), "{earlier}");
-    assert_eq!(clock, "The reader sets A's clock back by 200 ms");
+    assert_eq!(clock, "You set A's clock back by 200 ms");
 }

@@ -146,7 +146,10 @@ impl CardBuilder<'_> {
             cards.figures.push(Figure::new("Seconds lost to releases", releases));
             cards.figures.push(Figure::new("Seconds lost to the store", outages));
         } else {
-            let current = shops().filter(|id| self.price(*id) == wanted).count();
+            // A price that the store has not accepted is only the operator's wish.
+            let latest =
+                if config.price_delivery == PriceDelivery::PushByScript { wanted } else { self.stored_price() };
+            let current = shops().filter(|id| self.price(*id) == latest).count();
             cards.figures.push(Figure::new("Shops on the latest price", i64::try_from(current).unwrap_or(i64::MAX)));
         }
         if config.sale_interval.is_some() {
@@ -171,6 +174,12 @@ impl CardBuilder<'_> {
         }
     }
 
+    /// Returns the newest price in the store, which the first shop gets in every stage.
+    fn stored_price(&self) -> i64 {
+        let stored = self.store().znode(PRICE).and_then(|node| price_for_shop(&node.value, 0));
+        stored.unwrap_or(self.system.config.initial_price.into())
+    }
+
     /// Returns the card for the price's source: the store or the script.
     fn source(&self, wanted: i64) -> Card {
         let (layout, config) = (self.system.layout, &self.system.config);
@@ -183,8 +192,7 @@ impl CardBuilder<'_> {
             let remark = stage.unwrap_or_else(|| "tells each shop once".to_owned());
             return Card::new("The script", format!("Price {wanted}"), remark);
         }
-        let stored = self.store().znode(PRICE).and_then(|node| price_for_shop(&node.value, 0));
-        let value = format!("Price {}", stored.unwrap_or(config.initial_price.into()));
+        let value = format!("Price {}", self.stored_price());
         if self.leader().is_none() {
             let card = Card::new("The store", value, "no leader, so no changes".to_owned());
             return Card { emphasis: Emphasis::Stopped, ..card };

@@ -1,4 +1,4 @@
-//! Protocol-specific causes: why calls fail, and why a queue is full.
+//! Protocol-specific causes: why calls fail, why a queue is full, and why an answer took as long as it did.
 //!
 //! [`model::simulation`] explains everything else from messages, timers and faults.
 
@@ -7,8 +7,9 @@ use model::past::Past;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
+use crate::message::{CallId, CallResult, Message};
 use crate::note::CallFailure;
-use crate::{Load, Note, Timer};
+use crate::{Load, Note, QueueOrder, Timer};
 
 type Event = sim::Event<Load>;
 
@@ -48,6 +49,9 @@ impl Explain for Load {
             let latest = noted(&|note| matches!(note, Note::QueueFull { .. } | Note::QueueDrained { .. }));
             latest.filter(|latest| matches!(latest.kind, Kind::Noted(Note::QueueFull { .. })))
         };
+        if let Kind::Sent { to, message: Message::Answer { id, result: CallResult::Succeeded, .. }, .. } = event.kind {
+            return wait_for_answer(scene, event, to, id);
+        }
         let Kind::Noted(note) = &event.kind else { return None };
         match note {
             Note::QueueFull { .. } | Note::SheddingLoad { .. } if past.actions_on(who, event.id).next().is_none() => {
@@ -77,6 +81,45 @@ impl Explain for Load {
             _ => None,
         }
     }
+}
+
+/// Returns the arrival of an answered call. If the call had to queue, also returns the answer that made room for it and
+/// the latest change of the load. Handles only a node that serves every call itself, in order of arrival.
+fn wait_for_answer<'a>(
+    scene: &NarrationContext<'a, Load>,
+    answer: &Event,
+    caller: ProcessId,
+    call: CallId,
+) -> Option<KeyCauses<'a, Load>> {
+    let (past, node) = (&scene.past, answer.process?);
+    let tier = scene.protocol.config.tiers.last().filter(|tier| tier.nodes.contains(&node))?;
+    let arrives = |event: &Event| match (&event.kind, event.process == Some(node)) {
+        (&Kind::Delivered { from, sent, .. }, true) => match past.sent_message(sent)? {
+            Message::Call { id, options, .. } if !id.is_health_check() => Some((from, *id, options.time_left_us)),
+            _ => None,
+        },
+        _ => None,
+    };
+    let result = |event: &Event| match event.kind {
+        Kind::Sent { message: Message::Answer { id, result, .. }, .. } if !id.is_health_check() => {
+            Some(result).filter(|_| event.process == Some(node))
+        }
+        _ => None,
+    };
+    let is_plain = tier.queue_order == QueueOrder::Fifo && tier.cache.is_none() && tier.max_queue_wait.is_none();
+    if !is_plain || call.is_health_check() || past.actions_on(node, answer.id).next().is_some() {
+        return None;
+    }
+    let arrival = past.events_before(answer.id).find(|event| arrives(event) == Some((caller, call, None)))?;
+    let earlier = || past.events_before(arrival.id);
+    let ahead = earlier().filter_map(arrives).count().saturating_sub(earlier().filter_map(result).count());
+    let mut served = past
+        .events_since(arrival.at, answer)
+        .filter(|event| event.id > arrival.id && result(event) == Some(CallResult::Succeeded));
+    let queued_behind = ahead.checked_sub(tier.concurrency_limit as usize).filter(|_| tier.concurrency_limit > 0);
+    let made_room = queued_behind.and_then(|calls| served.nth(calls));
+    let is_rate_change = |_, note: &Note| matches!(note, Note::RequestRateChanged { .. });
+    Some(vec![Some(arrival), made_room, made_room.and_then(|_| past.latest_note(arrival.id, &is_rate_change))])
 }
 
 /// The number of events to search for a lost call. One second has a few thousand.

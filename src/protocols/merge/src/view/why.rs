@@ -5,7 +5,7 @@
 use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
 use model::past::Past;
 use model::view::CauseLink;
-use sim::EventKind as Kind;
+use sim::{EventKind as Kind, ProcessId};
 
 use crate::state::GCounterId;
 use crate::{Invariant, Merge, Note, Timer, Update, Violation};
@@ -46,6 +46,17 @@ impl Explain for Merge {
 
     fn key_causes<'a>(scene: &NarrationContext<'a, Merge>, event: &Event) -> Option<KeyCauses<'a, Merge>> {
         let (past, who) = (&scene.past, event.process?);
+        if let Kind::Noted(Note::InsufficientCapacity { .. }) = event.kind {
+            // The replica was given its share, and has spent it.
+            let latest = |counter: GCounterId, is_by: &dyn Fn(ProcessId) -> bool| {
+                past.latest_note(event.id, &|by, note| {
+                    is_by(by) && matches!(note, Note::UpdateApplied(Update::IncrementCounter(of, _)) if *of == counter)
+                })
+            };
+            let spent = latest(GCounterId::PeopleAdmitted, &|by| by == who)?;
+            let given = latest(GCounterId::EscrowTransferredTo(who), &|_| true);
+            return Some(vec![given.filter(|given| given.id < spent.id), Some(spent)]);
+        }
         let Kind::Violated(violation) = &event.kind else { return None };
         let has_lost = |violation: &Violation| violation.invariant == Invariant::Durability && violation.replica == who;
         // Violations caused by lost durability are reported before it, so search the whole instant.

@@ -71,10 +71,32 @@ impl Explain for Programs {
                 )]
             }
             Kind::Noted(
-                Note::RequestFinished { response: Response::DeclinedByBusinessRule, .. } | Note::Compensating(..),
-            ) => last_read(past, event, who)?,
-            Kind::Noted(Note::ClientOrderFinished(_, instance, Response::DeclinedByBusinessRule)) => {
-                last_read(past, event, *instance)?
+                Note::RequestFinished { order_number, response: Response::DeclinedByBusinessRule, .. }
+                | Note::Compensating(order_number, _),
+            ) => [last_read(past, event, who)?, retry(past, event, who, *order_number)].concat(),
+            Kind::Noted(Note::ClientOrderFinished(order, instance, Response::DeclinedByBusinessRule)) => {
+                [last_read(past, event, *instance)?, retry(past, event, *instance, *order)].concat()
+            }
+            // The order got its lane when another one left it.
+            Kind::Noted(Note::RequestFinished { order_number, response: Response::Success, queue_time, .. })
+                if *queue_time > Span::ZERO =>
+            {
+                let start = noted(&|by, note| by == who && *note == Note::RequestAttemptStarted(*order_number, false))?;
+                let frees_lane = |other: &&Event| {
+                    (other.process, other.at) == (Some(who), start.at + *queue_time)
+                        && matches!(other.kind, Kind::Noted(Note::RequestFinished { .. }))
+                };
+                vec![Some(start), past.events_between(event.id, start.id).find(frees_lane)]
+            }
+            // A step of a migration runs because somebody chose it.
+            Kind::Noted(Note::TableStatementRan(by, statement, _))
+                if !matches!(statement, TableStatement::Insert(_) | TableStatement::Select(_)) =>
+            {
+                let config = &scene.protocol.code.config;
+                let service = &config.service_by_index(config.service_index_of_node(*by)?).name;
+                let chooses =
+                    |act: &&Event| matches!(&act.kind, Kind::Requested { op, .. } if op.key() == Some(service));
+                vec![past.events_before(event.id).find(chooses)]
             }
             Kind::Noted(Note::DuplicateSkipped(order, item)) => {
                 let again = noted(&|_, note| matches!(note, Note::Redelivered(of, _) if of == order));
@@ -145,6 +167,16 @@ fn last_read<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId) 
         return None;
     };
     Some(vec![Some(saw), last_write(past, saw.id, row)])
+}
+
+/// Returns an instance's latest retry of an order and the abort that forced it, or nothing if this is the first attempt.
+fn retry<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId, order: u32) -> KeyCauses<'a, Programs> {
+    let is_attempt =
+        |by, note: &Note| by == instance && matches!(note, Note::RequestAttemptStarted(of, _) if *of == order);
+    let is_retry = |attempt: &&Event| matches!(attempt.kind, Kind::Noted(Note::RequestAttemptStarted(_, true)));
+    let Some(retry) = past.latest_note(event.id, &is_attempt).filter(is_retry) else { return Vec::new() };
+    let is_abort = |_, note: &Note| matches!(note, Note::StatementRejected(by, _) if *by == instance);
+    vec![Some(retry), past.latest_note(retry.id, &is_abort)]
 }
 
 /// Returns the latest commit to a row before an event.
