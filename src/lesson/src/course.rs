@@ -449,34 +449,22 @@ impl Predict {
 impl Page {
     /// Its labs, in order.
     pub fn labs(&self) -> impl Iterator<Item = &LabBlock> {
-        self.body.iter().filter_map(|block| match block {
-            Block::Lab(lab) => Some(&**lab),
-            Block::Html(_) | Block::Predict(_) | Block::Board(_) | Block::Notes(_) | Block::Worksheet(_) => None,
-        })
+        self.body.iter().filter_map(|block| if let Block::Lab(lab) = block { Some(&**lab) } else { None })
     }
 
     /// Its histories, in order.
     pub fn boards(&self) -> impl Iterator<Item = &BoardBlock> {
-        self.body.iter().filter_map(|block| match block {
-            Block::Board(board) => Some(&**board),
-            Block::Html(_) | Block::Predict(_) | Block::Lab(_) | Block::Notes(_) | Block::Worksheet(_) => None,
-        })
+        self.body.iter().filter_map(|block| if let Block::Board(board) = block { Some(&**board) } else { None })
     }
 
     /// Its questions, in order.
     pub fn predicts(&self) -> impl Iterator<Item = &Predict> {
-        self.body.iter().filter_map(|block| match block {
-            Block::Predict(predict) => Some(predict),
-            Block::Html(_) | Block::Lab(_) | Block::Board(_) | Block::Notes(_) | Block::Worksheet(_) => None,
-        })
+        self.body.iter().filter_map(|block| if let Block::Predict(predict) = block { Some(predict) } else { None })
     }
 
     /// Its speaker notes, in order.
     pub fn notes(&self) -> impl Iterator<Item = &SpeakerNotes> {
-        self.body.iter().filter_map(|block| match block {
-            Block::Notes(notes) => Some(notes),
-            Block::Html(_) | Block::Lab(_) | Block::Board(_) | Block::Predict(_) | Block::Worksheet(_) => None,
-        })
+        self.body.iter().filter_map(|block| if let Block::Notes(notes) = block { Some(notes) } else { None })
     }
 
     /// The lab with this id.

@@ -9,7 +9,7 @@ use model::chunks::AnyConfig as _;
 use model::op::{Admin, AdminKind, Op, OpKind, ReadMode};
 use model::scenario::{ClientConfig, Scheduled};
 use model::settings::text::{SpanDisplay, format_percent_number};
-use model::settings::{FieldRef, ListKind, Presence, Table, entries};
+use model::settings::{FieldRef, ListKind, Table, WhenInLabFile, entries};
 use registry::Scenario;
 use sim::{Action, By, Change, ClockChange, Latency, Network, Pick, ProcessId, Quality, Share, Span, Target, Time};
 
@@ -141,7 +141,7 @@ impl Writer<'_> {
                 }
                 value => {
                     let value = self.value(value);
-                    if row.presence_in_file != Presence::IfChanged || value != self.value(usual) {
+                    if row.when_in_lab_file != WhenInLabFile::IfChanged || value != self.value(usual) {
                         if !core::mem::replace(&mut headed, true) {
                             writeln!(out, "\n[{path}]")?;
                         }

@@ -5,7 +5,7 @@ use sim::{Action, Change, ProcessId, Span, Target};
 
 use crate::chunks::AnyConfig;
 use crate::op::{Op, Outcome};
-use crate::playback::Playback;
+use crate::playback::SeekableRun;
 use crate::run::Run;
 use crate::view::{LinkView, Status, View};
 
@@ -40,7 +40,7 @@ pub fn has_detectable_effect(action: &Action<Op>) -> bool {
 }
 
 /// Returns the index of the latest action performed, if its request is still unanswered.
-fn pending_action(run: &dyn Playback, actions: &[Action<Op>]) -> Option<usize> {
+fn pending_action(run: &dyn SeekableRun, actions: &[Action<Op>]) -> Option<usize> {
     let now = run.cursor_time();
     let script = run.scenario_without_protocol().script;
     let (at, nth) = script
@@ -56,7 +56,7 @@ fn pending_action(run: &dyn Playback, actions: &[Action<Op>]) -> Option<usize> {
 }
 
 /// Returns the latest acknowledged value of a key.
-fn written(run: &dyn Playback, key: &str) -> Option<String> {
+fn written(run: &dyn SeekableRun, key: &str) -> Option<String> {
     let now = run.cursor_time();
     let done = run.op_history().into_iter().filter_map(|record| match (record.op, record.completion) {
         (Op::Put { key: to, value }, Some((at, Outcome::Written))) if to == key && at <= now => Some((at, value)),
@@ -117,16 +117,9 @@ struct Direction<'v> {
 
 fn directions(view: &View) -> impl Iterator<Item = Direction<'_>> {
     view.links.iter().flat_map(|link| {
-        let LinkView {
-            a,
-            b,
-            a_to_b_cut: ab_cut,
-            b_to_a_cut: ba_cut,
-            a_to_b_override: ab_shape,
-            b_to_a_override: ba_shape,
-        } = link;
-        let there = Direction { from: *a, to: *b, cut: *ab_cut, shape: ab_shape.as_deref() };
-        [there, Direction { from: *b, to: *a, cut: *ba_cut, shape: ba_shape.as_deref() }]
+        let LinkView { a, b, a_to_b_cut, b_to_a_cut, a_to_b_override: ab_shape, b_to_a_override: ba_shape } = link;
+        let there = Direction { from: *a, to: *b, cut: *a_to_b_cut, shape: ab_shape.as_deref() };
+        [there, Direction { from: *b, to: *a, cut: *b_to_a_cut, shape: ba_shape.as_deref() }]
     })
 }
 

@@ -1,6 +1,6 @@
 //! A run's metrics over time, and the charts made from them.
 //!
-//! A protocol provides [`Metrics`] through [`crate::protocol_view::Traffic::metrics`]. The charts are the same for
+//! A protocol provides [`Metrics`] through [`crate::protocol_view::AggregatedTraffic::metrics`]. The charts are the same for
 //! every protocol, so renderers don't need to know any. All numbers are integers.
 
 use serde::Serialize;

@@ -1,5 +1,20 @@
 //! Enum settings whose values have names. Lab files, dials and runs all use the same names.
 
+/// Defines an enum whose variants are written `Variant = "name"` or `Variant = "name" | "alias"`,
+/// and its table `NAMED`.
+#[macro_export]
+macro_rules! named_enum {
+    ($(#[$meta:meta])* $vis:vis enum $Enum:ident { $($(#[$doc:meta])* $Variant:ident = $($name:literal)|+,)+ }) => {
+        $(#[$meta])*
+        $vis enum $Enum {$($(#[$doc])* $Variant,)+}
+
+        impl $Enum {
+            /// Each variant with its name in lab files.
+            $vis const NAMED: [(&'static str, Self); [$($($name),+),+].len()] = [$($(($name, Self::$Variant)),+),+];
+        }
+    };
+}
+
 /// Returns the name of a choice.
 ///
 /// # Panics

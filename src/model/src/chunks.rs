@@ -7,7 +7,7 @@ use core::any::Any;
 use std::sync::Arc;
 
 use crate::headline::Narrate;
-use crate::playback::{BranchAndCausalityTools, Playback, RunQueries};
+use crate::playback::{BranchAndCausalityTools, RunQueries, SeekableRun};
 use crate::scenario::{LinkPredicate, Scenario};
 use crate::settings::{LiveSetting, Settings};
 use crate::simulation::Simulation;
@@ -70,7 +70,7 @@ fn cluster<P: Narrate>(config: &dyn Any, scenario: &Scenario) -> P {
 
 /// The code that plays a run.
 pub struct SimulationChunk {
-    pub(crate) start: fn(&dyn Any, Scenario) -> Box<dyn Playback>,
+    pub(crate) start: fn(&dyn Any, Scenario) -> Box<dyn SeekableRun>,
 }
 
 impl SimulationChunk {

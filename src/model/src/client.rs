@@ -10,7 +10,7 @@ use sim::{Context, OpId, Process, ProcessId, Span, Time};
 
 use crate::collections::vector::{VersionVector, merge_elementwise_max};
 use crate::op::{Op, OpKind, Outcome};
-use crate::process::Handler;
+use crate::process::RoleHandler;
 use crate::protocol_view::ClientDisplay;
 use crate::scenario::ClientConfig;
 
@@ -18,7 +18,7 @@ use crate::scenario::ClientConfig;
 pub const QUEUED_REQUESTS_MAX: usize = 16;
 
 /// The keys of generated operations: the first client uses `x`, the second `y`, and so on.
-pub const DEFAULT_KEYS: [&str; 9] = ["x", "y", "z", "u", "v", "w", "p", "q", "r"];
+pub const GENERATED_OP_KEYS: [&str; 9] = ["x", "y", "z", "u", "v", "w", "p", "q", "r"];
 
 /// Returns whether two processes are linked in the usual topology. The nodes have the first ids and are fully
 /// connected. A client is linked only to those of the first `asked` nodes that it is near.
@@ -177,7 +177,7 @@ impl From<&Client> for ClientDisplay {
     }
 }
 
-impl<P: ClientProtocol> Handler<P> for Client {
+impl<P: ClientProtocol> RoleHandler<P> for Client {
     fn start(&mut self, ctx: &mut Context<'_, P>) {
         if let Some(every) = self.write_every {
             ctx.set_timer(P::NEXT_OP_TIMER, every);
@@ -268,7 +268,7 @@ impl Client {
             token: Vec::new(),
             rotation: nth % near.len(),
             near,
-            key: DEFAULT_KEYS[nth % DEFAULT_KEYS.len()],
+            key: GENERATED_OP_KEYS[nth % GENERATED_OP_KEYS.len()],
             last_value: None,
             seen: LiteMap::new(),
             write_every: config.op_interval,

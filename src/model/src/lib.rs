@@ -1,7 +1,7 @@
 //! Everything that protocols have in common. This crate depends on no protocol.
 //!
 //! A protocol implements [`sim::Protocol`] and five small traits, each of which builds on the one before:
-//! [`system::System`], [`words::Describe`], [`protocol_view::ProtocolView`], [`headline::Explain`] and
+//! [`system::System`], [`words::Describe`], [`protocol_view::ProtocolView`], [`headline::ExplainCauses`] and
 //! [`headline::Narrate`]. In return it gets a [`run::Run`], which can be played, rewound and drawn as a [`View`].
 
 pub mod active_action;
@@ -14,6 +14,7 @@ pub mod collections;
 pub mod dials;
 pub mod distributions;
 pub mod headline;
+pub mod invariants;
 pub mod op;
 pub mod past;
 pub mod playback;

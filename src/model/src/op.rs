@@ -3,6 +3,15 @@
 use serde::{Deserialize, Serialize};
 use sim::{EventId, OpId, ProcessId, Target, Time};
 
+/// A key of a store.
+pub type Key = String;
+/// The value of a key.
+pub type StoredValue = String;
+/// A position in a log, counted from 1.
+pub type LogIndex = u64;
+/// The number of a leader's period in office, such as a term in Raft.
+pub type Epoch = u64;
+
 /// A client's operation on a key-value store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Op {
@@ -167,16 +176,16 @@ pub enum Outcome {
     /// A write was acknowledged.
     Written,
     /// A read returned this value; `None` if the key has none.
-    Value(Option<String>),
+    Value(Option<StoredValue>),
     /// The client gave up waiting. The operation may have taken effect, or may yet.
     Unknown,
     /// Nothing changed, because a compare-and-set found this unexpected value or a take found too little.
-    ConditionFailed(Option<String>),
+    ConditionFailed(Option<StoredValue>),
     /// A server turned it down: it has not taken effect and never will.
     Refused,
     /// A read returned two or more concurrently written values, in an order that the store chooses. `None` stands for a
     /// delete.
-    Siblings(Vec<Option<String>>),
+    Siblings(Vec<Option<StoredValue>>),
 }
 
 /// Subtracts `count` from a stored number; a missing value counts as 0. Returns `None` if the value is too small or not
@@ -211,26 +220,22 @@ impl core::fmt::Display for Op {
     }
 }
 
-/// The way a read is served.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ReadMode {
-    /// As an entry of the log. Linearizable.
-    #[default]
-    Log,
-    /// By a leader that has first made sure, by a round of heartbeats, that it still leads (thesis §6.4). Linearizable.
-    Index,
-    /// By a leader that trusts that no other was elected within an election timeout of its last heartbeats
-    /// (thesis §6.4.1). Linearizable while clocks drift by less than the bound.
-    Lease,
-    /// By whichever server is asked, from what it has applied. May be stale.
-    Local,
-}
-
-impl ReadMode {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 4] =
-        [("log", Self::Log), ("index", Self::Index), ("lease", Self::Lease), ("local", Self::Local)];
+crate::named_enum! {
+    /// The way a read is served.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum ReadMode {
+        /// As an entry of the log. Linearizable.
+        #[default]
+        Log = "log",
+        /// By a leader that has first confirmed by a round of heartbeats that it leads (thesis §6.4). Linearizable.
+        Index = "index",
+        /// By a leader that trusts that no other was elected within an election timeout of its last heartbeats
+        /// (thesis §6.4.1). Linearizable while clocks drift by less than the bound.
+        Lease = "lease",
+        /// By whichever server is asked, from what it has applied. May be stale.
+        Local = "local",
+    }
 }
 
 /// The kinds of operation that a client can generate.

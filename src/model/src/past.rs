@@ -2,15 +2,17 @@
 
 use sim::{ClockChange, Event, EventId, EventKind as Kind, MsgId, MsgOf, NoteOf, ProcessId, Protocol, Time, Trace};
 
+use crate::view::CauseLink;
+
 /// The past of a branch.
-pub struct Past<'a, P: Protocol> {
+pub struct PastEvents<'a, P: Protocol> {
     /// All events.
     pub trace: &'a Trace<P>,
     /// The external actions, in order.
     pub(crate) actions: &'a [EventId],
 }
 
-impl<'a, P: Protocol> Past<'a, P> {
+impl<'a, P: Protocol> PastEvents<'a, P> {
     /// The events before one, newest first.
     pub fn events_before(&self, id: EventId) -> impl Iterator<Item = &'a Event<P>> + use<'a, P> {
         let trace = self.trace;
@@ -111,6 +113,17 @@ impl<'a, P: Protocol> Past<'a, P> {
         let shapes = |action: &&Event<P>| matches!(&action.kind, Kind::Shaped { links, .. } if links.contains(&link));
         let latest = self.actions_before(before).find(shapes)?;
         matches!(latest.kind, Kind::Shaped { change: Some(_), .. }).then_some(latest)
+    }
+
+    /// Returns a fault that makes one process's messages seem late to another: a slow machine, link or clock.
+    #[must_use]
+    pub fn slowdown_between(&self, from: ProcessId, to: ProcessId, before: EventId) -> Option<(CauseLink, EventId)> {
+        let slow = self.active_slowdown(from, before).or_else(|| self.active_slowdown(to, before));
+        let link = || self.active_link_change((from, to), before).map(|act| (CauseLink::LinkDegraded, act.id));
+        let fast_clock = || self.active_clock_drift(to, before).filter(|(ppm, _)| *ppm > 0);
+        let slow_clock = || self.active_clock_drift(from, before).filter(|(ppm, _)| *ppm < 0);
+        let clock = || fast_clock().or_else(slow_clock).map(|(_, act)| (CauseLink::ClockSkewed, act.id));
+        slow.map(|act| (CauseLink::SlowProcess, act.id)).or_else(link).or_else(clock)
     }
 
     /// Returns the latest heal of a message's link, if the message is the first to arrive over that link since.

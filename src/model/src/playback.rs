@@ -18,7 +18,7 @@ use crate::view::{
 
 /// A live run. It has a cursor (the time being viewed) and a frontier (the time simulated so far). Time travel only
 /// moves the cursor.
-pub trait Playback: Any {
+pub trait SeekableRun: Any {
     /// Returns the time at the cursor.
     fn cursor_time(&self) -> Time;
 
@@ -94,7 +94,7 @@ pub trait RunQueries {
     fn log_cells(&self, node: ProcessId, from: u64, to: u64) -> Vec<LogCell>;
 
     /// The chain of causes that ends in this event, newest first; empty if there is no such event.
-    fn why(&self, id: EventId) -> Vec<CauseStep>;
+    fn cause_chain(&self, id: EventId) -> Vec<CauseStep>;
 
     /// Returns a short chain without repetition: the event with its key causes, or with its trigger and root cause.
     fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep>;
@@ -155,7 +155,7 @@ pub trait BranchAndCausalityTools {
     fn first_difference(&self, a: usize, b: usize) -> Option<BranchDivergence>;
 
     /// Returns the events that appended and committed the entry at an index of a server's log, as of the cursor.
-    fn entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents;
+    fn log_entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents;
 
     /// The messages and other events between two moments, as far as they have been simulated, for a space-time
     /// diagram.

@@ -5,7 +5,7 @@ use sim::{Context, Process, ProcessId};
 use crate::op::{Admin, Op};
 
 /// The state machine of one role, such as a server or a client. It ignores whatever it has no method for.
-pub trait Handler<P: Process> {
+pub trait RoleHandler<P: Process> {
     /// See [`Process::start`].
     fn start(&mut self, _ctx: &mut Context<'_, P>) {}
 
@@ -31,7 +31,7 @@ pub trait Handler<P: Process> {
     }
 }
 
-/// Implements [`sim::Process`] for an enum whose variants each hold a boxed [`Handler`]:
+/// Implements [`sim::Process`] for an enum whose variants each hold a boxed [`RoleHandler`]:
 ///
 /// ```text
 /// impl_process!(Member { Server => as_server, Client }: Msg = Message, Timer = Timer, Disk = Persistent, Note = Note);
@@ -60,31 +60,31 @@ macro_rules! impl_process {
 
             fn start(&mut self, ctx: &mut sim::Context<'_, Self>) {
                 match self {
-                    $(Self::$Role(role) => $crate::process::Handler::start(&mut **role, ctx),)+
+                    $(Self::$Role(role) => $crate::process::RoleHandler::start(&mut **role, ctx),)+
                 }
             }
 
             fn on_message(&mut self, from: sim::ProcessId, message: $Msg, ctx: &mut sim::Context<'_, Self>) {
                 match self {
-                    $(Self::$Role(role) => $crate::process::Handler::on_message(&mut **role, from, message, ctx),)+
+                    $(Self::$Role(role) => $crate::process::RoleHandler::on_message(&mut **role, from, message, ctx),)+
                 }
             }
 
             fn on_timer(&mut self, timer: $Timer, ctx: &mut sim::Context<'_, Self>) {
                 match self {
-                    $(Self::$Role(role) => $crate::process::Handler::on_timer(&mut **role, timer, ctx),)+
+                    $(Self::$Role(role) => $crate::process::RoleHandler::on_timer(&mut **role, timer, ctx),)+
                 }
             }
 
             fn on_request(&mut self, op: $crate::Op, ctx: &mut sim::Context<'_, Self>) {
                 match self {
-                    $(Self::$Role(role) => $crate::process::Handler::on_request(&mut **role, op, ctx),)+
+                    $(Self::$Role(role) => $crate::process::RoleHandler::on_request(&mut **role, op, ctx),)+
                 }
             }
 
             fn bytes(&self) -> usize {
                 match self {
-                    $(Self::$Role(role) => $crate::process::Handler::<Self>::bytes(&**role),)+
+                    $(Self::$Role(role) => $crate::process::RoleHandler::<Self>::bytes(&**role),)+
                 }
             }
         }

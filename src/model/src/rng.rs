@@ -21,7 +21,7 @@ impl SeededRng {
     }
 
     /// Returns a number in this inclusive range, as a narrower type.
-    pub fn in_range_as<T: TryFrom<u64>>(&mut self, low: u64, high: u64) -> T {
+    pub fn in_range_as_type<T: TryFrom<u64>>(&mut self, low: u64, high: u64) -> T {
         T::try_from(self.in_range(low, high)).ok().expect("the range is small")
     }
 
@@ -60,7 +60,7 @@ impl SeededRng {
 
     /// Picks one of the first `nodes` nodes.
     pub fn random_node(&mut self, nodes: u8) -> ProcessId {
-        ProcessId(self.in_range_as(0, u64::from(nodes) - 1))
+        ProcessId(self.in_range_as_type(0, u64::from(nodes) - 1))
     }
 
     /// Picks one or more distinct nodes among the first `nodes`.
@@ -78,7 +78,7 @@ impl SeededRng {
 
     /// Returns a share, which is zero half of the time.
     pub fn random_share(&mut self) -> Share {
-        let all = [0, 0, self.in_range_as(0, 1_000_000), 10_000 * self.in_range_as::<u32>(0, 100)];
+        let all = [0, 0, self.in_range_as_type(0, 1_000_000), 10_000 * self.in_range_as_type::<u32>(0, 100)];
         Share(self.choose(&all))
     }
 

@@ -9,7 +9,7 @@ use crate::chart::{Chart, Metrics};
 use crate::chunks::AnyConfig;
 use crate::headline::Headline;
 use crate::op::Op;
-use crate::playback::{BranchAndCausalityTools, BranchDivergence, Playback, Refusal, RunQueries};
+use crate::playback::{BranchAndCausalityTools, BranchDivergence, Refusal, RunQueries, SeekableRun};
 use crate::scenario::{LinkPredicate, Scenario, ValidationError};
 use crate::settings::LiveSetting;
 use crate::validation;
@@ -72,14 +72,14 @@ fn not_loaded() -> ValidationError {
     }
 }
 
-/// A running scenario, with the methods of [`Playback`], [`RunQueries`] and [`BranchAndCausalityTools`].
+/// A running scenario, with the methods of [`SeekableRun`], [`RunQueries`] and [`BranchAndCausalityTools`].
 pub struct Run<C> {
     protocol: C,
-    simulation: Box<dyn Playback>,
+    simulation: Box<dyn SeekableRun>,
 }
 
 impl<C> Deref for Run<C> {
-    type Target = dyn Playback;
+    type Target = dyn SeekableRun;
 
     fn deref(&self) -> &Self::Target {
         &*self.simulation
@@ -105,11 +105,11 @@ macro_rules! forward {
 
 impl<C: AnyConfig> Run<C> {
     /// Wraps a simulation of the protocol with these settings.
-    pub fn new(protocol: C, simulation: Box<dyn Playback>) -> Self {
+    pub fn new(protocol: C, simulation: Box<dyn SeekableRun>) -> Self {
         Self { protocol, simulation }
     }
 
-    /// See [`Playback::seek`]. Without this, `run.seek(run.end())` would borrow the run twice.
+    /// See [`SeekableRun::seek`]. Without this, `run.seek(run.end())` would borrow the run twice.
     pub fn seek(&mut self, to: Time) {
         self.simulation.seek(to);
     }
@@ -124,7 +124,7 @@ impl<C: AnyConfig> Run<C> {
         self.simulation.scenario_without_protocol().with_protocol(self.protocol.clone())
     }
 
-    /// Returns the picture at the cursor. Until the protocol's queries are loaded, that is [`Playback::brief_view`].
+    /// Returns the picture at the cursor. Until the protocol's queries are loaded, that is [`SeekableRun::brief_view`].
     pub fn view(&self) -> View {
         self.queries().map_or_else(|| self.brief_view(), RunQueries::view)
     }
@@ -146,7 +146,7 @@ impl<C: AnyConfig> Run<C> {
 
     forward! { RunQueries by queries:
         fn log_cells(&self, node: ProcessId, from: u64, to: u64) -> Vec<LogCell>;
-        fn why(&self, id: EventId) -> Vec<CauseStep>;
+        fn cause_chain(&self, id: EventId) -> Vec<CauseStep>;
         fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep>;
         fn headline_at(&self, at: Time) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
@@ -162,7 +162,7 @@ impl<C: AnyConfig> Run<C> {
 
     forward! { BranchAndCausalityTools by details:
         fn first_difference(&self, a: usize, b: usize) -> Option<BranchDivergence>;
-        fn entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents;
+        fn log_entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents;
         fn diagram(&self, from: Time, to: Time) -> Diagram;
         fn causal_past(&self, id: EventId) -> EventSet;
         fn causal_future(&self, id: EventId) -> EventSet;

@@ -26,20 +26,17 @@ pub struct Scenario<C = ()> {
     pub until: Time,
 }
 
-/// The algorithm for membership changes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum MembershipAlgorithm {
-    /// Any set of servers into any other, by way of a joint configuration (paper §6).
-    #[default]
-    Joint,
-    /// One server at a time (thesis §4.1).
-    OneByOne,
-}
-
-impl MembershipAlgorithm {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("joint", Self::Joint), ("one_by_one", Self::OneByOne)];
+crate::named_enum! {
+    /// The algorithm for membership changes.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum MembershipAlgorithm {
+        /// Any set of servers into any other, by way of a joint configuration (paper §6).
+        #[default]
+        Joint = "joint",
+        /// One server at a time (thesis §4.1).
+        OneByOne = "one_by_one",
+    }
 }
 
 /// One client.

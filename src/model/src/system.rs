@@ -32,11 +32,6 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
         None
     }
 
-    /// Returns whether any of its messages is drawn in this shape, so that the legend has to explain it.
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        *shape == MessageShape::Request && !Self::DESCRIPTOR.message_kinds.is_empty()
-    }
-
     /// Returns which faults the hunt may inject, and where they hurt most.
     fn fault_search_profile(_config: &Self::Config, _nodes: u8) -> FaultSearchProfile {
         FaultSearchProfile::default()
@@ -70,6 +65,8 @@ pub struct Descriptor {
     pub roles: &'static [&'static str],
     /// The kinds of messages, as [`sim::Protocol::kind`] returns them.
     pub message_kinds: &'static [&'static str],
+    /// Returns whether any of its messages is drawn in this shape, so that the legend has to explain it.
+    pub draws_messages_as: fn(&MessageShape) -> bool,
     /// The servers' timers that are worth firing early, by their names in [`sim::Protocol::TIMERS`].
     pub early_fireable_timers: &'static [&'static str],
     /// The rows that the inspector can show for a node. Claims may name these and no others.
@@ -77,7 +74,7 @@ pub struct Descriptor {
     /// The legend of the marks on its nodes.
     pub legend: Legend,
     /// Keys with a special meaning, for random scenarios to use.
-    pub reserved_keys: &'static [&'static str],
+    pub keys_with_special_meaning: &'static [&'static str],
     /// The settings that its clients can change during a run.
     pub live_settings: &'static [LiveSetting],
     /// Whether its clients read and write by themselves, one operation at a time.
@@ -102,10 +99,11 @@ impl Descriptor {
         keyword: "",
         roles: &[],
         message_kinds: &[],
+        draws_messages_as: |shape| *shape == MessageShape::Request,
         early_fireable_timers: &[],
         inspector_row_keys: &[],
         legend: &[],
-        reserved_keys: &[],
+        keys_with_special_meaning: &[],
         live_settings: &[],
         has_kv_clients: true,
         accepts_admin: false,

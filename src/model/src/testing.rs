@@ -49,8 +49,7 @@ pub fn get() -> Op {
 
 /// Returns an idle client with a link to every node.
 pub fn client(name: &str, timeout_ms: u64) -> ClientConfig {
-    let timeout = Span::from_millis(timeout_ms);
-    ClientConfig { name: name.to_owned(), linked_servers: Vec::new(), op_interval: None, op_kinds: Vec::new(), timeout }
+    ClientConfig { timeout: Span::from_millis(timeout_ms), ..ClientConfig::idle(name) }
 }
 
 /// Returns a [`client`] that writes periodically.
@@ -83,6 +82,14 @@ pub fn run_until<P: AnyConfig>(scenario: &Scenario<P>, time: Time) -> Run<P> {
 pub fn broken_invariants<P: AnyConfig>(run: &Run<P>) -> Vec<&'static str> {
     let invariants = run.view().invariants;
     invariants.iter().filter(|invariant| invariant.violation.is_some()).map(|invariant| invariant.name).collect()
+}
+
+/// Returns the value of one of the run's figures at the cursor.
+///
+/// # Panics
+/// Panics if there is no such figure.
+pub fn figure<P: AnyConfig>(run: &Run<P>, name: &str) -> i64 {
+    run.cards().figures.iter().find(|figure| figure.name == name).expect("the run has the figure").value
 }
 
 /// Checks the wording of an event.
@@ -149,7 +156,7 @@ pub struct Harness<P: Protocol> {
 }
 
 /// The effects of one step of a process.
-pub struct Effects<P: Process>(Vec<EffectOf<P>>);
+pub struct StepEffects<P: Process>(Vec<EffectOf<P>>);
 
 impl<P: Protocol> Harness<P> {
     /// Boots and starts a process.
@@ -161,7 +168,7 @@ impl<P: Protocol> Harness<P> {
     }
 
     /// Crashes it and starts it again from its disk.
-    pub fn restart(&mut self) -> Effects<P::Process> {
+    pub fn restart(&mut self) -> StepEffects<P::Process> {
         self.process = self.protocol.boot(self.id, &self.disk);
         self.step(Process::start)
     }
@@ -179,32 +186,32 @@ impl<P: Protocol> Harness<P> {
     }
 
     /// Delivers a message.
-    pub fn receive(&mut self, from: u8, message: sim::MsgOf<P>) -> Effects<P::Process> {
+    pub fn receive(&mut self, from: u8, message: sim::MsgOf<P>) -> StepEffects<P::Process> {
         self.step(|process, ctx| process.on_message(ProcessId(from), message, ctx))
     }
 
     /// Fires a timer.
-    pub fn fire_timer(&mut self, timer: sim::TimerOf<P>) -> Effects<P::Process> {
+    pub fn fire_timer(&mut self, timer: sim::TimerOf<P>) -> StepEffects<P::Process> {
         self.step(|process, ctx| process.on_timer(timer, ctx))
     }
 
     /// Asks it for an operation.
-    pub fn request(&mut self, op: sim::OpOf<P>) -> Effects<P::Process> {
+    pub fn request(&mut self, op: sim::OpOf<P>) -> StepEffects<P::Process> {
         self.step(|process, ctx| process.on_request(op, ctx))
     }
 
-    fn step(&mut self, input: impl FnOnce(&mut P::Process, &mut Context<'_, P::Process>)) -> Effects<P::Process> {
+    fn step(&mut self, input: impl FnOnce(&mut P::Process, &mut Context<'_, P::Process>)) -> StepEffects<P::Process> {
         let effects = step(&mut self.process, self.id, self.now, input);
         for effect in &effects {
             if let Effect::Write(write) = effect {
                 self.disk.apply(write);
             }
         }
-        Effects(effects)
+        StepEffects(effects)
     }
 }
 
-impl<P: Process> Effects<P> {
+impl<P: Process> StepEffects<P> {
     /// The messages, each with its receiver.
     pub fn sent(&self) -> Vec<(u8, P::Msg)> {
         sent(&self.0).into_iter().map(|(to, message)| (to.0, message.clone())).collect()

@@ -75,17 +75,17 @@ impl ProtocolConfig {
         early_fireable_timers: &'static [&'static str];
         inspector_row_keys: &'static [&'static str];
         legend: Legend;
-        reserved_keys: &'static [&'static str];
+        keys_with_special_meaning: &'static [&'static str];
         live_settings: &'static [LiveSetting];
         has_kv_clients: bool;
         accepts_admin: bool;
         has_leaders: bool;
     }
 
-    /// See [`System::draws_messages_as`].
+    /// See [`model::system::Descriptor::draws_messages_as`].
     #[must_use]
     pub fn draws_messages_as(&self, shape: &MessageShape) -> bool {
-        dispatch!(self, |P, _| P::draws_messages_as(shape))
+        dispatch!(self, |P, _| const { P::DESCRIPTOR.draws_messages_as }(shape))
     }
 
     /// See [`System::fault_search_profile`].

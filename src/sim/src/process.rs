@@ -320,6 +320,20 @@ impl<'a, P: Process> Context<'a, P> {
         self.effects.push(Effect::Fsync);
     }
 
+    /// Calls [`Self::fsync`] if this step has written anything since its last one.
+    pub fn fsync_if_written(&mut self) {
+        let latest = self.effects.iter().rfind(|effect| matches!(effect, Effect::Write(_) | Effect::Fsync));
+        if matches!(latest, Some(Effect::Write(_))) {
+            self.fsync();
+        }
+    }
+
+    /// Makes this step's writes durable, then sends a message.
+    pub fn fsync_and_send(&mut self, to: ProcessId, msg: P::Msg) {
+        self.fsync_if_written();
+        self.send(to, msg);
+    }
+
     /// Tells the trace which rule fired or what changed.
     pub fn note(&mut self, note: P::Note) {
         self.effects.push(Effect::Note(note));

@@ -2,23 +2,18 @@
 
 use lesson::{Control, Lab, Panel, Size};
 use model::scenario::{ClientConfig, Scheduled};
+use model::testing::ms;
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
-
-const fn at(ms: u64) -> Time {
-    Time(ms * 1_000)
-}
 
 /// The lab in this size, with every panel and control.
 pub(crate) fn lab(size: Size) -> Lab {
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect::<Vec<_>>();
     let client = |(name, near): (&str, &[u8])| ClientConfig {
-        name: name.to_owned(),
         linked_servers: near.iter().copied().map(ProcessId).collect(),
         op_interval: Some(Span::from_millis(400)),
-        op_kinds: Vec::new(),
-        timeout: Span::from_secs(1),
+        ..ClientConfig::idle(name)
     };
     Lab {
         id: "two-leaders".to_owned(),
@@ -32,13 +27,13 @@ pub(crate) fn lab(size: Size) -> Lab {
             seed: 7,
             network: sim::Network::default(),
             script: vec![Scheduled {
-                at: at(3_000),
+                at: ms(3_000),
                 by: By::Lesson,
                 action: Action::Partition { groups: vec![side(&[0, 1, 5]), side(&[2, 3, 4, 6])] },
             }],
-            until: at(60_000),
+            until: ms(60_000),
         },
-        poster: at(3_600),
+        poster: ms(3_600),
         size,
         panels: vec![Panel::Inspector, Panel::Timeline, Panel::Logs, Panel::Safety],
         controls: vec![Control::Cut, Control::Crash, Control::Write],

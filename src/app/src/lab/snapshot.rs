@@ -236,7 +236,7 @@ fn answer(run: &Run, view: &View, wanted: Wanted, known: Option<&Snapshot>) -> A
                 Picked::Event(id) => Some(id),
                 _ => last_change(run, node?),
             });
-            let (steps, past) = about.map(|id| (run.why(id), run.causal_past(id))).unwrap_or_default();
+            let (steps, past) = about.map(|id| (run.cause_chain(id), run.causal_past(id))).unwrap_or_default();
             Arc::new(Answer { asked, about, branch, steps, past })
         }
     }

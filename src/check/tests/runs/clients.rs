@@ -167,9 +167,8 @@ fn at_end(run: &mut Run, predicate: &Predicate) -> Finding {
 
 #[test]
 fn a_local_read_at_a_deposed_leader_is_refused_with_a_sentence_that_names_the_operations() {
-    let patient = (Span::from_secs(20), Span::from_secs(40));
-    let raft =
-        RaftConfig { election_timeout_range: patient, default_read_mode: ReadMode::Local, ..RaftConfig::default() };
+    let election_timeout_range = (Span::from_secs(20), Span::from_secs(40));
+    let raft = RaftConfig { election_timeout_range, default_read_mode: ReadMode::Local, ..RaftConfig::default() };
     let script = vec![
         (100, expire(0)),
         (300, ask(C1, put("1"))),
@@ -218,9 +217,8 @@ fn a_lease_without_a_bound_is_refused_and_one_with_it_is_not() {
 
 #[test]
 fn what_is_not_known_is_neither_claimed_nor_denied() {
-    let patient = (Span::from_secs(20), Span::from_secs(40));
-    let raft =
-        RaftConfig { election_timeout_range: patient, default_read_mode: ReadMode::Local, ..RaftConfig::default() };
+    let election_timeout_range = (Span::from_secs(20), Span::from_secs(40));
+    let raft = RaftConfig { election_timeout_range, default_read_mode: ReadMode::Local, ..RaftConfig::default() };
     let append = |client, value: &str| ask(client, Op::Append { key: "x".into(), value: value.into() });
     let script = vec![
         (100, expire(0)),

@@ -14,7 +14,7 @@ fn ms(ms: u64) -> Span {
 }
 
 /// A front that balances, two services with a cache, a database, and everything that callers can do.
-fn tiers(rules: BrokenLoadRules) -> Scenario {
+fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
     let workload = Workload {
         requests_per_second: 12,
         response_deadline: Some(ms(500)),
@@ -75,8 +75,7 @@ fn tiers(rules: BrokenLoadRules) -> Scenario {
         duplication: Share(0),
         reordering: Share(0),
     };
-    let config =
-        LoadConfig { workload, tiers: vec![front, service, database], broken_rules: rules, ..LoadConfig::default() };
+    let config = LoadConfig { workload, tiers: vec![front, service, database], broken_rules, ..LoadConfig::default() };
     let (protocol, clients) = (ProtocolConfig::Load(config), vec![client("c1", 1_000)]);
     let network = Network { quality, links: Vec::new() };
     Scenario { seed: 0, network, ..testing::scenario(protocol, ["F", "S", "T", "DB"], clients, Time(30_000_000)) }

@@ -2,15 +2,14 @@
 
 use check::{Facts, Goal, Mark, Part, Predicate, Progress, SpanText};
 use model::op::OpRecord;
-use model::playback::Playback;
-use model::playback::Refusal;
+use model::playback::{Refusal, SeekableRun};
 use model::scenario::Scheduled;
-use model::testing;
+use model::testing::{ms, put};
 use model::view::{
     self, BranchView, ClientView, EventKind, EventView, InvariantView, LOG_CELLS_SHOWN, LaneView, LinkView, LogCell,
     LogView, MachineView, NodeView, Role, RoleSpan, Row, RowGroup, RowValue, RunOverview, Status, View, Violation,
 };
-use model::{Op, Outcome};
+use model::{Op, Outcome, testing};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, By, EventId, OpId, ProcessId, Span, Time};
@@ -53,10 +52,6 @@ struct Told {
     links: Vec<LinkView>,
 }
 
-fn ms(ms: u64) -> Time {
-    Time(ms * 1_000)
-}
-
 fn span(ms: u64) -> SpanText {
     SpanText(Span::from_millis(ms))
 }
@@ -84,10 +79,6 @@ fn op(seq: u32, op: Op, invoked: u64, completed: Option<(u64, Outcome)>) -> OpRe
         completion: completed.map(|(at, outcome)| (ms(at), outcome)),
         log_indexes_and_epochs: Vec::new(),
     }
-}
-
-fn put(value: &str) -> Op {
-    Op::Put { key: "x".into(), value: value.into() }
 }
 
 impl Told {
@@ -145,7 +136,7 @@ impl Told {
     }
 }
 
-impl Playback for Told {
+impl SeekableRun for Told {
     fn cursor_time(&self) -> Time {
         self.now
     }

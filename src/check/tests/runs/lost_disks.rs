@@ -2,7 +2,9 @@
 //! the figures stay true, and the system goes on working.
 
 use check::hunt::{Kind, Mix, Options, stage};
+pub(crate) use model::testing::figure;
 use registry::{Run, Scenario};
+use sim::Time;
 
 /// The runs of so many seeds with every kind of fault, each at its end.
 pub(crate) fn runs(scenario: &Scenario, seeds: u64) -> impl Iterator<Item = (u64, Run)> {
@@ -14,16 +16,9 @@ pub(crate) fn runs(scenario: &Scenario, seeds: u64) -> impl Iterator<Item = (u64
     })
 }
 
-pub(crate) fn figure(run: &Run, name: &str) -> i64 {
-    run.cards().figures.iter().find(|figure| figure.name == name).expect("the run has the figure").value
-}
-
 /// How many events have these words.
 pub(crate) fn told(run: &Run, words: &str) -> i64 {
-    run.notable_events(sim::Time::ZERO, run.cursor_time())
-        .iter()
-        .map(|event| i64::from(event.text.contains(words)))
-        .sum()
+    run.notable_events(Time::ZERO, run.cursor_time()).iter().map(|event| i64::from(event.text.contains(words))).sum()
 }
 
 pub(crate) fn is_broken(run: &Run, promise: &str) -> bool {

@@ -1,10 +1,10 @@
 //! Predicates judged on real runs of Raft.
 
 use check::{Facts, Goal, Mark, Predicate, Progress, SpanText};
-use model::testing::{self, writer};
+use model::testing::{self, ms, writer};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
-use sim::{Action, ProcessId, Span, Target, Time};
+use sim::{Action, ProcessId, Span, Target};
 
 /// Five nodes and a client that writes; at 3 s the leader and one follower are cut off, at 10 s all is healed.
 fn split() -> Run {
@@ -14,18 +14,14 @@ fn split() -> Run {
     let script = [(3, Action::Partition { groups: vec![minority, majority] }), (10, Action::HealAll)];
     let script = script.into_iter().map(|(secs, action)| testing::action_at(secs * 1_000, action)).collect();
     let (protocol, clients) = (ProtocolConfig::Raft(RaftConfig::default()), vec![writer("c1", 200, 1_000)]);
-    let scenario = Scenario { seed: 11, script, ..testing::scenario(protocol, "ABCDE".chars(), clients, at(30_000)) };
+    let scenario = Scenario { seed: 11, script, ..testing::scenario(protocol, "ABCDE".chars(), clients, ms(30_000)) };
     scenario.start().expect("the scenario is valid")
 }
 
-fn at(ms: u64) -> Time {
-    Time(ms * 1_000)
-}
-
 #[track_caller]
-fn holds(run: &mut Run, ms: u64, predicate: &Predicate) {
-    let finding = predicate.judge(run, at(ms));
-    assert!(finding.holds, "at {ms} ms: {predicate}; found: {}", finding.found);
+fn holds(run: &mut Run, at_ms: u64, predicate: &Predicate) {
+    let finding = predicate.judge(run, ms(at_ms));
+    assert!(finding.holds, "at {at_ms} ms: {predicate}; found: {}", finding.found);
 }
 
 #[test]
@@ -51,16 +47,16 @@ fn going_back_in_time_changes_no_verdict() {
         Predicate::NoAcknowledgedWriteLost(true),
         Predicate::Acknowledged(10),
     ]);
-    let first = predicate.judge(&mut run, at(5_000));
-    run.seek(at(30_000));
-    assert_eq!(predicate.judge(&mut run, at(5_000)), first);
+    let first = predicate.judge(&mut run, ms(5_000));
+    run.seek(ms(30_000));
+    assert_eq!(predicate.judge(&mut run, ms(5_000)), first);
     assert!(first.holds, "{}", first.found);
 }
 
 #[test]
 fn acknowledged_writes_are_found_in_the_log_of_the_leader_that_has_them() {
     let mut run = split();
-    let finding = Predicate::NoAcknowledgedWriteLost(true).judge(&mut run, at(30_000));
+    let finding = Predicate::NoAcknowledgedWriteLost(true).judge(&mut run, ms(30_000));
     assert!(finding.holds, "{}", finding.found);
     let writes: u64 = finding.found.split(' ').nth(1).unwrap().parse().unwrap();
     assert!(writes > 50, "the verdict is about many writes: {}", finding.found);
@@ -73,22 +69,22 @@ fn a_challenge_is_won_when_its_time_is_full() {
     let goals = [Goal::Reach(two), Goal::Keep(Predicate::NoAcknowledgedWriteLost(true))];
     let mut progress = Progress::new(&goals);
     for look in 1..=60 {
-        run.seek(at(look * 500));
+        run.seek(ms(look * 500));
         progress.update(&goals, &Facts::now(&run, goals.iter().map(Goal::predicate)));
         if progress.passed() {
             break;
         }
     }
     let Mark::Reached(when) = progress.goals()[0].0 else { panic!("the goal is reached: {progress:?}") };
-    assert!(when >= at(8_000) && when <= at(9_500), "five seconds after the second leader stands: {when}");
+    assert!(when >= ms(8_000) && when <= ms(9_500), "five seconds after the second leader stands: {when}");
 }
 
 #[test]
 fn a_crash_is_counted_once() {
     let mut run = split();
-    run.seek(at(1_000));
+    run.seek(ms(1_000));
     run.act(Action::Crash(Target::Process(ProcessId(0)))).unwrap();
-    run.seek(at(2_000));
+    run.seek(ms(2_000));
     run.act(Action::Restart(Target::Process(ProcessId(0)))).unwrap();
     holds(&mut run, 5_000, &Predicate::CrashesAtMost(1));
     holds(&mut run, 5_000, &Predicate::Not(Box::new(Predicate::CrashesAtMost(0))));

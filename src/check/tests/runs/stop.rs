@@ -1,6 +1,6 @@
 //! Runs that a limit of the simulator stops: nothing is known of what they do not reach.
 
-use check::{Facts, Goal, Mark, Predicate, Progress, Stop, stop};
+use check::{Facts, Gauge, Goal, Mark, Predicate, Progress, Stop, stop};
 use model::testing::{self, client};
 use protocol_load::{LoadConfig, Tier};
 use registry::{ProtocolConfig, Run, Scenario};
@@ -63,8 +63,7 @@ fn a_moment_after_the_end_is_not_reached_either() {
 #[test]
 fn a_goal_to_be_kept_is_not_lost_by_what_is_not_known_and_not_passed_with_it() {
     let mut run = flood();
-    let goodput =
-        check::Gauge { since: None, lasting: check::SpanText(Span::from_secs(2)), at_least: Some(0), at_most: None };
+    let goodput = Gauge { since: None, lasting: check::SpanText(Span::from_secs(2)), at_least: Some(0), at_most: None };
     let goals = [Goal::Reach(Predicate::PromisesHold(true)), Goal::Keep(Predicate::Goodput(goodput))];
     let mut progress = Progress::new(&goals);
     let mut look = |at| {

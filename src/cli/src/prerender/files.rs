@@ -2,11 +2,10 @@
 //!
 //! It knows nothing of lessons or pages.
 
-use std::fs;
 use std::hash::Hasher as _;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread;
+use std::{fs, thread};
 
 use super::problem::Problem;
 

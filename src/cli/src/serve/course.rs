@@ -4,12 +4,11 @@
 //! Cargo keeps that source in a folder of its own, which is not ours to write to. So it is copied to the user's cache
 //! and built there, and what is finished is moved to its place in one step: a course that is there is whole.
 
-use std::env;
 use std::ffi::OsStr;
 use std::fs::{self, File, TryLockError};
-use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::{env, io};
 
 use crate::out;
 use crate::problem::Problem;

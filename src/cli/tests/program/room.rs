@@ -1,9 +1,8 @@
 //! The room of the real `cutset serve`, over sockets: a class that waits, one change, and the end.
 
-use std::io;
 use std::net::TcpStream;
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{io, thread};
 
 use crate::served::{Server, answer};
 use serde_json::{Value, json};

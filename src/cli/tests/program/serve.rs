@@ -1,10 +1,9 @@
 //! `cutset serve` as a host meets it: started, asked for nonsense ten thousand times, and ended.
 
 use std::ffi::OsStr;
-use std::fs;
 use std::net::TcpListener;
 use std::process::Command;
-use std::thread;
+use std::{fs, thread};
 
 use crate::served::{PAGE, SECRET, Server};
 

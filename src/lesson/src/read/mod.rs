@@ -364,7 +364,7 @@ fn meta(
     }
     let deck = plain(&spec.deck, front.line_of_key("deck"), problems);
     let incident = spec.incident.map(|incident| read_incident(incident, front, problems));
-    let sources = spec.sources.into_iter().map(|source| read_source(source, front, problems)).collect();
+    let sources = spec.sources.into_iter().map(|source| who_serves_reads(source, front, problems)).collect();
     let mut html = |text: &Spanned<String>| {
         let line = front.line(&text.span());
         let html = inline(text.get_ref(), line, site, wanted, problems);
@@ -399,7 +399,7 @@ fn check_address(url: &str, line: usize, problems: &mut Problems<'_>) {
     }
 }
 
-fn read_source(spec: SourceSpec, front: TomlText<'_>, problems: &mut Problems<'_>) -> Source {
+fn who_serves_reads(spec: SourceSpec, front: TomlText<'_>, problems: &mut Problems<'_>) -> Source {
     let line = front.line(&spec.url.span());
     check_address(spec.url.get_ref(), line, problems);
     let mut text = |text: &str| plain(text, line, problems);

@@ -370,7 +370,7 @@ fn setting(what: &str, words: &str, block: &LabBlock) -> Result<(String, String)
             return Err((what, "name the value that the reader is to try".to_owned()));
         }
         ([value], _) => {
-            let more = format!(" data-own=\"{}\"", written(&found.dial));
+            let more = format!(" data-own=\"{}\"", found.dial.value_text());
             pressed(found, value, words, false, &more)
         }
         (_, each) if each.len() == values.len() => {
@@ -410,25 +410,12 @@ fn pressed(setting: &Setting, value: &str, words: &str, on: bool, more: &str) ->
     button("dial", value, &format!(" aria-pressed=\"{on}\" title=\"{}\"{more}", setting.label), words)
 }
 
-/// How a setting stands, as [`settings::set`] takes it.
-fn written(dial: &Dial) -> String {
-    let or_never = |value: Option<String>| value.unwrap_or_else(|| "never".to_owned());
-    match dial {
-        Dial::Toggle(on) => on.to_string(),
-        Dial::Duration { value, .. } => or_never(value.map(|span| span.to_string())),
-        Dial::DurationRange { low, high, .. } => format!("{low}..{high}"),
-        Dial::Number { value, .. } => or_never(value.map(|number| number.to_string())),
-        Dial::Percentage(share) => format!("{}.{:04}%", share.0 / 10_000, share.0 % 10_000),
-        Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
-    }
-}
-
 /// How a setting stands, in words.
 fn said(dial: &Dial) -> String {
     match dial {
         Dial::DurationRange { low, high, .. } if low == high => low.to_string(),
         Dial::DurationRange { low, high, .. } => format!("{low} to {high}"),
-        other => written(other),
+        other => other.value_text(),
     }
 }
 

@@ -4,7 +4,7 @@ use core::ops::Range;
 
 use check::SpanText;
 use model::choice::names_match_loosely;
-use model::settings::{Choice, CustomValue, FieldRef, ListKind, Presence, Table, TableList, entries};
+use model::settings::{Choice, CustomValue, FieldRef, ListKind, Table, TableList, WhenInLabFile, entries};
 use serde::de::DeserializeOwned;
 use sim::ProcessId;
 use toml::Spanned;
@@ -35,8 +35,11 @@ impl Reader<'_, '_> {
             let what = format!("unknown key `{}`{}", key.get_ref(), self.toml.place(&key.span()));
             return self.wrong(&key.span(), what, suggest(key.get_ref(), known));
         }
-        let required =
-            table.setting_infos().iter().filter(|row| row.presence_in_file == Presence::Required).map(|row| row.key);
+        let required = table
+            .setting_infos()
+            .iter()
+            .filter(|row| row.when_in_lab_file == WhenInLabFile::Required)
+            .map(|row| row.key);
         if let Some(key) = more.iter().copied().chain(required).find(|key| !keys.contains_key(*key)) {
             let what = format!("`{key}` is missing{}", self.toml.place(&given.span()));
             return self.wrong(&given.span(), what, format!("add `{key} = …`"));

@@ -1,6 +1,7 @@
 //! A lesson's own words for a lab's run, checked against the lab: `says` and `[stake]`.
 
 use core::cmp::Reverse;
+use core::mem;
 use core::ops::Range;
 
 use registry::Scenario;
@@ -30,11 +31,7 @@ pub(crate) struct Told {
 impl Told {
     /// Takes it out of the block.
     pub(crate) fn of(spec: &mut LabSpec) -> Self {
-        Self {
-            says: core::mem::take(&mut spec.says),
-            stake: core::mem::take(&mut spec.stake),
-            row: core::mem::take(&mut spec.row),
-        }
+        Self { says: mem::take(&mut spec.says), stake: mem::take(&mut spec.stake), row: mem::take(&mut spec.row) }
     }
 
     /// Reads it, and gives the line of each sentence. Values in them are filled in when the page's labs are known.

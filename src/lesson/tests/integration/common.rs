@@ -36,3 +36,12 @@ pub(crate) fn read(files: &[(&str, &str)]) -> Result<Course, String> {
         told.join("\n").replace(&format!("{}/", dir.display()), "")
     })
 }
+
+/// Returns the map of a course with one part. The title of the part and of each lesson is its id, capitalized.
+pub(crate) fn map(part: &str, lessons: &[&str]) -> String {
+    let title = |id: &str| format!("title = \"{}{}\"\nblurb = \"B\"\n", id[..1].to_uppercase(), &id[1..]);
+    let lesson =
+        |(number, id): (u32, &&str)| format!("\n[[part.lesson]]\nid = \"{id}\"\nnumber = {number}\n{}", title(id));
+    let lessons: String = (1..).zip(lessons).map(lesson).collect();
+    format!("title = \"T\"\npromise = \"P\"\n\n[[part]]\nid = \"{part}\"\n{}{lessons}", title(part))
+}

@@ -6,9 +6,8 @@
 //! which takes a new version and a module for what the bytes meant until now. While version 3 is unpublished,
 //! `UPDATE_GOLDEN=1 cargo test -p lesson --features read --test integration golden` writes its codes anew.
 
-use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
 use lesson::course::Page;
 use lesson::{BadCode, Lab, decode, decode_run, encode, encode_run};

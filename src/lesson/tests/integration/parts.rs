@@ -6,32 +6,9 @@ use crate::common;
 use lesson::course::Block;
 use lesson::{Course, claims, whole};
 
-const MAP: &str = r#"title = "T"
-promise = "P"
-
-[[part]]
-id = "part"
-title = "Part"
-blurb = "B"
-
-[[part.lesson]]
-id = "one"
-number = 1
-title = "One"
-blurb = "B"
-
-[[part.lesson]]
-id = "two"
-number = 2
-title = "Two"
-blurb = "B"
-
-[[part.lesson]]
-id = "three"
-number = 3
-title = "Three"
-blurb = "B"
-"#;
+fn map() -> String {
+    common::map("part", &["one", "two", "three"])
+}
 
 const GLOSSARY: &str = r#"[[term]]
 term = "fail over"
@@ -114,7 +91,9 @@ from = "one"
 "#;
 
 fn read(lesson: &str, glossary: &str) -> Result<Course, String> {
-    let files = [("course.toml", MAP), ("home.md", common::HOME), ("glossary.toml", glossary), ("part/two.md", lesson)];
+    let map = map();
+    let files =
+        [("course.toml", &*map), ("home.md", common::HOME), ("glossary.toml", glossary), ("part/two.md", lesson)];
     common::read(&files)
 }
 
@@ -317,7 +296,8 @@ fn a_track_that_skips_what_its_lessons_build_on_is_read_with_a_warning() {
     let track = |keys: &str| {
         let page =
             format!("+++\ntitle = 'W'\ndeck = 'D'\n[[track]]\ntitle = 'T'\n{keys}\n+++\n## Tracks {{#tracks}}\n");
-        let course = [("course.toml", MAP), ("home.md", common::HOME), ("glossary.toml", GLOSSARY)];
+        let map = map();
+        let course = [("course.toml", &*map), ("home.md", common::HOME), ("glossary.toml", GLOSSARY)];
         common::read(&[course, [("part/one.md", first), ("part/two.md", &second), ("workshops.md", &page)]].concat())
     };
     assert_eq!(track("lessons = ['one', 'two']\nbreaks = { one = 5 }").err(), None);

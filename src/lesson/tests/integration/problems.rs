@@ -4,26 +4,9 @@ use lesson::Course;
 
 use crate::common;
 
-const MAP: &str = r#"title = "T"
-promise = "P"
-
-[[part]]
-id = "agreement"
-title = "Agreement"
-blurb = "B"
-
-[[part.lesson]]
-id = "electing"
-number = 1
-title = "Electing"
-blurb = "B"
-
-[[part.lesson]]
-id = "copying"
-number = 2
-title = "Copying"
-blurb = "B"
-"#;
+fn map() -> String {
+    common::map("agreement", &["electing", "copying"])
+}
 
 /// A lesson without a fault. Its lab begins on line 18.
 const LESSON: &str = r#"+++
@@ -88,13 +71,13 @@ fn read(map: &str, lesson: &str) -> Result<Course, String> {
 #[track_caller]
 fn check(from: &str, to: &str, expected: &str) {
     assert!(LESSON.contains(from), "the lesson has `{from}`");
-    let told = read(MAP, &LESSON.replacen(from, to, 1)).expect_err("the lesson should be refused");
+    let told = read(&map(), &LESSON.replacen(from, to, 1)).expect_err("the lesson should be refused");
     assert_eq!(told, expected);
 }
 
 #[test]
 fn the_lesson_that_the_mistakes_are_made_in_is_without_fault() {
-    let course = read(MAP, LESSON).unwrap();
+    let course = read(&map(), LESSON).unwrap();
     let lesson = course.lesson("electing").unwrap();
     assert_eq!(lesson.path(), "agreement/electing/");
     assert_eq!(lesson.page.lab("first").unwrap().lab.number, "1-1");
@@ -105,8 +88,8 @@ fn the_lesson_that_the_mistakes_are_made_in_is_without_fault() {
 #[test]
 fn a_lesson_that_was_saved_with_a_mark_and_other_line_ends_is_the_same() {
     let saved = |text: &str| format!("\u{feff}{}", text.replace("+++\n", "+++ \n").replace('\n', "\r\n"));
-    let course = read(&saved(MAP), &saved(LESSON)).unwrap();
-    let expected = read(MAP, LESSON).unwrap();
+    let course = read(&saved(&map()), &saved(LESSON)).unwrap();
+    let expected = read(&map(), LESSON).unwrap();
     let page = |course: &Course| format!("{:?}", course.lesson("electing").unwrap().page.body);
     assert_eq!(page(&course), page(&expected));
 }
@@ -196,7 +179,7 @@ fn an_unknown_node_is_answered_with_the_nearest() {
 
 #[test]
 fn a_cut_needs_two_ends_that_exist() {
-    let told = read(MAP, &LESSON.replace("cut = [\"A\", \"B\"]", "cut = [\"X\", \"Y\"]")).unwrap_err();
+    let told = read(&map(), &LESSON.replace("cut = [\"A\", \"B\"]", "cut = [\"X\", \"Y\"]")).unwrap_err();
     assert_eq!(
         told.lines().map(|line| line.split(';').next().unwrap()).collect::<Vec<_>>(),
         [
@@ -419,7 +402,7 @@ fn a_setting_that_is_written_while_it_runs_has_to_be_one() {
         let lesson = LESSON.replace("protocol = \"raft\"", "protocol = \"regions\"");
         let write = format!("do = {{ write = {{ client = \"c1\", key = \"{key}\", value = \"{value}\" }} }}");
         let lesson = lesson.replace("do = { cut = [\"A\", \"B\"] }", &write).replace("\"leader\"", "\"home\"");
-        let read = read(MAP, &lesson);
+        let read = read(&map(), &lesson);
         assert_eq!(read.err().unwrap_or_default(), told, "{key} = {value}");
     };
     shop("policy/stock", "serve", "");
@@ -479,7 +462,7 @@ fn an_id_stands_for_one_thing_on_a_page() {
     let lab = &LESSON[LESSON.find("```lab").unwrap()..];
     let twice = format!("{LESSON}\n{lab}");
     assert_eq!(
-        read(MAP, &twice.replace("minutes = 6", "minutes = 11")).unwrap_err(),
+        read(&map(), &twice.replace("minutes = 6", "minutes = 11")).unwrap_err(),
         "agreement/electing.md:53: the lab id `first` is already taken on this page; line 18 has it; choose another"
     );
     check(
@@ -529,7 +512,7 @@ that = { leaders = 2 }
 fn a_question_belongs_to_a_lab_of_its_page() {
     let check = |from: &str, to: &str, expected: &str| {
         let lesson = format!("{LESSON}{}", PREDICT.replacen(from, to, 1));
-        assert_eq!(read(MAP, &lesson).unwrap_err(), expected);
+        assert_eq!(read(&map(), &lesson).unwrap_err(), expected);
     };
     check(
         "lab = \"first\"",
@@ -551,7 +534,7 @@ fn a_question_belongs_to_a_lab_of_its_page() {
         "at = \"40s\"",
         "agreement/electing.md:59: the moment 40000 ms is after the end of lab `first` at 20000 ms; choose an earlier one",
     );
-    let course = read(MAP, &format!("{LESSON}{PREDICT}")).unwrap();
+    let course = read(&map(), &format!("{LESSON}{PREDICT}")).unwrap();
     let page = &course.lesson("electing").unwrap().page;
     let predict = page.predicts().next().unwrap();
     assert_eq!(predict.question, "Who leads, <span class=\"nd\">A</span> or <span class=\"nd\">B</span>?");
@@ -579,7 +562,7 @@ because = "So it is."
 
 #[test]
 fn a_question_is_answered_by_a_lab_or_by_a_history() {
-    let read = |from: &str, to: &str| read(MAP, &format!("{LESSON}{}", HISTORY.replacen(from, to, 1)));
+    let read = |from: &str, to: &str| read(&map(), &format!("{LESSON}{}", HISTORY.replacen(from, to, 1)));
     let course = read("", "").unwrap();
     let predict = course.lesson("electing").unwrap().page.predicts().next().unwrap();
     assert_eq!((&*predict.plate, predict.at), ("told", None));
@@ -672,12 +655,12 @@ fn the_map_and_the_lesson_agree() {
         "title = \"Selecting\"",
         "agreement/electing.md:3: the title is “Selecting”; course.toml calls it “Electing”",
     );
-    let map = MAP.replace("id = \"electing\"", "id = \"election\"");
+    let map = map().replace("id = \"electing\"", "id = \"election\"");
     assert_eq!(
         read(&map, LESSON).unwrap_err(),
         "agreement/electing.md: course.toml does not know this lesson; did you mean `election`?"
     );
-    let map = MAP.replace("number = 2", "number = 3");
+    let map = self::map().replace("number = 2", "number = 3");
     assert_eq!(
         read(&map, LESSON).unwrap_err(),
         "course.toml:17: lesson `copying` has the number 3; in this order it is 2"
@@ -688,7 +671,7 @@ fn the_map_and_the_lesson_agree() {
 fn all_problems_are_told_at_once() {
     let lesson =
         LESSON.replace("latency", "latncy").replace("minutes = 6", "minuts = 3").replace("Some prose.", "<b>x</b>");
-    assert_eq!(read(MAP, &lesson).unwrap_err().lines().count(), 3);
+    assert_eq!(read(&map(), &lesson).unwrap_err().lines().count(), 3);
 }
 
 #[test]
@@ -723,7 +706,7 @@ fn a_scenario_that_cannot_run_is_refused_where_it_says_so() {
     );
     let near = LESSON.replace("clients = 1", "clients = [{ name = \"c1\", near = [\"A\"] }]");
     assert_eq!(
-        read(MAP, &near.replace("cut = [\"A\", \"B\"]", "cut = [\"c1\", \"B\"]")).unwrap_err(),
+        read(&map(), &near.replace("cut = [\"A\", \"B\"]", "cut = [\"c1\", \"B\"]")).unwrap_err(),
         "agreement/electing.md:34: this lab can't be run: script[0]: \
          there is no link between c1 and B; servers are linked to servers and clients",
         "a cut of a link that does not exist"
@@ -732,13 +715,13 @@ fn a_scenario_that_cannot_run_is_refused_where_it_says_so() {
 
 /// What is told of a map that has this table of old addresses.
 fn told_of_moved(table: &str) -> String {
-    read(&format!("{MAP}\n{table}"), LESSON).map_or_else(|told| told, |_| String::new())
+    read(&format!("{}\n{table}", map()), LESSON).map_or_else(|told| told, |_| String::new())
 }
 
 #[test]
 fn an_old_address_leads_to_a_lesson_that_can_be_read_and_hides_none() {
     let from = |from: &str, to: &str| format!("[[moved]]\nfrom = \"{from}\"\nto = \"{to}\"\n");
-    let moved = read(&format!("{MAP}\n{}", from("agreement/choosing/", "electing")), LESSON).unwrap().moved;
+    let moved = read(&format!("{}\n{}", map(), from("agreement/choosing/", "electing")), LESSON).unwrap().moved;
     assert_eq!((&*moved[0].from, &*moved[0].to), ("agreement/choosing/", "agreement/electing/"));
 
     let chain = from("a", "electing") + &from("b", "a");
@@ -762,7 +745,7 @@ fn an_old_address_leads_to_a_lesson_that_can_be_read_and_hides_none() {
 fn a_link_to_a_moment_names_a_lab_and_a_time_within_its_run() {
     let with = |link: &str| LESSON.replacen("Some prose.", &format!("[Look]({link})."), 1);
     for link in ["#first@1674ms", "lesson:electing#first@1674ms"] {
-        let course = read(MAP, &with(link)).unwrap();
+        let course = read(&map(), &with(link)).unwrap();
         let page = &course.lesson("electing").unwrap().page;
         assert_eq!(page.lab("first").unwrap().linked.iter().map(|at| at.0).collect::<Vec<_>>(), [1_674_000], "{link}");
         let lesson::course::Block::Html(html) = &page.body[0] else { panic!("prose comes first") };
@@ -774,7 +757,7 @@ fn a_link_to_a_moment_names_a_lab_and_a_time_within_its_run() {
         ("#a-first-section@1s", "`a-first-section` has no moments: it is not a lab; take the time out"),
         ("#third@1s", "there is no heading or lab `#third` in lesson `electing`; choose from a-first-section, first"),
     ] {
-        assert_eq!(read(MAP, &with(link)).unwrap_err(), format!("agreement/electing.md:16: {told}"), "{link}");
+        assert_eq!(read(&map(), &with(link)).unwrap_err(), format!("agreement/electing.md:16: {told}"), "{link}");
     }
 }
 
@@ -789,7 +772,7 @@ decision = [
   { topic = "Machines", title = "Two", text = "T" },
 ]
 ```"#;
-    let with = |old: &str, new: &str| read(MAP, &LESSON.replacen("Some prose.", &SHEET.replace(old, new), 1));
+    let with = |old: &str, new: &str| read(&map(), &LESSON.replacen("Some prose.", &SHEET.replace(old, new), 1));
     with("", "").unwrap();
     for (old, new, told) in [
         (r#"down = ["day"]"#, r#"dawn = ["day"]"#, "21: there is no question `dawn`; did you mean `down`?"),

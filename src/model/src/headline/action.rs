@@ -1,6 +1,6 @@
 //! Headlines for the external actions of the reader and the lesson.
 
-use sim::{By, Change, ClockChange, Event, EventKind as Kind, Latency, Loss, ProcessId, Share, Span};
+use sim::{By, Change, ClockChange, Event, EventId, EventKind as Kind, Latency, Loss, ProcessId, Share, Span};
 
 use super::{Importance, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::op::Op;
@@ -229,12 +229,7 @@ fn describe_quality(change: Option<&Change>, one: bool) -> String {
 }
 
 /// Describes an action on a single message: `the reply from S to c1 is lost`.
-fn message<P: Narrate>(
-    ctx: &NarrationContext<'_, P>,
-    sent: sim::EventId,
-    active: &str,
-    predicate: &str,
-) -> Option<Clause> {
+fn message<P: Narrate>(ctx: &NarrationContext<'_, P>, sent: EventId, active: &str, predicate: &str) -> Option<Clause> {
     let sent = ctx.past.trace.get(sent)?;
     let Kind::Sent { to, message, .. } = &sent.kind else { return None };
     let what = ctx.protocol.brief_message_display(message).kind;

@@ -1,17 +1,17 @@
 //! The causes of an event that only its protocol knows.
 
-use sim::{Event, EventId, EventKind, Loss, Time};
+use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol, Time};
 
 use super::context::NarrationContext;
 use crate::op::Outcome;
-use crate::past::Past;
+use crate::past::PastEvents;
 use crate::protocol_view::ProtocolView;
 use crate::view::CauseLink;
 
 /// Answers "Why?". Both methods are optional, because messages, timers and faults are traced for every protocol.
-pub trait Explain: ProtocolView {
+pub trait ExplainCauses: ProtocolView {
     /// Returns the events that directly caused an event, if the protocol knows more than what triggered its step.
-    fn direct_causes(_past: &Past<'_, Self>, _event: &Event<Self>) -> Option<Causes> {
+    fn direct_causes(_past: &PastEvents<'_, Self>, _event: &Event<Self>) -> Option<Causes> {
         None
     }
 
@@ -26,7 +26,7 @@ pub trait Explain: ProtocolView {
 /// The most key causes of an event, the fault behind them included.
 pub const KEY_CAUSES_MAX: usize = 4;
 
-/// The result of [`Explain::key_causes`]. A cause that was searched for but not found is `None`.
+/// The result of [`ExplainCauses::key_causes`]. A cause that was searched for but not found is `None`.
 pub type KeyCauses<'a, P> = Vec<Option<&'a Event<P>>>;
 
 /// The direct causes of an event.
@@ -59,15 +59,24 @@ impl Causes {
 
     /// Blames a timeout on the first message to or from its process that was lost or queued since the timer was set.
     #[must_use]
-    pub fn blame_timeout_on_message<P: sim::Protocol>(past: &Past<'_, P>, timeout: &Event<P>, since: Time) -> Self {
-        let is_own = |id| timeout.process == Some(id);
+    pub fn blame_timeout_on_message<P: Protocol>(past: &PastEvents<'_, P>, timeout: &Event<P>, since: Time) -> Self {
+        timeout.process.and_then(|who| Self::first_undelivered(past, timeout, who, since)).unwrap_or_else(Self::none)
+    }
+
+    /// Blames the first message to or from `who` since `since` that was lost or is waiting at a paused machine.
+    pub fn first_undelivered<P: Protocol>(
+        past: &PastEvents<'_, P>,
+        event: &Event<P>,
+        who: ProcessId,
+        since: Time,
+    ) -> Option<Self> {
         let is_undelivered = |event: &&Event<P>| match event.kind {
-            EventKind::Dropped { from, to, .. } => is_own(from) || is_own(to),
-            EventKind::Waits { from, .. } => is_own(from),
+            EventKind::Dropped { from, to, .. } => from == who || to == who,
+            EventKind::Waits { from, .. } => from == who,
             _ => false,
         };
-        let first = past.events_since(since, timeout).find(is_undelivered);
-        first.map_or_else(Self::none, |event| Self::intermediate_cause(CauseLink::NothingHeardSince(since), event.id))
+        let first = past.events_since(since, event).find(is_undelivered)?;
+        Some(Self::intermediate_cause(CauseLink::NothingHeardSince(since), first.id))
     }
 }
 

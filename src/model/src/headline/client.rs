@@ -2,7 +2,7 @@
 
 use sim::{Event, EventId, EventKind, Time};
 
-use super::{Completion, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
+use super::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::words::{describe_setting_change, join_with_and};
 
@@ -13,7 +13,7 @@ pub const NO_FAILURES_HEADLINE: &str = "No request has failed so far.";
 pub fn narrate_completion<P: Narrate>(
     ctx: &NarrationContext<'_, P>,
     event: &Event<P>,
-    completion: &Completion<'_>,
+    completion: &CompletedOp<'_>,
 ) -> Option<Narration> {
     let (me, op) = (ctx.name(event.process?), &completion.op.op);
     match completion.outcome {
@@ -67,7 +67,7 @@ pub fn latest_acked_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, key: &s
 }
 
 /// Returns the latest acknowledged write, if a read saw neither it nor a later one.
-fn missed_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, read: &Completion<'_>) -> Option<&'a OpRecord> {
+fn missed_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, read: &CompletedOp<'_>) -> Option<&'a OpRecord> {
     let Outcome::Value(found) = read.outcome else { return None };
     let key = read.op.op.key()?;
     let latest = latest_acked_write(ctx, key, read.op.invoked_at)?;

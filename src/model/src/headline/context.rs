@@ -4,7 +4,7 @@ use sim::{Event, EventId, EventKind, NoteOf, OpId, ProcessId, Span, Time};
 
 use super::{HEADLINE_CHARS_MAX, Narration, STALE_AFTER, format_span};
 use crate::op::{OpRecord, Outcome};
-use crate::past::Past;
+use crate::past::PastEvents;
 use crate::protocol_view::ProtocolView;
 use crate::record::Record;
 use crate::view::{CutSpan, Role, RoleSpan, Status};
@@ -17,7 +17,7 @@ pub struct NarrationContext<'a, P: ProtocolView> {
     /// The protocol, with its settings.
     pub protocol: &'a P,
     /// The trace and the external actions.
-    pub past: Past<'a, P>,
+    pub past: PastEvents<'a, P>,
     pub(crate) record: &'a Record,
 }
 

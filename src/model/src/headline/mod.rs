@@ -19,7 +19,7 @@ use crate::op::{OpRecord, Outcome};
 use crate::words::task;
 
 pub(crate) use causes::key_causes_of_timeout;
-pub use causes::{Causes, Explain, KEY_CAUSES_MAX, KeyCauses};
+pub use causes::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses};
 pub use client::NO_FAILURES_HEADLINE;
 pub use client::{latest_acked_write, latest_fault_repair, narrate_completion, outcome_sentence};
 pub use context::NarrationContext;
@@ -115,7 +115,7 @@ impl Narration {
 }
 
 /// Turns a protocol's events into headlines.
-pub trait Narrate: Explain {
+pub trait Narrate: ExplainCauses {
     /// Narrates a note, if it matters to the story.
     fn narrate_note(ctx: &NarrationContext<'_, Self>, event: &Event<Self>, note: &NoteOf<Self>) -> Option<Narration>;
 
@@ -147,14 +147,14 @@ pub trait Narrate: Explain {
     fn narrate_completion(
         ctx: &NarrationContext<'_, Self>,
         event: &Event<Self>,
-        completion: &Completion<'_>,
+        completion: &CompletedOp<'_>,
     ) -> Option<Narration> {
         narrate_completion(ctx, event, completion)
     }
 }
 
 /// A client operation that has ended.
-pub struct Completion<'a> {
+pub struct CompletedOp<'a> {
     /// The operation.
     pub op: &'a OpRecord,
     /// Its outcome.

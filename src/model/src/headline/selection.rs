@@ -2,8 +2,9 @@
 
 use sim::{By, Event, EventId, EventKind, ProcessId, Span, Time};
 
-use super::{Completion, Headline, Importance, Narrate, Narration, NarrationContext, action};
+use super::{CompletedOp, Headline, Importance, Narrate, Narration, NarrationContext, action};
 use crate::Outcome;
+use crate::invariants::InvariantViolation as _;
 
 /// The time to read a headline: only a more important one can replace it sooner.
 pub(super) const MIN_DISPLAY_TIME: Span = Span::from_millis(150);
@@ -55,7 +56,7 @@ impl Headlines {
         let narration = match &event.kind {
             EventKind::Violated(violation) => {
                 let narration = Narration::new(Importance::Violation, P::narrate_violation(ctx, event.at, violation));
-                return Some((narration, Some(P::INVARIANTS[P::violated_invariant_index(violation)].0)));
+                return Some((narration, Some(P::INVARIANTS[violation.invariant_index()].0)));
             }
             EventKind::Halted(limit) => {
                 Some(Narration::new(Importance::Violation, format!("The run stops here: {limit}.")))
@@ -63,16 +64,12 @@ impl Headlines {
             EventKind::Noted(note) => P::narrate_note(ctx, event, note),
             EventKind::Completed { id, outcome } => {
                 let client = event.process?;
-                let failed_before = self.failed.contains(&client);
+                let previous_op_failed = self.failed.contains(&client);
                 self.failed.retain(|failed| *failed != client);
                 if matches!(outcome, Outcome::Unknown | Outcome::Refused) {
                     self.failed.push(client);
                 }
-                P::narrate_completion(
-                    ctx,
-                    event,
-                    &Completion { op: ctx.op(*id)?, outcome, previous_op_failed: failed_before },
-                )
+                P::narrate_completion(ctx, event, &CompletedOp { op: ctx.op(*id)?, outcome, previous_op_failed })
             }
             _ if self.entries.is_empty() => P::narrate_first_event(ctx, event).or_else(|| action::narrate(ctx, event)),
             _ => action::narrate(ctx, event),

@@ -6,9 +6,13 @@ use sim::{MsgOf, NoteOf, ProcessId, Protocol, Time, World};
 
 use super::state::ServerState;
 use crate::chart::Metrics;
+use crate::op::{Epoch, LogIndex};
 use crate::scenario::{Scenario, Scheduled};
 use crate::view::{Cards, LogCell, OutcomeCounts, RowGroup, ServerRequests};
 use crate::words::Names;
+
+type FirstIndex = LogIndex;
+type LastIndex = LogIndex;
 
 /// Looks up a process by id. Returns `None` while the process is down.
 pub type ProcessLookup<'r, 'a, P> = &'r dyn Fn(ProcessId) -> Option<&'a <P as Protocol>::Process>;
@@ -40,7 +44,7 @@ pub trait ReplicatedLog<P: Protocol> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogSlot {
     /// An entry of this epoch.
-    Entry(u64),
+    Entry(Epoch),
     /// A snapshot that covers the index.
     Snapshot,
     /// Nothing.
@@ -58,13 +62,13 @@ impl LogSlot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogChange {
     /// The server appended the entries.
-    Appended(u64, u64),
+    Appended(FirstIndex, LastIndex),
     /// The server learned that the entries are committed.
-    Committed(u64, u64),
+    Committed(FirstIndex, LastIndex),
 }
 
 /// Processes stamp events with a clock. Each method returns a short stamp, or nothing.
-pub trait Timestamps<P: Protocol> {
+pub trait EventTimestamps<P: Protocol> {
     /// Returns the stamp of a process's latest event.
     fn process_stamp(&self, _process: &P::Process) -> String {
         String::new()
@@ -82,7 +86,7 @@ pub trait Timestamps<P: Protocol> {
 }
 
 /// Requests are too many to show one by one, so they are counted and measured.
-pub trait Traffic<P: Protocol> {
+pub trait AggregatedTraffic<P: Protocol> {
     /// Returns the inspector's rows for a client.
     fn client_inspector_groups(&self, _process: &P::Process) -> Vec<RowGroup> {
         Vec::new()
@@ -110,7 +114,7 @@ pub trait Traffic<P: Protocol> {
 }
 
 /// The run has figures of its own, which lessons can claim and quote.
-pub trait Figures<P: Protocol> {
+pub trait FiguresAndCards<P: Protocol> {
     /// Returns the run as figures and cards.
     fn cards(&self, _names: &Names, _world: &World<P>) -> Cards {
         Cards::default()
@@ -159,9 +163,9 @@ pub trait BackgroundFaults {
 }
 
 impl<P: Protocol> ReplicatedLog<P> for () {}
-impl<P: Protocol> Timestamps<P> for () {}
-impl<P: Protocol> Traffic<P> for () {}
-impl<P: Protocol> Figures<P> for () {}
+impl<P: Protocol> EventTimestamps<P> for () {}
+impl<P: Protocol> AggregatedTraffic<P> for () {}
+impl<P: Protocol> FiguresAndCards<P> for () {}
 impl<P: Protocol> LiveSettings<P> for () {}
 impl<P: Protocol> AutoHiddenNodes<P> for () {}
 impl BackgroundFaults for () {}

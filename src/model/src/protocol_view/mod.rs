@@ -8,10 +8,10 @@ mod state;
 use sim::{ClockChange, Event, EventKind as Kind, Loss, MsgOf, NoteOf, ProcessId, TimerOf, World};
 
 pub use capabilities::{
-    AutoHiddenNodes, BackgroundFaults, Figures, LiveSettings, LogChange, LogSlot, ProcessLookup, ReplicatedLog,
-    Timestamps, Traffic,
+    AggregatedTraffic, AutoHiddenNodes, BackgroundFaults, EventTimestamps, FiguresAndCards, LiveSettings, LogChange,
+    LogSlot, ProcessLookup, ReplicatedLog,
 };
-pub use quorums::{CoordinatorQuorums, QuorumChange, QuorumRule, Quorums, ReadSource};
+pub use quorums::{CoordinatorQuorums, QuorumAvailability, QuorumChange, QuorumRule, WhoServesReads};
 pub use state::{
     ClientDisplay, MessageDisplay, STORE_KEYS_MAX, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
@@ -97,10 +97,10 @@ pub trait ProtocolView: Describe {
 
     optional! {
         log: ReplicatedLog<Self>;
-        quorums: Quorums<Self>;
-        timestamps: Timestamps<Self>;
-        traffic: Traffic<Self>;
-        figures: Figures<Self>;
+        quorums: QuorumAvailability<Self>;
+        timestamps: EventTimestamps<Self>;
+        traffic: AggregatedTraffic<Self>;
+        figures: FiguresAndCards<Self>;
         live_settings: LiveSettings<Self>;
         auto_hidden_nodes: AutoHiddenNodes<Self>;
         background_faults: BackgroundFaults;
@@ -113,10 +113,10 @@ pub trait ProtocolView: Describe {
 #[macro_export]
 macro_rules! capabilities {
     (log) => { $crate::capabilities!(@log: $crate::protocol_view::ReplicatedLog<Self>); };
-    (quorums) => { $crate::capabilities!(@quorums: $crate::protocol_view::Quorums<Self>); };
-    (timestamps) => { $crate::capabilities!(@timestamps: $crate::protocol_view::Timestamps<Self>); };
-    (traffic) => { $crate::capabilities!(@traffic: $crate::protocol_view::Traffic<Self>); };
-    (figures) => { $crate::capabilities!(@figures: $crate::protocol_view::Figures<Self>); };
+    (quorums) => { $crate::capabilities!(@quorums: $crate::protocol_view::QuorumAvailability<Self>); };
+    (timestamps) => { $crate::capabilities!(@timestamps: $crate::protocol_view::EventTimestamps<Self>); };
+    (traffic) => { $crate::capabilities!(@traffic: $crate::protocol_view::AggregatedTraffic<Self>); };
+    (figures) => { $crate::capabilities!(@figures: $crate::protocol_view::FiguresAndCards<Self>); };
     (live_settings) => { $crate::capabilities!(@live_settings: $crate::protocol_view::LiveSettings<Self>); };
     (auto_hidden_nodes) => { $crate::capabilities!(@auto_hidden_nodes: $crate::protocol_view::AutoHiddenNodes<Self>); };
     (background_faults) => { $crate::capabilities!(@background_faults: $crate::protocol_view::BackgroundFaults); };

@@ -1,9 +1,10 @@
 //! The quorums of a protocol, from which the timeline derives which side of a partition is available.
 
+use crate::op::LogIndex;
 use sim::{NoteOf, ProcessId, Protocol};
 
 /// A protocol whose availability follows from who is up, who leads and which links work.
-pub trait Quorums<P: Protocol> {
+pub trait QuorumAvailability<P: Protocol> {
     /// Returns whether the timeline shows availability.
     fn tracks_availability(&self) -> bool {
         true
@@ -20,8 +21,8 @@ pub trait Quorums<P: Protocol> {
     }
 
     /// Returns who serves reads, if a leader serves writes.
-    fn read_source(&self) -> ReadSource {
-        ReadSource::default()
+    fn who_serves_reads(&self) -> WhoServesReads {
+        WhoServesReads::default()
     }
 
     /// Returns the quorums that a coordinator needs, if any server can coordinate. `None` if there is a leader.
@@ -30,7 +31,7 @@ pub trait Quorums<P: Protocol> {
     }
 }
 
-impl<P: Protocol> Quorums<P> for () {
+impl<P: Protocol> QuorumAvailability<P> for () {
     fn tracks_availability(&self) -> bool {
         false
     }
@@ -52,7 +53,7 @@ impl QuorumRule {
 
 /// The servers that can serve reads.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ReadSource {
+pub enum WhoServesReads {
     /// A leader that can commit.
     #[default]
     LeaderWithQuorum,
@@ -79,7 +80,7 @@ pub enum QuorumChange {
     /// The server starts to use this quorum.
     Adopted(QuorumRule),
     /// The log entry at this index, which sets this quorum, is committed.
-    Committed(u64, QuorumRule),
+    Committed(LogIndex, QuorumRule),
     /// The server goes back to the last quorum committed at or before this index.
-    RevertedToCommitted(u64),
+    RevertedToCommitted(LogIndex),
 }

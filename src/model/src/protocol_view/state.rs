@@ -2,6 +2,7 @@
 
 use sim::{OpId, ProcessId, Protocol, Span};
 
+use crate::op::Epoch;
 use crate::view::{LogView, MessageShape, PeerView, Role, Row, RowGroup, StoreEntry};
 
 /// A server's memory while it is up, or its disk while it is down.
@@ -105,7 +106,7 @@ pub struct MessageDisplay {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TimelineChange {
     /// The server takes on this role in this epoch.
-    RoleChanged(Role, u64),
+    RoleChanged(Role, Epoch),
     /// Its commit index advanced.
     Committed,
     /// It appended an operation to its log.

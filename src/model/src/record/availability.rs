@@ -6,7 +6,7 @@ use sim::{Event, EventKind, ProcessId, Time};
 
 use super::lane::Lane;
 use crate::protocol_view::{
-    CoordinatorQuorums, ProtocolView, QuorumChange, QuorumRule, Quorums as _, ReadSource, TimelineChange,
+    CoordinatorQuorums, ProtocolView, QuorumAvailability as _, QuorumChange, QuorumRule, TimelineChange, WhoServesReads,
 };
 use crate::view::{AvailabilitySpan, PartitionAvailability, Role, Status};
 
@@ -15,7 +15,7 @@ use crate::view::{AvailabilitySpan, PartitionAvailability, Role, Status};
 pub(crate) struct AvailabilityTracker {
     /// The spans so far. The last one is still open, so its end equals its start.
     pub(crate) spans: Vec<AvailabilitySpan>,
-    read_source: ReadSource,
+    who_serves_reads: WhoServesReads,
     /// The quorums of a coordinator, if the protocol has no leader.
     coordinator: Option<CoordinatorQuorums>,
     servers: usize,
@@ -42,7 +42,7 @@ impl AvailabilityTracker {
         }
         let initial_quorum = protocol.quorums().initial_quorum();
         let mut availability = Self {
-            read_source: protocol.quorums().read_source(),
+            who_serves_reads: protocol.quorums().who_serves_reads(),
             coordinator: protocol.quorums().coordinator_quorums(),
             servers,
             working,
@@ -152,14 +152,14 @@ impl AvailabilityTracker {
                 commits = Some((band.epoch, who));
             }
         }
-        let reads = match self.read_source {
-            ReadSource::LeaderWithQuorum => Some(commits.is_some()),
-            ReadSource::AnyClaimedLeader => {
+        let reads = match self.who_serves_reads {
+            WhoServesReads::LeaderWithQuorum => Some(commits.is_some()),
+            WhoServesReads::AnyClaimedLeader => {
                 let leads = |who: ProcessId| current_band(who).is_some_and(|band| band.role == Role::Leader);
                 Some(members.iter().any(|&who| runs(who) && leads(who)))
             }
-            ReadSource::AnyServer => Some(members.iter().any(|&who| runs(who))),
-            ReadSource::LeaseHolder => None,
+            WhoServesReads::AnyServer => Some(members.iter().any(|&who| runs(who))),
+            WhoServesReads::LeaseHolder => None,
         };
         PartitionAvailability {
             members: members.to_vec(),

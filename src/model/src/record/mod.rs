@@ -16,6 +16,7 @@ use self::availability::AvailabilityTracker;
 use self::flights::Flights;
 use self::lane::Lane;
 use crate::collections::chunked::ChunkedVec;
+use crate::invariants::InvariantViolation as _;
 use crate::op::{OpRecord, Outcome};
 use crate::protocol_view::{ProtocolView, TimelineChange};
 use crate::view::{CutSpan, OpEnd, OpSpan, Role, RoleSpan, Status};
@@ -177,7 +178,7 @@ impl Record {
                 }
             }
             EventKind::Violated(violation) => {
-                self.violations[P::violated_invariant_index(violation)].get_or_insert((at, event.id));
+                self.violations[violation.invariant_index()].get_or_insert((at, event.id));
             }
             _ => {}
         }

@@ -4,6 +4,7 @@ use sim::{Latency, Share, Span};
 
 use super::table::{Choice, FieldRef};
 use super::{latency_bounds, text};
+use crate::choice::names_match_loosely;
 use crate::scenario::{CLOCK_DRIFT_PPM_MAX, CheckResult, LATENCY_MIN, NODES_MAX, SPAN_MAX, TIMER_INTERVAL_MIN};
 
 /// A setting that can be changed.
@@ -66,6 +67,22 @@ pub enum Dial {
     },
 }
 
+impl Dial {
+    /// Returns its value as [`crate::dials::set`] takes it.
+    #[must_use]
+    pub fn value_text(&self) -> String {
+        let or_never = |value: Option<String>| value.unwrap_or_else(|| "never".to_owned());
+        match self {
+            Self::Toggle(on) => on.to_string(),
+            Self::Duration { value, .. } => or_never(value.map(|span| span.to_string())),
+            Self::DurationRange { low, high, .. } => format!("{low}..{high}"),
+            Self::Number { value, .. } => or_never(value.map(|number| number.to_string())),
+            Self::Percentage(share) => format!("{}.{:04}%", share.0 / 10_000, share.0 % 10_000),
+            Self::Choice { selected_index, options } => options[*selected_index].to_owned(),
+        }
+    }
+}
+
 impl FieldRef<'_> {
     /// Returns the field's dial, if its kind has one.
     pub(crate) fn dial(self) -> Option<Dial> {
@@ -109,10 +126,7 @@ impl FieldRef<'_> {
         match self {
             Self::Switch(on) => *on = text.parse().map_err(|_| "true or false")?,
             Self::Choice(Choice { option_names: names, select: set, .. }) => {
-                set(names
-                    .iter()
-                    .position(|name| crate::choice::names_match_loosely(text, name))
-                    .ok_or_else(|| one_of(&names))?);
+                set(names.iter().position(|name| names_match_loosely(text, name)).ok_or_else(|| one_of(&names))?);
             }
             Self::Period(value) | Self::Duration(value, _) => *value = span()?,
             Self::OptionalPeriod(value) => *value = if never { None } else { Some(span()?) },

@@ -7,7 +7,7 @@ pub mod text;
 use sim::{Latency, Share, Span};
 
 pub use dial::{Dial, LiveSetting, Setting};
-pub use table::{Choice, CustomValue, FieldRef, ListKind, Presence, SettingInfo, Table, TableList, entries};
+pub use table::{Choice, CustomValue, FieldRef, ListKind, SettingInfo, Table, TableList, WhenInLabFile, entries};
 
 use crate::scenario::{CheckResult, Scenario, ValidationError};
 

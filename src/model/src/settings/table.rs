@@ -7,13 +7,18 @@ use sim::{Latency, ProcessId, Share, Span};
 
 use crate::scenario::CheckResult;
 
+type Minimum = u32;
+type Maximum<T = u32> = T;
+type MaxItems = usize;
+type PartsPerMillion = u32;
+
 /// Implements [`Table`] for a struct. Every field needs a row, and dials appear in the order of the rows:
 ///
 /// ```text
 /// #[Always] field as "key": Kind(bounds), "Heading", "Label", "One sentence of help.";
 /// ```
 ///
-/// `Kind` is a variant of [`FieldRef`], or [`FieldRef::choice`]. The rest is optional: the [`Presence`], a key other
+/// `Kind` is a variant of [`FieldRef`], or [`FieldRef::choice`]. The rest is optional: the [`WhenInLabFile`], a key other
 /// than the field's name, and the words, without which a setting has no dial. An empty heading is that of the enclosing
 /// table. Names, nodes and lists can only be set in a file, so they take no words.
 #[macro_export]
@@ -24,11 +29,11 @@ macro_rules! table {
     )*}) => {
         impl $crate::settings::Table for $Type {
             fn setting_infos(&self) -> &'static [$crate::settings::SettingInfo] {
-                use $crate::settings::{Presence, SettingInfo};
+                use $crate::settings::{WhenInLabFile, SettingInfo};
                 // `[given, fallback][0]` is the fallback where a row gives nothing.
                 const ROWS: &[SettingInfo] = &[$(SettingInfo {
                     key: [$($key,)? stringify!($field)][0],
-                    presence_in_file: [$(Presence::$presence,)? Presence::IfChanged][0],
+                    when_in_lab_file: [$(WhenInLabFile::$presence,)? WhenInLabFile::IfChanged][0],
                     heading: [$($heading,)? ""][0],
                     label: [$($($label,)?)? ""][0],
                     help: [$($($help,)?)? ""][0],
@@ -69,7 +74,7 @@ pub struct SettingInfo {
     /// Its key in TOML.
     pub key: &'static str,
     /// The rule for when it appears in a file.
-    pub presence_in_file: Presence,
+    pub when_in_lab_file: WhenInLabFile,
     /// The heading above its dial.
     pub heading: &'static str,
     /// Its dial's label; empty if it has no dial.
@@ -80,7 +85,7 @@ pub struct SettingInfo {
 
 /// The rule for when a setting appears in a lab file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Presence {
+pub enum WhenInLabFile {
     /// It is written out if it differs from its default.
     IfChanged,
     /// It is always written out, because anyone who reads the file will want to know.
@@ -102,25 +107,25 @@ pub enum FieldRef<'a> {
     /// A range of such lengths.
     Range(&'a mut (Span, Span)),
     /// A length of time from zero up to the bound.
-    Duration(&'a mut Span, Span),
+    Duration(&'a mut Span, Maximum<Span>),
     /// A message latency.
     Latency(&'a mut Latency),
     /// A percentage.
     Share(&'a mut Share),
     /// A bound on clock drift, in parts per million.
-    Drift(&'a mut u32),
+    Drift(&'a mut PartsPerMillion),
     /// A number between two bounds.
-    Number(&'a mut u32, u32, u32),
+    Number(&'a mut u32, Minimum, Maximum),
     /// The same, or never.
-    OptionalNumber(&'a mut Option<u32>, u32, u32),
+    OptionalNumber(&'a mut Option<u32>, Minimum, Maximum),
     /// A number of nodes. Its bounds depend on the scenario, so [`super::Settings::check`] has to enforce them.
     NodeCount(&'a mut u32),
     /// A 64-bit number from zero up to the bound.
-    Number64(&'a mut u64, u64),
+    Number64(&'a mut u64, Maximum<u64>),
     /// A list of numbers, with its maximum length.
-    Numbers(&'a mut Vec<u64>, usize),
+    Numbers(&'a mut Vec<u64>, MaxItems),
     /// A list of strings, with its maximum length. [`super::Settings::check`] has to parse them and limit their size.
-    Lines(&'a mut Vec<String>, usize),
+    Lines(&'a mut Vec<String>, MaxItems),
     /// The name of a list item, which prefixes the labels of its dials.
     Name(&'a mut String),
     /// A node, which files give by name.
@@ -143,9 +148,9 @@ pub enum ListKind {
     /// One or none.
     Optional,
     /// At most this many.
-    UpTo(usize),
+    UpTo(MaxItems),
     /// At most this many, one for each of the scenario's last nodes. A file declares those nodes here, with `name`.
-    OnePerDeclaredNode(usize),
+    OnePerDeclaredNode(MaxItems),
 }
 
 /// One of several words.
@@ -161,13 +166,9 @@ pub struct Choice<'a> {
 impl<'a> FieldRef<'a> {
     /// Wraps an enum field, given each variant's name.
     pub fn choice<T: Copy + PartialEq>(field: &'a mut T, of: &'static [(&'static str, T)]) -> Self {
-        let value = of.iter().position(|(_, other)| *other == *field).unwrap_or(0);
-        let names = of.iter().map(|(name, _)| *name).collect();
-        Self::Choice(Choice {
-            option_names: names,
-            selected_index: value,
-            select: Box::new(move |chosen| *field = of[chosen].1),
-        })
+        let selected_index = of.iter().position(|(_, other)| *other == *field).unwrap_or(0);
+        let option_names = of.iter().map(|(name, _)| *name).collect();
+        Self::Choice(Choice { option_names, selected_index, select: Box::new(move |chosen| *field = of[chosen].1) })
     }
 }
 

@@ -3,8 +3,7 @@
 use sim::{By, Event, EventId, EventKind as Kind, Loss};
 
 use super::Simulation;
-use crate::headline::Narrate;
-use crate::headline::{Causes, key_causes_of_read, key_causes_of_timeout};
+use crate::headline::{Causes, Narrate, key_causes_of_read, key_causes_of_timeout};
 use crate::protocol_view::kind;
 use crate::view::{CauseLink, CauseStep, EventKind};
 

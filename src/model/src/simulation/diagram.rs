@@ -4,7 +4,7 @@ use sim::{Event, EventId, EventKind as Kind, MsgId, Time};
 
 use super::Simulation;
 use crate::headline::Narrate;
-use crate::protocol_view::{Timestamps as _, kind};
+use crate::protocol_view::{EventTimestamps as _, kind};
 use crate::record::flights::Flights;
 use crate::view::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, EventKind, LocalEvent};
 

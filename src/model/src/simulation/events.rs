@@ -4,7 +4,7 @@ use sim::{Event, EventId};
 
 use super::Simulation;
 use crate::headline::Narrate;
-use crate::past::Past;
+use crate::past::PastEvents;
 use crate::protocol_view::kind;
 use crate::record::Record;
 use crate::view::{EventView, TimelineMark};
@@ -16,7 +16,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Describes an event of the branch with this record and past.
-    pub(super) fn event_view_in(&self, record: &Record, past: &Past<'_, P>, event: &Event<P>) -> EventView {
+    pub(super) fn event_view_in(&self, record: &Record, past: &PastEvents<'_, P>, event: &Event<P>) -> EventView {
         let op = |id| record.op(id).map(|record| &record.op);
         EventView {
             id: event.id,
@@ -33,7 +33,7 @@ impl<P: Narrate> Simulation<P> {
         Some(TimelineMark { event: self.event_view(event), label: words::mark::<P>(event) })
     }
 
-    pub(super) fn branch_past(&self) -> Past<'_, P> {
-        Past { trace: self.timeline.trace(), actions: &self.record().actions }
+    pub(super) fn branch_past(&self) -> PastEvents<'_, P> {
+        PastEvents { trace: self.timeline.trace(), actions: &self.record().actions }
     }
 }

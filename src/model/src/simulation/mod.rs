@@ -1,4 +1,4 @@
-//! A live run of any protocol: implements [`Playback`] on top of the kernel's timeline.
+//! A live run of any protocol: implements [`SeekableRun`] on top of the kernel's timeline.
 //!
 //! Views and sentences are built on demand and not stored, except for each branch's `Record` and headlines.
 
@@ -14,10 +14,11 @@ use core::cell::RefCell;
 
 use sim::{Action, EventId, OpId, ProcessId, Target, Time, Timeline};
 
+use crate::background_faults::without;
 use crate::collections::chunked::ChunkedVec;
 use crate::headline::{Headlines, Narrate, NarrationContext};
 use crate::op::{Op, OpRecord, Outcome};
-use crate::playback::{Playback, Refusal};
+use crate::playback::{Refusal, SeekableRun};
 use crate::protocol_view::{
     AutoHiddenNodes as _, BackgroundFaults as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
 };
@@ -151,7 +152,7 @@ impl<P: Narrate> Simulation<P> {
     }
 }
 
-impl<P: Narrate> Playback for Simulation<P> {
+impl<P: Narrate> SeekableRun for Simulation<P> {
     fn cursor_time(&self) -> Time {
         self.timeline.now()
     }
@@ -180,18 +181,14 @@ impl<P: Narrate> Playback for Simulation<P> {
 
     fn branches(&self) -> Vec<BranchView> {
         let forks: Vec<(usize, Time)> = self.timeline.branches().collect();
-        let view = |(nth, &(mut parent, fork)): (usize, &(usize, Time))| {
+        let view = |(nth, &(mut parent, forked_at)): (usize, &(usize, Time))| {
             // A fork from before the parent's own fork really branches off an ancestor.
-            while fork < forks[parent].1 {
+            while forked_at < forks[parent].1 {
                 parent = forks[parent].0;
             }
-            let last = self.timeline.trace_of(nth).and_then(|trace| trace.iter().next_back()).map_or(fork, |e| e.at);
-            BranchView {
-                name: self.timeline.name(nth).map(str::to_owned),
-                parent,
-                forked_at: fork,
-                last_event_at: last,
-            }
+            let last =
+                self.timeline.trace_of(nth).and_then(|trace| trace.iter().next_back()).map_or(forked_at, |e| e.at);
+            BranchView { name: self.timeline.name(nth).map(str::to_owned), parent, forked_at, last_event_at: last }
         };
         forks.iter().enumerate().map(view).collect()
     }
@@ -287,11 +284,7 @@ impl<P: Narrate> Playback for Simulation<P> {
 
     fn scenario_without_protocol(&self) -> Scenario {
         let all = self.timeline.script();
-        let script = if self.has_background_faults {
-            crate::background_faults::without(all, &self.scenario.script)
-        } else {
-            all.to_vec()
-        };
+        let script = if self.has_background_faults { without(all, &self.scenario.script) } else { all.to_vec() };
         Scenario { script, ..self.scenario.clone() }
     }
 }

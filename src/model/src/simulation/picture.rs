@@ -5,7 +5,7 @@ use sim::{Event, EventId, EventKind as Kind, InFlight, MsgOf, ProcessId, Time};
 use super::Simulation;
 use crate::headline::Narrate;
 use crate::protocol_view::{
-    AutoHiddenNodes as _, MessageDisplay, ServerDisplay, TimerDisplay, Timestamps as _, Traffic as _,
+    AggregatedTraffic as _, AutoHiddenNodes as _, EventTimestamps as _, MessageDisplay, ServerDisplay, TimerDisplay,
 };
 use crate::view::{
     ClientView, CutView, InvariantView, LOSS_DISPLAY_TIME, LinkView, LostMessageView, MachineView, MessageView,
@@ -203,15 +203,8 @@ impl<P: Narrate> Simulation<P> {
                 if !world.is_linked(a, b) {
                     continue;
                 }
-                let ((ab_cut, ab_shape), (ba_cut, ba_shape)) = (way(a, b), way(b, a));
-                links.push(LinkView {
-                    a,
-                    b,
-                    a_to_b_cut: ab_cut,
-                    b_to_a_cut: ba_cut,
-                    a_to_b_override: ab_shape,
-                    b_to_a_override: ba_shape,
-                });
+                let ((a_to_b_cut, a_to_b_override), (b_to_a_cut, b_to_a_override)) = (way(a, b), way(b, a));
+                links.push(LinkView { a, b, a_to_b_cut, b_to_a_cut, a_to_b_override, b_to_a_override });
             }
         }
         links

@@ -6,9 +6,9 @@ use super::{Simulation, entry};
 use crate::chart::{self, Chart, Metrics};
 use crate::headline::{self, Headline, Narrate};
 use crate::op::Op;
-use crate::past::Past;
-use crate::playback::{BranchAndCausalityTools, BranchDivergence, Playback, Refusal, RunQueries};
-use crate::protocol_view::{Figures as _, LiveSettings as _, ReplicatedLog as _, Traffic as _};
+use crate::past::PastEvents;
+use crate::playback::{BranchAndCausalityTools, BranchDivergence, Refusal, RunQueries, SeekableRun};
+use crate::protocol_view::{AggregatedTraffic as _, FiguresAndCards as _, LiveSettings as _, ReplicatedLog as _};
 use crate::record::Record;
 use crate::view::{
     BusinessImpact, Cards, CauseStep, Diagram, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell, LogEntryEvents,
@@ -31,18 +31,18 @@ impl<P: Narrate> BranchAndCausalityTools for Simulation<P> {
     fn first_difference(&self, a: usize, b: usize) -> Option<BranchDivergence> {
         let past = |nth: usize| {
             let record = self.records.get(nth)?;
-            Some((record, Past { trace: self.timeline.trace_of(nth)?, actions: &record.actions }))
+            Some((record, PastEvents { trace: self.timeline.trace_of(nth)?, actions: &record.actions }))
         };
         let (of_a, of_b) = (past(a)?, past(b)?);
         let id = self.timeline.first_difference(a, b)?;
-        let describe = |(record, past): (&Record, Past<'_, P>)| {
+        let describe = |(record, past): (&Record, PastEvents<'_, P>)| {
             let event = past.trace.get(id)?;
             Some(self.event_view_in(record, &past, event))
         };
         Some((describe(of_a), describe(of_b)))
     }
 
-    fn entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents {
+    fn log_entry_events(&self, node: ProcessId, index: u64) -> LogEntryEvents {
         let (appended, committed) =
             entry::events(self.timeline.protocol(), self.timeline.trace(), node, index, self.cursor_time());
         let describe = |id: Option<EventId>| id.and_then(|id| self.event(id));
@@ -87,7 +87,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         self.timeline.protocol().log().cells_in_range(self.state(node), from, to)
     }
 
-    fn why(&self, id: EventId) -> Vec<CauseStep> {
+    fn cause_chain(&self, id: EventId) -> Vec<CauseStep> {
         self.chain(id)
     }
 
@@ -115,13 +115,9 @@ impl<P: Narrate> RunQueries for Simulation<P> {
 
     #[cfg(not(split))]
     fn memory_usage(&self) -> crate::playback::MemoryUsage {
-        let events = self.timeline.trace().len();
-        let trace_bytes = events * size_of::<sim::Event<P>>();
-        crate::playback::MemoryUsage {
-            checkpoint_bytes: self.timeline.checkpoint_bytes(),
-            trace_bytes,
-            event_count: events,
-        }
+        let event_count = self.timeline.trace().len();
+        let trace_bytes = event_count * size_of::<sim::Event<P>>();
+        crate::playback::MemoryUsage { checkpoint_bytes: self.timeline.checkpoint_bytes(), trace_bytes, event_count }
     }
 
     #[cfg(not(split))]

@@ -5,7 +5,7 @@ use litemap::LiteMap;
 
 use sim::{OpId, ProcessId};
 
-use crate::op::{Op, Outcome, checked_decrement};
+use crate::op::{Key, Op, Outcome, StoredValue, checked_decrement};
 
 /// The store, with each client's latest answer: together they give exactly-once semantics (§8, thesis §6.3).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -28,7 +28,7 @@ pub struct Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SnapshotItem {
     /// A key with its value.
-    Value(String, String),
+    Value(Key, StoredValue),
     /// A client's latest operation with its answer.
     Session(ProcessId, Session),
 }

@@ -92,3 +92,8 @@ pub fn epoch_ring_label(word: &str, number: u64) -> String {
         _ => describe_epoch(word, number),
     }
 }
+
+/// Names a range of log entries: `entry 7` or `entries 5 to 7`.
+pub fn entry_range(first: u64, last: u64) -> String {
+    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
+}

@@ -8,11 +8,11 @@ use sim::{Event, OpId, Refused, ViolationOf};
 
 use super::{Describe, Names};
 use crate::op::Op;
-use crate::past::Past;
+use crate::past::PastEvents;
 
 /// Describes an event. The last argument looks up an operation by id.
 #[cfg(split)]
-type DescribeEvent<P> = for<'a> fn(&Names, &Past<'_, P>, &Event<P>, &dyn Fn(OpId) -> Option<&'a Op>) -> String;
+type DescribeEvent<P> = for<'a> fn(&Names, &PastEvents<'_, P>, &Event<P>, &dyn Fn(OpId) -> Option<&'a Op>) -> String;
 
 /// The functions that describe a protocol's events and violations.
 #[cfg(split)]
@@ -53,7 +53,7 @@ fn with_sentences<P: Describe>(describe: impl FnOnce(&Sentences<P>) -> String) -
 /// An event as a short sentence.
 pub(crate) fn event<'a, P: Describe>(
     names: &Names,
-    past: &Past<'_, P>,
+    past: &PastEvents<'_, P>,
     event: &Event<P>,
     op: &dyn Fn(OpId) -> Option<&'a Op>,
 ) -> String {

@@ -13,20 +13,23 @@ mod op;
 #[cfg(test)]
 mod tests;
 
-use sim::{By, ClockChange, Event, EventId, EventKind, Loss, OpId, ProcessId, Span, TimerOf, Trace};
+use sim::{By, ClockChange, Event, EventId, EventKind, Loss, Monitor, OpId, ProcessId, Span, TimerOf, Trace};
 
 use self::format::distance;
 use self::op::{completed, describe_task_outcome, invoked};
 use crate::choice::choice_name;
+use crate::invariants::InvariantViolation;
 use crate::op::Op;
-use crate::past::Past;
+use crate::past::PastEvents;
 use crate::system::System;
 
 pub(crate) use action::links;
 pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
 pub(crate) use format::{clock_off, drift, share, work};
-pub use format::{count_with_noun, describe_epoch, epoch_ring_label, format_span_rounded, join_with_and, with_commas};
+pub use format::{
+    count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and, with_commas,
+};
 pub use names::Names;
 pub use op::{describe_admin, describe_op, describe_outcome};
 pub(crate) use op::{describe_setting_change, verdict};
@@ -35,12 +38,9 @@ pub(crate) use op::{describe_setting_change, verdict};
 ///
 /// Code that plays a run must reach the `describe_*` functions through [`lazy`] only, or they end up in the first WASM
 /// module.
-pub trait Describe: System {
+pub trait Describe: System<Monitor: Monitor<Self::Process, Violation: InvariantViolation>> {
     /// The invariants: the name of each, and what it guarantees.
-    const INVARIANTS: &'static [(&'static str, &'static str)];
-
-    /// Returns the index in [`Self::INVARIANTS`] of the invariant that was violated.
-    fn violated_invariant_index(violation: &sim::ViolationOf<Self>) -> usize;
+    const INVARIANTS: &'static [(&'static str, &'static str)] = <sim::ViolationOf<Self>>::INVARIANTS;
 
     /// Describes the facts that violate an invariant.
     fn describe_violation(names: &Names, violation: &sim::ViolationOf<Self>) -> String;
@@ -73,7 +73,7 @@ pub trait Describe: System {
 #[must_use]
 pub fn describe_event<'a, P: Describe>(
     names: &Names,
-    past: &Past<'_, P>,
+    past: &PastEvents<'_, P>,
     event: &Event<P>,
     op: impl Fn(OpId) -> Option<&'a Op>,
 ) -> String {
@@ -133,7 +133,7 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Violated(violation) => {
             format!(
                 "The promise “{}” is broken: {}",
-                P::INVARIANTS[P::violated_invariant_index(violation)].0,
+                P::INVARIANTS[violation.invariant_index()].0,
                 P::describe_violation(names, violation)
             )
         }

@@ -37,15 +37,8 @@ pub(crate) fn describe_setting_change(key: &str, value: &str) -> Option<String> 
 pub(super) fn invoked(names: &Names, me: &str, op: &Op) -> String {
     match op {
         Op::Put { .. } => format!("{me} writes {op}"),
-        Op::Get { key } => format!("{me} reads {key}"),
-        Op::Read { key, mode } => format!("{me} reads {key} {}", describe_read_mode(*mode)),
-        Op::Append { key, value } => format!("{me} appends {value} to {key}"),
-        Op::Cas { key, expected, value } => {
-            format!("{me} sets {key} to {value} if it is {}", value_or_none(expected.as_deref()))
-        }
-        Op::Delete { key } => format!("{me} deletes {key}"),
-        Op::Take { key, count } => format!("{me} takes {count} from {key}"),
         Op::Admin(admin) => format!("{me} asks to {}", describe_admin(names, admin)),
+        _ => format!("{me} {}", describe_op(names, op).replacen(' ', "s ", 1)),
     }
 }
 

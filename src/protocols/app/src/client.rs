@@ -6,9 +6,9 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use model::client::{DEFAULT_KEYS, QUEUED_REQUESTS_MAX, generate_op};
+use model::client::{GENERATED_OP_KEYS, QUEUED_REQUESTS_MAX, generate_op};
 use model::op::{Op, OpKind, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use model::scenario::ClientConfig;
 use sim::{OpId, ProcessId, Span, Time};
 
@@ -85,7 +85,7 @@ impl Browser {
             dependency_cache,
             service_index: nth % near.len().max(1),
             near,
-            key: DEFAULT_KEYS[nth % DEFAULT_KEYS.len()],
+            key: GENERATED_OP_KEYS[nth % GENERATED_OP_KEYS.len()],
             last_seen: None,
             write_every: client.op_interval,
             op_cycle: if client.op_kinds.is_empty() { vec![OpKind::Put] } else { client.op_kinds.clone() },
@@ -101,7 +101,7 @@ impl Browser {
     }
 }
 
-impl Handler<Member> for Browser {
+impl RoleHandler<Member> for Browser {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.dependency_cache.start(ctx);
         self.reset_timer(ctx);

@@ -126,13 +126,8 @@ impl Default for Dependency {
 impl Dependency {
     /// Creates an uncached dependency of the services.
     #[must_use]
-    pub const fn with_schedule(used: LookupSchedule) -> Self {
-        Self {
-            called_by: DependencyCaller::Service,
-            lookup_schedule: used,
-            cache_ttl: None,
-            timeout: Self::DEFAULT_TIMEOUT,
-        }
+    pub const fn with_schedule(lookup_schedule: LookupSchedule) -> Self {
+        Self { called_by: DependencyCaller::Service, lookup_schedule, cache_ttl: None, timeout: Self::DEFAULT_TIMEOUT }
     }
 
     /// The default timeout of a lookup.

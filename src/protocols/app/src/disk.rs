@@ -6,6 +6,8 @@ use sim::{Disk, OpId, ProcessId};
 
 use super::message::{IdempotencyKey, RequestId};
 
+type ActualValue = String;
+
 /// Persistent state. A node keeps a copy in memory and applies the same [`DiskWrite`]s to the copy and to its disk.
 #[derive(Clone, Debug, Default)]
 pub struct DiskState {
@@ -35,7 +37,7 @@ pub enum DiskWrite {
     SetBootCount(u64),
     AppendRow(Row),
     /// Records that the conditional write with this key failed, and the value that was found.
-    FailedConditionalWrite(IdempotencyKey, Option<String>),
+    FailedConditionalWrite(IdempotencyKey, Option<ActualValue>),
 }
 
 impl DiskState {

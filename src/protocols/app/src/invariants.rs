@@ -16,7 +16,7 @@ use super::{Browser, Member};
 
 /// The invariant checker. It reports only the first violation of each invariant.
 #[derive(Clone, Debug)]
-pub struct Invariants {
+pub struct InvariantMonitor {
     nodes: u8,
     database: ProcessId,
     pool: u32,
@@ -46,43 +46,18 @@ pub enum Violation {
     PoolExceeded { service: ProcessId, in_use: u32, pool_size: u32 },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// Every acknowledged order is in the database.
-    NoOrderLost,
-    /// An order takes effect at most once.
-    AtMostOnce,
-    /// An order reported as failed never takes effect.
-    FailedOrderNeverCommits,
-    /// The database contains only orders that clients placed.
-    NoPhantomOrders,
-    /// A service never exceeds its connection pool.
-    ConnectionPoolLimit,
+model::invariants! {
+    NoOrderLost: "No acknowledged order is lost", "What a client was told is done is in the database",
+        violated by OrderLost;
+    AtMostOnce: "At most once", "An order takes effect once, however often it is sent", violated by DuplicateOrder;
+    FailedOrderNeverCommits: "Failed is not done",
+        "What a service says has failed, the database has not done and will not do", violated by FailedOrderCommitted;
+    NoPhantomOrders: "No order from nowhere", "The database holds what clients asked for, and nothing else",
+        violated by PhantomOrder;
+    ConnectionPoolLimit: "Pool limit", "A service uses no more connections than it may", violated by PoolExceeded;
 }
 
-impl Invariant {
-    pub const ALL: [Self; 5] = [
-        Self::NoOrderLost,
-        Self::AtMostOnce,
-        Self::FailedOrderNeverCommits,
-        Self::NoPhantomOrders,
-        Self::ConnectionPoolLimit,
-    ];
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::OrderLost { .. } => Invariant::NoOrderLost,
-            Self::DuplicateOrder { .. } => Invariant::AtMostOnce,
-            Self::FailedOrderCommitted { .. } => Invariant::FailedOrderNeverCommits,
-            Self::PhantomOrder { .. } => Invariant::NoPhantomOrders,
-            Self::PoolExceeded { .. } => Invariant::ConnectionPoolLimit,
-        }
-    }
-}
-
-impl Invariants {
+impl InvariantMonitor {
     /// Creates the checker; `pool` is the number of connections per service.
     pub fn new(nodes: u8, database: ProcessId, pool: u32) -> Self {
         Self {
@@ -98,7 +73,7 @@ impl Invariants {
     }
 }
 
-impl Monitor<Member> for Invariants {
+impl Monitor<Member> for InvariantMonitor {
     type Violation = Violation;
 
     fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
@@ -115,11 +90,7 @@ impl Monitor<Member> for Invariants {
             None if who == self.database => self.rows_checked = None,
             None => {}
         }
-        for violation in found {
-            if !core::mem::replace(&mut self.reported[violation.invariant() as usize], true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 
     fn bytes(&self) -> usize {
@@ -129,7 +100,7 @@ impl Monitor<Member> for Invariants {
     }
 }
 
-impl Invariants {
+impl InvariantMonitor {
     /// Checks the new rows. After a restart, checks every row and every acknowledged write.
     fn check_rows(&mut self, database: &Database, processes: &[Option<Member>], found: &mut Vec<Violation>) {
         let restarted = self.rows_checked.is_none();
@@ -147,26 +118,21 @@ impl Invariants {
         }
     }
 
-    fn check_row(&mut self, index: u64, row: &Row, processes: &[Option<Member>], found: &mut Vec<Violation>) {
+    fn check_row(&mut self, row_index: u64, row: &Row, processes: &[Option<Member>], found: &mut Vec<Violation>) {
         let (client, op) = (row.op_id.client, row.op.clone());
-        if self.first_row.try_insert(row.op_id, index).is_some() {
-            let first = *self.first_row.get(&row.op_id).unwrap_or(&index);
-            found.push(Violation::DuplicateOrder { client, op: op.clone(), first_row: first, second_row: index });
+        if self.first_row.try_insert(row.op_id, row_index).is_some() {
+            let first = *self.first_row.get(&row.op_id).unwrap_or(&row_index);
+            found.push(Violation::DuplicateOrder { client, op: op.clone(), first_row: first, second_row: row_index });
         }
         if self.failed.contains(&(row.sent_by, row.request_id)) {
-            found.push(Violation::FailedOrderCommitted {
-                service: row.sent_by,
-                client,
-                op: op.clone(),
-                row_index: index,
-            });
+            found.push(Violation::FailedOrderCommitted { service: row.sent_by, client, op: op.clone(), row_index });
         }
         let placed = match processes.get(client.index()) {
             Some(Some(Member::Browser(browser))) if client.0 >= self.nodes => has_placed(browser, row),
             _ => false,
         };
         if !placed {
-            found.push(Violation::PhantomOrder { client, op, row_index: index });
+            found.push(Violation::PhantomOrder { client, op, row_index });
         }
     }
 

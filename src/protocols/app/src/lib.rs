@@ -26,7 +26,7 @@ use sim::{Context, ProcessId, Protocol};
 use self::client::Browser;
 use self::dependency_cache::DependencyCache;
 use self::disk::DiskState;
-use self::invariants::{Invariants, Violation};
+use self::invariants::{InvariantMonitor, Violation};
 use self::message::Message;
 use self::note::Note;
 use self::server::database::Database;
@@ -120,7 +120,7 @@ impl App {
 
 impl Protocol for App {
     type Process = Member;
-    type Monitor = Invariants;
+    type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
         ("commit", Timer::CommitDue),
@@ -152,8 +152,8 @@ impl Protocol for App {
         }
     }
 
-    fn monitor(&self) -> Invariants {
-        Invariants::new(self.node_count, self.database_id(), self.config.connection_pool_size)
+    fn monitor(&self) -> InvariantMonitor {
+        InvariantMonitor::new(self.node_count, self.database_id(), self.config.connection_pool_size)
     }
 
     /// A service is linked to the database and its dependencies, a client to its nearby services and its dependencies.

@@ -46,15 +46,14 @@ impl System for App {
         ],
         epoch_word: "start",
         is_plain_store: false,
+        draws_messages_as: |shape| {
+            matches!(shape, MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::Request)
+        },
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, node_count: u8, config: Arc<AppConfig>) -> Self {
         Self { node_count, clients: scenario.clients.clone(), config }
-    }
-
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        matches!(shape, MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::Request)
     }
 
     fn fault_search_profile(config: &AppConfig, nodes: u8) -> FaultSearchProfile {

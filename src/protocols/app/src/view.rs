@@ -94,13 +94,11 @@ impl ProtocolView for App {
     /// Shows the database as the leader, because it decides every outcome.
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
-            Note::Booted { role: NodeRole::Database, boot_count } => {
-                Some(TimelineChange::RoleChanged(Role::Leader, boot_count))
+            Note::Booted { role: NodeRole::Database, boot_count: epoch } => {
+                Some(TimelineChange::RoleChanged(Role::Leader, epoch))
             }
-            Note::Booted { boot_count, .. } => Some(TimelineChange::RoleChanged(Role::Follower, boot_count)),
-            Note::WritesRow { index, boot_count, id, .. } => {
-                Some(TimelineChange::Appended { id, index, epoch: boot_count })
-            }
+            Note::Booted { boot_count: epoch, .. } => Some(TimelineChange::RoleChanged(Role::Follower, epoch)),
+            Note::WritesRow { index, boot_count: epoch, id, .. } => Some(TimelineChange::Appended { id, index, epoch }),
             Note::CommitsRow { .. } => Some(TimelineChange::Committed),
             _ => None,
         }

@@ -13,15 +13,6 @@ use super::note::{Note, RefusalReason, RetryReason};
 use super::{App, NodeRole, Timer};
 
 impl Describe for App {
-    /// In the order of [`crate::invariants::Invariant::ALL`].
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("No acknowledged order is lost", "What a client was told is done is in the database"),
-        ("At most once", "An order takes effect once, however often it is sent"),
-        ("Failed is not done", "What a service says has failed, the database has not done and will not do"),
-        ("No order from nowhere", "The database holds what clients asked for, and nothing else"),
-        ("Pool limit", "A service uses no more connections than it may"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -138,10 +129,6 @@ impl Describe for App {
             Timer::Retry => format!("{me} has waited {after} for an answer"),
             Timer::OpTimeout => format!("{me}'s patience ends after {after}"),
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {

@@ -2,7 +2,7 @@
 
 use model::client::{self, ClientContext, ClientProtocol, PendingOp, ServerReply};
 use model::op::Op;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{OpId, ProcessId};
 
 use crate::{Ctx, Member, Message, Note, Timer};
@@ -14,7 +14,7 @@ pub struct Client {
     pub latest_epoch: u64,
 }
 
-impl Handler<Member> for Client {
+impl RoleHandler<Member> for Client {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         // Epoch 0 means that the sender gave no epoch.
         if let Message::ClientReply { epoch, .. } | Message::NotPrimary { epoch, .. } = message

@@ -32,53 +32,42 @@ pub struct PrimaryBackupConfig {
     pub broken_rules: BrokenBackupRules,
 }
 
-/// The servers that must store a write before it is acknowledged.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum AckPolicy {
-    /// The primary alone (asynchronous replication).
-    PrimaryOnly,
-    /// The primary and at least one backup (semi-synchronous replication).
-    OneBackup,
-    /// The primary and every backup that is in sync (synchronous replication).
-    #[default]
-    AllInSync,
+model::named_enum! {
+    /// The servers that must store a write before it is acknowledged.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum AckPolicy {
+        /// The primary alone (asynchronous replication).
+        PrimaryOnly = "local",
+        /// The primary and at least one backup (semi-synchronous replication).
+        OneBackup = "one",
+        /// The primary and every backup that is in sync (synchronous replication).
+        #[default]
+        AllInSync = "all",
+    }
 }
 
-impl AckPolicy {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 3] =
-        [("local", Self::PrimaryOnly), ("one", Self::OneBackup), ("all", Self::AllInSync)];
+model::named_enum! {
+    /// The policy for choosing the new primary among the servers that answered.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum PromotionPolicy {
+        /// The server with the most up-to-date log, once all have answered or a heartbeat interval has passed.
+        #[default]
+        MostUpToDate = "freshest",
+        /// The first server to answer; ties go to the lowest id.
+        FirstToReply = "first",
+    }
 }
 
-/// The policy for choosing the new primary among the servers that answered.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum PromotionPolicy {
-    /// The server with the most up-to-date log, once all have answered or a heartbeat interval has passed.
-    #[default]
-    MostUpToDate,
-    /// The first server to answer; ties go to the lowest id.
-    FirstToReply,
-}
-
-impl PromotionPolicy {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("freshest", Self::MostUpToDate), ("first", Self::FirstToReply)];
-}
-
-/// An old primary's way of removing entries that the new primary lacks.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum RejoinPolicy {
-    /// Truncate the log at the first divergent entry.
-    #[default]
-    TruncateDivergedTail,
-    /// Discard the whole log and resync from the primary.
-    DiscardLogAndResync,
-}
-
-impl RejoinPolicy {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] =
-        [("rewind", Self::TruncateDivergedTail), ("discard", Self::DiscardLogAndResync)];
+model::named_enum! {
+    /// An old primary's way of removing entries that the new primary lacks.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum RejoinPolicy {
+        /// Truncate the log at the first divergent entry.
+        #[default]
+        TruncateDivergedTail = "rewind",
+        /// Discard the whole log and resync from the primary.
+        DiscardLogAndResync = "discard",
+    }
 }
 
 /// Rules that a lab can break to show why they exist. All are followed by default.

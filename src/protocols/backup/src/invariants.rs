@@ -77,40 +77,16 @@ pub enum Violation {
     OpAppendedTwice { primary: ProcessId, client: ProcessId, first_index: u64, second_index: u64 },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// Every acknowledged write is in the log of every later primary.
-    Durability,
-    /// Each epoch has at most one primary.
-    OnePrimaryPerEpoch,
-    /// Logs that agree at one entry agree on all before it.
-    LogMatching,
-    /// An operation appears in a log at most once.
-    OpLoggedAtMostOnce,
-    /// The required backups have a write before it is acknowledged.
-    ReplicatedBeforeAck,
-}
-
-impl Invariant {
-    pub const ALL: [Self; 5] = [
-        Self::Durability,
-        Self::OnePrimaryPerEpoch,
-        Self::LogMatching,
-        Self::OpLoggedAtMostOnce,
-        Self::ReplicatedBeforeAck,
-    ];
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::AckedWriteLost { .. } => Invariant::Durability,
-            Self::AckedWithTooFewCopies { .. } => Invariant::ReplicatedBeforeAck,
-            Self::TwoPrimariesInEpoch { .. } => Invariant::OnePrimaryPerEpoch,
-            Self::LogMatchingBroken { .. } => Invariant::LogMatching,
-            Self::OpAppendedTwice { .. } => Invariant::OpLoggedAtMostOnce,
-        }
-    }
+model::invariants! {
+    Durability: "Durability", "A write that a client was told of is in the log of every later primary",
+        violated by AckedWriteLost;
+    OnePrimaryPerEpoch: "One primary", "At most one server is primary in an epoch", violated by TwoPrimariesInEpoch;
+    LogMatching: "Log agreement", "Two logs that have an entry of the same epoch and index are the same up to it",
+        violated by LogMatchingBroken;
+    OpLoggedAtMostOnce: "At most once", "An operation stands in a log once, however often it is sent",
+        violated by OpAppendedTwice;
+    ReplicatedBeforeAck: "Copies", "Before a write is acknowledged, as many backups have it as the settings ask for",
+        violated by AckedWithTooFewCopies;
 }
 
 impl InvariantChecker {
@@ -145,11 +121,7 @@ impl Monitor<Member> for InvariantChecker {
             Some(Member::Monitor(monitor)) => self.track_in_sync(monitor.persistent.epoch),
             None => self.on_crash(who),
         }
-        for violation in found {
-            if !core::mem::replace(&mut self.reported[violation.invariant() as usize], true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 
     fn bytes(&self) -> usize {

@@ -64,25 +64,27 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of servers, the monitor and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// Primary: the next heartbeat is due.
-    Heartbeat,
-    /// Primary: the next batch is due, if it ships periodically.
-    ShipEntries,
-    /// Semi-synchronous primary: no backup has acknowledged in time.
-    SemiSyncTimeout,
-    /// Monitor: the primary has been silent for too long.
-    FailoverTimeout,
-    /// Monitor: time to promote a server or to ask again for log positions.
-    LogPositionQueryTimeout,
-    /// Client: the next generated operation is due.
-    NextClientOp,
-    /// Client: the current server has not answered in time.
-    ClientRetry,
-    /// Client: the operation has timed out.
-    ClientOpTimeout,
+model::named_enum! {
+    /// The timers of servers, the monitor and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// Primary: the next heartbeat is due.
+        Heartbeat = "heartbeat",
+        /// Primary: the next batch is due, if it ships periodically.
+        ShipEntries = "ship",
+        /// Semi-synchronous primary: no backup has acknowledged in time.
+        SemiSyncTimeout = "degrade",
+        /// Monitor: the primary has been silent for too long.
+        FailoverTimeout = "failover",
+        /// Monitor: time to promote a server or to ask again for log positions.
+        LogPositionQueryTimeout = "inquiry",
+        /// Client: the next generated operation is due.
+        NextClientOp = "write",
+        /// Client: the current server has not answered in time.
+        ClientRetry = "retry",
+        /// Client: the operation has timed out.
+        ClientOpTimeout = "patience" | "give_up",
+    }
 }
 
 impl Backup {
@@ -97,17 +99,7 @@ impl Protocol for Backup {
     type Process = Member;
     type Monitor = InvariantChecker;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("heartbeat", Timer::Heartbeat),
-        ("ship", Timer::ShipEntries),
-        ("degrade", Timer::SemiSyncTimeout),
-        ("failover", Timer::FailoverTimeout),
-        ("inquiry", Timer::LogPositionQueryTimeout),
-        ("write", Timer::NextClientOp),
-        ("retry", Timer::ClientRetry),
-        ("patience", Timer::ClientOpTimeout),
-        ("give_up", Timer::ClientOpTimeout),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")

@@ -16,7 +16,7 @@ use std::sync::Arc;
 use litemap::LiteMap;
 use model::collections::members::Members;
 use model::op::Admin;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, ProcessId};
 
 use crate::config::{AckPolicy, PromotionPolicy};
@@ -67,7 +67,7 @@ impl FailoverMonitor {
     }
 }
 
-impl Handler<Member> for FailoverMonitor {
+impl RoleHandler<Member> for FailoverMonitor {
     /// Watches the primary, or resumes an interrupted failover.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let EpochRecord { number: epoch, primary, .. } = self.persistent.epoch;

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use model::scenario::Scenario;
 use model::system::{Descriptor, FaultSearchProfile, System};
-use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::ProcessId;
 
@@ -56,15 +55,12 @@ impl System for Backup {
         ],
         epoch_word: "epoch",
         has_leaders: true,
+        draws_messages_as: |_| true,
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, nodes: u8, config: Arc<PrimaryBackupConfig>) -> Self {
         Self { node_count: nodes, clients: scenario.clients.clone(), config }
-    }
-
-    fn draws_messages_as(_shape: &MessageShape) -> bool {
-        true
     }
 
     fn fault_search_profile(_config: &PrimaryBackupConfig, nodes: u8) -> FaultSearchProfile {

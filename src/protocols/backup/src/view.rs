@@ -5,8 +5,8 @@ mod why;
 
 use model::collections::members::Members;
 use model::protocol_view::{
-    ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumChange, QuorumRule, Quorums, ReadSource,
-    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
+    ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumAvailability, QuorumChange, QuorumRule,
+    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
 };
 use model::view::{EventKind, LogCell, LogView, MessageShape, Role};
 use model::words::describe_outcome;
@@ -143,7 +143,7 @@ impl ReplicatedLog<Self> for Backup {
     }
 }
 
-impl Quorums<Self> for Backup {
+impl QuorumAvailability<Self> for Backup {
     fn initial_quorum(&self) -> QuorumRule {
         self.quorum_rule(Members::first_n(Backup::server_count(self)))
     }
@@ -154,13 +154,13 @@ impl Quorums<Self> for Backup {
                 Some(QuorumChange::Adopted(self.quorum_rule(in_sync)))
             }
             Note::DegradesToAsync => Some(QuorumChange::Adopted(QuorumRule::default())),
-            Note::ResumesSemiSync { .. } => Some(QuorumChange::Adopted(Quorums::initial_quorum(self))),
+            Note::ResumesSemiSync { .. } => Some(QuorumChange::Adopted(QuorumAvailability::initial_quorum(self))),
             _ => None,
         }
     }
 
-    fn read_source(&self) -> ReadSource {
-        if self.config.backups_serve_reads { ReadSource::AnyServer } else { ReadSource::AnyClaimedLeader }
+    fn who_serves_reads(&self) -> WhoServesReads {
+        if self.config.backups_serve_reads { WhoServesReads::AnyServer } else { WhoServesReads::AnyClaimedLeader }
     }
 }
 

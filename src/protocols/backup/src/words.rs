@@ -4,7 +4,7 @@ mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
-use model::words::{Describe, Names, describe_admin, format_span_rounded};
+use model::words::{Describe, Names, describe_admin, entry_range, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -12,15 +12,6 @@ use crate::log::LogPosition;
 use crate::{Backup, Message, Note, Timer};
 
 impl Describe for Backup {
-    /// In the order of [`crate::invariants::Invariant::ALL`].
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Durability", "A write that a client was told of is in the log of every later primary"),
-        ("One primary", "At most one server is primary in an epoch"),
-        ("Log agreement", "Two logs that have an entry of the same epoch and index are the same up to it"),
-        ("At most once", "An operation stands in a log once, however often it is sent"),
-        ("Copies", "Before a write is acknowledged, as many backups have it as the settings ask for"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -187,10 +178,6 @@ impl Describe for Backup {
         }
     }
 
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
-    }
-
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
@@ -224,11 +211,6 @@ impl Describe for Backup {
 /// `entry 7, epoch 2`.
 fn entry(at: LogPosition) -> String {
     format!("entry {}, epoch {}", at.index, at.epoch)
-}
-
-/// `entry 7` or `entries 5 to 7`.
-fn entry_range(first: u64, last: u64) -> String {
-    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 /// `ends at entry 7, epoch 2` or `is empty`.

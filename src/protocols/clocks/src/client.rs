@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use model::client::{self, ClientContext, ClientProtocol, PendingOp, ServerReply};
 use model::op::Op;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{OpId, ProcessId};
 
 use crate::causal_history::{CausalHistory, StepRecord};
@@ -50,7 +50,7 @@ impl Client {
     }
 }
 
-impl Handler<Member> for Client {
+impl RoleHandler<Member> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.base_client.start(ctx);
     }

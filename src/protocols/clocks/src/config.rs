@@ -18,40 +18,32 @@ pub struct ClocksConfig {
     pub broken_rules: BrokenClocksRules,
 }
 
-/// The kind of stamp that decides which of two writes to a key survives.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum StampKind {
-    /// The wall-clock time at the accepting replica: last writer wins.
-    Wall,
-    /// A counter (Lamport 1978), with ties broken by replica id.
-    #[default]
-    Lamport,
-    /// One counter per process (Fidge 1988, Mattern 1989).
-    Vector,
-    /// The latest wall-clock time seen, plus a counter (Kulkarni et al. 2014).
-    Hybrid,
+model::named_enum! {
+    /// The kind of stamp that decides which of two writes to a key survives.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum StampKind {
+        /// The wall-clock time at the accepting replica: last writer wins.
+        Wall = "wall",
+        /// A counter (Lamport 1978), with ties broken by replica id.
+        #[default]
+        Lamport = "lamport",
+        /// One counter per process (Fidge 1988, Mattern 1989).
+        Vector = "vector",
+        /// The latest wall-clock time seen, plus a counter (Kulkarni et al. 2014).
+        Hybrid = "hybrid",
+    }
 }
 
-impl StampKind {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 4] =
-        [("wall", Self::Wall), ("lamport", Self::Lamport), ("vector", Self::Vector), ("hybrid", Self::Hybrid)];
-}
-
-/// The handling of concurrent writes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ConcurrentWritePolicy {
-    /// Reads return all of them, until a write that has seen them replaces them.
-    #[default]
-    KeepSiblings,
-    /// All are stored, but reads return only the one from the replica with the highest id.
-    HighestReplicaIdWins,
-}
-
-impl ConcurrentWritePolicy {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] =
-        [("siblings", Self::KeepSiblings), ("by_id", Self::HighestReplicaIdWins)];
+model::named_enum! {
+    /// The handling of concurrent writes.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum ConcurrentWritePolicy {
+        /// Reads return all of them, until a write that has seen them replaces them.
+        #[default]
+        KeepSiblings = "siblings",
+        /// All are stored, but reads return only the one from the replica with the highest id.
+        HighestReplicaIdWins = "by_id",
+    }
 }
 
 /// Rules that a lab can break to show why they are needed. None is broken by default.

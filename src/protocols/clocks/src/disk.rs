@@ -11,6 +11,9 @@ use crate::causal_history::CausalHistory;
 use crate::stamp::Stamp;
 use crate::store::{Siblings, Store, Version};
 
+type ThroughWriteSeq = u32;
+type LastOwnWriteSeq = u32;
+
 /// A replica keeps a copy in memory and applies each [`DiskWrite`] to both that copy and its disk.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ReplicaDisk {
@@ -62,12 +65,12 @@ pub enum DiskWrite {
         acked_seqs: Vec<u32>,
     },
     /// Discards this replica's writes up to this number, which all peers have acknowledged.
-    DiscardAckedWrites(u32),
+    DiscardAckedWrites(ThroughWriteSeq),
     RecordReply(OpId, Outcome),
     /// Adopts a peer's received writes and replies, after its versions have been merged.
     MergePeerState(ReceivedWrites, LastReplies),
     /// Recovery is complete. This replica's sequence numbers continue from the given one.
-    RecoveryComplete(u32),
+    RecoveryComplete(LastOwnWriteSeq),
 }
 
 impl ReplicaDisk {

@@ -48,32 +48,25 @@ pub enum Violation {
     ReplicasDiverged { first: ProcessId, second: ProcessId, key: String },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// A write never loses to one that happened before it.
-    CausallyLaterWriteWins,
-    /// If one event happened before another, it has the lower stamp.
-    ClockCondition,
-    /// If one event has a lower vector than another, it happened before it.
-    StrongClockCondition,
-    /// Concurrent writes survive as siblings.
-    NoConcurrentWriteLost,
-    /// Hybrid stamps stay close to the wall clock.
-    HybridStampNearWallClock,
-    /// Replicas that received the same writes hold the same values.
-    Convergence,
+model::invariants! {
+    CausallyLaterWriteWins: "Causality", "A write that happened after another never loses to it",
+        violated by CausallyLaterWriteLost;
+    ClockCondition: "Clock condition",
+        "What happened after something else has a higher stamp; wall clocks promise no such thing",
+        violated by StampNotIncreasing;
+    StrongClockCondition: "Strong clock condition",
+        "For vectors the converse, too: a lower stamp is of something that happened before",
+        violated by VectorOrderNotCausal;
+    NoConcurrentWriteLost: "No silent loss",
+        "With siblings, a write is there until one that happened after it replaces it", violated by ConcurrentWriteLost;
+    HybridStampNearWallClock: "Bounded drift",
+        "A hybrid stamp is never behind its replica's wall clock, nor further ahead than the bound",
+        violated by HybridStampDrifted;
+    Convergence: "Convergence", "Replicas that have taken in the same writes hold the same values",
+        violated by ReplicasDiverged;
 }
 
 impl Invariant {
-    pub const ALL: [Self; 6] = [
-        Self::CausallyLaterWriteWins,
-        Self::ClockCondition,
-        Self::StrongClockCondition,
-        Self::NoConcurrentWriteLost,
-        Self::HybridStampNearWallClock,
-        Self::Convergence,
-    ];
-
     /// Returns whether the invariant applies under these settings.
     pub(super) fn applies(self, config: &ClocksConfig) -> bool {
         let kind = config.timestamp_kind;
@@ -85,19 +78,6 @@ impl Invariant {
                 kind == StampKind::Vector && config.concurrent_write_policy == ConcurrentWritePolicy::KeepSiblings
             }
             Self::HybridStampNearWallClock => kind == StampKind::Hybrid,
-        }
-    }
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::CausallyLaterWriteLost { .. } => Invariant::CausallyLaterWriteWins,
-            Self::StampNotIncreasing { .. } => Invariant::ClockCondition,
-            Self::VectorOrderNotCausal { .. } => Invariant::StrongClockCondition,
-            Self::ConcurrentWriteLost { .. } => Invariant::NoConcurrentWriteLost,
-            Self::HybridStampDrifted { .. } => Invariant::HybridStampNearWallClock,
-            Self::ReplicasDiverged { .. } => Invariant::Convergence,
         }
     }
 }
@@ -143,11 +123,7 @@ impl Monitor<Member> for InvariantChecker {
                 check_convergence(replica, processes, &mut found);
             }
         }
-        for violation in found {
-            if !core::mem::replace(&mut self.reported[violation.invariant() as usize], true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 
     fn bytes(&self) -> usize {
@@ -194,11 +170,10 @@ impl InvariantChecker {
     }
 
     /// Checks which versions a write displaced or lost to.
-    fn check_resolution(&self, at: ProcessId, resolution: &WriteResolution, found: &mut Vec<Violation>) {
-        let WriteResolution { incoming_version: incoming, discarded_versions: discarded, kept_versions: kept } =
-            resolution;
-        for other in discarded.iter().chain(kept).filter(|other| other.write_id() != incoming.write_id()) {
-            for (lower, higher) in [(other, incoming), (incoming, other)] {
+    fn check_resolution(&self, replica: ProcessId, resolution: &WriteResolution, found: &mut Vec<Violation>) {
+        let WriteResolution { incoming_version, discarded_versions: discarded, kept_versions: kept } = resolution;
+        for other in discarded.iter().chain(kept).filter(|other| other.write_id() != incoming_version.write_id()) {
+            for (lower, higher) in [(other, incoming_version), (incoming_version, other)] {
                 let ordered = matches!(lower.stamp, Stamp::Vector(_)) && lower.stamp < higher.stamp;
                 if ordered && !lower.happened_before(higher) {
                     let (lower, higher) = (Arc::clone(lower), Arc::clone(higher));
@@ -209,15 +184,11 @@ impl InvariantChecker {
         for lost in discarded {
             if let Some(earlier) = kept.iter().find(|held| held.happened_before(lost)) {
                 let (later, earlier) = (Arc::clone(lost), Arc::clone(earlier));
-                found.push(Violation::CausallyLaterWriteLost { replica: at, later, earlier });
+                found.push(Violation::CausallyLaterWriteLost { replica, later, earlier });
             }
             let replaced = kept.iter().any(|held| lost.happened_before(held));
             if let Some(held) = kept.last().filter(|_| self.keeps_concurrent && !replaced) {
-                found.push(Violation::ConcurrentWriteLost {
-                    replica: at,
-                    lost: Arc::clone(lost),
-                    kept: Arc::clone(held),
-                });
+                found.push(Violation::ConcurrentWriteLost { replica, lost: Arc::clone(lost), kept: Arc::clone(held) });
             }
         }
     }

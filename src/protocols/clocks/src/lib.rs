@@ -66,17 +66,19 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of replicas and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// A replica resends its unacknowledged writes.
-    ResendWrites,
-    /// A client starts its next automatic operation.
-    ClientNextOp,
-    /// A client stops waiting for one replica and tries again.
-    ClientRetry,
-    /// A client abandons the operation.
-    ClientGiveUp,
+model::named_enum! {
+    /// The timers of replicas and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// A replica resends its unacknowledged writes.
+        ResendWrites = "resend",
+        /// A client starts its next automatic operation.
+        ClientNextOp = "write",
+        /// A client stops waiting for one replica and tries again.
+        ClientRetry = "retry",
+        /// A client abandons the operation.
+        ClientGiveUp = "patience" | "give_up",
+    }
 }
 
 /// Returns a process's slot in vector stamps.
@@ -88,13 +90,7 @@ impl Protocol for Clocks {
     type Process = Member;
     type Monitor = InvariantChecker;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("resend", Timer::ResendWrites),
-        ("write", Timer::ClientNextOp),
-        ("retry", Timer::ClientRetry),
-        ("patience", Timer::ClientGiveUp),
-        ("give_up", Timer::ClientGiveUp),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.replica_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")

@@ -10,6 +10,8 @@ use crate::disk::{LastReplies, ReceivedWrites};
 use crate::stamp::Stamp;
 use crate::store::Version;
 
+type WriteSeq = u32;
+
 /// A message, stamped when it is sent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
@@ -26,7 +28,7 @@ pub enum MessageBody {
     /// Replicates the sender's writes.
     ReplicateWrites(Arc<[Arc<Version>]>),
     /// Acknowledges writes by sequence number.
-    AckWrites(Vec<u32>),
+    AckWrites(Vec<WriteSeq>),
     Request {
         /// Identifies retries of the same operation.
         id: OpId,
@@ -46,7 +48,7 @@ pub struct RecoveryState {
     /// Whether the receiver should reply with its own state.
     pub wants_reply: bool,
     /// Whether this belongs to the second round of recovery.
-    pub is_second_round: bool,
+    pub is_second_recovery_round: bool,
     pub received_seqs: ReceivedWrites,
     pub last_reply_by_client: LastReplies,
     pub versions: Vec<Arc<Version>>,

@@ -12,13 +12,15 @@ use sim::{ProcessId, Span};
 
 use crate::config::StampKind;
 
+type Microseconds = i64;
+
 /// The timestamp of an event, according to one process's clock.
 ///
 /// The order is partial, because two vectors can be concurrent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stamp {
     /// Wall-clock time, in µs since the start of the run.
-    Wall(i64),
+    Wall(Microseconds),
     /// A Lamport counter.
     Lamport(u64),
     /// The number of known events of each process, by id.
@@ -159,11 +161,8 @@ impl Clock {
             (Stamp::Vector(now), Stamp::Vector(theirs)) => {
                 Arc::make_mut(now).iter_mut().zip(theirs.iter()).for_each(|(now, theirs)| *now = (*now).max(*theirs));
             }
-            (
-                Stamp::Hybrid { physical_us: latest, logical },
-                Stamp::Hybrid { physical_us: theirs, logical: their_count },
-            ) => {
-                (*latest, *logical) = (*latest, *logical).max((*theirs, *their_count));
+            (Stamp::Hybrid { physical_us, logical }, Stamp::Hybrid { physical_us: theirs, logical: their_count }) => {
+                (*physical_us, *logical) = (*physical_us, *logical).max((*theirs, *their_count));
             }
             _ => {}
         }

@@ -22,15 +22,14 @@ impl System for Clocks {
             (NodeMark::HeavyRing, "a replica"),
             (NodeMark::CountdownTicks, "ticks: time until it sends again what was not confirmed"),
         ],
+        draws_messages_as: |shape| {
+            matches!(shape, MessageShape::Entries(_) | MessageShape::Ack | MessageShape::Request)
+        },
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, replicas: u8, config: Arc<ClocksConfig>) -> Self {
         Self { replica_count: replicas, clients: scenario.clients.clone(), config }
-    }
-
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        matches!(shape, MessageShape::Entries(_) | MessageShape::Ack | MessageShape::Request)
     }
 
     fn fault_search_profile(_config: &ClocksConfig, _nodes: u8) -> FaultSearchProfile {

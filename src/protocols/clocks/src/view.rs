@@ -6,8 +6,8 @@ mod state;
 mod why;
 
 use model::protocol_view::{
-    ClientDisplay, CoordinatorQuorums, LogSlot, MessageDisplay, ProtocolView, Quorums, ReplicatedLog, ServerDisplay,
-    ServerState, TimelineChange, TimerDisplay, Timestamps,
+    ClientDisplay, CoordinatorQuorums, EventTimestamps, LogSlot, MessageDisplay, ProtocolView, QuorumAvailability,
+    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
 use model::view::{EventKind, MessageShape, Role};
 use model::words::describe_outcome;
@@ -100,14 +100,14 @@ impl ReplicatedLog<Self> for Clocks {
     }
 }
 
-impl Quorums<Self> for Clocks {
+impl QuorumAvailability<Self> for Clocks {
     /// Each replica serves reads and writes without a quorum.
     fn coordinator_quorums(&self) -> Option<CoordinatorQuorums> {
         Some(CoordinatorQuorums::default())
     }
 }
 
-impl Timestamps<Self> for Clocks {
+impl EventTimestamps<Self> for Clocks {
     fn process_stamp(&self, process: &Member) -> String {
         match &process.clock().latest_stamp {
             Stamp::Wall(NO_TIME) | Stamp::Hybrid { physical_us: NO_TIME, .. } => String::new(),

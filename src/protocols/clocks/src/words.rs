@@ -15,16 +15,6 @@ use crate::store::{Version, WriteResolution};
 use crate::{Clocks, Message, MessageBody, Note, Timer};
 
 impl Describe for Clocks {
-    /// In the order of `Invariant::ALL`.
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Causality", "A write that happened after another never loses to it"),
-        ("Clock condition", "What happened after something else has a higher stamp; wall clocks promise no such thing"),
-        ("Strong clock condition", "For vectors the converse, too: a lower stamp is of something that happened before"),
-        ("No silent loss", "With siblings, a write is there until one that happened after it replaces it"),
-        ("Bounded drift", "A hybrid stamp is never behind its replica's wall clock, nor further ahead than the bound"),
-        ("Convergence", "Replicas that have taken in the same writes hold the same values"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -94,10 +84,6 @@ impl Describe for Clocks {
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
             Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {

@@ -9,7 +9,7 @@
 
 use std::sync::Arc;
 
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{ProcessId, Span};
 
 use self::CashierProgramStep as Step;
@@ -101,7 +101,7 @@ impl Cashier {
     }
 }
 
-impl Handler<Member> for Cashier {
+impl RoleHandler<Member> for Cashier {
     /// Staggers the cashiers' first rounds, starting after the first election.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.session.start(ctx);

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::op::{Op, OpKind, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use model::protocol_view::ClientDisplay;
 use model::scenario::ClientConfig;
 use sim::{OpId, ProcessId};
@@ -142,7 +142,7 @@ impl Client {
     }
 }
 
-impl Handler<Member> for Client {
+impl RoleHandler<Member> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if !self.is_customer {
             self.session.start(ctx);

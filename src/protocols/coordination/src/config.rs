@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span};
 
+type IndexInRole = u8;
+
 pub(crate) const CASHIERS_MAX: u32 = 4;
 pub(crate) const SHOPS_MAX: u32 = 24;
 
@@ -47,22 +49,18 @@ pub struct CoordinationConfig {
     pub broken_rules: BrokenCoordinationRules,
 }
 
-/// The way that shops learn the price.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum PriceDelivery {
-    /// Each shop watches the key and rereads it on a watch event.
-    #[default]
-    Watch,
-    /// Each shop reads the key periodically.
-    Poll,
-    /// A script sends the price to each shop once, in turn, bypassing the store.
-    PushByScript,
-}
-
-impl PriceDelivery {
-    /// Every variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 3] =
-        [("watch", Self::Watch), ("poll", Self::Poll), ("script", Self::PushByScript)];
+model::named_enum! {
+    /// The way that shops learn the price.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum PriceDelivery {
+        /// Each shop watches the key and rereads it on a watch event.
+        #[default]
+        Watch = "watch",
+        /// Each shop reads the key periodically.
+        Poll = "poll",
+        /// A script sends the price to each shop once, in turn, bypassing the store.
+        PushByScript = "script",
+    }
 }
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.
@@ -131,10 +129,10 @@ pub struct ProcessIdLayout {
 #[expect(missing_docs, reason = "they are the variants of `Member`")]
 pub enum Role {
     Server,
-    Cashier(u8),
+    Cashier(IndexInRole),
     Ledger,
-    Shop(u8),
-    Client(u8),
+    Shop(IndexInRole),
+    Client(IndexInRole),
 }
 
 impl ProcessIdLayout {

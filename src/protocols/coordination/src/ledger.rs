@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::ProcessId;
 
 use crate::{CoordinationConfig, Ctx, DiskWrite, Member, Message, Note};
@@ -49,7 +49,7 @@ impl Ledger {
     }
 }
 
-impl Handler<Member> for Ledger {
+impl RoleHandler<Member> for Ledger {
     fn on_message(&mut self, cashier: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let Message::LedgerRequest { fencing_token: token, balance } = message else { return };
         let (state, is_write) = (&mut self.state, balance.is_some());

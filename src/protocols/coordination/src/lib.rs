@@ -47,6 +47,7 @@ mod words;
 
 use std::sync::Arc;
 
+use model::client::has_link_to_server;
 use model::scenario::ClientConfig;
 use protocol_raft::{self as raft, Raft};
 use sim::{Context, ProcessId, Protocol};
@@ -54,7 +55,7 @@ use sim::{Context, ProcessId, Protocol};
 use self::cashier::Cashier;
 use self::client::Client;
 use self::disk::{DiskState, DiskWrite};
-use self::invariants::{Invariant, Invariants, Violation};
+use self::invariants::{Invariant, InvariantMonitor, Violation};
 use self::ledger::Ledger;
 use self::message::Message;
 use self::note::Note;
@@ -125,7 +126,7 @@ pub enum Timer {
 
 impl Protocol for Coordination {
     type Process = Member;
-    type Monitor = Invariants;
+    type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
         ("election", Timer::Raft(raft::Timer::Election)),
@@ -160,8 +161,8 @@ impl Protocol for Coordination {
         }
     }
 
-    fn monitor(&self) -> Invariants {
-        Invariants::new(self.population(), self.layout, Arc::clone(&self.config))
+    fn monitor(&self) -> InvariantMonitor {
+        InvariantMonitor::new(self.population(), self.layout, Arc::clone(&self.config))
     }
 
     /// Links the servers to everyone but the book and the customers, the cashiers to the book, and the first client
@@ -171,9 +172,7 @@ impl Protocol for Coordination {
         match (self.layout.role_of(first), self.layout.role_of(second)) {
             (Role::Server, Role::Server) => a != b,
             (Role::Server, Role::Cashier(_) | Role::Shop(_)) | (Role::Cashier(_), Role::Ledger) => true,
-            (Role::Server, Role::Client(nth)) => {
-                model::client::has_link_to_server(&self.clients[usize::from(nth)], first)
-            }
+            (Role::Server, Role::Client(nth)) => has_link_to_server(&self.clients[usize::from(nth)], first),
             (Role::Shop(_), Role::Client(nth)) => {
                 nth == 0 || self.clients[usize::from(nth)].linked_servers.contains(&first)
             }

@@ -10,6 +10,8 @@ use sim::OpId;
 
 use crate::store::{CallResult, KeyChange, Proposal, StoreCall};
 
+pub(crate) type Price = i64;
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// Log replication and elections, between servers.
@@ -27,11 +29,11 @@ pub enum Message {
     /// The book's response, which echoes the request's token. `balance` is `None` if the token is stale.
     LedgerResponse { fencing_token: u32, is_write: bool, balance: Option<i64> },
     /// A new price for a shop, from a script or a release.
-    NewPrice(i64),
+    NewPrice(Price),
     /// A customer's request for a shop's page.
     ShopPageRequest(OpId),
     /// The shop's page, with the price.
-    ShopPageResponse(OpId, i64),
+    ShopPageResponse(OpId, Price),
     /// A shop's report that it sold a lamp for nothing.
     ZeroPriceSale,
 }

@@ -2,17 +2,25 @@
 
 use std::sync::Arc;
 
+use model::op::{Epoch, LogIndex};
 use model::view::Role;
 use sim::{ProcessId, Span};
 
+use crate::message::Price;
 use crate::store::{KeyChange, Proposal};
+
+type Balance = i64;
+type Customer = ProcessId;
+type FencingToken = u32;
+type SessionHasExpired = bool;
+type ShopCount = u8;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A server takes this Raft role in this term.
-    RaftRoleChanged(Role, u64),
+    RaftRoleChanged(Role, Epoch),
     /// The leader has committed and applied the entry at this index.
-    Committed(u64, Arc<Proposal>),
+    Committed(LogIndex, Arc<Proposal>),
     /// A server expires a silent client's session: the leader through the log, or any server if `bypasses_log`.
     ExpiringSession { client: ProcessId, silent_for: Span, bypasses_log: bool },
     /// A server ignores this client, because the client has seen more of the log.
@@ -26,27 +34,27 @@ pub enum Note {
     /// A client drops an operation because its queue is full.
     ClientQueueFull,
     /// A cashier with this sequence number waits behind a lower one.
-    WaitingForLock(u32),
+    WaitingForLock(FencingToken),
     /// A cashier learns that it holds the lock with this fencing token.
-    LockAcquired(u32),
+    LockAcquired(FencingToken),
     /// A cashier has read this balance from the book.
-    LedgerBalanceRead(i64),
+    LedgerBalanceRead(Balance),
     /// A cashier sends this balance to the book.
-    WritingBalance(i64),
+    WritingBalance(Balance),
     /// The book accepts a write, so the cashier pays out.
     LedgerWriteAccepted { cashier: ProcessId, old_balance: i64, new_balance: i64 },
     /// The book rejects a read or a write.
     StaleTokenRejected { cashier: ProcessId, token: u32, highest_token: u32 },
     /// A shop starts showing this price.
-    PriceChanged(i64),
+    PriceChanged(Price),
     /// A shop serves this customer a page with this price.
-    ShopPageServed(ProcessId, i64),
+    ShopPageServed(Customer, Price),
     /// A shop sells a lamp for nothing.
     ZeroPriceSale,
     /// The operator rolls this price out to this many shops.
-    RolloutStageStarted(i64, u8),
+    RolloutStageStarted(Price, ShopCount),
     /// The operator notices that lamps are being given away and rolls back to this price.
-    PriceRolledBack(i64),
+    PriceRolledBack(Price),
     /// A cashier abandons its round because its session has expired (`true`) or may be about to (`false`).
-    CashierAbortedCriticalSection(bool),
+    CashierAbortedCriticalSection(SessionHasExpired),
 }

@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use model::process::Handler;
+use model::process::RoleHandler;
 use model::protocol_view::{ProtocolView as _, TimelineChange};
 use protocol_raft::{self as raft, Raft};
 use sim::{Effect, Process as _, ProcessId, Span};
@@ -61,7 +61,7 @@ impl Server {
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.step_raft(&mut |member, ctx| member.start(ctx), ctx);
     }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{ProcessId, Span};
 
 use crate::command::{PRICE, price_for_shop};
@@ -31,17 +31,8 @@ impl Shop {
     pub fn new(nth: u8, layout: ProcessIdLayout, config: Arc<CoordinationConfig>, price: Option<i64>) -> Self {
         let session = Session::new((0..layout.server_count).map(ProcessId).collect(), nth, Arc::clone(&config));
         let price = price.unwrap_or(config.initial_price.into());
-        let (price_version, zero_price_sales, prices_awaiting_release) = Default::default();
-        Self {
-            session,
-            price,
-            price_version,
-            zero_price_sales,
-            prices_awaiting_deploy: prices_awaiting_release,
-            nth,
-            layout,
-            config,
-        }
+        let (price_version, zero_price_sales, prices_awaiting_deploy) = Default::default();
+        Self { session, price, price_version, zero_price_sales, prices_awaiting_deploy, nth, layout, config }
     }
 
     /// Returns the way that the shop learns the price, or `None` if the price is in a file.
@@ -77,7 +68,7 @@ impl Shop {
     }
 }
 
-impl Handler<Member> for Shop {
+impl RoleHandler<Member> for Shop {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         // Stagger the shops' sales and polls.
         let (position, shops) = (u64::from(self.nth) + 1, u64::from(self.layout.shop_count));

@@ -5,11 +5,16 @@
 use core::hash::{Hash as _, Hasher as _};
 
 use model::collections::chunked::ChunkedVec;
+use model::op::Key;
 use protocol_raft::{Command, Log};
 use serde::{Deserialize, Serialize};
 use sim::{Digest, ProcessId};
 
 use crate::command::{child_key, is_ephemeral, is_parent, sequence_number};
+
+type SequenceNumber = u32;
+type SessionId = u64;
+type ZnodeVersion = u32;
 
 #[derive(Clone, Debug, Default)]
 pub struct Store {
@@ -57,9 +62,9 @@ pub enum StoreCall {
     /// must have that version; 0 means that it must not exist.
     Write { key: String, value: String, version: Option<u32> },
     /// Deletes a key, if it exists.
-    Delete(String),
+    Delete(Key),
     /// Reads a key, or lists a parent key's children.
-    Read(String, ReadKind),
+    Read(Key, ReadKind),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -74,16 +79,16 @@ pub enum ReadKind {
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CallResult {
-    SessionOpened(u64),
+    SessionOpened(SessionId),
     Succeeded,
     /// The new child's sequence number.
-    ChildCreated(u32),
+    ChildCreated(SequenceNumber),
     /// The key's value and version; `None` if there is no such key.
-    Value(Option<(String, u32)>),
+    Value(Option<(String, ZnodeVersion)>),
     /// The children's sequence numbers, lowest first.
-    Children(Vec<u32>),
+    Children(Vec<SequenceNumber>),
     /// Nothing was written, because the key has this version.
-    VersionConflict(u32),
+    VersionConflict(ZnodeVersion),
     /// Nothing was done, because the session has expired.
     SessionExpired,
 }
@@ -154,15 +159,14 @@ impl Store {
             key = child_key(&key, self.last_sequence_number);
             result = CallResult::ChildCreated(self.last_sequence_number);
         }
-        let owner = session.filter(|_| is_ephemeral(&key));
+        let ephemeral_owner_session = session.filter(|_| is_ephemeral(&key));
         let existing = self.znodes.iter_mut().find(|node| node.key == key);
         let version = existing.as_ref().map_or(0, |node| node.version);
         // An ephemeral node is created only once, so another session can't take it over.
-        if expected.is_some_and(|expected| expected != version) || (owner.is_some() && version > 0) {
+        if expected.is_some_and(|expected| expected != version) || (ephemeral_owner_session.is_some() && version > 0) {
             return CallResult::VersionConflict(version);
         }
-        let node =
-            Znode { key: key.clone(), value: value.to_owned(), version: version + 1, ephemeral_owner_session: owner };
+        let node = Znode { key: key.clone(), value: value.to_owned(), version: version + 1, ephemeral_owner_session };
         match existing {
             Some(existing) => *existing = node,
             None => self.znodes.push(node),

@@ -6,7 +6,6 @@ use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::settings::LiveSetting;
 use model::system::{Descriptor, FaultSearchProfile, System};
-use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use protocol_raft::{Raft, RaftConfig};
 
@@ -71,7 +70,7 @@ impl System for Coordination {
             (NodeMark::HollowLogCell, "hollow: held, not known to be committed"),
             (NodeMark::EpochColour, "Colour and number are the term."),
         ],
-        reserved_keys: EXAMPLE_KEYS,
+        keys_with_special_meaning: EXAMPLE_KEYS,
         live_settings: &[
             LiveSetting { key: CANARIES, label: "Shops in the first stage", allowed_values: "1,3,6,12" },
             LiveSetting { key: BAKE, label: "Wait between stages", allowed_values: "0s,1s,3s,10s" },
@@ -79,6 +78,7 @@ impl System for Coordination {
         epoch_word: "term",
         has_leaders: true,
         is_plain_store: false,
+        draws_messages_as: |_| true,
         ..Descriptor::DEFAULT
     };
 
@@ -88,10 +88,6 @@ impl System for Coordination {
         let raft_config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
         let raft = Raft { server_count: layout.server_count, clients: Vec::new(), config: Arc::new(raft_config) };
         Self { layout, clients: scenario.clients.clone(), config, raft }
-    }
-
-    fn draws_messages_as(_shape: &MessageShape) -> bool {
-        true
     }
 
     /// Like the roles, the shops with a file and the operator are determined by position.
@@ -106,7 +102,7 @@ impl System for Coordination {
     }
 
     fn random_config(dice: &mut SeededRng, nodes: u8) -> CoordinationConfig {
-        let cashier_count = if nodes > 4 { dice.in_range_as(0, 2) } else { 0 };
-        CoordinationConfig { cashier_count, shop_count: dice.in_range_as(0, 1), ..CoordinationConfig::default() }
+        let cashier_count = if nodes > 4 { dice.in_range_as_type(0, 2) } else { 0 };
+        CoordinationConfig { cashier_count, shop_count: dice.in_range_as_type(0, 1), ..CoordinationConfig::default() }
     }
 }

@@ -6,7 +6,7 @@ mod why;
 
 use model::op::Op;
 use model::protocol_view::{
-    ClientDisplay, Figures, LiveSettings, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
+    ClientDisplay, FiguresAndCards, LiveSettings, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
     ServerDisplay, ServerState, TimelineChange,
 };
 use model::view::{Cards, EventKind, LogCell, MessageShape};
@@ -134,7 +134,7 @@ impl ReplicatedLog<Self> for Coordination {
     }
 }
 
-impl Figures<Self> for Coordination {
+impl FiguresAndCards<Self> for Coordination {
     fn cards(&self, names: &Names, world: &World<Self>) -> Cards {
         cards::cards(self, names, world)
     }

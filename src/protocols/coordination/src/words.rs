@@ -15,18 +15,6 @@ use crate::store::{ReadKind, StoreCall};
 use crate::{Coordination, Invariant, Message, Note, Timer, Violation};
 
 impl Describe for Coordination {
-    /// In the order of [`Invariant::ALL`].
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Same order", "Servers that have applied the same entries hold the same keys and sessions"),
-        ("One holder", "In the log's order, at most one session holds the lock"),
-        ("Numbers grow", "A lock's number is higher than all that were given out before it was asked for"),
-        ("Notice first", "A client is told of a change to a key that it watches before it sees anything newer"),
-        ("Never back", "A client never sees an older state than it has seen, and its notices come in order"),
-        ("Fencing", "The book accepts no write with a lower lock number than it has seen"),
-        ("Book and till", "The balance has gone down by exactly what was paid out"),
-        ("Durability", "Whoever leads has every entry that was committed"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let name = |id: &ProcessId| names.of(*id);
         let action = match note {
@@ -98,10 +86,6 @@ impl Describe for Coordination {
                 format!("{me}'s next {} is due", Self::timer_name(timer))
             }
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {

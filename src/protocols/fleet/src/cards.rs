@@ -6,11 +6,11 @@ use sim::{ProcessId, Time, World};
 
 use crate::config::{DAY, HOUR, YEAR};
 use crate::invariants::MachineStatus;
-use crate::{Fleet, Invariants, Prices, ResolvedFleet};
+use crate::{Fleet, FleetLayout, InvariantMonitor, Prices};
 
 const MACHINE_BARS_MAX: usize = 10;
 
-pub(crate) fn cards(layout: &ResolvedFleet, names: &Names, world: &World<Fleet>) -> Cards {
+pub(crate) fn cards(layout: &FleetLayout, names: &Names, world: &World<Fleet>) -> Cards {
     let now = world.now();
     let report = Report { layout, monitor: world.monitor().advanced_to(now), now };
     let mut cards = Cards { figures: report.figures(), ..Cards::default() };
@@ -41,8 +41,8 @@ fn figure(name: &str, value: u64) -> Figure {
 
 /// The statistics of a run up to `now`.
 struct Report<'a> {
-    layout: &'a ResolvedFleet,
-    monitor: Invariants,
+    layout: &'a FleetLayout,
+    monitor: InvariantMonitor,
     now: Time,
 }
 
@@ -111,13 +111,8 @@ impl Report<'_> {
             self.monitor.status_history[id.index()].iter_from(0).map(|&(at, status)| (at, appearance(status).1));
         let room =
             self.monitor.machine_rooms[id.index()].map_or_else(String::new, |room| [" in ", names.of(room)].concat());
-        let value = appearance(self.monitor.machine_status(id.index())).0.to_owned();
-        Bar {
-            title: [names.of(id), &room].concat(),
-            summary: value,
-            segments: self.timeline(changes),
-            ..Bar::default()
-        }
+        let summary = appearance(self.monitor.machine_status(id.index())).0.to_owned();
+        Bar { title: [names.of(id), &room].concat(), summary, segments: self.timeline(changes), ..Bar::default() }
     }
 
     fn service(&self) -> Bar {

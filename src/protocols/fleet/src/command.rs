@@ -3,7 +3,7 @@
 use model::op::{Op, POLICY_KEY_PREFIX};
 use sim::ProcessId;
 
-use crate::ResolvedFleet;
+use crate::FleetLayout;
 
 pub(crate) const EXAMPLE_KEYS: &[&str] = &["policy/A", "policy/B"];
 
@@ -27,7 +27,7 @@ pub(crate) fn move_key(machine: &str) -> String {
 }
 
 /// Returns the machine and the room, if `op` moves a machine that is in use to a room that exists.
-pub(crate) fn resolve_move(op: &Op, layout: &ResolvedFleet) -> Option<(ProcessId, ProcessId)> {
+pub(crate) fn resolve_move(op: &Op, layout: &FleetLayout) -> Option<(ProcessId, ProcessId)> {
     let Command::Move { machine, room } = Command::decode(op)?;
     let (machine, _) = (0..).zip(&layout.node_names[..layout.machine_count]).find(|(_, name)| *name == machine)?;
     let named = layout.room_ids.iter().find(|id| layout.node_names[id.index()].eq_ignore_ascii_case(room));

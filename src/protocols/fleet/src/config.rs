@@ -35,21 +35,20 @@ pub struct FleetConfig {
     pub broken_rules: BrokenFleetRules,
 }
 
-/// The number of machines that must be running for the service to be up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum RequiredMachines {
-    /// One serves, and the others are its spares.
-    One,
-    /// More than half.
-    Majority,
-    /// Every one.
-    All,
+model::named_enum! {
+    /// The number of machines that must be running for the service to be up.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub enum RequiredMachines {
+        /// One serves, and the others are its spares.
+        One = "one",
+        /// More than half.
+        Majority = "majority",
+        /// Every one.
+        All = "all",
+    }
 }
 
 impl RequiredMachines {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 3] = [("one", Self::One), ("majority", Self::Majority), ("all", Self::All)];
-
     /// Returns the required number out of `machines`.
     #[must_use]
     pub const fn required_count(self, machines: usize) -> usize {
@@ -78,18 +77,15 @@ impl SharedResource {
     }
 }
 
-/// The machines that depend on a shared resource.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum SharedBy {
-    /// The resource is a room, and only the machines in it depend on it.
-    MachinesInRoom,
-    /// All machines depend on it, as they do on a software release.
-    AllMachines,
-}
-
-impl SharedBy {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("room", Self::MachinesInRoom), ("all", Self::AllMachines)];
+model::named_enum! {
+    /// The machines that depend on a shared resource.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub enum SharedBy {
+        /// The resource is a room, and only the machines in it depend on it.
+        MachinesInRoom = "room",
+        /// All machines depend on it, as they do on a software release.
+        AllMachines = "all",
+    }
 }
 
 /// Prices in euros.
@@ -139,7 +135,7 @@ impl Default for SharedResource {
 
 /// The role of each node in a valid scenario, and the mapping from simulated time to years.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ResolvedFleet {
+pub struct FleetLayout {
     /// The settings.
     pub config: FleetConfig,
     /// The nodes' names.
@@ -152,7 +148,7 @@ pub struct ResolvedFleet {
     pub run_end: Time,
 }
 
-impl ResolvedFleet {
+impl FleetLayout {
     /// Assigns roles to the named nodes.
     #[must_use]
     pub fn new(config: FleetConfig, node_names: Vec<String>, run_end: Time) -> Self {

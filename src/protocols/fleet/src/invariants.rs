@@ -7,7 +7,7 @@ use std::sync::Arc;
 use model::collections::chunked::ChunkedVec;
 use sim::{Monitor, ProcessId, Span, Time};
 
-use crate::{Member, RequiredMachines, ResolvedFleet};
+use crate::{FleetLayout, Member, RequiredMachines};
 
 /// A machine's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,10 +27,19 @@ pub struct UnattendedRepair {
     pub machine: ProcessId,
 }
 
+impl model::invariants::InvariantViolation for UnattendedRepair {
+    const INVARIANTS: &[(&str, &str)] =
+        &[("Counted repairs", "Somebody is called out for every machine that comes back")];
+
+    fn invariant_index(&self) -> usize {
+        0
+    }
+}
+
 /// The availability and cost accounting of a run.
 #[derive(Clone, Debug)]
-pub struct Invariants {
-    layout: Arc<ResolvedFleet>,
+pub struct InvariantMonitor {
+    layout: Arc<FleetLayout>,
     /// Whether each node is up.
     up: Vec<bool>,
     paused: Vec<bool>,
@@ -53,8 +62,8 @@ pub struct Invariants {
     reported: bool,
 }
 
-impl Invariants {
-    pub fn new(layout: Arc<ResolvedFleet>) -> Self {
+impl InvariantMonitor {
+    pub fn new(layout: Arc<FleetLayout>) -> Self {
         Self {
             up: vec![true; layout.node_names.len()],
             paused: vec![false; layout.node_names.len()],
@@ -150,7 +159,7 @@ impl Invariants {
     }
 }
 
-impl Monitor<Member> for Invariants {
+impl Monitor<Member> for InvariantMonitor {
     type Violation = UnattendedRepair;
 
     fn observe(

@@ -19,9 +19,9 @@ use std::sync::Arc;
 
 use sim::{Context, ProcessId, Protocol};
 
-use self::invariants::{Invariants, UnattendedRepair};
+use self::invariants::{InvariantMonitor, UnattendedRepair};
 use self::process::{Machine, MachineDisk, Note, Operator, Resource};
-pub use config::{BrokenFleetRules, FleetConfig, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
+pub use config::{BrokenFleetRules, FleetConfig, FleetLayout, Prices, RequiredMachines, SharedBy, SharedResource};
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
@@ -30,7 +30,7 @@ pub(crate) type Ctx<'a> = Context<'a, Member>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fleet {
     /// The settings and the role of each node.
-    pub resolved: Arc<ResolvedFleet>,
+    pub layout: Arc<FleetLayout>,
     /// The number of operators. Each can move any machine.
     pub operator_count: u8,
 }
@@ -48,10 +48,10 @@ pub enum Member {
 
 impl Protocol for Fleet {
     type Process = Member;
-    type Monitor = Invariants;
+    type Monitor = InvariantMonitor;
 
     fn population(&self) -> u8 {
-        self.resolved.node_count() + self.operator_count
+        self.layout.node_count() + self.operator_count
     }
 
     fn disk(&self, _id: ProcessId) -> MachineDisk {
@@ -59,7 +59,7 @@ impl Protocol for Fleet {
     }
 
     fn boot(&self, id: ProcessId, disk: &MachineDisk) -> Member {
-        let layout = &self.resolved;
+        let layout = &self.layout;
         if id.0 >= layout.node_count() {
             Member::Operator(Box::new(Operator::new(Arc::clone(layout))))
         } else if layout.shared_resource(id).is_some() {
@@ -69,14 +69,14 @@ impl Protocol for Fleet {
         }
     }
 
-    fn monitor(&self) -> Invariants {
-        Invariants::new(Arc::clone(&self.resolved))
+    fn monitor(&self) -> InvariantMonitor {
+        InvariantMonitor::new(Arc::clone(&self.layout))
     }
 
     /// Links only show dependencies: a machine is linked to the operators and to its shared resources. Its room is left
     /// out if an operator can move it.
     fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
-        let (layout, machine, other) = (&self.resolved, a.min(b), a.max(b));
+        let (layout, machine, other) = (&self.layout, a.min(b), a.max(b));
         if machine.index() >= layout.machine_count {
             return false;
         }
@@ -88,7 +88,7 @@ impl Protocol for Fleet {
 
     /// The role `machine` selects among the machines that are in use and up, in id order.
     fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let mut up = (0..).zip(&processes[..self.resolved.machine_count]).filter(|(_, process)| process.is_some());
+        let mut up = (0..).zip(&processes[..self.layout.machine_count]).filter(|(_, process)| process.is_some());
         up.nth(nth.into()).map(|(id, _)| ProcessId(id)).filter(|_| role == "machine")
     }
 }

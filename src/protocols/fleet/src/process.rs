@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use model::op::{Op, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk, OpId, ProcessId};
 
-use crate::{BrokenFleetRules, Ctx, Member, ResolvedFleet, command};
+use crate::{BrokenFleetRules, Ctx, FleetLayout, Member, command};
 
 /// An event that a process records in the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -64,7 +64,7 @@ impl Machine {
     }
 }
 
-impl Handler<Member> for Machine {
+impl RoleHandler<Member> for Machine {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let write =
             if self.was_repaired_by_technician { DiskWrite::RecordTechnicianVisit } else { DiskWrite::RecordBoot };
@@ -81,24 +81,24 @@ impl Handler<Member> for Machine {
 #[derive(Clone, Debug)]
 pub struct Resource;
 
-impl Handler<Member> for Resource {}
+impl RoleHandler<Member> for Resource {}
 
 /// A client that moves machines between rooms, with immediate effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operator {
-    layout: Arc<ResolvedFleet>,
+    layout: Arc<FleetLayout>,
     /// The machine and destination of the move in its latest step, for the monitor.
     pub moved_machine_and_room: Option<(ProcessId, ProcessId)>,
     pub move_count: u32,
 }
 
 impl Operator {
-    pub fn new(layout: Arc<ResolvedFleet>) -> Self {
+    pub fn new(layout: Arc<FleetLayout>) -> Self {
         Self { layout, moved_machine_and_room: None, move_count: 0 }
     }
 }
 
-impl Handler<Member> for Operator {
+impl RoleHandler<Member> for Operator {
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
         self.moved_machine_and_room = command::resolve_move(&op, &self.layout);
         let Some((machine, room)) = self.moved_machine_and_room else { return ctx.note(Note::OpRefused { op }) };

@@ -6,7 +6,7 @@ use model::table;
 use model::validation::ensure;
 use sim::ProcessId;
 
-use crate::config::{BrokenFleetRules, FleetConfig, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
+use crate::config::{BrokenFleetRules, FleetConfig, FleetLayout, Prices, RequiredMachines, SharedBy, SharedResource};
 
 /// The maximum number of shared resources.
 const SHARED_MAX: usize = 12;
@@ -64,7 +64,7 @@ impl Settings for FleetConfig {
         ensure(self.machine_count.is_none_or(|used| used as usize <= available), "fleet.machines", || {
             format!("there are only {available} machines; choose 1 to {available}")
         })?;
-        let layout = ResolvedFleet::new(self.clone(), scenario.nodes.clone(), scenario.until);
+        let layout = FleetLayout::new(self.clone(), scenario.nodes.clone(), scenario.until);
         ensure(
             self.initial_room_count.is_none_or(|used| used as usize <= layout.room_ids.len()),
             "fleet.rooms",
@@ -80,7 +80,7 @@ impl Settings for FleetConfig {
     }
 
     fn warnings(&self, scenario: &Scenario) -> Vec<String> {
-        let layout = ResolvedFleet::new(self.clone(), scenario.nodes.clone(), scenario.until);
+        let layout = FleetLayout::new(self.clone(), scenario.nodes.clone(), scenario.until);
         let rooms = self.initial_room_count.map_or(layout.room_ids.len(), |rooms| rooms as usize);
         let is_even = layout.machine_count.is_multiple_of(2);
         let even = is_even.then_some("An even number survives no more failures than one fewer.");

@@ -8,7 +8,7 @@ use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::legend::NodeMark;
 use sim::Time;
 
-use crate::{Fleet, FleetConfig, Prices, ResolvedFleet, SharedBy, SharedResource, command};
+use crate::{Fleet, FleetConfig, FleetLayout, Prices, SharedBy, SharedResource, command};
 
 impl System for Fleet {
     type Config = FleetConfig;
@@ -18,22 +18,23 @@ impl System for Fleet {
         roles: &["machine"],
         inspector_row_keys: &["call-outs"],
         legend: &[(NodeMark::ThinRing, "a machine, or something that machines share")],
-        reserved_keys: command::EXAMPLE_KEYS,
+        keys_with_special_meaning: command::EXAMPLE_KEYS,
         has_kv_clients: false,
         is_plain_store: false,
         has_frequent_crashes: true,
+        draws_messages_as: |_| false,
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, _nodes: u8, config: Arc<FleetConfig>) -> Self {
-        let layout = ResolvedFleet::new(Arc::unwrap_or_clone(config), scenario.nodes.clone(), scenario.until);
+        let layout = FleetLayout::new(Arc::unwrap_or_clone(config), scenario.nodes.clone(), scenario.until);
         let operator_count = u8::try_from(scenario.clients.len()).expect("a scenario has few clients");
-        Self { resolved: Arc::new(layout), operator_count }
+        Self { layout: Arc::new(layout), operator_count }
     }
 
     /// Machines are assigned to rooms round-robin, so a machine's room depends on its position.
     fn fault_search_profile(config: &FleetConfig, nodes: u8) -> FaultSearchProfile {
-        let layout = ResolvedFleet::new(config.clone(), vec![String::new(); nodes.into()], Time::ZERO);
+        let layout = FleetLayout::new(config.clone(), vec![String::new(); nodes.into()], Time::ZERO);
         let room = |machine| layout.room_ids.iter().position(|room| Some(*room) == layout.initial_room(machine));
         let rooms = (0..layout.machine_count).map(|machine| room(machine).unwrap_or(0) as u64);
         FaultSearchProfile { settings_fingerprint_by_process: rooms.collect(), ..FaultSearchProfile::default() }

@@ -3,7 +3,7 @@
 use model::background_faults::crash_or_restart;
 use model::op::Op;
 use model::protocol_view::{
-    AutoHiddenNodes, BackgroundFaults, ClientDisplay, Figures, ProtocolView, ServerDisplay, ServerState,
+    AutoHiddenNodes, BackgroundFaults, ClientDisplay, FiguresAndCards, ProtocolView, ServerDisplay, ServerState,
 };
 use model::scenario::{Scenario, Scheduled};
 use model::view::{Cards, EventKind, Row, RowGroup, RowValue};
@@ -17,13 +17,13 @@ impl ProtocolView for Fleet {
     model::capabilities!(figures, auto_hidden_nodes, background_faults);
 
     fn server_count(&self) -> u8 {
-        self.resolved.node_count()
+        self.layout.node_count()
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let disk = match state {
             ServerState::Up(Member::Machine(machine)) => &machine.disk,
-            ServerState::Down(disk) if self.resolved.shared_resource(id).is_none() => disk,
+            ServerState::Down(disk) if self.layout.shared_resource(id).is_none() => disk,
             _ => return self.brief_server_display(id, state),
         };
         let rows = vec![Row { key: "call-outs", value: RowValue::Text(disk.technician_visits.to_string()) }];
@@ -32,7 +32,7 @@ impl ProtocolView for Fleet {
     }
 
     fn brief_server_display(&self, id: ProcessId, _state: ServerState<'_, Self>) -> ServerDisplay {
-        let role = match self.resolved.shared_resource(id).map(|shared| shared.shared_by) {
+        let role = match self.layout.shared_resource(id).map(|shared| shared.shared_by) {
             Some(SharedBy::MachinesInRoom) => "Room",
             Some(SharedBy::AllMachines) => "Shared by all",
             None if self.is_hidden_while_healthy(id) => "Not in use",
@@ -63,27 +63,27 @@ impl ProtocolView for Fleet {
         let is_off = || monitor.machine_status(id.index()) == MachineStatus::DependencyDown;
         match monitor.machine_rooms.get(id.index()) {
             Some(_) if is_off() => "shared outage".to_owned(),
-            Some(Some(room)) => ["in ", &self.resolved.node_names[room.index()]].concat(),
+            Some(Some(room)) => ["in ", &self.layout.node_names[room.index()]].concat(),
             _ => String::new(),
         }
     }
 }
 
-impl Figures<Self> for Fleet {
+impl FiguresAndCards<Self> for Fleet {
     fn cards(&self, names: &Names, world: &World<Self>) -> Cards {
-        cards::cards(&self.resolved, names, world)
+        cards::cards(&self.layout, names, world)
     }
 }
 
 impl AutoHiddenNodes<Self> for Fleet {
     fn is_hidden_while_healthy(&self, id: ProcessId) -> bool {
-        self.resolved.failure_pattern(id).is_none()
+        self.layout.failure_pattern(id).is_none()
     }
 }
 
 impl BackgroundFaults for Fleet {
     fn faults(&self, scenario: &Scenario) -> Vec<Scheduled> {
-        let (layout, mut changes) = (&self.resolved, Vec::new());
+        let (layout, mut changes) = (&self.layout, Vec::new());
         for (id, name) in (0..).map(ProcessId).zip(&layout.node_names) {
             let Some(pattern) = layout.failure_pattern(id) else { continue };
             let times = pattern.fail_and_recover_times(scenario.seed, name);

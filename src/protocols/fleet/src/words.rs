@@ -1,10 +1,11 @@
 //! All prose about a fleet: event descriptions, headlines, and the causes behind them.
 
 use model::headline::{
-    Causes, Completion, Explain, KEY_CAUSES_MAX, KeyCauses, Narrate, Narration, NarrationContext, first_fitting_text,
+    Causes, CompletedOp, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, Narrate, Narration, NarrationContext,
+    first_fitting_text,
 };
 use model::op::Op;
-use model::past::Past;
+use model::past::PastEvents;
 use model::view::{CauseLink, Status};
 use model::words::{Describe, Names, count_with_noun};
 use sim::{Event, EventKind as Kind, ProcessId, Time};
@@ -15,9 +16,6 @@ use crate::{Fleet, Note, RequiredMachines, SharedBy, UnattendedRepair};
 const NO_EFFECT: &str = "Only crashes and pauses count in this lab, so that changes nothing.";
 
 impl Describe for Fleet {
-    const INVARIANTS: &[(&str, &str)] =
-        &[("Counted repairs", "Somebody is called out for every machine that comes back")];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         match note {
@@ -35,10 +33,6 @@ impl Describe for Fleet {
     fn describe_custom_op(op: &Op) -> Option<String> {
         let Command::Move { machine, room } = Command::decode(op)?;
         Some(format!("move {machine} to {room}"))
-    }
-
-    fn violated_invariant_index(_violation: &UnattendedRepair) -> usize {
-        0
     }
 
     fn describe_violation(names: &Names, violation: &UnattendedRepair) -> String {
@@ -65,7 +59,7 @@ impl Narrate for Fleet {
 
     /// Reports what failed or recovered, and how many machines are still up.
     fn narrate_fault(scene: &NarrationContext<'_, Self>, event: &Event<Self>) -> Option<String> {
-        let layout = &scene.protocol.resolved;
+        let layout = &scene.protocol.layout;
         let Some(who) = event.process.filter(|who| who.0 < layout.node_count()) else {
             return matches!(event.kind, Kind::Cut { .. } | Kind::Shaped { .. }).then(|| NO_EFFECT.to_owned());
         };
@@ -98,7 +92,7 @@ impl Narrate for Fleet {
     fn narrate_completion(
         _scene: &NarrationContext<'_, Self>,
         _event: &Event<Self>,
-        _completion: &Completion<'_>,
+        _completion: &CompletedOp<'_>,
     ) -> Option<Narration> {
         None
     }
@@ -106,7 +100,7 @@ impl Narrate for Fleet {
 
 /// Counts the machines that are running after an event.
 fn running_after(scene: &NarrationContext<'_, Fleet>, event: &Event<Fleet>) -> usize {
-    let layout = &scene.protocol.resolved;
+    let layout = &scene.protocol.layout;
     let is_up = |id: ProcessId| scene.role_at(id, event.at).is_none_or(|band| band.status == Status::Up);
     let mut rooms: Vec<_> = (0..layout.machine_count).map(|machine| layout.initial_room(machine)).collect();
     let earlier_ops = scene.op_history().iter().take_while(|record| record.invoke_event < event.id);
@@ -120,8 +114,8 @@ fn running_after(scene: &NarrationContext<'_, Fleet>, event: &Event<Fleet>) -> u
     (0..).map(ProcessId).zip(rooms).filter(|(id, room)| is_up(*id) && room.is_none_or(is_up)).count()
 }
 
-impl Explain for Fleet {
-    fn direct_causes(past: &Past<'_, Fleet>, event: &Event<Fleet>) -> Option<Causes> {
+impl ExplainCauses for Fleet {
+    fn direct_causes(past: &PastEvents<'_, Fleet>, event: &Event<Fleet>) -> Option<Causes> {
         // A machine's repair and the end of a shared outage both go back to the failure.
         if !matches!(event.kind, Kind::Noted(Note::Repaired { .. }) | Kind::Restarted { .. }) {
             return None;
@@ -132,7 +126,7 @@ impl Explain for Fleet {
     }
 
     fn key_causes<'a>(scene: &NarrationContext<'a, Fleet>, event: &Event<Fleet>) -> Option<KeyCauses<'a, Fleet>> {
-        let layout = &scene.protocol.resolved;
+        let layout = &scene.protocol.layout;
         // The cost of a room's outage depends on the machines that were moved in or out.
         let is_room_outage = matches!(event.kind, Kind::Crashed { .. }) && layout.room_ids.contains(&event.process?);
         if is_room_outage && !scene.op_history().is_empty() {

@@ -9,7 +9,7 @@ mod users;
 
 use litemap::LiteMap;
 use model::op::Op;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{ProcessId, Span, Time};
 
 use super::calls::{Caller, Ended};
@@ -21,6 +21,8 @@ use super::{Ctx, Timer, exponential};
 use crate::Member;
 pub(crate) use pool::NodePool;
 use users::Users;
+
+type RequestSeq = u32;
 
 /// A second, in µs.
 const SECOND: u64 = 1_000_000;
@@ -67,9 +69,9 @@ pub struct RequestStats {
 /// An event in the life of the request with this number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RequestEvent {
-    Started(u32),
-    LatencyTimerReset(u32),
-    Ended(u32, Option<CallFailure>),
+    Started(RequestSeq),
+    LatencyTimerReset(RequestSeq),
+    Ended(RequestSeq, Option<CallFailure>),
 }
 
 impl Client {
@@ -227,7 +229,7 @@ impl Client {
     }
 }
 
-impl Handler<Member> for Client {
+impl RoleHandler<Member> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.pool.on_timer(ctx);
         if let Some((users, count)) = self.users.as_mut().zip(self.workload.closed_loop_users) {

@@ -47,7 +47,7 @@ pub struct Workload {
     /// The key distribution, if requests have keys.
     pub key_distribution: Option<KeyDistribution>,
     /// The number of first-tier nodes initially in use; the rest are spares. `None`: all.
-    pub initial_pool_size: Option<u32>,
+    pub initial_nodes_in_use: Option<u32>,
     /// The health check for those nodes, if any.
     pub health_check: Option<HealthCheck>,
 }
@@ -61,19 +61,16 @@ pub struct RateChange {
     pub requests_per_second: u32,
 }
 
-/// The distribution of requests over time.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ArrivalProcess {
-    /// A Poisson process: independent arrivals with exponentially distributed gaps.
-    #[default]
-    Poisson,
-    /// Evenly spaced.
-    EvenlySpaced,
-}
-
-impl ArrivalProcess {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("poisson", Self::Poisson), ("even", Self::EvenlySpaced)];
+model::named_enum! {
+    /// The distribution of requests over time.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum ArrivalProcess {
+        /// A Poisson process: independent arrivals with exponentially distributed gaps.
+        #[default]
+        Poisson = "poisson",
+        /// Evenly spaced.
+        EvenlySpaced = "even",
+    }
 }
 
 /// A group of interchangeable machines.
@@ -133,19 +130,16 @@ pub struct SlowNode {
     pub slowdown_factor: u32,
 }
 
-/// The order in which a queue is served.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum QueueOrder {
-    /// Oldest first.
-    #[default]
-    Fifo,
-    /// Newest first; a full queue rejects its oldest request.
-    Lifo,
-}
-
-impl QueueOrder {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("fifo", Self::Fifo), ("lifo", Self::Lifo)];
+model::named_enum! {
+    /// The order in which a queue is served.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum QueueOrder {
+        /// Oldest first.
+        #[default]
+        Fifo = "fifo",
+        /// Newest first; a full queue rejects its oldest request.
+        Lifo = "lifo",
+    }
 }
 
 /// The distribution of service times.
@@ -222,28 +216,20 @@ impl CallConfig {
     pub const RETRY_TOKENS_MAX: u32 = 10_000;
 }
 
-/// A load-balancing policy. A caller knows only its own in-flight calls to each node.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum BalancingPolicy {
-    /// Each node in turn.
-    #[default]
-    RoundRobin,
-    /// Uniformly at random.
-    Random,
-    /// The node with the fewest calls in flight; ties are broken round-robin.
-    LeastConnections,
-    /// The less loaded of two random nodes, by calls in flight (Mitzenmacher 2001).
-    PowerOfTwoChoices,
-}
-
-impl BalancingPolicy {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 4] = [
-        ("round_robin", Self::RoundRobin),
-        ("random", Self::Random),
-        ("least_connections", Self::LeastConnections),
-        ("two_choices", Self::PowerOfTwoChoices),
-    ];
+model::named_enum! {
+    /// A load-balancing policy. A caller knows only its own in-flight calls to each node.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum BalancingPolicy {
+        /// Each node in turn.
+        #[default]
+        RoundRobin = "round_robin",
+        /// Uniformly at random.
+        Random = "random",
+        /// The node with the fewest calls in flight; ties are broken round-robin.
+        LeastConnections = "least_connections",
+        /// The less loaded of two random nodes, by calls in flight (Mitzenmacher 2001).
+        PowerOfTwoChoices = "two_choices",
+    }
 }
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.
@@ -281,7 +267,7 @@ impl Default for Workload {
             closed_loop_users: None,
             think_time: Span::from_secs(1),
             key_distribution: None,
-            initial_pool_size: None,
+            initial_nodes_in_use: None,
             health_check: None,
         }
     }
@@ -356,7 +342,7 @@ impl LoadConfig {
     /// Returns the number of the tier's nodes that are in use initially.
     #[must_use]
     pub fn initial_node_count(&self, tier: usize) -> usize {
-        let in_use = self.workload.initial_pool_size.filter(|_| tier == 0);
+        let in_use = self.workload.initial_nodes_in_use.filter(|_| tier == 0);
         in_use.map_or(self.tiers[tier].nodes.len(), |nodes| nodes as usize)
     }
 

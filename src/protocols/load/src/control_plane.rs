@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use model::op::Op;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::ProcessId;
 
 use super::message::{Message, ScalingMessage};
@@ -29,7 +29,7 @@ impl ControlPlaneNode {
     }
 }
 
-impl Handler<Member> for ControlPlaneNode {
+impl RoleHandler<Member> for ControlPlaneNode {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let once = |all: &mut Vec<ProcessId>| all.extend((!all.contains(&from)).then_some(from));
         match message {

@@ -37,7 +37,7 @@ use sim::{Context, ProcessId, Protocol, Share, Span};
 use self::client::Client;
 use self::control_plane::ControlPlaneNode;
 use self::disk::NodeDisk;
-use self::invariants::{Invariant, Invariants};
+use self::invariants::{Invariant, InvariantMonitor};
 use self::message::{CallId, Message};
 use self::note::Note;
 use self::server::Server;
@@ -88,17 +88,19 @@ pub enum Member {
     ControlPlane(Box<ControlPlaneNode>),
 }
 
-/// The timers of nodes and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// A client's next request is due.
-    NextRequest,
-    /// A node finishes its next request.
-    ServiceDone,
-    /// A call is due to time out, be hedged or be retried.
-    CallTimeoutOrRetry,
-    /// A client's round of health checks starts or ends.
-    HealthCheck,
+model::named_enum! {
+    /// The timers of nodes and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// A client's next request is due.
+        NextRequest = "arrival",
+        /// A node finishes its next request.
+        ServiceDone = "service",
+        /// A call is due to time out, be hedged or be retried.
+        CallTimeoutOrRetry = "calls",
+        /// A client's round of health checks starts or ends.
+        HealthCheck = "check",
+    }
 }
 
 impl Load {
@@ -116,14 +118,9 @@ impl Load {
 
 impl Protocol for Load {
     type Process = Member;
-    type Monitor = Invariants;
+    type Monitor = InvariantMonitor;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("arrival", Timer::NextRequest),
-        ("service", Timer::ServiceDone),
-        ("calls", Timer::CallTimeoutOrRetry),
-        ("check", Timer::HealthCheck),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
@@ -147,8 +144,8 @@ impl Protocol for Load {
         }
     }
 
-    fn monitor(&self) -> Invariants {
-        Invariants::new(Arc::clone(&self.config), self.node_count.into(), self.clients.len())
+    fn monitor(&self) -> InvariantMonitor {
+        InvariantMonitor::new(Arc::clone(&self.config), self.node_count.into(), self.clients.len())
     }
 
     /// Links clients to the first tier, each tier to the next, and the control plane to clients and the first tier.

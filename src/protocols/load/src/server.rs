@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 use model::op::Op;
-use model::process::Handler;
+use model::process::RoleHandler;
 use model::view::RequestCounts;
 use sim::{ProcessId, Span, Time};
 
@@ -376,7 +376,7 @@ impl Server {
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let cold = self.cache.is_some() && self.disk.boot_count > 0;
         ctx.write(DiskWrite::IncrementBootCount);

@@ -42,7 +42,7 @@ table!(Workload {
         "So many people each wait for their answer before they ask again, and the rate does not count; never: it does.";
     think_time as "think": Period, "", "They think for",
         "How long a user waits after an answer, on average.";
-    initial_pool_size as "in_use": OptionalNumber(1, NODES_MAX as u32), "", "Machines in use",
+    initial_nodes_in_use as "in_use": OptionalNumber(1, NODES_MAX as u32), "", "Machines in use",
         "How many nodes of the first tier are called at first. The others are spares.";
     call_config as "calls": Table;
     rate_changes as "step": List(ListKind::UpTo(100));
@@ -230,9 +230,7 @@ impl Settings for LoadConfig {
 impl LoadConfig {
     /// Whether the setting `key` has any effect in this configuration.
     fn has_use_for(&self, key: &str) -> bool {
-        let Workload {
-            closed_loop_users, initial_pool_size: initial_nodes_in_use, key_distribution, health_check, ..
-        } = self.workload;
+        let Workload { closed_loop_users, initial_nodes_in_use, key_distribution, health_check, .. } = self.workload;
         match key.rsplit('.').next().unwrap_or_default() {
             "rate" => closed_loop_users.is_none(),
             "users" | "think" => self.workload.rate_changes.is_empty(),

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use model::rng::SeededRng;
 use model::scenario::{ClientConfig, Scenario};
 use model::system::{Descriptor, FaultSearchProfile, SettingsDecoder, System};
-use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::{ProcessId, Span};
 
@@ -52,7 +51,7 @@ impl System for Load {
             (NodeMark::HollowDotOrSegment, "hollow: a request that nobody waits for any more"),
             (NodeMark::EpochColour, "Colour and number are the tier."),
         ],
-        reserved_keys: SPECIAL_KEYS,
+        keys_with_special_meaning: SPECIAL_KEYS,
         live_settings: LIVE_SETTINGS,
         has_kv_clients: false,
         epoch_word: "tier",
@@ -75,10 +74,6 @@ impl System for Load {
             config.tiers.push(Tier { name, nodes, queue_capacity: 20, service_time, ..Tier::default() });
             ClientConfig::idle("c1")
         })
-    }
-
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        *shape == MessageShape::Request
     }
 
     fn fault_search_profile(_config: &LoadConfig, _nodes: u8) -> FaultSearchProfile {
@@ -112,7 +107,7 @@ impl System for Load {
             health_check: control.map(|_| HealthCheck::default()).or_else(|| dice.maybe(|_| HealthCheck::default())),
             key_distribution: dice.maybe(|_| KeyDistribution { key_count: 50, ..KeyDistribution::default() }),
             rate_changes: dice.maybe(|_| steps).unwrap_or_default(),
-            initial_pool_size: control.map(|_| 1),
+            initial_nodes_in_use: control.map(|_| 1),
             ..Workload::default()
         };
         let (fails_at, outage_duration) = (Some(Span::from_secs(5)), Some(Span::from_secs(3)));

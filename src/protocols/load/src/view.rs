@@ -11,8 +11,8 @@ use model::background_faults::crash_or_restart;
 use model::chart::Metrics;
 use model::op::Op;
 use model::protocol_view::{
-    BackgroundFaults, ClientDisplay, Figures, LiveSettings, MessageDisplay, ProcessLookup, ProtocolView, ServerDisplay,
-    ServerState, TimelineChange, TimerDisplay, Traffic,
+    AggregatedTraffic, BackgroundFaults, ClientDisplay, FiguresAndCards, LiveSettings, MessageDisplay, ProcessLookup,
+    ProtocolView, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
 use model::scenario::{Scenario, Scheduled};
 use model::view::{Cards, EventKind, MessageShape, OutcomeCounts, RequestCounts, Role, RowGroup, ServerRequests};
@@ -20,7 +20,7 @@ use model::words::{Names, with_commas};
 use sim::{ProcessId, Protocol as _, Time, World};
 
 use super::client::RequestStats;
-use super::{Invariant, Invariants, KeyPlacement, Load, Member, Message, Note, Timer, command};
+use super::{Invariant, InvariantMonitor, KeyPlacement, Load, Member, Message, Note, Timer, command};
 
 /// At this many requests per second or more, messages are drawn as streams.
 const FLOOD_RATE: u32 = 200;
@@ -136,7 +136,7 @@ impl ProtocolView for Load {
     }
 }
 
-impl Traffic<Self> for Load {
+impl AggregatedTraffic<Self> for Load {
     fn client_inspector_groups(&self, process: &Member) -> Vec<RowGroup> {
         process.client().map_or_else(Vec::new, state::client)
     }
@@ -172,12 +172,12 @@ impl Traffic<Self> for Load {
         Some(ServerRequests { server: id, active, queued })
     }
 
-    fn metrics(&self, invariants: &Invariants, at: Time) -> Option<Metrics> {
+    fn metrics(&self, invariants: &InvariantMonitor, at: Time) -> Option<Metrics> {
         Some(invariants.metrics_until(at))
     }
 }
 
-impl Figures<Self> for Load {
+impl FiguresAndCards<Self> for Load {
     fn cards(&self, names: &Names, world: &World<Self>) -> Cards {
         cards::cards(self, names, world)
     }

@@ -13,24 +13,6 @@ use super::note::{CallFailure, Note};
 use super::{Load, Timer};
 
 impl Describe for Load {
-    /// In the order of [`super::Invariant::ALL`].
-    const INVARIANTS: &[(&str, &str)] = &[
-        (
-            "Conservation",
-            "Every request has been answered, refused or given up, or is still there: exactly one of these",
-        ),
-        (
-            "Little's law",
-            "The number of requests in the system, added up over time, is the sum of the times that they are in it",
-        ),
-        ("Bounded queue", "No queue is longer than its bound"),
-        ("Bounded concurrency", "No node works on more requests at once than it may"),
-        ("Retry budget", "Nothing is tried again without a token to pay for it"),
-        ("One answer", "A request ends once"),
-        ("One home", "A key is only asked for at the nodes that the current map names for it"),
-        ("Removal limit", "A health checker never removes more nodes than it may, and never all"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         match note {
@@ -114,10 +96,6 @@ impl Describe for Load {
             Timer::CallTimeoutOrRetry => format!("one of {me}'s calls times out"),
             Timer::HealthCheck => format!("{me} has waited {after}: a round of health checks begins or ends"),
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {

@@ -1,10 +1,12 @@
 //! Typed client commands. No other file knows how they are encoded in an [`Op`].
 
-use model::op::{Op, OpKind};
+use model::op::{Key, Op, OpKind, StoredValue};
 use sim::ProcessId;
 
 use crate::config::COUNT_MAX;
 use crate::state::GCounterId;
+
+type Amount = u32;
 
 pub(crate) const VISITORS: &str = "visitors";
 pub(crate) const STOCK: &str = "stock";
@@ -31,12 +33,12 @@ pub(crate) enum Command<'a> {
 /// A valid change to one replica's state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Update {
-    IncrementCounter(GCounterId, u32),
+    IncrementCounter(GCounterId, Amount),
     AddListItem(String),
     /// Removes every entry of the item that the replica has seen.
     RemoveListItem(String),
     /// Writes a register. `None` deletes it.
-    SetRegister(String, Option<String>),
+    SetRegister(Key, Option<StoredValue>),
 }
 
 impl<'a> Command<'a> {

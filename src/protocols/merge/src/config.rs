@@ -21,41 +21,30 @@ pub struct MergeConfig {
     pub broken_rules: BrokenMergeRules,
 }
 
-/// The strategy for merging two lists.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ListMerge {
-    /// The union of the entries, with tombstones: an OR-Set (Shapiro et al. §3.3.5).
-    #[default]
-    UnionWithTombstones,
-    /// The union without tombstones, so the other list resurrects removed entries.
-    UnionWithoutTombstones,
-    /// The most recently changed list replaces the other.
-    LastWriterWins,
+model::named_enum! {
+    /// The strategy for merging two lists.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum ListMerge {
+        /// The union of the entries, with tombstones: an OR-Set (Shapiro et al. §3.3.5).
+        #[default]
+        UnionWithTombstones = "remember_removals",
+        /// The union without tombstones, so the other list resurrects removed entries.
+        UnionWithoutTombstones = "forget_removals",
+        /// The most recently changed list replaces the other.
+        LastWriterWins = "newer_wins",
+    }
 }
 
-impl ListMerge {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 3] = [
-        ("remember_removals", Self::UnionWithTombstones),
-        ("forget_removals", Self::UnionWithoutTombstones),
-        ("newer_wins", Self::LastWriterWins),
-    ];
-}
-
-/// The check that a replica makes before it admits someone.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum CapacityCheck {
-    /// Checks its own share: escrow (O'Neil 1986) as a bounded counter (Balegas et al. 2015).
-    #[default]
-    OwnEscrowShare,
-    /// Checks the merged count of admissions, which may be stale.
-    MergedAdmittedCount,
-}
-
-impl CapacityCheck {
-    /// The variants by their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] =
-        [("own_places", Self::OwnEscrowShare), ("merged_count", Self::MergedAdmittedCount)];
+model::named_enum! {
+    /// The check that a replica makes before it admits someone.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum CapacityCheck {
+        /// Checks its own share: escrow (O'Neil 1986) as a bounded counter (Balegas et al. 2015).
+        #[default]
+        OwnEscrowShare = "own_places",
+        /// Checks the merged count of admissions, which may be stale.
+        MergedAdmittedCount = "merged_count",
+    }
 }
 
 /// Rules that a lab can break to show why they are needed. None is broken by default.

@@ -27,7 +27,7 @@ type Report<'a> = &'a mut dyn FnMut(Invariant, &str, i64, i64);
 
 /// The monitor. It reports only the first violation of each invariant.
 #[derive(Clone, Debug)]
-pub struct Invariants {
+pub struct InvariantMonitor {
     pub ground_truth: GroundTruth,
     /// Whether a replica reused a sequence number after losing its disk. From then on, version vectors don't identify
     /// the updates in a state.
@@ -52,35 +52,18 @@ struct Item {
     changes: ChunkedVec<(ProcessId, Totals, bool)>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// An item stays listed until a replica that has seen it removes it.
-    NoLostItems,
-    /// A removed item stays off the list until it is added again.
-    NoResurrectedItems,
-    /// A counter is the sum of the updates that the replica knows of.
-    CounterMatchesUpdates,
-    /// No replica uses more places than it has.
-    WithinEscrowShare,
-    /// Admissions never exceed the total capacity.
-    WithinCapacity,
-    /// Replicas that know of the same updates hold the same values.
-    Convergence,
-    /// A replica keeps the updates that it has made.
-    Durability,
+model::invariants! {
+    NoLostItems: "Nothing is lost", "An item stays on the list until somebody who has seen it there removes it";
+    NoResurrectedItems: "Nothing returns", "A removed item stays off the list until somebody adds it again";
+    CounterMatchesUpdates: "Exact count",
+        "A counter is the sum of the updates that its replica knows of, each counted once";
+    WithinEscrowShare: "Own places", "No replica uses more places than it has";
+    WithinCapacity: "Room for all", "No more people are inside than there are places";
+    Convergence: "Convergence", "Replicas that know of the same updates hold the same values";
+    Durability: "Durability", "A replica keeps the updates that it has made";
 }
 
 impl Invariant {
-    pub const ALL: [Self; 7] = [
-        Self::NoLostItems,
-        Self::NoResurrectedItems,
-        Self::CounterMatchesUpdates,
-        Self::WithinEscrowShare,
-        Self::WithinCapacity,
-        Self::Convergence,
-        Self::Durability,
-    ];
-
     /// Returns whether the invariant applies under these settings.
     pub(super) fn applies(self, config: &MergeConfig) -> bool {
         match self {
@@ -100,12 +83,12 @@ pub struct Violation {
     pub invariant: Invariant,
     pub replica: ProcessId,
     pub item_or_key: String,
-    pub actual: i64,
+    pub actual_count: i64,
     /// The expected value or upper limit. For convergence, the other replica's id.
-    pub expected: i64,
+    pub expected_count: i64,
 }
 
-impl Invariants {
+impl InvariantMonitor {
     pub fn new(config: Arc<MergeConfig>) -> Self {
         let (ground_truth, made, seen, reported) = Default::default();
         Self { ground_truth, renumbered: false, made, items: Vec::new(), seen, reported, config }
@@ -181,9 +164,9 @@ impl Invariants {
             let counted = |(made, known): (&ChunkedVec<RunningTotals>, i64)| {
                 made.get(usize::try_from(known - 1).ok()?).map(|made| made[nth])
             };
-            let expected = self.made.iter().zip(known).filter_map(counted).sum();
-            if state.counter_value(counter) != expected {
-                report(Invariant::CounterMatchesUpdates, "", state.counter_value(counter), expected);
+            let expected_count = self.made.iter().zip(known).filter_map(counted).sum();
+            if state.counter_value(counter) != expected_count {
+                report(Invariant::CounterMatchesUpdates, "", state.counter_value(counter), expected_count);
             }
         }
     }
@@ -205,7 +188,7 @@ impl Item {
     }
 }
 
-impl Monitor<Member> for Invariants {
+impl Monitor<Member> for InvariantMonitor {
     type Violation = Violation;
 
     fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
@@ -222,9 +205,15 @@ impl Monitor<Member> for Invariants {
             return;
         }
         let mut reported = self.reported;
-        self.check(who, state, &mut |invariant, about, actual, expected| {
+        self.check(who, state, &mut |invariant, about, actual_count, expected_count| {
             if invariant.applies(&self.config) && !core::mem::replace(&mut reported[invariant as usize], true) {
-                violations.push(Violation { invariant, replica: who, item_or_key: about.to_owned(), actual, expected });
+                violations.push(Violation {
+                    invariant,
+                    replica: who,
+                    item_or_key: about.to_owned(),
+                    actual_count,
+                    expected_count,
+                });
             }
         });
         self.reported = reported;

@@ -33,7 +33,7 @@ use sim::{Context, ProcessId, Protocol};
 
 use self::command::Update;
 use self::disk::{ReplicaDisk, ReplicaDiskWrite};
-use self::invariants::{Invariant, Invariants, Violation};
+use self::invariants::{Invariant, InvariantMonitor, Violation};
 use self::message::Message;
 use self::note::Note;
 use self::server::{HandledUpdate, Replica};
@@ -67,19 +67,21 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of replicas and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// A replica resends its unacknowledged state.
-    ResendState,
-    /// A client starts its next automatic operation.
-    NextOp,
-    /// A client stops waiting for one replica and tries again.
-    ClientRetry,
-    /// A client abandons the operation.
-    OpTimeout,
-    /// A replica starts a round of anti-entropy.
-    AntiEntropy,
+model::named_enum! {
+    /// The timers of replicas and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// A replica resends its unacknowledged state.
+        ResendState = "resend",
+        /// A client starts its next automatic operation.
+        NextOp = "write",
+        /// A client stops waiting for one replica and tries again.
+        ClientRetry = "retry",
+        /// A client abandons the operation.
+        OpTimeout = "give_up",
+        /// A replica starts a round of anti-entropy.
+        AntiEntropy = "anti_entropy",
+    }
 }
 
 impl Merge {
@@ -92,15 +94,9 @@ impl Merge {
 
 impl Protocol for Merge {
     type Process = Member;
-    type Monitor = Invariants;
+    type Monitor = InvariantMonitor;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("resend", Timer::ResendState),
-        ("write", Timer::NextOp),
-        ("retry", Timer::ClientRetry),
-        ("give_up", Timer::OpTimeout),
-        ("anti_entropy", Timer::AntiEntropy),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.replica_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
@@ -116,8 +112,8 @@ impl Protocol for Merge {
         }
     }
 
-    fn monitor(&self) -> Invariants {
-        Invariants::new(Arc::clone(&self.config))
+    fn monitor(&self) -> InvariantMonitor {
+        InvariantMonitor::new(Arc::clone(&self.config))
     }
 
     /// Replicas are linked to each other, and a client only to the replicas near it.

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use model::op::{Op, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use protocol_clocks::{Clock, Stamp, StampKind};
 use sim::{Disk as _, OpId, ProcessId, Span, Time};
 
@@ -69,7 +69,7 @@ impl Replica {
     }
 }
 
-impl Handler<Member> for Replica {
+impl RoleHandler<Member> for Replica {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.schedule_resend(ctx);
         self.may_differ.fill(ctx.clock() > Time::ZERO);

@@ -31,8 +31,9 @@ impl System for Merge {
             "updates known",
         ],
         legend: &[(NodeMark::ThinRing, "a replica")],
-        reserved_keys: command::EXAMPLE_KEYS,
+        keys_with_special_meaning: command::EXAMPLE_KEYS,
         is_plain_store: false,
+        draws_messages_as: |shape| matches!(shape, MessageShape::Ack | MessageShape::Request),
         ..Descriptor::DEFAULT
     };
 
@@ -44,10 +45,6 @@ impl System for Merge {
         };
         let subject = scenario.script.iter().find_map(key).unwrap_or_else(|| LIST.to_owned());
         Self { replica_names: Arc::new(scenario.nodes.clone()), clients: scenario.clients.clone(), config, subject }
-    }
-
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        matches!(shape, MessageShape::Ack | MessageShape::Request)
     }
 
     fn fault_search_profile(config: &MergeConfig, _nodes: u8) -> FaultSearchProfile {

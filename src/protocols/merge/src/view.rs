@@ -7,7 +7,7 @@ mod state;
 mod why;
 
 use model::protocol_view::{
-    ClientDisplay, Figures, MessageDisplay, ProtocolView, ServerDisplay, ServerState, TimelineChange,
+    ClientDisplay, FiguresAndCards, MessageDisplay, ProtocolView, ServerDisplay, ServerState, TimelineChange,
 };
 use model::view::{Cards, EventKind, MessageShape};
 use model::words::Names;
@@ -74,7 +74,7 @@ impl ProtocolView for Merge {
     }
 }
 
-impl Figures<Self> for Merge {
+impl FiguresAndCards<Self> for Merge {
     fn cards(&self, names: &Names, world: &World<Self>) -> Cards {
         cards::cards(self, names, world)
     }

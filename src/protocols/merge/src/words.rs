@@ -12,17 +12,6 @@ use crate::state::GCounterId;
 use crate::{Invariant, Merge, Message, Note, Timer, Update, Violation};
 
 impl Describe for Merge {
-    /// In the order of `Invariant::ALL`.
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Nothing is lost", "An item stays on the list until somebody who has seen it there removes it"),
-        ("Nothing returns", "A removed item stays off the list until somebody adds it again"),
-        ("Exact count", "A counter is the sum of the updates that its replica knows of, each counted once"),
-        ("Own places", "No replica uses more places than it has"),
-        ("Room for all", "No more people are inside than there are places"),
-        ("Convergence", "Replicas that know of the same updates hold the same values"),
-        ("Durability", "A replica keeps the updates that it has made"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let does = match note {
             Note::UpdateApplied(update) => describe_update(names, update),
@@ -80,31 +69,33 @@ impl Describe for Merge {
         }
     }
 
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant as usize
-    }
-
     fn describe_violation(names: &Names, violation: &Violation) -> String {
-        let (at, Violation { item_or_key, actual, expected, .. }) = (names.of(violation.replica), violation);
+        let (at, Violation { item_or_key, actual_count, expected_count, .. }) =
+            (names.of(violation.replica), violation);
         match violation.invariant {
             Invariant::NoLostItems => format!("{at}'s list lacks {item_or_key}, which nobody has removed"),
             Invariant::NoResurrectedItems => format!("{at}'s list has {item_or_key}, although it knows of the removal"),
             Invariant::CounterMatchesUpdates => {
-                format!("{at} counts {actual}, but the updates that have reached it come to {expected}")
+                format!("{at} counts {actual_count}, but the updates that have reached it come to {expected_count}")
             }
             Invariant::WithinEscrowShare => {
                 format!(
-                    "{at} has let in {actual}, but it had only {}",
-                    count_with_noun(expected.max(&0).unsigned_abs(), "place")
+                    "{at} has let in {actual_count}, but it had only {}",
+                    count_with_noun(expected_count.max(&0).unsigned_abs(), "place")
                 )
             }
             Invariant::Durability => {
-                format!("{at} has lost {} that it had confirmed", count_with_noun(expected.abs_diff(*actual), "update"))
+                format!(
+                    "{at} has lost {} that it had confirmed",
+                    count_with_noun(expected_count.abs_diff(*actual_count), "update")
+                )
             }
-            Invariant::WithinCapacity if *actual == 1 => "1 person is inside, but there is no room".to_owned(),
-            Invariant::WithinCapacity => format!("{actual} people are inside, but there is room for {expected}"),
+            Invariant::WithinCapacity if *actual_count == 1 => "1 person is inside, but there is no room".to_owned(),
+            Invariant::WithinCapacity => {
+                format!("{actual_count} people are inside, but there is room for {expected_count}")
+            }
             Invariant::Convergence => {
-                let other = names.of(ProcessId(u8::try_from(*expected).unwrap_or(u8::MAX)));
+                let other = names.of(ProcessId(u8::try_from(*expected_count).unwrap_or(u8::MAX)));
                 format!("{at} and {other} know of the same updates, but differ on {item_or_key}")
             }
         }

@@ -82,59 +82,44 @@ pub struct ProgramVersion {
     pub source_lines: Vec<String>,
 }
 
-/// A transaction isolation level (PostgreSQL §13.2).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Isolation {
-    /// Each statement sees the data committed before it began (§13.2.1).
-    #[default]
-    ReadCommitted,
-    /// All statements share the first one's snapshot, and changing a row that has changed since aborts (§13.2.2).
-    RepeatableRead,
-    /// Like repeatable read, but also aborts a transaction that might not fit a serial order (§13.2.3).
-    Serializable,
+model::named_enum! {
+    /// A transaction isolation level (PostgreSQL §13.2).
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum Isolation {
+        /// Each statement sees the data committed before it began (§13.2.1).
+        #[default]
+        ReadCommitted = "read_committed",
+        /// All statements share the first one's snapshot, and changing a row that has changed since aborts (§13.2.2).
+        RepeatableRead = "repeatable_read",
+        /// Like repeatable read, but also aborts a transaction that might not fit a serial order (§13.2.3).
+        Serializable = "serializable",
+    }
 }
 
-impl Isolation {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 3] = [
-        ("read_committed", Self::ReadCommitted),
-        ("repeatable_read", Self::RepeatableRead),
-        ("serializable", Self::Serializable),
-    ];
+model::named_enum! {
+    /// The way in which a service is called.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum CallMode {
+        /// The caller waits, and fails if the service fails.
+        #[default]
+        Synchronous = "now",
+        /// The caller writes an outbox row, which the database delivers.
+        Asynchronous = "later",
+        /// The caller waits, but carries on if the service fails.
+        SoftDependency = "if_there",
+    }
 }
 
-/// The way in which a service is called.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum CallMode {
-    /// The caller waits, and fails if the service fails.
-    #[default]
-    Synchronous,
-    /// The caller writes an outbox row, which the database delivers.
-    Asynchronous,
-    /// The caller waits, but carries on if the service fails.
-    SoftDependency,
-}
-
-impl CallMode {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 3] =
-        [("now", Self::Synchronous), ("later", Self::Asynchronous), ("if_there", Self::SoftDependency)];
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum CardStyle {
-    /// Each instance's program, with the running lines highlighted.
-    #[default]
-    ProgramListing,
-    /// A small card for each instance.
-    CompactTile,
-    Hidden,
-}
-
-impl CardStyle {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 3] =
-        [("program", Self::ProgramListing), ("tile", Self::CompactTile), ("hidden", Self::Hidden)];
+model::named_enum! {
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum CardStyle {
+        /// Each instance's program, with the running lines highlighted.
+        #[default]
+        ProgramListing = "program",
+        /// A small card for each instance.
+        CompactTile = "tile",
+        Hidden = "hidden",
+    }
 }
 
 /// Rules that a lab can break, to show what each is for. All are kept by default.

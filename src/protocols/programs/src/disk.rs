@@ -4,8 +4,7 @@ use sim::{Disk, ProcessId};
 
 use super::bit_set::{BitSet, NamedSets, entry};
 use super::config::{ROWS_MAX, SERVICES_MAX};
-use super::language::Name;
-use super::message::CustomerOrder;
+use super::message::{CustomerOrder, ItemName, MessageId, OrderNumber, ProgramVersionIndex, RequestSeq, ServiceIndex};
 use super::table::{Table, TableStatement};
 
 /// A process keeps a copy of this in memory, and applies every write to both the copy and the disk.
@@ -76,18 +75,14 @@ pub(super) struct PendingMessage {
 pub enum DiskWrite {
     IncrementRequestSeq,
     /// The sender and sequence number of a request that arrived.
-    RecordReceivedSeq(ProcessId, u32),
-    /// The current and the previous version.
-    SetCurrentAndPrevVersion(u8, u8),
-    /// The item handed out, and the order number.
-    RecordOrderForDedup(Name, u32),
+    RecordReceivedSeq(ProcessId, RequestSeq),
+    SetCurrentAndPrevVersion(ProgramVersionIndex, ProgramVersionIndex),
+    RecordOrderForDedup(ItemName, OrderNumber),
     Commit(Vec<RowWrite>, Vec<OutgoingMessage>),
-    /// The statement, and the order number.
-    ApplyTableStatement(TableStatement, u32),
-    /// Removes the acknowledged message with this number.
-    RemoveAckedMessage(u32),
+    ApplyTableStatement(TableStatement, OrderNumber),
+    RemoveAckedMessage(MessageId),
     /// Written as a deployment or rollback of this service starts, advances and ends.
-    SetDeploymentHistory(u8, DeploymentHistory),
+    SetDeploymentHistory(ServiceIndex, DeploymentHistory),
 }
 
 impl Disk for DurableState {

@@ -71,23 +71,25 @@ enum Role {
     Client(Client),
 }
 
-/// The timers. Each covers all deadlines of its kind (see `deadlines.rs`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// Service: a request runs its current line.
-    RunProgramLine,
-    /// Service: a request's wait is over, and it moves to the next line.
-    SleepFinished,
-    /// Service: a call times out.
-    RequestTimeout,
-    /// Database: a transaction has been idle for too long.
-    IdleTransactionTimeout,
-    /// Store: an unacknowledged message is due for redelivery.
-    Redeliver,
-    /// Client: the next order is due.
-    NextCustomerOrder,
-    /// Client: an order times out.
-    OrderTimeout,
+model::named_enum! {
+    /// The timers. Each covers all deadlines of its kind (see `deadlines.rs`).
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// Service: a request runs its current line.
+        RunProgramLine = "line",
+        /// Service: a request's wait is over, and it moves to the next line.
+        SleepFinished = "wait",
+        /// Service: a call times out.
+        RequestTimeout = "patience",
+        /// Database: a transaction has been idle for too long.
+        IdleTransactionTimeout = "idle",
+        /// Store: an unacknowledged message is due for redelivery.
+        Redeliver = "redeliver",
+        /// Client: the next order is due.
+        NextCustomerOrder = "write",
+        /// Client: an order times out.
+        OrderTimeout = "give_up",
+    }
 }
 
 impl Programs {
@@ -102,15 +104,7 @@ impl Protocol for Programs {
     type Process = ProgramsProcess;
     type Monitor = InvariantMonitor;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("line", Timer::RunProgramLine),
-        ("wait", Timer::SleepFinished),
-        ("patience", Timer::RequestTimeout),
-        ("idle", Timer::IdleTransactionTimeout),
-        ("redeliver", Timer::Redeliver),
-        ("write", Timer::NextCustomerOrder),
-        ("give_up", Timer::OrderTimeout),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.nodes + u8::try_from(self.clients.len()).expect("a scenario has few clients")

@@ -7,6 +7,19 @@ use super::config::SERVICES_MAX;
 use super::language::Name;
 use super::table::TableStatement;
 
+pub(crate) type ItemName = Name;
+pub(crate) type MessageId = u32;
+pub(crate) type OrderNumber = u32;
+pub(crate) type ProgramVersionIndex = u8;
+pub(crate) type RequestSeq = u32;
+pub(crate) type RowName = Name;
+pub(crate) type RowValue = i64;
+pub(crate) type ServiceIndex = u8;
+type ExpectedRowVersion = u32;
+type MayHaveTakenEffect = bool;
+type RowIndex = u8;
+type RowVersionNumber = u32;
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// Handled at most once, as over a connection: the receiver drops a sequence number that it has already seen.
@@ -14,18 +27,18 @@ pub enum Message {
     /// Carries the sequence number of its request.
     Response { seq: u32, response: Response },
     /// A store delivers the message with this number, possibly not for the first time.
-    DeliverQueued(u32, CustomerOrder),
+    DeliverQueued(MessageId, CustomerOrder),
     /// A service acknowledges the message with this number.
-    Ack(u32),
+    Ack(MessageId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     /// Asks a service to run its program, or the given version of it.
-    RunProgram(CustomerOrder, Option<u8>),
+    RunProgram(CustomerOrder, Option<ProgramVersionIndex>),
     Statement(TransactionScope, Statement),
     /// Switches an instance to this version, or back to its previous one.
-    SwitchVersion(Option<u8>),
+    SwitchVersion(Option<ProgramVersionIndex>),
 }
 
 /// The data that travels with an order from service to service.
@@ -44,17 +57,16 @@ pub enum TransactionScope {
     /// Starts a transaction, identified by this statement's sequence number.
     Begin,
     /// Continues the transaction that started with this sequence number.
-    InOpenTransaction(u32),
+    InOpenTransaction(RequestSeq),
 }
 
 /// A statement for a store. Rows and services are identified by their index in the settings.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Statement {
-    AccessRow(u8, RowAccess),
-    /// A table statement, and the order number.
-    TableOperation(TableStatement, u32),
+    AccessRow(RowIndex, RowAccess),
+    TableOperation(TableStatement, OrderNumber),
     /// Adds a message for this service to the outbox or the queue.
-    Enqueue(u8, CustomerOrder),
+    Enqueue(ServiceIndex, CustomerOrder),
     Commit,
     /// Gets no response.
     Rollback,
@@ -65,27 +77,26 @@ pub enum RowAccess {
     Read,
     ReadForUpdate,
     /// Sets the value. If a version is given, the row must still have that version.
-    Write(i64, Option<u32>),
-    Add(i64),
+    Write(RowValue, Option<ExpectedRowVersion>),
+    Add(RowValue),
     /// Subtracts the amount, unless the row holds less.
-    SubtractIfEnough(i64),
+    SubtractIfEnough(RowValue),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Response {
     Success,
-    /// The row's value and version.
-    RowValue(i64, u32),
+    RowValue(RowValue, RowVersionNumber),
     /// The program ran `stop`, or the row holds too little.
     DeclinedByBusinessRule,
     /// The flag is set if the request may have taken effect, in whole or in part.
-    Failed(Failure, bool),
+    Failed(Failure, MayHaveTakenEffect),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {
     /// The row changed after the snapshot (SQLSTATE 40001, PostgreSQL §13.2.2), or failed an `if unchanged` check.
-    ConcurrentUpdate(Name),
+    ConcurrentUpdate(RowName),
     /// Committing might leave no valid serial order (SQLSTATE 40001, PostgreSQL §13.2.3).
     NotSerializable,
     /// Waiting for the lock would close a cycle (PostgreSQL §13.3.4).

@@ -3,16 +3,25 @@
 use sim::{ProcessId, Span};
 
 use super::language::Name;
-use super::message::{Failure, Response, RowAccess};
+use super::message::{Failure, ItemName, MessageId, OrderNumber, RequestSeq, Response, RowAccess, RowName, RowValue};
 use super::table::TableStatement;
+
+type Caller = ProcessId;
+type LockHolder = ProcessId;
+type ServiceInstance = ProcessId;
+type IsRetry = bool;
+type WasIdleTooLong = bool;
+type ReceivedFields = Vec<Name>;
+type ForwardedFields = Vec<Name>;
+type UndoLineText = Name;
 
 /// The source of a request, to which the response goes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RequestOrigin {
     /// The calling client or service, and the request's sequence number.
-    DirectCall(ProcessId, u32),
+    DirectCall(Caller, RequestSeq),
     /// The delivering store, and the message's number.
-    QueuedMessage(ProcessId, u32),
+    QueuedMessage(ProcessId, MessageId),
 }
 
 /// A row version that a committed transaction read or wrote.
@@ -24,15 +33,14 @@ pub struct RowVersion {
     pub value: i64,
 }
 
-/// A protocol event. In notes about statements, the first `ProcessId` is the caller. A bare `u32` is an order number.
+/// A protocol event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// The last field is the row's value as the caller sees it afterwards.
-    RowAccessed(ProcessId, Name, RowAccess, i64),
+    RowAccessed(Caller, RowName, RowAccess, RowValue),
     /// A `take` asked for more than the row's value, which is the last field.
-    RowValueTooLow(ProcessId, Name, i64),
-    /// The last field is the lock's holder.
-    BlockedOnLock(ProcessId, Name, ProcessId),
+    RowValueTooLow(Caller, RowName, RowValue),
+    BlockedOnLock(Caller, RowName, LockHolder),
     Committed {
         client: ProcessId,
         /// Excludes reads of its own writes.
@@ -40,28 +48,25 @@ pub enum Note {
         writes: Vec<RowVersion>,
     },
     /// A store rejected a statement and ended its transaction.
-    StatementRejected(ProcessId, Failure),
-    /// The flag is set if the transaction was idle for too long.
-    RolledBack(ProcessId, bool),
-    TableStatementRan(ProcessId, TableStatement, u32),
+    StatementRejected(Caller, Failure),
+    RolledBack(Caller, WasIdleTooLong),
+    TableStatementRan(Caller, TableStatement, OrderNumber),
     MessageEnqueued {
         message_id: u32,
         service_index: u8,
         service_name: Name,
         order_number: u32,
     },
-    Redelivered(u32, ProcessId),
-    MessageAcked(u32),
+    Redelivered(OrderNumber, ServiceInstance),
+    MessageAcked(OrderNumber),
     /// The flag is set for the retry of an aborted transaction.
-    RequestAttemptStarted(u32, bool),
-    SideEffectPerformed(u32, Name),
-    DuplicateSkipped(u32, Name),
-    UnknownFieldSkipped(u32, Name),
-    /// The fields that the order arrived with, then those it leaves with.
-    OrderForwarded(u32, Vec<Name>, Vec<Name>),
+    RequestAttemptStarted(OrderNumber, IsRetry),
+    SideEffectPerformed(OrderNumber, ItemName),
+    DuplicateSkipped(OrderNumber, ItemName),
+    UnknownFieldSkipped(OrderNumber, Name),
+    OrderForwarded(OrderNumber, ReceivedFields, ForwardedFields),
     SoftDependencyFailed(Failure),
-    /// Holds the text of the `undo:` line.
-    Compensating(u32, Name),
+    Compensating(OrderNumber, UndoLineText),
     RequestFinished {
         order_number: u32,
         origin: RequestOrigin,
@@ -71,5 +76,5 @@ pub enum Note {
     },
     VersionDeployed(Name),
     /// A client received this node's response, or timed out.
-    ClientOrderFinished(u32, ProcessId, Response),
+    ClientOrderFinished(OrderNumber, ServiceInstance, Response),
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use model::rng::SeededRng;
 use model::scenario::{ClientConfig, Scenario};
-use model::system::{Descriptor, FaultSearchProfile, System};
+use model::system::{Descriptor, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::{ProcessId, Span};
@@ -23,8 +23,9 @@ impl System for Programs {
         early_fireable_timers: &["redeliver", "patience", "idle"],
         inspector_row_keys: &["version", "requests", "line", "rows", "columns", "unconfirmed", "transactions", "locks"],
         legend: &[(NodeMark::ThinRing, "a service, the database or the queue")],
-        reserved_keys: &["Shop", "policy/Packer"],
+        keys_with_special_meaning: &["Shop", "policy/Packer"],
         is_plain_store: false,
+        draws_messages_as: |shape| matches!(shape, MessageShape::Ack | MessageShape::Request),
         ..Descriptor::DEFAULT
     };
 
@@ -65,14 +66,6 @@ impl System for Programs {
         Some(ClientConfig { op_interval: Some(Span::from_millis(250)), ..ClientConfig::idle("c1") })
     }
 
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        matches!(shape, MessageShape::Ack | MessageShape::Request)
-    }
-
-    fn fault_search_profile(_config: &ProgramsConfig, _nodes: u8) -> FaultSearchProfile {
-        FaultSearchProfile::default()
-    }
-
     /// Builds a packer, and a shop whose versions together use every kind of step.
     fn random_config(dice: &mut SeededRng, nodes: u8) -> ProgramsConfig {
         let lines = |text: &str| text.split("; ").map(str::to_owned).collect::<Vec<_>>();
@@ -92,7 +85,7 @@ impl System for Programs {
             name: name.to_owned(),
             instance_nodes,
             program_versions: versions.iter().map(version).collect(),
-            initial_version_number: dice.in_range_as(1, versions.len() as u64),
+            initial_version_number: dice.in_range_as_type(1, versions.len() as u64),
             ..ServiceConfig::default()
         };
         let shops = [0].into_iter().chain(4..nodes).map(ProcessId).collect();

@@ -4,17 +4,19 @@ use super::bit_set::{BitSet, NamedSets, entry, find};
 use super::language::Name;
 use super::message::Failure;
 
+type ColumnName = Name;
+
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TableStatement {
     /// Inserts the request's order, with a value in each of these columns.
-    Insert(Vec<Name>),
+    Insert(Vec<ColumnName>),
     /// Reads a column of all orders, and fails if one has no value there.
-    Select(Name),
+    Select(ColumnName),
     AddColumn(Name),
     DropColumn(Name),
-    RenameColumn(Name, Name),
+    RenameColumn(ColumnName, ColumnName),
     /// Fills the second column wherever the first has a value.
-    CopyColumn(Name, Name),
+    CopyColumn(ColumnName, ColumnName),
 }
 
 /// The orders that have a value in each column. Order 0 represents all orders from before the run.

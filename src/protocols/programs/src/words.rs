@@ -13,19 +13,6 @@ use super::table::TableStatement;
 use super::{Invariant, Message, Note, Programs, Timer, Violation};
 
 impl Describe for Programs {
-    /// In the order of [`Invariant::ALL`].
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Conservation", "Whenever all work is finished, money and stock add up"),
-        ("Limits", "No amount ever passes its limit"),
-        ("No lost update", "A transaction overwrites only the version of a row that it read"),
-        ("Serializability", "Some order of whole transactions explains what each one read"),
-        ("Delivery", "A note or a message is kept until its work is done"),
-        ("At most once", "Nothing is handed out twice for one order"),
-        ("No lost order", "An order in the table has a value in some column"),
-        ("No lost field", "A message that is passed on keeps all its fields"),
-        ("Durability", "The database keeps what it has committed"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -137,28 +124,28 @@ impl Describe for Programs {
         [names.of(who), does].concat()
     }
 
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant as usize
-    }
-
     fn describe_violation(names: &Names, violation: &Violation) -> String {
-        let (by, Violation { affected_object_name: subject_name, actual, .. }) =
+        let (by, Violation { affected_object_name: subject_name, offending_number, .. }) =
             (names.of(violation.process), violation);
         match violation.invariant {
             Invariant::MetricEquationsHoldWhenIdle | Invariant::MetricsWithinLimits => describe_figure(violation, "is"),
             Invariant::NoLostUpdate => format!("{by} overwrites a change to {subject_name} that it never saw"),
             Invariant::Serializable => format!("{by}'s commit fits into no order: it closes a cycle at {subject_name}"),
-            Invariant::NoLostMessage => format!("{subject_name} never does order {actual}: nobody has it any more"),
-            Invariant::AtMostOnceSideEffect => format!("{by} hands out a second {subject_name} for order {actual}"),
+            Invariant::NoLostMessage => {
+                format!("{subject_name} never does order {offending_number}: nobody has it any more")
+            }
+            Invariant::AtMostOnceSideEffect => {
+                format!("{by} hands out a second {subject_name} for order {offending_number}")
+            }
             Invariant::Durability => format!("{by} has lost data that it had committed"),
             Invariant::NoOrderRowAllNull if subject_name.is_empty() => {
-                format!("{by} has lost {}", count_with_noun(actual.unsigned_abs(), "order"))
+                format!("{by} has lost {}", count_with_noun(offending_number.unsigned_abs(), "order"))
             }
             Invariant::NoOrderRowAllNull => {
-                format!("dropping {subject_name} loses {}", count_with_noun(actual.unsigned_abs(), "order"))
+                format!("dropping {subject_name} loses {}", count_with_noun(offending_number.unsigned_abs(), "order"))
             }
             Invariant::ForwardingPreservesFields => {
-                format!("{by} passes order {actual} on without its field {subject_name}")
+                format!("{by} passes order {offending_number} on without its field {subject_name}")
             }
         }
     }
@@ -166,13 +153,13 @@ impl Describe for Programs {
 
 /// Describes a figure that violates its constraint. `verb` is "is" or "was".
 fn describe_figure(violation: &Violation, verb: &str) -> String {
-    let Violation { invariant, affected_object_name: subject_name, actual, expected, .. } = violation;
+    let Violation { invariant, affected_object_name: subject_name, offending_number, metric_bound, .. } = violation;
     let problem = match invariant {
-        Invariant::MetricEquationsHoldWhenIdle => format!("but should be {expected}"),
-        _ if actual == expected => "which reaches its limit".to_owned(),
-        _ => format!("{} its limit of {expected}", if actual < expected { "below" } else { "above" }),
+        Invariant::MetricEquationsHoldWhenIdle => format!("but should be {metric_bound}"),
+        _ if offending_number == metric_bound => "which reaches its limit".to_owned(),
+        _ => format!("{} its limit of {metric_bound}", if offending_number < metric_bound { "below" } else { "above" }),
     };
-    format!("“{subject_name}” {verb} {actual}, {problem}")
+    format!("“{subject_name}” {verb} {offending_number}, {problem}")
 }
 
 /// Describes a failure as a clause.

@@ -30,25 +30,18 @@ pub struct QuorumConfig {
     pub broken_rules: BrokenQuorumRules,
 }
 
-/// The way versions of a key are ordered.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum Versioning {
-    /// Last writer wins, by the coordinator's wall clock.
-    #[default]
-    LwwCoordinatorClock,
-    /// Last writer wins, by the client's wall clock.
-    LwwClientClock,
-    /// Version vectors: concurrent writes are kept as siblings.
-    VersionVectors,
-}
-
-impl Versioning {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 3] = [
-        ("coordinator_clock", Self::LwwCoordinatorClock),
-        ("client_clock", Self::LwwClientClock),
-        ("vectors", Self::VersionVectors),
-    ];
+model::named_enum! {
+    /// The way versions of a key are ordered.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum Versioning {
+        /// Last writer wins, by the coordinator's wall clock.
+        #[default]
+        LwwCoordinatorClock = "coordinator_clock",
+        /// Last writer wins, by the client's wall clock.
+        LwwClientClock = "client_clock",
+        /// Version vectors: concurrent writes are kept as siblings.
+        VersionVectors = "vectors",
+    }
 }
 
 /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.

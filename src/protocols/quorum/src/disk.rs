@@ -3,9 +3,12 @@
 use std::sync::Arc;
 
 use litemap::LiteMap;
+use model::op::Key;
 use sim::{Disk, ProcessId};
 
 use super::version::Versions;
+
+type IntendedReplica = ProcessId;
 
 /// Versions by key. Clones share unchanged values.
 pub(crate) type Store = LiteMap<String, Arc<Versions>>;
@@ -23,11 +26,11 @@ pub struct DiskState {
 /// An atomic change to the disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum DiskWrite {
-    SetVersions(String, Arc<Versions>),
+    SetVersions(Key, Arc<Versions>),
     /// Removes a key without a tombstone. Used only with `delete_without_tombstone`.
-    RemoveKey(String),
-    SetHint(ProcessId, String, Arc<Versions>),
-    RemoveHint(ProcessId, String),
+    RemoveKey(Key),
+    SetHint(IntendedReplica, Key, Arc<Versions>),
+    RemoveHint(IntendedReplica, Key),
 }
 
 impl DiskState {

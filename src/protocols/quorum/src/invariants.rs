@@ -63,44 +63,22 @@ pub enum Violation {
     HintLost { server: ProcessId, replica: ProcessId, key: String, version: Arc<Version> },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// An acknowledged write has W copies.
-    WriteHasWCopies,
-    /// If quorums overlap, a read sees every acknowledged write.
-    ReadsSeeAckedWrites,
-    /// With timestamps, the last writer wins.
-    LastWriterWins,
-    /// With vectors, only a descendant replaces a version.
-    NoSiblingDropped,
-    /// With vectors, no version is kept alongside its descendant.
-    SiblingsAreConcurrent,
-    /// A hint is delivered or kept.
-    NoHintLost,
-}
-
-impl Invariant {
-    pub const ALL: [Self; 6] = [
-        Self::WriteHasWCopies,
-        Self::ReadsSeeAckedWrites,
-        Self::LastWriterWins,
-        Self::NoSiblingDropped,
-        Self::SiblingsAreConcurrent,
-        Self::NoHintLost,
-    ];
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::AckedWithTooFewCopies { .. } => Invariant::WriteHasWCopies,
-            Self::StaleRead { .. } => Invariant::ReadsSeeAckedWrites,
-            Self::TimestampRegressed { .. } => Invariant::LastWriterWins,
-            Self::SiblingDropped { .. } => Invariant::NoSiblingDropped,
-            Self::SupersededVersionKept { .. } => Invariant::SiblingsAreConcurrent,
-            Self::HintLost { .. } => Invariant::NoHintLost,
-        }
-    }
+model::invariants! {
+    WriteHasWCopies: "W copies",
+        "When a write is acknowledged, W servers hold it or what replaces it; with sloppy quorums hints count",
+        violated by AckedWithTooFewCopies;
+    ReadsSeeAckedWrites: "Quorums overlap",
+        "If R + W > N and quorums are strict, a read that begins after a write was acknowledged returns it or what replaces it",
+        violated by StaleRead;
+    LastWriterWins: "The last writer wins",
+        "By clock, a server never gives up a version for one with a smaller stamp, or for nothing",
+        violated by TimestampRegressed;
+    NoSiblingDropped: "No sibling is dropped", "By vectors, a server gives up a version only for one that has seen it",
+        violated by SiblingDropped;
+    SiblingsAreConcurrent: "Siblings are concurrent", "By vectors, no version stands beside one that has seen it",
+        violated by SupersededVersionKept;
+    NoHintLost: "Hints are delivered or kept",
+        "A server drops a hint only when the server that it is for has what it holds", violated by HintLost;
 }
 
 impl InvariantChecker {
@@ -129,11 +107,7 @@ impl Monitor<Member> for InvariantChecker {
             Some(Member::Client(_)) => {}
             None => self.record_crash(who),
         }
-        for violation in found {
-            if !core::mem::replace(&mut self.reported[violation.invariant() as usize], true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 
     fn bytes(&self) -> usize {

@@ -65,21 +65,23 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of servers and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// A coordinator's timeout for the servers' responses.
-    ReplicaTimeout,
-    /// A server's next attempt to deliver its hints.
-    HintedHandoff,
-    /// A server's next anti-entropy round.
-    AntiEntropy,
-    /// A client's next generated operation.
-    ClientNextOp,
-    /// A client's timeout for one server.
-    ClientRetry,
-    /// A client's timeout for the whole operation.
-    ClientGiveUp,
+model::named_enum! {
+    /// The timers of servers and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// A coordinator's timeout for the servers' responses.
+        ReplicaTimeout = "patience",
+        /// A server's next attempt to deliver its hints.
+        HintedHandoff = "handoff",
+        /// A server's next anti-entropy round.
+        AntiEntropy = "anti_entropy",
+        /// A client's next generated operation.
+        ClientNextOp = "write",
+        /// A client's timeout for one server.
+        ClientRetry = "retry",
+        /// A client's timeout for the whole operation.
+        ClientGiveUp = "give_up",
+    }
 }
 
 impl Quorum {
@@ -94,14 +96,7 @@ impl Protocol for Quorum {
     type Process = Member;
     type Monitor = InvariantChecker;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("patience", Timer::ReplicaTimeout),
-        ("handoff", Timer::HintedHandoff),
-        ("anti_entropy", Timer::AntiEntropy),
-        ("write", Timer::ClientNextOp),
-        ("retry", Timer::ClientRetry),
-        ("give_up", Timer::ClientGiveUp),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")

@@ -66,15 +66,14 @@ impl Settings for QuorumConfig {
     }
 
     fn warnings(&self, scenario: &Scenario) -> Vec<String> {
-        let QuorumConfig { n, r, w, replica_timeout: patience, versioning: versions, sloppy_quorum: sloppy, .. } =
-            *self;
+        let QuorumConfig { n, r, w, replica_timeout: patience, versioning: versions, sloppy_quorum, .. } = *self;
         let latency = max_latency(scenario);
         let mut all = Vec::new();
         if r + w <= n {
             all.push(format!(
             "{r} that answer a read and {w} that have a write need have no server of {n} in common: a read may be stale with no fault at all."
         ));
-        } else if sloppy {
+        } else if sloppy_quorum {
             all.push("Sloppy quorums: a read may ask others than those that have the write, and be stale.".to_owned());
         }
         if versions != Versioning::VersionVectors {

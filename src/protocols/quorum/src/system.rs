@@ -26,6 +26,7 @@ impl System for Quorum {
             (NodeMark::ThinRing, "a server"),
             (NodeMark::CountdownTicks, "ticks: time until it compares what it holds with another server"),
         ],
+        draws_messages_as: |shape| *shape != MessageShape::VoteRefused,
         ..Descriptor::DEFAULT
     };
 
@@ -33,10 +34,6 @@ impl System for Quorum {
         let all = scenario.nodes.iter().chain(scenario.clients.iter().map(|client| &client.name));
         let process_names = Names::new(all.cloned().collect());
         Self { server_count, clients: scenario.clients.clone(), process_names, config }
-    }
-
-    fn draws_messages_as(shape: &MessageShape) -> bool {
-        *shape != MessageShape::VoteRefused
     }
 
     fn fault_search_profile(_config: &QuorumConfig, _nodes: u8) -> FaultSearchProfile {

@@ -7,8 +7,8 @@ mod why;
 
 use model::op::Op;
 use model::protocol_view::{
-    ClientDisplay, CoordinatorQuorums, MessageDisplay, ProtocolView, QuorumRule, Quorums, ServerDisplay, ServerState,
-    TimelineChange, TimerDisplay,
+    ClientDisplay, CoordinatorQuorums, MessageDisplay, ProtocolView, QuorumAvailability, QuorumRule, ServerDisplay,
+    ServerState, TimelineChange, TimerDisplay,
 };
 use model::view::{EventKind, LogView, MessageShape, Role};
 use model::words::describe_outcome;
@@ -95,7 +95,7 @@ impl ProtocolView for Quorum {
     }
 }
 
-impl Quorums<Self> for Quorum {
+impl QuorumAvailability<Self> for Quorum {
     fn initial_quorum(&self) -> QuorumRule {
         self.quorum_rule(self.config.w)
     }

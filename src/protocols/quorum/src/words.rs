@@ -14,25 +14,6 @@ use super::version::{Timestamp, Version, VersionClock, Versions};
 use super::{Message, Note, Quorum, Timer, VersionSource};
 
 impl Describe for Quorum {
-    /// In the order of `Invariant::ALL`.
-    const INVARIANTS: &[(&str, &str)] = &[
-        (
-            "W copies",
-            "When a write is acknowledged, W servers hold it or what replaces it; with sloppy quorums hints count",
-        ),
-        (
-            "Quorums overlap",
-            "If R + W > N and quorums are strict, a read that begins after a write was acknowledged returns it or what replaces it",
-        ),
-        (
-            "The last writer wins",
-            "By clock, a server never gives up a version for one with a smaller stamp, or for nothing",
-        ),
-        ("No sibling is dropped", "By vectors, a server gives up a version only for one that has seen it"),
-        ("Siblings are concurrent", "By vectors, no version stands beside one that has seen it"),
-        ("Hints are delivered or kept", "A server drops a hint only when the server that it is for has what it holds"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -169,10 +150,6 @@ impl Describe for Quorum {
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
             Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {

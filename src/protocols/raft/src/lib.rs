@@ -60,39 +60,32 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of servers and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// Server: the timeout for hearing from a leader or winning an election (§5.2).
-    Election,
-    /// Leader: the next heartbeat (§5.2).
-    Heartbeat,
-    /// Leader: the timeout of a leadership transfer (thesis §3.10).
-    LeaderTransferTimeout,
-    /// Server with `ack_before_fsync`: the next fsync.
-    DelayedFsync,
-    /// Client: the next generated operation.
-    NextClientOp,
-    /// Client: the timeout for one server.
-    ClientRetry,
-    /// Client: the timeout for the whole operation.
-    ClientOpTimeout,
+model::named_enum! {
+    /// The timers of servers and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// Server: the timeout for hearing from a leader or winning an election (§5.2).
+        Election = "election",
+        /// Leader: the next heartbeat (§5.2).
+        Heartbeat = "heartbeat",
+        /// Leader: the timeout of a leadership transfer (thesis §3.10).
+        LeaderTransferTimeout = "transfer",
+        /// Server with `ack_before_fsync`: the next fsync.
+        DelayedFsync = "flush",
+        /// Client: the next generated operation.
+        NextClientOp = "write",
+        /// Client: the timeout for one server.
+        ClientRetry = "retry",
+        /// Client: the timeout for the whole operation.
+        ClientOpTimeout = "patience" | "give_up",
+    }
 }
 
 impl Protocol for Raft {
     type Process = Member;
     type Monitor = InvariantChecker;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("election", Timer::Election),
-        ("heartbeat", Timer::Heartbeat),
-        ("transfer", Timer::LeaderTransferTimeout),
-        ("flush", Timer::DelayedFsync),
-        ("write", Timer::NextClientOp),
-        ("retry", Timer::ClientRetry),
-        ("patience", Timer::ClientOpTimeout),
-        ("give_up", Timer::ClientOpTimeout),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")

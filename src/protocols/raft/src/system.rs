@@ -5,7 +5,6 @@ use std::sync::Arc;
 use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::system::{Descriptor, FaultSearchProfile, System};
-use model::view::MessageShape;
 use model::view::legend::NodeMark;
 
 use super::{InitialDisk, Raft, RaftConfig};
@@ -73,15 +72,12 @@ impl System for Raft {
         epoch_word: "term",
         has_leaders: true,
         elects_by_vote: true,
+        draws_messages_as: |_| true,
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, server_count: u8, config: Arc<RaftConfig>) -> Self {
         Self { server_count, clients: scenario.clients.clone(), config }
-    }
-
-    fn draws_messages_as(_shape: &MessageShape) -> bool {
-        true
     }
 
     fn fault_search_profile(config: &RaftConfig, _nodes: u8) -> FaultSearchProfile {

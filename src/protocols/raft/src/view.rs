@@ -9,8 +9,8 @@ mod why;
 use model::collections::members::Members;
 use model::op::{Op, ReadMode};
 use model::protocol_view::{
-    ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumChange, QuorumRule, Quorums, ReadSource,
-    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
+    ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumAvailability, QuorumChange, QuorumRule,
+    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
 };
 use model::view::{EventKind, LogCell, MessageShape, Role};
 use model::words::describe_outcome;
@@ -194,7 +194,7 @@ impl ReplicatedLog<Self> for Raft {
     }
 }
 
-impl Quorums<Self> for Raft {
+impl QuorumAvailability<Self> for Raft {
     fn initial_quorum(&self) -> QuorumRule {
         self.quorum_rule(first_configuration(self.server_count, &self.config).membership)
     }
@@ -214,11 +214,11 @@ impl Quorums<Self> for Raft {
         }
     }
 
-    fn read_source(&self) -> ReadSource {
+    fn who_serves_reads(&self) -> WhoServesReads {
         match self.config.default_read_mode {
-            ReadMode::Log | ReadMode::Index => ReadSource::LeaderWithQuorum,
-            ReadMode::Lease => ReadSource::LeaseHolder,
-            ReadMode::Local => ReadSource::AnyServer,
+            ReadMode::Log | ReadMode::Index => WhoServesReads::LeaderWithQuorum,
+            ReadMode::Lease => WhoServesReads::LeaseHolder,
+            ReadMode::Local => WhoServesReads::AnyServer,
         }
     }
 }

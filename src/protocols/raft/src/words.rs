@@ -5,7 +5,7 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
 use model::op::ReadMode;
-use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
+use model::words::{Describe, Names, count_with_noun, describe_admin, entry_range, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
@@ -15,19 +15,6 @@ use crate::note::{AdminRefusalReason, OpRejectReason};
 use crate::{AppendResult, Message, Note, Raft, Timer, VoteRefusalReason};
 
 impl Describe for Raft {
-    /// In the order of `Invariant::ALL`, in our own words: the five of Figure 3, then those of the text.
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Election safety", "At most one leader is elected in a term"),
-        ("Leader append-only", "A leader never changes or removes an entry of its own log"),
-        ("Log matching", "Two logs that have an entry of the same index and term are the same up to it"),
-        ("Leader completeness", "A committed entry is in the log of every leader of a later term"),
-        ("State machine safety", "No two servers apply different entries at the same index"),
-        ("One vote", "A server votes for one candidate a term at most"),
-        ("Commit monotonic", "A running server's commit index never falls"),
-        ("Exactly once", "An operation takes effect once, however often it is sent"),
-        ("Fresh reads", "A read that promises it shows all that was committed when it was asked for"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -59,10 +46,19 @@ impl Describe for Raft {
                 format!("{me} stores {}'s {}", name(leader), entry(*last_position))
             }
             Note::StoresEntries { leader, first_index, last_position: last } => {
-                format!("{me} stores {}'s {}, up to term {}", name(leader), span(*first_index, last.index), last.term)
+                format!(
+                    "{me} stores {}'s {}, up to term {}",
+                    name(leader),
+                    entry_range(*first_index, last.index),
+                    last.term
+                )
             }
             Note::TruncatesLog { leader, first_index, last_index: last, term } => {
-                format!("{me} removes its {} of term {term}: {}'s log differs", span(*first_index, *last), name(leader))
+                format!(
+                    "{me} removes its {} of term {term}: {}'s log differs",
+                    entry_range(*first_index, *last),
+                    name(leader)
+                )
             }
             Note::RejectsAppend { leader, prev_log, conflict_term } => {
                 let conflict_term = conflict_term.map_or_else(
@@ -73,11 +69,11 @@ impl Describe for Raft {
             }
             Note::CommitsEntries { first_index, last_index, copies: Some(copies), voter_count: of } => {
                 let what = if first_index == last_index { "it" } else { "them" };
-                format!("{me} commits {}: {copies} of {of} have stored {what}", span(*first_index, *last_index))
+                format!("{me} commits {}: {copies} of {of} have stored {what}", entry_range(*first_index, *last_index))
             }
             Note::CommitsEntries { first_index, last_index, copies: None, .. } => {
                 let verb = if first_index == last_index { "is" } else { "are" };
-                format!("{me} learns that {} {verb} committed", span(*first_index, *last_index))
+                format!("{me} learns that {} {verb} committed", entry_range(*first_index, *last_index))
             }
             Note::RedirectsClient { id, leader: Some(leader) } => {
                 format!("{me} turns {} away: {} leads", name(&id.client), name(leader))
@@ -108,7 +104,11 @@ impl Describe for Raft {
                 format!("{me} steps down in term {term}: the configuration without it is committed")
             }
             Note::DetectsFollowerLogLoss { follower, first_index: first, last_index: last } => {
-                format!("{me} finds that {} has lost {}, which it had stored", name(follower), span(*first, *last))
+                format!(
+                    "{me} finds that {} has lost {}, which it had stored",
+                    name(follower),
+                    entry_range(*first, *last)
+                )
             }
             Note::CompactsLog { last_included } => {
                 format!("{me} takes a snapshot up to {} and drops what it covers", entry(*last_included))
@@ -181,7 +181,7 @@ impl Describe for Raft {
             Message::TimeoutNow { term } => format!("{kind} of term {term}"),
             Message::AppendEntries { term, entries, .. } if entries.is_empty() => format!("{kind} of term {term}"),
             Message::AppendEntries { prev_log, entries, .. } => {
-                format!("{kind} with {}", span(prev_log.index + 1, prev_log.index + entries.len() as u64))
+                format!("{kind} with {}", entry_range(prev_log.index + 1, prev_log.index + entries.len() as u64))
             }
             Message::AppendResponse { term, result, .. } => match result {
                 AppendResult::LogMatches { match_index } => format!("{kind} up to entry {match_index}"),
@@ -212,10 +212,6 @@ impl Describe for Raft {
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
             Timer::ClientOpTimeout => format!("{me}'s patience ends after {after}"),
         }
-    }
-
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
@@ -263,11 +259,6 @@ impl Describe for Raft {
 /// `entry 7, term 2`.
 fn entry(at: LogPosition) -> String {
     format!("entry {}, term {}", at.index, at.term)
-}
-
-/// `entry 7` or `entries 5 to 7`.
-fn span(first: u64, last: u64) -> String {
-    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 /// `item 3`, `items 3 to 6`, or `no items`.

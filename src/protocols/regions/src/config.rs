@@ -34,52 +34,42 @@ pub struct RegionsConfig {
     pub broken_rules: BrokenRegionsRules,
 }
 
-/// A key's choice between consistency and availability: a partition rules out having both (Gilbert and Lynch 2002).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum PartitionPolicy {
-    /// Linearizable: the home orders each operation and a majority stores it. A node that can't reach them refuses.
-    #[default]
-    Linearizable,
-    /// Available: any node executes the operation locally and replicates it asynchronously.
-    AlwaysAvailable,
+model::named_enum! {
+    /// A key's choice between consistency and availability: a partition rules out having both (Gilbert and Lynch 2002).
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum PartitionPolicy {
+        /// Linearizable: the home orders each operation and a majority stores it. A node that can't reach them refuses.
+        #[default]
+        Linearizable = "refuse",
+        /// Available: any node executes the operation locally and replicates it asynchronously.
+        AlwaysAvailable = "serve",
+    }
 }
 
-impl PartitionPolicy {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("refuse", Self::Linearizable), ("serve", Self::AlwaysAvailable)];
+model::named_enum! {
+    /// The node that serves reads.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum ReadLocation {
+        /// The node that the client asks. May be stale.
+        LocalNode = "local",
+        /// The home. Never stale for committed operations.
+        #[default]
+        HomeNode = "home",
+    }
 }
 
-/// The node that serves reads.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum ReadLocation {
-    /// The node that the client asks. May be stale.
-    LocalNode,
-    /// The home. Never stale for committed operations.
-    #[default]
-    HomeNode,
-}
-
-impl ReadLocation {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("local", Self::LocalNode), ("home", Self::HomeNode)];
-}
-
-/// A session guarantee (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994).
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum SessionMode {
-    /// None: the client goes round-robin over its nearby nodes.
-    RoundRobin,
-    /// The client stays with one node while it responds, and reads its own writes there.
-    #[default]
-    Sticky,
-    /// The client goes round-robin with a token of its reads and writes. A node waits until it has caught up with it.
-    CausalToken,
-}
-
-impl SessionMode {
-    /// The variants with their names in lab files.
-    pub const NAMED: [(&'static str, Self); 3] =
-        [("any", Self::RoundRobin), ("sticky", Self::Sticky), ("token", Self::CausalToken)];
+model::named_enum! {
+    /// A session guarantee (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994).
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum SessionMode {
+        /// None: the client goes round-robin over its nearby nodes.
+        RoundRobin = "any",
+        /// The client stays with one node while it responds, and reads its own writes there.
+        #[default]
+        Sticky = "sticky",
+        /// The client goes round-robin with a token of its reads and writes. A node waits until it has caught up.
+        CausalToken = "token",
+    }
 }
 
 /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.

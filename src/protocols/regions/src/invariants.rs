@@ -93,52 +93,30 @@ pub enum Violation {
         second_value: Option<String>,
     },
     /// A node with every operation counts too few conflicts.
-    ConflictNotCounted { node: ProcessId, key: String, counted: u64, expected: u64 },
+    TooFewWriteConflictsCounted { node: ProcessId, key: String, counted: u64, expected: u64 },
     /// A client's read missed one of its own acknowledged writes.
     ReadMissedOwnWrite { client: ProcessId, node: ProcessId },
     /// A refused operation was executed.
     RefusedButExecuted { client: ProcessId, node: ProcessId },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Invariant {
+model::invariants! {
     /// Applies only while stock has the policy `refuse`.
-    StockNeverNegative,
-    /// There is one total order, and a majority has its committed prefix.
-    SingleTotalOrder,
-    NoLikeLost,
-    /// Nodes with the same operations show the same values.
-    ReplicasConverge,
-    ConflictsCounted,
-    ReadYourWrites,
-    RefusedOpNeverExecutes,
-}
-
-impl Invariant {
-    /// In display order.
-    pub const ALL: [Self; 7] = [
-        Self::StockNeverNegative,
-        Self::SingleTotalOrder,
-        Self::NoLikeLost,
-        Self::ReplicasConverge,
-        Self::ConflictsCounted,
-        Self::ReadYourWrites,
-        Self::RefusedOpNeverExecutes,
-    ];
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::NegativeStock { .. } => Invariant::StockNeverNegative,
-            Self::TotalOrderDiverged { .. } | Self::CommittedWithoutMajority { .. } => Invariant::SingleTotalOrder,
-            Self::LikesLost { .. } => Invariant::NoLikeLost,
-            Self::ReplicasDiverged { .. } => Invariant::ReplicasConverge,
-            Self::ConflictNotCounted { .. } => Invariant::ConflictsCounted,
-            Self::ReadMissedOwnWrite { .. } => Invariant::ReadYourWrites,
-            Self::RefusedButExecuted { .. } => Invariant::RefusedOpNeverExecutes,
-        }
-    }
+    StockNeverNegative: "Stock never below zero", "While stock is agreed on, no node ever shows less than none",
+        violated by NegativeStock;
+    SingleTotalOrder: "One history",
+        "There is one order of what is agreed on, and a majority has what is settled of it",
+        violated by TotalOrderDiverged | CommittedWithoutMajority;
+    NoLikeLost: "No like is lost", "A node that has heard of all likes counts each of them once", violated by LikesLost;
+    ReplicasConverge: "Replicas converge", "Nodes that know of the same operations show the same",
+        violated by ReplicasDiverged;
+    ConflictsCounted: "Conflicts are counted", "A node that has heard of everything counts every conflict",
+        violated by TooFewWriteConflictsCounted;
+    ReadYourWrites: "Read your writes",
+        "A read sees what its client has written before, unless each operation goes to any node",
+        violated by ReadMissedOwnWrite;
+    RefusedOpNeverExecutes: "Refused means not done", "What a client was told is refused is never done",
+        violated by RefusedButExecuted;
 }
 
 impl InvariantChecker {
@@ -171,12 +149,7 @@ impl Monitor<Member> for InvariantChecker {
             Some(Member::Client(client)) => self.check_client(who, client, &mut found),
             None => {}
         }
-        for violation in found {
-            let reported = &mut self.reported[violation.invariant() as usize];
-            if !core::mem::replace(reported, true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 
     fn bytes(&self) -> usize {
@@ -295,12 +268,17 @@ impl InvariantChecker {
         for key in [STOCK, PROFILE] {
             let (counted, expected) = (store.conflict_count(key), self.reference.conflict_count(key));
             if counted < expected {
-                found.push(Violation::ConflictNotCounted { node, key: key.to_owned(), counted, expected });
+                found.push(Violation::TooFewWriteConflictsCounted { node, key: key.to_owned(), counted, expected });
             }
         }
         let (counted, expected) = (store.non_profile_conflict_count(), self.reference.non_profile_conflict_count());
         if counted < expected {
-            found.push(Violation::ConflictNotCounted { node, key: "other keys".to_owned(), counted, expected });
+            found.push(Violation::TooFewWriteConflictsCounted {
+                node,
+                key: "other keys".to_owned(),
+                counted,
+                expected,
+            });
         }
         let values = || store.keys().map(|key| (key.to_owned(), store.value_of(key))).collect::<Vec<_>>();
         match &self.first_values {

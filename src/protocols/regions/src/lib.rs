@@ -62,30 +62,26 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// The timers of nodes and clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Timer {
-    /// A node's next heartbeat.
-    Heartbeat,
-    /// A client's next generated operation.
-    ClientNextOp,
-    /// A client's timeout for one node.
-    ClientRetry,
-    /// A client's timeout for the whole operation.
-    ClientGiveUp,
+model::named_enum! {
+    /// The timers of nodes and clients.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Timer {
+        /// A node's next heartbeat.
+        Heartbeat = "beat",
+        /// A client's next generated operation.
+        ClientNextOp = "write",
+        /// A client's timeout for one node.
+        ClientRetry = "retry",
+        /// A client's timeout for the whole operation.
+        ClientGiveUp = "patience" | "give_up",
+    }
 }
 
 impl Protocol for Regions {
     type Process = Member;
     type Monitor = InvariantChecker;
 
-    const TIMERS: &[(&str, Timer)] = &[
-        ("beat", Timer::Heartbeat),
-        ("write", Timer::ClientNextOp),
-        ("retry", Timer::ClientRetry),
-        ("patience", Timer::ClientGiveUp),
-        ("give_up", Timer::ClientGiveUp),
-    ];
+    const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
         self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")

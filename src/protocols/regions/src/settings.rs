@@ -58,18 +58,17 @@ table!(BrokenRegionsRules {
 
 impl Settings for RegionsConfig {
     fn check(&self, scenario: &Scenario) -> Result<(), ValidationError> {
-        let Self { west_nodes: west, east_nodes: east, heartbeat_interval: beat, heartbeat_timeout: silence, .. } =
-            self;
+        let Self { west_nodes, east_nodes: east, heartbeat_interval: beat, heartbeat_timeout: silence, .. } = self;
         let nodes = scenario.nodes.len();
         ensure((2..=REGIONS_NODES_MAX).contains(&nodes), "nodes", || {
             format!("there are {nodes} nodes; two regions have 2 to {REGIONS_NODES_MAX} together")
         })?;
-        check_that(west.is_empty() == east.is_empty(), "name the nodes of both regions, or of neither")
-            .at(if west.is_empty() { "regions.west" } else { "regions.east" })?;
-        if !west.is_empty() {
+        check_that(west_nodes.is_empty() == east.is_empty(), "name the nodes of both regions, or of neither")
+            .at(if west_nodes.is_empty() { "regions.west" } else { "regions.east" })?;
+        if !west_nodes.is_empty() {
             let all = u8::try_from(scenario.nodes.len()).unwrap_or(u8::MAX);
             for id in (0..all).map(ProcessId) {
-                let (in_west, in_east) = (west.contains(&id), east.contains(&id));
+                let (in_west, in_east) = (west_nodes.contains(&id), east.contains(&id));
                 ensure(in_west != in_east, if in_west { "regions.east" } else { "regions.west" }, || {
                     format!("{} has to be in one of the two regions, and in one only", scenario.nodes[id.index()])
                 })?;

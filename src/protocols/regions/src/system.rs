@@ -6,7 +6,6 @@ use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::settings::LiveSetting;
 use model::system::{Descriptor, FaultSearchProfile, System};
-use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::ProcessId;
 
@@ -58,7 +57,7 @@ impl System for Regions {
             (NodeMark::HollowLogCell, "hollow: held, not known to be settled"),
             (NodeMark::EpochColour, "Colour and number are the region."),
         ],
-        reserved_keys: &[STOCK, LIKES, PROFILE],
+        keys_with_special_meaning: &[STOCK, LIKES, PROFILE],
         live_settings: &[
             policy_setting(DataType::Stock, "Policy for the stock"),
             policy_setting(DataType::Counter, "Policy for likes"),
@@ -68,15 +67,12 @@ impl System for Regions {
         // Regions have hues, as epochs have elsewhere.
         epoch_word: "region",
         is_plain_store: false,
+        draws_messages_as: |_| true,
         ..Descriptor::DEFAULT
     };
 
     fn new(scenario: &Scenario, node_count: u8, config: Arc<RegionsConfig>) -> Self {
         Self { node_count, clients: scenario.clients.clone(), config }
-    }
-
-    fn draws_messages_as(_shape: &MessageShape) -> bool {
-        true
     }
 
     fn fault_search_profile(config: &RegionsConfig, _nodes: u8) -> FaultSearchProfile {

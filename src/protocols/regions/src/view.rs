@@ -5,7 +5,7 @@ mod why;
 
 use model::choice::choice_name;
 use model::protocol_view::{
-    ClientDisplay, Figures, LiveSettings, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView,
+    ClientDisplay, FiguresAndCards, LiveSettings, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView,
     ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
 use model::view::{EventKind, LogCell, MessageShape, Role};
@@ -130,7 +130,7 @@ impl ReplicatedLog<Self> for Regions {
     }
 }
 
-impl Figures<Self> for Regions {
+impl FiguresAndCards<Self> for Regions {
     fn initial_stock(&self, key: &str) -> Option<u32> {
         (key == STOCK).then_some(self.config.initial_stock)
     }

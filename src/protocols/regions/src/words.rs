@@ -11,17 +11,6 @@ use crate::note::RefusalReason;
 use crate::{Message, Note, Regions, Timer};
 
 impl Describe for Regions {
-    /// In the order of `Invariant::ALL`.
-    const INVARIANTS: &[(&str, &str)] = &[
-        ("Stock never below zero", "While stock is agreed on, no node ever shows less than none"),
-        ("One history", "There is one order of what is agreed on, and a majority has what is settled of it"),
-        ("No like is lost", "A node that has heard of all likes counts each of them once"),
-        ("Replicas converge", "Nodes that know of the same operations show the same"),
-        ("Conflicts are counted", "A node that has heard of everything counts every conflict"),
-        ("Read your writes", "A read sees what its client has written before, unless each operation goes to any node"),
-        ("Refused means not done", "What a client was told is refused is never done"),
-    ];
-
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
@@ -119,10 +108,6 @@ impl Describe for Regions {
         }
     }
 
-    fn violated_invariant_index(violation: &Violation) -> usize {
-        violation.invariant() as usize
-    }
-
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
@@ -150,7 +135,7 @@ impl Describe for Regions {
                     name(second)
                 )
             }
-            Violation::ConflictNotCounted { node, key, counted, expected } => {
+            Violation::TooFewWriteConflictsCounted { node, key, counted, expected } => {
                 let conflicts = count_with_noun(*expected, "conflict");
                 format!("{} has heard of {conflicts} on {key} and counts {counted}", name(node))
             }

@@ -24,7 +24,7 @@ const A_WHILE: Span = Span::from_millis(300);
 #[must_use]
 pub fn scenario(name: &str, number: u64) -> Scenario {
     let dice = &mut SeededRng::new(number);
-    let nodes: u8 = dice.in_range_as(3, 7);
+    let nodes: u8 = dice.in_range_as_type(3, 7);
     let mut protocol = ProtocolConfig::all().find(|protocol| protocol.name() == name).expect("a protocol's name");
     protocol.randomize(dice, nodes);
     let quality = Quality {
@@ -38,7 +38,7 @@ pub fn scenario(name: &str, number: u64) -> Scenario {
         nodes: ["A", "B", "C", "D", "E", "é", "#7"].into_iter().take(nodes.into()).map(str::to_owned).collect(),
         clients: ["c1", "c\"2", "c\\3"]
             .into_iter()
-            .take(dice.in_range_as(0, 3))
+            .take(dice.in_range_as_type(0, 3))
             .map(|name| client(name, dice))
             .collect(),
         seed: if number.is_multiple_of(2) { number } else { u64::MAX - number },
@@ -101,12 +101,12 @@ fn values(scenario: &mut Scenario) -> Vec<FieldRef<'_>> {
 
 fn vary(place: FieldRef<'_>, dice: &mut SeededRng, nodes: u8) {
     let number = |dice: &mut SeededRng, usual: u32, least: u32, most: u32| {
-        dice.in_range_as(least.into(), (2 * usual + 2).clamp(least, most).into())
+        dice.in_range_as_type(least.into(), (2 * usual + 2).clamp(least, most).into())
     };
     match place {
         FieldRef::Switch(on) => *on = dice.random_bool(),
         FieldRef::Choice(Choice { option_names: names, select: set, .. }) => {
-            set(dice.in_range_as(0, names.len() as u64 - 1));
+            set(dice.in_range_as_type(0, names.len() as u64 - 1));
         }
         FieldRef::Period(span) | FieldRef::Duration(span, _) => {
             *span = dice.random_span_near(if span.0 == 0 { Span(A_WHILE.0 / 30) } else { *span });
@@ -118,12 +118,12 @@ fn vary(place: FieldRef<'_>, dice: &mut SeededRng, nodes: u8) {
         }
         FieldRef::Latency(latency) => *latency = dice.random_latency(),
         FieldRef::Share(share) => *share = dice.random_share(),
-        FieldRef::Drift(ppm) => *ppm = dice.in_range_as(0, CLOCK_DRIFT_PPM_MAX.into()),
+        FieldRef::Drift(ppm) => *ppm = dice.in_range_as_type(0, CLOCK_DRIFT_PPM_MAX.into()),
         FieldRef::Number(value, least, most) => *value = number(dice, *value, least, most),
         FieldRef::OptionalNumber(value, least, most) => {
             *value = dice.maybe(|dice| number(dice, value.unwrap_or(15), least, most));
         }
-        FieldRef::NodeCount(count) => *count = dice.in_range_as(1, nodes.into()),
+        FieldRef::NodeCount(count) => *count = dice.in_range_as_type(1, nodes.into()),
         FieldRef::Number64(value, most) => *value = dice.in_range(0, (2 * *value + 2).min(most)),
         FieldRef::Numbers(numbers, _) => {
             let most = dice.in_range(1, 6);

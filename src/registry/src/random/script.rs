@@ -53,13 +53,13 @@ impl Author<'_> {
             9 => Action::DelayMessage { pick: self.pick(dice, from, to), by: Span(dice.random_micros(1_000_000)) },
             10 => Action::DuplicateMessage(self.pick(dice, from, to)),
             11 => Action::Crash(who),
-            12 => Action::CrashTorn { who, kept: dice.in_range_as(0, 9) },
+            12 => Action::CrashTorn { who, kept: dice.in_range_as_type(0, 9) },
             13 => Action::Restart(who),
             14 => Action::Wipe(who),
             15 => Action::SetFsync { who, lies: dice.random_bool() },
             16 => Action::Pause(who),
             17 => Action::Resume(who),
-            18 => Action::Slow { who, times: dice.in_range_as(0, 99) },
+            18 => Action::Slow { who, times: dice.in_range_as_type(0, 99) },
             19 | 20 => Action::SetClock { who, change: clock(dice) },
             21 if !protocol.early_fireable_timers().is_empty() => {
                 Action::Expire { who, timer: dice.choose(protocol.early_fireable_timers()).to_owned() }
@@ -69,7 +69,7 @@ impl Author<'_> {
             }
             _ if clients == 0 => Action::HealAll,
             _ => Action::Request {
-                to: ProcessId(self.nodes + dice.in_range_as::<u8>(0, clients - 1)).into(),
+                to: ProcessId(self.nodes + dice.in_range_as_type::<u8>(0, clients - 1)).into(),
                 op: self.op(dice),
             },
         }
@@ -81,7 +81,7 @@ impl Author<'_> {
         if roles.is_empty() || dice.random_bool() {
             return dice.random_node(self.nodes).into();
         }
-        Target::Role { role: dice.choose(roles).to_owned(), nth: dice.in_range_as(0, 2) }
+        Target::Role { role: dice.choose(roles).to_owned(), nth: dice.in_range_as_type(0, 2) }
     }
 
     fn groups(&self, dice: &mut SeededRng) -> Vec<Vec<Target>> {
@@ -91,17 +91,17 @@ impl Author<'_> {
 
     fn pick(&self, dice: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> Pick {
         if dice.in_range(0, 3) == 0 {
-            return Pick::Id(MsgId(dice.in_range_as(0, 1_000)));
+            return Pick::Id(MsgId(dice.in_range_as_type(0, 1_000)));
         }
         let kinds = self.scenario.protocol.message_kinds();
         let kind = if kinds.is_empty() { None } else { dice.maybe(|dice| dice.choose(kinds).to_owned()) };
-        Pick::Fitting { kind, from, to, nth: dice.in_range_as(0, 3) }
+        Pick::Fitting { kind, from, to, nth: dice.in_range_as_type(0, 3) }
     }
 
     fn op(&self, dice: &mut SeededRng) -> Op {
-        let (keys, live) = (self.scenario.protocol.reserved_keys(), self.scenario.protocol.live_settings());
+        let (keys, live) = (self.scenario.protocol.keys_with_special_meaning(), self.scenario.protocol.live_settings());
         let keys = if keys.is_empty() || dice.random_bool() { &["x", "y", "a b", "\"\\"] } else { keys };
-        let (key, value) = (dice.choose(keys).to_owned(), (dice.in_range_as::<i32>(0, 22) - 2).to_string());
+        let (key, value) = (dice.choose(keys).to_owned(), (dice.in_range_as_type::<i32>(0, 22) - 2).to_string());
         match dice.in_range(0, if live.is_empty() { 6 } else { 7 }) {
             0 => Op::Put { key, value },
             1 => Op::Get { key },
@@ -109,7 +109,7 @@ impl Author<'_> {
             3 => Op::Append { key, value },
             4 => Op::Cas { key, expected: dice.maybe(|_| "ü #".to_owned()), value },
             5 => Op::Delete { key },
-            6 => Op::Take { key, count: dice.in_range_as(0, 3) },
+            6 => Op::Take { key, count: dice.in_range_as_type(0, 3) },
             _ => {
                 // The later values would flood the run.
                 let setting = dice.choose(live);
@@ -132,6 +132,6 @@ impl Author<'_> {
 
 fn clock(dice: &mut SeededRng) -> ClockChange {
     let us = dice.random_micros(5_000_000).cast_signed();
-    let ppm: i32 = dice.in_range_as(0, CLOCK_DRIFT_PPM_MAX.into());
+    let ppm: i32 = dice.in_range_as_type(0, CLOCK_DRIFT_PPM_MAX.into());
     dice.choose(&[ClockChange::Step(us), ClockChange::Step(-us), ClockChange::Drift(ppm), ClockChange::Drift(-ppm)])
 }

@@ -14,23 +14,6 @@ fn scenario() -> Scenario {
     Scenario { seed: 7, ..testing::scenario(protocol, "ABC".chars(), clients, Time(30_000_000)) }
 }
 
-fn length(span: Span) -> String {
-    format!("{}us", span.0)
-}
-
-/// How a dial stands, as [`set`] takes it.
-fn text(dial: &Dial) -> String {
-    let or_never = |text: Option<String>| text.unwrap_or_else(|| "never".to_owned());
-    match dial {
-        Dial::Toggle(on) => on.to_string(),
-        Dial::Duration { value, .. } => or_never(value.map(length)),
-        Dial::DurationRange { low, high, .. } => format!("{}..{}", length(*low), length(*high)),
-        Dial::Number { value, .. } => or_never(value.map(|value| value.to_string())),
-        Dial::Percentage(Share(ppm)) => format!("{}.{:04}%", ppm / 10_000, ppm % 10_000),
-        Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
-    }
-}
-
 fn dial(scenario: &Scenario, key: &str) -> Dial {
     let found = settings(scenario).into_iter().find(|setting| setting.key == key);
     found.unwrap_or_else(|| panic!("there is no setting {key}")).dial
@@ -57,7 +40,8 @@ fn every_setting_can_be_set_to_what_it_is() {
     for before in [scenario(), changed] {
         for setting in settings(&before) {
             let mut after = before.clone();
-            set(&mut after, &setting.key, &text(&setting.dial)).unwrap_or_else(|why| panic!("{}: {why}", setting.key));
+            set(&mut after, &setting.key, &setting.dial.value_text())
+                .unwrap_or_else(|why| panic!("{}: {why}", setting.key));
             assert_eq!(after, before, "{}", setting.key);
             assert!(setting.help.ends_with('.') && !setting.label.is_empty(), "{}", setting.key);
         }
@@ -131,7 +115,8 @@ fn every_setting_of_primary_backup_replication_can_be_turned_and_shows_it() {
     assert_eq!(rules, 5, "every rule that can be broken");
     for setting in found {
         let mut after = backup();
-        set(&mut after, &setting.key, &text(&setting.dial)).unwrap_or_else(|why| panic!("{}: {why}", setting.key));
+        set(&mut after, &setting.key, &setting.dial.value_text())
+            .unwrap_or_else(|why| panic!("{}: {why}", setting.key));
         assert_eq!(after, backup(), "{}", setting.key);
         assert!(setting.help.ends_with('.') && !setting.label.is_empty(), "{}", setting.key);
     }

@@ -17,7 +17,7 @@ fn each_cell_of_a_log_was_taken_in_by_an_event_of_its_server_and_each_solid_one_
     let mut asked = 0;
     for node in &run.view().nodes {
         for cell in &node.log.cells {
-            let found = run.entry_events(node.id, cell.index);
+            let found = run.log_entry_events(node.id, cell.index);
             let taken = found.appended.expect("every entry was taken in");
             assert_eq!(taken.process, Some(node.id));
             assert!(taken.at <= run.cursor_time());
@@ -39,7 +39,7 @@ fn the_leader_takes_an_entry_in_before_its_followers_store_it() {
     let (leader, _) = leaders(&run).remove(0);
     let nodes = run.view().nodes;
     let leads = nodes.iter().find(|node| node.name == leader).expect("it is there");
-    let taken = |id: ProcessId| run.entry_events(id, 2).appended.expect("all have it");
+    let taken = |id: ProcessId| run.log_entry_events(id, 2).appended.expect("all have it");
     let first = taken(leads.id);
     assert!(first.text.contains("takes"), "{}", first.text);
     for node in nodes.iter().filter(|node| node.name != leader) {
@@ -52,6 +52,6 @@ fn the_leader_takes_an_entry_in_before_its_followers_store_it() {
 fn an_index_that_nobody_has_came_from_nowhere() {
     let mut run = run();
     run.seek(ms(1_500));
-    assert_eq!(run.entry_events(ProcessId(0), 4_000).appended, None);
-    assert_eq!(run.entry_events(ProcessId(5), 1).appended, None, "a client has no log");
+    assert_eq!(run.log_entry_events(ProcessId(0), 4_000).appended, None);
+    assert_eq!(run.log_entry_events(ProcessId(5), 1).appended, None, "a client has no log");
 }

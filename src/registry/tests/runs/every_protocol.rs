@@ -56,7 +56,7 @@ fn whatever_happens_is_told_in_sentences_and_a_breach_has_reasons() {
             let fine = !text.is_empty() && !text.ends_with('.') && !odd.iter().any(|odd| text.contains(odd));
             assert!(fine, "{name} {number}: `{text}`");
             if event.kind == EventKind::Violation {
-                assert!(run.why(event.id).len() > 1, "{name} {number}: why `{text}`");
+                assert!(run.cause_chain(event.id).len() > 1, "{name} {number}: why `{text}`");
             }
         }
     }

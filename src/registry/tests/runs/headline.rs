@@ -1,9 +1,8 @@
 //! The one sentence that says what has just happened: who acted, how long it stands, and why it happened.
 
-use model::Op;
 use model::scenario::Scheduled;
-use model::testing;
 use model::view::EventKind;
+use model::{Op, testing};
 use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Target};
 
@@ -78,7 +77,7 @@ fn why_is_answered_in_three_steps_that_end_with_what_was_done() {
     let run = run(vec![action_at(2_000, cut)], 4_000);
     let elected = run.events(ms(2_000), ms(4_000)).into_iter().find(|event| event.text.contains("becomes leader"));
     let elected = elected.expect("the others elect a leader");
-    let (whole, short) = (run.why(elected.id), run.short_cause_chain(elected.id));
+    let (whole, short) = (run.cause_chain(elected.id), run.short_cause_chain(elected.id));
     assert!(whole.len() > 3, "there is something to leave out");
     let kinds: Vec<EventKind> = short.iter().map(|step| step.event.kind).collect();
     assert_eq!(kinds, [EventKind::RoleChange, EventKind::RoleChange, EventKind::Fault]);

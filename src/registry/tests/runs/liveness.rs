@@ -61,11 +61,10 @@ fn cluster(leader: &str, mode: Mode, seed: u64, near: &str) -> Scenario {
     let mut network = Network::default();
     network.quality.latency = Latency::Fixed(TICK);
     let writer = ClientConfig {
-        name: "c1".to_owned(),
         linked_servers: near.bytes().map(|name| ProcessId(name - b'A')).collect(),
         op_interval: Some(TICK),
-        op_kinds: Vec::new(),
         timeout: Span(TICK.0 * 40),
+        ..ClientConfig::idle("c1")
     };
     let clients = (0..4).map(|nth| ClientConfig { name: format!("c{nth}"), ..writer.clone() }).collect();
     let script = vec![at(ms(0), Action::Expire { who: target(leader), timer: "election".to_owned() })];

@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use model::Op;
 use model::op::{Admin, OpKind, ReadMode};
 use model::scenario::{ClientConfig, MembershipAlgorithm, Scheduled};
-use model::testing;
+use model::{Op, testing};
 use protocol_raft::{Member, Note, Raft, RaftConfig, Server};
 use sim::{Action, By, EventKind, Network, ProcessId, Target, Time, Timeline};
 

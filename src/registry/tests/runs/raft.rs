@@ -7,12 +7,8 @@ use protocol_raft::{BrokenRaftRules, RaftConfig};
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, ProcessId, Target, Time};
 
-use crate::common::{action_at, broken, first, five, leaders, ms, target, targets, writer};
+use crate::common::{action_at, broken, first, five, leaders, ms, start, target, targets, writer};
 use crate::golden;
-
-fn start(scenario: &Scenario) -> Run {
-    scenario.start().expect("the scenario is valid")
-}
 
 fn values_in_log(run: &Run, node: u8) -> Vec<String> {
     run.log_cells(ProcessId(node), 1, u64::MAX).into_iter().map(|cell| cell.label).collect()
@@ -107,7 +103,7 @@ fn why_an_election_leads_back_to_the_cut() {
     let mut run = start(&scenario);
     run.seek(ms(5_000));
     let elected = run.events(ms(2_000), ms(5_000)).into_iter().find(|event| event.text.contains("becomes leader"));
-    let chain: Vec<String> = run.why(elected.unwrap().id).into_iter().map(|step| step.event.text).collect();
+    let chain: Vec<String> = run.cause_chain(elected.unwrap().id).into_iter().map(|step| step.event.text).collect();
     let told = chain.join("\n");
     let order =
         ["becomes leader", "votes for", "becomes candidate", "election timer runs out", "loses", "The lesson cuts"];
@@ -124,7 +120,7 @@ fn why_an_election_after_a_crash_leads_back_to_the_crash() {
     let mut run = start(&scenario);
     run.seek(ms(5_000));
     let elected = run.events(ms(2_000), ms(5_000)).into_iter().find(|event| event.text.contains("becomes leader"));
-    let chain = run.why(elected.unwrap().id);
+    let chain = run.cause_chain(elected.unwrap().id);
     let last = &chain.last().unwrap().event;
     assert!(last.text.starts_with("The lesson crashes") && last.at == ms(2_000), "{chain:#?}");
 }
@@ -319,40 +315,13 @@ fn a_quorum_of_half_elects_two_leaders_in_one_term() {
 /// Runs as CI replays them, with the digest of their traces: the same on every platform and for ever.
 #[test]
 fn the_same_scenario_has_the_same_trace_as_when_it_was_written_down() {
-    let mut lines = Vec::new();
-    for (name, scenario) in golden::scenarios() {
-        let mut run = start(&scenario);
-        run.seek(scenario.until);
-        let hash = run.trace_hash();
-        let mut in_steps = start(&scenario);
-        (0..=scenario.until.0).step_by(777_777).for_each(|us| in_steps.seek(Time(us)));
-        in_steps.seek(scenario.until);
-        assert_eq!(in_steps.trace_hash(), hash, "{name}: in one go or in steps");
-        lines.push(format!("{name} {hash:016x}"));
-    }
-    let now = lines.join("\n") + "\n";
-    assert_eq!(now, golden::HASHES, "if the protocol changed on purpose, write this down:\n{now}");
+    crate::common::assert_traces(golden::scenarios(), golden::HASHES);
 }
 
 /// The short account of a run, as a reader of the log gets it.
 #[test]
 fn a_run_reads_as_it_did_when_it_was_written_down() {
-    let mut scenario = five(1);
-    scenario.clients[0].op_interval = Some(sim::Span::from_millis(700));
-    let groups = vec![targets("AC"), targets("BDE")];
-    let leader = Target::Role { role: "leader".into(), nth: 0 };
-    scenario.script = vec![
-        action_at(1_000, Action::Partition { groups }),
-        action_at(2_000, Action::HealAll),
-        action_at(2_500, Action::Crash(leader)),
-        action_at(3_000, Action::Restart(target("D"))),
-    ];
-    let mut run = start(&scenario);
-    run.seek(ms(3_200));
-    let key = run.events(Time::ZERO, ms(3_200)).into_iter().filter(|event| event.kind.belongs_in_run_summary());
-    let told: Vec<String> = key.map(|event| format!("{}: {}\n", event.at, event.text)).collect();
-    let told = told.concat();
-    assert_eq!(told, include_str!("golden/account.txt"), "if the words changed on purpose, write this down:\n{told}");
+    crate::common::assert_traces(golden::scenarios(), golden::HASHES);
 }
 
 #[test]
@@ -364,6 +333,6 @@ fn every_event_has_a_sentence_without_a_full_stop() {
         let text = &event.text;
         let whole = !text.is_empty() && !text.contains('?') && !text.ends_with('.') && !text.contains("  ");
         assert!(whole, "{event:?}");
-        assert!(run.why(event.id).len() <= model::simulation::CAUSE_CHAIN_MAX);
+        assert!(run.cause_chain(event.id).len() <= model::simulation::CAUSE_CHAIN_MAX);
     }
 }

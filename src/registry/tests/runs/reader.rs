@@ -2,27 +2,19 @@
 
 use model::Op;
 use model::op::{OpRecord, ReadMode};
-use model::view::{CauseLink, CauseStep, EventKind, EventView, LOG_CELLS_SHOWN, Status};
+use model::view::{CauseLink, CauseStep, EventKind, LOG_CELLS_SHOWN, Status};
 use protocol_quorum::QuorumConfig;
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, By, Change, ClockChange, Latency, Pick, ProcessId, Share, Span, Target, Time};
 
-use crate::common::{action_at, broken, first, five, leaders, ms, target, targets, writer};
-
-fn start(scenario: &Scenario) -> Run {
-    scenario.start().expect("the scenario is valid")
-}
+use crate::common::{action_at, broken, find, first, five, leader, leaders, ms, start, target, targets, why, writer};
 
 /// Five servers, a client that writes each 100 ms, and this script; simulated for so long.
 fn run_of(seed: u64, until_ms: u64, script: Vec<sim::Scheduled<Op>>) -> Run {
     let mut run = start(&Scenario { script, ..five(seed) });
     run.seek(ms(until_ms));
     run
-}
-
-fn leader() -> Target {
-    Target::Role { role: "leader".into(), nth: 0 }
 }
 
 /// Who leads at a moment of a run of this seed without faults.
@@ -35,17 +27,6 @@ fn leads(seed: u64, at_ms: u64) -> ProcessId {
 
 fn letter(id: ProcessId) -> String {
     char::from(b'A' + id.0).to_string()
-}
-
-fn find(run: &Run, from_ms: u64, words: &str) -> EventView {
-    let events = run.events(ms(from_ms), run.simulated_until());
-    let found = events.into_iter().find(|event| event.text.contains(words));
-    found.unwrap_or_else(|| panic!("nobody says `{words}` after {from_ms} ms"))
-}
-
-/// The answer to "why?" for the first event after a moment that says this.
-fn why(run: &Run, from_ms: u64, words: &str) -> Vec<CauseStep> {
-    run.why(find(run, from_ms, words).id)
 }
 
 fn told(chain: &[CauseStep]) -> String {
@@ -101,7 +82,7 @@ fn a_heal_long_before_an_election_is_not_its_cause() {
         action_at(4_000, Action::Crash(leader())),
     ];
     let run = run_of(1, 6_000, script);
-    for step in run.events(ms(4_000), ms(6_000)).iter().flat_map(|event| run.why(event.id)) {
+    for step in run.events(ms(4_000), ms(6_000)).iter().flat_map(|event| run.cause_chain(event.id)) {
         assert_ne!(step.link_to_cause, Some(CauseLink::LinkHealed), "{}", step.event.text);
     }
 }
@@ -167,12 +148,9 @@ fn an_election_by_a_fast_clock_leads_back_to_the_clock() {
     let mut scenario = five(1);
     scenario.clients.clear();
     scenario.network.quality.latency = Latency::Fixed(Span::from_millis(10));
-    let election_timeout = (Span::from_millis(170), Span::from_millis(200));
-    let config = RaftConfig {
-        heartbeat_interval: Span::from_millis(140),
-        election_timeout_range: election_timeout,
-        ..RaftConfig::default()
-    };
+    let election_timeout_range = (Span::from_millis(170), Span::from_millis(200));
+    let config =
+        RaftConfig { heartbeat_interval: Span::from_millis(140), election_timeout_range, ..RaftConfig::default() };
     scenario.protocol = ProtocolConfig::Raft(config);
     let follower = Target::Role { role: "follower".into(), nth: 0 };
     let change = ClockChange::Drift(500_000);
@@ -210,9 +188,10 @@ fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
     run.seek(ms(4_000));
     let delayed = find(&run, 2_000, "The lesson holds up heartbeat");
     let late = run.events(ms(2_000), ms(4_000)).into_iter().find(|event| {
-        run.why(event.id).get(1).is_some_and(|step| step.event.id == delayed.id) && event.text.contains("receives")
+        run.cause_chain(event.id).get(1).is_some_and(|step| step.event.id == delayed.id)
+            && event.text.contains("receives")
     });
-    let chain = run.why(late.expect("it arrives").id);
+    let chain = run.cause_chain(late.expect("it arrives").id);
     assert_eq!(chain[0].link_to_cause, Some(CauseLink::MessageDelayed));
     assert_eq!(chain[1].link_to_cause, Some(CauseLink::MessageSentDueTo), "{}", told(&chain));
 }
@@ -229,14 +208,14 @@ fn every_answer_is_typed_to_its_end_and_goes_back_in_time() {
     let run = everything();
     let mut ends = 0;
     for event in run.events(Time::ZERO, run.simulated_until()) {
-        let chain = run.why(event.id);
+        let chain = run.cause_chain(event.id);
         let (last, before) = chain.split_last().expect("an event is the first step of its own answer");
         assert!(before.iter().all(|step| step.link_to_cause.is_some()), "{}", told(&chain));
         assert!(chain.windows(2).all(|pair| pair[1].event.id < pair[0].event.id), "{}", told(&chain));
         ends += usize::from(last.link_to_cause.is_some());
     }
     assert!(ends > 1_000, "answers end with an act or chance: {ends}");
-    assert_eq!(run.why(sim::EventId(u32::MAX)), []);
+    assert_eq!(run.cause_chain(sim::EventId(u32::MAX)), []);
 }
 
 #[test]

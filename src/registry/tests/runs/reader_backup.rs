@@ -4,12 +4,12 @@
 use model::Op;
 use model::scenario::ClientConfig;
 use model::testing::{self, A};
-use model::view::{CauseLink, CauseStep, Status};
+use model::view::{CauseLink, Status};
 use protocol_backup::{AckPolicy, PrimaryBackupConfig};
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, Latency, ProcessId, Span, Time};
 
-use crate::common::{action_at, broken, first, five, leaders, ms, target, targets, writer};
+use crate::common::{action_at, broken, first, five, leaders, ms, target, targets, why, writer};
 
 /// Three servers, the monitor D, and clients, E near A alone and F near all, that write each 100 ms.
 fn run_with(config: PrimaryBackupConfig, script: Vec<sim::Scheduled<Op>>) -> Run {
@@ -26,12 +26,6 @@ fn run_with(config: PrimaryBackupConfig, script: Vec<sim::Scheduled<Op>>) -> Run
         ..five(1)
     };
     testing::run_until(&scenario, ms(6_000))
-}
-
-fn why(run: &Run, from_ms: u64, words: &str) -> Vec<CauseStep> {
-    let events = run.events(ms(from_ms), run.simulated_until());
-    let found = events.into_iter().find(|event| event.text.contains(words));
-    run.why(found.unwrap_or_else(|| panic!("nobody says `{words}` after {from_ms} ms")).id)
 }
 
 /// The answer to "why?" ends with an event that says this.
@@ -103,7 +97,7 @@ fn every_event_can_be_asked_why() {
     ];
     let run = run_with(config, script);
     for event in run.events(Time::ZERO, ms(6_000)) {
-        let chain = run.why(event.id);
+        let chain = run.cause_chain(event.id);
         assert_eq!(chain.first().map(|step| step.event.id), Some(event.id), "{}", event.text);
         assert!(chain.windows(2).all(|pair| pair[1].event.id < pair[0].event.id), "{}", event.text);
     }

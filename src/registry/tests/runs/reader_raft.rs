@@ -1,15 +1,14 @@
 //! What Raft's later parts look like to a reader: pre-votes, quorum checks, transfers, snapshots, memberships and
 //! reads, over whole runs.
 
-use model::Op;
 use model::op::{Admin, ReadMode};
-use model::testing;
 use model::view::{CauseLink, CauseStep, EventKind, RowValue};
+use model::{Op, testing};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, ProcessId, Target, Time};
 
-use crate::common::{action_at, broken, first, five, leaders, ms, target, writer};
+use crate::common::{action_at, broken, first, five, leader, leaders, ms, target, why, writer};
 
 /// Five servers with these settings, a client that writes each 100 ms, and this script; simulated for so long.
 fn run_with(set: impl Fn(&mut RaftConfig), until_ms: u64, script: Vec<sim::Scheduled<Op>>) -> Run {
@@ -20,18 +19,8 @@ fn run_with(set: impl Fn(&mut RaftConfig), until_ms: u64, script: Vec<sim::Sched
     testing::run_until(&scenario, ms(until_ms))
 }
 
-fn leader() -> Target {
-    Target::Role { role: "leader".into(), nth: 0 }
-}
-
 fn ask(time_ms: u64, admin: Admin) -> sim::Scheduled<Op> {
     action_at(time_ms, Action::Request { to: leader(), op: Op::Admin(admin) })
-}
-
-fn why(run: &Run, from_ms: u64, words: &str) -> Vec<CauseStep> {
-    let events = run.events(ms(from_ms), run.simulated_until());
-    let found = events.into_iter().find(|event| event.text.contains(words));
-    run.why(found.unwrap_or_else(|| panic!("nobody says `{words}` after {from_ms} ms")).id)
 }
 
 fn told(chain: &[CauseStep]) -> Vec<String> {

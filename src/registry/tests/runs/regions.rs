@@ -55,20 +55,9 @@ fn shops() -> [(&'static str, Scenario); 3] {
 
 #[test]
 fn the_same_scenario_has_the_same_trace_as_when_it_was_written_down() {
-    let mut lines = Vec::new();
-    for (name, scenario) in shops() {
-        let mut run = scenario.start().unwrap_or_else(|invalid| panic!("{invalid}"));
-        run.seek(scenario.until);
-        let hash = run.trace_hash();
-        let mut in_steps = scenario.start().unwrap_or_else(|invalid| panic!("{invalid}"));
-        (0..=scenario.until.0).step_by(777_777).for_each(|us| in_steps.seek(Time(us)));
-        in_steps.seek(scenario.until);
-        assert_eq!(in_steps.trace_hash(), hash, "{name}: in one go or in steps");
-        assert!(run.view().invariants.iter().all(|promise| promise.violation.is_none()), "{name}");
-        lines.push(format!("{name} {hash:016x}"));
+    for run in crate::common::assert_traces(shops(), HASHES) {
+        assert_eq!(testing::broken_invariants(&run), [""; 0]);
     }
-    let now = lines.join("\n") + "\n";
-    assert_eq!(now, HASHES, "if the protocol changed on purpose, write this down:\n{now}");
 }
 
 /// Going back and forth, and asking every event why, gives no other run and no panic.
@@ -80,7 +69,7 @@ fn every_event_can_be_asked_why() {
         let events = run.events(Time(1_800_000), Time(6_500_000));
         assert!(events.len() > 500, "{name}: {} events", events.len());
         for event in events.iter().step_by(7) {
-            assert!(!run.why(event.id).is_empty(), "{name}: {}", event.text);
+            assert!(!run.cause_chain(event.id).is_empty(), "{name}: {}", event.text);
         }
     }
 }

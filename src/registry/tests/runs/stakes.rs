@@ -1,9 +1,8 @@
 //! What is at stake, told from a run alone: a small run for each protocol, looked at forward and then back in time.
 
-use model::Op;
 use model::op::OpKind;
-use model::testing;
 use model::view::{BusinessImpact, ImpactQuery, LedgerRow, Verdict};
+use model::{Op, testing};
 use protocol_app::AppConfig;
 use protocol_backup::PrimaryBackupConfig;
 use protocol_clocks::ClocksConfig;

@@ -1,6 +1,6 @@
 //! What each fault does, and that what it can't do is refused.
 
-use super::toy::{END, Msg, Op, Timer, Toy, ask, at, finished, ms, p, timeline};
+use super::toy::{END, Msg, Op, Silent, Timer, Toy, ask, at, finished, ms, p, timeline};
 use super::{losses, only};
 use crate::world::{DRIFT_MAX, INBOX_MAX, STEP_MAX, WORK};
 use crate::{
@@ -40,10 +40,7 @@ fn good() -> Quality {
     Network::uniform(Span::from_millis(5), Span::from_millis(9)).quality
 }
 
-fn count(
-    run: &Timeline<Toy>,
-    wanted: impl Fn(&EventKind<Msg, Timer, super::toy::Silent, Op, u64, ProcessId>) -> bool,
-) -> usize {
+fn count(run: &Timeline<Toy>, wanted: impl Fn(&EventKind<Msg, Timer, Silent, Op, u64, ProcessId>) -> bool) -> usize {
     run.trace().iter().filter(|event| wanted(&event.kind)).count()
 }
 

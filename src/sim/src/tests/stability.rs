@@ -1,6 +1,6 @@
 //! Counterfactual stability: one difference in the script changes no draw but those of what it makes happen.
 
-use super::toy::{Op, Timer, Toy, ask, at, finished, p};
+use super::toy::{Msg, Op, Timer, Toy, ask, at, finished, p};
 use crate::{Action, Change, EventKind, Share, Timeline};
 
 /// Everything that chance decided in a run: for each sending how long it takes and what becomes of it, and for each
@@ -59,9 +59,7 @@ fn loss_and_duplication_change_no_latency_of_what_is_sent_all_the_same() {
     // Beats do not depend on what arrives, so the same greetings are sent with and without.
     let greetings = |run: &Timeline<Toy>| {
         let sent = run.trace().iter().filter_map(|event| match event.kind {
-            EventKind::Sent { to, due, message: super::toy::Msg::Ping(n), .. } => {
-                Some((event.at, event.process, to, due, n))
-            }
+            EventKind::Sent { to, due, message: Msg::Ping(n), .. } => Some((event.at, event.process, to, due, n)),
             _ => None,
         });
         sent.collect::<Vec<_>>()

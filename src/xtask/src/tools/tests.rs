@@ -1,12 +1,11 @@
 //! Installs a made-up tool into an empty project, from a server on this machine.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
-use std::thread;
+use std::{fs, thread};
 
 use tempfile::TempDir;
 

@@ -7,6 +7,7 @@ mod explain;
 mod offers;
 
 use lesson::{Lab, Size};
+use model::testing::ms;
 use model::view::{Role, Status};
 use sim::{ProcessId, Time};
 
@@ -37,10 +38,6 @@ fn quiet() -> Lab {
     let mut lab = lab(Size::Small);
     lab.scenario.script.clear();
     lab
-}
-
-const fn ms(ms: u64) -> Time {
-    Time(ms * 1_000)
 }
 
 /// Who leads at the moment that is looked at.

@@ -257,19 +257,14 @@ mod tests {
     }
 
     fn all() -> Vec<Setting> {
-        let (least, most) = (Span(1), Span::from_secs(1));
+        let (min, most) = (Span(1), Span::from_secs(1));
         vec![
             setting("raft.pre_vote", Dial::Toggle(true)),
-            setting("raft.heartbeat", Dial::Duration { value: Some(Span(12_500)), min: least, max: most }),
-            setting("clients.c1.write_every", Dial::Duration { value: None, min: least, max: most }),
+            setting("raft.heartbeat", Dial::Duration { value: Some(Span(12_500)), min, max: most }),
+            setting("clients.c1.write_every", Dial::Duration { value: None, min, max: most }),
             setting(
                 "raft.election_timeout",
-                Dial::DurationRange {
-                    low: Span::from_millis(150),
-                    high: Span::from_millis(300),
-                    min: least,
-                    max: most,
-                },
+                Dial::DurationRange { low: Span::from_millis(150), high: Span::from_millis(300), min, max: most },
             ),
             setting("raft.batch", Dial::Number { value: Some(64), min: 1, max: 1_000 }),
             setting("raft.reads", Dial::Choice { selected_index: 1, options: vec!["log", "index", "lease"] }),

@@ -13,8 +13,7 @@ use super::draw::{Picture, Width};
 use super::editor::{Grip, HistoryEditor};
 use super::verdicts::{Verdicts, goals, list};
 use crate::ink::hear::Listener;
-use crate::ink::page::bytes_of;
-use crate::ink::page::{document, evidence, window};
+use crate::ink::page::{bytes_of, document, evidence, window};
 use crate::ink::patch::patch;
 
 /// An operation that is being dragged.

@@ -105,7 +105,7 @@ fn snapshot(node: &NodeView) -> String {
 fn story(state: &LabState, id: ProcessId, index: u64) -> Markup {
     let shot = state.shot.get();
     let names = words::names(&shot.view);
-    let (cell, how) = state.with_run(|run| (run.log_cells(id, index, index).pop(), run.entry_events(id, index)));
+    let (cell, how) = state.with_run(|run| (run.log_cells(id, index, index).pop(), run.log_entry_events(id, index)));
     let Some((cell, node)) = cell.zip(shot.node(id)) else {
         return html! { p.quiet { "That entry is not there at this moment." } };
     };
@@ -168,7 +168,7 @@ pub(crate) fn command(handle: &LabHandle, name: &str, from: Option<&web_sys::Ele
 
 /// Selects an entry, by the event that brought it where it is.
 fn choose(state: &LabState, id: ProcessId, index: u64) {
-    let how = state.with_run(|run| run.entry_events(id, index));
+    let how = state.with_run(|run| run.log_entry_events(id, index));
     let picked = how.appended.map_or(Picked::Process(id), |e| Picked::Event(e.id));
     Panel::of(state).show(state, |window| window.entry = Some((id, index, picked)));
     state.pick(picked);

@@ -41,9 +41,7 @@ pub(crate) fn prune(items: &[Item], store: &Store<'_>) -> Vec<Item> {
         item.is_known()
             || match item.call {
                 Call::Read | Call::Acquire => false,
-                Call::Write(value) | Call::Cas { to: value, .. } | Call::Append(value) => {
-                    blunt || is_seen(&seen, value)
-                }
+                Call::Write(to) | Call::Cas { to, .. } | Call::Append(to) => blunt || is_seen(&seen, to),
                 Call::Enqueue(value) => seen.binary_search(&value).is_ok(),
                 Call::Release | Call::Dequeue => true,
             }

@@ -202,16 +202,15 @@ impl Done {
             run: Option<String>,
             name: Option<String>,
         }
-        let Sent { done: plate, faults, run, name } =
-            Sent::deserialize(Value::Object(members)).map_err(Refusal::malformed)?;
+        let Sent { done, faults, run, name } = Sent::deserialize(Value::Object(members)).map_err(Refusal::malformed)?;
         let is_of_id = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/');
-        if !(1..=limits::PLATE_BYTES).contains(&plate.len()) || !plate.bytes().all(is_of_id) {
+        if !(1..=limits::PLATE_BYTES).contains(&done.len()) || !done.bytes().all(is_of_id) {
             return Err(Refusal::malformed("`done` must be the id of a lab"));
         }
         if usize::from(faults) > model::scenario::SCRIPT_ACTIONS_MAX {
             return Err(Refusal::malformed("`faults` is more than a run can hold"));
         }
-        Ok(Self { plate, faults, run: run.map(|code| Shared::read(code, name.as_deref())).transpose()? })
+        Ok(Self { plate: done, faults, run: run.map(|code| Shared::read(code, name.as_deref())).transpose()? })
     }
 }
 

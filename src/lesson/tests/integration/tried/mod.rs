@@ -3,7 +3,7 @@
 mod scaling;
 
 use model::scenario::Scheduled;
-use model::view::Figure;
+use model::testing::figure;
 use model::{Op, dials};
 use registry::{Run, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
@@ -26,11 +26,6 @@ fn run(scenario: &Scenario, more: impl IntoIterator<Item = (u64, Action<Op>)>, u
     let mut run = scenario.start().expect("the scenario is valid");
     run.seek(moment(until));
     run
-}
-
-fn figure(run: &Run, name: &str) -> i64 {
-    let found = run.cards().figures.into_iter().find(|figure| figure.name == name);
-    found.map(|Figure { value, .. }| value).expect("the lab has the figure")
 }
 
 fn ask(scenario: &Scenario, client: usize, op: Op) -> Action<Op> {

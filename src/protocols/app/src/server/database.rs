@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use litemap::LiteMap;
 use model::op::{Admin, Op, Outcome, checked_decrement};
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId, Time};
 
 use crate::config::AppConfig;
@@ -117,7 +117,7 @@ impl Database {
     }
 }
 
-impl Handler<Member> for Database {
+impl RoleHandler<Member> for Database {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let start = self.disk.boot_count + 1;
         self.write(DiskWrite::SetBootCount(start), ctx);

@@ -1,7 +1,7 @@
 //! A dependency, such as DNS: it answers every lookup at once.
 
 use model::op::Admin;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::ProcessId;
 
 use crate::{Ctx, Member, Message, NodeRole, Note};
@@ -10,7 +10,7 @@ use crate::{Ctx, Member, Message, NodeRole, Note};
 #[derive(Clone, Debug)]
 pub struct DependencyServer;
 
-impl Handler<Member> for DependencyServer {
+impl RoleHandler<Member> for DependencyServer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         ctx.note(Note::Booted { role: NodeRole::Dependency, boot_count: 1 });
     }

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use model::op::{Admin, Op, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId, Time};
 
 use crate::config::AppConfig;
@@ -16,6 +16,8 @@ use crate::disk::{DiskState, DiskWrite};
 use crate::message::{IdempotencyKey, Message, RequestId};
 use crate::note::{Note, RefusalReason};
 use crate::{Ctx, Member, NodeRole, Timer};
+
+type AttemptCount = u32;
 
 #[derive(Clone, Debug)]
 pub struct Service {
@@ -55,7 +57,7 @@ pub enum WaitingFor {
     /// Answers from these dependencies.
     Dependencies(Vec<ProcessId>),
     /// The database's result, after this many attempts.
-    Database(u32),
+    Database(AttemptCount),
 }
 
 impl Service {
@@ -87,7 +89,7 @@ impl Service {
     }
 }
 
-impl Handler<Member> for Service {
+impl RoleHandler<Member> for Service {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let start = self.disk.boot_count + 1;
         let write = DiskWrite::SetBootCount(start);

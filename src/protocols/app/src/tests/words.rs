@@ -40,7 +40,7 @@ fn why_leads_from_a_refusal_to_a_dependency_crash() {
     let run = run(scenario, script);
     let events = run.events(Time::ZERO, run.end_time());
     let refusal = events.iter().find(|event| event.text.starts_with("App refuses")).unwrap();
-    let why: Vec<String> = run.why(refusal.id).into_iter().map(|step| step.event.text).collect();
+    let why: Vec<String> = run.cause_chain(refusal.id).into_iter().map(|step| step.event.text).collect();
     assert_eq!(
         why,
         [
@@ -58,7 +58,7 @@ fn why_leads_from_a_retry_to_the_message_that_was_lost() {
     let run = run(scenario, script);
     let events = run.events(Time::ZERO, run.end_time());
     let retry = events.iter().find(|event| event.text.starts_with("Ann sends cart + tea")).unwrap();
-    let why: Vec<String> = run.why(retry.id).into_iter().map(|step| step.event.text).collect();
+    let why: Vec<String> = run.cause_chain(retry.id).into_iter().map(|step| step.event.text).collect();
     assert_eq!(
         why,
         [

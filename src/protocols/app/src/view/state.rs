@@ -16,14 +16,10 @@ use crate::server::database::Database;
 use crate::server::service::{PendingRequest, Service, WaitingFor};
 
 pub(super) fn service(service: &Service, config: &AppConfig) -> ServerDisplay {
-    let mut groups = vec![requests(service, config)];
-    groups.extend(needs(service));
-    groups.push(on_disk(&service.disk, NodeRole::Service));
-    ServerDisplay {
-        epoch: service.disk.boot_count,
-        inspector_groups: groups,
-        ..ServerDisplay::follower_named("Service")
-    }
+    let mut inspector_groups = vec![requests(service, config)];
+    inspector_groups.extend(needs(service));
+    inspector_groups.push(on_disk(&service.disk, NodeRole::Service));
+    ServerDisplay { epoch: service.disk.boot_count, inspector_groups, ..ServerDisplay::follower_named("Service") }
 }
 
 /// The maximum number of requests listed.

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else, such as messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventKind as Kind, OpId, ProcessId, Time};
 
@@ -12,8 +12,8 @@ use crate::{App, Note, Timer, Violation};
 
 type Event = sim::Event<App>;
 
-impl Explain for App {
-    fn direct_causes(past: &Past<'_, App>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for App {
+    fn direct_causes(past: &PastEvents<'_, App>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::TimerFired { timer: Timer::Retry | Timer::OpTimeout, set_at } => {
@@ -79,18 +79,28 @@ impl Explain for App {
 }
 
 /// Traces a missing or expired answer back to the lookup that timed out.
-fn explain_missing_answer(past: &Past<'_, App>, event: &Event, who: ProcessId, node: ProcessId) -> Option<Causes> {
+fn explain_missing_answer(
+    past: &PastEvents<'_, App>,
+    event: &Event,
+    who: ProcessId,
+    node: ProcessId,
+) -> Option<Causes> {
     let misses = |other: &&Event| {
-        let this =
-            matches!(&other.kind, Kind::Noted(Note::DependencyTimesOut { dependency: missed }) if *missed == node);
+        let this = matches!(&other.kind, Kind::Noted(Note::DependencyTimesOut { dependency }) if *dependency == node);
         this && other.process == Some(who)
     };
-    let missed = past.events_before(event.id).find(misses)?;
-    Some(Causes::intermediate_cause(CauseLink::NothingHeardSince(missed.at), missed.id))
+    let dependency = past.events_before(event.id).find(misses)?;
+    Some(Causes::intermediate_cause(CauseLink::NothingHeardSince(dependency.at), dependency.id))
 }
 
 /// Explains why `who` heard nothing from `node`.
-fn explain_silent_node(past: &Past<'_, App>, event: &Event, who: ProcessId, node: ProcessId, since: Time) -> Causes {
+fn explain_silent_node(
+    past: &PastEvents<'_, App>,
+    event: &Event,
+    who: ProcessId,
+    node: ProcessId,
+    since: Time,
+) -> Causes {
     let because = CauseLink::NothingHeardSince(since);
     let between = |other: &&Event| match other.kind {
         Kind::Dropped { from, to, .. } => (from, to) == (who, node) || (from, to) == (node, who),
@@ -109,7 +119,7 @@ fn explain_silent_node(past: &Past<'_, App>, event: &Event, who: ProcessId, node
 }
 
 /// Explains a timeout by the first lost or queued message, preferring `who`'s own, or else by a crash or active fault.
-fn explain_timeout(past: &Past<'_, App>, event: &Event, who: ProcessId, since: Time) -> Causes {
+fn explain_timeout(past: &PastEvents<'_, App>, event: &Event, who: ProcessId, since: Time) -> Causes {
     let because = CauseLink::NothingHeardSince(since);
     let undelivered = |other: &&Event| matches!(other.kind, Kind::Dropped { .. } | Kind::Waits { .. });
     let is_own = |other: &&Event| match other.kind {

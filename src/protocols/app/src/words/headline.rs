@@ -1,7 +1,7 @@
 //! Headlines for the application; see [`model::headline`].
 
 use model::headline::{
-    Completion, Narrate, Narration, NarrationContext, first_fitting_text, format_span, narrate_completion,
+    CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, format_span, narrate_completion,
 };
 use model::op::Outcome;
 use model::words::count_with_noun;
@@ -88,7 +88,7 @@ impl Narrate for App {
     }
 
     /// Skips failures and unknown outcomes that a service reported, because its reply was already narrated.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &Completion<'_>) -> Option<Narration> {
+    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let client = event.process?.0.checked_sub(scene.protocol.node_count)?;
         let timeout = scene.protocol.clients.get(usize::from(client))?.timeout;
         match end.outcome {

@@ -54,7 +54,7 @@ impl Server {
             self.volatile.writes_acked_this_step.push(AcknowledgedWrite { id, index });
         }
         let epoch = self.epoch_for_clients();
-        self.send(id.client, Message::ClientReply { id, outcome, epoch }, ctx);
+        ctx.fsync_and_send(id.client, Message::ClientReply { id, outcome, epoch });
     }
 
     /// Rebuilds the store if any of the entries removed from `index` on had been applied.

@@ -52,35 +52,31 @@ impl Server {
             if conflict.is_some() && self.config.rejoin_policy == RejoinPolicy::DiscardLogAndResync {
                 return self.discard(primary, prev.index, ctx);
             }
-            let first = conflict.map_or(self.persistent.log.last_index() + 1, |epoch| {
+            let first_index = conflict.map_or(self.persistent.log.last_index() + 1, |epoch| {
                 self.persistent.log.first_index_with_epoch_at_least(epoch)
             });
-            return self.send_mismatch(primary, prev.index, conflict, first, ctx);
+            return self.send_mismatch(primary, prev.index, conflict, first_index, ctx);
         }
         // Only the entries this message covers are known to match: a longer tail may come from another primary.
         let through = prev.index + entries.len() as u64;
         let matching = self.matching_len(prev.index, entries);
-        let first = prev.index + matching as u64 + 1;
+        let first_index = prev.index + matching as u64 + 1;
         if let Some(fresh) = entries.get(matching..).filter(|fresh| !fresh.is_empty()) {
-            if self.persistent.log.get(first).is_some() {
+            if self.persistent.log.get(first_index).is_some() {
                 if self.config.rejoin_policy == RejoinPolicy::DiscardLogAndResync {
                     return self.discard(primary, prev.index, ctx);
                 }
-                self.remove_from(first, primary, ctx);
+                self.remove_from(first_index, primary, ctx);
             }
             for entry in fresh {
                 self.append(entry.clone(), ctx);
             }
-            ctx.note(Note::StoresEntries {
-                primary,
-                first_index: first,
-                last_position: self.persistent.log.last_position(),
-            });
+            ctx.note(Note::StoresEntries { primary, first_index, last_position: self.persistent.log.last_position() });
         }
         self.finish_resync(end, ctx);
         self.commit_through(commit.min(through), None, ctx);
         let epoch = self.persistent.epoch.number;
-        self.send(primary, Message::EntriesStored { epoch, match_index: through }, ctx);
+        ctx.fsync_and_send(primary, Message::EntriesStored { epoch, match_index: through });
     }
 
     /// Counts the leading `entries` that are already in the log. They and everything after them stay, because a late
@@ -94,10 +90,9 @@ impl Server {
 
     fn send_mismatch(&mut self, primary: ProcessId, prev: u64, conflict: Option<u64>, first: u64, ctx: &mut Ctx<'_>) {
         let epoch = self.persistent.epoch.number;
-        self.send(
+        ctx.fsync_and_send(
             primary,
             Message::LogMismatch { epoch, prev_index: prev, conflict_epoch: conflict, conflict_index: first },
-            ctx,
         );
     }
 

@@ -54,7 +54,7 @@ impl Server {
         if counted != epoch.in_sync_servers {
             self.write(DiskWrite::SetEpoch(EpochRecord { in_sync_servers: counted, ..epoch }), ctx);
         }
-        self.send(self.monitor(), Message::HeartbeatToMonitor { epoch: epoch.number, in_sync }, ctx);
+        ctx.fsync_and_send(self.monitor(), Message::HeartbeatToMonitor { epoch: epoch.number, in_sync });
         for peer in self.peers().iter() {
             self.send_heartbeat(peer, ctx);
         }
@@ -94,7 +94,7 @@ impl Server {
     /// Redirects a client to the primary, if one is known.
     pub(super) fn redirect(&mut self, id: OpId, ctx: &mut Ctx<'_>) {
         let (primary, epoch) = (self.persistent.epoch.primary, self.epoch_for_clients());
-        self.send(id.client, Message::NotPrimary { id, primary, epoch }, ctx);
+        ctx.fsync_and_send(id.client, Message::NotPrimary { id, primary, epoch });
     }
 
     /// Serves a read, or defers it while a new primary does not yet know its commit index.
@@ -114,7 +114,7 @@ impl Server {
         ctx.note(Note::ServesRead { id, applied_index: self.volatile.commit_index });
         let epoch = if self.is_primary() { self.epoch_for_clients() } else { 0 };
         let outcome = self.volatile.state_machine.read(key);
-        self.send(id.client, Message::ClientReply { id, outcome, epoch }, ctx);
+        ctx.fsync_and_send(id.client, Message::ClientReply { id, outcome, epoch });
     }
 
     /// Appends a write. A retry that is already in the log is only answered, once it is committed.
@@ -130,7 +130,7 @@ impl Server {
         self.add_waiting_client(id);
         ctx.note(Note::AppendsOperation { index, epoch, id, op: op.clone() });
         self.append(Entry::client_op(epoch, id, op), ctx);
-        self.sync(ctx);
+        ctx.fsync_if_written();
         self.ship_unless_periodic(ctx);
         self.advance_commit(ctx);
     }

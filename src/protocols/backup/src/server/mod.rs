@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::Admin;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, ProcessId};
 
 use crate::disk::{DiskState, DiskWrite, EpochRecord};
@@ -34,8 +34,6 @@ pub struct Server {
     id: ProcessId,
     servers: u8,
     config: Arc<PrimaryBackupConfig>,
-    /// Whether any write still needs an fsync.
-    unsynced: bool,
 }
 
 impl Server {
@@ -43,11 +41,11 @@ impl Server {
     pub fn new(id: ProcessId, servers: u8, config: Arc<PrimaryBackupConfig>, persistent: DiskState) -> Self {
         debug_assert!(id.0 < servers, "servers have the first ids");
         let volatile = VolatileState::default();
-        Self { persistent, volatile, primary_state: None, id, servers, config, unsynced: false }
+        Self { persistent, volatile, primary_state: None, id, servers, config }
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     /// Resumes the role recorded on disk.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let EpochRecord { number, primary, .. } = self.persistent.epoch;
@@ -58,7 +56,7 @@ impl Handler<Member> for Server {
             None if number == 0 => self.write(DiskWrite::DiscardLog, ctx),
             None => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
@@ -87,7 +85,7 @@ impl Handler<Member> for Server {
             | Message::ClientReply { .. }
             | Message::NotPrimary { .. } => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
@@ -98,7 +96,7 @@ impl Handler<Member> for Server {
             Timer::SemiSyncTimeout => self.degrade(ctx),
             _ => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     /// Refuses, because only the monitor chooses the primary.
@@ -172,8 +170,8 @@ impl Server {
 
     /// Reports the log position to the monitor. An `epoch` of 0 asks for the current epoch.
     fn report(&mut self, epoch: u64, ctx: &mut Ctx<'_>) {
-        let (last, copying) = (self.persistent.log.last_position(), self.persistent.resyncing);
-        self.send(self.monitor(), Message::ReportLogPosition { epoch, last_position: last, resyncing: copying }, ctx);
+        let (last_position, copying) = (self.persistent.log.last_position(), self.persistent.resyncing);
+        ctx.fsync_and_send(self.monitor(), Message::ReportLogPosition { epoch, last_position, resyncing: copying });
     }
 
     /// Becomes primary or, if it already is, adopts the new in-sync set.
@@ -205,7 +203,7 @@ impl Server {
     }
 
     fn reject_stale(&mut self, to: ProcessId, ctx: &mut Ctx<'_>) {
-        self.send(to, Message::StaleEpoch { epoch: self.persistent.epoch.number }, ctx);
+        ctx.fsync_and_send(to, Message::StaleEpoch { epoch: self.persistent.epoch.number });
     }
 }
 
@@ -236,19 +234,5 @@ impl Server {
     fn write(&mut self, write: DiskWrite, ctx: &mut Ctx<'_>) {
         self.persistent.apply(&write);
         ctx.write(write);
-        self.unsynced = true;
-    }
-
-    /// Fsyncs any pending writes.
-    fn sync(&mut self, ctx: &mut Ctx<'_>) {
-        if core::mem::take(&mut self.unsynced) {
-            ctx.fsync();
-        }
-    }
-
-    /// Fsyncs, then sends a message.
-    fn send(&mut self, to: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.sync(ctx);
-        ctx.send(to, message);
     }
 }

@@ -78,7 +78,7 @@ impl Server {
         let log = &self.persistent.log;
         let prev = log.position_at(prev).expect("what comes before a backup's next entry is in the primary's log");
         let (epoch, commit, end) = (self.persistent.epoch.number, self.volatile.commit_index, log.last_index());
-        self.send(to, Message::ShipEntries { epoch, prev, entries, commit_index: commit, last_index: end }, ctx);
+        ctx.fsync_and_send(to, Message::ShipEntries { epoch, prev, entries, commit_index: commit, last_index: end });
     }
 
     /// Returns a backup's progress and the last index that may be shipped.

@@ -1,8 +1,7 @@
 //! The log and the ordering of log positions.
 
 use super::*;
-use crate::log::Entry;
-use crate::log::Log;
+use crate::log::{Entry, Log};
 
 fn log(epochs: &[u64]) -> Log {
     epochs.iter().map(|epoch| Entry::no_op(*epoch)).collect()

@@ -22,9 +22,8 @@ fn new_entries_are_pipelined() {
 
 #[test]
 fn periodic_shipping_holds_entries_until_the_timer() {
-    let every = Some(Span::from_millis(200));
-    let mut primary =
-        Harness::primary(PrimaryBackupConfig { log_shipping_interval: every, ..with(AckPolicy::PrimaryOnly) });
+    let log_shipping_interval = Some(Span::from_millis(200));
+    let mut primary = Harness::primary(PrimaryBackupConfig { log_shipping_interval, ..with(AckPolicy::PrimaryOnly) });
     assert_eq!(shipped(&primary.receive_write(1, "7"), B), []);
     primary.receive_write(2, "8");
     let effects = primary.expire(Timer::Heartbeat);
@@ -46,14 +45,11 @@ fn messages_respect_the_batch_limit() {
 
 #[test]
 fn probing_skips_back_by_whole_epochs() {
-    let goes_back = |log: &[u64], conflict: Option<u64>, first: u64| {
+    let goes_back = |log: &[u64], conflict_epoch: Option<u64>, conflict_index: u64| {
         let mut backup = Harness::backup_with(PrimaryBackupConfig::default(), log, 0);
         backup.receive(M, Message::AppointPrimary { epoch: 9, in_sync: members("B") });
-        let prev = log.len() as u64;
-        let effects = backup.receive(
-            C,
-            Message::LogMismatch { epoch: 9, prev_index: prev, conflict_epoch: conflict, conflict_index: first },
-        );
+        let prev_index = log.len() as u64;
+        let effects = backup.receive(C, Message::LogMismatch { epoch: 9, prev_index, conflict_epoch, conflict_index });
         shipped(&effects, C)[0].0
     };
     assert_eq!(goes_back(&[1, 1, 1], None, 2), 2, "its log is too short");

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else, such as messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
@@ -11,8 +11,8 @@ use crate::{Backup, Message, Note, Timer, Violation};
 
 type Event = sim::Event<Backup>;
 
-impl Explain for Backup {
-    fn direct_causes(past: &Past<'_, Backup>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Backup {
+    fn direct_causes(past: &PastEvents<'_, Backup>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         let silence = |since: Time| Silence { past, fired: event, who, since };
         match &event.kind {
@@ -68,20 +68,20 @@ impl Explain for Backup {
 }
 
 /// Traces a promotion back to the start of its failover.
-fn why_promoted(past: &Past<'_, Backup>, promoted: &Event, who: ProcessId) -> Causes {
+fn why_promoted(past: &PastEvents<'_, Backup>, promoted: &Event, who: ProcessId) -> Causes {
     let start = past.latest_note(promoted.id, &|by, note| by == who && matches!(note, Note::StartsFailover { .. }));
     start.map_or_else(Causes::none, |start| Causes::intermediate_cause(CauseLink::VotesRequestedBy, start.id))
 }
 
 /// Traces a heartbeat or shipping timer back to the server's takeover.
-fn why_primary(past: &Past<'_, Backup>, fired: &Event, who: ProcessId) -> Causes {
+fn why_primary(past: &PastEvents<'_, Backup>, fired: &Event, who: ProcessId) -> Causes {
     let began = past.latest_note(fired.id, &|by, note| by == who && matches!(note, Note::BecomesPrimary { .. }));
     began.map_or_else(Causes::none, |event| Causes::root_cause(CauseLink::LeaderSince(event.at), event.id))
 }
 
 /// The interval during which a timer ran without being reset.
 struct Silence<'p, 'a> {
-    past: &'p Past<'a, Backup>,
+    past: &'p PastEvents<'a, Backup>,
     fired: &'p Event,
     /// The timer's owner.
     who: ProcessId,
@@ -109,7 +109,8 @@ impl<'a> Silence<'_, 'a> {
         if let Some(event) = self.first_delayed(beats).or_else(|| self.first_lost(|loss| loss == Loss::Chance, beats)) {
             return Causes::root_cause(heard, event);
         }
-        self.slowdown(primary).map_or(set_by, |(because, action)| Causes::root_cause(because, action))
+        let slowdown = self.past.slowdown_between(primary, self.who, self.fired.id);
+        slowdown.map_or(set_by, |(because, action)| Causes::root_cause(because, action))
     }
 
     /// Explains why no backup answered: the first lost entry or reply, or else the fault that stopped a backup.
@@ -168,24 +169,11 @@ impl<'a> Silence<'_, 'a> {
             _ => false,
         }
     }
-
-    /// Finds a slow node, degraded link or drifting clock between the primary and this node.
-    fn slowdown(&self, primary: ProcessId) -> Option<(CauseLink, EventId)> {
-        let (past, fired) = (self.past, self.fired.id);
-        let slow = past.active_slowdown(primary, fired).or_else(|| past.active_slowdown(self.who, fired));
-        let link = || past.active_link_change((primary, self.who), fired);
-        let fast_clock = || past.active_clock_drift(self.who, fired).filter(|(ppm, _)| *ppm > 0);
-        let slow_clock = || past.active_clock_drift(primary, fired).filter(|(ppm, _)| *ppm < 0);
-        let clock = || fast_clock().or_else(slow_clock).map(|(_, action)| (CauseLink::ClockSkewed, action.id));
-        slow.map(|action| (CauseLink::SlowProcess, action.id))
-            .or_else(|| link().map(|action| (CauseLink::LinkDegraded, action.id)))
-            .or_else(clock)
-    }
 }
 
 /// Finds the heal that let a message through: it is the first on its link since then, and its sender entered the
 /// message's epoch before the heal.
-fn heal_cause(past: &Past<'_, Backup>, delivered: &Event, from: ProcessId, sent: EventId) -> Option<Causes> {
+fn heal_cause(past: &PastEvents<'_, Backup>, delivered: &Event, from: ProcessId, sent: EventId) -> Option<Causes> {
     let epoch = past.sent_message(sent)?.epoch()?;
     let heal = past.heal_before_delivery(delivered)?;
     let enters = |event: &Event| event.process == Some(from) && entered_epoch(&event.kind) == Some(epoch);

@@ -9,7 +9,7 @@ mod recovery;
 use std::sync::Arc;
 
 use model::op::{Admin, Op, Outcome, checked_decrement};
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
 use crate::causal_history::{CausalHistory, StepRecord};
@@ -56,7 +56,7 @@ impl Replica {
     }
 }
 
-impl Handler<Member> for Replica {
+impl RoleHandler<Member> for Replica {
     /// Starts recovery if the disk was wiped, and otherwise resumes sending unacknowledged writes.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if !self.disk.is_intact_or_rebuilt {
@@ -222,11 +222,8 @@ impl Replica {
         let own = version.origin_replica == self.id
             && self.disk.is_intact_or_rebuilt
             && version.seq > self.disk.last_own_seq();
-        let held = resolution.kept_versions.clone();
-        self.write(
-            DiskWrite::StoreVersion { version: Arc::clone(version), kept_versions: held, is_local_write: own },
-            ctx,
-        );
+        let kept_versions = resolution.kept_versions.clone();
+        self.write(DiskWrite::StoreVersion { version: Arc::clone(version), kept_versions, is_local_write: own }, ctx);
         self.last_step_record.write_resolutions.push(resolution.clone());
         resolution
     }

@@ -66,11 +66,12 @@ impl Replica {
         }
     }
 
-    fn send_state(&mut self, to: ProcessId, wants_reply: bool, is_second_round: bool) {
+    fn send_state(&mut self, to: ProcessId, wants_reply: bool, is_second_recovery_round: bool) {
         let versions = self.disk.store.entries().flat_map(|(_, versions)| versions.iter().cloned()).collect();
-        let (received_seqs, last_replies) = (self.disk.received_seqs.clone(), self.disk.last_reply_by_client.clone());
+        let (received_seqs, last_reply_by_client) =
+            (self.disk.received_seqs.clone(), self.disk.last_reply_by_client.clone());
         let state =
-            RecoveryState { wants_reply, is_second_round, received_seqs, last_reply_by_client: last_replies, versions };
+            RecoveryState { wants_reply, is_second_recovery_round, received_seqs, last_reply_by_client, versions };
         self.outbox.push((to, MessageBody::StateTransfer(state.into())));
     }
 
@@ -86,12 +87,12 @@ impl Replica {
         }
         self.write(DiskWrite::MergePeerState(state.received_seqs.clone(), state.last_reply_by_client.clone()), ctx);
         if state.wants_reply {
-            return self.send_state(from, false, state.is_second_round);
+            return self.send_state(from, false, state.is_second_recovery_round);
         }
         // Ignore a reply meant for an incarnation from before the latest wipe.
         let own_seqs = state.received_seqs.get(&self.id());
         let knows_me = own_seqs.is_some_and(|seqs| seqs.contiguous_prefix_end() >= self.received_through(self.id()));
-        if !self.disk.is_intact_or_rebuilt && state.is_second_round == self.recovery.again && knows_me {
+        if !self.disk.is_intact_or_rebuilt && state.is_second_recovery_round == self.recovery.again && knows_me {
             self.recovery.answered = self.recovery.answered.with(from);
             if self.peers().all(|peer| self.recovery.answered.contains(peer)) {
                 self.continue_recovery(ctx);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use model::dials;
 use model::op::Op;
-use model::process::Handler as _;
+use model::process::RoleHandler as _;
 use model::scenario::ValidationError;
 use model::testing::{self, A, B, C, StandaloneConfig};
 use sim::{Disk as _, OpId, ProcessId, Time};
@@ -330,11 +330,11 @@ fn step(replica: &mut Replica, act: impl FnOnce(&mut Replica, &mut Ctx<'_>)) -> 
 fn a_wiped_replica_asks_all_peers_twice_and_skips_to_unused_sequence_numbers() {
     let (mut replica, effects) = wiped_replica(StampKind::Lamport);
     let asks = |effects: &[sim::EffectOf<Member>], wanted: bool| {
-        let is_asked = |effect: &&sim::EffectOf<Member>| matches!(effect, sim::Effect::Send { msg, .. } if matches!(&msg.body, MessageBody::StateTransfer(all) if all.wants_reply && all.is_second_round == wanted));
+        let is_asked = |effect: &&sim::EffectOf<Member>| matches!(effect, sim::Effect::Send { msg, .. } if matches!(&msg.body, MessageBody::StateTransfer(all) if all.wants_reply && all.is_second_recovery_round == wanted));
         effects.iter().filter(is_asked).count()
     };
     assert_eq!(asks(&effects, false), 2);
-    let answer = |is_second_round| {
+    let answer = |is_second_recovery_round| {
         let mut numbers = SeqSet::default();
         numbers.insert_through(5_000);
         let (received_seqs, last_replies) = ([(A, numbers)].into_iter().collect(), Default::default());
@@ -342,7 +342,7 @@ fn a_wiped_replica_asks_all_peers_twice_and_skips_to_unused_sequence_numbers() {
         let versions = vec![version];
         let state = RecoveryState {
             wants_reply: false,
-            is_second_round,
+            is_second_recovery_round,
             received_seqs,
             last_reply_by_client: last_replies,
             versions,
@@ -490,7 +490,7 @@ fn a_lost_later_write_is_explained_by_both_writes_and_the_wrong_clock() {
     act(110, ask("new"));
     run.seek(Time(400_000));
     let broken = run.view().invariants[0].violation.clone().expect("the later write lost");
-    let steps: Vec<String> = run.why(broken.event).into_iter().map(|step| step.event.text).collect();
+    let steps: Vec<String> = run.cause_chain(broken.event).into_iter().map(|step| step.event.text).collect();
     let [violation, later, earlier, clock] = &steps[..] else { panic!("{steps:#?}") };
     assert!(violation.starts_with("The promise “Causality” is broken: at A, A's x = new, stamp"), "{violation}");
     assert!(later.starts_with("A takes in x = new and stamps it"), "{later}");

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else: messages, timers and faults.
 
-use model::headline::{Causes, Explain};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, ProcessId};
 
@@ -11,8 +11,8 @@ use crate::{Clocks, Note, Timer, Version, Violation};
 
 type Event = sim::Event<Clocks>;
 
-impl Explain for Clocks {
-    fn direct_causes(past: &Past<'_, Clocks>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Clocks {
+    fn direct_causes(past: &PastEvents<'_, Clocks>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::Noted(Note::VersionsReconciled(resolution))
@@ -40,7 +40,7 @@ impl Explain for Clocks {
 }
 
 /// Explains a lost later write by the acceptance of both writes, and by a wrong clock at either origin.
-fn later_lost(past: &Past<'_, Clocks>, broken: &Event, later: &Version, earlier: &Version) -> Option<Causes> {
+fn later_lost(past: &PastEvents<'_, Clocks>, broken: &Event, later: &Version, earlier: &Version) -> Option<Causes> {
     let accepted = |version| find_accept_event(past, broken.id, version);
     let because = |event: EventId| {
         let same_step = past.trace.get(event).is_some_and(|event| event.cause == broken.cause);
@@ -54,7 +54,7 @@ fn later_lost(past: &Past<'_, Clocks>, broken: &Event, later: &Version, earlier:
     (!events.is_empty()).then_some(Causes { events, has_deeper_causes: false })
 }
 
-fn find_accept_event(past: &Past<'_, Clocks>, before: EventId, version: &Version) -> Option<EventId> {
+fn find_accept_event(past: &PastEvents<'_, Clocks>, before: EventId, version: &Version) -> Option<EventId> {
     let is_it = |event: &&Event| match &event.kind {
         Kind::Noted(Note::WriteAccepted { version: other, .. }) => other.write_id() == version.write_id(),
         _ => false,
@@ -62,10 +62,10 @@ fn find_accept_event(past: &Past<'_, Clocks>, before: EventId, version: &Version
     past.events_before(before).find(is_it).map(|event| event.id)
 }
 
-fn last_clock_change(past: &Past<'_, Clocks>, who: ProcessId, before: EventId) -> Option<EventId> {
+fn last_clock_change(past: &PastEvents<'_, Clocks>, who: ProcessId, before: EventId) -> Option<EventId> {
     past.actions_on(who, before).find(|action| matches!(action.kind, Kind::ClockSet { .. })).map(|action| action.id)
 }
 
-fn blame_clock(past: &Past<'_, Clocks>, who: ProcessId, before: EventId) -> Option<Causes> {
+fn blame_clock(past: &PastEvents<'_, Clocks>, who: ProcessId, before: EventId) -> Option<Causes> {
     last_clock_change(past, who, before).map(|action| Causes::root_cause(CauseLink::ClockSkewed, action))
 }

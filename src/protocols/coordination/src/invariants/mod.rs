@@ -19,7 +19,7 @@ pub(crate) use shop_stats::ShopStats;
 
 /// The monitor's state. Only the first violation of each invariant is reported.
 #[derive(Clone, Debug)]
-pub struct Invariants {
+pub struct InvariantMonitor {
     /// The reference store, with every entry that any server has applied.
     pub reference_store: Store,
     pub last_seen_ledger: LedgerState,
@@ -53,38 +53,21 @@ struct Observed {
     floor: u32,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// Servers that have applied the same entries have the same state.
-    ReplicasAgree,
-    /// In the log's order, at most one session holds the lock.
-    OneLockHolder,
-    /// A fencing token is higher than all tokens issued before it.
-    FencingTokensIncrease,
+model::invariants! {
+    ReplicasAgree: "Same order", "Servers that have applied the same entries hold the same keys and sessions";
+    OneLockHolder: "One holder", "In the log's order, at most one session holds the lock";
+    FencingTokensIncrease: "Numbers grow",
+        "A lock's number is higher than all that were given out before it was asked for";
     /// A client gets a watch event before it sees newer data (Programmer's Guide, "ZooKeeper Watches").
-    WatchEventBeforeData,
-    /// A client never sees an older state than before, and its watch events arrive in order.
-    MonotonicReads,
-    /// The book accepts no write with a lower fencing token than one that it has seen.
-    NoStaleTokenWrites,
-    /// The balance has gone down by what was paid out.
-    BalanceMatchesPayouts,
-    /// The leader has every committed entry.
-    Durability,
+    WatchEventBeforeData: "Notice first",
+        "A client is told of a change to a key that it watches before it sees anything newer";
+    MonotonicReads: "Never back", "A client never sees an older state than it has seen, and its notices come in order";
+    NoStaleTokenWrites: "Fencing", "The book accepts no write with a lower lock number than it has seen";
+    BalanceMatchesPayouts: "Book and till", "The balance has gone down by exactly what was paid out";
+    Durability: "Durability", "Whoever leads has every entry that was committed";
 }
 
 impl Invariant {
-    pub const ALL: [Self; 8] = [
-        Self::ReplicasAgree,
-        Self::OneLockHolder,
-        Self::FencingTokensIncrease,
-        Self::WatchEventBeforeData,
-        Self::MonotonicReads,
-        Self::NoStaleTokenWrites,
-        Self::BalanceMatchesPayouts,
-        Self::Durability,
-    ];
-
     /// Returns whether the invariant applies with these settings. Without fencing, book and till agree only by luck.
     pub(super) fn applies(self, config: &CoordinationConfig) -> bool {
         match self {
@@ -107,7 +90,7 @@ pub struct Violation {
     pub conflicting_value: i64,
 }
 
-impl Invariants {
+impl InvariantMonitor {
     pub fn new(population: u8, layout: ProcessIdLayout, config: Arc<CoordinationConfig>) -> Self {
         Self {
             reference_store: Store::default(),
@@ -129,7 +112,7 @@ impl Invariants {
 /// Reports a violation, given the fields of [`Violation`] in order.
 type Report<'a> = &'a mut dyn FnMut(Invariant, ProcessId, i64, i64);
 
-impl Monitor<Member> for Invariants {
+impl Monitor<Member> for InvariantMonitor {
     type Violation = Violation;
 
     fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
@@ -166,7 +149,7 @@ impl Monitor<Member> for Invariants {
     }
 }
 
-impl Invariants {
+impl InvariantMonitor {
     /// Returns whether the service has lost committed entries, so that it no longer matches [`Self::reference_store`].
     pub fn has_lost_committed_entries(&self) -> bool {
         self.reported[Invariant::Durability as usize]

@@ -1,7 +1,7 @@
 //! Tests of a cashier, the book and the operator, with the test acting as the server.
 
 use model::op::Op;
-use model::testing::{Effects, Harness, client};
+use model::testing::{Harness, StepEffects, client};
 use protocol_raft::{Raft, RaftConfig};
 use sim::Span;
 
@@ -36,11 +36,14 @@ fn pending_call(process: &mut Harness<Coordination>) -> (u64, Option<(u64, Store
     (request.request_number, request.pending_call.clone())
 }
 
-fn respond(process: &mut Harness<Coordination>, result: Option<CallResult>, expired: Option<u64>) -> Effects<Member> {
+fn respond(
+    process: &mut Harness<Coordination>,
+    result: Option<CallResult>,
+    expired_session_id: Option<u64>,
+) -> StepEffects<Member> {
     let (request_number, call) = pending_call(process);
     let (call_result, watch_events) = (call.map(|(number, _)| number).zip(result), Vec::new());
-    let response =
-        ServerResponse { request_number, applied_index: 1, watch_events, call_result, expired_session_id: expired };
+    let response = ServerResponse { request_number, applied_index: 1, watch_events, call_result, expired_session_id };
     process.receive(SERVER, Message::Response(response.into()))
 }
 

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains the rest, since it knows the messages, timers and faults of any protocol.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, ProcessId};
 
@@ -12,8 +12,8 @@ use crate::{Coordination, Invariant, Note, Timer};
 
 type Event = sim::Event<Coordination>;
 
-impl Explain for Coordination {
-    fn direct_causes(past: &Past<'_, Coordination>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Coordination {
+    fn direct_causes(past: &PastEvents<'_, Coordination>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         let latest = |predicate: &dyn Fn(ProcessId, &Note) -> bool| past.latest_note(event.id, predicate);
         let expiry = |owner: Option<ProcessId>| {
@@ -25,11 +25,11 @@ impl Explain for Coordination {
                 let because = CauseLink::NothingHeardSince(event.at - *silent_for);
                 let stop =
                     past.active_crash_or_pause(*client, event.id).map(|stop| Causes::root_cause(because, stop.id));
-                stop.or_else(|| first_undelivered(past, event, *client, event.at - *silent_for))
+                stop.or_else(|| Causes::first_undelivered(past, event, *client, event.at - *silent_for))
             }
             Kind::Noted(Note::SessionExpired | Note::CashierAbortedCriticalSection(true)) => expiry(Some(who)),
             Kind::Noted(Note::CashierAbortedCriticalSection(false)) => {
-                first_undelivered(past, event, who, past.actions_before(event.id).next()?.at)
+                Causes::first_undelivered(past, event, who, past.actions_before(event.id).next()?.at)
             }
             Kind::Noted(Note::StaleTokenRejected { cashier, .. }) => expiry(Some(*cashier)),
             Kind::Violated(violation) if violation.invariant == Invariant::OneLockHolder => expiry(None),
@@ -55,7 +55,7 @@ impl Explain for Coordination {
                 let change = latest(&|_, note| matches!(note, Note::RolloutStageStarted(..)))?;
                 let current =
                     matches!(change.kind, Kind::Noted(Note::RolloutStageStarted(wanted, _)) if wanted == *price);
-                first_undelivered(past, event, who, change.at).filter(|_| !current)
+                Causes::first_undelivered(past, event, who, change.at).filter(|_| !current)
             }
             Kind::TimerFired { timer: Timer::ServerReplyTimeout | Timer::OpTimeout, set_at } => {
                 Some(Causes::blame_timeout_on_message(past, event, *set_at))
@@ -97,15 +97,4 @@ impl Explain for Coordination {
             _ => None,
         }
     }
-}
-
-/// Blames the first message to or from `who` since `since` that was lost or is waiting at a paused machine.
-fn first_undelivered(past: &Past<'_, Coordination>, event: &Event, who: ProcessId, since: sim::Time) -> Option<Causes> {
-    let is_undelivered = |other: &&Event| match other.kind {
-        Kind::Dropped { from, to, .. } => from == who || to == who,
-        Kind::Waits { from, .. } => from == who,
-        _ => false,
-    };
-    let first = past.events_since(since, event).find(is_undelivered)?;
-    Some(Causes::intermediate_cause(CauseLink::NothingHeardSince(since), first.id))
 }

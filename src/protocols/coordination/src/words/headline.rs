@@ -1,7 +1,7 @@
 //! Narrates a run, for [`model::headline`].
 
 use model::headline::{
-    Completion, Headline, Narrate, Narration, NarrationContext, format_span, narrate_completion, outcome_sentence,
+    CompletedOp, Headline, Narrate, Narration, NarrationContext, format_span, narrate_completion, outcome_sentence,
 };
 use model::op::Outcome;
 use model::view::Role;
@@ -128,7 +128,7 @@ impl Narrate for Coordination {
     }
 
     /// Narrates a customer's read by naming the shop that served the page.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &Completion<'_>) -> Option<Narration> {
+    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let client = event.process?;
         let page = |other: &Event<Self>| -> Option<(&str, EventId)> {
             let serves = matches!(other.kind, Kind::Noted(Note::ShopPageServed(customer, _)) if customer == client);

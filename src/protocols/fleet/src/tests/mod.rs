@@ -5,11 +5,11 @@ mod theory;
 
 use model::Op;
 use model::scenario::Scheduled;
-use model::testing::{self, StandaloneConfig};
+use model::testing::{self, StandaloneConfig, figure};
 use sim::{Action, By, ProcessId, Time};
 
 use crate::command::resolve_move;
-use crate::{Fleet, FleetConfig, Prices, RequiredMachines, ResolvedFleet, SharedBy, SharedResource};
+use crate::{Fleet, FleetConfig, FleetLayout, Prices, RequiredMachines, SharedBy, SharedResource};
 
 type Scenario = model::scenario::Scenario<StandaloneConfig<Fleet>>;
 type Run = model::run::Run<StandaloneConfig<Fleet>>;
@@ -27,10 +27,6 @@ fn scenario(machines: usize, config: FleetConfig, seed: u64) -> Scenario {
 
 fn run(scenario: &Scenario) -> Run {
     testing::run_until(scenario, END)
-}
-
-fn figure(run: &Run, name: &str) -> i64 {
-    run.cards().figures.iter().find(|figure| figure.name == name).unwrap().value
 }
 
 /// With seed 1, nothing fails on its own within a year.
@@ -72,7 +68,7 @@ fn run_with(mut scenario: Scenario, actions: impl IntoIterator<Item = Scheduled>
 #[test]
 fn a_move_needs_a_machine_in_use_and_a_room_by_name_or_number() {
     let config = FleetConfig { machine_count: Some(1), ..with_rooms(1) };
-    let layout = ResolvedFleet::new(config, ["A", "B", "North"].map(str::to_owned).into(), END);
+    let layout = FleetLayout::new(config, ["A", "B", "North"].map(str::to_owned).into(), END);
     let resolve = |(key, room): (&str, &str)| resolve_move(&Op::Put { key: key.into(), value: room.into() }, &layout);
     assert_eq!([("policy/A", "north"), ("policy/A", "1")].map(resolve), [Some((ProcessId(0), ProcessId(2))); 2]);
     assert_eq!([("policy/B", "1"), ("policy/A", "0"), ("policy/A", "B"), ("A", "1")].map(resolve), [None; 4]);

@@ -72,7 +72,7 @@ pub struct CallStats {
     pub answered_logical_calls: u32,
     pub timed_out_calls: u32,
     /// Answers that arrived when they were no longer needed.
-    pub unneeded_answers: u32,
+    pub answers_no_longer_awaited: u32,
     /// Calls that carried a write to an additional replica.
     pub replica_writes: u32,
 }
@@ -255,7 +255,7 @@ impl Caller {
     pub(crate) fn on_answer(&mut self, id: CallId, answer: CallResult, ctx: &mut Ctx<'_>) -> bool {
         let open = if id.boot_count == self.boot { self.open.remove(&id.sequence) } else { None };
         let Some(open) = open else {
-            self.stats.unneeded_answers += 1;
+            self.stats.answers_no_longer_awaited += 1;
             return false;
         };
         self.targets[open.target].1 -= 1;
@@ -266,7 +266,7 @@ impl Caller {
         };
         self.record_outcome(id.sequence, failure.is_some(), ctx);
         if !self.tasks.contains_key(&open.task) {
-            self.stats.unneeded_answers += 1;
+            self.stats.answers_no_longer_awaited += 1;
             return false;
         }
         match failure {

@@ -20,44 +20,32 @@ pub struct KeyDistribution {
     pub replicated_key_count: u32,
 }
 
-/// The distribution of requests over keys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Popularity {
-    /// All keys are equally popular.
-    Uniform,
-    /// The nth key's popularity is proportional to 1 / n.
-    Zipf,
+model::named_enum! {
+    /// The distribution of requests over keys.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub enum Popularity {
+        /// All keys are equally popular.
+        Uniform = "uniform",
+        /// The nth key's popularity is proportional to 1 / n.
+        Zipf = "zipf",
+    }
 }
 
-impl Popularity {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 2] = [("uniform", Self::Uniform), ("zipf", Self::Zipf)];
-}
-
-/// The mapping from keys to their home nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum KeyPlacement {
-    /// Keys have no home; any node can serve them.
-    AnyNode,
-    /// The key's hash modulo the number of nodes.
-    HashModulo,
-    /// Consistent hashing: each node owns the arc up to the next node on the ring (Karger et al., 1997).
-    HashRing,
-    /// Consistent hashing with 160 virtual nodes per node, as in nginx.
-    VirtualNodes,
-    /// Range partitioning: each added node takes half of one of the widest ranges.
-    RangePartitioned,
-}
-
-impl KeyPlacement {
-    /// Each variant with its name in lab files.
-    pub const NAMED: [(&'static str, Self); 5] = [
-        ("anywhere", Self::AnyNode),
-        ("modulo", Self::HashModulo),
-        ("ring", Self::HashRing),
-        ("many_points", Self::VirtualNodes),
-        ("range", Self::RangePartitioned),
-    ];
+model::named_enum! {
+    /// The mapping from keys to their home nodes.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub enum KeyPlacement {
+        /// Keys have no home; any node can serve them.
+        AnyNode = "anywhere",
+        /// The key's hash modulo the number of nodes.
+        HashModulo = "modulo",
+        /// Consistent hashing: each node owns the arc up to the next node on the ring (Karger et al., 1997).
+        HashRing = "ring",
+        /// Consistent hashing with 160 virtual nodes per node, as in nginx.
+        VirtualNodes = "many_points",
+        /// Range partitioning: each added node takes half of one of the widest ranges.
+        RangePartitioned = "range",
+    }
 }
 
 impl Default for KeyDistribution {

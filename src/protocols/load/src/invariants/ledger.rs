@@ -36,41 +36,36 @@ impl Ledger {
         self.in_flight = (client.in_flight(), at);
         for step in client.request_events() {
             match *step {
-                RequestEvent::Started(number) => {
-                    self.start(number, at);
+                RequestEvent::Started(request_seq) => {
+                    self.start(request_seq, at);
                     meters.offered();
                 }
-                RequestEvent::LatencyTimerReset(number) => {
-                    self.stop(number);
-                    self.start(number, at);
+                RequestEvent::LatencyTimerReset(request_seq) => {
+                    self.stop(request_seq);
+                    self.start(request_seq, at);
                 }
-                RequestEvent::Ended(number, failure) => match self.stop(number) {
+                RequestEvent::Ended(request_seq, failure) => match self.stop(request_seq) {
                     Some(since) => {
                         self.ended_us += at.since(since).0;
                         meters.ended(at.since(since), failure);
                     }
-                    None => violations.push(Violation::RequestEndedTwice { client: who, request_seq: number }),
+                    None => violations.push(Violation::RequestEndedTwice { client: who, request_seq }),
                 },
             }
         }
         meters.in_system(before, client.in_flight());
-        let RequestStats { offered, answered, refused_or_failed: refused, timed_out } = client.stats;
-        let ended = u64::from(answered) + u64::from(refused) + u64::from(timed_out);
-        let (begun, inside) = (u64::from(offered), u64::from(client.in_flight()));
-        if begun != ended + inside {
-            violations.push(Violation::RequestsUnaccountedFor {
-                process: who,
-                started: begun,
-                ended,
-                in_flight: inside,
-            });
+        let RequestStats { offered, answered, refused_or_failed, timed_out } = client.stats;
+        let ended = u64::from(answered) + u64::from(refused_or_failed) + u64::from(timed_out);
+        let (begun, in_flight) = (u64::from(offered), u64::from(client.in_flight()));
+        if begun != ended + in_flight {
+            violations.push(Violation::RequestsUnaccountedFor { process: who, started: begun, ended, in_flight });
         }
-        let sojourns = self.ended_us + (self.open.len() as u64 * at.0).saturating_sub(self.since);
-        if self.integral != sojourns {
+        let sojourn_time_sum = self.ended_us + (self.open.len() as u64 * at.0).saturating_sub(self.since);
+        if self.integral != sojourn_time_sum {
             violations.push(Violation::LittlesLawMismatch {
                 client: who,
                 in_flight_integral: self.integral,
-                sojourn_time_sum: sojourns,
+                sojourn_time_sum,
             });
         }
     }

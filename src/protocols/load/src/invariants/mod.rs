@@ -22,7 +22,7 @@ pub(crate) use violation::{Invariant, Violation};
 
 /// The monitor's state. Only the first violation of each invariant is reported.
 #[derive(Clone, Debug)]
-pub struct Invariants {
+pub struct InvariantMonitor {
     config: Arc<LoadConfig>,
     nodes: usize,
     ledgers: Vec<Ledger>,
@@ -41,7 +41,7 @@ struct CallerAccount {
     left: u32,
 }
 
-impl Invariants {
+impl InvariantMonitor {
     pub fn new(config: Arc<LoadConfig>, nodes: usize, clients: usize) -> Self {
         let tier = |node: usize| {
             let tier = u8::try_from(node).ok().and_then(|id| config.tier_of(ProcessId(id)));
@@ -69,8 +69,8 @@ impl Invariants {
         self.meters.recent(at)
     }
 
-    fn check_server(&mut self, at: Time, node: ProcessId, server: Option<&Server>, violations: &mut Vec<Violation>) {
-        let index = node.index();
+    fn check_server(&mut self, at: Time, process: ProcessId, server: Option<&Server>, violations: &mut Vec<Violation>) {
+        let index = process.index();
         let Some(server) = server else {
             self.served[index] = ServerStats::default();
             return self.meters.set_load(at, index, 0, 0);
@@ -81,20 +81,15 @@ impl Invariants {
         self.meters.set_load(at, index, active, queued);
         self.meters.arrived(index, arrived.saturating_sub(before.arrived));
         let ended = u64::from(completed) + u64::from(refused) + u64::from(failed);
-        let inside = u64::from(queued) + u64::from(active);
-        if u64::from(arrived) != ended + inside {
-            violations.push(Violation::RequestsUnaccountedFor {
-                process: node,
-                started: arrived.into(),
-                ended,
-                in_flight: inside,
-            });
+        let in_flight = u64::from(queued) + u64::from(active);
+        if u64::from(arrived) != ended + in_flight {
+            violations.push(Violation::RequestsUnaccountedFor { process, started: arrived.into(), ended, in_flight });
         }
         if queued > tier.queue_capacity {
-            violations.push(Violation::QueueTooLong { node, queued, limit: tier.queue_capacity });
+            violations.push(Violation::QueueTooLong { node: process, queued, limit: tier.queue_capacity });
         }
         if tier.concurrency_limit > 0 && active > tier.concurrency_limit {
-            violations.push(Violation::ConcurrencyExceeded { node, active, limit: tier.concurrency_limit });
+            violations.push(Violation::ConcurrencyExceeded { node: process, active, limit: tier.concurrency_limit });
         }
     }
 
@@ -108,7 +103,7 @@ impl Invariants {
         let (before, now) = (core::mem::replace(&mut account.stats, caller.stats), caller.stats);
         let hedges = now.hedges - before.hedges;
         let extra = (now.retries - before.retries) + hedges;
-        let wasted = now.unneeded_answers - before.unneeded_answers;
+        let wasted = now.answers_no_longer_awaited - before.answers_no_longer_awaited;
         self.meters.called(extra + (now.replica_writes - before.replica_writes), hedges, wasted);
         for &(key, index) in &caller.routing.keys_routed_this_step {
             if !caller.routing.key_map.as_ref().is_some_and(|map| map.is_held_by(key, index)) {
@@ -149,7 +144,7 @@ fn check_rotation_limit(id: ProcessId, client: &Client, violations: &mut Vec<Vio
     }
 }
 
-impl Monitor<Member> for Invariants {
+impl Monitor<Member> for InvariantMonitor {
     type Violation = Violation;
 
     fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
@@ -175,7 +170,7 @@ impl Monitor<Member> for Invariants {
         let mut index = 0;
         violations.retain(|violation| {
             index += 1;
-            index <= first || !core::mem::replace(&mut reported[violation.invariant() as usize], true)
+            index <= first || violation.mark_reported(reported)
         });
     }
 

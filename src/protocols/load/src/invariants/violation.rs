@@ -2,33 +2,24 @@
 
 use sim::ProcessId;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// Every request is accounted for.
-    RequestConservation,
+model::invariants! {
+    RequestConservation: "Conservation",
+        "Every request has been answered, refused or given up, or is still there: exactly one of these",
+        violated by RequestsUnaccountedFor;
     /// L = λW, as sums.
-    LittlesLaw,
-    BoundedQueue,
-    BoundedConcurrency,
-    RetriesWithinBudget,
-    RequestEndsOnce,
-    /// A key is requested only from nodes that hold it.
-    KeysRoutedToReplicas,
-    /// A health checker leaves enough nodes in rotation.
-    EjectionLimit,
-}
-
-impl Invariant {
-    pub const ALL: [Self; 8] = [
-        Self::RequestConservation,
-        Self::LittlesLaw,
-        Self::BoundedQueue,
-        Self::BoundedConcurrency,
-        Self::RetriesWithinBudget,
-        Self::RequestEndsOnce,
-        Self::KeysRoutedToReplicas,
-        Self::EjectionLimit,
-    ];
+    LittlesLaw: "Little's law",
+        "The number of requests in the system, added up over time, is the sum of the times that they are in it",
+        violated by LittlesLawMismatch;
+    BoundedQueue: "Bounded queue", "No queue is longer than its bound", violated by QueueTooLong;
+    BoundedConcurrency: "Bounded concurrency", "No node works on more requests at once than it may",
+        violated by ConcurrencyExceeded;
+    RetriesWithinBudget: "Retry budget", "Nothing is tried again without a token to pay for it",
+        violated by RetryBudgetOverdrawn;
+    RequestEndsOnce: "One answer", "A request ends once", violated by RequestEndedTwice;
+    KeysRoutedToReplicas: "One home", "A key is only asked for at the nodes that the current map names for it",
+        violated by KeyMisrouted;
+    EjectionLimit: "Removal limit", "A health checker never removes more nodes than it may, and never all",
+        violated by EjectionLimitExceeded;
 }
 
 /// A violation, with its evidence.
@@ -50,19 +41,4 @@ pub enum Violation {
     KeyMisrouted { caller: ProcessId, key: u16, node: ProcessId },
     /// `limit` is the health checker's limit, or all nodes but one if that is lower.
     EjectionLimitExceeded { client: ProcessId, removed: u32, limit: u32 },
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::RequestsUnaccountedFor { .. } => Invariant::RequestConservation,
-            Self::LittlesLawMismatch { .. } => Invariant::LittlesLaw,
-            Self::QueueTooLong { .. } => Invariant::BoundedQueue,
-            Self::ConcurrencyExceeded { .. } => Invariant::BoundedConcurrency,
-            Self::RetryBudgetOverdrawn { .. } => Invariant::RetriesWithinBudget,
-            Self::RequestEndedTwice { .. } => Invariant::RequestEndsOnce,
-            Self::KeyMisrouted { .. } => Invariant::KeysRoutedToReplicas,
-            Self::EjectionLimitExceeded { .. } => Invariant::EjectionLimit,
-        }
-    }
 }

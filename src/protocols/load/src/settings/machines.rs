@@ -14,7 +14,7 @@ const LETTERS: &str = "ABCDEFGHJKLMNPQRSTUVWXYZ";
 /// Returns the dial, if all machines are identical and the lesson scripts no actions.
 pub(super) fn dial(load: &LoadConfig, scenario: &Scenario) -> Option<Setting> {
     let alike = matches!(&load.tiers[..], [tier] if tier.slow_nodes.is_empty())
-        && load.workload.initial_pool_size.is_none()
+        && load.workload.initial_nodes_in_use.is_none()
         && scenario.network.links.is_empty()
         && scenario.clients.iter().all(|client| client.linked_servers.is_empty())
         && scenario.script.iter().all(|act| act.by == By::Reader);

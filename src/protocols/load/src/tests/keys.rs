@@ -96,7 +96,7 @@ fn a_machine_that_is_added_and_removed_again_takes_keys_and_gives_them_back() {
     let front = Tier { cache, ..pass_through_tier() };
     let calls = CallConfig { key_placement: KeyPlacement::VirtualNodes, ..CallConfig::default() };
     let key_distribution = Some(KeyDistribution { key_count: 200, ..KeyDistribution::default() });
-    let workload = Workload { key_distribution, initial_pool_size: Some(2), ..demand(2_000, calls) };
+    let workload = Workload { key_distribution, initial_nodes_in_use: Some(2), ..demand(2_000, calls) };
     let mut scenario = scenario(&[(3, front), (1, pass_through_tier())], workload, 9);
     scenario.script = vec![set(3_000, node(4), "policy/machines", "3"), set(6_000, node(4), "policy/machines", "2")];
     let mut run = run(&scenario);

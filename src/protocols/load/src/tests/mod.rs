@@ -16,7 +16,7 @@ mod work;
 use model::Op;
 use model::chart::{LatencyHistogram, Metrics, WindowCounts};
 use model::scenario::Scheduled;
-use model::testing::{self, StandaloneConfig, action_at, broken_invariants};
+use model::testing::{self, StandaloneConfig, action_at, broken_invariants, figure};
 use sim::{Action, Latency, Network, ProcessId, Quality, Share, Span, Time};
 
 use crate::{CallConfig, Load, LoadConfig, ServiceTime, Tier, Workload};
@@ -101,11 +101,6 @@ fn arrived(metrics: &Metrics, node: usize) -> u64 {
 
 fn percentile(metrics: &Metrics, percent: u8, from: u64, to: u64) -> Span {
     LatencyHistogram::from_windows(metrics.windows_between(secs(from), secs(to))).percentile(percent).unwrap()
-}
-
-/// A figure of the cards at the cursor.
-fn figure(run: &Run, name: &str) -> i64 {
-    run.cards().figures.iter().find(|figure| figure.name == name).unwrap().value
 }
 
 /// Returns the number of calls that reached a node between two times, in seconds.

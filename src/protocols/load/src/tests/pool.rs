@@ -7,7 +7,7 @@ use crate::{ControlPlane, HealthCheck, KeyDistribution, KeyPlacement, Zone};
 fn zones(rate: u32, may_remove: u32, control: u32) -> Scenario {
     let health_check = Some(HealthCheck { max_removed_share: Share(may_remove), ..HealthCheck::default() });
     let tier = Tier { queue_capacity: 10, service_time: ServiceTime::Fixed(millis(50)), ..Tier::default() };
-    let workload = Workload { health_check, initial_pool_size: Some(6), ..demand(rate, CallConfig::default()) };
+    let workload = Workload { health_check, initial_nodes_in_use: Some(6), ..demand(rate, CallConfig::default()) };
     let mut scenario = scenario(&[(9, tier)], workload, 30);
     scenario.nodes.push("Control".to_owned());
     let config = load(&mut scenario);
@@ -89,7 +89,7 @@ fn settings_that_do_not_fit_together_are_refused_with_their_place() {
         load.workload.key_distribution = Some(KeyDistribution::default());
     };
     let cases: [Case; 7] = [
-        (|load| load.workload.initial_pool_size = Some(10), "load.client.in_use"),
+        (|load| load.workload.initial_nodes_in_use = Some(10), "load.client.in_use"),
         (|load| load.workload.call_config.key_placement = KeyPlacement::HashRing, "load.client.keys"),
         (place_keys, "load.control"),
         (|load| load.workload.health_check = None, "load.control"),

@@ -67,7 +67,7 @@ fn nobody_retries_past_the_deadline_that_it_was_sent() {
 fn with_slow_start_a_new_machine_gets_its_share_bit_by_bit() {
     let calls = CallConfig { slow_start_window: Some(Span::from_secs(8)), ..CallConfig::default() };
     let mut scenario =
-        scenario(&[(4, pass_through_tier())], Workload { initial_pool_size: Some(3), ..demand(2_000, calls) }, 12);
+        scenario(&[(4, pass_through_tier())], Workload { initial_nodes_in_use: Some(3), ..demand(2_000, calls) }, 12);
     scenario.script = vec![set(1_000, node(4), "policy/machines", "4")];
     let metrics = measured(&scenario);
     // With the weight w against three of 1, it gets w / (3 + w): for w = 1/8, 3/8, 5/8, 7/8 and 1.

@@ -1,7 +1,6 @@
 //! Dials, validation and warnings.
 
 use model::dials;
-use model::settings::Dial;
 use model::system::System as _;
 use sim::By;
 
@@ -69,15 +68,7 @@ fn every_dial_can_be_set_to_what_it_shows() {
     assert!(all.iter().any(|setting| setting.key == "load.tier.1.queue"));
     assert!(all.iter().all(|setting| !setting.key.starts_with("clients.")), "its clients write nothing");
     for setting in all {
-        let text = match &setting.dial {
-            Dial::Toggle(on) => on.to_string(),
-            Dial::Duration { value: None, .. } | Dial::Number { value: None, .. } => "never".to_owned(),
-            Dial::Duration { value: Some(span), .. } => format!("{}us", span.0),
-            Dial::DurationRange { low, high, .. } => format!("{}us..{}us", low.0, high.0),
-            Dial::Number { value: Some(number), .. } => number.to_string(),
-            Dial::Percentage(Share(ppm)) => format!("{}%", ppm / 10_000),
-            Dial::Choice { selected_index, options } => options[*selected_index].to_owned(),
-        };
+        let text = setting.dial.value_text();
         assert_eq!(dials::set(&mut scenario, &setting.key, &text), Ok(()), "{}", setting.key);
         assert_eq!(scenario, before, "{}", setting.key);
     }

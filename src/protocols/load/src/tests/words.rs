@@ -45,11 +45,11 @@ fn failed_calls_are_traced_to_the_pause() {
     let run = run(&troubled());
     let events = run.events(secs(5), secs(8));
     let begins = events.iter().find(|event| event.text.starts_with("N0's calls begin to fail")).unwrap();
-    let why = run.why(begins.id);
+    let why = run.cause_chain(begins.id);
     assert_eq!(why.last().unwrap().event.text, "The lesson pauses N1");
     let events = run.events(secs(8), secs(9));
     let full = events.iter().find(|event| event.text.starts_with("N1's queue is full")).unwrap();
-    assert_eq!(run.why(full.id).last().unwrap().event.text, "The lesson pauses N1");
+    assert_eq!(run.cause_chain(full.id).last().unwrap().event.text, "The lesson pauses N1");
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_full_inbox_drop_is_traced_to_the_pause() {
     let run = run(&scenario);
     let events = run.events(secs(4), secs(5));
     let lost = events.iter().find(|event| event.text.ends_with("is lost: too much waits at N0 already")).unwrap();
-    assert_eq!(run.why(lost.id).last().unwrap().event.text, "The lesson pauses N0");
+    assert_eq!(run.cause_chain(lost.id).last().unwrap().event.text, "The lesson pauses N0");
     let gives_up = events.iter().rfind(|event| event.text == "one of c1's calls times out");
-    assert_eq!(run.why(gives_up.unwrap().id).last().unwrap().event.text, "The lesson pauses N0");
+    assert_eq!(run.cause_chain(gives_up.unwrap().id).last().unwrap().event.text, "The lesson pauses N0");
 }

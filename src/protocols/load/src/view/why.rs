@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else from messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
@@ -13,8 +13,8 @@ use crate::{Load, Note, QueueOrder, Timer};
 
 type Event = sim::Event<Load>;
 
-impl Explain for Load {
-    fn direct_causes(past: &Past<'_, Load>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Load {
+    fn direct_causes(past: &PastEvents<'_, Load>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::TimerFired { timer: Timer::NextRequest | Timer::HealthCheck, .. } => Some(Causes::none()),
@@ -126,7 +126,7 @@ fn wait_for_answer<'a>(
 const LOOKBACK_MAX: usize = 5_000;
 
 /// Finds the latest lost message to or from a caller.
-fn last_lost_message(past: &Past<'_, Load>, fired: &Event, who: ProcessId) -> Option<EventId> {
+fn last_lost_message(past: &PastEvents<'_, Load>, fired: &Event, who: ProcessId) -> Option<EventId> {
     let of_mine = |event: &&Event| match event.kind {
         // A drop at a full inbox is blamed on the fault that pauses or slows the receiver.
         Kind::Dropped { loss: Loss::NoLink | Loss::InboxFull, .. } => false,

@@ -2,8 +2,8 @@
 
 use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::headline::{
-    Completion, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span, latest_fault_repair,
-    narrate_completion,
+    CompletedOp, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span,
+    latest_fault_repair, narrate_completion,
 };
 use model::op::{Op, Outcome};
 use model::system::System as _;
@@ -124,7 +124,7 @@ impl Narrate for Load {
     fn narrate_completion(
         scene: &NarrationContext<'_, Self>,
         event: &Event<Self>,
-        end: &Completion<'_>,
+        end: &CompletedOp<'_>,
     ) -> Option<Narration> {
         let (Op::Put { key, value }, Outcome::Written) = (&end.op.op, end.outcome) else {
             return narrate_completion(scene, event, end);

@@ -26,13 +26,8 @@ fn copies() -> Vec<CrdtState> {
     for (id, updates) in (0..).map(ProcessId).zip(own) {
         let mut state = all.first().cloned().unwrap_or_default();
         // The replicas use the same stamps, so that ties are covered.
-        for (wall, update) in (1..).zip(updates) {
-            state.apply_update(
-                id,
-                &update,
-                &Stamp::Hybrid { physical_us: wall, logical: 0 },
-                ListMerge::UnionWithTombstones,
-            );
+        for (physical_us, update) in (1..).zip(updates) {
+            state.apply_update(id, &update, &Stamp::Hybrid { physical_us, logical: 0 }, ListMerge::UnionWithTombstones);
             all.push(state.clone());
         }
     }

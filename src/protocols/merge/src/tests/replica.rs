@@ -1,7 +1,7 @@
 //! Tests of the replies and messages of one replica out of three.
 
 use model::op::{Op, Outcome};
-use model::testing::{Effects, Harness};
+use model::testing::{Harness, StepEffects};
 use sim::OpId;
 
 use super::*;
@@ -14,7 +14,7 @@ fn replica(id: u8) -> Harness<Merge> {
     Harness::new(Merge { replica_names, clients: Vec::new(), config, subject: String::new() }, id)
 }
 
-fn ask(replica: &mut Harness<Merge>, seq: u32, op: Op) -> Effects<Member> {
+fn ask(replica: &mut Harness<Merge>, seq: u32, op: Op) -> StepEffects<Member> {
     replica.receive(CLIENT, Message::Request { id: OpId { client: ProcessId(CLIENT), seq }, op })
 }
 
@@ -22,11 +22,11 @@ fn visit() -> Op {
     Op::Append { key: "visitors".into(), value: "1".into() }
 }
 
-fn to(effects: &Effects<Member>, receiver: u8) -> Message {
+fn to(effects: &StepEffects<Member>, receiver: u8) -> Message {
     effects.sent().into_iter().find(|(to, _)| *to == receiver).expect("it is sent something").1
 }
 
-fn receivers(effects: &Effects<Member>) -> Vec<u8> {
+fn receivers(effects: &StepEffects<Member>) -> Vec<u8> {
     effects.sent().into_iter().map(|(to, _)| to).collect()
 }
 

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else: messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventKind as Kind, ProcessId};
 
@@ -12,10 +12,8 @@ use crate::{Invariant, Merge, Note, Timer, Update, Violation};
 
 type Event = sim::Event<Merge>;
 
-impl Explain for Merge {
-    fn direct_causes(past: &Past<'_, Merge>, event: &Event) -> Option<Causes> {
-        let who = event.process?;
-
+impl ExplainCauses for Merge {
+    fn direct_causes(past: &PastEvents<'_, Merge>, event: &Event) -> Option<Causes> {
         match &event.kind {
             // The change that was undone, and the partition that kept it from the other replica.
             Kind::Violated(violation)
@@ -33,11 +31,7 @@ impl Explain for Merge {
                 Some(Causes { events: events.collect(), has_deeper_causes: false })
             }
             Kind::TimerFired { timer: Timer::ResendState | Timer::ClientRetry | Timer::OpTimeout, set_at } => {
-                let lost =
-                    |other: &&Event| matches!(other.kind, Kind::Dropped { from, to, .. } if from == who || to == who);
-                let first = past.events_since(*set_at, event).find(lost);
-                let because = CauseLink::NothingHeardSince(*set_at);
-                Some(first.map_or_else(Causes::none, |lost| Causes::intermediate_cause(because, lost.id)))
+                Some(Causes::blame_timeout_on_message(past, event, *set_at))
             }
             Kind::TimerFired { timer: Timer::NextOp | Timer::AntiEntropy, .. } => Some(Causes::none()),
             _ => None,
@@ -85,6 +79,6 @@ impl Explain for Merge {
     }
 }
 
-fn latest_cut<'a>(past: &Past<'a, Merge>, event: &Event) -> Option<&'a Event> {
+fn latest_cut<'a>(past: &PastEvents<'a, Merge>, event: &Event) -> Option<&'a Event> {
     past.actions_before(event.id).find(|action| matches!(action.kind, Kind::Cut { .. }))
 }

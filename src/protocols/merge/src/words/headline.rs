@@ -1,6 +1,6 @@
 //! Headlines for [`model::headline`].
 
-use model::headline::{Completion, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
+use model::headline::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
 use model::op::Outcome;
 use model::words::{Describe as _, count_with_noun};
 use sim::{Event, Time};
@@ -36,7 +36,7 @@ impl Narrate for Merge {
     }
 
     /// A write's outcome is already narrated by the replica's note.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &Completion<'_>) -> Option<Narration> {
+    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let already_narrated = matches!(end.outcome, Outcome::Written | Outcome::ConditionFailed(_));
         if already_narrated { None } else { narrate_completion(scene, event, end) }
     }

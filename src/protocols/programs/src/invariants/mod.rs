@@ -17,47 +17,25 @@ use super::note::RequestOrigin;
 use super::table::TableStatement;
 use super::{DurableState, Isolation, Message, Note, ProgramsProcess};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// Whenever all work is finished, the figures' equations hold.
-    MetricEquationsHoldWhenIdle,
-    /// The figures' inequalities always hold.
-    MetricsWithinLimits,
-    /// A transaction overwrites only the version that it read.
-    NoLostUpdate,
-    /// Some serial order of the transactions explains what each one read.
-    Serializable,
-    /// A message is kept until its service has done the work.
-    NoLostMessage,
-    /// Nothing is handed out twice for one order.
-    AtMostOnceSideEffect,
-    /// An order in the table has a value in some column.
-    NoOrderRowAllNull,
-    /// A message that is passed on keeps its fields.
-    ForwardingPreservesFields,
-    /// The database keeps what it has committed.
-    Durability,
+model::invariants! {
+    MetricEquationsHoldWhenIdle: "Conservation", "Whenever all work is finished, money and stock add up";
+    MetricsWithinLimits: "Limits", "No amount ever passes its limit";
+    NoLostUpdate: "No lost update", "A transaction overwrites only the version of a row that it read";
+    Serializable: "Serializability", "Some order of whole transactions explains what each one read";
+    NoLostMessage: "Delivery", "A note or a message is kept until its work is done";
+    AtMostOnceSideEffect: "At most once", "Nothing is handed out twice for one order";
+    NoOrderRowAllNull: "No lost order", "An order in the table has a value in some column";
+    ForwardingPreservesFields: "No lost field", "A message that is passed on keeps all its fields";
+    Durability: "Durability", "The database keeps what it has committed";
 }
 
 impl Invariant {
-    pub const ALL: [Self; 9] = [
-        Self::MetricEquationsHoldWhenIdle,
-        Self::MetricsWithinLimits,
-        Self::NoLostUpdate,
-        Self::Serializable,
-        Self::NoLostMessage,
-        Self::AtMostOnceSideEffect,
-        Self::NoOrderRowAllNull,
-        Self::ForwardingPreservesFields,
-        Self::Durability,
-    ];
-
     /// Returns whether the invariant applies to these programs and settings.
     pub(super) fn applies(self, code: &Code) -> bool {
         let config = &code.config;
         match self {
             Self::MetricEquationsHoldWhenIdle | Self::MetricsWithinLimits => {
-                code.figures.iter().any(|figure| violated_invariant_index(figure) == Some(self))
+                code.figures.iter().any(|figure| invariant_of_figure(figure) == Some(self))
             }
             Self::NoLostUpdate => config.isolation_level >= Isolation::RepeatableRead,
             Self::Serializable => config.isolation_level == Isolation::Serializable,
@@ -72,7 +50,7 @@ impl Invariant {
     }
 }
 
-fn violated_invariant_index(figure: &FigureSpec) -> Option<Invariant> {
+fn invariant_of_figure(figure: &FigureSpec) -> Option<Invariant> {
     let is_equation = figure.constraint.as_ref()?.is_equation();
     Some(if is_equation { Invariant::MetricEquationsHoldWhenIdle } else { Invariant::MetricsWithinLimits })
 }
@@ -85,9 +63,9 @@ pub struct Violation {
     /// The name of the figure, row, service, item, column or field.
     pub affected_object_name: Name,
     /// The figure's value, the order number, or a count of orders or transactions.
-    pub actual: i64,
+    pub offending_number: i64,
     /// The figure's expected value or limit.
-    pub expected: i64,
+    pub metric_bound: i64,
 }
 
 /// The monitor's state. Each invariant is reported only on its first violation.
@@ -174,7 +152,7 @@ impl InvariantMonitor {
 
     /// Returns whether a figure fails its constraint and its invariant has been reported as violated.
     pub(super) fn is_wrong(&self, figure: &FigureSpec) -> bool {
-        violated_invariant_index(figure).is_some_and(|invariant| self.reported[invariant as usize])
+        invariant_of_figure(figure).is_some_and(|invariant| self.reported[invariant as usize])
             && self.check_figure(figure).is_some()
     }
 
@@ -187,8 +165,8 @@ impl InvariantMonitor {
     fn check_figure(&self, figure: &FigureSpec) -> Finding {
         let values = |operand: &Operand| self.value(operand);
         let condition = figure.constraint.as_ref().filter(|condition| !condition.holds(&values))?;
-        let (actual, expected) = condition.sides(&values);
-        Some((violated_invariant_index(figure)?, figure.label.clone(), actual, expected))
+        let (offending_number, metric_bound) = condition.sides(&values);
+        Some((invariant_of_figure(figure)?, figure.label.clone(), offending_number, metric_bound))
     }
 
     fn count(&mut self, node: ProcessId, counter: Counter, more: i64) {
@@ -294,10 +272,10 @@ impl InvariantMonitor {
 /// Returns a callback that reports only the first violation of each invariant.
 fn reporter(reported: &mut [bool], violations: &mut Vec<Violation>) -> impl FnMut(ProcessId, Finding) {
     |process, found| {
-        if let Some((invariant, subject_name, actual, expected)) = found
+        if let Some((invariant, affected_object_name, offending_number, metric_bound)) = found
             && !core::mem::replace(&mut reported[invariant as usize], true)
         {
-            violations.push(Violation { invariant, process, affected_object_name: subject_name, actual, expected });
+            violations.push(Violation { invariant, process, affected_object_name, offending_number, metric_bound });
         }
     }
 }
@@ -359,7 +337,7 @@ impl Monitor<ProgramsProcess> for InvariantMonitor {
         report(who, lost.filter(|_| !is_in_flight));
         for figure in &self.code.figures {
             if (self.busy.is_empty() && !has_requests)
-                || violated_invariant_index(figure) == Some(Invariant::MetricsWithinLimits)
+                || invariant_of_figure(figure) == Some(Invariant::MetricsWithinLimits)
             {
                 report(who, self.check_figure(figure));
             }

@@ -17,38 +17,27 @@ pub(crate) enum Operand {
     Counter(u8, Counter),
 }
 
-/// A per-service counter.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Counter {
-    /// Orders whose client saw them succeed.
-    Accepted,
-    /// Orders whose client saw them declined.
-    Declined,
-    /// Orders whose client got an error or no response.
-    Failed,
-    /// Requests from any caller that ran to the end.
-    Done,
-    /// Requests from any caller that failed.
-    Errors,
-    /// Requests started, plus transaction retries.
-    Tries,
-    /// Messages for the service whose work is not done.
-    Waiting,
-    /// The total milliseconds that finished requests waited for a lane.
-    Queued,
-}
-
-impl Counter {
-    pub(crate) const NAMED: [(&'static str, Self); 8] = [
-        ("accepted", Self::Accepted),
-        ("declined", Self::Declined),
-        ("failed", Self::Failed),
-        ("done", Self::Done),
-        ("errors", Self::Errors),
-        ("tries", Self::Tries),
-        ("waiting", Self::Waiting),
-        ("queued", Self::Queued),
-    ];
+model::named_enum! {
+    /// A per-service counter.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub(crate) enum Counter {
+        /// Orders whose client saw them succeed.
+        Accepted = "accepted",
+        /// Orders whose client saw them declined.
+        Declined = "declined",
+        /// Orders whose client got an error or no response.
+        Failed = "failed",
+        /// Requests from any caller that ran to the end.
+        Done = "done",
+        /// Requests from any caller that failed.
+        Errors = "errors",
+        /// Requests started, plus transaction retries.
+        Tries = "tries",
+        /// Messages for the service whose work is not done.
+        Waiting = "waiting",
+        /// The total milliseconds that finished requests waited for a lane.
+        Queued = "queued",
+    }
 }
 
 /// A comparison of two expressions.

@@ -1,6 +1,6 @@
 //! Tests the database with statements from two services.
 
-use model::testing::{Effects, Harness};
+use model::testing::{Harness, StepEffects};
 
 use super::process;
 use crate::message::{CustomerOrder, Failure, Request, Response, RowAccess, Statement, TransactionScope};
@@ -11,12 +11,12 @@ fn database(isolation: Isolation) -> Harness<Programs> {
 }
 
 /// Runs a statement in a service's only transaction, which starts at sequence number 1.
-fn run(database: &mut Harness<Programs>, by: u8, seq: u32, statement: Statement) -> Effects<ProgramsProcess> {
+fn run(database: &mut Harness<Programs>, by: u8, seq: u32, statement: Statement) -> StepEffects<ProgramsProcess> {
     let scope = if seq == 1 { TransactionScope::Begin } else { TransactionScope::InOpenTransaction(1) };
     database.receive(by, Message::Request { seq, request: Request::Statement(scope, statement) })
 }
 
-fn responses(effects: &Effects<ProgramsProcess>) -> Vec<(u8, Response)> {
+fn responses(effects: &StepEffects<ProgramsProcess>) -> Vec<(u8, Response)> {
     let response =
         |(to, message)| if let Message::Response { response, .. } = message { Some((to, response)) } else { None };
     effects.sent().into_iter().filter_map(response).collect()
@@ -82,7 +82,7 @@ fn a_restart_ends_open_transactions_and_a_repeated_statement_is_ignored() {
 #[test]
 fn an_outbox_row_is_delivered_from_its_commit_until_it_is_acknowledged() {
     let db = &mut database(Isolation::ReadCommitted);
-    let delivered = |effects: Effects<ProgramsProcess>| -> Vec<u32> {
+    let delivered = |effects: StepEffects<ProgramsProcess>| -> Vec<u32> {
         let number = |(_, message)| if let Message::DeliverQueued(number, _) = message { Some(number) } else { None };
         effects.sent().into_iter().filter_map(number).collect()
     };

@@ -1,7 +1,6 @@
-use model::dials;
 use model::rng::SeededRng;
 use model::scenario::Scheduled;
-use model::testing;
+use model::{dials, testing};
 use sim::{Action, By, ProcessId, Span, Time};
 
 use super::{figures, lines, scenario};

@@ -79,12 +79,9 @@ impl Picture<'_> {
         let mut lines = Vec::new();
         for (index, line) in code.program(nth, version).iter().enumerate() {
             let here = requests.iter().filter(|request| (request.program.1, request.line) == (version, index)).count();
-            let (tone, text) = (if here == 0 { Emphasis::Plain } else { Emphasis::Highlighted }, self.text(line));
+            let (emphasis, text) = (if here == 0 { Emphasis::Plain } else { Emphasis::Highlighted }, self.text(line));
             let queue = "•".repeat(if matches!(line.step, Step::Lane(_)) { here.min(DOTS_MAX) } else { 0 });
-            lines.push(CardLine {
-                text: if here > 1 { format!("{here}× {text} {queue}") } else { text },
-                emphasis: tone,
-            });
+            lines.push(CardLine { text: if here > 1 { format!("{here}× {text} {queue}") } else { text }, emphasis });
         }
         // The card keeps its height, whichever version it shows.
         let versions = (0..).zip(&code.config.service_by_index(nth).program_versions);
@@ -92,13 +89,13 @@ impl Picture<'_> {
         while lines.len() < longest {
             lines.push(CardLine::new("", Emphasis::Plain));
         }
-        let (value, tone) = match (requests, latest) {
+        let (value, emphasis) = match (requests, latest) {
             ([], None) => ((if service.is_some() { "idle" } else { "down" }).to_owned(), Emphasis::Plain),
             ([], Some((response, _))) => describe_response(response, self.names),
             ([request], _) => (self.describe_progress(id, request), Emphasis::Plain),
             _ => (count_with_noun(requests.len() as u64, "request"), Emphasis::Plain),
         };
-        Card { lines, emphasis: tone, ..Card::new(self.names.of(id), value, String::new()) }
+        Card { lines, emphasis, ..Card::new(self.names.of(id), value, String::new()) }
             .with_fault_label_of(self.world, id)
     }
 

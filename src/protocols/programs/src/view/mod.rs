@@ -6,8 +6,8 @@ mod why;
 
 use model::choice::choice_name;
 use model::protocol_view::{
-    ClientDisplay, Figures, LiveSettings, MessageDisplay, ProcessLookup, ProtocolView, ServerDisplay, ServerState,
-    TimelineChange,
+    ClientDisplay, FiguresAndCards, LiveSettings, MessageDisplay, ProcessLookup, ProtocolView, ServerDisplay,
+    ServerState, TimelineChange,
 };
 use model::view::{Cards, EventKind, MessageShape};
 use model::words::Names;
@@ -104,7 +104,7 @@ impl ProtocolView for Programs {
     }
 }
 
-impl Figures<Self> for Programs {
+impl FiguresAndCards<Self> for Programs {
     fn cards(&self, names: &Names, world: &World<Self>) -> Cards {
         cards::cards(self, names, world)
     }

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else from messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, ProcessId, Span};
 
@@ -18,8 +18,8 @@ const RECENT: Span = Span::from_secs(5);
 
 type Event = sim::Event<Programs>;
 
-impl Explain for Programs {
-    fn direct_causes(past: &Past<'_, Programs>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Programs {
+    fn direct_causes(past: &PastEvents<'_, Programs>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             // The timer may have been reset for another request since this one began to wait.
@@ -138,7 +138,7 @@ impl Explain for Programs {
                 | Invariant::NoLostUpdate
                 | Invariant::Serializable => stale_read(past, event)?,
                 Invariant::AtMostOnceSideEffect => {
-                    let order = u32::try_from(violation.actual).ok()?;
+                    let order = u32::try_from(violation.offending_number).ok()?;
                     let again = noted(&|_, note| matches!(note, Note::Redelivered(of, _) if *of == order))?;
                     let first = Note::SideEffectPerformed(order, violation.affected_object_name.clone());
                     vec![Some(again), past.latest_note(again.id, &|_, note| *note == first)]
@@ -155,7 +155,11 @@ impl Explain for Programs {
 }
 
 /// Returns an instance's latest read, and the commit that wrote the value it saw.
-fn last_read<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId) -> Option<KeyCauses<'a, Programs>> {
+fn last_read<'a>(
+    past: &PastEvents<'a, Programs>,
+    event: &Event,
+    instance: ProcessId,
+) -> Option<KeyCauses<'a, Programs>> {
     let is_read = |note: &Note| match note {
         Note::RowAccessed(by, _, RowAccess::Read | RowAccess::ReadForUpdate, _) | Note::RowValueTooLow(by, ..) => {
             *by == instance
@@ -170,7 +174,12 @@ fn last_read<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId) 
 }
 
 /// Returns an instance's latest retry of an order and the abort that forced it, or nothing if this is the first attempt.
-fn retry<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId, order: u32) -> KeyCauses<'a, Programs> {
+fn retry<'a>(
+    past: &PastEvents<'a, Programs>,
+    event: &Event,
+    instance: ProcessId,
+    order: u32,
+) -> KeyCauses<'a, Programs> {
     let is_attempt =
         |by, note: &Note| by == instance && matches!(note, Note::RequestAttemptStarted(of, _) if *of == order);
     let is_retry = |attempt: &&Event| matches!(attempt.kind, Kind::Noted(Note::RequestAttemptStarted(_, true)));
@@ -180,13 +189,13 @@ fn retry<'a>(past: &Past<'a, Programs>, event: &Event, instance: ProcessId, orde
 }
 
 /// Returns the latest commit to a row before an event.
-fn last_write<'a>(past: &Past<'a, Programs>, before: EventId, row: &Name) -> Option<&'a Event> {
+fn last_write<'a>(past: &PastEvents<'a, Programs>, before: EventId, row: &Name) -> Option<&'a Event> {
     let is_row = |write: &RowVersion| write.row == *row;
     past.latest_note(before, &|_, note| matches!(note, Note::Committed { writes, .. } if writes.iter().any(is_row)))
 }
 
 /// Returns the latest schema change to a column.
-fn last_schema_change<'a>(past: &Past<'a, Programs>, event: &Event, column: &Name) -> Option<&'a Event> {
+fn last_schema_change<'a>(past: &PastEvents<'a, Programs>, event: &Event, column: &Name) -> Option<&'a Event> {
     past.latest_note(event.id, &|_, note| match note {
         Note::TableStatementRan(_, TableStatement::AddColumn(name) | TableStatement::DropColumn(name), _) => {
             name == column
@@ -197,7 +206,7 @@ fn last_schema_change<'a>(past: &Past<'a, Programs>, event: &Event, column: &Nam
 }
 
 /// Finds the latest commit with a stale read. Returns that read, the commit that made it stale, and the commit itself.
-fn stale_read<'a>(past: &Past<'a, Programs>, event: &Event) -> Option<KeyCauses<'a, Programs>> {
+fn stale_read<'a>(past: &PastEvents<'a, Programs>, event: &Event) -> Option<KeyCauses<'a, Programs>> {
     past.events_before(event.id).find_map(|commit| {
         let Kind::Noted(Note::Committed { client: by, reads, .. }) = &commit.kind else { return None };
         reads.iter().find_map(|read| {

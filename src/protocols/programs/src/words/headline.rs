@@ -1,7 +1,7 @@
 //! Narrates a run, for [`model::headline`].
 
 use model::headline::{
-    Completion, HEADLINE_CHARS_MAX, Headline, Narrate, Narration, NarrationContext, first_fitting_text,
+    CompletedOp, HEADLINE_CHARS_MAX, Headline, Narrate, Narration, NarrationContext, first_fitting_text,
 };
 use model::words::{Describe as _, with_commas};
 use sim::{Event, EventKind, Time, World};
@@ -105,7 +105,7 @@ impl Narrate for Programs {
         let starts_with_verb =
             violation.invariant == Invariant::NoOrderRowAllNull && !violation.affected_object_name.is_empty();
         let facts = if starts_with_verb { capitalize(&facts) } else { facts };
-        let (invariant, _) = Self::INVARIANTS[Self::violated_invariant_index(violation)];
+        let (invariant, _) = Self::INVARIANTS[violation.invariant as usize];
         first_fitting_text([facts, format!("A promise is broken: “{invariant}”.")])
     }
 
@@ -125,8 +125,8 @@ impl Narrate for Programs {
                 code.figures.iter().find(|figure| of_figure && figure.label == violation.affected_object_name)?;
             let (condition, values) = (figure.constraint.as_ref()?, |operand: &Operand| monitor.value(operand));
             if !condition.holds(&values) {
-                let (actual, expected) = condition.sides(&values);
-                let current = Violation { actual, expected, ..violation.clone() };
+                let (offending_number, metric_bound) = condition.sides(&values);
+                let current = Violation { offending_number, metric_bound, ..violation.clone() };
                 return Some(Self::narrate_violation(scene, headline.at, &current));
             }
             // The present tense decides whether the facts fit, so that a recovery changes only the verb.
@@ -162,7 +162,7 @@ impl Narrate for Programs {
     }
 
     /// An order's outcome is narrated from the client's note instead, which has the cause.
-    fn narrate_completion(_: &NarrationContext<'_, Self>, _: &Event<Self>, _: &Completion<'_>) -> Option<Narration> {
+    fn narrate_completion(_: &NarrationContext<'_, Self>, _: &Event<Self>, _: &CompletedOp<'_>) -> Option<Narration> {
         None
     }
 }

@@ -24,7 +24,7 @@ impl Server {
         *next = next.wrapping_add(1);
         ctx.note(Note::AntiEntropyStarted { peer: with });
         let digests = self.merkle_tree(with).digests(core::iter::once(MerkleNode::ROOT)).into();
-        self.send(with, Message::MerkleDigests { digests }, ctx);
+        ctx.fsync_and_send(with, Message::MerkleDigests { digests });
     }
 
     /// §4.7: equal digests mean equal ranges. Where they differ, it responds with the children's digests, or at the
@@ -34,7 +34,7 @@ impl Server {
         let differ: Vec<MerkleNode> =
             digests.iter().filter(|(node, digest)| tree.digest(*node) != *digest).map(|(node, _)| *node).collect();
         let Some(first) = differ.first() else {
-            return self.send(from, Message::DigestsMatch, ctx);
+            return ctx.fsync_and_send(from, Message::DigestsMatch);
         };
         let ranges = u16::try_from(differ.len()).unwrap_or(u16::MAX);
         ctx.note(Note::MerkleRangesDiffer { peer: from, range_count: ranges, level: first.level });
@@ -42,10 +42,10 @@ impl Server {
             let rows: KeyVersions = rows(differ.iter().flat_map(|leaf| tree.keys_in(*leaf)));
             let keys = u16::try_from(rows.len()).unwrap_or(u16::MAX);
             ctx.note(Note::DifferingRangesSent { to: from, key_count: keys, wants_reply: true });
-            self.send(from, Message::SyncDifferingKeys { leaves: differ.into(), rows, wants_reply: true }, ctx);
+            ctx.fsync_and_send(from, Message::SyncDifferingKeys { leaves: differ.into(), rows, wants_reply: true });
         } else {
             let digests = tree.digests(differ.into_iter().flat_map(MerkleNode::children)).into();
-            self.send(from, Message::MerkleDigests { digests }, ctx);
+            ctx.fsync_and_send(from, Message::MerkleDigests { digests });
         }
     }
 
@@ -73,7 +73,7 @@ impl Server {
         if !rows.is_empty() {
             let keys = u16::try_from(rows.len()).unwrap_or(u16::MAX);
             ctx.note(Note::DifferingRangesSent { to: from, key_count: keys, wants_reply: false });
-            self.send(from, Message::SyncDifferingKeys { leaves: leaves.into(), rows, wants_reply: false }, ctx);
+            ctx.fsync_and_send(from, Message::SyncDifferingKeys { leaves: leaves.into(), rows, wants_reply: false });
         }
     }
 

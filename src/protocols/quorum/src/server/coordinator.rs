@@ -14,6 +14,8 @@ use crate::note::{Note, VersionSource};
 use crate::version::{Timestamp, Version, VersionClock, Versions};
 use crate::{Ctx, Timer};
 
+type ResponsesSoFar = Vec<(ProcessId, Arc<Versions>)>;
+
 /// A get or put in progress: the state machine that a coordinator keeps for each client request (§5).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingRequest {
@@ -37,7 +39,7 @@ pub struct PendingRequest {
 pub enum RequestKind {
     Put(Arc<Version>),
     /// Holds each server's response, in order of arrival.
-    Get(Vec<(ProcessId, Arc<Versions>)>),
+    Get(ResponsesSoFar),
 }
 
 /// One of the N responses that a request waits for, from a replica or from a fallback in its place (§4.6).
@@ -104,7 +106,7 @@ impl Server {
             Op::Read { .. } | Op::Append { .. } | Op::Cas { .. } | Op::Take { .. } | Op::Admin(_) => {
                 ctx.note(Note::UnsupportedOp { id, op });
                 let reply = Message::Reply { id, outcome: Outcome::Refused, causal_context: VersionVector::default() };
-                return self.send(id.client, reply, ctx);
+                return ctx.fsync_and_send(id.client, reply);
             }
         };
         let key = key.clone();
@@ -171,9 +173,8 @@ impl Server {
         wall: i64,
         ctx: &Ctx<'_>,
     ) -> Version {
-        let timestamp = |wall_clock, issued_by| {
-            VersionClock::Timestamp(Timestamp { wall_clock_us: wall_clock, issued_by, op_id: id })
-        };
+        let timestamp =
+            |wall_clock_us, issued_by| VersionClock::Timestamp(Timestamp { wall_clock_us, issued_by, op_id: id });
         let clock = match self.config.versioning {
             Versioning::LwwCoordinatorClock => timestamp(ctx.wall(), self.id),
             Versioning::LwwClientClock => timestamp(wall, id.client),
@@ -203,14 +204,14 @@ impl Server {
             (RequestKind::Put(version), false) => {
                 let message =
                     Message::ReplicaWrite { id, attempt, key: key.clone(), version: Arc::clone(version), hint };
-                self.send(asked, message, ctx);
+                ctx.fsync_and_send(asked, message);
             }
             (RequestKind::Get(answers), true) => {
                 answers.push((asked, Arc::new(self.local_get(key))));
                 request.response_slots[nth].answered_by = Some(asked);
             }
             (RequestKind::Get(_), false) => {
-                self.send(asked, Message::ReplicaRead { id, attempt, key: key.clone() }, ctx);
+                ctx.fsync_and_send(asked, Message::ReplicaRead { id, attempt, key: key.clone() });
             }
         }
     }
@@ -287,18 +288,13 @@ impl Server {
             }
             RequestKind::Get(_) => {
                 let versions = Arc::new(request.merge_responses(&self.config.broken_rules));
-                let from = request.responders();
-                ctx.note(Note::ReadAnswered {
-                    id,
-                    key: key.clone(),
-                    versions: Arc::clone(&versions),
-                    responders: from,
-                });
+                let responders = request.responders();
+                ctx.note(Note::ReadAnswered { id, key: key.clone(), versions: Arc::clone(&versions), responders });
                 self.volatile.milestones_this_step.push(RequestMilestone::ReadAnswered(id, key, Arc::clone(&versions)));
                 (versions.read_outcome(), versions.causal_context())
             }
         };
-        self.send(id.client, Message::Reply { id, outcome, causal_context: context }, ctx);
+        ctx.fsync_and_send(id.client, Message::Reply { id, outcome, causal_context: context });
     }
 }
 
@@ -397,7 +393,7 @@ impl Server {
             if replica == self.id {
                 self.merge(&key, &versions, VersionSource::ReadRepair(replica), ctx);
             } else {
-                self.send(replica, Message::ReadRepair { key: key.clone(), versions: Arc::clone(&versions) }, ctx);
+                ctx.fsync_and_send(replica, Message::ReadRepair { key: key.clone(), versions: Arc::clone(&versions) });
             }
         }
     }

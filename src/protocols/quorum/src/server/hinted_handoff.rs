@@ -49,7 +49,7 @@ impl Server {
             ctx.note(Note::HandoffStarted { replica, key_count: u8::try_from(batch().count()).unwrap_or(u8::MAX) });
             for ((_, key), versions) in batch() {
                 let message = Message::HintedHandoff { key: key.clone(), versions: Arc::clone(versions) };
-                self.send(replica, message, ctx);
+                ctx.fsync_and_send(replica, message);
                 if self.config.broken_rules.drop_hints_before_ack {
                     ctx.note(Note::HintDroppedBeforeAck { replica, key: key.clone() });
                     self.write(DiskWrite::RemoveHint(replica, key.clone()), ctx);
@@ -62,7 +62,7 @@ impl Server {
     /// §4.6: the intended replica merges the hinted versions and confirms them.
     pub(super) fn on_handoff(&mut self, from: ProcessId, key: String, versions: &Versions, ctx: &mut Ctx<'_>) {
         self.merge(&key, versions, VersionSource::HintedHandoff(from), ctx);
-        self.send(from, Message::HandoffAck { key, digest: versions.digest() }, ctx);
+        ctx.fsync_and_send(from, Message::HandoffAck { key, digest: versions.digest() });
     }
 
     /// §4.6: a delivered hint is deleted, unless it has gained versions since it was sent.

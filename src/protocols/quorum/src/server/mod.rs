@@ -11,8 +11,8 @@ mod replica;
 use std::sync::Arc;
 
 use litemap::LiteMap;
-use model::op::Admin;
-use model::process::Handler;
+use model::op::{Admin, Key};
+use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
 use super::disk::{DiskState, DiskWrite};
@@ -29,16 +29,15 @@ pub(crate) use coordinator::{PendingRequest, RequestKind, ResponseSlot};
 pub struct Server {
     /// Includes writes that are not fsynced yet.
     pub persistent: DiskState,
-    pub volatile: Volatile,
+    pub volatile: VolatileState,
     id: ProcessId,
     ring: Ring,
     config: Arc<QuorumConfig>,
-    unsynced: bool,
 }
 
 /// The state that a server loses in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Volatile {
+pub struct VolatileState {
     /// The requests it is coordinating.
     pub pending_requests: LiteMap<OpId, PendingRequest>,
     /// The deadline that the request timer is set for.
@@ -53,15 +52,15 @@ pub struct Volatile {
 /// A point in a request's life at which invariants are checked.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum RequestMilestone {
-    ReadStarted(OpId, String),
-    WriteAcknowledged(OpId, String, Arc<Version>),
-    ReadAnswered(OpId, String, Arc<Versions>),
+    ReadStarted(OpId, Key),
+    WriteAcknowledged(OpId, Key, Arc<Version>),
+    ReadAnswered(OpId, Key, Arc<Versions>),
 }
 
 impl Server {
     /// Boots a server from its disk.
     pub fn new(id: ProcessId, ring: Ring, config: Arc<QuorumConfig>, disk: DiskState) -> Self {
-        Self { persistent: disk, volatile: Volatile::default(), id, ring, config, unsynced: false }
+        Self { persistent: disk, volatile: VolatileState::default(), id, ring, config }
     }
 
     pub fn id(&self) -> ProcessId {
@@ -72,23 +71,10 @@ impl Server {
     fn write(&mut self, write: DiskWrite, ctx: &mut Ctx<'_>) {
         self.persistent.apply(&write);
         ctx.write(write);
-        self.unsynced = true;
-    }
-
-    fn sync(&mut self, ctx: &mut Ctx<'_>) {
-        if core::mem::take(&mut self.unsynced) {
-            ctx.fsync();
-        }
-    }
-
-    /// Fsyncs pending writes, then sends a message.
-    fn send(&mut self, to: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.sync(ctx);
-        ctx.send(to, message);
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     /// Starts anti-entropy at a random offset, so that servers do not all run it at once.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let has_peers = !self.ring.peers_sharing_keys(self.id).is_empty();
@@ -107,12 +93,12 @@ impl Handler<Member> for Server {
             }
             Message::ReplicaWrite { id, attempt, key, version, hint } => {
                 self.local_put(&key, &version, hint, from, ctx);
-                self.send(from, Message::WriteAck { id, attempt }, ctx);
+                ctx.fsync_and_send(from, Message::WriteAck { id, attempt });
             }
             Message::WriteAck { id, attempt } => self.on_stored(from, id, attempt, ctx),
             Message::ReplicaRead { id, attempt, key } => {
                 let versions = Arc::new(self.local_get(&key));
-                self.send(from, Message::ReadResponse { id, attempt, versions }, ctx);
+                ctx.fsync_and_send(from, Message::ReadResponse { id, attempt, versions });
             }
             Message::ReadResponse { id, attempt, versions } => self.on_found(from, id, attempt, versions, ctx),
             Message::ReadRepair { key, versions } => self.on_repair(from, &key, &versions, ctx),
@@ -126,7 +112,7 @@ impl Handler<Member> for Server {
             // Only clients get these.
             Message::Reply { .. } => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
@@ -137,7 +123,7 @@ impl Handler<Member> for Server {
             Timer::AntiEntropy => self.on_anti_entropy_timer(ctx),
             _ => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     /// Refuses every admin command, because there are no roles to hand over.

@@ -8,7 +8,7 @@ mod words;
 use litemap::LiteMap;
 use model::collections::vector::VersionVector;
 use model::op::{Op, Outcome};
-use model::process::Handler as _;
+use model::process::RoleHandler as _;
 use model::testing::{self, A, B, C, get, put};
 use sim::{Chance, Effect, OpId, Span, Time};
 
@@ -30,7 +30,7 @@ struct Harness {
 }
 
 /// The effects of one step.
-type Effects = Vec<sim::process::EffectOf<Member>>;
+type StepEffects = Vec<sim::process::EffectOf<Member>>;
 
 impl Harness {
     fn new(who: ProcessId, servers: u8, config: QuorumConfig) -> Self {
@@ -39,7 +39,7 @@ impl Harness {
         Self { server, disk: DiskState::default(), now: START }
     }
 
-    fn step(&mut self, act: impl FnOnce(&mut Server, &mut Ctx<'_>)) -> Effects {
+    fn step(&mut self, act: impl FnOnce(&mut Server, &mut Ctx<'_>)) -> StepEffects {
         let (id, mut effects) = (self.server.id(), Vec::new());
         act(&mut self.server, &mut Ctx::new(id, self.now, self.now, Chance::new(1), &mut effects));
         let mut unsynced = Vec::new();
@@ -63,7 +63,7 @@ impl Harness {
     }
 }
 
-fn sent(effects: &Effects) -> Vec<(ProcessId, Message)> {
+fn sent(effects: &StepEffects) -> Vec<(ProcessId, Message)> {
     testing::sent(effects).into_iter().map(|(to, message)| (to, message.clone())).collect()
 }
 

@@ -145,26 +145,21 @@ fn every_timer_reads_as_a_sentence_and_its_name_round_trips() {
 
 #[test]
 fn every_violation_reads_as_a_sentence_and_has_an_invariant() {
-    let (who, key) = (ProcessId(0), || "x".to_owned());
+    let (coordinator, key) = (ProcessId(0), || "x".to_owned());
     let (version, now) = (|| Arc::new(stamped(Some("7"))), || Arc::new(siblings()));
     let violations = [
         Violation::AckedWithTooFewCopies {
-            coordinator: who,
+            coordinator,
             key: key(),
             version: version(),
-            holders: vec![who],
+            holders: vec![coordinator],
             write_quorum: 2,
         },
-        Violation::StaleRead {
-            coordinator: who,
-            key: key(),
-            missed_version: version(),
-            returned_versions: Arc::default(),
-        },
-        Violation::TimestampRegressed { server: who, key: key(), version: version(), stored_versions: now() },
-        Violation::SiblingDropped { server: who, key: key(), version: version(), stored_versions: now() },
-        Violation::SupersededVersionKept { server: who, key: key(), later: version(), earlier: version() },
-        Violation::HintLost { server: who, replica: ProcessId(1), key: key(), version: version() },
+        Violation::StaleRead { coordinator, key: key(), missed_version: version(), returned_versions: Arc::default() },
+        Violation::TimestampRegressed { server: coordinator, key: key(), version: version(), stored_versions: now() },
+        Violation::SiblingDropped { server: coordinator, key: key(), version: version(), stored_versions: now() },
+        Violation::SupersededVersionKept { server: coordinator, key: key(), later: version(), earlier: version() },
+        Violation::HintLost { server: coordinator, replica: ProcessId(1), key: key(), version: version() },
     ];
     for (violation, invariant) in violations.iter().zip(Invariant::ALL) {
         let facts = Quorum::describe_violation(&names(), violation);

@@ -2,8 +2,8 @@
 //!
 //! [`model::simulation`] explains everything else: messages, timers and faults.
 
-use model::headline::{Causes, Explain};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, OpId, ProcessId, Time};
 
@@ -11,8 +11,8 @@ use crate::{Message, Note, Quorum, Timer};
 
 type Event = sim::Event<Quorum>;
 
-impl Explain for Quorum {
-    fn direct_causes(past: &Past<'_, Quorum>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Quorum {
+    fn direct_causes(past: &PastEvents<'_, Quorum>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::Noted(Note::WriteAcknowledged { id, .. } | Note::ReadAnswered { id, .. }) => {
@@ -33,7 +33,7 @@ impl Explain for Quorum {
 }
 
 /// Explains a reply by the responses that formed its quorum, and by the request.
-fn why_answered(past: &Past<'_, Quorum>, answered: &Event, who: ProcessId, id: OpId) -> Causes {
+fn why_answered(past: &PastEvents<'_, Quorum>, answered: &Event, who: ProcessId, id: OpId) -> Causes {
     let start = coordination_start(past, answered, who, id);
     let since = start.unwrap_or(EventId(0));
     let is_response = |event: &&Event| match &event.kind {
@@ -52,7 +52,7 @@ fn why_answered(past: &Past<'_, Quorum>, answered: &Event, who: ProcessId, id: O
 }
 
 /// Finds the event in which a coordinator began an operation.
-fn coordination_start(past: &Past<'_, Quorum>, event: &Event, who: ProcessId, id: OpId) -> Option<EventId> {
+fn coordination_start(past: &PastEvents<'_, Quorum>, event: &Event, who: ProcessId, id: OpId) -> Option<EventId> {
     let begins = |event: &&Event| {
         event.process == Some(who)
             && matches!(&event.kind, Kind::Noted(Note::CoordinatingRequest { id: of, .. }) if *of == id)
@@ -77,7 +77,7 @@ fn is_quorum_message(message: &Message) -> bool {
 
 /// Explains a timeout by the first relevant message that was lost or delayed since the timer was set.
 fn why_timed_out(
-    past: &Past<'_, Quorum>,
+    past: &PastEvents<'_, Quorum>,
     fired: &Event,
     since: Time,
     wanted: impl Fn(&Message, ProcessId, ProcessId) -> bool,

@@ -1,7 +1,7 @@
 //! Headlines for the quorum store; see [`model::headline`].
 
 use model::collections::members::Members;
-use model::headline::{Completion, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
+use model::headline::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
 use model::op::{Op, Outcome};
 use sim::{Event, OpId, ProcessId, Time};
 
@@ -82,7 +82,7 @@ impl Narrate for Quorum {
     fn narrate_completion(
         scene: &NarrationContext<'_, Self>,
         event: &Event<Self>,
-        end: &Completion<'_>,
+        end: &CompletedOp<'_>,
     ) -> Option<Narration> {
         let already_narrated = *end.outcome == Outcome::Written && scene.was_user_requested(end.op);
         if already_narrated { None } else { narrate_completion(scene, event, end) }

@@ -136,11 +136,7 @@ impl InvariantChecker {
         self.check_commit(server, &mut found);
         self.check_applied(server, processes, &mut found);
         self.check_reads(server, &mut found);
-        for violation in found {
-            if !core::mem::replace(&mut self.reported[violation.invariant() as usize], true) {
-                violations.push(violation);
-            }
-        }
+        violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
     }
 }
 
@@ -329,16 +325,11 @@ impl InvariantChecker {
         }
     }
 
-    fn report_divergence(&self, server: &Server, at: LogPosition, found: &mut Vec<Violation>) {
-        let Some(first) = self.committed_at(at.index) else { return };
-        let (other_term, second) = (at.term, server.id());
-        let at = LogPosition { term: first.term, index: at.index };
-        found.push(Violation::StateMachineSafety {
-            position: at,
-            first: first.by,
-            second,
-            conflicting_term: other_term,
-        });
+    fn report_divergence(&self, server: &Server, position: LogPosition, found: &mut Vec<Violation>) {
+        let Some(first) = self.committed_at(position.index) else { return };
+        let (other_term, second) = (position.term, server.id());
+        let position = LogPosition { term: first.term, index: position.index };
+        found.push(Violation::StateMachineSafety { position, first: first.by, second, conflicting_term: other_term });
     }
 
     fn committed_at(&self, index: u64) -> Option<&Committed> {
@@ -388,13 +379,7 @@ fn holds(log: &Log, index: u64, committed: &Committed) -> bool {
 }
 
 fn completeness(leader: &Server, index: u64, committed: &Committed) -> Violation {
-    let Committed { term, by: committed_by, in_term: committed_in, .. } = *committed;
-    let (lacks, term) = (LogPosition { term, index }, leader.persistent.term);
-    Violation::LeaderCompleteness {
-        leader: leader.id(),
-        term,
-        missing_entry: lacks,
-        committed_by,
-        commit_term: committed_in,
-    }
+    let Committed { term, by, in_term, .. } = *committed;
+    let (missing_entry, term) = (LogPosition { term, index }, leader.persistent.term);
+    Violation::LeaderCompleteness { leader: leader.id(), term, missing_entry, committed_by: by, commit_term: in_term }
 }

@@ -51,55 +51,26 @@ pub enum Violation {
     },
 }
 
-/// The names of the properties: those of Figure 3 in its order, then those of the text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Invariant {
-    /// At most one leader a term.
-    ElectionSafety,
-    /// Leaders only append.
-    LeaderAppendOnly,
-    /// Logs that agree at one entry agree on all before it.
-    LogMatching,
-    /// Committed entries are in the logs of all later leaders.
-    LeaderCompleteness,
-    /// No two servers apply different entries at the same index.
-    StateMachineSafety,
+// Those of Figure 3 in its order, then those of the text.
+model::invariants! {
+    ElectionSafety: "Election safety", "At most one leader is elected in a term", violated by ElectionSafety;
+    LeaderAppendOnly: "Leader append-only", "A leader never changes or removes an entry of its own log",
+        violated by LeaderAppendOnly;
+    LogMatching: "Log matching", "Two logs that have an entry of the same index and term are the same up to it",
+        violated by LogMatching;
+    LeaderCompleteness: "Leader completeness", "A committed entry is in the log of every leader of a later term",
+        violated by LeaderCompleteness;
+    StateMachineSafety: "State machine safety", "No two servers apply different entries at the same index",
+        violated by StateMachineSafety;
     /// Nobody votes twice in a term (§5.2).
-    OneVotePerTerm,
+    OneVotePerTerm: "One vote", "A server votes for one candidate a term at most", violated by VotedTwice;
     /// A running server's commit index never falls (Figure 2).
-    CommitIndexMonotonic,
+    CommitIndexMonotonic: "Commit monotonic", "A running server's commit index never falls",
+        violated by CommitIndexDecreased;
     /// Each operation takes effect once (§8).
-    ExactlyOnce,
+    ExactlyOnce: "Exactly once", "An operation takes effect once, however often it is sent",
+        violated by NotAppliedExactlyOnce;
     /// Non-local reads reflect everything committed before they began (§8, thesis §6.4).
-    NoStaleReads,
-}
-
-impl Invariant {
-    pub const ALL: [Self; 9] = [
-        Self::ElectionSafety,
-        Self::LeaderAppendOnly,
-        Self::LogMatching,
-        Self::LeaderCompleteness,
-        Self::StateMachineSafety,
-        Self::OneVotePerTerm,
-        Self::CommitIndexMonotonic,
-        Self::ExactlyOnce,
-        Self::NoStaleReads,
-    ];
-}
-
-impl Violation {
-    pub fn invariant(&self) -> Invariant {
-        match self {
-            Self::ElectionSafety { .. } => Invariant::ElectionSafety,
-            Self::LeaderAppendOnly { .. } => Invariant::LeaderAppendOnly,
-            Self::LogMatching { .. } => Invariant::LogMatching,
-            Self::LeaderCompleteness { .. } => Invariant::LeaderCompleteness,
-            Self::StateMachineSafety { .. } => Invariant::StateMachineSafety,
-            Self::VotedTwice { .. } => Invariant::OneVotePerTerm,
-            Self::CommitIndexDecreased { .. } => Invariant::CommitIndexMonotonic,
-            Self::NotAppliedExactlyOnce { .. } => Invariant::ExactlyOnce,
-            Self::StaleRead { .. } => Invariant::NoStaleReads,
-        }
-    }
+    NoStaleReads: "Fresh reads", "A read that promises it shows all that was committed when it was asked for",
+        violated by StaleRead;
 }

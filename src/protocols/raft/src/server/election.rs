@@ -151,22 +151,18 @@ impl Server {
     pub(super) fn on_request_pre_vote(
         &mut self,
         candidate: ProcessId,
-        term: u64,
+        proposed_term: u64,
         last: LogPosition,
         ctx: &mut Ctx<'_>,
     ) {
         let is_sticky = (self.pre_vote() || self.check_quorum()) && self.hears_leader(now(ctx));
-        let refused = self.reason_to_refuse(candidate, term, last, is_sticky);
+        let refused = self.reason_to_refuse(candidate, proposed_term, last, is_sticky);
         ctx.note(match refused {
-            None => Note::GrantsPreVote { candidate, term },
-            Some(why) => Note::RefusesPreVote { candidate, term, why },
+            None => Note::GrantsPreVote { candidate, term: proposed_term },
+            Some(why) => Note::RefusesPreVote { candidate, term: proposed_term, why },
         });
         let granted = refused.is_none();
-        self.send(
-            candidate,
-            Message::PreVoteResponse { proposed_term: term, term: self.persistent.term, granted },
-            ctx,
-        );
+        self.send(candidate, Message::PreVoteResponse { proposed_term, term: self.persistent.term, granted }, ctx);
     }
 
     /// Figure 2, RequestVote RPC, "receiver implementation". Whether the candidate is in the voter's configuration

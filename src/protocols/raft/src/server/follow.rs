@@ -15,7 +15,7 @@ impl Server {
         &mut self,
         leader: ProcessId,
         term: u64,
-        prev: LogPosition,
+        prev_log: LogPosition,
         entries: &[Entry],
         commit: u64,
         ctx: &mut Ctx<'_>,
@@ -27,22 +27,19 @@ impl Server {
             return None;
         }
         // Only the entries this message covers are known to be the leader's; a longer tail may be another's.
-        let through = prev.index + entries.len() as u64;
-        let (prev, entries) = self.after_snapshot(prev, entries);
+        let match_index = prev_log.index + entries.len() as u64;
+        let (prev_log, entries) = self.after_snapshot(prev_log, entries);
         let log = &self.persistent.log;
-        if log.position_at(prev.index) != Some(prev) {
-            let conflict = log.term_at(prev.index);
-            let first = conflict.map_or(log.last_index() + 1, |term| log.first_index_with_term_at_least(term));
-            ctx.note(Note::RejectsAppend { leader, prev_log: prev, conflict_term: conflict });
-            return Some(AppendResult::LogMismatch {
-                prev_log_index: prev.index,
-                conflict_term: conflict,
-                conflict_index: first,
-            });
+        if log.position_at(prev_log.index) != Some(prev_log) {
+            let conflict_term = log.term_at(prev_log.index);
+            let conflict_index =
+                conflict_term.map_or(log.last_index() + 1, |term| log.first_index_with_term_at_least(term));
+            ctx.note(Note::RejectsAppend { leader, prev_log, conflict_term });
+            return Some(AppendResult::LogMismatch { prev_log_index: prev_log.index, conflict_term, conflict_index });
         }
-        self.store(leader, prev.index, entries, ctx);
-        self.commit_through(commit.min(through), None, ctx);
-        Some(AppendResult::LogMatches { match_index: through })
+        self.store(leader, prev_log.index, entries, ctx);
+        self.commit_through(commit.min(match_index), None, ctx);
+        Some(AppendResult::LogMatches { match_index })
     }
 
     /// The part of a message that comes after the snapshot. The entries that the snapshot covers are committed, so they

@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::Admin;
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, ProcessId, Span, Time};
 
 use crate::disk::{DiskWrite, PersistentState};
@@ -80,7 +80,7 @@ impl Server {
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     /// Servers start as followers (§5.2). Before a crash, the server may have backed a leader's lease and has forgotten
     /// when (thesis §6.4.1), so it refuses votes as if it had just heard from a leader.
     fn start(&mut self, ctx: &mut Ctx<'_>) {

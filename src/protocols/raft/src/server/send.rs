@@ -83,13 +83,9 @@ impl Server {
         self.send_append(to, prev, Arc::default(), ctx);
     }
 
-    fn send_append(&mut self, to: ProcessId, prev: LogPosition, entries: Arc<[Entry]>, ctx: &mut Ctx<'_>) {
-        let (term, commit, round) = (self.persistent.term, self.volatile.commit_index, self.round());
-        self.send(
-            to,
-            Message::AppendEntries { term, prev_log: prev, entries, leader_commit: commit, heartbeat_round: round },
-            ctx,
-        );
+    fn send_append(&mut self, to: ProcessId, prev_log: LogPosition, entries: Arc<[Entry]>, ctx: &mut Ctx<'_>) {
+        let (term, leader_commit, heartbeat_round) = (self.persistent.term, self.volatile.commit_index, self.round());
+        self.send(to, Message::AppendEntries { term, prev_log, entries, leader_commit, heartbeat_round }, ctx);
     }
 
     /// "The leader must occasionally send snapshots to followers that lag behind. This happens when the leader has

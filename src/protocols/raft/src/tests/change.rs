@@ -43,11 +43,10 @@ fn a_server_that_was_never_a_voter_does_not_campaign_and_still_votes_s4_1() {
 /// needs the vote of the leader that is removed, and does not get it.
 #[test]
 fn a_leader_that_is_removed_and_deposed_leads_again_to_finish_the_change_s4_2_2() {
-    for changes in [MembershipAlgorithm::OneByOne, MembershipAlgorithm::Joint] {
+    for membership_change_method in [MembershipAlgorithm::OneByOne, MembershipAlgorithm::Joint] {
         for (servers, down) in [(2, ""), (4, "D")] {
             for config in [RaftConfig::default(), with_pre_vote_and_check_quorum()] {
-                let mut cluster =
-                    Cluster::new(servers, RaftConfig { membership_change_method: changes, ..config }, &[]);
+                let mut cluster = Cluster::new(servers, RaftConfig { membership_change_method, ..config }, &[]);
                 cluster.elect(A);
                 cluster.cut_off = members("A");
                 cluster.act(A, |bench| bench.asked(Admin::Remove(A)));
@@ -61,9 +60,9 @@ fn a_leader_that_is_removed_and_deposed_leads_again_to_finish_the_change_s4_2_2(
                 cluster.wait(400);
                 cluster.act(A, Bench::time_out);
                 cluster.settle();
-                assert_eq!(cluster.leaders(), [], "{changes:?}");
+                assert_eq!(cluster.leaders(), [], "{membership_change_method:?}");
                 let left = Membership::from_voters(Members::first_n(servers).without(A));
-                assert_eq!(cluster.at(B).server().membership(), left, "{changes:?}");
+                assert_eq!(cluster.at(B).server().membership(), left, "{membership_change_method:?}");
                 cluster.elect(B);
                 cluster.wait(400);
                 cluster.act(A, Bench::time_out);

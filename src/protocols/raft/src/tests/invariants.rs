@@ -291,7 +291,7 @@ fn an_operation_that_takes_effect_twice_is_detected_s8() {
 #[test]
 fn a_read_that_misses_what_was_committed_before_it_was_asked_for_is_detected() {
     let config = testing::client("c1", 1_000);
-    for (how, seq, through, seen) in [
+    for (mode, seq, through, seen) in [
         (ReadMode::Lease, 1, 1, true),
         (ReadMode::Index, 1, 1, true),
         (ReadMode::Lease, 1, 2, false),
@@ -308,11 +308,10 @@ fn a_read_that_misses_what_was_committed_before_it_was_asked_for_is_detected() {
         cluster.step(client, |member, ctx| member.on_request(Op::Get { key: "x".into() }, ctx));
         let id = OpId { client, seq };
         cluster.tamper(A, |server| {
-            server.volatile.reads_served_this_step.push(ServedRead { id, mode: how, applied_index: through });
+            server.volatile.reads_served_this_step.push(ServedRead { id, mode, applied_index: through });
         });
         let lacks = LogPosition { term: 2, index: 2 };
-        let stale =
-            Violation::StaleRead { server: A, client, mode: how, missing_entry: lacks, commit_index_at_start: 2 };
-        assert_eq!(cluster.violations, if seen { vec![stale] } else { Vec::new() }, "{how:?} up to entry {through}");
+        let stale = Violation::StaleRead { server: A, client, mode, missing_entry: lacks, commit_index_at_start: 2 };
+        assert_eq!(cluster.violations, if seen { vec![stale] } else { Vec::new() }, "{mode:?} up to entry {through}");
     }
 }

@@ -182,15 +182,11 @@ impl Bench {
         self.acknowledges_round(from, through, self.server().round())
     }
 
-    fn acknowledges_round(&mut self, from: ProcessId, through: u64, round: u64) -> Vec<MemberEffect> {
+    fn acknowledges_round(&mut self, from: ProcessId, match_index: u64, round: u64) -> Vec<MemberEffect> {
         let term = self.term();
         self.hear(
             from,
-            Message::AppendResponse {
-                term,
-                result: AppendResult::LogMatches { match_index: through },
-                heartbeat_round: round,
-            },
+            Message::AppendResponse { term, result: AppendResult::LogMatches { match_index }, heartbeat_round: round },
         )
     }
 }

@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::{Admin, Op, Outcome, ReadMode};
-use model::playback::{BranchAndCausalityTools, Playback, RunQueries};
-use model::protocol_view::{ProtocolView, Quorums, ReadSource, TimelineChange};
+use model::playback::{BranchAndCausalityTools, RunQueries, SeekableRun};
+use model::protocol_view::{ProtocolView, QuorumAvailability, TimelineChange, WhoServesReads};
 use model::scenario::{Scenario, Scheduled};
 use model::simulation::Simulation;
 use model::testing::{self, StandaloneConfig};
@@ -195,7 +195,7 @@ fn a_diagram_is_bounded_and_says_so() {
 fn naive_availability(
     run: &Simulation<Raft>,
     quorum: QuorumSizeRule,
-    readers: ReadSource,
+    readers: WhoServesReads,
 ) -> Vec<PartitionAvailability> {
     let world = run.timeline().world();
     let ids = || (0..5).map(ProcessId);
@@ -228,9 +228,9 @@ fn naive_availability(
         leaders.sort_by_key(|&(term, id)| (core::cmp::Reverse(term), id));
         let commits = leaders.first().map(|leader| leader.1);
         let reads = match readers {
-            ReadSource::LeaderWithQuorum | ReadSource::AnyClaimedLeader => Some(commits.is_some()),
-            ReadSource::AnyServer => Some(members.iter().any(|&id| runs(id))),
-            ReadSource::LeaseHolder => None,
+            WhoServesReads::LeaderWithQuorum | WhoServesReads::AnyClaimedLeader => Some(commits.is_some()),
+            WhoServesReads::AnyServer => Some(members.iter().any(|&id| runs(id))),
+            WhoServesReads::LeaseHolder => None,
         };
         sides.push(PartitionAvailability { members, server_able_to_commit: commits, serves_reads: reads });
     }
@@ -240,7 +240,7 @@ fn naive_availability(
 #[track_caller]
 fn check_availability(seed: u64, quorum: QuorumSizeRule, set: impl Fn(&mut RaftConfig)) -> usize {
     let mut run = run_of(seed, faults(seed), set);
-    let readers = run.timeline().protocol().read_source();
+    let readers = run.timeline().protocol().who_serves_reads();
     run.seek(UNTIL);
     let able = run.overview().availability;
     assert_eq!((able[0].from, able.last().unwrap().to), (Time::ZERO, UNTIL));

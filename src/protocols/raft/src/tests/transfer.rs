@@ -63,9 +63,8 @@ fn a_leader_hands_over_to_another_voter_and_to_nobody_else_s3_10() {
 
 #[test]
 fn only_a_voter_of_the_same_term_heeds_the_call_to_campaign_s3_10() {
-    for (term, voters, heeds) in [(3, vec![], true), (2, vec![], false), (3, vec![B, C], false)] {
-        let mut a =
-            Bench::with(3, RaftConfig { initial_voters: voters, ..with_pre_vote_and_check_quorum() }, stored(3, &[1]));
+    for (term, initial_voters, heeds) in [(3, vec![], true), (2, vec![], false), (3, vec![B, C], false)] {
+        let mut a = Bench::with(3, RaftConfig { initial_voters, ..with_pre_vote_and_check_quorum() }, stored(3, &[1]));
         let effects = a.hear(B, Message::TimeoutNow { term });
         let asks =
             Message::RequestVote { term: 4, last_log: LogPosition { term: 1, index: 1 }, is_leader_transfer: true };

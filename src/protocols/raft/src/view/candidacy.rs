@@ -1,7 +1,7 @@
 //! An election that a candidate did not win: the votes that it got, and the faults that kept the rest away.
 
 use model::collections::members::Members;
-use model::past::Past;
+use model::past::PastEvents;
 use sim::{EventKind as Kind, Loss, ProcessId};
 
 use crate::{Message, Note, Raft};
@@ -20,7 +20,7 @@ pub(crate) struct LostElection<'a> {
 
 impl<'a> LostElection<'a> {
     /// The candidacy whose timeout made a server campaign again in `retry`, if there was one.
-    pub(crate) fn before(past: &Past<'a, Raft>, retry: &Event) -> Option<Self> {
+    pub(crate) fn before(past: &PastEvents<'a, Raft>, retry: &Event) -> Option<Self> {
         let (who, fired) = (retry.process?, past.trace.get(retry.cause?)?);
         let Kind::TimerFired { set_at, .. } = fired.kind else { return None };
         let began = past.trace.between(set_at, set_at).find(|event| {

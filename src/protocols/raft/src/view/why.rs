@@ -3,9 +3,8 @@
 //! [`model::simulation`] explains the rest: the messages, timers and faults of any protocol.
 
 use model::collections::members::Members;
-use model::headline::KEY_CAUSES_MAX;
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
-use model::past::Past;
+use model::headline::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, NarrationContext};
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
@@ -14,8 +13,8 @@ use crate::{Message, Note, Raft, Timer, Violation};
 
 type Event = sim::Event<Raft>;
 
-impl Explain for Raft {
-    fn direct_causes(past: &Past<'_, Raft>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Raft {
+    fn direct_causes(past: &PastEvents<'_, Raft>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::Noted(Note::BecomesLeader { term, votes, .. }) => Some(why_elected(past, event, who, *term, *votes)),
@@ -108,20 +107,20 @@ impl Explain for Raft {
 }
 
 /// Whether a message came late: it is the first after a heal, or it was held up on its way.
-fn was_held_back(past: &Past<'_, Raft>, delivered: &Event) -> bool {
+fn was_held_back(past: &PastEvents<'_, Raft>, delivered: &Event) -> bool {
     let Kind::Delivered { id, sent, .. } = delivered.kind else { return false };
     past.heal_before_delivery(delivered).or_else(|| past.delay_or_duplication(id, sent, delivered.id)).is_some()
 }
 
 /// Whether a leader has committed an entry of an earlier term than its own.
-fn is_of_old_term(past: &Past<'_, Raft>, commit: &Event, term: u64) -> bool {
+fn is_of_old_term(past: &PastEvents<'_, Raft>, commit: &Event, term: u64) -> bool {
     let leads = past
         .latest_note(commit.id, &|by, note| Some(by) == commit.process && matches!(note, Note::BecomesLeader { .. }));
     leads.is_some_and(|leads| matches!(leads.kind, Kind::Noted(Note::BecomesLeader { term: own, .. }) if own > term))
 }
 
 /// The votes that made a leader, newest first, and the candidacy that they were asked for.
-fn why_elected(past: &Past<'_, Raft>, elected: &Event, who: ProcessId, term: u64, votes: Members) -> Causes {
+fn why_elected(past: &PastEvents<'_, Raft>, elected: &Event, who: ProcessId, term: u64, votes: Members) -> Causes {
     let is_vote = |event: &Event| match &event.kind {
         Kind::Noted(Note::GrantsVote { candidate, term: of }) => {
             (*candidate, *of) == (who, term) && event.process.is_some_and(|voter| votes.contains(voter))
@@ -137,7 +136,7 @@ fn why_elected(past: &Past<'_, Raft>, elected: &Event, who: ProcessId, term: u64
 
 /// The pre-votes that let a server campaign, newest first, and its request for them (thesis §9.6). `None` if no
 /// pre-vote triggered the campaign.
-fn why_it_could_win(past: &Past<'_, Raft>, campaigns: &Event, who: ProcessId, term: u64) -> Option<Causes> {
+fn why_it_could_win(past: &PastEvents<'_, Raft>, campaigns: &Event, who: ProcessId, term: u64) -> Option<Causes> {
     let pre_voter = |event: &Event| match event.kind {
         Kind::Delivered { from, sent, .. } if event.process == Some(who) => {
             let sent = past.sent_message(sent);
@@ -164,7 +163,7 @@ fn why_it_could_win(past: &Past<'_, Raft>, campaigns: &Event, who: ProcessId, te
 }
 
 fn votes_and_candidacy(
-    past: &Past<'_, Raft>,
+    past: &PastEvents<'_, Raft>,
     won: &Event,
     is_vote: impl Fn(&Event) -> bool,
     is_candidacy: impl Fn(&Event) -> bool,
@@ -185,7 +184,7 @@ fn votes_and_candidacy(
 
 /// Explains a lost quorum: the first message lost to or from a missing server since one last answered, or else the
 /// fault that stopped one of them.
-fn why_no_quorum(past: &Past<'_, Raft>, steps_down: &Event, who: ProcessId, term: u64, heard: Members) -> Causes {
+fn why_no_quorum(past: &PastEvents<'_, Raft>, steps_down: &Event, who: ProcessId, term: u64, heard: Members) -> Causes {
     let missing = |other: ProcessId| other != who && !heard.contains(other);
     let began = |event: &Event| match event.kind {
         Kind::Delivered { from, sent, .. } if event.process == Some(who) && missing(from) => {
@@ -212,7 +211,7 @@ fn why_no_quorum(past: &Past<'_, Raft>, steps_down: &Event, who: ProcessId, term
 }
 
 /// Traces a heartbeat back to the leader's election.
-fn why_heartbeat(past: &Past<'_, Raft>, fired: &Event, who: ProcessId) -> Causes {
+fn why_heartbeat(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId) -> Causes {
     let leads =
         |event: &&Event| event.process == Some(who) && matches!(event.kind, Kind::Noted(Note::BecomesLeader { .. }));
     let elected = past.events_before(fired.id).find(leads);
@@ -221,7 +220,7 @@ fn why_heartbeat(past: &Past<'_, Raft>, fired: &Event, who: ProcessId) -> Causes
 
 /// The interval in which a timer ran.
 struct Silence<'p, 'a> {
-    past: &'p Past<'a, Raft>,
+    past: &'p PastEvents<'a, Raft>,
     fired: &'p Event,
     /// The timer's owner.
     who: ProcessId,
@@ -232,7 +231,7 @@ struct Silence<'p, 'a> {
 /// Explains why no leader's messages or votes arrived while an election timer ran. Deliberate faults come before random
 /// loss, and faults on single messages before general slowdowns. Failing those, the cause is a failed candidacy, or
 /// else the event that set the timer.
-fn why_silent(past: &Past<'_, Raft>, fired: &Event, who: ProcessId, since: Time) -> Causes {
+fn why_silent(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId, since: Time) -> Causes {
     let silence = Silence { past, fired, who, since };
     let leader = silence.leader();
     let heard = CauseLink::NothingHeardSince(since);
@@ -253,7 +252,9 @@ fn why_silent(past: &Past<'_, Raft>, fired: &Event, who: ProcessId, since: Time)
     if let Some(lost) = silence.lost(|loss, _| loss == Loss::Chance) {
         return Causes::root_cause(heard, lost);
     }
-    if let Some((because, act)) = leader.and_then(|leader| silence.slowdown(leader)) {
+    if let Some((because, act)) =
+        leader.and_then(|leader| silence.past.slowdown_between(leader, silence.who, silence.fired.id))
+    {
         return Causes::root_cause(because, act);
     }
     match (silence.candidacy(), fired.cause) {
@@ -309,19 +310,6 @@ impl<'a> Silence<'_, 'a> {
         self.past.events_since(self.since, self.fired).find(held).map(|event| event.id)
     }
 
-    /// A fault that slows everything between the leader and this server: on the link, either machine or a clock.
-    fn slowdown(&self, leader: ProcessId) -> Option<(CauseLink, EventId)> {
-        let (past, fired) = (self.past, self.fired.id);
-        let slow = past.active_slowdown(leader, fired).or_else(|| past.active_slowdown(self.who, fired));
-        let link = || past.active_link_change((leader, self.who), fired);
-        let fast_clock = || past.active_clock_drift(self.who, fired).filter(|(ppm, _)| *ppm > 0);
-        let slow_clock = || past.active_clock_drift(leader, fired).filter(|(ppm, _)| *ppm < 0);
-        let clock = || fast_clock().or_else(slow_clock).map(|(_, act)| (CauseLink::ClockSkewed, act.id));
-        slow.map(|act| (CauseLink::SlowProcess, act.id))
-            .or_else(|| link().map(|act| (CauseLink::LinkDegraded, act.id)))
-            .or_else(clock)
-    }
-
     /// The server's own candidacy that began when the timer was set, and whose votes were split.
     fn candidacy(&self) -> Option<EventId> {
         let root = self.fired.cause?;
@@ -336,7 +324,7 @@ impl<'a> Silence<'_, 'a> {
 
 /// The heal without which a message would not have arrived: the message is the first over its link since then, and its
 /// sender has been in the message's term since before the heal.
-fn why_delivered(past: &Past<'_, Raft>, delivered: &Event, from: ProcessId, sent: EventId) -> Option<Causes> {
+fn why_delivered(past: &PastEvents<'_, Raft>, delivered: &Event, from: ProcessId, sent: EventId) -> Option<Causes> {
     let term = past.sent_message(sent)?.term()?;
     let heal = past.heal_before_delivery(delivered)?;
     let enters = |event: &Event| event.process == Some(from) && entered(&event.kind) == Some(term);

@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::headline::{
-    Completion, Narrate, Narration, NarrationContext, first_fitting_text, format_span, latest_acked_write,
+    CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, format_span, latest_acked_write,
     narrate_completion,
 };
 use model::op::Outcome;
@@ -129,7 +129,7 @@ impl Narrate for Raft {
         }
     }
 
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &Completion<'_>) -> Option<Narration> {
+    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let client = event.process?;
         let asks = |other: &Event<Self>| match &other.kind {
             Kind::Sent { to, message: Message::ClientRequest { .. }, .. } if other.process == Some(client) => Some(*to),

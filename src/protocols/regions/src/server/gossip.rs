@@ -36,14 +36,10 @@ impl Server {
     }
 
     pub(super) fn send_heartbeat(&mut self, peer: ProcessId, ctx: &mut Ctx<'_>) {
-        let (have, incarnations) =
+        let (version_vector, incarnations) =
             (self.persistent.log.version_vector(self.nodes + 1), self.persistent.node_incarnations.clone());
-        let (commit, hears) = (self.persistent.commit_index, self.volatile.live_peers);
-        self.send(
-            peer,
-            Message::Heartbeat { version_vector: have, commit_index: commit, live_peers: hears, incarnations },
-            ctx,
-        );
+        let (commit_index, live_peers) = (self.persistent.commit_index, self.volatile.live_peers);
+        ctx.fsync_and_send(peer, Message::Heartbeat { version_vector, commit_index, live_peers, incarnations });
     }
 
     pub(super) fn on_heartbeat(
@@ -73,7 +69,7 @@ impl Server {
 
     /// Sends a new entry to every reachable peer.
     pub(super) fn push(&mut self, entry: &Arc<Entry>, ctx: &mut Ctx<'_>) {
-        let (commit, incarnation) =
+        let (commit_index, incarnation) =
             (self.persistent.commit_index, component(&self.persistent.node_incarnations, self.id));
         let (stream, before) = (usize::from(entry.entry_id.stream_id), entry.entry_id.seq - 1);
         for peer in self.peers().iter().filter(|peer| self.reaches(*peer)).collect::<Vec<_>>() {
@@ -84,10 +80,9 @@ impl Server {
             }
             pushed[stream] = entry.entry_id.seq;
             self.record_sent(peer, pushed, ctx);
-            self.send(
+            ctx.fsync_and_send(
                 peer,
-                Message::Entries { entries: [Arc::clone(entry)].into(), commit_index: commit, incarnation },
-                ctx,
+                Message::Entries { entries: [Arc::clone(entry)].into(), commit_index, incarnation },
             );
         }
     }
@@ -113,7 +108,7 @@ impl Server {
         self.record_sent(peer, known, ctx);
         let (commit, incarnation) =
             (self.persistent.commit_index, component(&self.persistent.node_incarnations, self.id));
-        self.send(peer, Message::Entries { entries: entries.into(), commit_index: commit, incarnation }, ctx);
+        ctx.fsync_and_send(peer, Message::Entries { entries: entries.into(), commit_index: commit, incarnation });
     }
 
     /// Returns a peer's version vector, including entries in flight to it.
@@ -189,7 +184,7 @@ impl Server {
         self.commit_through(commit, ctx);
         let ordered = self.ordered_len();
         if ordered > ordered_before {
-            self.send(self.home, Message::EntriesAck { stored_index: ordered }, ctx);
+            ctx.fsync_and_send(self.home, Message::EntriesAck { stored_index: ordered });
         }
         if !self.persistent.is_intact_or_rebuilt {
             self.continue_recovery(Some(from), ctx);

@@ -15,7 +15,7 @@ use std::sync::Arc;
 use model::choice::parse_choice;
 use model::collections::members::Members;
 use model::op::{Admin, Op, Outcome};
-use model::process::Handler;
+use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
 use crate::config::{PartitionPolicy, ReadLocation, Region, RegionsConfig, SessionMode};
@@ -28,19 +28,17 @@ use crate::{Ctx, Member, Timer};
 use refill::component;
 
 pub(crate) use gossip::SendProgress;
-pub(crate) use state::{ForwardedOp, PeerHeartbeat, ReplyKind, SentReply, Volatile, WaitingRequest};
+pub(crate) use state::{ForwardedOp, PeerHeartbeat, ReplyKind, SentReply, VolatileState, WaitingRequest};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// Includes writes that are not fsynced yet.
     pub persistent: DiskState,
-    pub volatile: Volatile,
+    pub volatile: VolatileState,
     id: ProcessId,
     nodes: u8,
     home: ProcessId,
     config: Arc<RegionsConfig>,
-    /// Whether something was written and not yet fsynced.
-    unsynced: bool,
 }
 
 impl Server {
@@ -48,12 +46,12 @@ impl Server {
     pub fn new(id: ProcessId, nodes: u8, config: Arc<RegionsConfig>, disk: DiskState) -> Self {
         debug_assert!(id.0 < nodes, "nodes have the first ids");
         let home = config.home_node(nodes);
-        let volatile = Volatile::new(&config, nodes, id == home, &disk);
-        Self { persistent: disk, volatile, id, nodes, home, config, unsynced: false }
+        let volatile = VolatileState::new(&config, nodes, id == home, &disk);
+        Self { persistent: disk, volatile, id, nodes, home, config }
     }
 }
 
-impl Handler<Member> for Server {
+impl RoleHandler<Member> for Server {
     /// Assumes that every peer is reachable until it times out.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let (received_at, live_peers) = (ctx.clock(), Members::first_n(self.nodes));
@@ -97,7 +95,7 @@ impl Handler<Member> for Server {
             // Only clients get these.
             Message::Reply { .. } => {}
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
@@ -105,7 +103,7 @@ impl Handler<Member> for Server {
         if timer == Timer::Heartbeat {
             self.on_heartbeat_timer(ctx);
         }
-        self.sync(ctx);
+        ctx.fsync_if_written();
     }
 
     /// Refuses every admin command.
@@ -134,10 +132,10 @@ impl Server {
         if !waits {
             return self.dispatch(request, ctx);
         }
-        if !request.is_wait_traced {
+        if !request.has_noted_its_wait {
             ctx.note(Note::WaitingForSessionToken { id: request.op_id, op: request.op.clone() });
         }
-        self.volatile.requests_awaiting_catch_up.push(WaitingRequest { is_wait_traced: true, ..request });
+        self.volatile.requests_awaiting_catch_up.push(WaitingRequest { has_noted_its_wait: true, ..request });
     }
 
     /// Retries the queued requests and deferred replies.
@@ -188,12 +186,12 @@ impl Server {
     }
 
     /// Sends an outcome to the client, or to the node that forwarded the operation.
-    fn answer(&mut self, requester: ProcessId, id: OpId, outcome: Outcome, seen: Vector, ctx: &mut Ctx<'_>) {
+    fn answer(&mut self, requester: ProcessId, id: OpId, outcome: Outcome, served_vector: Vector, ctx: &mut Ctx<'_>) {
         if requester == id.client {
-            return self.reply(id, outcome, seen, ctx);
+            return self.reply(id, outcome, served_vector, ctx);
         }
         let commit = self.persistent.commit_index;
-        self.send(requester, Message::ForwardResponse { id, outcome, served_vector: seen, commit_index: commit }, ctx);
+        ctx.fsync_and_send(requester, Message::ForwardResponse { id, outcome, served_vector, commit_index: commit });
     }
 
     fn reply(&mut self, id: OpId, outcome: Outcome, seen: Vector, ctx: &mut Ctx<'_>) {
@@ -206,7 +204,7 @@ impl Server {
         };
         self.volatile.replies_this_step.push(SentReply { op_id: id, kind });
         let token = if self.config.session_mode == SessionMode::CausalToken { seen } else { Vector::new() };
-        self.send(id.client, Message::Reply { id, outcome, session_token: token }, ctx);
+        ctx.fsync_and_send(id.client, Message::Reply { id, outcome, session_token: token });
     }
 }
 
@@ -346,18 +344,5 @@ impl Server {
     fn write(&mut self, write: DiskWrite, ctx: &mut Ctx<'_>) {
         self.persistent.apply(&write);
         ctx.write(write);
-        self.unsynced = true;
-    }
-
-    fn sync(&mut self, ctx: &mut Ctx<'_>) {
-        if core::mem::take(&mut self.unsynced) {
-            ctx.fsync();
-        }
-    }
-
-    /// Fsyncs pending writes, then sends a message.
-    fn send(&mut self, to: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
-        self.sync(ctx);
-        ctx.send(to, message);
     }
 }

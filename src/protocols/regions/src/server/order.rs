@@ -24,13 +24,12 @@ impl Server {
             Some((seq, index)) if seq == id.seq => return self.answer_ordered(requester, id, index, ctx),
             _ => {}
         }
-        if let Some(&ForwardingRecord { client_seq, was_refused: refused }) =
-            self.persistent.forwarding_records.get(&id.client)
+        if let Some(&ForwardingRecord { client_seq, was_refused }) = self.persistent.forwarding_records.get(&id.client)
         {
             if client_seq > id.seq {
                 return;
             }
-            if client_seq == id.seq && refused {
+            if client_seq == id.seq && was_refused {
                 return self.answer(requester, id, Outcome::Refused, Vector::new(), ctx);
             }
         }
@@ -66,14 +65,13 @@ impl Server {
     }
 
     /// Sends the outcome of a committed operation to its requester.
-    fn answer_committed(&mut self, requester: ProcessId, id: OpId, index: u64, ctx: &mut Ctx<'_>) {
-        let Some(entry) =
-            self.persistent.log.get_by_id(EntryId { stream_id: self.total_order_stream_id(), seq: index })
+    fn answer_committed(&mut self, requester: ProcessId, id: OpId, seq: u64, ctx: &mut Ctx<'_>) {
+        let Some(entry) = self.persistent.log.get_by_id(EntryId { stream_id: self.total_order_stream_id(), seq })
         else {
             return;
         };
         let outcome = entry.client_outcome();
-        self.answer(requester, id, outcome, self.vector_with_ordered(index), ctx);
+        self.answer(requester, id, outcome, self.vector_with_ordered(seq), ctx);
     }
 
     /// Records that a peer has stored the home's stream up to an index.

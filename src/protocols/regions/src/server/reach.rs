@@ -81,14 +81,11 @@ impl Server {
         ctx.note(Note::OpForwarded { id, op: op.clone(), to, home: self.home });
         let passed = ForwardedOp { requester, op: op.clone(), next_hop: to, sent_at: ctx.clock(), is_first_attempt };
         self.volatile.forwarded_ops.insert(id, passed);
-        self.send(to, Message::ForwardRequest { id, op, required_vector: needs }, ctx);
+        ctx.fsync_and_send(to, Message::ForwardRequest { id, op, required_vector: needs });
     }
 
-    fn record_forwarding(&mut self, id: OpId, refused: bool, ctx: &mut Ctx<'_>) {
-        self.write(
-            DiskWrite::RecordForwarding(id.client, ForwardingRecord { client_seq: id.seq, was_refused: refused }),
-            ctx,
-        );
+    fn record_forwarding(&mut self, id: OpId, was_refused: bool, ctx: &mut Ctx<'_>) {
+        self.write(DiskWrite::RecordForwarding(id.client, ForwardingRecord { client_seq: id.seq, was_refused }), ctx);
     }
 
     /// Refuses an operation for good, unless it may have been executed.

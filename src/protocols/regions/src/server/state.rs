@@ -11,9 +11,12 @@ use crate::disk::DiskState;
 use crate::entry::{Entry, EntryId, Vector};
 use crate::store::Store;
 
+type VectorIncludingWrite = Vector;
+type VectorAtServingNode = Vector;
+
 /// Volatile state: lost in a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Volatile {
+pub struct VolatileState {
     /// The result of all locally served entries and the committed part of the home's stream.
     pub store: Store,
     /// Home only: the store including uncommitted entries. The home decides by it, because they will all commit.
@@ -60,7 +63,7 @@ pub struct WaitingRequest {
     /// The entries that the node must apply first.
     pub required_vector: Vector,
     /// Whether the wait has been noted in the trace.
-    pub is_wait_traced: bool,
+    pub has_noted_its_wait: bool,
 }
 
 /// A forwarded operation that awaits its response.
@@ -85,19 +88,19 @@ pub struct SentReply {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ReplyKind {
     /// Holds the smallest version vector that includes the write.
-    Write(Vector),
+    Write(VectorIncludingWrite),
     /// Holds the version vector of the node that served the read.
-    Read(Vector),
+    Read(VectorAtServingNode),
     Other,
 }
 
 impl WaitingRequest {
     pub(super) fn new(requester: ProcessId, op_id: OpId, op: Op, required_vector: Vector) -> Self {
-        Self { requester, op_id, op, required_vector, is_wait_traced: false }
+        Self { requester, op_id, op, required_vector, has_noted_its_wait: false }
     }
 }
 
-impl Volatile {
+impl VolatileState {
     /// Rebuilds the in-memory state from the disk.
     pub fn new(config: &RegionsConfig, nodes: u8, is_home: bool, disk: &DiskState) -> Self {
         let mut volatile = Self {

@@ -159,13 +159,8 @@ fn refusals(effects: &[MemberEffect]) -> Vec<RefusalReason> {
     effects.iter().filter_map(why).collect()
 }
 
-fn heartbeat(have: &[u64], hears: Members) -> Message {
-    Message::Heartbeat {
-        version_vector: have.to_vec(),
-        commit_index: 0,
-        live_peers: hears,
-        incarnations: Vector::new(),
-    }
+fn heartbeat(have: &[u64], live_peers: Members) -> Message {
+    Message::Heartbeat { version_vector: have.to_vec(), commit_index: 0, live_peers, incarnations: Vector::new() }
 }
 
 fn entries(entries: Vec<Arc<Entry>>) -> Message {

@@ -2,9 +2,9 @@
 //!
 //! [`model::simulation`] explains everything else: messages, timers and faults.
 
-use model::headline::{Causes, Explain, KeyCauses, NarrationContext};
+use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::op::{Op, Outcome};
-use model::past::Past;
+use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
@@ -13,8 +13,8 @@ use crate::{Message, Note, Regions, Timer};
 
 type Event = sim::Event<Regions>;
 
-impl Explain for Regions {
-    fn direct_causes(past: &Past<'_, Regions>, event: &Event) -> Option<Causes> {
+impl ExplainCauses for Regions {
+    fn direct_causes(past: &PastEvents<'_, Regions>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
             Kind::Noted(Note::PeersUnreachable { peers, home }) => {
@@ -59,7 +59,12 @@ impl Explain for Regions {
 }
 
 /// Explains a refusal by the loss of the home, or of the last peer needed for a majority.
-fn why_refused(past: &Past<'_, Regions>, refused: &Event, who: ProcessId, peer: Option<ProcessId>) -> Option<Causes> {
+fn why_refused(
+    past: &PastEvents<'_, Regions>,
+    refused: &Event,
+    who: ProcessId,
+    peer: Option<ProcessId>,
+) -> Option<Causes> {
     let lost = |event: &&Event| {
         event.process == Some(who)
             && matches!(event.kind, Kind::Noted(Note::PeersUnreachable { peers, .. }) if peer.is_none_or(|peer| peers.contains(peer)))
@@ -68,7 +73,7 @@ fn why_refused(past: &Past<'_, Regions>, refused: &Event, who: ProcessId, peer: 
 }
 
 /// Explains a peer's missing heartbeats by a fault of the peer or of the link.
-fn why_silent(past: &Past<'_, Regions>, lost: &Event, who: ProcessId, peer: ProcessId) -> Causes {
+fn why_silent(past: &PastEvents<'_, Regions>, lost: &Event, who: ProcessId, peer: ProcessId) -> Causes {
     let beat = |message: &Message| matches!(message, Message::Heartbeat { .. });
     let heard = past.events_before(lost.id).find(|event| match &event.kind {
         Kind::Delivered { from, .. } => *from == peer && event.process == Some(who),
@@ -96,7 +101,7 @@ fn why_silent(past: &Past<'_, Regions>, lost: &Event, who: ProcessId, peer: Proc
 }
 
 /// Explains a client's timeout by the first of its requests or responses that was lost or held up.
-fn why_timed_out(past: &Past<'_, Regions>, fired: &Event, who: ProcessId, since: Time) -> Causes {
+fn why_timed_out(past: &PastEvents<'_, Regions>, fired: &Event, who: ProcessId, since: Time) -> Causes {
     let about = |message: &Message| match message {
         Message::Request { id, .. }
         | Message::Reply { id, .. }
@@ -115,7 +120,7 @@ fn why_timed_out(past: &Past<'_, Regions>, fired: &Event, who: ProcessId, since:
 }
 
 /// Finds the heal that let a message through, if it is the first on its link since then. Its contents may be older.
-fn enabling_heal(past: &Past<'_, Regions>, delivered: &Event, sent: EventId) -> Option<Causes> {
+fn enabling_heal(past: &PastEvents<'_, Regions>, delivered: &Event, sent: EventId) -> Option<Causes> {
     past.sent_message(sent).filter(|message| matches!(message, Message::Heartbeat { .. } | Message::Entries { .. }))?;
     let heal = past.heal_before_delivery(delivered)?;
     Some(Causes::root_cause(CauseLink::LinkHealed, heal.id))

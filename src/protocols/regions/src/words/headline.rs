@@ -1,7 +1,7 @@
 //! Headlines for a service in two regions; see [`model::headline`].
 
 use model::collections::members::Members;
-use model::headline::{Completion, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
+use model::headline::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
 use model::op::{Op, Outcome};
 use model::words::count_with_noun;
 use sim::{Event, EventId, EventKind as Kind, OpId, ProcessId, Time};
@@ -76,7 +76,7 @@ impl Narrate for Regions {
             Violation::ReplicasDiverged { first, second, key, .. } => {
                 format!("{} and {} know the same, but show a different {key}.", name(first), name(second))
             }
-            Violation::ConflictNotCounted { node, key, .. } => {
+            Violation::TooFewWriteConflictsCounted { node, key, .. } => {
                 format!("Both sides changed {key}, but {} has forgotten it.", name(node))
             }
             Violation::ReadMissedOwnWrite { client, node } => {
@@ -92,7 +92,7 @@ impl Narrate for Regions {
     fn narrate_completion(
         scene: &NarrationContext<'_, Self>,
         event: &Event<Self>,
-        end: &Completion<'_>,
+        end: &CompletedOp<'_>,
     ) -> Option<Narration> {
         let alone = |other: &Event<Self>| {
             matches!(&other.kind, Kind::Noted(Note::ServedLocally { id, .. }) if *id == end.op.id)

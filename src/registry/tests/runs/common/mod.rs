@@ -3,7 +3,7 @@
 use model::scenario::ClientConfig;
 use model::testing;
 pub(crate) use model::testing::{action_at, ms};
-use model::view::{NodeView, Role, Status};
+use model::view::{CauseStep, EventView, InvariantView, NodeView, Role, Status};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{ProcessId, Span, Target, Time};
@@ -38,9 +38,8 @@ pub(crate) fn leaders(run: &Run) -> Vec<(String, u64)> {
 
 /// Which promises are broken at the cursor.
 pub(crate) fn broken(run: &Run) -> Vec<String> {
-    let broken = |promise: model::view::InvariantView| {
-        promise.violation.map(|b| format!("{}, {}: {}", promise.name, b.at, b.description))
-    };
+    let broken =
+        |promise: InvariantView| promise.violation.map(|b| format!("{}, {}: {}", promise.name, b.at, b.description));
     run.view().invariants.into_iter().filter_map(broken).collect()
 }
 
@@ -53,4 +52,38 @@ pub(crate) fn first(run: &mut Run, until: Time, holds: impl Fn(&Run) -> bool) ->
         run.seek(run.cursor_time() + Span::from_millis(1));
     }
     None
+}
+
+pub(crate) fn start(scenario: &Scenario) -> Run {
+    scenario.start().expect("the scenario is valid")
+}
+
+pub(crate) fn leader() -> Target {
+    Target::Role { role: "leader".into(), nth: 0 }
+}
+
+pub(crate) fn find(run: &Run, from_ms: u64, words: &str) -> EventView {
+    let events = run.events(ms(from_ms), run.simulated_until());
+    let found = events.into_iter().find(|event| event.text.contains(words));
+    found.unwrap_or_else(|| panic!("nobody says `{words}` after {from_ms} ms"))
+}
+
+/// The answer to "why?" for the first event after a moment that says this.
+pub(crate) fn why(run: &Run, from_ms: u64, words: &str) -> Vec<CauseStep> {
+    run.cause_chain(find(run, from_ms, words).id)
+}
+
+/// Checks that each scenario has its recorded trace, whether it is run in one go or in steps. Returns the runs.
+pub(crate) fn assert_traces(scenarios: impl IntoIterator<Item = (&'static str, Scenario)>, hashes: &str) -> Vec<Run> {
+    let (mut now, mut runs) = (String::new(), Vec::new());
+    for (name, scenario) in scenarios {
+        let (run, mut in_steps) = (testing::run_until(&scenario, scenario.until), start(&scenario));
+        (0..=scenario.until.0).step_by(777_777).for_each(|us| in_steps.seek(Time(us)));
+        in_steps.seek(scenario.until);
+        assert_eq!(in_steps.trace_hash(), run.trace_hash(), "{name}: in one go or in steps");
+        now += &format!("{name} {:016x}\n", run.trace_hash());
+        runs.push(run);
+    }
+    assert_eq!(now, hashes, "if the protocol changed on purpose, write this down:\n{now}");
+    runs
 }
