@@ -144,8 +144,8 @@ fn recovers(scenario: &Scenario, run: &mut Run, from: Time, within: Span) -> Res
 
 /// Whether somebody leads now, and clients are served by `end`.
 ///
-/// A client with links to all servers that keep a log is asked for each key that an acknowledged write wrote to. It has
-/// until `end`, and whatever it may take to find out who is still a member.
+/// A client with links to all servers that keep a log, or else to all servers, is asked for each key that an
+/// acknowledged write wrote to. It has until `end`, and whatever it may take to find out who is still a member.
 fn serves(scenario: &Scenario, run: &mut Run, from: Time, end: Time) -> Result<(), Broken> {
     let view = run.view();
     // Where there are no epochs there is nobody to lead.
@@ -156,7 +156,8 @@ fn serves(scenario: &Scenario, run: &mut Run, from: Time, end: Time) -> Result<(
         let facts = format!("everything was repaired at {from}, and nobody leads at {}", run.cursor_time());
         return broken(LEADS_AGAIN, facts);
     }
-    let servers = view.nodes.iter().filter(|node| node.keeps_log).count();
+    let logs = view.nodes.iter().filter(|node| node.keeps_log).count();
+    let servers = if logs == 0 && scenario.protocol.has_kv_clients() { view.nodes.len() } else { logs };
     let linked = |client: ProcessId| view.links.iter().filter(|link| link.a == client || link.b == client).count();
     let Some(client) = view.clients.iter().map(|client| client.id).find(|id| linked(*id) == servers) else {
         return Ok(());

@@ -260,3 +260,18 @@ fn once_all_is_quiet_every_server_holds_the_same_if_they_compare() {
     }
     assert!(differed > 0, "without comparing, some servers differ");
 }
+
+#[test]
+fn a_hunt_for_liveness_reads_acknowledged_writes_back_although_no_server_keeps_a_log() {
+    let mut scenario = cluster("ABC", "A", QuorumConfig::default());
+    scenario.clients[0].linked_servers.clear();
+    let write = Action::Request { to: ProcessId(3).into(), op: put("x", "1") };
+    scenario.script = vec![action_at(100, write), action_at(1_000, Action::HealAll)];
+    let broken = |within| {
+        let judge = Judge { live: Some(Span::from_millis(within)), ..Judge::default() };
+        judge.judge(&scenario).unwrap().broken.map(|broken| broken.promise)
+    };
+    assert_eq!(broken(1_000), None);
+    // A read takes four messages of 10 ms.
+    assert_eq!(broken(20).as_deref(), Some(check::hunt::judge::READS_AGAIN));
+}
