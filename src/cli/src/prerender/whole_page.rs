@@ -13,7 +13,7 @@ use super::chrome::{self, About, count, roman};
 use super::context::Context;
 use super::paths::WHOLE_COURSE;
 use super::problem::Problem;
-use super::verify::{IDS, VOID};
+use super::verify::{IDS, VOID, text};
 use super::{files, glossary_page, lesson_page, paper};
 
 /// What is left out, by class: what is there to be pressed, and what fills a live plate.
@@ -173,8 +173,4 @@ fn address(href: &str, name: &str, context: &Context) -> String {
         Some(lesson) => format!("#{}/{id}", lesson.id),
         None => context.links.to(path),
     }
-}
-
-fn text(bytes: &[u8]) -> String {
-    String::from_utf8_lossy(bytes).into_owned()
 }

@@ -2,6 +2,7 @@ use sim::{Latency, Limit, Share};
 
 use super::*;
 use crate::op::{Admin, Outcome, ReadMode};
+use crate::testing::assert_well_formed_event_text;
 
 #[test]
 fn lists_and_counts_read_naturally() {
@@ -13,13 +14,6 @@ fn lists_and_counts_read_naturally() {
 
 fn names() -> Names {
     Names::new(["A", "B", "C", "c1"].map(str::to_owned).to_vec())
-}
-
-/// A sentence, or a part of one, that a person wrote.
-#[track_caller]
-fn reads(text: &str) {
-    let odd = ["{", "}", "Some(", "None", "?", "  ", "ProcessId", "\"", "[", "()"];
-    assert!(!text.is_empty() && !text.ends_with('.') && !odd.iter().any(|odd| text.contains(odd)), "`{text}`");
 }
 
 fn ops() -> Vec<Op> {
@@ -50,8 +44,8 @@ fn ops() -> Vec<Op> {
 #[test]
 fn every_operation_and_outcome_is_described() {
     for op in ops() {
-        reads(&describe_op(&names(), &op));
-        reads(&invoked(&names(), "c1", &op));
+        assert_well_formed_event_text(&describe_op(&names(), &op));
+        assert_well_formed_event_text(&invoked(&names(), "c1", &op));
         for outcome in [
             Outcome::Written,
             Outcome::Value(None),
@@ -62,8 +56,8 @@ fn every_operation_and_outcome_is_described() {
             Outcome::Siblings(vec![Some("7".to_owned()), None]),
             Outcome::Refused,
         ] {
-            reads(&completed(&names(), "c1", Some(&op), &outcome));
-            reads(&completed(&names(), "c1", None, &outcome));
+            assert_well_formed_event_text(&completed(&names(), "c1", Some(&op), &outcome));
+            assert_well_formed_event_text(&completed(&names(), "c1", None, &outcome));
         }
     }
     let cas = Op::Cas { key: "x".into(), expected: None, value: "7".into() };
@@ -121,13 +115,13 @@ fn every_action_is_described() {
     actions.push(Action::Shape { from: None, to: None, both: false, change: None });
     actions.extend(ops().into_iter().map(|op| Action::Request { to: b(), op }));
     for action in &actions {
-        reads(&describe_action(&names(), action));
+        assert_well_formed_event_text(&describe_action(&names(), action));
     }
     assert_eq!(
         action::change(&change),
         "latency 5 ms with a long tail up to 50 ms, 5 % lost, 0.25 % doubled, 0.0001 % held back"
     );
-    reads(&action::change(&Change::default()));
+    assert_well_formed_event_text(&action::change(&Change::default()));
 }
 
 #[test]
@@ -167,6 +161,6 @@ fn every_refusal_is_described() {
         Refused::Halted(Limit::MessagesInFlight),
         Refused::TooManyBranches,
     ] {
-        reads(&refusal_reason(&names(), &why));
+        assert_well_formed_event_text(&refusal_reason(&names(), &why));
     }
 }
