@@ -265,7 +265,7 @@ fn once_all_is_quiet_every_server_holds_the_same_if_they_compare() {
 fn a_hunt_for_liveness_reads_acknowledged_writes_back_although_no_server_keeps_a_log() {
     let mut scenario = cluster("ABC", "A", QuorumConfig::default());
     scenario.clients[0].linked_servers.clear();
-    let write = Action::Request { to: ProcessId(3).into(), op: put("x", "1") };
+    let write = Action::Request { to: ProcessId(3).into(), op: put("x") };
     scenario.script = vec![action_at(100, write), action_at(1_000, Action::HealAll)];
     let broken = |within| {
         let judge = Judge { live: Some(Span::from_millis(within)), ..Judge::default() };
