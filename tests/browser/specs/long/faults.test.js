@@ -97,7 +97,7 @@ const deeds = [
   { kind: 'Cut', of: node('C'), link: 'E', press: 'cut', says: /You cut .*C.*E/ },
   { kind: 'Heal', of: node('C'), link: 'E', press: 'heal', says: /You heal/ },
   { kind: 'HealAll', of: 'all', press: 'heal-all', says: /You heal/ },
-  { kind: 'Isolate', of: node('C'), press: 'isolate', says: /The reader (isolates|cuts) C/ },
+  { kind: 'Isolate', of: node('C'), press: 'isolate', says: /You (isolate|cut) C/ },
   { kind: 'Request of a client to append', of: 'all', client: 'c2', choose: { key: 'z', value: '3' }, press: 'append', says: /You ask c2 to append/ },
   { kind: 'Request of a client to compare', of: 'all', client: 'c1', choose: { expected: '', value: '4' }, press: 'cas', says: /You ask c1 to .*4/ },
   { kind: 'CrashTorn', of: node('E'), fill: { kept: '0' }, press: 'torn', says: /You crash E/ },
