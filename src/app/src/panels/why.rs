@@ -1,7 +1,7 @@
 //! Why something happened: its chain of causes, newest first, each a way to its moment.
 
 use maud::{Markup, html};
-use model::view::{CauseStep, EventKind};
+use model::view::{CauseLink, CauseStep, EventKind};
 use model::words::describe_cause_link;
 use sim::EventId;
 use web_sys::Element;
@@ -72,10 +72,16 @@ pub(crate) fn short(state: &LabState) -> Markup {
     let names = &words::names(&shot.view);
     // As a story is told: the cause first.
     let steps = state.with_run(|run| run.short_cause_chain(id));
+    let is_measured = steps.iter().any(|step| step.link_to_cause == Some(CauseLink::Measurement));
     let steps: Vec<CauseStep> = steps.into_iter().rev().map(|step| CauseStep { link_to_cause: None, ..step }).collect();
     html! {
         div.why.why-note role="group" aria-label="Why" tabindex="-1" {
-            ol { @for step in &steps { (cause(state, step, names, true)) } }
+            ol {
+                @for step in &steps {
+                    @if is_measured { li { span { (words::set(&state.retold(&step.event.text, names), names)) } } }
+                    @else { (cause(state, step, names, true)) }
+                }
+            }
             @if steps.is_empty() { p { "That was not caused by anything else in this run." } }
             p.why-do {
                 button.btn type="button" data-do="whole-story" data-event=(id.0) { "The whole story" }

@@ -144,8 +144,8 @@ fn recovers(scenario: &Scenario, run: &mut Run, from: Time, within: Span) -> Res
 
 /// Whether somebody leads now, and clients are served by `end`.
 ///
-/// A client with links to all servers that keep a log, or else to all servers, is asked for each key that an
-/// acknowledged write wrote to. It has until `end`, and whatever it may take to find out who is still a member.
+/// The first client with as many links as there are servers with a log (without logs: servers) is asked for each key
+/// that an acknowledged write wrote to. It has until `end`, and whatever it may take to find out who is still a member.
 fn serves(scenario: &Scenario, run: &mut Run, from: Time, end: Time) -> Result<(), Broken> {
     let view = run.view();
     // Where there are no epochs there is nobody to lead.

@@ -119,7 +119,8 @@ impl Paragraph {
     fn read_captions(&mut self, toml: &str, begins: usize) {
         let mut at = begins;
         for line in toml.split_inclusive('\n') {
-            if line.split_once(" = ").is_some_and(|(key, _)| PROSE[..2].contains(&key)) {
+            // A challenge's `because` is a list of words that its claim looks for, and no prose.
+            if line.split_once(" = ").is_some_and(|(key, text)| PROSE[..2].contains(&key) && !text.starts_with('[')) {
                 self.read(line, at);
             } else if let Some((moment, said)) = line.split_once(", text = ") {
                 // One of `says`: its moment is no prose, and neither are the words that name its event.
@@ -225,6 +226,7 @@ mod tests {
             "```lab\nsays = [\n  { at = \"1s\", text = \"43.\", why = \"43\", because = [\"44\"] },\n]\n```",
             &[(12, "43")],
         );
+        check("```lab\n[challenge]\nbecause = [\"stamps it 43\"]\n```", &[]);
         check("```lab\ncaption = \"At 43 s.\"\n```", &[(11, "43")]);
     }
 

@@ -1,6 +1,6 @@
 //! The causes of an event that only its protocol knows.
 
-use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol, Time};
+use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol, Time, World};
 
 use super::context::NarrationContext;
 use crate::op::Outcome;
@@ -8,7 +8,7 @@ use crate::past::PastEvents;
 use crate::protocol_view::ProtocolView;
 use crate::view::CauseLink;
 
-/// Answers "Why?". Both methods are optional, because messages, timers and faults are traced for every protocol.
+/// Answers "Why?". All methods are optional, because messages, timers and faults are traced for every protocol.
 pub trait ExplainCauses: ProtocolView {
     /// Returns the events that directly caused an event, if the protocol knows more than what triggered its step.
     fn direct_causes(_past: &PastEvents<'_, Self>, _event: &Event<Self>) -> Option<Causes> {
@@ -19,6 +19,16 @@ pub trait ExplainCauses: ProtocolView {
     /// wrong sum, the crash that lost a vote. They replace its [direct causes](Self::direct_causes), together with the
     /// fault that the first of them goes back to.
     fn key_causes<'a>(_scene: &NarrationContext<'a, Self>, _event: &Event<Self>) -> Option<KeyCauses<'a, Self>> {
+        None
+    }
+
+    /// Returns measurements that explain an event better than any earlier event does, such as load against capacity.
+    /// They are sentences without a full stop, cause first, and replace the short answer. `world` may be past the event.
+    fn measured_causes(
+        _scene: &NarrationContext<'_, Self>,
+        _world: &World<Self>,
+        _event: &Event<Self>,
+    ) -> Option<Vec<String>> {
         None
     }
 }

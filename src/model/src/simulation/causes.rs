@@ -5,7 +5,7 @@ use sim::{By, Event, EventId, EventKind as Kind, Loss};
 use super::Simulation;
 use crate::headline::{Causes, Narrate, key_causes_of_read, key_causes_of_timeout};
 use crate::protocol_view::kind;
-use crate::view::{CauseLink, CauseStep, EventKind};
+use crate::view::{CauseLink, CauseStep, EventKind, EventView};
 
 /// The maximum length of a chain of causes.
 pub const CAUSE_CHAIN_MAX: usize = 32;
@@ -22,6 +22,17 @@ impl<P: Narrate> Simulation<P> {
             .into_iter()
             .map(|(event, because)| CauseStep { event: self.event_view(event), link_to_cause: because })
             .collect()
+    }
+
+    /// Returns an event's [measured causes](crate::headline::ExplainCauses::measured_causes), if any, effect first.
+    pub(super) fn measured_chain(&self, id: EventId) -> Option<Vec<CauseStep>> {
+        let event = self.timeline.trace().get(id)?;
+        let causes = P::measured_causes(&self.narration_context(), self.timeline.world(), event)?;
+        let step = |text| CauseStep {
+            event: EventView { text, kind: EventKind::OtherProtocolStep, ..self.event_view(event) },
+            link_to_cause: Some(CauseLink::Measurement),
+        };
+        Some(causes.into_iter().rev().map(step).collect())
     }
 
     /// Returns an event with its [key causes](crate::headline::Explain::key_causes), if any, without repetition.

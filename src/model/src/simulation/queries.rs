@@ -92,7 +92,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     }
 
     fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep> {
-        headline::short(self.chain(id))
+        self.measured_chain(id).unwrap_or_else(|| headline::short(self.chain(id)))
     }
 
     fn headline_at(&self, at: Time) -> Option<Headline> {

@@ -160,6 +160,8 @@ pub enum CauseLink {
     StepThatViolatedInvariant,
     /// This is one of its key causes.
     KeyCause,
+    /// The step is a measurement, and has no moment of its own.
+    Measurement,
 }
 
 /// The events behind an entry of a server's log.

@@ -30,7 +30,7 @@ pub fn describe_cause_link(because: CauseLink) -> String {
         CauseLink::AlsoCausedBy => "and this",
         CauseLink::VotesRequestedBy => "asked for by this",
         CauseLink::LeaderSince(since) => return format!("it has led since {since}"),
-        CauseLink::KeyCause => "it follows from this",
+        CauseLink::KeyCause | CauseLink::Measurement => "it follows from this",
         CauseLink::StepThatViolatedInvariant => "done in this step",
     };
     words.to_owned()

@@ -7,6 +7,7 @@
 mod cards;
 mod command;
 mod config;
+mod downtime;
 mod invariants;
 mod process;
 mod settings;

@@ -8,7 +8,7 @@ use model::op::Op;
 use model::past::PastEvents;
 use model::view::{CauseLink, Status};
 use model::words::{Describe, Names, count_with_noun};
-use sim::{Event, EventKind as Kind, ProcessId, Time};
+use sim::{Event, EventKind as Kind, ProcessId, Time, World};
 
 use crate::command::{self, Command};
 use crate::{Fleet, Note, RequiredMachines, SharedBy, UnattendedRepair};
@@ -115,6 +115,14 @@ fn running_after(scene: &NarrationContext<'_, Fleet>, event: &Event<Fleet>) -> u
 }
 
 impl ExplainCauses for Fleet {
+    fn measured_causes(
+        scene: &NarrationContext<'_, Self>,
+        world: &World<Self>,
+        event: &Event<Self>,
+    ) -> Option<Vec<String>> {
+        crate::downtime::explain(scene, world, event)
+    }
+
     fn direct_causes(past: &PastEvents<'_, Fleet>, event: &Event<Fleet>) -> Option<Causes> {
         // A machine's repair and the end of a shared outage both go back to the failure.
         if !matches!(event.kind, Kind::Noted(Note::Repaired { .. }) | Kind::Restarted { .. }) {

@@ -4,6 +4,7 @@
 //! messages get their own hue.
 
 mod cards;
+mod latency;
 mod state;
 mod why;
 

@@ -5,7 +5,7 @@
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
+use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time, World};
 
 use crate::message::{CallId, CallResult, Message};
 use crate::note::CallFailure;
@@ -14,6 +14,10 @@ use crate::{Load, Note, QueueOrder, Timer};
 type Event = sim::Event<Load>;
 
 impl ExplainCauses for Load {
+    fn measured_causes(scene: &NarrationContext<'_, Self>, world: &World<Self>, event: &Event) -> Option<Vec<String>> {
+        super::latency::explain(scene, world, event)
+    }
+
     fn direct_causes(past: &PastEvents<'_, Load>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         match &event.kind {
