@@ -13,6 +13,7 @@ const sentences = [
   [/^hears that .+ is (?:written|deleted)$/, () => ['answer', 'written']],
   [/^hears that nothing changes: the version is (\d+)$/, (version) => ['answer', `mismatch at version ${version}`]],
   [/^gets the answer to .+?: (.+)$/, (value) => ['answer', value]],
+  [/^request to .+ returns (.+)$/, (value) => ['answer', value]],
   [/^((?:gives up|fails to).+)$/, (failure) => ['answer', failure]],
   [/^gets a watch event: (.+) has changed$/, (key) => ['changed', key]],
   [/^learns that its session has ended$/, () => ['ended']],
@@ -24,8 +25,10 @@ const sentences = [
  */
 export function toldByOurs(history) {
   const { events } = JSON.parse(execFileSync(cutset, ['run', '--json', history.file], { encoding: 'utf8', maxBuffer: Infinity }));
-  return inWords(history, (client) =>
-    events.filter(({ text }) => text.startsWith(`${client} `)).flatMap(({ text }) => heard(text.slice(client.length + 1))));
+  return inWords(history, (client) => {
+    const name = new RegExp(`^${client}(?:'s)? `);
+    return events.filter(({ text }) => name.test(text)).flatMap(({ text }) => heard(text.replace(name, '')));
+  });
 }
 
 function heard(text) {
