@@ -9,6 +9,9 @@ use crate::invariants::MachineStatus;
 use crate::report::{BILL, Report};
 use crate::{Fleet, FleetConfig, RequiredMachines, command};
 
+/// The number of equal steps in a whole run's history of downtime.
+const HISTORY_STEPS: u64 = 120;
+
 pub(crate) fn view(fleet: &Fleet, names: &Names, timeline: &Timeline<Fleet>) -> SitesView {
     let (layout, config) = (&*fleet.layout, &fleet.layout.config);
     let report = Report::of(layout, timeline.world());
@@ -128,7 +131,18 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     } else {
         String::new()
     };
-    Design { settings, remark, history: Vec::new(), parts, result, duration, is_conclusive }
+    Design { settings, remark, history: minutes_down(report, outages), parts, result, duration, is_conclusive }
+}
+
+/// Returns the minutes of downtime in each step of the run that has begun.
+fn minutes_down(report: &Report<'_>, outages: &[(Time, Time)]) -> Vec<u32> {
+    let (end, minutes) = (report.layout.run_end.0.max(1), u64::from(report.layout.config.simulated_years) * 525_600);
+    let step = end.div_ceil(HISTORY_STEPS);
+    let down_in = |nth: u64| {
+        let overlap = |(from, to): &(Time, Time)| to.0.min((nth + 1) * step).saturating_sub(from.0.max(nth * step));
+        (outages.iter().map(overlap).sum::<u64>() * minutes).div_ceil(end) as u32
+    };
+    (0..report.now.0.min(end).div_ceil(step)).map(down_in).collect()
 }
 
 fn assumptions(config: &FleetConfig) -> Vec<u64> {

@@ -9,7 +9,7 @@ use super::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
 const ROW: f32 = 18.0;
-const ROW_MAX: f32 = 23.0;
+const ROW_MAX: f32 = 30.0;
 const HEADER: f32 = 17.0;
 /// The hues of the parts of a result that has several. The last part is the harm.
 const HUES: [&str; 3] = ["t1", "t2", "is-fault"];
@@ -31,9 +31,15 @@ pub(super) struct DesignComparison {
 }
 
 impl DesignComparison {
-    /// Remembers the design in force, and returns it with the latest others that fit a height. A run that the reader has
-    /// disturbed says nothing about its design, so it is not remembered.
+    /// Returns as many of the latest designs as fit a height as bars.
     pub(super) fn record_current(canvas: &Canvas<'_>, designs: &Designs, height: f32) -> Self {
+        let latest = Self::of_latest(canvas, designs, ((height - HEADER) / ROW) as usize);
+        Self { row_height: ((height - HEADER) / latest.designs.len() as f32).clamp(ROW, ROW_MAX), ..latest }
+    }
+
+    /// Remembers the design in force, and returns it with the latest others, up to `count` in all. A run that the reader
+    /// has disturbed says nothing about its design, so it is not remembered.
+    pub(super) fn of_latest(canvas: &Canvas<'_>, designs: &Designs, count: usize) -> Self {
         let (seed, is_disturbed) = canvas.state.scenario.with(|scenario| {
             let mut readers = scenario.script.iter().filter(|step| step.by == By::Reader);
             (scenario.seed, readers.any(|step| !matches!(step.action, Action::Request { .. })))
@@ -55,20 +61,24 @@ impl DesignComparison {
             all.retain(|other| other.settings != design.settings);
             all.push(design.clone());
         }
-        all.drain(..all.len().saturating_sub((((height - HEADER) / ROW) as usize).max(1)));
+        all.drain(..all.len().saturating_sub(count.max(1)));
         // They keep their order, whichever was tried last: by their settings, with numbers in ascending order.
         all.sort_by_cached_key(|design| {
             design.settings.iter().map(|words| (first_number(words), words.clone())).collect::<Vec<_>>()
         });
         let is_current = |design: &Design| designs.all.last().is_some_and(|last| last.settings == design.settings);
-        let (current, row) =
-            (all.iter().position(is_current).unwrap_or(0), ((height - HEADER) / all.len() as f32).clamp(ROW, ROW_MAX));
-        Self { metric: designs.measure.clone(), current, row_height: row, designs: all }
+        let current = all.iter().position(is_current).unwrap_or(0);
+        Self { metric: designs.measure.clone(), current, row_height: ROW, designs: all }
+    }
+
+    /// Returns each design, with whether it is the one in force.
+    pub(super) fn designs(&self) -> impl Iterator<Item = (&Design, bool)> {
+        self.designs.iter().enumerate().map(|(nth, design)| (design, nth == self.current))
     }
 
     /// Returns the designs other than the one in force.
     pub(super) fn other_designs(&self) -> impl Iterator<Item = &Design> {
-        self.designs.iter().enumerate().filter(|(nth, _)| *nth != self.current).map(|(_, design)| design)
+        self.designs().filter(|(_, is_current)| !is_current).map(|(design, _)| design)
     }
 
     /// Whether there is anything to compare.
@@ -81,7 +91,7 @@ impl DesignComparison {
     }
 
     /// Names a design by the settings in which the designs differ.
-    fn name(&self, design: &Design) -> String {
+    pub(super) fn name(&self, design: &Design) -> String {
         let differs = |nth: usize| self.designs.iter().any(|other| other.settings.get(nth) != design.settings.get(nth));
         let is_told = |nth: usize| nth == 0 || differs(nth);
         let told = design.settings.iter().enumerate().filter(|(nth, words)| is_told(*nth) && !words.is_empty());
@@ -91,16 +101,23 @@ impl DesignComparison {
             .join(", ")
     }
 
+    /// Says that a design's run is unfinished, if another's isn't.
+    fn caveat(&self, design: &Design) -> &'static str {
+        if !design.is_conclusive && self.designs.iter().any(|other| other.is_conclusive) { " so far" } else { "" }
+    }
+
+    /// Words a result in hours with what it measures, such as `84 h down`.
+    pub(super) fn result_in_full(&self, design: &Design) -> String {
+        [&design.result, self.metric.trim_start_matches("hours"), self.caveat(design)].concat()
+    }
+
     /// Draws the bars from a corner on. `parts` names the parts of a result that has several.
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, from: Point, right: f32, parts: &[&str]) {
         let names: Vec<String> = self.designs.iter().map(|design| self.name(design)).collect();
         let widest = |texts: &mut dyn Iterator<Item = &String>| {
             texts.map(|text| canvas.text_width("", text) + 8.0).fold(0.0, f32::max)
         };
-        let is_any_done = self.designs.iter().any(|design| design.is_conclusive);
-        let result = |design: &Design| {
-            [&*design.result, if is_any_done && !design.is_conclusive { " so far" } else { "" }].concat()
-        };
+        let result = |design: &Design| [&design.result, self.caveat(design)].concat();
         let results: Vec<String> = self.designs.iter().map(result).collect();
         let result_width = widest(&mut results.iter()) + 8.0;
         let left = from.x + (widest(&mut names.iter()) + 4.0).min(right - from.x - result_width - 24.0);
@@ -148,6 +165,15 @@ impl DesignComparison {
         for (part, hue) in parts.iter().zip(HUES) {
             canvas.explain_cell(&["solid ", hue].concat(), part);
         }
+    }
+}
+
+/// Marks the room for designs that haven't been tried, if there is enough of it.
+pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
+    if to.y - from.y >= 24.0 {
+        canvas.rect("axis absent", from, to);
+        let wordings = ["Try another design, and it appears here beside this one", "Try another design to compare"];
+        canvas.label("mid faint", from.lerp(to, 0.5), to.x - from.x - 8.0, &wordings);
     }
 }
 

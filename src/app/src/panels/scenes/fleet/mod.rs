@@ -46,7 +46,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let (columns, rings) = (&database.columns[..database.columns.len().min(3)], canvas.desk_or_phone(112.0, 58.0));
     let (lanes, now) = (columns.len().max(2), canvas.view.at.0);
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
-    let axis = TimeAxis { left: rings + canvas.desk_or_phone(56.0, 42.0), right: width, span };
+    let axis = TimeAxis { left: rings + canvas.desk_or_phone(68.0, 42.0), right: width, span };
     let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
     let row = |nth: usize| {
         let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
@@ -84,6 +84,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
 /// Draws a column's states over time, and names the instances that it fails.
 fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
     let (axis, now) = (row.axis, canvas.view.at);
+    canvas.rect("track", point(axis.left, row.top), point(axis.right, row.bottom));
     canvas.line("axis absent", point(axis.left, row.middle()), point(axis.x(now), row.middle()));
     for (nth, &(since, state)) in column.states.iter().enumerate() {
         let ends = [since, column.states.get(nth + 1).map_or(now, |(next, _)| *next)].map(|at| axis.x(at));
@@ -113,13 +114,35 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
             room,
             &[&format!("{what}, but used by {users}"), &format!("{what}: {users}"), what],
         );
+    } else if state != ColumnState::Absent {
+        let wordings = describe_use(canvas, view, &column.name);
+        if let Some(words) = wordings.iter().find(|words| canvas.text_width("", words) <= room) {
+            canvas.text("muted end", point(axis.right, y), words);
+        }
+    }
+}
+
+/// Says which instances write a column, and which read it, in a long and a short wording.
+fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [String; 2] {
+    let users = |is_read: bool| {
+        let uses = |it: &&Instance| it.columns.iter().any(|(name, reads)| name == column && *reads == is_read);
+        let names: Vec<_> = view.instances.iter().filter(uses).map(|instance| canvas.name(instance.id)).collect();
+        if names.len() == view.instances.len() { "all".to_owned() } else { names.join(", ") }
+    };
+    match (&*users(false), &*users(true)) {
+        ("", "") => ["unused now".to_owned(), "unused".to_owned()],
+        (writers, "") => [format!("now written by {writers}, and not read"), format!("written by {writers}")],
+        ("", readers) => [format!("now read by {readers}, and not written"), format!("read by {readers}")],
+        (writers, readers) => {
+            [format!("now written by {writers}, and read by {readers}"), format!("read by {readers}")]
+        }
     }
 }
 
 /// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
 fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
     let (mut from, mut before) = (row.axis.left, 0);
-    canvas.rect("wash", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
+    canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
     let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
     while let Some(run) = runs.next() {
@@ -131,8 +154,9 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             let count = run.len().to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
         } else if last.version < before && ends[1] - from >= 9.0 {
-            row.segment(canvas, [&classes[0], ""], ends, &[]);
-            canvas.symbol(&["on-ground ", hue].concat(), point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
+            // It is a pale gap in the newer version, so that the versions still form steps.
+            row.segment(canvas, [&["tinted ", version_hue(before)].concat(), ""], ends, &[]);
+            canvas.symbol("solid is-plain", point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
             canvas.add_to_key(html! { path.solid d=(ROLLBACK) {} }, "rolled back");
         } else {
             let name = name.map_or("", |(_, name)| name.as_str());

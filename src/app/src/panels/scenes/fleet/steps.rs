@@ -10,8 +10,11 @@ use crate::stage::scene::point;
 pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], right: f32) {
     const ROWS: usize = 3;
     let first = steps.len().saturating_sub(2 * ROWS);
-    let left = if steps.len() > ROWS { 0.0 } else { canvas.desk_or_phone(160.0, 0.0) };
+    let left = if steps.len() > ROWS { 0.0 } else { canvas.desk_or_phone(172.0, 0.0) };
     let width = (right - left) / if steps.len() > ROWS { 2.0 } else { 1.0 };
+    if steps.is_empty() {
+        canvas.text("faint end", point(right - 4.0, 17.0), "no steps yet");
+    }
     for (nth, step) in steps[first..].iter().enumerate() {
         let at = point(left + 8.0 + width * (nth / ROWS) as f32, 8.0 + LINE * (nth % ROWS) as f32);
         let (disc, class) = if step.started_at.is_some() { ("is-plain", "sql") } else { ("t0", "sql faint") };

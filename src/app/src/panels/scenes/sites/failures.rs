@@ -1,5 +1,4 @@
-//! The failures of a year: a strip for each machine, their pile under the line at which the service stops, and the
-//! service's own outages.
+//! The failures of a year: a strip for each machine, and their pile under the line at which the service stops.
 
 use core::fmt::Write as _;
 
@@ -11,41 +10,48 @@ use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::stage::scene::point;
 
-const SERVICE: f32 = 11.0;
-const AXIS: f32 = 17.0;
+/// The height of the line that names the causes of outages.
+const CAUSES: f32 = 15.0;
 const STRIP_MIN: f32 = 13.5;
+const STRIP_MAX: f32 = 26.0;
 const PILE_MIN: f32 = 46.0;
 /// The most outages that get a band through the whole chart.
 const BANDS_MAX: usize = 16;
 /// The least width of a mark, so that the shortest outage can be seen.
 const MARK_MIN: f32 = 2.0;
 
-pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, top: f32, floor: f32) {
-    let axis = TimeAxis { left: canvas.desk_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
-    let base = floor - AXIS - SERVICE - 3.0;
-    let (failovers, outages): (Vec<_>, Vec<_>) =
-        view.outages.iter().copied().partition(|(from, _)| is_failover(view, *from));
+/// Returns the height that the chart can make use of.
+pub(super) fn full_height(view: &SitesView, has_pile: bool) -> f32 {
+    let causes = if view.machines.len() > 1 { CAUSES } else { 0.0 };
+    causes + STRIP_MAX * view.machines.len() as f32 + if has_pile { PILE_MIN + 14.0 } else { 0.0 }
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, base]: [f32; 2], has_pile: bool) {
+    let count = view.machines.len();
+    let outages: Vec<_> = view.outages.iter().copied().filter(|(from, _)| !is_failover(view, *from)).collect();
     // Every failure of a single machine is an outage, so none is singled out.
-    let named = &outages[..if view.machines.len() > 1 { outages.len().min(BANDS_MAX) } else { 0 }];
-    let has_causes = view.machines.len() > 1 && base - top >= PILE_MIN + 16.0;
-    let top = top + if has_causes { label_outage_causes(canvas, view, named, axis, top) } else { 0.0 };
-    let mut bands = String::new();
-    named.iter().for_each(|&span| add_span_rect(&mut bands, axis, span, top, base, 2.0));
-    canvas.path("band", &bands);
-    let pitch = ((base - top - PILE_MIN - 4.0) / view.machines.len() as f32).min(26.0);
-    let has_strips = pitch >= STRIP_MIN;
-    if has_strips {
+    let named = &outages[..if count > 1 { outages.len().min(BANDS_MAX) } else { 0 }];
+    let least = if has_pile { PILE_MIN } else { STRIP_MIN * count as f32 };
+    let has_causes = count > 1 && base - top >= least + CAUSES;
+    if has_causes {
+        label_outage_causes(canvas, view, named, axis, top);
+    }
+    let top = top + if has_causes { CAUSES } else { 0.0 };
+    let pile = if has_pile { ((base - top) / 3.0).max(PILE_MIN) } else { 0.0 };
+    let pitch = ((base - top - pile) / count as f32).min(STRIP_MAX);
+    let strips = if pitch >= STRIP_MIN { pitch * count as f32 } else { 0.0 };
+    if strips > 0.0 {
         draw_machine_strips(canvas, view, axis, top, pitch);
     }
-    draw_machines_down_chart(
-        canvas,
-        view,
-        axis,
-        if has_strips { top + pitch * view.machines.len() as f32 + 4.0 } else { top },
-        base,
-    );
-    draw_service_outages(canvas, view, &outages, &failovers, axis, base + 3.0);
-    draw_calendar_axis(canvas, axis, floor - AXIS);
+    if has_pile {
+        draw_machines_down_chart(canvas, view, axis, top + strips + 4.0, base);
+    }
+    if strips > 0.0 || has_pile {
+        let mut bands = String::new();
+        named.iter().for_each(|&span| add_span_rect(&mut bands, axis, span, top, base, 2.0));
+        canvas.path("band", &bands);
+        canvas.add_to_key(html! { rect.solid.t0 x="-2" y="-7" width="4" height="14" {} }, "machine down");
+    }
 }
 
 /// Adds a span of time to a path, as a rectangle that is wider by `margin` on both sides.
@@ -88,14 +94,8 @@ fn outage_cause_names(canvas: &Canvas<'_>, view: &SitesView, at: Time) -> String
     if names.len() > 3 { format!("{} down", down_at(view, at).count()) } else { names.join("+") }
 }
 
-/// Names the causes of outages above the chart, as far as their names don't collide. Returns the height of that line.
-fn label_outage_causes(
-    canvas: &mut Canvas<'_>,
-    view: &SitesView,
-    outages: &[(Time, Time)],
-    axis: TimeAxis,
-    top: f32,
-) -> f32 {
+/// Names the causes of outages above the chart, as far as their names don't collide.
+fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Time, Time)], axis: TimeAxis, top: f32) {
     let mut labels: Vec<(bool, Time, String)> =
         outages.iter().map(|&(at, _)| (false, at, outage_cause_names(canvas, view, at))).collect();
     let is_survived = |at: &Time| {
@@ -118,7 +118,6 @@ fn label_outage_causes(
             taken.push((x, half));
         }
     }
-    15.0
 }
 
 fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, top: f32, pitch: f32) {
@@ -126,16 +125,20 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
     machines.sort_by_key(|machine| machine.room);
     let mut shared = String::new();
     for (row, machine) in machines.iter().enumerate() {
-        let (y, half) = (top + pitch * (row as f32 + 0.5), (pitch / 2.0 - 2.0).min(7.5));
-        canvas.line("guide", point(axis.left, y), point(axis.right, y));
-        let mut own = String::new();
+        let (y, half) = (top + pitch * (row as f32 + 0.5), (pitch / 2.0 - 1.5).min(9.0));
+        canvas.rect("track", point(axis.left, y - half), point(axis.right, y + half));
+        let [mut own, mut fatal] = [String::new(), String::new()];
         for &(from, to, is_shared) in &machine.outages {
             // A shared outage is one bar through all its machines.
             let (d, half, margin) =
                 if is_shared { (&mut shared, pitch / 2.0 + 0.1, 0.75) } else { (&mut own, half, 0.0) };
             add_span_rect(d, axis, (from, to), y - half, y + half, margin);
+            if !is_shared && view.outages.iter().any(|(at, _)| (from..to).contains(at) && !is_failover(view, *at)) {
+                add_span_rect(&mut fatal, axis, (from, to), y - half, y + half, margin);
+            }
         }
         canvas.path("solid t0 failures", &own);
+        canvas.path("solid is-fault", &fatal);
         let name = canvas.name(machine.id);
         let is_first = row == 0 || machines[row - 1].room != machine.room;
         let room = machine.room.filter(|_| is_first && name.chars().count() == 1).map(|room| canvas.name(room));
@@ -156,7 +159,9 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
 /// Draws how many machines were down at once.
 fn draw_machines_down_chart(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, top: f32, base: f32) {
     let (count, too_many) = (view.machines.len(), view.machines.len() + 1 - view.needed);
-    let unit = ((base - top) / count as f32).min(40.0);
+    // The scale ends just above the line. A taller pile is cut off there.
+    let levels = count.min(too_many + 1);
+    let unit = ((base - top) / levels as f32).min(40.0);
     let outages = view.machines.iter().flat_map(|machine| &machine.outages).filter(|(from, to, _)| from < to);
     let mut changes: Vec<(Time, bool)> = outages.flat_map(|&(from, to, _)| [(from, true), (to, false)]).collect();
     changes.sort_unstable();
@@ -165,7 +170,7 @@ fn draw_machines_down_chart(canvas: &mut Canvas<'_>, view: &SitesView, axis: Tim
         down = if pair[0].1 { down + 1 } else { down - 1 };
         if down > 0 && pair[0].0 < pair[1].0 {
             let d = if down >= too_many { &mut fatal } else { &mut masked };
-            add_span_rect(d, axis, (pair[0].0, pair[1].0), base - unit * down as f32, base, 0.0);
+            add_span_rect(d, axis, (pair[0].0, pair[1].0), base - unit * down.min(levels) as f32, base, 0.0);
         }
     }
     canvas.path("solid t0", &masked);
@@ -175,45 +180,5 @@ fn draw_machines_down_chart(canvas: &mut Canvas<'_>, view: &SitesView, axis: Tim
     let label = y.min(base - 19.0);
     canvas.text("strong", point(0.0, label - 7.0), &format!("{too_many} down"));
     canvas.text("muted", point(0.0, label + 7.0), "= outage");
-    if view.bill.is_empty() {
-        canvas.add_to_key(html! { rect.solid.t0 x="-2" y="-7" width="4" height="14" {} }, "machine down");
-        canvas.add_to_key(html! { rect.solid.is-fault x="-2" y="-7" width="4" height="14" {} }, "outage");
-    }
-}
-
-fn draw_service_outages(
-    canvas: &mut Canvas<'_>,
-    view: &SitesView,
-    outages: &[(Time, Time)],
-    failovers: &[(Time, Time)],
-    axis: TimeAxis,
-    top: f32,
-) {
-    canvas.rect("wash", point(axis.left, top), point(axis.right, top + SERVICE));
-    canvas.rect("solid t3", point(axis.left, top), point(axis.x(canvas.view.at), top + SERVICE));
-    for (class, spans, margin) in
-        [("ground", outages, 0.75), ("solid is-fault", outages, 0.0), ("solid t2", failovers, 0.0)]
-    {
-        let mut d = String::new();
-        spans.iter().for_each(|&span| add_span_rect(&mut d, axis, span, top, top + SERVICE, margin));
-        canvas.path(class, &d);
-    }
-    if !failovers.is_empty() && view.bill.is_empty() {
-        canvas.add_to_key(html! { rect.solid.t2 x="-2" y="-7" width="4" height="14" {} }, "short failover");
-    }
-    canvas.text("strong", point(0.0, top + SERVICE / 2.0), "Service");
-}
-
-fn draw_calendar_axis(canvas: &mut Canvas<'_>, axis: TimeAxis, y: f32) {
-    let Some(calendar) = canvas.view.calendar else { return };
-    let periods = calendar.periods();
-    let pitch = (axis.right - axis.left) / periods.len() as f32;
-    let each = ((if calendar.years > 1 { 20.0 } else { 28.0 }) / pitch).ceil() as usize;
-    for (start, name) in periods.iter().step_by(each.max(1)) {
-        canvas.line("axis", point(axis.x(*start), y), point(axis.x(*start), y + 4.0));
-        canvas.text("faint mid", point(axis.x(*start) + pitch.max(14.0) / 2.0, y + 10.0), name);
-    }
-    if calendar.years > 1 {
-        canvas.text("faint", point(0.0, y + 12.0), "year");
-    }
+    canvas.line("guide", point(axis.left, base), point(axis.right, base));
 }

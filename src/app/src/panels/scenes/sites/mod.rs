@@ -1,37 +1,70 @@
 //! Machines in rooms, above their failures over the years; or in zones, under the traffic of a load balancer.
 
+mod capacity;
 mod failures;
 mod rooms;
+mod uptime;
 mod zones;
 
 use model::view::scene::SitesView;
 
 pub(super) use self::zones::draw as draw_zones;
-use super::canvas::{Canvas, Fill};
-use super::designs::DesignComparison;
+use super::canvas::{Canvas, Fill, TimeAxis};
+use super::designs::{DesignComparison, draw_free_slot};
 use crate::stage::scene::point;
 
+/// The height of the calendar under the charts.
+const AXIS: f32 = 17.0;
 /// The least height of the chart of failures.
-const CHART_MIN: f32 = 74.0;
+const CHART_MIN: f32 = 50.0;
+/// The most designs whose uptime is shown.
+const DESIGNS_MAX: usize = 4;
+/// The height of the service's strip under a bill.
+const STRIP: f32 = 14.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) {
-    let (width, height) = (canvas.width, canvas.height);
     let below = rooms::draw(canvas, view);
     service_status(canvas, view, below + 15.0);
-    let top = below + 32.0;
-    let has_bill = !view.bill.is_empty();
-    let room = (height - top - CHART_MIN).min(if has_bill { 112.0 } else { 92.0 });
-    let comparison = DesignComparison::record_current(canvas, &view.designs, room);
-    let (mut top, mut floor) = (top, height);
-    // A bill is the result, so it comes before the failures that have caused it.
-    if has_bill {
-        comparison.draw(canvas, point(0.0, top), width, view.bill);
-        top += comparison.height() + 4.0;
-    } else if comparison.has_several() {
-        floor -= comparison.height() + 6.0;
-        comparison.draw(canvas, point(0.0, floor + 6.0), width, &[]);
+    let axis = TimeAxis { left: canvas.desk_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
+    let room = [below + 32.0, canvas.height - AXIS];
+    if view.bill.is_empty() {
+        draw_uptimes(canvas, view, axis, room);
+    } else {
+        draw_bills(canvas, view, axis, room);
     }
-    failures::draw(canvas, view, top, floor);
+    draw_calendar_axis(canvas, axis, room[1]);
+}
+
+/// Draws the machines' failures, and under them what they did to each design.
+fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
+    let fitting = ((floor - top - CHART_MIN) / uptime::ROW.0) as usize;
+    let comparison = DesignComparison::of_latest(canvas, &view.designs, fitting.min(DESIGNS_MAX));
+    let rows = comparison.designs().count() as f32;
+    // The pile gives way to many designs, unless it is all that fits.
+    let strips_fit = floor - top - uptime::ROW.0 * rows >= failures::full_height(view, false) * 0.6;
+    let has_pile = view.machines.len() > 1 && (rows <= 2.0 || !strips_fit);
+    let spare = floor - top - failures::full_height(view, has_pile);
+    let pitch = (spare / rows).clamp(uptime::ROW.0, uptime::ROW.1);
+    let border = floor - if comparison.has_several() { pitch * rows } else { spare.max(pitch) };
+    failures::draw(canvas, view, axis, [top, border - 2.0], has_pile);
+    uptime::draw(canvas, &comparison, axis, [border, floor], pitch);
+}
+
+/// Draws each design's bill. It is the result, so it comes before the failures that have caused it.
+fn draw_bills(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
+    let room = (floor - top - STRIP - 10.0).min(150.0);
+    let comparison = DesignComparison::record_current(canvas, &view.designs, room);
+    comparison.draw(canvas, point(0.0, top), canvas.width, view.bill);
+    let (bars_end, strip) = (top + comparison.height() + 6.0, floor - STRIP);
+    let lanes_top = (strip - 4.0 - failures::full_height(view, false)).max(bars_end);
+    if !comparison.has_several() {
+        draw_free_slot(canvas, point(axis.left, bars_end), point(axis.right, lanes_top - 6.0));
+    }
+    failures::draw(canvas, view, axis, [lanes_top, strip - 4.0], false);
+    if let Some(design) = view.designs.all.last() {
+        uptime::draw_strip(canvas, design, axis, [strip, floor - 1.0]);
+    }
+    canvas.text("strong", point(0.0, strip + STRIP / 2.0), "Service");
 }
 
 /// Says whether the service is up.
@@ -48,4 +81,18 @@ fn service_status(canvas: &mut Canvas<'_>, view: &SitesView, y: f32) {
         }
     };
     canvas.label("muted", point(98.0, y), canvas.width - 98.0, &wordings);
+}
+
+fn draw_calendar_axis(canvas: &mut Canvas<'_>, axis: TimeAxis, y: f32) {
+    let Some(calendar) = canvas.view.calendar else { return };
+    let periods = calendar.periods();
+    let pitch = (axis.right - axis.left) / periods.len() as f32;
+    let each = ((if calendar.years > 1 { 20.0 } else { 28.0 }) / pitch).ceil() as usize;
+    for (start, name) in periods.iter().step_by(each.max(1)) {
+        canvas.line("axis", point(axis.x(*start), y), point(axis.x(*start), y + 4.0));
+        canvas.text("faint mid", point(axis.x(*start) + pitch.max(14.0) / 2.0, y + 10.0), name);
+    }
+    if calendar.years > 1 {
+        canvas.text("faint", point(0.0, y + 10.0), "year");
+    }
 }

@@ -5,6 +5,7 @@ use maud::html;
 use model::view::scene::{Membership, ZoneMachine, ZoneView, ZonesView};
 use sim::ProcessId;
 
+use super::capacity;
 use super::rooms::{CAPTION, GAP, ROOF, draw_room};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
@@ -43,7 +44,10 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
     let slots = |zone: &ZoneView| zone.machines.len().max(SLOTS_MIN) as f32;
     let pitch =
         (width - 1.0 - left + GAP - (GAP + 6.0) * view.zones.len() as f32) / view.zones.iter().map(slots).sum::<f32>();
-    let radius = (pitch / 2.0 - 1.0).min(14.0).min((bottom - top - CAPTION - ROOF - 32.0) / 4.0);
+    let radius = (pitch / 2.0 - 1.0)
+        .min((pitch / 2.0 - 2.0).max(10.0))
+        .min(14.0)
+        .min((bottom - top - CAPTION - ROOF - 32.0) / 4.0);
     let ejected = bottom - CAPTION - radius - 12.0;
     let serving = ejected - 2.0 * radius - ((bottom - top) * 0.2 - 22.0).clamp(2.0, 16.0);
     let rows = Rows {
@@ -86,9 +90,13 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
     }
     canvas.text("end strong", point(centre - BALANCER.x - 8.0, 7.0), "load balancer");
     canvas.text("end muted", point(centre - BALANCER.x - 8.0, 21.0), &format!("{} requests/s", view.demand));
+    let mut gauge_right = width - 2.0;
     if let Some((id, None)) = view.control {
-        canvas.draw_service(id, point(width - canvas.ring_half_width(id, 11.0) - 2.0, 14.0), 11.0, "t1", "");
+        let half = canvas.ring_half_width(id, 11.0);
+        canvas.draw_service(id, point(gauge_right - half, 14.0), 11.0, "t1", "");
+        gauge_right -= 2.0 * half + 8.0;
     }
+    capacity::draw(canvas, view, centre + BALANCER.x + canvas.desk_or_phone(22.0, 8.0), gauge_right);
     if !canvas.is_narrow {
         canvas.text("muted", point(0.0, serving), "in rotation");
         canvas.text("muted", point(0.0, ejected), "ejected");
@@ -203,7 +211,7 @@ fn draw_request_chart(canvas: &mut Canvas<'_>, view: &ZonesView, from: Point, to
     let (origin, step) = (point(from.x, to.y), (to.x - from.x) * STEP_US / canvas.end.0.max(1) as f32);
     let height = to.y - from.y;
     let answered = |&(answered, failed): &(u32, u32)| height * answered as f32 / (answered + failed).max(1) as f32;
-    canvas.draw_stepped_area("flow-area", origin, step, view.history.iter().map(|step| (0.0, answered(step))));
+    canvas.draw_stepped_area("tinted t3", origin, step, view.history.iter().map(|step| (0.0, answered(step))));
     let failed = |step: &(u32, u32)| (answered(step), if step.1 > 0 { height } else { answered(step) });
     canvas.draw_stepped_area("solid is-fault", origin, step, view.history.iter().map(failed));
     canvas.seconds_axis(origin, to.x);
