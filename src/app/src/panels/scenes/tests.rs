@@ -85,6 +85,7 @@ fn harm_is_named_once_it_has_happened_and_not_when_the_fix_is_on() {
         ("the-checker 2", 6_500, 33_100, " ejected", ("load.client.check.may_remove", "34%"), "10 live machines"),
         ("one-room", 1_000, 8_950, "power cut", ("fleet.rooms", "3"), "South off"),
         ("the-slow-batch", 7_000, 12_000, "shipped twice", ("consumers.max_poll_records", "5"), "committed: 15"),
+        ("the-slow-batch", 6_000, 8_100, "read again", ("consumers.max_poll_records", "5"), "committed: 10"),
         ("the-deadline", 2_500, 3_200, "has vanished", ("commit.in_doubt", "ask"), "|€130|"),
         ("two-halves", 4_000, 60_000, "2 clusters", ("gossip.reconnect", "true"), "40 members"),
     ];
@@ -104,6 +105,39 @@ fn the_last_frame_keeps_a_trace_of_what_happened() {
         let state = lab(id, &[]);
         let last = words(&state, state.lab().scenario.until.0 / 1_000);
         assert!(last.contains(trace), "{id}: {last}");
+    }
+}
+
+#[test]
+fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
+    for (id, at, lost) in [("the-sleeper", 13_000, 0), ("the-sleeper", 13_500, 2), ("the-purses", 4_200, 0)] {
+        let state = lab(id, &[]);
+        state.seek(ms(at));
+        assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("struck").count(), lost, "{id} at {at}");
+    }
+}
+
+#[test]
+fn a_designs_history_adds_up_to_its_downtime() {
+    let state = lab("four-machines", &[]);
+    for (at, steps) in [(7_300, 60), (14_600, 120)] {
+        state.seek(ms(at));
+        let Some(SceneView::Sites(view)) = state.with_run(|run| run.scene(SceneKind::Sites)) else {
+            panic!("no sites")
+        };
+        for design in &view.designs.all {
+            let hours = design.history.iter().map(|&minutes| u64::from(minutes)).sum::<u64>() / 60;
+            assert!(design.history.len() == steps && hours > 0 && hours.abs_diff(design.total()) <= 1, "{design:?}");
+        }
+    }
+    assert!(words(&state, 14_600).contains("|3 machines, 1 may fail|84 h down|4 machines, 1 may fail|156 h down|"));
+}
+
+#[test]
+fn capacity_counts_only_the_live_machines_in_rotation() {
+    let state = lab("the-checker 2", &[]);
+    for (at, capacity) in [(1_000, 300), (5_100, 200), (9_000, 20)] {
+        assert!(words(&state, at).contains(&format!("|capacity {capacity}/s, needs 225|")), "{}", words(&state, at));
     }
 }
 

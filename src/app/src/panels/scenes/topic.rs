@@ -14,6 +14,8 @@ const HEADER: f32 = 32.0;
 const INSET: f32 = 6.0;
 /// The narrowest and the widest that a record is drawn.
 const PITCH: (f32, f32) = (9.0, 26.0);
+/// The least height of a row that has room for an arrow above its offset.
+const REREAD_ROOM: f32 = 110.0;
 const POINTER: &str = "M-5-8H5L0-1Z";
 
 /// The place of one partition's row.
@@ -69,20 +71,27 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
     let capacity = ((right - left) / pitch + 0.01) as u32;
     canvas.rect("enclosure", point(0.5, HEADER - 6.0), point(right + 4.0, canvas.height - 0.5));
     draw_header(canvas, view, consumers_x);
-    draw_consumers(canvas, view, consumers_x);
+    let above = match height {
+        REREAD_ROOM.. => (height * 0.36).max(50.0),
+        70.0.. => 26.0,
+        _ => (height * 0.28).min(12.0),
+    };
+    let cell_height = (height * 0.36).clamp(9.0, if height >= 150.0 { 30.0 } else { 22.0 });
+    draw_consumers(canvas, view, consumers_x, above + cell_height / 2.0);
     for (nth, partition) in view.partitions.iter().enumerate() {
-        let (top, above) =
-            (HEADER + height * nth as f32, if height >= 70.0 { 26.0 } else { (height * 0.28).min(12.0) });
+        let top = HEADER + height * nth as f32;
         // A long log is shown in pages, so that it holds still.
         let focus = partition.position.unwrap_or(0).max(partition.committed);
         let page = (capacity / 2).max(1);
         let first = (focus.saturating_sub(page / 2) / page * page)
             .min((partition.records.len() as u32).saturating_sub(capacity));
-        let cell_height = (height * 0.36).clamp(9.0, 22.0);
         let row = Row { left, right, top: top + above, cell_height, bottom: top + height, pitch, first };
         draw_partition(canvas, nth, partition, row, height);
         draw_parcels(canvas, partition, row);
         draw_owner(canvas, view, partition, row);
+        if height >= REREAD_ROOM {
+            draw_reread(canvas, partition, row);
+        }
     }
     route_other_links(canvas, view);
 }
@@ -107,13 +116,15 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
     canvas.text("mid muted", point(x, y + 28.0), "ships");
 }
 
-fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32) {
+/// Draws the consumers, each `middle` below the top of its share of the height if there is room, like a partition.
+fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32) {
     let height = (canvas.height - HEADER) / view.consumers.len() as f32;
     let radius = (height / 2.0 - 4.0).clamp(9.0, canvas.desk_or_phone(19.0, 15.0));
     for (id, consumer) in (0..).map(ProcessId).zip(&view.consumers) {
         let ConsumerView { status, is_failing, deadline_percent } = consumer;
-        let (is_tall, top) = (height >= 2.0 * radius + 28.0, HEADER + height * id.index() as f32);
-        let at = point(x, top + if is_tall { (height / 2.0 - 6.0).min(radius + 18.0) } else { height / 2.0 });
+        let (is_tall, top) = (height >= 2.0 * radius + 28.0, height * id.index() as f32);
+        let lowest = height - radius - if is_tall { 22.0 } else { 1.0 };
+        let at = point(x, HEADER + top + middle.min(lowest).max(radius));
         let is_idle = !status.is_empty() && !is_failing;
         canvas.draw_named_ring(id, at, radius, if is_idle { "is-plain absent is-idle t0" } else { "is-plain t0" });
         if let Some(percent) = deadline_percent.filter(|_| is_tall) {
@@ -167,7 +178,10 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         };
         let (x, gap) = (row.x(offset), (row.pitch * 0.08).max(0.9));
         canvas.rect(class, point(x + gap, row.top), point(x + row.pitch - gap, row.top + row.cell_height));
-        if canvas.text_width("", &end.to_string()) + 3.0 <= row.pitch && row.cell_height >= 14.0 {
+        // The numbers of waiting records are thinned out if they would run together.
+        let spare = row.pitch - canvas.text_width("", &end.to_string());
+        let is_thinned = spare < 7.0 && meaning.is_empty() && !offset.is_multiple_of(5);
+        if spare >= 3.0 && !is_thinned && row.cell_height >= 14.0 {
             canvas.text(text, point(x + row.pitch / 2.0, row.middle()), &offset.to_string());
         }
         if !meaning.is_empty() {
@@ -180,7 +194,7 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
     if is_labelled {
         let text = format!("committed: {committed}");
         let fits_right = x + canvas.text_width("", &text) + 8.0 < row.right;
-        let (class, shift) = if fits_right { ("strong", 5.0) } else { ("end strong", -5.0) };
+        let (class, shift) = if fits_right { ("halo strong", 5.0) } else { ("halo end strong", -5.0) };
         canvas.text(class, point(x + shift, row.top - 18.0), &text);
     }
     if let Some(position) = partition.position.filter(|position| *position < end) {
@@ -222,6 +236,24 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     if let Some((_, last, words)) = worst {
         let at = point(row.x(last + 1) + 4.0, row.parcel_y(u16::from(capacity > 1)));
         canvas.label("halo strong is-fault", at, row.right + canvas.desk_or_phone(30.0, 4.0) - at.x, &words);
+    }
+}
+
+/// Draws an arrow from the last record that was shipped back to the committed offset, once the owner has started over.
+fn draw_reread(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
+    let is_uncommitted = |(offset, record): &(u32, &RecordView)| *offset >= partition.committed && record.parcels > 0;
+    let uncommitted = || row.shown(partition).filter(is_uncommitted);
+    let Some((last, _)) = uncommitted().last() else { return };
+    if partition.position.is_none_or(|next| next > last) && uncommitted().all(|(_, record)| record.parcels == 1) {
+        return;
+    }
+    let (from, to, y) = (row.x(last + 1), row.x(partition.committed), row.top - 38.0);
+    let d = format!("M{} {}V{}H{}v6", Coord(from), Coord(row.top - 2.0), Coord(y), Coord(to));
+    canvas.path("strand is-fault", &d);
+    canvas.arrowhead("is-fault", point(to, y), point(to, y + 13.0));
+    let wordings = ["not committed, so read again", "no commit: read again", "read again"];
+    if let Some(words) = wordings.iter().find(|words| canvas.text_width("", words) + 12.0 <= from - to) {
+        canvas.text("mid strong is-fault", point(from.midpoint(to), y - 8.0), words);
     }
 }
 

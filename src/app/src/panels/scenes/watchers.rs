@@ -37,6 +37,10 @@ fn value_hue(view: &WatchersView, value: i64) -> &'static str {
     }
 }
 
+fn euros(value: i64) -> String {
+    format!("€{value}")
+}
+
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     let (width, height) = (canvas.width, canvas.height);
     let customer = canvas.view.clients.iter().map(|client| client.id).find(|id| *id != view.operator);
@@ -47,7 +51,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
             point(width, if view.watchers.len() > 6 { (height - 140.0).max(206.0) } else { height - 156.0 })
         }
         (false, Some(_)) => point(width * 0.66, height),
-        (false, None) => point(width * if view.watchers.len() > 6 { 0.57 } else { 0.44 }, height),
+        (false, None) => point(width * if view.watchers.len() > 6 { 0.57 } else { 0.48 }, height),
     };
     let centre = point(wheel.x / 2.0, wheel.y / 2.0);
     let radii = point((centre.x - 46.0).min(centre.y + 10.0), (centre.y - 34.0).min(centre.x - 30.0));
@@ -134,7 +138,7 @@ fn draw_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, oper
         canvas.draw_replica(id, point(centre.x + 33.0 * cos, centre.y + 33.0 * sin));
     }
     canvas.text("mid muted", point(centre.x, centre.y - 11.0), "store");
-    canvas.cell(value_hue(view, latest), Fill::Solid, point(centre.x, centre.y + 7.0), 30.0, &latest.to_string());
+    canvas.cell(value_hue(view, latest), Fill::Solid, point(centre.x, centre.y + 7.0), 30.0, &euros(latest));
     let name = canvas.name(view.operator);
     canvas.draw_client(view.operator, operator);
     canvas.label("mid name", point(operator.x, operator.y - 24.0), 44.0, &[name]);
@@ -158,7 +162,7 @@ fn draw_shop(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at
         &[hue, if is_down { "" } else { " is-filled" }].concat(),
     );
     let style = ["mid ", if is_down { "muted " } else { "on-solid " }, hue].concat();
-    canvas.label(&style, at, 2.0 * WATCHER, &[value.to_string()]);
+    canvas.label(&style, at, 2.0 * WATCHER, &[euros(value), value.to_string()]);
     let name = canvas.name(watcher.id);
     canvas.label(
         "mid muted",
@@ -187,7 +191,7 @@ fn draw_customer_pages(canvas: &mut Canvas<'_>, view: &WatchersView, customer: P
             point(at.x.midpoint(width) + 14.0, at.y + side * 52.0 - 4.0)
         };
         canvas.symbol("hollow is-plain", at, "M-30-22h60v44h-60ZM-30-13h60");
-        canvas.cell(value_hue(view, page.value), Fill::Solid, point(at.x, at.y + 4.5), 38.0, &page.value.to_string());
+        canvas.cell(value_hue(view, page.value), Fill::Solid, point(at.x, at.y + 4.5), 38.0, &euros(page.value));
         let words = format!("page {}, from {}", first + nth + 1, canvas.name(page.watcher));
         canvas.text("mid muted", point(at.x, at.y - 32.0), &words);
         if view.pages[..first + nth].last().is_some_and(|before| set_at(page.value) < set_at(before.value)) {
@@ -204,8 +208,8 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
         canvas.height - corner.y - if mistake.is_some() { canvas.desk_or_phone(68.0, 58.0) } else { 38.0 },
         canvas.view.at,
     );
-    let pitch = (room / view.watchers.len() as f32).min(74.0);
-    let top = corner.y + 16.0 + (room - pitch * view.watchers.len() as f32) / 2.0;
+    let pitch = (room / view.watchers.len() as f32).min(96.0);
+    let top = corner.y + 16.0 + (room - pitch * view.watchers.len() as f32) * if canvas.is_narrow { 0.5 } else { 0.9 };
     let has_losses = view.watchers.iter().any(|watcher| watcher.giveaways > 0) && pitch >= 13.0;
     let axis = TimeAxis {
         left: corner.x + 36.0,
@@ -231,7 +235,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
             );
         }
         if is_roomy {
-            draw_skipped_values(canvas, view, watcher, axis, [y, y + bar]);
+            draw_skipped_values(canvas, view, watcher, axis, [y, y + bar], pitch - bar);
         }
     }
     let bottom = top + 22.0 + pitch * view.watchers.len() as f32;
@@ -251,13 +255,15 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     }
 }
 
-/// Draws the values that a watcher has skipped, in its row and at the times at which they were current.
+/// Draws the values that a watcher has skipped, at the times at which they were current. They stand under its bar if the
+/// room there is enough.
 fn draw_skipped_values(
     canvas: &mut Canvas<'_>,
     view: &WatchersView,
     watcher: &Watcher,
     axis: TimeAxis,
-    [top, bottom]: [f32; 2],
+    [top, mut bottom]: [f32; 2],
+    room_below: f32,
 ) {
     let (latest, _) = watcher.values[watcher.values.len() - 1];
     let is_skipped = |pair: &&[(Time, i64)]| pair[1].0 <= latest && watcher.values.iter().all(|it| it.1 != pair[0].1);
@@ -265,7 +271,19 @@ fn draw_skipped_values(
     let (Some(first), Some(last)) = (pairs.first(), pairs.last()) else { return };
     let (from, to) = (axis.x(first[0].0), axis.x(last[1].0));
     let values: Vec<String> = pairs.iter().map(|pair| pair[0].1.to_string()).collect();
-    canvas.rect("harm absent", point(from, top - 2.0), point(to, bottom + 2.0));
+    if room_below >= 46.0 {
+        for (pair, text) in pairs.iter().zip(&values) {
+            let (left, right) = (axis.x(pair[0].0), axis.x(pair[1].0));
+            let class = ["tinted ", value_hue(view, pair[0].1)].concat();
+            canvas.rect(&class, point(left, bottom + 4.0), point(right, bottom + 24.0));
+            if right - left >= canvas.text_width("", text) + 3.0 {
+                canvas.text("mid struck", point(left.midpoint(right), bottom + 14.0), text);
+            }
+        }
+        bottom += 24.0;
+    } else {
+        canvas.rect("harm absent", point(from, top - 2.0), point(to, bottom + 2.0));
+    }
     let words = canvas.longest_fitting(
         "",
         axis.right - axis.left,

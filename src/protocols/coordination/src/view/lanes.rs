@@ -100,7 +100,7 @@ pub(super) fn view(system: &Coordination, names: &Names, timeline: &Timeline<Coo
         track(label!("balance"), vec![layout.ledger_id()], Some(OPENING_BALANCE)),
     ];
     if system.config.fencing_enabled {
-        tracks.push(track(label!("highest seen", "token seen", "token"), vec![layout.ledger_id()], Some(0)));
+        tracks.push(track(label!("highest token", "token seen", "token"), vec![layout.ledger_id()], Some(0)));
     }
     let upcoming = [0, 1].map(|lane| match world.process(actors[lane]).filter(|_| builder.anomaly.is_empty()) {
         Some(Member::Cashier(cashier)) => upcoming(system, cashier.program_step, &builder.cashiers[lane]),
@@ -120,6 +120,11 @@ pub(super) fn view(system: &Coordination, names: &Names, timeline: &Timeline<Coo
 
 fn cell(value: impl Into<i64>, writer: Option<usize>) -> ValueCell {
     ValueCell { text: value.into().to_string(), writer, ..ValueCell::default() }
+}
+
+/// Returns a token's cell, which can't be taken for a balance.
+fn token_cell(token: u32, lane: usize) -> ValueCell {
+    ValueCell { text: format!("#{token}"), writer: Some(lane), ..ValueCell::default() }
 }
 
 /// Words a span in seconds, rounded up to a tenth.
@@ -250,7 +255,7 @@ impl Builder<'_> {
                 self.holder = Some(lane);
                 let step = self.push(lane, label!("acquire: token {token}", "token {token}"), Tone::Statement);
                 (step.access, step.activity) = (Some((Access::Read, LOCK)), Some(Activity::Holding));
-                step.stored = vec![(LOCK, Some(cell(token, Some(lane))))];
+                step.stored = vec![(LOCK, Some(token_cell(token, lane)))];
             }
             (&Note::LockChecked { is_held: true }, Some(lane)) => {
                 self.push(lane, label!("check: still mine", "check: mine"), Tone::Statement).access =
@@ -312,7 +317,7 @@ impl Builder<'_> {
             && token > self.highest_token;
         raises.then(|| {
             self.highest_token = token;
-            (HIGHEST_TOKEN, Some(cell(token, Some(lane))))
+            (HIGHEST_TOKEN, Some(token_cell(token, lane)))
         })
     }
 
@@ -375,7 +380,12 @@ impl Builder<'_> {
         }
         if lost > 0 {
             let correct = self.writers.iter().fold(OPENING_BALANCE, |balance, _| balance - PAYOUT);
-            self.push(lane, label!("should be {correct}", "not {correct}"), Tone::Statement).tone = Tone::Fault;
+            self.push(
+                lane,
+                label!("{balance} should be {correct}", "should be {correct}", "not {correct}"),
+                Tone::Statement,
+            )
+            .tone = Tone::Fault;
         }
     }
 

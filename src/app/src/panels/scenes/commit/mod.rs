@@ -8,6 +8,7 @@ use model::view::scene::{CommitLane, CommitLayout, CommitView};
 
 use super::canvas::Canvas;
 use super::machines::REPLICA;
+use crate::dom::number::Coord;
 use crate::stage::scene::{Point, Route, point};
 
 /// The height of the machines' centres.
@@ -55,6 +56,14 @@ fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
     }
     let count = view.coordinators.len() as f32;
     let step = (lanes.spread * 1.1 / count).clamp(2.0 * REPLICA + 2.0, 40.0);
+    if view.is_replicated {
+        // The replicas act as one, with one lifeline.
+        let half = point(step * (count - 1.0) / 2.0 + REPLICA + 5.0, REPLICA + 5.0);
+        canvas.add(&html! {
+            rect.tinted.t1 x=(Coord(lanes.middle - half.x)) y=(Coord(MACHINES_Y + 2.0 - half.y)) width=(Coord(2.0 * half.x)) height=(Coord(2.0 * half.y)) rx=(Coord(half.y)) {}
+        });
+        canvas.add_to_key(html! { circle.machine-outline.is-plain.is-leading r="6" {} }, "leader");
+    }
     for (nth, &id) in view.coordinators.iter().enumerate() {
         let at = point(lanes.middle + step * (nth as f32 - (count - 1.0) / 2.0), MACHINES_Y + 2.0);
         if view.is_replicated {

@@ -100,9 +100,13 @@ fn draw_arrow(canvas: &mut Canvas<'_>, sequence: &CommitSequence, arrow: &Commit
         let is_beside = |lane| lane != CommitLane::Middle && [other.from.0, other.to.0].contains(&lane);
         (is_beside(arrow.from.0) || is_beside(arrow.to.0)) && other.from.1 + other.to.1 == arrow.from.1 + arrow.to.1
     });
-    if rows.height >= 24.0 && arrow.to.1 == arrow.from.1 + 1 && is_alone {
+    let least_height = if has_words(arrow.to) { 32.0 } else { 24.0 };
+    if rows.height >= least_height && arrow.to.1 == arrow.from.1 + 1 && is_alone {
         let x = from.x.midpoint(to.x);
         canvas.text("mid halo muted", point(x, rows.y(arrow.from.1).midpoint(rows.y(arrow.to.1))), arrow.text);
+    } else if rows.height >= 24.0 && is_alone && matches!(arrow.text, "commit" | "abort") {
+        // A decision that is long on its way is named near its end, clear of the coordinator's words.
+        canvas.text("mid halo muted", from.lerp(to, 0.68), arrow.text);
     }
 }
 

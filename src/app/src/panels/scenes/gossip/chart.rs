@@ -29,13 +29,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
         (None, None) => (&[LISTED], count),
     };
     let axis = TimeAxis { left: 26.0, right: canvas.width - 2.0, span: canvas.end };
-    let (ceiling, floor) = (top + 20.0, canvas.height - 5.0);
+    let has_times = canvas.height - top >= 76.0;
+    let (ceiling, floor) = (top + 20.0, canvas.height - if has_times { 17.0 } else { 5.0 });
     let y = |value: u8| floor - (floor - ceiling) * f32::from(value) / most.max(1) as f32;
     let x = |nth: usize| axis.x(Time(nth as u64 * GossipSample::INTERVAL.0));
     draw_bands(canvas, view, axis, ceiling, floor);
-    canvas.line("axis", point(axis.left, floor), point(axis.right, floor));
+    if has_times {
+        canvas.seconds_axis(point(axis.left, floor), axis.right);
+    } else {
+        canvas.line("axis", point(axis.left, floor), point(axis.right, floor));
+    }
     canvas.text("end faint", point(axis.left - 4.0, ceiling + 2.0), &most.to_string());
-    canvas.text("end faint", point(axis.left - 4.0, floor - 2.0), "0");
+    canvas.text("end faint", point(axis.left - 4.0, floor - 4.0), "0");
 
     let mut label_x = axis.left;
     for series in all {

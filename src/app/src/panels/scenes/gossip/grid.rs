@@ -4,6 +4,7 @@ use maud::html;
 use model::collections::members::Members;
 use sim::ProcessId;
 
+use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, line_path, point};
 
@@ -57,6 +58,51 @@ impl Grid {
         let (from, to) = (self.centre(one), self.centre(other));
         let inset = (self.radius + 1.5) / from.distance(to).max(1.0);
         (from.lerp(to, inset), to.lerp(from, inset))
+    }
+
+    /// Draws an arrow between two nodes. Along a row it swerves, so that it doesn't thread the nodes in between.
+    pub(super) fn draw_arrow(self, canvas: &mut Canvas<'_>, hue: &str, one: ProcessId, other: ProcessId) {
+        let (class, row) = (["strand is-fine ", hue].concat(), one.index() / self.columns);
+        if row != other.index() / self.columns || one.0.abs_diff(other.0) < 2 {
+            let (from, to) = self.between(one, other);
+            canvas.line(&class, from, to);
+            return canvas.arrowhead(hue, from, to);
+        }
+        let (start, end) = (self.centre(one), self.centre(other));
+        let y = start.y + self.cell.y / if row == 0 { 2.0 } else { -2.0 };
+        let step = (self.cell.x / 2.0).copysign(end.x - start.x);
+        let corners = [point(start.x + step, y), point(end.x - step, y)];
+        let rim = |centre: Point, corner: Point| centre.lerp(corner, (self.radius + 1.5) / centre.distance(corner));
+        let (from, to) = (rim(start, corners[0]), rim(end, corners[1]));
+        canvas.path(
+            &class,
+            &[line_path(from, corners[0]), line_path(corners[0], corners[1]), line_path(corners[1], to)].concat(),
+        );
+        canvas.arrowhead(hue, corners[1], to);
+    }
+
+    /// Returns the point at which the line between two nodes first leaves the sender's side, if their link is cut.
+    pub(super) fn cut_between(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Point> {
+        const SAMPLES: u8 = 60;
+        let cut = canvas.view.links.iter().filter(|link| link.is_cut() && (link.a == sender || link.b == sender));
+        let beyond: Members = cut.map(|link| if link.a == sender { link.b } else { link.a }).collect();
+        let is_beyond = |at: &Point| {
+            let (column, row) = ((at.x - self.origin.x) / self.cell.x, (at.y - self.origin.y) / self.cell.y);
+            beyond.contains(ProcessId((row as usize * self.columns + column as usize).min(self.count - 1) as u8))
+        };
+        let (from, to) = (self.centre(sender), self.centre(receiver));
+        let mut samples = (1..=SAMPLES).map(|nth| from.lerp(to, f32::from(nth) / f32::from(SAMPLES)));
+        beyond.contains(receiver).then(|| samples.find(is_beyond)).flatten()
+    }
+
+    /// Tints the ground under some nodes.
+    pub(super) fn tint(self, canvas: &mut Canvas<'_>, hue: &str, members: &[ProcessId]) {
+        let cell = |id: &ProcessId| {
+            let (at, half) = (self.centre(*id), point(self.cell.x / 2.0, self.cell.y / 2.0));
+            let (left, top, right, bottom) = (at.x - half.x, at.y - half.y, at.x + half.x + 0.3, at.y + half.y + 0.3);
+            format!("M{} {}H{}V{}H{0}Z", Coord(left), Coord(top), Coord(right), Coord(bottom))
+        };
+        canvas.path(&["island ", hue].concat(), &members.iter().map(cell).collect::<Vec<_>>().concat());
     }
 
     /// Draws a few cut links as lines, and many as a border between the neighbours that can't reach each other.

@@ -45,6 +45,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         (None, Some(crashed), _) => Mode::NewsOf(crashed),
         (None, None, clusters) => Mode::SeenBy(clusters.first().map_or(ProcessId(0), |cluster| cluster[0])),
     };
+    if mode == Mode::Clusters {
+        for (nth, members) in view.clusters.iter().enumerate() {
+            grid.tint(canvas, cluster_hue(view, nth), members);
+        }
+    }
     let has_accusations = draw_accusations(canvas, view, grid, mode);
     draw_title(canvas, view, mode, has_accusations && selected.is_none());
     if !has_accusations {
@@ -56,6 +61,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
     grid.draw_cuts(canvas);
     chart::draw(canvas, view, chart_top);
     canvas.arrangement.is_mesh = true;
+}
+
+/// Returns a cluster's hue. The second hue is the busy node's, if there is one.
+fn cluster_hue(view: &GossipView, nth: usize) -> &'static str {
+    epoch_class(nth as u64 + 1 + u64::from(nth > 0 && view.busy.is_some()))
 }
 
 fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: bool) {
@@ -95,9 +105,7 @@ fn draw_accusations(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode
         return false;
     }
     for (accuser, accused) in accusations() {
-        let (from, to) = grid.between(accuser, accused);
-        canvas.line("strand is-fine is-fault", from, to);
-        canvas.arrowhead("is-fault", from, to);
+        grid.draw_arrow(canvas, "is-fault", accuser, accused);
     }
     canvas.add_to_key(html! { circle.solid.is-fault r="7" {} }, "wrongly declared dead");
     canvas.add_to_key(
@@ -121,9 +129,12 @@ fn draw_probes(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, selected:
                 canvas.line("strand is-fine absent t2", from, to);
             }
         }
-        let (from, to) = grid.between(id, probe.target);
-        canvas.line(&["strand is-fine ", hue].concat(), from, to);
-        canvas.arrowhead(hue, from, to);
+        if let Some(end) = grid.cut_between(canvas, id, probe.target) {
+            canvas.line(&["strand is-fine ", hue].concat(), grid.centre(id), end);
+            canvas.cross(end);
+        } else {
+            grid.draw_arrow(canvas, hue, id, probe.target);
+        }
         canvas.add_to_key(
             html! { path.strand.is-fine.(hue) d="M-10 0H6" {} path.solid.(hue) d="M11 0 3-3.8V3.8Z" {} },
             words,
@@ -142,8 +153,7 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
         _ if marks_wronged && node.wrongly_accused_by.is_some() => ("is-wronged", "is-fault", ""),
         _ if is_busy => ("is-filled", "t2", "overloaded"),
         (Mode::Clusters, Some(0)) => ("is-filled", "t1", "one cluster"),
-        // The second hue is the busy node's.
-        (Mode::Clusters, Some(nth)) => ("is-filled", epoch_class(nth as u64 + 2), "another"),
+        (Mode::Clusters, Some(nth)) => ("is-filled", cluster_hue(view, nth), "another"),
         (Mode::Clusters, None) => ("is-member", "", ""),
         (Mode::NewsOf(crashed), _) => match belief(crashed, id) {
             Belief::Alive => ("is-member", "", "unaware"),

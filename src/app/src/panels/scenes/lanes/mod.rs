@@ -116,8 +116,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
             .for_each(|(lane, access)| draw_access_arrow(canvas, &columns, lane, y, step, access));
     }
     for (index, x) in columns.tracks.iter().enumerate() {
-        for (y, cell) in track_values(view, index, &timeline) {
-            cell.into_iter().for_each(|cell| draw_value(canvas, point(*x, y), columns.cell_width, cell));
+        let values = track_values(view, index, &timeline);
+        for (y, cell) in values.iter().filter_map(|(y, cell)| Some((*y, (*cell)?))) {
+            if is_lost(&timeline, &values, y, cell) {
+                draw_lost_value(canvas, point(*x, y), columns.cell_width, cell);
+            } else {
+                draw_value(canvas, point(*x, y), columns.cell_width, cell);
+            }
         }
     }
     for &(y, step) in &timeline.steps {
@@ -147,6 +152,17 @@ fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &Timeline<'a>) 
     let first = timeline.earlier_steps.iter().rev().find_map(stored).unwrap_or(view.tracks[track].initial.as_ref());
     let later = timeline.steps.iter().filter_map(|(y, step)| Some((*y, stored(step)?)));
     [(timeline.top, first)].into_iter().chain(later).collect()
+}
+
+/// Whether the value at `y` was overwritten by a harmful write of the other program, which had never read it.
+fn is_lost(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
+    let later = values.iter().filter_map(|(at, other)| Some((*at, other.filter(|_| *at > y)?)));
+    let Some((written, next)) = later.into_iter().find(|(_, other)| other.writer != cell.writer) else { return false };
+    let reads_since = |(at, step): &(f32, &LaneStep)| {
+        let is_read = matches!(step.access, Some((Access::Read | Access::LockingRead, _))) && step.held.is_some();
+        is_read && step.lane == next.writer && (y..written).contains(at)
+    };
+    cell.writer.is_some() && next.is_harmful && !timeline.steps.iter().any(reads_since)
 }
 
 /// Draws the tail of each version, for as long as it is current. That of a lease narrows while its holder is silent.
@@ -197,7 +213,9 @@ fn activity_spans(lane: usize, timeline: &Timeline<'_>) -> Vec<(f32, f32, Activi
 fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &Timeline<'_>) {
     canvas.line("guide", point(x, timeline.top - 26.0), point(x, timeline.bottom));
     for (from, to, activity) in activity_spans(lane, timeline) {
-        if !matches!(activity, Activity::Idle | Activity::Down) {
+        if matches!(activity, Activity::Paused(_)) {
+            canvas.rect("area t0", point(x - 8.0, from), point(x + 8.0, to));
+        } else if !matches!(activity, Activity::Idle | Activity::Down) {
             canvas.rect(&["tinted ", writer_hue(Some(lane))].concat(), point(x - 8.0, from), point(x + 8.0, to));
         }
         match activity {
@@ -235,7 +253,8 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
     if to <= timeline.top || to < from {
         return;
     }
-    canvas.rect("band", point(0.0, from - 10.0), point(canvas.width, to + 10.0));
+    let reach = columns.cell_width / 2.0 + 5.0;
+    canvas.rect("band", point(columns.lanes[0] - reach, from - 12.0), point(columns.lanes[1] + reach, to + 13.0));
     let own = timeline.steps.iter().filter(|(y, step)| step.lane != Some(1 - lane) && (from - 16.0..=to).contains(y));
     let ends: Vec<f32> = [from - 16.0].into_iter().chain(own.map(|(y, _)| *y)).chain([to + 6.0]).collect();
     let gap = ends.windows(2).max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
@@ -302,6 +321,17 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
     if cell.is_harmful {
         canvas.harm_badge(at, width);
     }
+}
+
+fn draw_lost_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) {
+    let (hue, half) = (writer_hue(cell.writer), point(width / 2.0, CELL / 2.0));
+    canvas.rect(
+        &["hollow absent ", hue].concat(),
+        point(at.x - half.x, at.y - half.y),
+        point(at.x + half.x, at.y + half.y),
+    );
+    canvas.label("mid strong struck is-fault", at, width, &[&cell.text]);
+    canvas.explain_cell("hollow absent t0", "lost");
 }
 
 fn draw_statement(canvas: &mut Canvas<'_>, columns: &ColumnPositions, y: f32, step: &LaneStep) {

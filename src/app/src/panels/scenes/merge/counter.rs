@@ -202,8 +202,13 @@ fn draw_escrow_share(
     }
     if replica.turned_away > 0 {
         let words = format!("{} turned away", replica.turned_away);
-        person(canvas, "solid is-fault", point(x + 5.0, y + 8.0), 17.0);
-        let x = x + 15.0;
+        // A figure for every five of them, as far as the words leave room.
+        let room = ((canvas.width - x - canvas.text_width("", &words) - 12.0) / 12.0) as u32;
+        for _ in 0..replica.turned_away.div_ceil(5).min(room).max(1) {
+            person(canvas, "solid is-fault", point(x + 5.0, y + 8.0), 17.0);
+            x += 12.0;
+        }
+        let x = x + 3.0;
         canvas.label(
             "strong is-fault",
             point(x, y),
@@ -219,7 +224,7 @@ fn person(canvas: &mut Canvas<'_>, class: &str, feet: Point, height: f32) {
     });
 }
 
-/// Draws those who really came, between two heights. Those beyond the limit are red.
+/// Draws those who really came, between two heights. Those beyond the limit are red, and free places are pale.
 fn draw_actual_visitors(
     canvas: &mut Canvas<'_>,
     truth: &[u32],
@@ -241,7 +246,7 @@ fn draw_actual_visitors(
         let symbol = maud::html! { path.solid.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} };
         canvas.add_to_key(symbol, &format!("{each} people"));
     }
-    for nth in 0..came.div_ceil(each) {
+    for nth in 0..came.max(limit.unwrap_or(0)).div_ceil(each) {
         let mut before = 0;
         let author = truth.iter().position(|count| {
             before += count;
@@ -249,7 +254,14 @@ fn draw_actual_visitors(
         });
         let hue = if limit.is_some_and(|limit| nth * each >= limit) { "is-fault" } else { hue(author.unwrap_or(0)) };
         let feet = point(scale.left + pitch * ((nth / lines) as f32 + 0.5), floor - 1.0 - size * (nth % lines) as f32);
-        person(canvas, &["solid ", hue].concat(), feet, size - 1.0);
+        let class = if author.is_some() { ["solid ", hue].concat() } else { "tinted t0".to_owned() };
+        person(canvas, &class, feet, size - 1.0);
+    }
+    if limit.is_some_and(|limit| came < limit) {
+        canvas.add_to_key(
+            maud::html! { path.tinted.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} },
+            "free place",
+        );
     }
     canvas.line("axis", point(0.0, floor), point(canvas.width, floor));
     canvas.text("strong", point(0.0, floor - 11.0), if limit.is_some() { "really inside" } else { "really came" });
