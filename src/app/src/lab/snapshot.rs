@@ -4,10 +4,14 @@ use std::sync::{Arc, OnceLock};
 
 use model::View;
 use model::view::{
-    BranchView, CauseStep, Diagram, EventKind, EventView, NodeView, ReplicationView, RunOverview, ValuesView,
+    BranchView, CauseStep, Diagram, ElectionState, EventKind, EventView, NodeView, ReplicationView, RunOverview,
+    Status, ValuesView,
 };
 use registry::Run;
 use sim::{EventId, EventSet, MsgId, ProcessId, Span, Time};
+
+/// A crash up to this time only sets the scene.
+pub(crate) const START: Time = Time(1_000);
 
 use super::sheet::{Sheet, Tab};
 
@@ -167,12 +171,30 @@ impl Snapshot {
         self.view.newest_leader()
     }
 
-    /// Whether a server is a voter in the leader's configuration or, without a leader, in its own.
+    /// Returns what a server knows of the members, unless it is down or nobody votes.
+    fn membership_at(&self, id: ProcessId) -> Option<ElectionState> {
+        Some(self.replication.as_ref()?.replicas.get(id.index())?.election).filter(|it| !it.voters.is_empty())
+    }
+
+    /// Returns the members as the leader knows them or, without a leader, the running server with the longest log.
+    #[must_use]
+    pub(crate) fn membership(&self) -> Option<ElectionState> {
+        let informed = self.view.nodes.iter().filter(|node| self.membership_at(node.id).is_some());
+        self.membership_at(self.leader().or_else(|| informed.max_by_key(|node| node.log.last_index))?.id)
+    }
+
+    /// Whether a server is a voter in the leader's configuration or, without a leader, in its own if it has one.
     #[must_use]
     pub(crate) fn is_voter(&self, id: ProcessId) -> bool {
-        let judge = self.leader().map_or(id, |leader| leader.id);
-        let replica = self.replication.as_ref().and_then(|logs| logs.replicas.get(judge.index()));
-        replica.is_none_or(|replica| replica.election.voters.is_empty() || replica.election.voters.contains(id))
+        let own = self.membership_at(id).filter(|_| self.leader().is_none());
+        own.or_else(|| self.membership()).is_none_or(|members| members.voters.contains(id))
+    }
+
+    /// Whether a server has been down from the start until `at`.
+    #[must_use]
+    pub(crate) fn was_never_up(&self, id: ProcessId, at: Time) -> bool {
+        let mut spans = self.overview.server_lanes.get(id.index()).into_iter().flat_map(|lane| &lane.role_spans);
+        spans.find(|span| span.status == Status::Down).is_some_and(|span| span.from <= START && at <= span.to)
     }
 
     /// Returns the server with this id.

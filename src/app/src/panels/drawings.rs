@@ -19,6 +19,7 @@ mod standstill;
 #[cfg(test)]
 mod tests;
 mod traffic;
+mod voters;
 
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
 #[cfg(feature = "ssr")]

@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 use reactive_graph::prelude::*;
 
+use super::voters::voters;
 use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
 use crate::stage::words::caption;
@@ -16,6 +17,7 @@ pub(super) fn standstill(state: &LabState, words: &str) -> Markup {
         div.stakes.standstill.has-stalled[stuck > 0] title="The time in which no leader could commit" {
             p { b { (caption(words)) } " for" }
             strong { (seconds(stuck)) " of " (seconds(now.0)) " s" }
+            (voters(state))
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use lesson::Size;
 use lesson::lab::Stake;
+use model::op::{Admin, Op};
 use model::testing::ms;
 use protocol_load::{CallConfig, LoadConfig, Tier, Workload};
 use registry::ProtocolConfig;
@@ -9,6 +10,7 @@ use sim::{Action, ProcessId};
 
 use super::*;
 use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
+use crate::stage::timeline::line::scripted_actions;
 
 /// Two machines that can do 100 requests a second each, and get 150 together.
 fn loaded(drawing: Drawing) -> LabState {
@@ -62,6 +64,24 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     assert_eq!(tenths(4_000), election);
     (1..4).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
     assert_eq!(tenths(6_000), election + 20);
+}
+
+#[test]
+fn the_voters_appear_once_they_change_with_the_majority_that_they_need() {
+    let state = unscripted_lab(lab(Size::Small));
+    assert!(state.act(Action::Expire { who: ProcessId(0).into(), timer: "election".into() }));
+    state.seek(ms(500));
+    assert_eq!(voters::voters(&state).0, "");
+    assert!(state.act(Action::Request { to: ProcessId(0).into(), op: Op::Admin(Admin::Remove(ProcessId(4))) }));
+    assert!(state.act(Action::Crash(ProcessId(1).into())));
+    state.seek(ms(1_000));
+    assert_eq!(read(&voters::voters(&state)), "4 voters 3 up, needs 3 A C D B");
+    assert!(!voters::voters(&state).0.contains("is-short"));
+    assert!(scripted_actions(&state).0.contains("<title>remove E</title>"));
+    assert!(state.act(Action::Crash(ProcessId(0).into())));
+    state.seek(ms(2_000));
+    assert_eq!(read(&voters::voters(&state)), "4 voters 2 up, needs 3 C D A B");
+    assert!(voters::voters(&state).0.contains("is-short"));
 }
 
 #[test]

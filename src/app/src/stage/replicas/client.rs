@@ -54,7 +54,7 @@ impl ReplicaScene {
         };
         let start = match at.y < height * 0.6 {
             true if is_free(-1.0) => point(2.0, at.y - 36.0),
-            false if is_free(1.0) => point(2.0, at.y + 28.0),
+            false if is_free(1.0) => point(2.0, at.y + 31.0),
             _ => point(at.x + 17.0, at.y - 4.0),
         };
         let in_the_way = self

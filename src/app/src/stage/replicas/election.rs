@@ -76,6 +76,7 @@ impl ReplicaScene {
                         text.log-note x=(Coord(left)) y=(Coord(band.middle() + 13.0)) {
                             @if width > 150.0 && timer.set_at > Time::ZERO { "timeout reset to " } @else if width > 105.0 { "timeout: " }
                             (timer.fires_at.since(timer.set_at).0 / 1_000) " ms"
+                            @if width > 220.0 && self.first_to_time_out() == Some(node.id) { tspan.is-strong { ", fires first" } }
                         }
                     }
                 }
@@ -87,6 +88,15 @@ impl ReplicaScene {
     /// Returns a server's election timer, unless it is longer than the whole run.
     pub(super) fn election_timer(&self, node: &NodeView) -> Option<TimerView> {
         node.election_timer.filter(|timer| timer.max_duration.0 <= self.snapshot.end.0 && !self.is_monitor(node))
+    }
+
+    /// Returns the server whose timer fires before all others, as long as all are followers.
+    pub(super) fn first_to_time_out(&self) -> Option<ProcessId> {
+        let running = || self.snapshot.view.nodes.iter().filter(|node| node.status == Status::Up);
+        let fires_at = |node: &NodeView| Some(self.election_timer(node)?.fires_at);
+        let first = running().filter_map(fires_at).min().filter(|_| running().all(|one| one.role == Role::Follower))?;
+        let mut earliest = running().filter(|node| fires_at(node) == Some(first));
+        earliest.next().filter(|_| earliest.next().is_none()).map(|node| node.id)
     }
 
     /// Returns the votes that a candidate has received. A leader's include those that came after it had won.

@@ -167,6 +167,7 @@ impl ReplicaScene {
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],
             (false, true) if self.snapshot.view.elects_by_vote => &["overwritten, never confirmed", "overwritten"],
             (false, true) => &["overwritten"],
+            (false, false) if self.is_wiped(node) => &["lost with its disk", "lost"],
             (false, false) => &["lost in a crash", "lost"],
         };
         html! {

@@ -151,7 +151,7 @@ impl ReplicaScene {
     /// Returns the key and fingerprint of each item behind the network: a band per row, then the header.
     pub(crate) fn background_keys(&self) -> Vec<(u32, u64)> {
         let band = |node: &NodeView| {
-            let (place, state) = (hash_point(self.scene.position(node.id)), (node.epoch, node.role, node.status));
+            let (place, state) = (hash_point(self.scene.position(node.id)), (self.tint_epoch(node), node.role));
             (node.id.0.into(), fingerprint(&[place, self.rows.height.to_bits().into(), hash_value(&state)]))
         };
         let places =
@@ -174,7 +174,7 @@ impl ReplicaScene {
             return self.values.as_ref().map_or_else(|| self.index_header(), |values| self.column_headings(values));
         };
         let (at, half) = (self.scene.position(node.id), self.rows.height / 2.0 - 1.0);
-        let epoch = if node.status == Status::Down || self.is_monitor(node) { 0 } else { node.epoch };
+        let epoch = self.tint_epoch(node);
         let (half, reach) = (
             half - if half > 30.0 { 1.0 } else { 0.0 },
             if self.scene.ring_radius > 0.0 { self.scene.ring_radius + 9.0 } else { 0.0 },
@@ -187,6 +187,13 @@ impl ReplicaScene {
                 "V" (Coord(at.y + half - round)) "a" (r) " " (r) " 0 0 0 " (r) " " (r) "H" (right) "Z"
             } {}
         }
+    }
+
+    /// Returns the epoch that tints a server's row, or 0. An epoch without a running leader has no tint.
+    fn tint_epoch(&self, node: &NodeView) -> u64 {
+        let leads = |one: &NodeView| one.epoch == node.epoch && one.role == Role::Leader && one.status != Status::Down;
+        let is_led = self.has_values() || self.snapshot.view.nodes.iter().any(leads);
+        if is_led && node.status != Status::Down && !self.is_monitor(node) { node.epoch } else { 0 }
     }
 
     /// Returns the only fully connected majority, unless a cut line already shows it.
@@ -246,6 +253,7 @@ impl ReplicaScene {
             .map(|leader| (leader.epoch, self.replica(leader).commit_progress.map(|last| last.index)));
         let twice = self.logs.replicas.iter().filter(|one| matches!(one.decision, Some(Decision::VotedTwice(..))));
         let shared = hash_value(&(leader, twice.count(), self.settled_index, &self.values, self.scene.sides.len()));
+        let shared = (shared, (self.election_width > 0.0).then(|| self.first_to_time_out()));
         let of = |node: &NodeView| {
             let (log, place) = (&node.log, hash_point(self.scene.position(node.id)));
             let timer = node.election_timer.filter(|_| self.election_width > 0.0).map(|timer| timer.fires_at);

@@ -63,7 +63,10 @@ impl ReplicaScene {
             _ if replica.election.leader == Some(to) && other.role == Role::Leader
                 || self.two_leaders(node).is_some_and(|both| both.contains(&to)) =>
             {
-                Some(Relation::Follows { epoch: other.epoch, latency: replica.latency_to_leader })
+                let differs = |own: &Span| {
+                    self.logs.replicas.iter().any(|one| one.latency_to_leader.is_some_and(|other| other != *own))
+                };
+                Some(Relation::Follows { epoch: other.epoch, latency: replica.latency_to_leader.filter(differs) })
             }
             _ => None,
         }

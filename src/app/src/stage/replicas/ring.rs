@@ -24,7 +24,7 @@ impl ReplicaScene {
 
     /// Hashes what [`Self::ring`] shows beyond the server's view.
     pub(crate) fn ring_fingerprint(&self, node: &NodeView) -> u64 {
-        hash_value(&(self.replica(node).election, node.role_name, self.has_large_rings()))
+        hash_value(&(self.replica(node).election, node.role_name, self.has_large_rings(), self.is_unstarted(node)))
     }
 
     pub(crate) fn ring(&self, node: &NodeView) -> Markup {
@@ -51,7 +51,7 @@ impl ReplicaScene {
             }
             text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (node.name) }
             @if has_epoch { " " text.pt-term.is-tight[node.epoch >= 10] y="12.5" { (epoch) } }
-            @if !is_up {
+            @if !is_up && !self.is_unstarted(node) {
                 g.crashed transform={ "translate(" (corner) " -" (corner) ")" } { circle r="9" {} path.fault-x d="M-4-4 4 4M4-4-4 4" {} }
             }
         }

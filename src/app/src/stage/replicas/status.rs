@@ -44,6 +44,19 @@ impl ReplicaScene {
         self.is_cut(node.id, other) || self.snapshot.node(other).is_some_and(|one| one.status == Status::Down)
     }
 
+    /// Whether a server is down because it has never run, and not because it has crashed.
+    pub(super) fn is_unstarted(&self, node: &NodeView) -> bool {
+        let is_blank = node.status == Status::Down && node.keeps_log && node.log.last_index == 0;
+        is_blank && self.snapshot.view.elects_by_vote && self.snapshot.was_never_up(node.id, self.snapshot.view.at)
+    }
+
+    /// Whether a server's disk was wiped, and it has stored no entry since.
+    pub(super) fn is_wiped(&self, node: &NodeView) -> bool {
+        let mut marks = self.snapshot.overview.marks.iter().filter(|mark| mark.event.at <= self.snapshot.view.at);
+        let is_blank = node.keeps_log && node.log.last_index == 0;
+        is_blank && marks.any(|mark| mark.label == "wipe" && mark.event.process == Some(node.id))
+    }
+
     /// Returns the leader, if its epoch is later than this server's.
     pub(super) fn newer_leader(&self, node: &NodeView) -> Option<&NodeView> {
         self.snapshot.leader().filter(|leader| leader.epoch > node.epoch)
@@ -77,6 +90,9 @@ impl ReplicaScene {
         let rule = || [", ", self.logs.commit_rule].concat();
         // The last part is left out if there is no room for it.
         let (strong, plain, extra) = match node.role {
+            _ if self.is_unstarted(node) && !self.snapshot.is_voter(node.id) => {
+                (String::new(), "isn’t running".to_owned(), ", and isn’t a member".to_owned())
+            }
             _ if node.status == Status::Down => Default::default(),
             _ if let Some(values) = &self.values => {
                 let words = values.replicas[node.id.index()].description.clone();
@@ -181,6 +197,11 @@ impl ReplicaScene {
             _ => (strong, plain, extra),
         };
         let fault = match node.status {
+            Status::Down if self.is_unstarted(node) => {
+                if self.snapshot.is_voter(node.id) { "is a voter, but never ran" } else { "" }.to_owned()
+            }
+            Status::Down if self.is_wiped(node) => "is down, its disk wiped".to_owned(),
+            Status::Up if self.is_wiped(node) => ", has an empty disk".to_owned(),
             Status::Down if matches!(replica.decision, Some(Decision::ForgotVote(_))) => {
                 "is down, its vote is lost".to_owned()
             }

@@ -37,6 +37,18 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
 }
 
 #[test]
+fn a_server_that_never_ran_is_not_drawn_as_crashed_and_a_wiped_one_says_so() {
+    let state = unscripted_lab(lab(Size::Small));
+    assert!(state.act(Action::Crash(ProcessId(4).into())));
+    state.seek(ms(1_000));
+    assert!(drawn(&state).contains("is a voter, but never ran") && !drawn(&state).contains("class=\"crashed\""));
+    assert!(state.act(Action::Crash(ProcessId(3).into())) && state.act(Action::Wipe(ProcessId(3).into())));
+    state.seek(ms(1_100));
+    assert!(drawn(&state).contains("its disk wiped"));
+    assert_eq!(drawn(&state).matches("class=\"crashed\"").count(), 1);
+}
+
+#[test]
 fn only_the_side_without_a_majority_is_marked_as_stuck() {
     let picture = drawn(&deposed_leader_lab());
     assert_eq!(picture.matches("is-stuck").count(), 1);

@@ -24,7 +24,7 @@ const GAP: f32 = 32.0;
 /// The gap without labels, used when the rows would get too short.
 const GAP_BARE: f32 = 6.0;
 /// The space that a client's note takes above or below it.
-pub(crate) const CLIENT_WORDS: f32 = 44.0;
+pub(crate) const CLIENT_WORDS: f32 = 47.0;
 /// The x of each of five rings around a hub, as fractions of the width. No link passes behind the hub.
 const AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
 /// A ring's minimum x, so that a finger can hit the link from a client. Neighbouring rings shift with it.

@@ -1,7 +1,7 @@
 //! The band of the timeline: who led when, or how requests fared. Things that overlap in time get a lane each.
 
 use maud::{Markup, html};
-use model::view::{AvailabilitySpan, ClientLane, RunOverview, Verdict};
+use model::view::{AvailabilitySpan, ClientLane, Role, RunOverview, Verdict};
 use sim::Time;
 
 use super::lanes::is_leader_span;
@@ -108,7 +108,15 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
         ordered.insert(ordered.partition_point(|other| other.from <= bar.from), bar);
     }
     let (mut all, mut covered): (Vec<Bar>, _) = (Vec::new(), Time::ZERO);
-    let gap = |from, to| Bar::new(from, to, BandLane::Both, GAP, "is-failing", &["no leader"]);
+    let gap = |from, to| {
+        let spans = story.server_lanes.iter().flat_map(|lane| &lane.role_spans);
+        let tried = spans.filter(|span| span.role == Role::Candidate && (from..to).contains(&span.from));
+        let (first, last) = tried.fold((u64::MAX, 0), |(min, max), span| (min.min(span.epoch), max.max(span.epoch)));
+        let long = (first.saturating_add(1) < last)
+            .then(|| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
+        let texts: Vec<&str> = long.as_deref().into_iter().chain(["no leader"]).collect();
+        Bar::new(from, to, BandLane::Both, GAP, "is-failing", &texts)
+    };
     for mut bar in ordered {
         all.extend((covered < bar.from).then(|| gap(covered, bar.from)));
         covered = covered.max(bar.to);

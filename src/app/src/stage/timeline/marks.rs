@@ -1,13 +1,17 @@
 //! Marks for outside actions and violations, labelled above the band where there is room. Clicking one seeks to it.
 
 use maud::{Markup, html};
+use model::collections::members::Members;
+use model::op::{Admin, Op};
+use model::scenario::Scheduled;
 use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
 use reactive_graph::prelude::*;
-use sim::{By, Time};
+use sim::{Action, By, Time};
 
 use super::lanes::is_leader_span;
 use super::{Axis, BAND, LanesLayout, RULER_Y, guess};
 use crate::dom::number::Coord;
+use crate::lab::snapshot::START;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::node::epoch_class;
@@ -15,9 +19,22 @@ use crate::stage::node::epoch_class;
 /// The width of a character in a label.
 const LETTER: f32 = 6.3;
 
+/// A moment on the line.
+struct Mark<'a> {
+    at: Time,
+    /// A word or two for its kind.
+    kind: &'a str,
+    short_label: String,
+    long_label: String,
+    /// The whole sentence; may be empty.
+    title: &'a str,
+    is_harm: bool,
+    /// Whether it changes the members or the leader.
+    is_command: bool,
+}
+
 /// Draws the marks up to `now`, and later ones if the reader has rewound. Labels stop before `free_to`, and the x where
-/// they end is returned too. Upcoming scripted actions are left to [`super::scripted`]. Scripted timeouts are omitted,
-/// because a lesson uses them only to choose who acts first.
+/// they end is returned too. Upcoming scripted actions are left to [`super::scripted`].
 #[must_use]
 pub(super) fn on_line(
     state: &LabState,
@@ -26,7 +43,6 @@ pub(super) fn on_line(
     now: Time,
     free_to: f32,
 ) -> (Markup, f32) {
-    let lessons = |at: Time| state.with_script(|script| script.iter().any(|act| act.by == By::Lesson && act.at == at));
     let (mut free_from, mut last) = (f32::MIN, f32::MIN);
     // No other label may displace a violation's.
     let violation = story
@@ -35,23 +51,71 @@ pub(super) fn on_line(
         .find(|mark| mark.event.kind == EventKind::Violation)
         .map(|mark| scale.x(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
+    let mut marks = event_marks(state, story, now);
+    for mark in membership_marks(state, story, now) {
+        marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
+    }
     let drawn = html! {
-        @for mark in story.marks.iter().filter(|mark| (mark.event.at <= now && mark.label != "timeout") || !lessons(mark.event.at)) {
-            @let x = scale.x(mark.event.at);
-            @let text = Some(event_label(mark, story, state)).filter(|text| x + 4.0 + text.len() as f32 * LETTER <= end_for(x));
-            @let text = text.unwrap_or_else(|| mark.label.to_owned());
-            @let room = text.len() as f32 * LETTER;
-            @let fits = x + 4.0 >= free_from && x + 4.0 + room <= end_for(x);
+        @for (nth, mark) in marks.iter().enumerate() {
+            @let x = scale.x(mark.at);
+            @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
+            // A command outranks the labels before it. Those of other commands shrink for it, if that is enough.
+            @let next = marks[nth + 1..].iter().find(|next| next.is_command).map(|next| scale.x(next.at) - 6.0);
+            @let next = next.filter(|next| !mark.is_command || end(&mark.short_label) <= *next);
+            @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
+            @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
+            @let room = end(text) - x - 4.0;
+            @let fits = x + 4.0 >= free_from && end(text) <= limit;
             @let named = fits && !guess::overlaps_guess(state, scale, x + 4.0, x + 4.0 + room);
             // Skip an unlabelled mark that would fall on the same pixel as the last one.
             @if named || x - last >= 1.0 {
                 ({ last = x; if named { free_from = x + room + 10.0; } html! {} })
-                (event_mark(mark, scale, named.then_some(&*text), now))
+                (draw_mark(mark, scale, named.then_some(text), now))
             }
         }
     };
     // Exclude the gap before the next label.
     (drawn, free_from - 7.0)
+}
+
+/// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
+/// at the start only set the scene, so neither is marked.
+fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<Mark<'a>> {
+    let lessons = |at: Time| state.with_script(|script| script.iter().any(|act| act.by == By::Lesson && act.at == at));
+    let is_setup = |mark: &TimelineMark| mark.label == "timeout" || (mark.label == "crash" && mark.event.at <= START);
+    let shown = story.marks.iter().filter(|mark| (mark.event.at <= now && !is_setup(mark)) || !lessons(mark.event.at));
+    let mark = |mark: &'a TimelineMark| Mark {
+        at: mark.event.at,
+        kind: mark.label,
+        short_label: mark.label.to_owned(),
+        long_label: event_label(mark, story, state),
+        title: &mark.event.text,
+        is_harm: is_harm(mark.event.kind),
+        is_command: false,
+    };
+    shown.map(mark).collect()
+}
+
+/// Returns the marks of the commands that change the members or the leader.
+fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mark<'static>> {
+    let mut learners = Members::EMPTY;
+    let mark = |step: &Scheduled| {
+        let Action::Request { op: Op::Admin(command), .. } = &step.action else { return None };
+        let (kind, sign, server, suffix) = match *command {
+            Admin::AddLearner(id) => {
+                learners = learners.with(id);
+                ("add", "+", id, " as learner")
+            }
+            Admin::AddVoter(id) => (if learners.contains(id) { "promote" } else { "add" }, "+", id, ""),
+            Admin::Remove(id) => ("remove", "−", id, ""),
+            Admin::TransferLeader(id) => ("hand over to", "to ", id, ""),
+            Admin::Reconfigure(_) | Admin::CompactLog | Admin::TargetedByRole(..) => return None,
+        };
+        let name = &story.server_lanes.get(server.index())?.name;
+        let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
+        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_command: true })
+    };
+    state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
 }
 
 fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> String {
@@ -71,15 +135,16 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
     // A violation belongs to an invariant, not to the machine where it shows up.
     let who = mark.event.process.filter(|_| mark.event.kind != EventKind::Violation);
     let lane = who.and_then(|id| story.server_lanes.iter().find(|lane| lane.process == id));
-    lane.map_or_else(|| mark.label.to_owned(), |lane| [mark.label, " ", &lane.name].concat())
+    let is_first_start = |id| mark.label == "restart" && state.snapshot.get().was_never_up(id, mark.event.at);
+    let label = if who.is_some_and(is_first_start) { "start" } else { mark.label };
+    lane.map_or_else(|| label.to_owned(), |lane| [label, " ", &lane.name].concat())
 }
 
-fn event_mark(mark: &TimelineMark, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {
-    let (event, harm) = (&mark.event, is_harm(mark.event.kind));
-    let x = scale.x_of(event.at);
+fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {
+    let x = scale.x_of(mark.at);
     html! {
-        g.mark.is-harm[harm].is-ahead[event.at > now] data-at-us=(event.at.0) data-mark=(mark.label) {
-            @if !event.text.is_empty() { title { (event.text) } }
+        g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
+            title { (if mark.title.is_empty() { &mark.long_label } else { mark.title }) }
             line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND + 1.0)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
             @if let Some(text) = text { text.mark-name x=(x) dx="4" y="14" { (text) } }
