@@ -53,7 +53,7 @@ impl ReplicaScene {
                 && !self.scene.cuts.iter().any(|cut| is_near(cut.from.y, CLIENT_WORDS + 2.0))
         };
         let start = match at.y < height * 0.6 {
-            true if is_free(-1.0) => point(2.0, at.y - 36.0),
+            true if is_free(-1.0) => point(2.0, at.y - 39.0),
             false if is_free(1.0) => point(2.0, at.y + 31.0),
             _ => point(at.x + 17.0, at.y - 4.0),
         };

@@ -13,8 +13,8 @@ const LABEL: f32 = 56.0;
 const LABEL_WIDTH: f32 = 118.0;
 
 impl ReplicaScene {
-    /// Draws both bars from `band` down, if the lease is running and there is room. They shrink, and once the real-time
-    /// bar has run out it grows again in red.
+    /// Draws both bars from `band` down, if the lease is running and there is room. They shrink, and the real-time bar's
+    /// track turns red once it has run out.
     pub(super) fn lease_by_two_clocks(&self, node: &NodeView, lease: ReadLease, band: CellRow) -> Option<Markup> {
         let foot = self.scene.position(node.id).y + self.rows.height / 2.0;
         let (left, width) =
@@ -38,8 +38,8 @@ impl ReplicaScene {
                 @let bar = |share: f32| format!("M{} {}h{}", Coord(left), Coord(line.middle()), Coord(width * share.min(1.0)));
                 @let (is_over, ms) = (remaining < 0.0, (remaining.abs() / 1_000.0).round() as u64);
                 text.log-note x=(Coord(self.rows.log_left)) y=(line.baseline()) { (label) }
-                path.gauge-track d=(bar(1.0)) {}
-                path.lease-bar.is-over[is_over] d=(bar(remaining.abs() / whole)) {}
+                path.gauge-track.is-over[is_over] d=(bar(1.0)) {}
+                path.lease-bar d=(bar(remaining.max(0.0) / whole)) {}
                 text.log-note.is-fault[is_over] x=(Coord(left + width + 6.0)) y=(line.baseline()) {
                     @if is_over { "ended " (ms) " ms ago" } @else { "lease: " (ms) " ms left" }
                 }

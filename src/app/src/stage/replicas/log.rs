@@ -164,10 +164,11 @@ impl ReplicaScene {
         let is_harm = removed.iter().any(|one| one.lost_acked_write.is_some());
         let reason: &[&str] = match (is_harm, last.is_overwritten) {
             (true, true) => &["confirmed, then overwritten", "confirmed, but lost", "overwritten", "lost"],
+            (true, false) if self.was_wiped(node) => &["confirmed, but lost", "wiped"],
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],
             (false, true) if self.snapshot.view.elects_by_vote => &["overwritten, never confirmed", "overwritten"],
             (false, true) => &["overwritten"],
-            (false, false) if self.is_wiped(node) => &["lost with its disk", "lost"],
+            (false, false) if self.was_wiped(node) => &["lost with its disk", "lost"],
             (false, false) => &["lost in a crash", "lost"],
         };
         html! {

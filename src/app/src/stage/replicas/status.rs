@@ -50,11 +50,16 @@ impl ReplicaScene {
         is_blank && self.snapshot.view.elects_by_vote && self.snapshot.was_never_up(node.id, self.snapshot.view.at)
     }
 
-    /// Whether a server's disk was wiped, and it has stored no entry since.
-    pub(super) fn is_wiped(&self, node: &NodeView) -> bool {
-        let mut marks = self.snapshot.overview.marks.iter().filter(|mark| mark.event.at <= self.snapshot.view.at);
-        let is_blank = node.keeps_log && node.log.last_index == 0;
-        is_blank && marks.any(|mark| mark.label == "wipe" && mark.event.process == Some(node.id))
+    /// Whether a server's disk was wiped after its latest crash.
+    pub(super) fn was_wiped(&self, node: &NodeView) -> bool {
+        let past = self.snapshot.overview.marks.iter().filter(|mark| mark.event.at <= self.snapshot.view.at);
+        let mut own = past.filter(|mark| mark.event.process == Some(node.id));
+        own.rfind(|mark| matches!(mark.label, "wipe" | "crash")).is_some_and(|mark| mark.label == "wipe")
+    }
+
+    /// Whether a server has stored no entry since its disk was wiped.
+    fn is_wiped(&self, node: &NodeView) -> bool {
+        node.keeps_log && node.log.last_index == 0 && self.was_wiped(node)
     }
 
     /// Returns the leader, if its epoch is later than this server's.

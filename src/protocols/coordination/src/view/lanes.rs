@@ -438,9 +438,17 @@ impl Builder<'_> {
             }
             payouts += 1;
             let count = count_with_noun(payouts, "more turn");
+            let is_short = steps
+                .iter()
+                .flat_map(|step| &step.stored)
+                .any(|(_, cell)| cell.as_ref().is_some_and(|it| it.is_harmful));
+            let text = match is_short {
+                true => label!("{count}, still short", "{payouts} more, still short", "still short"),
+                false => label!("{count} at the lock", "{count}"),
+            };
             steps.push(LaneStep {
                 lane: step.lane,
-                text: label!("{count} at the lock", "{count}"),
+                text,
                 tone: Tone::Remark,
                 access: step.access,
                 stored,

@@ -11,6 +11,8 @@ use crate::stage::scene::{Point, point};
 const HEADER: f32 = 20.0;
 /// The width of the column of totals.
 const TOTALS: f32 = 46.0;
+/// The most figures in a column. If there are more people, a figure stands for several.
+const COLUMN_MAX: u32 = 5;
 /// A person, one unit high, who stands on the origin.
 const PERSON: &str = "M-.34 0-.2-.52H.2L.34 0ZM-.21-.78a.21 .21 0 1 0 .42 0a.21 .21 0 1 0-.42 0Z";
 
@@ -24,6 +26,18 @@ struct Scale {
 impl Scale {
     fn x(self, count: u32) -> f32 {
         self.left + self.px_per_count * count as f32
+    }
+
+    fn people_per_column(self) -> u32 {
+        if self.px_per_count >= 9.0 {
+            1
+        } else {
+            (9.0 / self.px_per_count / COLUMN_MAX as f32).ceil() as u32 * COLUMN_MAX
+        }
+    }
+
+    fn people_per_figure(self) -> u32 {
+        self.people_per_column().div_ceil(COLUMN_MAX)
     }
 }
 
@@ -202,12 +216,14 @@ fn draw_escrow_share(
     }
     if replica.turned_away > 0 {
         let words = format!("{} turned away", replica.turned_away);
-        // A figure for every five of them, as far as the words leave room.
-        let room = ((canvas.width - x - canvas.text_width("", &words) - 12.0) / 12.0) as u32;
-        for _ in 0..replica.turned_away.div_ceil(5).min(room).max(1) {
-            person(canvas, "solid is-fault", point(x + 5.0, y + 8.0), 17.0);
-            x += 12.0;
+        // They queue in two lines, as far as the words leave room.
+        let room = ((canvas.width - x - canvas.text_width("", &words) - 12.0) / 8.0) as u32;
+        let figures = replica.turned_away.div_ceil(scale.people_per_figure()).min(2 * room).max(1);
+        for nth in 0..figures {
+            let feet = point(x + 4.0 + 8.0 * (nth / 2) as f32, y + 11.0 - 11.0 * (nth % 2) as f32);
+            person(canvas, "solid is-fault", feet, 10.5);
         }
+        x += 8.0 * figures.div_ceil(2) as f32;
         let x = x + 3.0;
         canvas.label(
             "strong is-fault",
@@ -232,16 +248,9 @@ fn draw_actual_visitors(
     scale: Scale,
     [top, floor]: [f32; 2],
 ) {
-    /// The most people in a column. If there are more, a figure stands for several.
-    const COLUMN_MAX: u32 = 5;
-    let came: u32 = truth.iter().sum();
-    let per_column = if scale.px_per_count >= 9.0 {
-        1
-    } else {
-        (9.0 / scale.px_per_count / COLUMN_MAX as f32).ceil() as u32 * COLUMN_MAX
-    };
+    let (came, per_column) = (truth.iter().sum::<u32>(), scale.people_per_column());
     let (lines, pitch) = (per_column.min(COLUMN_MAX), scale.px_per_count * per_column as f32);
-    let (each, size) = (per_column / lines, ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
+    let (each, size) = (scale.people_per_figure(), ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
     if each > 1 {
         let symbol = maud::html! { path.solid.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} };
         canvas.add_to_key(symbol, &format!("{each} people"));

@@ -43,7 +43,7 @@ pub(super) fn draw(
     canvas.add_to_key(html! { rect.tinted.t3 x="-3" y="-7" width="6" height="14" {} }, "up");
     canvas.add_to_key(html! { rect.solid.is-fault x="-3" y="-7" width="6" height="14" {} }, "outage");
     if comparison.designs().any(|(design, _)| design.history.iter().any(|minutes| (1..LONG).contains(minutes))) {
-        canvas.add_to_key(html! { rect.solid.t2 x="-3" y="1" width="6" height="6" {} }, "under 3 h in all");
+        canvas.add_to_key(html! { rect.solid.t2 x="-3" y="1" width="6" height="6" {} }, "short outage");
     }
 }
 
