@@ -55,9 +55,9 @@ cargo xtask <task>
           target is a machine like this one unless it is given; --keep takes the frames that other people's pages may show
           over from the site that is published now, a folder or its zip
   bench [--only PART] [--beside COMMAND]
-          what people wait for, and which goals it misses, in over an hour. The parts are `simulator`, `visit` (a first
-          visit on a slow phone), `frames` (also --frames), `edits` and `setup` (a new machine); --beside compares the
-          simulator with another (docs/speed.md)
+          what people wait for, and which goals it misses, in over an hour. The parts are `simulator`, `hunt`, `attack`,
+          `visit` (a first visit on a slow phone), `frames` (also --frames), `edits` and `setup` (a new machine);
+          --beside compares the simulator with another (docs/speed.md)
   doctor  what is installed, what is missing, and how to get it
 ";
 

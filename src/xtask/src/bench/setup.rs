@@ -19,7 +19,7 @@ type Wait<'a> = (&'a str, Duration, Option<Duration>);
 
 /// Measures a clone with nothing built or installed: `serve`, `serve` again, `package`, and in another such clone, CI.
 pub(super) fn new_machine(project: &Project) -> Result<Vec<String>, Problem> {
-    println!("Measuring a new machine, about 50 minutes");
+    println!("Measuring a new machine, about 80 minutes");
     let clone = cloned(project)?;
     let (started, mut server) = (Instant::now(), Serve::start(&clone, &[])?);
     let mut missed = Vec::new();

@@ -32,7 +32,7 @@ describe('presenting', () => {
     // A clicker's keys lead the room from the presenter's window, to the last section too.
     for (const [nth, section] of sections.entries()) {
       await presenter.keyboard.press('PageDown');
-      await until(`what follows ${section}`, () => presenter.locator('[data-next-section]').innerText(), (next) => !next.startsWith(`16.${nth + 1} `));
+      await until(`what follows ${section}`, () => presenter.locator('[data-next-section]').innerText(), (next) => !new RegExp(`^\\d+\\.${nth + 1} `).test(next));
       assert.equal(await now(presenter), section);
       assert.ok(await top(room, section) < wide.height, `the room sees ${section}`);
     }
