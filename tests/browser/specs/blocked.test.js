@@ -17,7 +17,7 @@ const places = [
 /** Words that lists of ad blockers look for in addresses. */
 const suspicious = /(^|[^a-z])(ads?|adv|advert\w*|analytics|banner|beacon|pixel|share|sharing|social|sponsor\w*|stats|track\w*)([^a-z]|$)/i;
 /** A file's path without the digest of its content, in which any letters can come together. */
-const nameOf = (url) => new URL(url).pathname.replace(/[0-9a-f]{16}/g, '');
+const nameOf = (url) => new URL(url).pathname.replace(/[0-9a-f]{16}|[0-9a-f]{7,}(?=\.pf_)/g, '');
 
 /**
  * In the page: presses one control of each kind that is in sight, those first that came with the last press, and tells of
