@@ -33,6 +33,22 @@ describe('what is at stake', () => {
     await context.close();
   });
 
+  test('on a phone, the controls under a lab keep clear of each other and of its edges', async () => {
+    for (const [lesson, lab] of [['operating-it/cascades-and-storms/', 'a-short-stall'], ['what-breaks/more-machines-more-failures/', 'four-machines']]) {
+      const { page, context } = await visit(browser, site.at(lesson), phone);
+      const { root } = await mount(page, lab);
+      const problems = await root.evaluate((plate) => {
+        const controls = [...plate.querySelectorAll('.plate-foot > :is(button, select)')];
+        const [edges, box] = [plate.getBoundingClientRect(), (control) => control.getBoundingClientRect()];
+        const meet = (one, other) => one.right > other.left + 1 && other.right > one.left + 1 && one.bottom > other.top + 1 && other.bottom > one.top + 1;
+        const isCramped = (control) => control.scrollWidth > control.clientWidth + 1 || box(control).left < edges.left || box(control).right > edges.right;
+        return controls.filter((one) => isCramped(one) || controls.some((other) => other !== one && meet(box(one), box(other)))).map((one) => one.className);
+      });
+      assert.deepEqual(problems, [], lab);
+      await context.close();
+    }
+  });
+
   test('an overwritten entry is struck out, beside the network', async () => {
     const { plate, context } = await open('agreement/the-replicated-log/', 'on-a-majority');
     const losers = () => plate.root.locator('[data-log]:has([data-removed])').evaluateAll((all) => all.map(({ dataset }) => dataset.log));
