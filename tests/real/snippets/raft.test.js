@@ -90,7 +90,10 @@ test('a member without a majority answers the serializable read, and the default
 });
 
 test('with a dead member, etcd refuses to add first, and replaces it in the order that is printed', async (t) => {
-  const [member, , dead] = await startCluster(t);
+  const [member, second, third] = await startCluster(t);
+  // As in the lesson, a follower dies. Changes of members fail during an election.
+  const thirdLeads = (await third.run('etcdctl endpoint status')).split(', ')[4] === 'true';
+  const [dead, survivor] = thirdLeads ? [second, third] : [third, second];
   const [url, peers] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
   const list = async () => (await member.run('etcdctl member list')).trim().split('\n').map((line) => line.split(', '));
   const [oldId] = (await list()).find((row) => row[2] === dead.name);
@@ -102,13 +105,14 @@ test('with a dead member, etcd refuses to add first, and replaces it in the orde
 
   const script = snippet('replacing-a-server', 'sh').replace('OLD_ID', oldId).replace('https://10.0.0.4:2380', peers);
   const [before, after] = script.split(/(?:^#.*\n)+/m);
-  const [, cluster] = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(await member.run(before));
+  const printed = await member.run(`exec 2>&1\n${before}`);
+  const [, cluster] = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(printed) ?? assert.fail(printed);
   const flags = { name: 'd', 'data-dir': scratch(), 'listen-client-urls': url, 'advertise-client-urls': url, 'listen-peer-urls': peers, 'initial-advertise-peer-urls': peers, 'initial-cluster': cluster, 'initial-cluster-state': 'existing' };
   const command = [etcd, ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)];
   t.after((await serve(command, async () => (await fetch(`${url}/version`, { signal: AbortSignal.timeout(5000) })).text())).stop);
   const [newId] = (await list()).find((row) => row[3] === peers);
-  await eventually(() => member.run(after.replace('NEW_ID', newId)), (printed) => printed.includes('promoted'));
-  assert.deepEqual((await list()).map((row) => `${row[2]} ${row[5]}`).sort(), ['a false', 'b false', 'd false']);
+  await eventually(() => member.run(after.replace('NEW_ID', newId)), (reply) => reply.includes('promoted'));
+  assert.deepEqual((await list()).map((row) => `${row[2]} ${row[5]}`).sort(), ['a false', `${survivor.name} false`, 'd false']);
 });
 
 test('etcd has the defaults that the lessons name', () => {
