@@ -81,10 +81,11 @@ impl Grid {
         canvas.arrowhead(hue, corners[1], to);
     }
 
-    /// Returns the point at which the line between two nodes first leaves the sender's side, if their link is cut.
+    /// Returns the point at which the line between two nodes first leaves the sender's side, if that direction is cut.
     pub(super) fn cut_between(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Point> {
         const SAMPLES: u8 = 60;
-        let cut = canvas.view.links.iter().filter(|link| link.is_cut() && (link.a == sender || link.b == sender));
+        let links = canvas.view.links.iter();
+        let cut = links.filter(|link| (link.a == sender && link.a_to_b_cut) || (link.b == sender && link.b_to_a_cut));
         let beyond: Members = cut.map(|link| if link.a == sender { link.b } else { link.a }).collect();
         let is_beyond = |at: &Point| {
             let (column, row) = ((at.x - self.origin.x) / self.cell.x, (at.y - self.origin.y) / self.cell.y);
