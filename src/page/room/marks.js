@@ -99,6 +99,9 @@ export const outcome = ({ counts, answer }) => answer === undefined ? ['The lab 
   sum(counts) > 0 && ` ${counts[answer] ?? 0} of ${sum(counts)} said so.`,
 ];
 
+/** Why the answer is the answer, once it is known. @param {import('./state.js').Said} said */
+export const explanation = ({ because = [] }) => because.length > 0 && make('p', { class: 'room-why' }, ...written(because));
+
 /** A QR code, black on white in both themes. @param {string[]} rows @param {string} label */
 export const qr = (rows, label) => {
   const [svg, path] = ['svg', 'path'].map(tag => document.createElementNS('http://www.w3.org/2000/svg', tag));

@@ -39,12 +39,13 @@ const question = ask => make('div', { class: 'room-posed' },
   make('ol', {}, ...ask.options.map((option, nth) => make('li', {}, make('b', {}, letter(nth)), make('span', {}, ...written(option))))),
   make('p', {}, `${lead.view?.answered ?? 0} of ${Math.max(sum(lead.view?.here ?? []), lead.view?.answered ?? 0)} have answered`));
 
-/** Makes type smaller until all of it is on the screen. @param {HTMLElement} box */
+/** Hides what its styles mark as dispensable, then makes type smaller, until all is on the screen. @param {HTMLElement} box */
 export const fit = box => {
-  for (let size = 100; size >= 50; size -= 4) {
-    box.style.setProperty('--fit', String(size / 100));
-    if (box.scrollHeight <= box.clientHeight + 1) return;
-  }
+  const overflows = () => box.scrollHeight > box.clientHeight + 1;
+  box.style.setProperty('--fit', '1');
+  box.classList.remove('is-brief');
+  box.classList.toggle('is-brief', overflows());
+  for (let size = 96; size >= 50 && overflows(); size -= 4) box.style.setProperty('--fit', String(size / 100));
 };
 
 export const draw = () => {

@@ -1,6 +1,6 @@
 // @ts-check
 // The room's question on a reader's page. It stands alone, so that no lab gives it away; a tap is an answer.
-import { all, button, letter, make, outcome, put, settingOf, tally, written } from './marks.js';
+import { all, button, explanation, letter, make, outcome, put, settingOf, tally, written } from './marks.js';
 import { keep, messenger, seat, seatingIn } from './seat.js';
 
 /** @typedef {import('./state.js').Room} Room */
@@ -79,7 +79,7 @@ export const question = (changed, dismissed) => {
     if (state !== drawn) {
       const yours = (/** @type {number} */ nth) => mine().includes(letter(nth)) ? 'your answer' : '';
       body.replaceChildren(...said
-        ? [make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said, yours)]
+        ? [make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said, yours), explanation(said) || '']
         : [settingOf(ask), choices(ask, 0), ...pair ? [choices(ask, 1)] : []]);
       if (said) body.before(status); else body.after(status);
       status.classList.toggle('is-said', Boolean(said));

@@ -2,7 +2,7 @@
 // The projector's window: it does what the presenter cues, and says what it shows.
 import { becomes, goTo, lives, openAtStart, plateOf, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
-import { all, make, outcome, put, styled, tally, written } from './marks.js';
+import { all, explanation, make, outcome, put, styled, tally, written } from './marks.js';
 import { draw, fit } from './overlays.js';
 import { addressOf, kept, page, token } from './state.js';
 
@@ -118,7 +118,7 @@ const answers = make('div', { class: 'plate-aside room-said' });
 const drawAnswers = () => {
   const { ask, said } = lead.desk;
   if (!ask || !said) return answers.remove();
-  put(answers, make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said), make('p', {}, ...outcome(said)));
+  put(answers, make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said), make('p', {}, ...outcome(said)), explanation(said));
   fit(answers);
 };
 

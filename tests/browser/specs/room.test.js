@@ -35,6 +35,8 @@ describe('a room', () => {
     await counted(poll, [0, 1, 0, 0]);
     await says(projector.locator('.room-wall'), '1 of 1 have answered');
     assert.equal(await projector.locator('.votes').count() + await page.locator('.votes').count(), 0, 'only the presenter sees the counts');
+    assert.doesNotMatch(await (await fetch(server.at('room'))).text(), /three of five/, 'the explanation waits for the answer');
+    assert.ok(await desk.locator('[data-here]').evaluate((count) => count.getBoundingClientRect().bottom < 300), 'the head count needs no scrolling');
 
     await button(poll, 'Play to reveal the answer').click();
     await projector.locator('#two-leaders.is-filling[data-complete] .is-play.is-on').waitFor();
@@ -42,6 +44,7 @@ describe('a room', () => {
     await says(projector.locator('.room-said'), 'The answer is c. 0 of 1 said so.');
     await showsMoment(projector, 'two-leaders', 3000);
     await says(page.locator('.room-fate'), 'The answer is c.');
+    for (const window of [projector, page]) await says(window.locator('.room-why'), 'three of five');
     await button(poll, 'Put the answers away').click();
     await showsMoment(page, 'two-leaders', 3000);
 

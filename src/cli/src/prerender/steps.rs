@@ -166,7 +166,7 @@ fn poll(setting: &str, predict: &Predict, lesson: &Lesson) -> Markup {
             p.poll-setting data-setting { (moved(setting, lesson)) }
             p.poll-head tabindex="-1" { b data-question { (moved(&predict.question, lesson)) } }
             ol { @for &index in &predict.order { li { (moved(&predict.choices[index], lesson)) } } }
-            p.poll-because { b { "Why: " } (moved(&predict.because, lesson)) }
+            p.poll-because { b { "Why: " } span data-because { (moved(&predict.because, lesson)) } }
         }
     }
 }

@@ -169,13 +169,16 @@ pub(super) enum RichText {
     Element { tag: String, words: Vec<Self> },
 }
 
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct PollResult {
     pub(super) id: String,
     pub(super) counts: Vec<usize>,
     pub(super) before: Option<Vec<usize>>,
     /// Known once the run has shown it.
     pub(super) answer: Option<usize>,
+    /// The answer's explanation, which is empty until then.
+    #[serde(default)]
+    pub(super) because: Vec<RichText>,
 }
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ use web_sys::{Element, HtmlElement};
 use super::button::DeskButton;
 use super::client::{Connection, Desk, ProjectorCommand, RoomState, SentRun};
 use super::notes::text_of;
-use super::people::People;
+use super::people::{Attendance, People};
 use super::timer::{Timer, now_ms};
 use super::{Confirmation, Presenter};
 use crate::components::mounting::after_render;
@@ -54,6 +54,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
     view! {
         <section class="desk needs-script" aria-label="Time and tools">
             <p class="desk-alarm" role="alert" data-trouble>{trouble}</p>
+            <Attendance presenter/>
             <Timer presenter/>
             <div class="desk-track">
                 {(!tracks.is_empty()).then(|| view! {

@@ -15,6 +15,17 @@ use crate::dom::events::closest;
 /// The most pages that get a ring.
 const RINGS_MAX: usize = 120;
 
+/// How many are here. It stands at the top of the desk, where it is seen without scrolling.
+#[component]
+pub(super) fn Attendance(presenter: Presenter) -> impl IntoView {
+    let room = presenter.room;
+    view! {
+        <p class="desk-attendance" data-here hidden=move || !room.read().has_room()>
+            {move || format!("{} here", pluralize(room.read().attendance(), "is", "are"))}
+        </p>
+    }
+}
+
 #[component]
 pub(super) fn People(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
@@ -71,7 +82,7 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
         <div class="desk-people" data-people hidden=move || matches!(room.read().connection, Connection::None | Connection::Refused)>
             <DeskButton id="open" when=move || room.read().connection == Connection::Closed on_press=open>"Open the room"</DeskButton>
             <div data-in-room hidden=move || !room.read().has_room()>
-                <p><b data-here>{move || format!("{} here", pluralize(room.read().attendance(), "is", "are"))}</b><span data-who>{who}</span></p>
+                <p data-who>{who}</p>
                 <p class="room-rings" data-rings>{rings}</p>
                 <p class="desk-alarm" data-crowded hidden=move || crowded().is_none()>
                     <span>

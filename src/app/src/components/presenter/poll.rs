@@ -128,7 +128,12 @@ impl Poll {
         };
         self.presenter.command_projector(order, |desk| {
             (desk.said, desk.invites) = (
-                Some(PollResult { id, counts: self.live_counts().0, before: desk.before.clone(), answer: None }),
+                Some(PollResult {
+                    id,
+                    counts: self.live_counts().0,
+                    before: desk.before.clone(),
+                    ..PollResult::default()
+                }),
                 false,
             );
         });
@@ -137,7 +142,7 @@ impl Poll {
         }
     }
 
-    /// Tells everyone the answer, and sends them the run that shows it.
+    /// Tells everyone the answer and why, and sends them the run that shows it.
     fn show_answer(self) {
         let element = self.element.get_value();
         self.presenter.update_desk(|desk| {
@@ -146,7 +151,10 @@ impl Poll {
                 self.lesson_address.get_value(),
                 attribute(&element, "data-plate"),
             );
-            desk.said.iter_mut().for_each(|result| result.answer = Some(self.answer));
+            if let Some(result) = &mut desk.said {
+                result.answer = Some(self.answer);
+                result.because = find(&element, "[data-because]").map(|part| rich_text(&part)).unwrap_or_default();
+            }
             desk.run = element.get_attribute("data-run").map(|code| SentRun { sent, page, plate, code });
         });
     }
@@ -168,10 +176,9 @@ fn PollControls(poll: Poll) -> impl IntoView {
     let tally = Memo::new(move |_| match poll.frozen_result() {
         Some(result) => result,
         None => PollResult {
-            id: String::new(),
             counts: poll.live_counts().0,
             before: room.read().desk.before.clone().filter(|_| poll.is_asked()),
-            answer: None,
+            ..PollResult::default()
         },
     });
     // Most of these hide themselves when pressed, so the question takes the focus.
