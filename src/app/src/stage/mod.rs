@@ -6,6 +6,7 @@ pub(crate) mod handle;
 pub(crate) mod illustration;
 pub(crate) mod key;
 pub(crate) mod message;
+pub(crate) mod name;
 pub(crate) mod node;
 pub(crate) mod parts;
 pub(crate) mod picture;

@@ -14,6 +14,7 @@ use sim::{ProcessId, Span, Time};
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::viewport::Viewport;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::stage::name;
 use crate::stage::scene::{LabelSide, Point, RING_RADIUS, Scene, TIMER_RADIUS, point};
 use crate::stage::words::{self, split_name};
 
@@ -134,7 +135,9 @@ fn detailed_ring(view: &NodeView, scene: &Scene, now: Time, epoch_word: &str) ->
         circle.focus-ring r=(Coord(scene.link_end_radius() + 7.0)) {}
         circle.ring r=(Coord(scene.ring_radius)) {}
         @if view.status == Status::Paused { path.bars transform=[shrunk] d="M-12-30.7V30.7M12-30.7V30.7" {} }
-        text.pt.is-long[view.name.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (view.name) }
+        @if let Some(name) = name::condensed(&view.name, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
+            text.pt.is-long[view.name.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (view.name) }
+        }
         " "
         text.pt-term y=(if is_compact { "14" } else { "18" }) {
             @if !up { "down" } @else if epoch_word.is_empty() { @if view.latest_timestamp.len() <= STAMP_MAX { (view.latest_timestamp) } } @else if view.keeps_log || view.epoch > 0 { (epoch_ring_label(epoch_word, view.epoch)) }
@@ -274,6 +277,7 @@ fn status_label(view: &NodeView, scene: &Scene) -> String {
     let role = match view.status {
         // The caption wins, because the ring shows the rest.
         _ if !view.caption.is_empty() => &view.caption,
+        Status::Up if !scene.is_crowd() && name::is_too_long_for_ring(&view.name, scene.ring_radius) => &view.name,
         // "Node" would state the obvious.
         Status::Up if view.role_name == "Node" => "",
         Status::Up => view.role_name,
@@ -371,7 +375,9 @@ pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool
     let (x, anchor) = if at.x < width / 2.0 { (at.x - 17.0, "start") } else { (at.x + 17.0, "end") };
     let small = scene.viewport.is_narrow();
     let room = half > 12.0 && !small && scene.is_free_above(view.id);
-    let (letter, index) = split_name(&view.name);
+    let is_long = name::is_too_long_for_square(&view.name);
+    let short_name = if is_long { name::shorten(&view.name, 2) } else { view.name.clone() };
+    let (letter, index) = split_name(&short_name);
     let live = cfg!(feature = "csr");
     html! {
         g {
@@ -382,12 +388,13 @@ pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool
                 @if live && half > 12.0 { circle.hit r="20" {} }
                 rect x=(Coord(-half)) y=(Coord(-half)) width=(Coord(2.0 * half)) height=(Coord(2.0 * half)) {}
                 @if half > 12.0 {
-                    text.pt.is-small.is-long[view.name.len() > 3] y="5.5" { (letter) tspan.sub dy="3.5" { (index) } }
+                    text.pt.is-small.is-long[short_name.len() > 3] y="5.5" { (letter) tspan.sub dy="3.5" { (index) } }
                 } @else if half > 9.0 {
                     text.pt-term y="3.8" { (index) }
                 }
                 @if selected { path.select d=(selection_brackets(half + 4.0, half * 0.45)) {} }
             }
+            @if is_long && half > 12.0 && note.is_none() { (name::below_square(&view.name, view.id, scene)) }
             // A live lab hides these elements instead of removing them, because it needs them often.
             @if let Some(note) = note {
                 (note)

@@ -6,6 +6,7 @@ use sim::ProcessId;
 
 use super::canvas::Canvas;
 use crate::dom::number::Coord;
+use crate::stage::name;
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// Half of a person's width and height.
@@ -56,8 +57,7 @@ impl Canvas<'_> {
             _ => "",
         };
         if radius >= 7.5 {
-            let name: String =
-                name.chars().take((2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1).collect();
+            let name = name::shorten(&name, (2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1);
             self.text(&["mid ", size, " ", tone].concat(), at, &name);
         }
     }
@@ -103,7 +103,9 @@ impl Canvas<'_> {
         );
         self.add(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
         let name = self.name(id);
-        self.label("mid name", point(at.x, if is_large { from.y + lid } else { at.y + 3.0 }), 2.0 * half.x, &[name]);
+        // The ellipsis of a shortened name is wider than a letter.
+        let width = 2.0 * half.x - if self.text_width("name", &name) > 2.0 * half.x { 6.0 } else { 0.0 };
+        self.label("mid name", point(at.x, if is_large { from.y + lid } else { at.y + 3.0 }), width, &[name]);
         self.register_body(id, ProcessArea { at, half_size: half });
     }
 

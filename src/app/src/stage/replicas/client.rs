@@ -8,6 +8,7 @@ use super::marks::short_label;
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::stage::fingerprint::hash_value;
+use crate::stage::name;
 use crate::stage::node::min_visible_wait;
 use crate::stage::scene::{CLIENT_WORDS, Point, point};
 
@@ -69,8 +70,9 @@ impl ReplicaScene {
     pub(crate) fn client_note(&self, client: &ClientView) -> Markup {
         let (at, (start, room)) = (self.scene.position(client.id), self.note_place(client));
         let (x, shown) = (Coord(start.x), self.shown_op(client).filter(|_| room >= 9));
-        let (name, label) =
-            (self.named_clients.name_of(client.id), shown.map(|(op, _)| op_label(&self.named_clients, op)));
+        let long_name = name::is_too_long_for_square(&client.name).then_some(&*client.name);
+        let name = self.named_clients.name_of(client.id).or(long_name);
+        let label = shown.map(|(op, _)| op_label(&self.named_clients, op));
         // If both fit, the name goes before the request, clear of the client's link.
         let label_length = label.as_ref().map_or(0, |label| label.chars().count());
         let leading = name.filter(|name| room >= 16 && name.len() + 2 + label_length <= room);

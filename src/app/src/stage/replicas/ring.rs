@@ -9,6 +9,7 @@ use model::words::epoch_ring_label;
 use super::ReplicaScene;
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::fingerprint::hash_value;
+use crate::stage::name;
 use crate::stage::node::timer_arc;
 
 impl ReplicaScene {
@@ -49,7 +50,9 @@ impl ReplicaScene {
             @if node.status == Status::Paused {
                 path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}
             }
-            text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (node.name) }
+            @if let Some(name) = name::condensed(&node.name, radius, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
+                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (node.name) }
+            }
             @if has_epoch { " " text.pt-term.is-tight[node.epoch >= 10] y="12.5" { (epoch) } }
             @if !is_up && !self.is_unstarted(node) {
                 g.crashed transform={ "translate(" (corner) " -" (corner) ")" } { circle r="9" {} path.fault-x d="M-4-4 4 4M4-4-4 4" {} }

@@ -9,6 +9,7 @@ use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES};
 use super::writers::{UNITS_HEIGHT, client_colour};
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
+use crate::stage::name;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::TWO_LINE_HEADER;
 
@@ -44,9 +45,11 @@ impl ReplicaScene {
         CellRow { top: (centre - height / 2.0).min(lowest).max(highest), height }
     }
 
-    /// Whether a row has a status line. Without rings it always does, because nothing else names the server.
+    /// Whether a row has a status line. It always does if no ring shows the server's whole name.
     fn has_status(&self, node: &NodeView) -> bool {
-        self.scene.ring_radius == 0.0 || self.server_status(node) != super::status::StatusLine::default()
+        self.scene.ring_radius == 0.0
+            || name::is_too_long_for_ring(&node.name, self.scene.ring_radius)
+            || self.server_status(node) != super::status::StatusLine::default()
     }
 
     /// Draws the border between two regions, with their names and the latency across it.

@@ -1,0 +1,95 @@
+//! A process's name in a mark that is too small for it.
+
+use maud::{Markup, html};
+use sim::ProcessId;
+
+use crate::dom::number::Coord;
+use crate::stage::scene::Scene;
+
+/// The width of a letter in a label.
+const LETTER: f32 = 6.5;
+/// The narrowest that a letter is drawn.
+const CONDENSED_LETTER: f32 = 5.0;
+/// The most letters of a client's name that fit in its square.
+const SQUARE_LETTERS: usize = 4;
+
+/// Shortens a name to at most `letters` letters. A number at its end stays, since it tells `kafka-1` from `kafka-2`.
+pub(crate) fn shorten(name: &str, letters: usize) -> String {
+    if name.chars().count() <= letters {
+        return name.to_owned();
+    }
+    let number = &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
+    let number = if number.len() < letters { number } else { "" };
+    // In a very short name, an ellipsis would take too much of the room.
+    let ellipsis = if letters - number.len() > 4 { "…" } else { "" };
+    let head = name.chars().take(letters - number.len() - ellipsis.chars().count());
+    head.chain(ellipsis.chars()).chain(number.chars()).collect()
+}
+
+/// Returns the width that a ring has for a name.
+fn width_in_ring(radius: f32) -> f32 {
+    (radius * 1.7).max(CONDENSED_LETTER)
+}
+
+fn letters_in_ring(radius: f32) -> usize {
+    (width_in_ring(radius) / CONDENSED_LETTER) as usize
+}
+
+/// Whether a ring shows only part of a name, so that it has to be written beside the ring.
+pub(crate) fn is_too_long_for_ring(name: &str, radius: f32) -> bool {
+    name.chars().count() > letters_in_ring(radius)
+}
+
+/// The same, of a client's square.
+pub(crate) fn is_too_long_for_square(name: &str) -> bool {
+    name.chars().count() > SQUARE_LETTERS
+}
+
+/// Draws a name in narrow letters, if letters of the usual width would not fit in its ring.
+pub(crate) fn condensed(name: &str, radius: f32, usual_letter: f32, y: f32) -> Option<Markup> {
+    let width = width_in_ring(radius);
+    (name.chars().count() as f32 * usual_letter > width).then(|| {
+        let name = shorten(name, letters_in_ring(radius));
+        let width = width.min(name.chars().count() as f32 * LETTER);
+        html! { text.pt.is-condensed y=(Coord(y)) textLength=(Coord(width)) lengthAdjust="spacingAndGlyphs" { (name) } }
+    })
+}
+
+/// Writes a client's name below its square, within the picture and clear of the names beside it.
+pub(crate) fn below_square(name: &str, client: ProcessId, scene: &Scene) -> Markup {
+    let (at, width) = (scene.position(client), scene.viewport.size().0);
+    let beside = scene.positions.iter().filter(|other| other.x != at.x && (other.y - at.y).abs() < 20.0);
+    let room = beside.map(|other| (other.x - at.x).abs()).fold(width, f32::min);
+    let name = shorten(name, (room / LETTER) as usize);
+    let half = name.chars().count() as f32 * LETTER / 2.0;
+    let (x, y) = (at.x.max(half).min(width - half), at.y + scene.client_half_size + 15.0);
+    html! { text.role x=(Coord(x)) y=(Coord(y)) text-anchor="middle" { (name) } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_name_keeps_its_number() {
+        let cases = [
+            ("Kafka", 5, "Kafka"),
+            ("postgres-primary", 9, "postgres…"),
+            ("cassandra-12", 9, "cassan…12"),
+            ("labeler-2", 4, "lab2"),
+            ("Zürich-Süd", 2, "Zü"),
+            ("20261230", 3, "202"),
+        ];
+        for (name, letters, short) in cases {
+            assert_eq!(shorten(name, letters), short);
+        }
+    }
+
+    #[test]
+    fn only_a_name_that_would_overflow_is_condensed_to_its_ring() {
+        assert!(condensed("Kafka", 33.0, 8.0, 0.0).is_none());
+        let drawn = condensed("Warehouse", 30.0, 8.0, 0.0).unwrap().0;
+        assert!(drawn.contains(">Warehouse<") && drawn.contains(r#"textLength="51""#), "{drawn}");
+        assert!(!is_too_long_for_ring("Warehouse", 30.0) && is_too_long_for_ring("postgres-primary", 30.0));
+    }
+}
