@@ -131,13 +131,14 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     } else {
         String::new()
     };
-    Design { settings, remark, history: minutes_down(report, outages), parts, result, duration, is_conclusive }
+    let history_step = Span(layout.run_end.0.max(1).div_ceil(HISTORY_STEPS));
+    let history = minutes_down(report, outages, history_step);
+    Design { settings, remark, history, history_step, parts, result, duration, is_conclusive }
 }
 
 /// Returns the minutes of downtime in each step of the run that has begun.
-fn minutes_down(report: &Report<'_>, outages: &[(Time, Time)]) -> Vec<u32> {
+fn minutes_down(report: &Report<'_>, outages: &[(Time, Time)], Span(step): Span) -> Vec<u32> {
     let (end, minutes) = (report.layout.run_end.0.max(1), u64::from(report.layout.config.simulated_years) * 525_600);
-    let step = end.div_ceil(HISTORY_STEPS);
     let down_in = |nth: u64| {
         let overlap = |(from, to): &(Time, Time)| to.0.min((nth + 1) * step).saturating_sub(from.0.max(nth * step));
         (outages.iter().map(overlap).sum::<u64>() * minutes).div_ceil(end) as u32

@@ -22,6 +22,8 @@ pub struct Design {
     pub remark: String,
     /// Its result over time, if the scene draws that.
     pub history: Vec<u32>,
+    /// The time that each number of `history` covers.
+    pub history_step: Span,
     /// Its result, in parts that add up. Less is better.
     pub parts: Vec<u64>,
     /// Its result in words.

@@ -51,7 +51,7 @@ pub(super) fn draw(
 pub(super) fn draw_strip(canvas: &mut Canvas<'_>, design: &Design, axis: TimeAxis, [top, bottom]: [f32; 2]) {
     let end = axis.x(Time::ZERO + design.duration);
     canvas.rect("wash", point(end, top), point(axis.right, bottom));
-    let step = (end - axis.left) / design.history.len().max(1) as f32;
+    let step = axis.x(Time::ZERO + design.history_step) - axis.left;
     let [mut up, mut short, mut long] = [String::new(), String::new(), String::new()];
     for (nth, &minutes) in design.history.iter().enumerate() {
         let (x, width) = (Coord(axis.left + step * nth as f32), Coord(step * 0.8));
