@@ -146,6 +146,13 @@ impl<'a> Canvas<'a> {
         self.text(class, at, &text);
     }
 
+    /// Writes the first wording that fits a width, or nothing.
+    pub(super) fn optional_label(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
+        if let Some(text) = wordings.iter().map(AsRef::as_ref).find(|text| self.text_width(class, text) <= width) {
+            self.text(class, at, text);
+        }
+    }
+
     pub(super) fn longest_fitting(&self, class: &str, width: f32, wordings: &[impl AsRef<str>]) -> String {
         let letters = (width / self.letter_width(class)).max(2.0) as usize;
         let mut all = wordings.iter().map(AsRef::as_ref);

@@ -233,6 +233,28 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
 }
 
 #[test]
+fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
+    let crosses = |both| {
+        let text = "id = 'a'\ntitle = 'A'\ncaption = 'A.'\nuntil = '4s'\nprotocol = 'gossip'\nnodes = ['A', 'B']";
+        let (mut lab, _) = lesson::Lab::parse("a", text).unwrap();
+        let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both };
+        lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::By::Lesson, action });
+        let run = lab.start();
+        let picture = lesson::lab::Drawing::scene_of(&run);
+        let mut state = LabState::new(lab, run);
+        state.lesson_text.stake.picture = picture;
+        let mut places = std::collections::BTreeSet::new();
+        for at in (100..4_000).step_by(100) {
+            state.seek(ms(at));
+            let markup = illustrate(&state, DESK).unwrap().markup;
+            places.extend(markup.split('<').filter(|tag| tag.starts_with("path class=\"cross\"")).map(str::to_owned));
+        }
+        places.len()
+    };
+    assert_eq!([crosses(false), crosses(true)], [1, 2]);
+}
+
+#[test]
 fn a_figure_agrees_with_its_number() {
     let worded = [("Parcels sent", 1), ("Parcels sent", 2), ("Web servers on the latest price", 1), ("DB calls", 3)];
     assert_eq!(

@@ -110,7 +110,10 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
         &[format!("consumer group, {state}"), format!("group: {state}")],
     );
 
-    let (half, y) = (canvas.ring_half_width(view.warehouse, 17.0).min(32.0), HEADER.midpoint(canvas.height));
+    let (half, y) = (
+        canvas.ring_half_width(view.warehouse, 17.0).min(if canvas.width < 440.0 { 32.0 } else { 41.0 }),
+        HEADER.midpoint(canvas.height),
+    );
     let x = canvas.width - half - 4.0;
     canvas.draw_database(view.warehouse, point(x - half, y - 17.0), point(x + half, y + 17.0));
     canvas.text("mid muted", point(x, y + 28.0), "ships");
@@ -252,9 +255,7 @@ fn draw_reread(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     canvas.path("strand is-fault", &d);
     canvas.arrowhead("is-fault", point(to, y), point(to, y + 13.0));
     let wordings = ["not committed, so read again", "no commit: read again", "read again"];
-    if let Some(words) = wordings.iter().find(|words| canvas.text_width("", words) + 12.0 <= from - to) {
-        canvas.text("mid strong is-fault", point(from.midpoint(to), y - 8.0), words);
-    }
+    canvas.optional_label("mid strong is-fault", point(from.midpoint(to), y - 8.0), from - to - 12.0, &wordings);
 }
 
 /// Draws the line from a partition to its owner. The first line to a consumer is its link to the broker.

@@ -34,9 +34,12 @@ impl Row {
     /// Draws a part of the bar, with the first wording that fits it.
     fn segment(self, canvas: &mut Canvas<'_>, [shape, words]: [&str; 2], [from, to]: [f32; 2], wordings: &[&str]) {
         canvas.rect(shape, point(from, self.top), point(to.max(from + 1.5), self.bottom));
-        if let Some(text) = wordings.iter().find(|text| canvas.text_width("", text) + 6.0 <= to - from) {
-            canvas.text(&["mid ", words].concat(), point(from.midpoint(to), self.middle()), text);
-        }
+        canvas.optional_label(
+            &["mid ", words].concat(),
+            point(from.midpoint(to), self.middle()),
+            to - from - 6.0,
+            wordings,
+        );
     }
 }
 
@@ -116,9 +119,7 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
         );
     } else if state != ColumnState::Absent {
         let wordings = describe_use(canvas, view, &column.name);
-        if let Some(words) = wordings.iter().find(|words| canvas.text_width("", words) <= room) {
-            canvas.text("muted end", point(axis.right, y), words);
-        }
+        canvas.optional_label("muted end", point(axis.right, y), room, &wordings);
     }
 }
 

@@ -131,11 +131,7 @@ fn draw_machine_row(canvas: &mut Canvas<'_>, home: &KeyHome, y: f32, pitch: f32,
     }
     let excess = per_second(load.excess());
     let wordings = [format!("{excess} too many"), "too many".to_owned()];
-    if let Some(words) = wordings
-        .iter()
-        .find(|words| canvas.text_width("", words) + 6.0 <= end - served)
-        .filter(|_| home.has_hot_key && !is_lost)
-    {
-        canvas.text("mid on-solid is-fault", point(served.midpoint(end), y), words);
+    if home.has_hot_key && !is_lost {
+        canvas.optional_label("mid on-solid is-fault", point(served.midpoint(end), y), end - served - 6.0, &wordings);
     }
 }

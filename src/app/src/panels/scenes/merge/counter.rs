@@ -131,11 +131,12 @@ fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: u
     );
     if let Some(free) = view.limit.and_then(|limit| limit.checked_sub(total)).filter(|free| *free > 0) {
         let wordings = [format!("sees {free} free"), format!("{free} free")];
-        if let Some(words) =
-            wordings.iter().find(|words| canvas.text_width("", words) + 8.0 <= scale.px_per_count * free as f32)
-        {
-            canvas.text("muted end", point(scale.x(total + free) - 5.0, y), words);
-        }
+        canvas.optional_label(
+            "muted end",
+            point(scale.x(total + free) - 5.0, y),
+            scale.px_per_count * free as f32 - 8.0,
+            &wordings,
+        );
     }
     if let Some(Received { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) = replica.received {
         let (start, end) = corners(total, more);

@@ -156,9 +156,7 @@ fn draw_zone(
         _ => return is_dark,
     };
     let room = end.x - from.x - canvas.text_width("name", &zone.name) - 14.0;
-    if let Some(words) = wordings.iter().find(|words| canvas.text_width("", words) <= room) {
-        canvas.text(class, end, words);
-    }
+    canvas.optional_label(class, end, room, &wordings);
     is_dark
 }
 
