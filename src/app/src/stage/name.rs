@@ -1,6 +1,7 @@
 //! A process's name in a mark that is too small for it.
 
 use maud::{Markup, html};
+use model::view::NodeView;
 use sim::ProcessId;
 
 use crate::dom::number::Coord;
@@ -12,6 +13,8 @@ const LETTER: f32 = 6.5;
 const CONDENSED_LETTER: f32 = 5.0;
 /// The most letters of a client's name that fit in its square.
 const SQUARE_LETTERS: usize = 4;
+/// The most letters of a name that a status line mentions in full.
+const SENTENCE_LETTERS: usize = 7;
 
 /// Shortens a name to at most `letters` letters. A number at its end stays, since it tells `kafka-1` from `kafka-2`.
 pub(crate) fn shorten(name: &str, letters: usize) -> String {
@@ -24,6 +27,34 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
     let ellipsis = if letters - number.len() > 4 { "…" } else { "" };
     let head = name.chars().take(letters - number.len() - ellipsis.chars().count());
     head.chain(ellipsis.chars()).chain(number.chars()).collect()
+}
+
+/// Shortens a name to a letter or two, for a dot. The end of a number tells more than the first letters do.
+pub(crate) fn initials(name: &str, letters: usize) -> String {
+    let skipped =
+        if name.ends_with(|c: char| c.is_ascii_digit()) { name.chars().count().saturating_sub(letters) } else { 0 };
+    name.chars().skip(skipped).take(letters).collect()
+}
+
+/// Shortens each name as [`shorten`] does. Names that would then be the same lose their common beginning instead.
+fn shorten_all(names: &[&str], letters: usize) -> Vec<String> {
+    let distinct = |name: &&str| {
+        let short = shorten(name, letters);
+        let alike = names.iter().filter(|other| *other != name && shorten(other, letters) == short);
+        let common = alike.map(|other| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count()).min();
+        let rest: String = name.chars().skip(common.unwrap_or(usize::MAX)).collect();
+        if rest.is_empty() { short } else { shorten(&rest, letters) }
+    };
+    names.iter().map(distinct).collect()
+}
+
+/// Returns what the rings of some servers show of their names, or nothing if each name is short enough for a sentence.
+pub(crate) fn abbreviations(servers: &[NodeView], radius: f32) -> Vec<String> {
+    if servers.iter().all(|server| server.name.chars().count() <= SENTENCE_LETTERS) {
+        return Vec::new();
+    }
+    let names: Vec<_> = servers.iter().map(|server| &*server.name).collect();
+    shorten_all(&names, if radius == 0.0 { SENTENCE_LETTERS } else { letters_in_ring(radius) })
 }
 
 /// Returns the width that a ring has for a name.
@@ -83,6 +114,13 @@ mod tests {
         for (name, letters, short) in cases {
             assert_eq!(shorten(name, letters), short);
         }
+        assert_eq!([initials("A", 2), initials("dublin", 2), initials("db-02", 2)], ["A", "du", "02"]);
+    }
+
+    #[test]
+    fn names_that_begin_alike_stay_apart() {
+        let names = ["postgres-primary", "postgres-replica", "patroni-monitor", "postgres-"];
+        assert_eq!(shorten_all(&names, 8), ["primary", "replica", "patroni…", "postgre…"]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ use super::ReplicaScene;
 use super::marks::{CellRow, TWO_LINES};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
+use crate::stage::name;
 use crate::stage::node::{epoch_class, timer_dashes};
 
 /// The state of a voter's vote for a candidate or a leader.
@@ -143,7 +144,8 @@ impl ReplicaScene {
                         path d={ "M" (x) " " (Coord(band.middle())) "m" (Coord(inner)) "-" (Coord(inner)) "l" (Coord(outer)) "-" (Coord(outer))
                             "M" (x) " " (Coord(band.middle())) "m-" (Coord(inner)) " " (Coord(inner)) "l-" (Coord(outer)) " " (Coord(outer)) } {}
                     }
-                    @if self.name(id).len() <= self.chars_that_fit(pitch - 6.0) { text x=(x) y=(band.baseline()) { (self.name(id)) } }
+                    @let letters = self.chars_that_fit(pitch - 6.0);
+                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.name(id), letters)) } }
                 }
             }
         }

@@ -38,6 +38,7 @@ use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_value};
+use crate::stage::name;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::{Point, RowLayout, Scene, linked_majority, side_of};
 
@@ -50,6 +51,8 @@ pub(crate) struct ReplicaScene {
     scene: Arc<Scene>,
     rows: RowLayout,
     columns: Vec<Column>,
+    /// The servers' names as the rings show them, if any is long.
+    abbreviations: Vec<String>,
     /// The width reserved left of the logs for votes and timers, or 0.
     election_width: f32,
     /// The left edge of the first entry.
@@ -114,6 +117,7 @@ impl ReplicaScene {
             scene: Arc::clone(scene),
             rows,
             columns,
+            abbreviations: name::abbreviations(&snapshot.view.nodes, scene.ring_radius),
             election_width,
             entries_left,
             longest_label: letters,

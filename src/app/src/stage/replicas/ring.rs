@@ -50,8 +50,8 @@ impl ReplicaScene {
             @if node.status == Status::Paused {
                 path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}
             }
-            @if let Some(name) = name::condensed(&node.name, radius, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
-                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (node.name) }
+            @if let Some(name) = name::condensed(self.name(node.id), if self.is_monitor(node) { radius * 0.8 } else { radius }, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
+                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (self.name(node.id)) }
             }
             @if has_epoch { " " text.pt-term.is-tight[node.epoch >= 10] y="12.5" { (epoch) } }
             @if !is_up && !self.is_unstarted(node) {

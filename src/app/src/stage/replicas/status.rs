@@ -17,6 +17,8 @@ pub(super) struct StatusLine {
     pub(super) plain_text: String,
     /// Any fault: `is down`.
     pub(super) fault_text: String,
+    /// Whether the server's whole name would leave no room for these.
+    is_abbreviated: bool,
 }
 
 impl ReplicaScene {
@@ -25,13 +27,15 @@ impl ReplicaScene {
         let status = self.server_status(node);
         html! {
             text.status x=(Coord(self.rows.log_left)) y=(Coord(baseline)) {
-                tspan.who { (node.name) } " " tspan.is-strong { (status.emphasised_text) } (status.plain_text) tspan.is-fault { (status.fault_text) }
+                tspan.who { (if status.is_abbreviated { self.name(node.id) } else { &node.name }) } " " tspan.is-strong { (status.emphasised_text) } (status.plain_text) tspan.is-fault { (status.fault_text) }
             }
         }
     }
 
+    /// Returns a server's name, abbreviated if it is long.
     pub(super) fn name(&self, id: ProcessId) -> &str {
-        self.snapshot.node(id).map_or("", |node| &node.name)
+        let full = || self.snapshot.node(id).map(|node| &node.name);
+        self.abbreviations.get(id.index()).or_else(full).map_or("", String::as_str)
     }
 
     /// Whether the link between two servers is cut, in either direction.
@@ -112,7 +116,7 @@ impl ReplicaScene {
             }
             _ if !node.keeps_log => {
                 let is_silent = |other: &&NodeView| self.is_out_of_reach(node, other.id);
-                let silent: Vec<_> = view.nodes.iter().filter(is_silent).map(|other| &*other.name).collect();
+                let silent: Vec<_> = view.nodes.iter().filter(is_silent).map(|other| self.name(other.id)).collect();
                 let extra = if silent.is_empty() {
                     String::new()
                 } else {
@@ -238,9 +242,16 @@ impl ReplicaScene {
         };
         // Running text has narrower letters than labels do.
         let room = self.chars_that_fit((self.rows.log_right - self.rows.log_left) * 1.08);
-        let room = room.saturating_sub(node.name.len() + 1 + strong.len() + plain.len());
+        let is_abbreviated =
+            node.name.len() + 1 + strong.len() + plain.len() + fault.len() > room && self.name(node.id) != node.name;
+        let own_name = if is_abbreviated { self.name(node.id) } else { &node.name };
+        let room = room.saturating_sub(own_name.chars().count() + 1 + strong.len() + plain.len());
         if fault.len() > room && strong.is_empty() {
-            return StatusLine { fault_text: fault.trim_start_matches(", ").to_owned(), ..StatusLine::default() };
+            return StatusLine {
+                fault_text: fault.trim_start_matches(", ").to_owned(),
+                is_abbreviated,
+                ..StatusLine::default()
+            };
         }
         // Of several faults, the first is the cause of the others.
         let fault = match fault.match_indices(", ").nth(1) {
@@ -252,7 +263,7 @@ impl ReplicaScene {
             _ => (strong, room),
         };
         let plain = if extra.len() + fault.len() <= room { plain + &extra } else { plain };
-        StatusLine { emphasised_text: strong, plain_text: plain, fault_text: truncate(&fault, room) }
+        StatusLine { emphasised_text: strong, plain_text: plain, fault_text: truncate(&fault, room), is_abbreviated }
     }
 
     /// Returns the leader, if it replicates to this server without counting its vote.
