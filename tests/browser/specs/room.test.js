@@ -29,6 +29,9 @@ describe('a room', () => {
     await says(desk.locator('[data-who]'), '1 follows you.');
 
     const poll = desk.locator('[data-ask="electing-a-leader/who-leads"]');
+    const moments = await desk.locator('#electing-a-leader a[href*="lab=two-leaders"]').allTextContents();
+    assert.deepEqual(moments.slice(0, 2).map((words) => words.split(':')[0]), ['Show at 2250 ms', 'Show at 3000 ms (answer)']);
+    assert.equal(await desk.locator('.show a:first-of-type', { hasText: '(answer)' }).count(), 0, 'each lab can be shown before its answer');
     await button(poll, 'Ask everyone').click();
     await answer(page, 'b');
     await says(page.locator('.room-fate'), 'Your answer is in');

@@ -44,12 +44,21 @@ struct Task<'a> {
     people: Vec<(&'a str, &'a str)>,
 }
 
-/// A plate with the links that open it, each with its moment in milliseconds.
+/// A plate with the links that open it.
 #[derive(Debug)]
 struct Plate<'a> {
     number: &'a str,
     title: &'a str,
-    links: Vec<(String, Option<u64>)>,
+    links: Vec<ShowLink>,
+}
+
+#[derive(Debug)]
+struct ShowLink {
+    address: String,
+    /// The moment that it opens, if it opens a lab.
+    ms: Option<u64>,
+    /// Whether that moment answers a question.
+    is_answer: bool,
 }
 
 /// The sections of a lesson. What stands before the first one is a step of its own.
@@ -70,12 +79,17 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
             Block::Notes(notes) => step.notes.push(notes),
             Block::Lab(block) => {
                 let lab = &block.lab;
-                // The moment that the lab opens at, and those that answer the questions about it.
                 let asked =
                     lesson.page.predicts().filter(|predict| predict.plate == lab.id).filter_map(|predict| predict.at);
-                let moments: BTreeSet<Time> = asked.chain([lab.poster]).collect();
-                let links =
-                    moments.into_iter().map(|at| (link::to("", &lab.id, &lab.scenario, at), Some(at.0 / 1_000)));
+                let answers: BTreeSet<Time> = asked.collect();
+                // A presenter has to be able to show the lab without giving its first answer away.
+                let before = answers.first().filter(|first| **first <= lab.poster).map(|_| block.opening().poster);
+                let moments: BTreeSet<Time> = answers.iter().copied().chain([lab.poster]).chain(before).collect();
+                let links = moments.into_iter().map(|at| ShowLink {
+                    address: link::to("", &lab.id, &lab.scenario, at),
+                    ms: Some(at.0 / 1_000),
+                    is_answer: answers.contains(&at),
+                });
                 step.plates.push(Plate { number: &lab.number, title: &lab.title, links: links.collect() });
                 step.tasks.extend(lab.challenge.iter().map(|challenge| Task {
                     plate: &lab.id,
@@ -86,7 +100,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
                 }));
             }
             Block::Board(block) => {
-                let links = vec![(format!("#{}", block.board.id), None)];
+                let links = vec![ShowLink { address: format!("#{}", block.board.id), ms: None, is_answer: false }];
                 step.plates.push(Plate { number: &block.board.number, title: &block.board.title, links });
                 let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0, people: Vec::new() };
                 step.tasks.extend(block.board.aim.iter().map(|aim| task(&aim.goal)));
@@ -139,7 +153,7 @@ impl Step<'_> {
                 @for plate in &self.plates {
                     p.show {
                         span { "Lab " (plate.number.replace('-', "·")) " " b { (named(plate.title)) } }
-                        @for (link, ms) in &plate.links {
+                        @for ShowLink { address: link, ms, is_answer } in &plate.links {
                             a.btn href={ (address) (link) } target=(ROOM) {
                                 "Show"
                                 @match ms {
@@ -147,6 +161,7 @@ impl Step<'_> {
                                     Some(ms) => { " at " (ms) " ms" }
                                     None => {}
                                 }
+                                @if *is_answer { " (answer)" }
                                 span.vh { ": " (plate.title) }
                             }
                         }
