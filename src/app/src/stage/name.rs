@@ -21,7 +21,7 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
     if name.chars().count() <= letters {
         return name.to_owned();
     }
-    let number = &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
+    let number = final_number(name);
     let number = if number.len() < letters { number } else { "" };
     // In a very short name, an ellipsis would take too much of the room.
     let ellipsis = if letters - number.len() > 4 { "…" } else { "" };
@@ -29,11 +29,15 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
     head.chain(ellipsis.chars()).chain(number.chars()).collect()
 }
 
-/// Shortens a name to a letter or two, for a dot. The end of a number tells more than the first letters do.
+/// Shortens a name to fit a dot: to its final number if it has one, and else to its first letters.
 pub(crate) fn initials(name: &str, letters: usize) -> String {
-    let skipped =
-        if name.ends_with(|c: char| c.is_ascii_digit()) { name.chars().count().saturating_sub(letters) } else { 0 };
-    name.chars().skip(skipped).take(letters).collect()
+    let number = final_number(name);
+    let is_cut = name.chars().count() > letters;
+    if is_cut && !number.is_empty() { number } else { name }.chars().take(letters).collect()
+}
+
+fn final_number(name: &str) -> &str {
+    &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..]
 }
 
 /// Shortens each name as [`shorten`] does. Names that would then be the same lose their common beginning instead.
@@ -114,7 +118,7 @@ mod tests {
         for (name, letters, short) in cases {
             assert_eq!(shorten(name, letters), short);
         }
-        assert_eq!([initials("A", 2), initials("dublin", 2), initials("db-02", 2)], ["A", "du", "02"]);
+        assert_eq!([initials("A", 2), initials("dublin", 2), initials("led02", 3)], ["A", "du", "02"]);
     }
 
     #[test]

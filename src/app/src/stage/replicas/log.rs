@@ -136,7 +136,12 @@ impl ReplicaScene {
         let is_known = entry.committed || is_settled || is_committed && node.status == Status::Down;
         let (middle, word) = (column.left + column.width / 2.0 - 1.25, self.snapshot.view.epoch_word);
         let letters = self.chars_that_fit(column.width - 3.0);
-        let (label, number) = (truncate(&short_label(&entry.label), letters), entry.epoch.to_string());
+        let (label, number) = (short_label(&entry.label), entry.epoch.to_string());
+        // A label that is cut short fills its cell, so there is no slack for its wide letters and its ellipsis.
+        let wide = label.chars().take(letters).filter(|c| matches!(c, 'm' | 'w') || c.is_uppercase()).count();
+        let fitting =
+            if label.chars().count() > letters && letters > 8 { letters - 1 - wide.div_ceil(3) } else { letters };
+        let label = truncate(&label, fitting);
         let epoch = if is_settled {
             String::new()
         } else if word.len() + number.len() < letters {
