@@ -26,7 +26,15 @@ pub(super) fn offer(course: &Course) -> Markup {
     html! {
         p.hero-ways {
             @if minutes.len() > 1 {
-                span.size { (minutes.len()) " lessons, about " (about(minutes[minutes.len() / 2])) " minutes each. " }
+                @let (shortest, median) = (minutes[0], minutes[minutes.len() / 2]);
+                span.size {
+                    (minutes.len()) " lessons, "
+                    @if shortest * 3 < median {
+                        "about " (about(minutes.iter().sum())) " minutes in all. "
+                    } @else {
+                        "about " (about(median)) " minutes each. "
+                    }
+                }
             }
             @if route.is_some() || has_symptoms {
                 span {

@@ -285,7 +285,11 @@ impl CourseReader<'_> {
             let spec = front.parse::<FrontSpec>(&mut problems);
             let mut read =
                 page::read(body.text, body.first_line, Some(*number), &site, &mut self.cache.measured, &mut problems);
-            let estimate = u32::try_from(whole::lesson_minutes(&read.page).max(1)).unwrap_or(u32::MAX);
+            // The presenter's timer goes by the speaker notes, so the lesson does too.
+            let estimate = match read.page.notes().map(|notes| notes.minutes).sum() {
+                0 => u32::try_from(whole::lesson_minutes(&read.page).max(1)).unwrap_or(u32::MAX),
+                planned => planned,
+            };
             let meta = spec
                 .map(|spec| front_matter::meta(spec, listed, estimate, front, &site, &mut read.wanted, &mut problems));
             let page = Page { bare: numbers::bare(front.text, body), origin, ..self.keep_links(Some(id), &file, read) };
