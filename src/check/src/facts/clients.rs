@@ -55,7 +55,16 @@ impl Facts {
             _ => None,
         });
         match answer {
-            None => told(false, format!("{name} has not read {wanted} yet")),
+            None => {
+                let is_read = |op: &Op| matches!(op, Op::Get { key } | Op::Read { key, .. } if key == wanted);
+                let sent = self.history.iter().rev().find(|op| op.id.client == client.id && is_read(&op.op));
+                let found = match sent.map(|op| (op.invoked_at, op.completion.is_some())) {
+                    None => format!("{name} has not read {wanted} yet"),
+                    Some((at, false)) => format!("{name}'s read of {wanted} at {at} has had no answer yet"),
+                    Some((at, true)) => format!("{name}'s read of {wanted} at {at} failed or timed out"),
+                };
+                told(false, found)
+            }
             Some(found) => {
                 let gave = found.as_deref().unwrap_or("nothing");
                 told(found.as_deref() == value, format!("{name}'s last read of {wanted} gave {gave}"))

@@ -424,7 +424,8 @@ fn a_read_is_judged_by_the_last_answer_to_it() {
         key: "x".into(),
         value: value.map(str::to_owned),
     };
-    check(run, 999, &gave(None), false, "c1 has not read x yet");
+    check(run, 899, &gave(None), false, "c1 has not read x yet");
+    check(run, 999, &gave(None), false, "c1's read of x at 900 ms has had no answer yet");
     check(run, 1_000, &gave(None), true, "c1's last read of x gave nothing");
     check(run, 5_000, &gave(Some("7")), true, "c1's last read of x gave 7");
     check(run, 5_000, &gave(Some("8")), false, "c1's last read of x gave 7");
