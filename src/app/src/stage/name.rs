@@ -29,11 +29,14 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
     head.chain(ellipsis.chars()).chain(number.chars()).collect()
 }
 
-/// Shortens a name to fit a dot: to its final number if it has one, and else to its first letters.
-pub(crate) fn initials(name: &str, letters: usize) -> String {
+/// Shortens a name to fit a dot: to its final number if only it of `all` has that, and else to its first letters.
+pub(crate) fn initials(name: &str, letters: usize, all: &[NodeView]) -> String {
     let number = final_number(name);
-    let is_cut = name.chars().count() > letters;
-    if is_cut && !number.is_empty() { number } else { name }.chars().take(letters).collect()
+    let is_shared = || all.iter().filter(|server| server.keeps_log && final_number(&server.name) == number).count() > 1;
+    if name.chars().count() > letters && !number.is_empty() && !is_shared() { number } else { name }
+        .chars()
+        .take(letters)
+        .collect()
 }
 
 fn final_number(name: &str) -> &str {
@@ -118,7 +121,7 @@ mod tests {
         for (name, letters, short) in cases {
             assert_eq!(shorten(name, letters), short);
         }
-        assert_eq!([initials("A", 2), initials("dublin", 2), initials("led02", 3)], ["A", "du", "02"]);
+        assert_eq!([initials("A", 2, &[]), initials("dublin", 2, &[]), initials("led02", 3, &[])], ["A", "du", "02"]);
     }
 
     #[test]
