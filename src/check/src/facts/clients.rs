@@ -45,20 +45,16 @@ impl Facts {
         let Some(client) = self.view.clients.iter().find(|client| client.name == name) else {
             return unknown(format!("there is no client {name}"));
         };
-        let mut answers = self.history.iter().rev().filter(|op| op.id.client == client.id);
-        let answer = answers.find_map(|op| match (&op.op, &op.completion) {
-            (Op::Get { key } | Op::Read { key, .. }, Some((_, outcome))) if key == wanted => match outcome {
-                Outcome::Value(found) => Some(found.clone()),
-                Outcome::Siblings(values) => Some(Some(together(values))),
-                _ => None,
-            },
+        let is_read = |op: &Op| matches!(op, Op::Get { key } | Op::Read { key, .. } if key == wanted);
+        let mut reads = self.history.iter().rev().filter(|op| op.id.client == client.id && is_read(&op.op));
+        let answer = reads.clone().find_map(|op| match &op.completion {
+            Some((_, Outcome::Value(found))) => Some(found.clone()),
+            Some((_, Outcome::Siblings(values))) => Some(Some(together(values))),
             _ => None,
         });
         match answer {
             None => {
-                let is_read = |op: &Op| matches!(op, Op::Get { key } | Op::Read { key, .. } if key == wanted);
-                let sent = self.history.iter().rev().find(|op| op.id.client == client.id && is_read(&op.op));
-                let found = match sent.map(|op| (op.invoked_at, op.completion.is_some())) {
+                let found = match reads.next().map(|op| (op.invoked_at, op.completion.is_some())) {
                     None => format!("{name} has not read {wanted} yet"),
                     Some((at, false)) => format!("{name}'s read of {wanted} at {at} has had no answer yet"),
                     Some((at, true)) => format!("{name}'s read of {wanted} at {at} failed or timed out"),

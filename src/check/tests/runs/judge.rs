@@ -429,6 +429,8 @@ fn a_read_is_judged_by_the_last_answer_to_it() {
     check(run, 1_000, &gave(None), true, "c1's last read of x gave nothing");
     check(run, 5_000, &gave(Some("7")), true, "c1's last read of x gave 7");
     check(run, 5_000, &gave(Some("8")), false, "c1's last read of x gave 7");
+    run.history = vec![op(1, read(), 900, Some((1_000, Outcome::Unknown)))];
+    check(run, 1_000, &gave(None), false, "c1's read of x at 900 ms failed or timed out");
 }
 
 #[test]
