@@ -15,6 +15,8 @@ const CONDENSED_LETTER: f32 = 5.0;
 const SQUARE_LETTERS: usize = 4;
 /// The most letters of a name that a status line mentions in full.
 const SENTENCE_LETTERS: usize = 7;
+/// Names that agree in so many letters of a word are cut within that word.
+const SHARED_LETTERS: usize = 5;
 
 /// Shortens a name to at most `letters` letters. A number at its end stays, since it tells `kafka-1` from `kafka-2`.
 pub(crate) fn shorten(name: &str, letters: usize) -> String {
@@ -30,9 +32,9 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
 }
 
 /// Shortens a name to fit a dot: to its final number if only it of `all` has that, and else to its first letters.
-pub(crate) fn initials(name: &str, letters: usize, all: &[NodeView]) -> String {
+pub(crate) fn initials<'a>(name: &str, letters: usize, all: impl Iterator<Item = &'a str>) -> String {
     let number = final_number(name);
-    let is_shared = || all.iter().filter(|server| server.keeps_log && final_number(&server.name) == number).count() > 1;
+    let is_shared = || all.filter(|other| final_number(other) == number).count() > 1;
     if name.chars().count() > letters && !number.is_empty() && !is_shared() { number } else { name }
         .chars()
         .take(letters)
@@ -43,16 +45,19 @@ fn final_number(name: &str) -> &str {
     &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..]
 }
 
-/// Shortens each name as [`shorten`] does. Names that would then be the same lose their common beginning instead.
-fn shorten_all(names: &[&str], letters: usize) -> Vec<String> {
-    let distinct = |name: &&str| {
-        let short = shorten(name, letters);
-        let alike = names.iter().filter(|other| *other != name && shorten(other, letters) == short);
-        let common = alike.map(|other| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count()).min();
-        let rest: String = name.chars().skip(common.unwrap_or(usize::MAX)).collect();
-        if rest.is_empty() { short } else { shorten(&rest, letters) }
-    };
-    names.iter().map(distinct).collect()
+/// Returns the part of a long name that tells it from the others: `replica`, of `postgres-replica` beside
+/// `postgres-primary`. Every mark shortens this same part, whatever its size.
+pub(crate) fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
+    if name.chars().count() <= SENTENCE_LETTERS {
+        return name;
+    }
+    let common =
+        |other: &str| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
+    let stem = name.len() - final_number(name).len();
+    // Names that differ only in their final number are told apart by that.
+    let common: usize = all.map(common).filter(|common| *common < stem).max().unwrap_or(0);
+    let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
+    &name[if common - word < SHARED_LETTERS { word } else { common }..]
 }
 
 /// Returns what the rings of some servers show of their names, or nothing if each name is short enough for a sentence.
@@ -60,8 +65,12 @@ pub(crate) fn abbreviations(servers: &[NodeView], radius: f32) -> Vec<String> {
     if servers.iter().all(|server| server.name.chars().count() <= SENTENCE_LETTERS) {
         return Vec::new();
     }
-    let names: Vec<_> = servers.iter().map(|server| &*server.name).collect();
-    shorten_all(&names, if radius == 0.0 { SENTENCE_LETTERS } else { letters_in_ring(radius) })
+    let letters = if radius == 0.0 { SENTENCE_LETTERS } else { letters_in_ring(radius) };
+    servers.iter().map(|server| shorten(distinctive(&server.name, names(servers)), letters)).collect()
+}
+
+pub(crate) fn names(servers: &[NodeView]) -> impl Iterator<Item = &str> {
+    servers.iter().map(|server| &*server.name)
 }
 
 /// Returns the width that a ring has for a name.
@@ -121,13 +130,28 @@ mod tests {
         for (name, letters, short) in cases {
             assert_eq!(shorten(name, letters), short);
         }
-        assert_eq!([initials("A", 2, &[]), initials("dublin", 2, &[]), initials("led02", 3, &[])], ["A", "du", "02"]);
+    }
+
+    #[test]
+    fn a_dot_has_a_final_number_only_if_no_other_name_ends_in_it() {
+        let all = ["A", "dublin", "led02", "oslo-1", "rome-1"];
+        assert_eq!(all.map(|name| initials(name, 2, all.into_iter())), ["A", "du", "02", "os", "ro"]);
     }
 
     #[test]
     fn names_that_begin_alike_stay_apart() {
-        let names = ["postgres-primary", "postgres-replica", "patroni-monitor", "postgres-"];
-        assert_eq!(shorten_all(&names, 8), ["primary", "replica", "patroni…", "postgre…"]);
+        let cases: [&[(&str, &str)]; 5] = [
+            &[("postgres-primary", "primary"), ("postgres-replica", "replica"), ("patroni-monitor", "patroni-monitor")],
+            &[("ledger-east-1", "east-1"), ("ledger-east-2", "east-2"), ("ledger-west-1", "west-1")],
+            &[("cassandra-1", "cassandra-1"), ("cassandra-12", "cassandra-12")],
+            &[("replicaEast", "East"), ("replicaWest", "West"), ("replica", "replica")],
+            &[("Zürich-Süd", "Süd"), ("Zürich-See", "See")],
+        ];
+        for all in cases {
+            for (name, part) in all {
+                assert_eq!(distinctive(name, all.iter().map(|(name, _)| *name)), *part);
+            }
+        }
     }
 
     #[test]

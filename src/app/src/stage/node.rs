@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use lesson::lab::People;
 use maud::{Markup, html};
-use model::view::{ClientView, LogCell, MachineView, NodeView, Role, Status, TimerView, Verdict};
+use model::view::{ClientView, LogCell, MachineView, NodeView, Role, Status, TimerView, Verdict, View};
 use model::words::epoch_ring_label;
 use sim::world::WORK;
 use sim::{ProcessId, Span, Time};
@@ -80,14 +80,8 @@ pub(crate) fn fingerprint_of(view: &NodeView, scene: &Scene, shown: NodeFlags) -
 /// Draws a server as a button. The stage has one tab stop, and the arrow keys move between servers. A scene may supply
 /// its own `ring`.
 #[must_use]
-pub(crate) fn node(
-    view: &NodeView,
-    scene: &Scene,
-    now: Time,
-    epoch_word: &str,
-    shown: NodeFlags,
-    ring: Option<Markup>,
-) -> Markup {
+pub(crate) fn node(view: &NodeView, scene: &Scene, all: &View, shown: NodeFlags, ring: Option<Markup>) -> Markup {
+    let (now, epoch_word) = (all.at, all.epoch_word);
     let up = view.status.is_up_or_paused();
     let term = if up { epoch_class(view.epoch) } else { "t0" };
     let at = scene.position(view.id);
@@ -98,7 +92,7 @@ pub(crate) fn node(
             aria-label=(words::node_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
             transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
             circle.node-ground r=(Coord(scene.link_end_radius())) {}
-            @if let Some(ring) = ring { (ring) } @else if scene.is_crowd() { (compact_ring(view, scene, now)) } @else { (detailed_ring(view, scene, now, epoch_word)) }
+            @if let Some(ring) = ring { (ring) } @else if scene.is_crowd() { (compact_ring(view, scene, now)) } @else { (detailed_ring(view, scene, all)) }
             @if shown.on_side { path.side-mark d=(format!("M-{r} {y}H{r}", r = Coord(scene.ring_radius * 0.4), y = Coord(scene.ring_radius * 0.75))) {} }
             @if shown.selected { path.select d=(selection_brackets(scene.link_end_radius() + 5.0, 9.0)) {} }
         }
@@ -115,7 +109,10 @@ pub(crate) fn selection_brackets(r: f32, arm: f32) -> String {
 const STAMP_MAX: usize = 8;
 
 /// Draws a ring with its name, epoch and timers.
-fn detailed_ring(view: &NodeView, scene: &Scene, now: Time, epoch_word: &str) -> Markup {
+fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
+    let (now, epoch_word) = (all.at, all.epoch_word);
+    let is_long = name::is_too_long_for_ring(&view.name, scene.ring_radius);
+    let shown = if is_long { name::distinctive(&view.name, name::names(&all.nodes)) } else { &view.name };
     let up = view.status.is_up_or_paused();
     let (gone, left) = view.heartbeat_timer.filter(|_| up).map(|t| heartbeat_ticks(t, now)).unwrap_or_default();
     let timer = view.election_timer.filter(|_| up && view.heartbeat_timer.is_none());
@@ -135,8 +132,8 @@ fn detailed_ring(view: &NodeView, scene: &Scene, now: Time, epoch_word: &str) ->
         circle.focus-ring r=(Coord(scene.link_end_radius() + 7.0)) {}
         circle.ring r=(Coord(scene.ring_radius)) {}
         @if view.status == Status::Paused { path.bars transform=[shrunk] d="M-12-30.7V30.7M12-30.7V30.7" {} }
-        @if let Some(name) = name::condensed(&view.name, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
-            text.pt.is-long[view.name.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (view.name) }
+        @if let Some(name) = name::condensed(shown, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
+            text.pt.is-long[shown.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (shown) }
         }
         " "
         text.pt-term y=(if is_compact { "14" } else { "18" }) {

@@ -405,7 +405,7 @@ fn draw_node(pic: &Picture, nth: usize) -> Markup {
             return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
         }
         let ring = pic.replicas.as_ref().map(|replicas| replicas.ring(node));
-        node::node(node, &pic.scene, view.at, view.epoch_word, pic.node_flags(node.id), ring)
+        node::node(node, &pic.scene, view, pic.node_flags(node.id), ring)
     };
     pic.visible_servers().nth(nth).map_or_else(Markup::default, draw)
 }

@@ -145,7 +145,7 @@ impl ReplicaScene {
                             "M" (x) " " (Coord(band.middle())) "m-" (Coord(inner)) " " (Coord(inner)) "l-" (Coord(outer)) " " (Coord(outer)) } {}
                     }
                     @let letters = self.chars_that_fit(pitch - 6.0);
-                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.name(id), letters, &self.snapshot.view.nodes)) } }
+                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.name(id), letters, all.iter().map(|(id, _)| self.name(*id)))) } }
                 }
             }
         }
