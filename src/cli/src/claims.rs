@@ -66,7 +66,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     if report.failed.is_empty() {
         Ok(())
     } else {
-        Err(Problem("a claim, a sentence or a challenge doesn't match its run".into()))
+        Err(Problem("to see what happens in a lab, use `cutset run FILE#LAB`; then change the lab or the claim".into()))
     }
 }
 
