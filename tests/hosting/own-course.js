@@ -57,7 +57,7 @@ export async function teach(course, browser) {
   assert.equal((await mountAll(home.page)).length, 1);
 
   const presenter = await present(browser, server);
-  await presenter.page.getByRole('option', { name: /Failover in a morning/ }).waitFor({ state: 'attached' });
+  assert.match(await presenter.page.locator('[data-keeps="track"] :checked').textContent(), /Failover in a morning/);
   const projector = await project(presenter, 'Our database fails over');
   const people = [await follow(browser, server, ''), await follow(browser, server, 'glossary/')];
   for (const { page } of people) await page.waitForURL(server.at('lessons/our-database/'));
@@ -70,6 +70,8 @@ export async function teach(course, browser) {
   await projector.locator('#failover[data-complete] .is-play.is-on').waitFor();
   await projector.locator('#failover [data-do="speed"]').evaluate((speed) => { speed.value = '1'; speed.dispatchEvent(new Event('change', { bubbles: true })); });
   await says(people[0].page.locator('.room-fate'), 'The answer is b.');
+  await button(presenter.page, 'the standby').click();
+  await projector.locator('[data-key="backup.ack"] [data-value="all"][aria-pressed="true"]').waitFor({ state: 'attached' });
   for (const { record, context } of [home, presenter, ...people]) {
     assert.deepEqual([record.errors, record.breaches], [[], []]);
     await context.close();

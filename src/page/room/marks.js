@@ -94,7 +94,7 @@ export const tally = (options, { counts, before, answer }, note = () => '') => {
 };
 
 /** What the run has shown, and how many had said so. @param {import('./state.js').Said} said @returns {Child[]} */
-export const outcome = ({ counts, answer }) => answer === undefined ? ['The lab on the projector plays up to the answer.'] : [
+export const outcome = ({ counts, answer }) => answer === undefined ? ['Watch the projector for the answer.'] : [
   make('b', {}, `The answer is ${letter(answer)}.`),
   sum(counts) > 0 && ` ${counts[answer] ?? 0} of ${sum(counts)} said so.`,
 ];

@@ -1,5 +1,6 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
+import { describeControls, pressControl } from './controls.js';
 import { becomes, goTo, lives, openAtStart, plateOf, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, explanation, make, outcome, put, styled, tally, written } from './marks.js';
@@ -82,7 +83,7 @@ const look = async () => {
   const now = {
     id, did, lesson, section: section(), large: root.classList.contains('is-projector'),
     place: lesson || page === 'playground/' ? placeOf(section()) : undefined,
-    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays } : undefined,
+    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays, ...describeControls(plate) } : undefined,
   };
   if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
   told = JSON.stringify(now);
@@ -118,7 +119,8 @@ const answers = make('div', { class: 'plate-aside room-said' });
 const drawAnswers = () => {
   const { ask, said } = lead.desk;
   if (!ask || !said) return answers.remove();
-  put(answers, make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said), make('p', {}, ...outcome(said)), explanation(said));
+  const verdict = said.answer === undefined ? ['Watch the lab for the answer.'] : outcome(said);
+  put(answers, make('p', { class: 'room-question' }, ...written(ask.question)), tally(ask.options, said), make('p', {}, ...verdict), explanation(said));
   fit(answers);
 };
 
@@ -179,6 +181,10 @@ const carryOut = async order => {
     return filling() ? unfill() : scrollBy({ top: order.by * innerHeight * 0.6, behavior: 'instant' });
   }
   if (order.act === 'reveal') return reveal(order.question);
+  if (order.act === 'press') {
+    const plate = plateOf(order.plate);
+    return plate && visit(plate.id) && await lives(plate) && pressControl(plate, order.nth);
+  }
   if (order.act === 'show') {
     const plate = plateOf(order.plate);
     if (!plate) return;

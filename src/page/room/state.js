@@ -6,6 +6,7 @@
 /** @typedef {{ id: string, round: number, again: boolean, choices: number, setting?: Words[], question: Words[], options: Words[][] }} Ask `id` is `LESSON/QUESTION`. */
 /** @typedef {{ id: string, counts: number[], before?: number[], answer?: number, because?: Words[] }} Said `answer` and `because` come once the run has shown it. */
 /** @typedef {{ sent: number, page: string, plate: string, code: string }} Run */
+/** @typedef {string | { words: string, nth: number }[]} Piece Some text of a sentence, or the choices of a control in it. */
 /** @typedef {{ plate: string, faults: number, name?: string, run?: number, says?: string }} Done */
 
 /**
@@ -33,6 +34,7 @@
 /**
  * @typedef {{ act: 'open', address: string } | { act: 'reset' } | { act: 'play' } | { act: 'scroll', by: number }
  *   | { act: 'projector', on: boolean }
+ *   | { act: 'press', page: string, plate: string, nth: number }
  *   | { act: 'reveal', page: string, question: string }
  *   | { act: 'show', page: string, plate: string, code: string, by: string, says: string }} Order
  */
@@ -61,7 +63,7 @@
  * @property {string} [lesson]
  * @property {string} [section]
  * @property {Place} [place]
- * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean }} [lab]
+ * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean, controls: Piece[][], on: (boolean | null)[] }} [lab]
  * @property {boolean} [large] Whether it is in projector mode.
  * @property {number} [did] The last cue that it has carried out to the end.
  */

@@ -31,7 +31,7 @@ pub(super) fn render(context: &Context) -> String {
         main.talks id="text" {
             header.talks-head {
                 h1 { "Presenter’s window" }
-                p.deck { "Choose a lesson to see its notes. Then click its title to open the projector’s window; these notes follow it." }
+                p.deck { "Choose a lesson to see its notes. Their headings and buttons lead the projector, which has a window of its own." }
                 nav.talks-list aria-label="The notes of each lesson" {
                     @for lesson in course.lessons() {
                         a href={ "#" (lesson.id) } { span.no { (lesson.meta.number) } " " (lesson.meta.title) }

@@ -5,6 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { findings } from '../../lib/axe.js';
 import { launch, narrow, until, visit, wide } from '../../lib/browser.js';
 import { bringToLife, mount } from '../../lib/plate.js';
+import { showsMoment } from '../../lib/room.js';
 import { pages, serve } from '../../lib/site.js';
 
 describe('presenting', () => {
@@ -81,6 +82,36 @@ describe('presenting', () => {
     await context.close();
   });
 
+  test('the controls of the projector’s lab are worked from the notes, which show how they stand', async () => {
+    const { page, context, record } = await visit(browser, site.at('presenter/#electing-a-leader'), { viewport: { width: 1280, height: 720 } });
+    await page.locator('[data-next-section]').waitFor();
+    const [room] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: /^Show at 3000 ms/ }).first().click()]);
+    const experiments = page.locator('.experiments[data-plate="two-leaders"]');
+    const choice = (name) => experiments.getByRole('button', { name, exact: true });
+    const isOn = (name) => until(`${name} to be on`, () => choice(name).getAttribute('aria-pressed'), (on) => on === 'true');
+    await isOn('cut');
+    assert.equal(await page.locator('.experiments:visible').count(), 1);
+    assert.ok(await page.locator('.desk-thumbnail').evaluate((preview) => preview.getBoundingClientRect().bottom <= innerHeight), 'the preview is in sight');
+
+    await choice('whole').press('Enter');
+    await isOn('whole');
+    assert.ok(await choice('whole').evaluate((button) => button === document.activeElement), 'the button keeps the focus');
+    await choice('300 ms to 600 ms').click();
+    await isOn('300 ms to 600 ms');
+    assert.equal(await room.locator('#two-leaders .row-control output').textContent(), '300 ms to 600 ms');
+    await choice('the logs').click();
+    await isOn('the logs');
+    await choice('the logs').click();
+    await room.locator('#two-leaders:not([data-closer])').waitFor();
+    await choice('back to 1990 ms').first().click();
+    await showsMoment(room, 'two-leaders', 1990);
+    await choice('crash C').click();
+    await room.locator('#two-leaders [data-node="C"][data-role="down"]').waitFor({ state: 'attached' });
+    assert.deepEqual(await findings(page), []);
+    assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
   test('it knows the track: what is skipped, the break, and how far behind one is', async () => {
     const { page, context, record } = await visit(browser, site.at('workshops/'));
     const times = await page.locator('h3 ~ .table').first().locator('tbody tr > :first-child').allTextContents();
@@ -96,7 +127,7 @@ describe('presenting', () => {
     await says('pace', '10 min ahead');
     await context.clock.fastForward('21:00');
     await says('pace', '4 min behind');
-    await page.getByRole('button', { name: 'Call it on time' }).click();
+    await page.getByRole('button', { name: 'Set timer to plan' }).click();
     await says('pace', 'On time');
 
     const skipped = await page.locator('.talk:visible .is-skipped').count();

@@ -55,6 +55,7 @@ pub(super) enum ProjectorCommand {
     Play,
     Scroll { by: i8 },
     Projector { on: bool },
+    Press { page: String, plate: String, nth: usize },
     Reveal { page: String, question: String },
     Show { page: String, plate: String, code: String, by: String, says: String },
 }
@@ -227,6 +228,26 @@ pub(super) struct ProjectedLab {
     pub(super) code: String,
     pub(super) ms: u64,
     pub(super) plays: bool,
+    /// The lesson's sentences that hold its controls.
+    pub(super) controls: Vec<Vec<Piece>>,
+    /// For each [`Choice`] that is a setting or a switch, whether it is on.
+    pub(super) on: Vec<Option<bool>>,
+}
+
+/// A part of a sentence.
+#[derive(Clone, PartialEq, Eq, Deserialize)]
+#[serde(untagged)]
+pub(super) enum Piece {
+    Text(String),
+    Control(Vec<Choice>),
+}
+
+/// A button of a control, or a value of a slider.
+#[derive(Clone, PartialEq, Eq, Deserialize)]
+pub(super) struct Choice {
+    pub(super) words: String,
+    /// Its number among all choices of its lab.
+    pub(super) nth: usize,
 }
 
 /// What the server tells the presenter.

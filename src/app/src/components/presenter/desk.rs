@@ -10,7 +10,7 @@ use super::client::{Connection, Desk, ProjectorCommand, RoomState, SentRun};
 use super::notes::text_of;
 use super::people::{Attendance, People};
 use super::timer::{Timer, now_ms};
-use super::{Confirmation, Presenter};
+use super::{Confirmation, NO_TRACK, Presenter};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{aria_bool, target_value};
 use crate::dom::page::find;
@@ -33,7 +33,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
             "The server was started again. Open the address that its terminal shows, and the room carries on."
         }
         _ if room.read().addresses.as_ref().is_some_and(Vec::is_empty) => {
-            "Only this machine can reach the server. For a room, start it with --bind 0.0.0.0, on the room’s network."
+            "Only this machine can reach the server. For a room, add --bind 0.0.0.0."
         }
         _ => "",
     });
@@ -61,7 +61,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
                     <label>
                         "Track"
                         <select data-keeps="track" prop:value=track on:change=move |event| presenter.update_desk(|desk| desk.track = target_value(&event))>
-                            <option value="">"None: any lesson"</option>
+                            <option value=NO_TRACK>"None: any lesson"</option>
                             {tracks}
                         </select>
                     </label>
@@ -90,7 +90,7 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
         let lab = upcoming
             .iter()
             .filter(|section| is_here(&section.lesson))
-            .find_map(|section| text_of(&section.element, ".show > span"));
+            .find_map(|section| Some(text_of(&section.element, ".show > span")?.replacen("Lab ", "", 1)));
         let pause = lesson
             .as_ref()
             .and_then(|lesson| notes.slot(&presenter.track(), &lesson.id()))

@@ -4,6 +4,7 @@ mod button;
 mod challenge;
 mod client;
 mod desk;
+mod experiments;
 mod navigation;
 mod notes;
 mod people;
@@ -21,6 +22,9 @@ use self::client::{Desk, ProjectorCommand, Request, RoomState};
 use self::notes::{Notes, minutes};
 use super::mounting::{replace_placeholder, root_owner};
 use crate::dom::page::{attribute, find, find_all, find_in_page, set_flag};
+
+/// Stands for the choice of no track.
+const NO_TRACK: &str = "none";
 
 /// A press that would end something, and so has to be repeated.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,8 +74,13 @@ impl Presenter {
         is_second
     }
 
+    /// Returns the id of the chosen track. A course's only track is chosen from the start.
     fn track(self) -> String {
-        self.room.read().desk.track.clone()
+        match (&*self.room.read().desk.track, &self.notes.read_value().tracks[..]) {
+            ("", [only]) => only.id.clone(),
+            ("", _) => NO_TRACK.to_owned(),
+            (chosen, _) => chosen.to_owned(),
+        }
     }
 
     /// Returns the notes of the lesson that is shown.
@@ -113,7 +122,7 @@ pub(crate) fn mount(client: RoomClient) {
     core::mem::forget(owner);
 }
 
-/// Shows the current lesson, or else those of the track, and mounts their polls and challenges when first shown.
+/// Shows the current lesson, or else those of the track, and mounts their polls, challenges and controls when first shown.
 fn show_notes(presenter: Presenter) {
     let (notes, room, current, track) =
         (presenter.notes.read_value(), presenter.room.read(), presenter.lesson(), presenter.track());
@@ -130,6 +139,10 @@ fn show_notes(presenter: Presenter) {
             .map_or_else(|| format!("{} min", minutes(lesson)), |slot| format!("{} min on this track", slot.minutes));
         if let Some(shown) = find(lesson, "h2 small").filter(|shown| shown.text_content().as_ref() != Some(&length)) {
             shown.set_text_content(Some(&length));
+        }
+        for place in find_all(lesson, ".experiments:not([data-component])").iter().filter(|_| is_current) {
+            set_flag(place, "data-component", true);
+            experiments::mount(presenter, place, attribute(lesson, "data-page"));
         }
         for poll in find_all(lesson, ".poll") {
             let is_question = poll.has_attribute("data-ask");

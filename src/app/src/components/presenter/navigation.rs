@@ -27,7 +27,7 @@ impl Presenter {
         is_at_title
             .then_some(position)
             .into_iter()
-            .chain(notes.neighbouring_sections(&room.desk.track, position, true))
+            .chain(notes.neighbouring_sections(&self.track(), position, true))
             .collect()
     }
 

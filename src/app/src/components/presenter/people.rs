@@ -15,13 +15,21 @@ use crate::dom::events::closest;
 /// The most pages that get a ring.
 const RINGS_MAX: usize = 120;
 
-/// How many are here. It stands at the top of the desk, where it is seen without scrolling.
+/// How many are here, and how many follow. It stands at the top of the desk, where it is seen without scrolling.
 #[component]
 pub(super) fn Attendance(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
+    let who = move || {
+        let [following, own, quiet] = room.read().server.here;
+        let own = (own > 0).then(|| format!(", {} on their own", pluralize(own, "is", "are")));
+        let quiet = (quiet > 0).then(|| format!(", {} gone quiet", pluralize(quiet, "has", "have")));
+        let following = pluralize(following, "follows", "follow");
+        format!(" {following} you{}{}.", own.unwrap_or_default(), quiet.unwrap_or_default())
+    };
     view! {
-        <p class="desk-attendance" data-here hidden=move || !room.read().has_room()>
-            {move || format!("{} here", pluralize(room.read().attendance(), "is", "are"))}
+        <p class="desk-attendance" hidden=move || !room.read().has_room()>
+            <strong data-here>{move || format!("{} here.", pluralize(room.read().attendance(), "is", "are"))}</strong>
+            <span data-who hidden=move || room.read().attendance() == 0>{who}</span>
         </p>
     }
 }
@@ -30,19 +38,6 @@ pub(super) fn Attendance(presenter: Presenter) -> impl IntoView {
 pub(super) fn People(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
     let here = Memo::new(move |_| room.read().server.here);
-    let who = move || match here.get() {
-        [0, 0, 0] => "A page that was opened before the room needs a reload.".to_owned(),
-        [following, own, quiet] => {
-            let own = (own > 0).then(|| format!(", {} on their own", pluralize(own, "is", "are")));
-            let quiet = (quiet > 0).then(|| format!(", {} gone quiet", pluralize(quiet, "has", "have")));
-            format!(
-                "{} you{}{}.",
-                pluralize(following, "follows", "follow"),
-                own.unwrap_or_default(),
-                quiet.unwrap_or_default()
-            )
-        }
-    };
     let rings = move || {
         let kinds =
             ["follows", "own", "quiet"].into_iter().zip(here.get()).flat_map(|(kind, count)| repeat_n(kind, count));
@@ -82,7 +77,7 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
         <div class="desk-people" data-people hidden=move || matches!(room.read().connection, Connection::None | Connection::Refused)>
             <DeskButton id="open" when=move || room.read().connection == Connection::Closed on_press=open>"Open the room"</DeskButton>
             <div data-in-room hidden=move || !room.read().has_room()>
-                <p data-who>{who}</p>
+                <p hidden=move || here.get() != [0; 3]>"A page that was opened before the room needs a reload."</p>
                 <p class="room-rings" data-rings>{rings}</p>
                 <p class="desk-alarm" data-crowded hidden=move || crowded().is_none()>
                     <span>

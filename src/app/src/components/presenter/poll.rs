@@ -25,7 +25,7 @@ struct Poll {
 
 pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
     let options: Vec<_> = find_all(element, "ol li").iter().map(|option| rich_text(option)).collect();
-    let text = |selector| find(element, selector).map(|part| rich_text(&part)).unwrap_or_default();
+    let text = |selector| rich_text_of(element, selector);
     let (id, setting, question) = (attribute(element, "data-ask"), text("[data-setting]"), text("[data-question]"));
     replace_placeholder(find(element, "ol"), || {
         let poll = Poll {
@@ -48,6 +48,10 @@ pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
         }
         view! { <PollControls poll/> }
     });
+}
+
+fn rich_text_of(root: &Element, selector: &str) -> Vec<RichText> {
+    find(root, selector).map(|part| rich_text(&part)).unwrap_or_default()
 }
 
 fn rich_text(parent: &Node) -> Vec<RichText> {
@@ -153,7 +157,7 @@ impl Poll {
             );
             if let Some(result) = &mut desk.said {
                 result.answer = Some(self.answer);
-                result.because = find(&element, "[data-because]").map(|part| rich_text(&part)).unwrap_or_default();
+                result.because = rich_text_of(&element, "[data-because]");
             }
             desk.run = element.get_attribute("data-run").map(|code| SentRun { sent, page, plate, code });
         });

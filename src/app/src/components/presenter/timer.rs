@@ -83,7 +83,7 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
                     <DeskButton id="zero" on_press=reset>"Reset timer"</DeskButton>
                 </div>
                 <DeskButton id="align" when=move || planned().is_some_and(|(from, to)| !(from..=to).contains(&minute()))
-                    on_press=move || planned().map_or((), |(from, _)| set(from * 60_000, stopwatch().is_running()))>"Call it on time"</DeskButton>
+                    on_press=move || planned().map_or((), |(from, _)| set(from * 60_000, stopwatch().is_running()))>"Set timer to plan"</DeskButton>
             </div>
         </div>
     }
