@@ -262,3 +262,11 @@ fn a_figure_agrees_with_its_number() {
         ["parcel sent", "parcels sent", "web server on the latest price", "DB calls"]
     );
 }
+
+#[test]
+fn a_record_whose_parcel_is_not_yet_acknowledged_is_not_said_to_be_read_again() {
+    let lab = lab("the-slow-batch", &[]);
+    for ms in (0..3_000).step_by(10) {
+        assert!(!words(&lab, ms).contains("read again"), "at {ms} ms");
+    }
+}

@@ -238,7 +238,7 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     }
     if let Some((_, last, words)) = worst {
         let at = point(row.x(last + 1) + 4.0, row.parcel_y(u16::from(capacity > 1)));
-        canvas.label("halo strong is-fault", at, row.right + canvas.desk_or_phone(30.0, 4.0) - at.x, &words);
+        canvas.optional_label("halo strong is-fault", at, row.right + canvas.desk_or_phone(30.0, 4.0) - at.x, &words);
     }
 }
 
@@ -247,7 +247,8 @@ fn draw_reread(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     let is_uncommitted = |(offset, record): &(u32, &RecordView)| *offset >= partition.committed && record.parcels > 0;
     let uncommitted = || row.shown(partition).filter(is_uncommitted);
     let Some((last, _)) = uncommitted().last() else { return };
-    if partition.position.is_none_or(|next| next > last) && uncommitted().all(|(_, record)| record.parcels == 1) {
+    // The record at the owner's position has its parcel a moment before the owner hears so and moves on.
+    if partition.position.is_none_or(|next| next >= last) && uncommitted().all(|(_, record)| record.parcels == 1) {
         return;
     }
     let (from, to, y) = (row.x(last + 1), row.x(partition.committed), row.top - 38.0);
