@@ -34,12 +34,30 @@ impl Canvas<'_> {
         )
     }
 
+    /// Returns as much of a name as fits a width.
+    fn name_within(&self, id: ProcessId, width: f32) -> String {
+        let name = self.name(id);
+        if self.text_width("name", &name) <= width {
+            return name;
+        }
+        // One letter less, because an ellipsis is wider than a letter.
+        self.abbreviate(&name, (width / self.text_width("name", "n")).max(3.0) as usize - 1)
+    }
+
+    fn abbreviate(&self, name: &str, letters: usize) -> String {
+        if name.chars().count() <= letters {
+            return name.to_owned();
+        }
+        name::shorten(name::distinctive(name, name::names(&self.view.nodes)), letters)
+    }
+
     /// Draws a service's ring, with its version under its name if it has one.
     pub(super) fn draw_service(&mut self, id: ProcessId, at: Point, radius: f32, class: &str, version: &str) {
         let (half, name) = (point(self.ring_half_width(id, radius), radius), self.name(id));
         self.draw_plain_ring(id, ProcessArea { at, half_size: half }, class);
         let style = if name.chars().count() == 1 && radius > 14.0 { "mid name is-large" } else { "mid name" };
-        self.label(style, point(at.x, at.y - if version.is_empty() { 0.0 } else { 7.0 }), 2.0 * half.x, &[name]);
+        let name = self.name_within(id, 2.0 * half.x);
+        self.text(style, point(at.x, at.y - if version.is_empty() { 0.0 } else { 7.0 }), &name);
         if !version.is_empty() {
             self.label("mid muted", point(at.x, at.y + 9.0), 2.0 * half.x - 8.0, &[version]);
         }
@@ -57,7 +75,7 @@ impl Canvas<'_> {
             _ => "",
         };
         if radius >= 7.5 {
-            let name = name::shorten(&name, (2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1);
+            let name = self.abbreviate(&name, (2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1);
             self.text(&["mid ", size, " ", tone].concat(), at, &name);
         }
     }
@@ -102,10 +120,8 @@ impl Canvas<'_> {
             Coord(from.y + lid)
         );
         self.add(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
-        let name = self.name(id);
-        // The ellipsis of a shortened name is wider than a letter.
-        let width = 2.0 * half.x - if self.text_width("name", &name) > 2.0 * half.x { 6.0 } else { 0.0 };
-        self.label("mid name", point(at.x, if is_large { from.y + lid } else { at.y + 3.0 }), width, &[name]);
+        let name = self.name_within(id, 2.0 * half.x);
+        self.text("mid name", point(at.x, if is_large { from.y + lid } else { at.y + 3.0 }), &name);
         self.register_body(id, ProcessArea { at, half_size: half });
     }
 
