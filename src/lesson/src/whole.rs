@@ -169,8 +169,9 @@ fn minutes(Lesson { meta, page, .. }: &Lesson) -> Vec<Problem> {
     let (least, (_, words)) = (lesson_minutes(page), without_practice(page));
     let most = least + least.div_ceil(4);
     if !(least..=most).contains(&(meta.minutes as usize)) {
-        let what = format!("`minutes = {}` is not what {words} words and the labs take", meta.minutes);
-        found.push(problem(page, 1, &what, &format!("write {least} to {most}")));
+        let what = format!("its {} minutes are not what {words} words and the labs take", meta.minutes);
+        let help = format!("plan {least} to {most}, with `minutes` in its front matter or its speaker notes");
+        found.push(problem(page, 1, &what, &help));
     }
     if meta.minutes > LONGEST {
         let what = format!("{} minutes don't fit one sitting", meta.minutes);

@@ -560,10 +560,10 @@ impl Builder<'_, '_, '_> {
         let known = self.names.help(name, all);
         let help = match (near(role, self.roles.iter().copied()), self.roles) {
             (Some(meant), _) => format!("did you mean `{}`?", name.replacen(role, meant, 1)),
-            (None, [first, second, ..] | [first @ second]) => {
+            (None, [first, second, ..] | [first @ second]) if !known.ends_with('?') => {
                 format!("{known}, or a role such as {first} or {second}:1")
             }
-            (None, []) => known,
+            (None, _) => known,
         };
         self.wrong(span, format!("there is no node `{name}` in this lab"), help);
         None

@@ -150,7 +150,7 @@ impl Catalog {
                     continue;
                 }
                 let help = if self.is_short_form {
-                    format!("add \"{id}\" to `lessons` to show it")
+                    format!("add \"{id}\" to `lessons` to show it, or delete the file")
                 } else {
                     suggest(&id, part.lessons.iter().map(|lesson| lesson.id.as_str()))
                 };

@@ -267,8 +267,8 @@ fn what_a_whole_lesson_lacks_is_found() {
             "56: nothing shows that the answer to `who` is right",
         ),
         ("minutes = 10\nask", "minutes = 5\nask", "1: the speaker notes take 5 minutes, the lesson 10"),
-        ("minutes = 10\ngoals", "minutes = 8\ngoals", "1: `minutes = 8` is not what 14 words and the labs take"),
-        ("minutes = 10\ngoals", "minutes = 60\ngoals", "1: `minutes = 60` is not what 14 words and the labs take"),
+        ("minutes = 10\ngoals", "minutes = 8\ngoals", "1: its 8 minutes are not what 14 words and the labs take"),
+        ("minutes = 10\ngoals", "minutes = 60\ngoals", "1: its 60 minutes are not what 14 words and the labs take"),
         ("[fail over](term:fail-over)", "fail over", "1: the glossary says that this lesson introduces `fail over`"),
     ] {
         let found = lacks(&LESSON.replacen(from, to, 1));
