@@ -54,6 +54,7 @@ export async function teach(course, browser) {
   const home = await visit(browser, server.at());
   assert.equal(await home.page.title(), 'When our database fails');
   assert.deepEqual(await home.page.locator('.wordmark > :first-child, .own-title').allInnerTexts(), Array(2).fill('When our database fails'));
+  assert.match(await home.page.locator('.hero-ways .size').textContent(), /^4 lessons, about \d+ minutes in all/);
   assert.equal((await mountAll(home.page)).length, 1);
 
   const presenter = await present(browser, server);

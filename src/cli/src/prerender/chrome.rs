@@ -213,7 +213,7 @@ pub(super) fn foot(context: &Context) -> Markup {
             @if !context.course.repairs.is_empty() { a href=(links.to(paths::REPAIRS)) { "Repairs" } }
             a href=(links.to("glossary/")) { "Glossary" }
             a href=(links.to(paths::WHOLE_COURSE)) { "To print" }
-            a href=(links.to("#workshops")) { "For workshops" }
+            a href=(links.to(if context.course.workshops.is_some() { paths::WORKSHOPS } else { "#workshops" })) { "For workshops" }
             @if context.is_cutset() {
                 span { "Text: CC BY 4.0. Code: MIT." }
             } @else {

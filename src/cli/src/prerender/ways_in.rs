@@ -29,7 +29,7 @@ pub(super) fn offer(course: &Course) -> Markup {
                 @let (shortest, median) = (minutes[0], minutes[minutes.len() / 2]);
                 span.size {
                     (minutes.len()) " lessons, "
-                    @if shortest * 3 < median {
+                    @if minutes.len() <= 6 || shortest * 3 < median {
                         "about " (about(minutes.iter().sum())) " minutes in all. "
                     } @else {
                         "about " (about(median)) " minutes each. "
