@@ -1,7 +1,7 @@
 // @ts-check
 // The presenter's run in a reader's lab, and the switch between it and the reader's own.
 import { lives, plateOf, restart, runOf } from './labs.js';
-import { button, make } from './marks.js';
+import { button, make, put } from './marks.js';
 import { kept, page } from './state.js';
 
 /** @typedef {import('./state.js').Run} Run */
@@ -16,10 +16,13 @@ const note = (id, change) => stored.set({ ...stored.get(), [id]: { ...stored.get
 const switchOf = plate => {
   let work = Promise.resolve();
   const draw = () => {
-    const theirs = stored.get()[plate.id].mine !== undefined;
-    for (const [side, on] of /** @type {const} */ ([[sides[0], theirs], [sides[1], !theirs]])) side.setAttribute('aria-pressed', String(on));
+    const { mine, opened, sent } = stored.get()[plate.id];
+    const theirs = mine !== undefined;
+    const isLatest = theirs && opened === sent;
+    for (const [side, on] of /** @type {const} */ ([[sides[0], isLatest], [sides[1], !theirs]])) side.setAttribute('aria-pressed', String(on));
     plate.toggleAttribute('data-presenters', theirs);
-    says.textContent = theirs ? 'Changes here affect only you. Yours is kept.' : 'The presenter’s run has arrived.';
+    if (isLatest) put(says, 'Try what you like. “Mine” is the run that you had before.');
+    else put(says, theirs ? 'The presenter has sent a new run. Press to open it.' : 'The presenter’s run has arrived.');
   };
   /** @param {boolean} theirs */
   const turn = theirs => work = work.then(async () => {
@@ -44,27 +47,27 @@ const switchOf = plate => {
   plate.querySelector('.plate-head')?.after(row);
   draw();
   dispatchEvent(new Event('resize'));   // the lab sees how much room it has left
-  return turn;
+  return { turn, draw };
 };
 
-/** @type {Map<HTMLElement, (theirs: boolean) => Promise<void>>} */
+/** @type {Map<HTMLElement, ReturnType<typeof switchOf>>} */
 const switches = new Map();
 /** @param {string} id */
-const turnOf = id => {
+const switchFor = id => {
   const plate = plateOf(id);
   if (plate?.dataset.lab && !switches.has(plate)) switches.set(plate, switchOf(plate));
   return plate && switches.get(plate);
 };
 
 /** After a reload, labs have their switches again. */
-export const restore = () => Object.keys(stored.get()).forEach(turnOf);
+export const restore = () => Object.keys(stored.get()).forEach(switchFor);
 
 /** Gives a run's lab its switch, if it is on this page; a follower's lab opens the run, once. @param {Run} run @param {boolean} follows */
 export const receive = (run, follows) => {
   if (run.page !== page || !plateOf(run.plate)) return;
   note(run.plate, { theirs: run.code, sent: run.sent });
-  const turn = turnOf(run.plate);
-  if (!follows || stored.get()[run.plate].opened === run.sent) return;
+  const own = switchFor(run.plate);
+  if (!follows || stored.get()[run.plate].opened === run.sent) return own?.draw();
   note(run.plate, { opened: run.sent });
-  turn?.(true);
+  own?.turn(true);
 };

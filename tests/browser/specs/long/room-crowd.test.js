@@ -62,6 +62,14 @@ describe('a room of 25', () => {
     assert.equal(await button(stray, 'Mine').getAttribute('aria-pressed'), 'true');
     assert.equal(await momentOf(stray, 'two-leaders'), own);
     assert.equal(await stray.evaluate(() => document.getElementById('cut-the-leader-away').getBoundingClientRect().top), stood);
+    const theirs = button(stray, 'The presenter’s run');
+    await theirs.click();
+    await showsMoment(stray, 'two-leaders', 2250);
+    await button(desk, 'Send this run to everyone').click();
+    await says(stray.locator('.room-runs'), 'The presenter has sent a new run.');
+    assert.equal(await theirs.getAttribute('aria-pressed'), 'false');
+    await theirs.click();
+    await says(stray.locator('.room-runs'), 'Try what you like.');
     await owner.reload();
     await showsMoment(owner, 'two-leaders', 2250);
     await button(owner, 'Mine').click();
