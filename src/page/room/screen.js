@@ -28,6 +28,8 @@ note({ id: self.get().id || token() });
 
 /** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
 let asked;
+/** The section in which the presenter began to experiment with a lab. @type {{ id: string, plate: HTMLElement } | undefined} */
+let tried;
 /** The cue for which this window is on its way to another page. */
 let bound = 0;
 let leaves = false;
@@ -36,6 +38,7 @@ let resets = false;
 /** The section that the room reads: the last one that has reached the upper half. Those at the end may never do. */
 const section = () => {
   const plate = filling();
+  if (tried && plate === tried.plate) return tried.id;
   if (plate) return headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING)?.id ?? 'text';
   if (asked?.y === scrollY) return asked.id;
   return headings.findLast(heading => heading.offsetParent && heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
@@ -162,12 +165,26 @@ const reset = () => {
   location.replace(location.pathname + location.search);
 };
 
+/** The end of its text pushes a lab up. This brings it back, as far as the heading can stay in sight. @param {Element} heading */
+const showLabBeside = heading => {
+  const place = heading.closest('.beside')?.querySelector(':scope > .place');
+  if (!place || getComputedStyle(place).position !== 'sticky') return;
+  const hidden = parseFloat(getComputedStyle(place).top) - place.getBoundingClientRect().top;
+  const spare = innerHeight * 0.7 - heading.getBoundingClientRect().bottom;
+  if (hidden > 1 && spare > 0) scrollBy({ top: -Math.min(hidden, spare), behavior: 'instant' });
+};
+
 /** @param {string} id */
 const visit = id => {
   const place = document.getElementById(id);
   if (!place) return false;
   goTo(place);
-  if (place.matches('.plate')) place.dispatchEvent(new Event('fill', { bubbles: true })); else asked = { id, y: scrollY };
+  if (place.matches('.plate')) {
+    place.dispatchEvent(new Event('fill', { bubbles: true }));
+  } else {
+    showLabBeside(place);
+    asked = { id, y: scrollY };
+  }
   return true;
 };
 
@@ -180,11 +197,15 @@ const carryOut = async order => {
     // The first press only leads back to the text.
     return filling() ? unfill() : scrollBy({ top: order.by * innerHeight * 0.6, behavior: 'instant' });
   }
-  if (order.act === 'reveal') return reveal(order.question);
   if (order.act === 'press') {
     const plate = plateOf(order.plate);
-    return plate && visit(plate.id) && await lives(plate) && pressControl(plate, order.nth);
+    if (!plate) return;
+    tried = { id: section(), plate };
+    visit(plate.id);
+    return await lives(plate) && pressControl(plate, order.nth);
   }
+  tried = undefined;
+  if (order.act === 'reveal') return reveal(order.question);
   if (order.act === 'show') {
     const plate = plateOf(order.plate);
     if (!plate) return;

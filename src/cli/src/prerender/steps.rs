@@ -47,7 +47,6 @@ struct Task<'a> {
 /// A plate with the links that open it.
 #[derive(Debug)]
 struct Plate<'a> {
-    id: &'a str,
     number: &'a str,
     title: &'a str,
     links: Vec<ShowLink>,
@@ -91,7 +90,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
                     ms: Some(at.0 / 1_000),
                     is_answer: answers.contains(&at),
                 });
-                step.plates.push(Plate { id: &lab.id, number: &lab.number, title: &lab.title, links: links.collect() });
+                step.plates.push(Plate { number: &lab.number, title: &lab.title, links: links.collect() });
                 step.tasks.extend(lab.challenge.iter().map(|challenge| Task {
                     plate: &lab.id,
                     goal: &challenge.goal,
@@ -102,8 +101,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
             }
             Block::Board(block) => {
                 let links = vec![ShowLink { address: format!("#{}", block.board.id), ms: None, is_answer: false }];
-                let board = &block.board;
-                step.plates.push(Plate { id: &board.id, number: &board.number, title: &board.title, links });
+                step.plates.push(Plate { number: &block.board.number, title: &block.board.title, links });
                 let task = |goal| Task { plate: &block.board.id, goal, budget: 0, solved: 0, people: Vec::new() };
                 step.tasks.extend(block.board.aim.iter().map(|aim| task(&aim.goal)));
             }
@@ -168,7 +166,6 @@ impl Step<'_> {
                             }
                         }
                     }
-                    div.experiments data-plate=(plate.id) {}
                 }
             }
         }

@@ -86,7 +86,7 @@ describe('presenting', () => {
     const { page, context, record } = await visit(browser, site.at('presenter/#electing-a-leader'), { viewport: { width: 1280, height: 720 } });
     await page.locator('[data-next-section]').waitFor();
     const [room] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: /^Show at 3000 ms/ }).first().click()]);
-    const experiments = page.locator('.experiments[data-plate="two-leaders"]');
+    const experiments = page.locator('[aria-current="step"] .experiments');
     const choice = (name) => experiments.getByRole('button', { name, exact: true });
     const isOn = (name) => until(`${name} to be on`, () => choice(name).getAttribute('aria-pressed'), (on) => on === 'true');
     await isOn('cut');
@@ -105,8 +105,14 @@ describe('presenting', () => {
     await room.locator('#two-leaders:not([data-closer])').waitFor();
     await choice('back to 1990 ms').first().click();
     await showsMoment(room, 'two-leaders', 1990);
+
+    // A later section beside the same lab has its controls too, and keeps its place.
+    await page.getByRole('button', { name: 'Next section' }).click();
+    await until('the next section', () => now(page), (section) => section === 'what-becomes-of-the-old-leader');
     await choice('crash C').click();
-    await room.locator('#two-leaders [data-node="C"][data-role="down"]').waitFor({ state: 'attached' });
+    await room.locator('#two-leaders.is-filling [data-node="C"][data-role="down"]').waitFor({ state: 'attached' });
+    await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+    assert.equal(await now(page), 'what-becomes-of-the-old-leader');
     assert.deepEqual(await findings(page), []);
     assert.deepEqual(record.errors, []);
     await context.close();

@@ -1,4 +1,4 @@
-//! The controls of the lab on the projector, below that lab in the notes.
+//! The controls of the lab on the projector, at the end of the current section's notes.
 
 use leptos::prelude::*;
 use web_sys::Element;
@@ -7,20 +7,20 @@ use super::Presenter;
 use super::client::{Choice, Desk, Piece, ProjectedLab, ProjectorCommand};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
-use crate::dom::page::attribute;
 
-pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
-    let plate = attribute(element, "data-plate");
-    mounting::mount(element, None, || view! { <Experiments presenter page plate/> }).forget();
+/// `position` is that of the section in the notes, and `page` the address of its lesson.
+pub(super) fn mount(presenter: Presenter, section: &Element, position: usize, page: String) {
+    mounting::mount(section, None, || view! { <Experiments presenter position page/> }).forget();
 }
 
 #[component]
-fn Experiments(presenter: Presenter, page: String, plate: String) -> impl IntoView {
-    let own = StoredValue::new((page, plate));
+fn Experiments(presenter: Presenter, position: usize, page: String) -> impl IntoView {
+    let page = StoredValue::new(page);
     let projected = move || -> Option<ProjectedLab> {
-        let (room, own) = (presenter.room.read(), own.read_value());
-        let is_here = room.has_screen && room.screen.place.as_ref().is_some_and(|place| place.page == own.0);
-        room.screen.lab.clone().filter(|lab| is_here && lab.plate == own.1)
+        let room = presenter.room.read();
+        let is_on_page = room.screen.place.as_ref().is_some_and(|place| place.page == *page.read_value());
+        let is_shown = room.has_screen && is_on_page && presenter.position.get() == Some(position);
+        room.screen.lab.as_ref().filter(|_| is_shown).cloned()
     };
     // Apart from each other, so that a press doesn't replace the button that has the focus.
     let sentences = Memo::new(move |_| projected().unwrap_or_default().controls);
@@ -30,7 +30,7 @@ fn Experiments(presenter: Presenter, page: String, plate: String) -> impl IntoVi
         Memo::new(move |_| presenter.room.with(|room| room.question().is_some() && room.desk.said.is_none()));
     let button = move |Choice { words, nth }| {
         let press = move |_| {
-            let (page, plate) = own.get_value();
+            let (page, plate) = (page.get_value(), projected().unwrap_or_default().plate);
             presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear);
         };
         let is_on = move || on.read().get(nth).copied().flatten().map(aria_bool);
@@ -44,8 +44,8 @@ fn Experiments(presenter: Presenter, page: String, plate: String) -> impl IntoVi
     };
     let sentence = move |pieces: Vec<Piece>| view! { <li>{pieces.into_iter().map(piece).collect_view()}</li> };
     view! {
-        <div hidden=move || sentences.read().is_empty()>
-            <b>"Try on the projector"</b>
+        <div class="experiments" hidden=move || sentences.read().is_empty()>
+            <b>"Try on the projector"</b>" · "{move || projected().map(|lab| lab.name)}
             <ul>{move || sentences.get().into_iter().map(sentence).collect_view()}</ul>
         </div>
     }

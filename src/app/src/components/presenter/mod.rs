@@ -140,10 +140,6 @@ fn show_notes(presenter: Presenter) {
         if let Some(shown) = find(lesson, "h2 small").filter(|shown| shown.text_content().as_ref() != Some(&length)) {
             shown.set_text_content(Some(&length));
         }
-        for place in find_all(lesson, ".experiments:not([data-component])").iter().filter(|_| is_current) {
-            set_flag(place, "data-component", true);
-            experiments::mount(presenter, place, attribute(lesson, "data-page"));
-        }
         for poll in find_all(lesson, ".poll") {
             let is_question = poll.has_attribute("data-ask");
             let is_shown =
@@ -163,6 +159,9 @@ fn show_notes(presenter: Presenter) {
         notes.sections.iter().enumerate().filter(|(_, section)| !section.lesson.has_attribute("hidden"))
     {
         let element = &section.element;
+        if presenter.position.get() == Some(nth) && find(element, ".experiments").is_none() {
+            experiments::mount(presenter, element, nth, attribute(&section.lesson, "data-page"));
+        }
         let _ = if presenter.position.get() == Some(nth) {
             element.set_attribute("aria-current", "step")
         } else {
