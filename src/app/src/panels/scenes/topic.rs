@@ -237,7 +237,10 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
             .add_to_key(html! { path.parcel.t5 d="M0-7 6.5-4V4L0 7-6.5 4V-4ZM-6.5-4 0-1 6.5-4M0-1V7" {} }, "a parcel");
     }
     if let Some((_, last, words)) = worst {
-        let at = point(row.x(last + 1) + 4.0, row.parcel_y(u16::from(capacity > 1)));
+        // Crosses are named below the first of them, because later records may have been shipped.
+        let first_lost = row.shown(partition).find(|(_, record)| record.is_lost).filter(|_| capacity > 1);
+        let offset = first_lost.map_or(last + 1, |(offset, _)| offset);
+        let at = point(row.x(offset) + 4.0, row.parcel_y(u16::from(capacity > 1)));
         canvas.optional_label("halo strong is-fault", at, row.right + canvas.desk_or_phone(30.0, 4.0) - at.x, &words);
     }
 }
