@@ -57,7 +57,7 @@ fn lesson(lesson: &Lesson) -> Vec<Problem> {
         (meta.incident.is_some(), "no incident is told", "add [incident] and a section for it"),
         (page.real_systems > 0, "no real system is named", "add a `real` block"),
         (challenges > 0, "the lesson has no challenge", "add a [challenge] to a lab"),
-        (labs >= LABS, &*format!("too few labs: {labs}"), "it needs three at least"),
+        (labs >= LABS, &*format!("too few labs: {labs}"), "aim for three"),
         (
             page.recalls.len() >= RECALLS,
             &*format!("too few questions about earlier lessons: {}", page.recalls.len()),
