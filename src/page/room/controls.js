@@ -1,6 +1,6 @@
 // @ts-check
 // The controls that a lesson has for a lab, in their sentences, so that the presenter can work them while the lab hides the text.
-import { all, one } from './marks.js';
+import { all, make, one, put } from './marks.js';
 
 /** @typedef {import('./state.js').Piece} Piece */
 /** @typedef {{ words: string, isOn?: boolean, press(): void }} Choice One button, or one value of a slider. */
@@ -76,5 +76,25 @@ export const describeControls = plate => {
   };
 };
 
+/** For each lab, the keys of the settings that the presenter has changed, the latest first. @type {WeakMap<HTMLElement, string[]>} */
+const changed = new WeakMap();
+
 /** @param {HTMLElement} plate @param {number} nth */
-export const pressControl = (plate, nth) => controlsOf(plate).flatMap(control => choicesOf(control, plate))[nth]?.press();
+export const pressControl = (plate, nth) => {
+  const pressed = controlsOf(plate).flatMap(control => choicesOf(control, plate).map(choice => ({ ...choice, key: control.dataset.key })))[nth];
+  if (pressed?.key) changed.set(plate, [...new Set([pressed.key, ...changed.get(plate) ?? []])]);
+  pressed?.press();
+};
+
+/** Says in a lab's title row how those settings stand, since the room can't see their controls. @param {HTMLElement} plate */
+export const showSettings = plate => {
+  const keys = changed.get(plate);
+  if (!keys) return;
+  const describe = (/** @type {string} */ key) => controlsOf(plate).filter(control => control.dataset.key === key).flatMap(control => {
+    const choices = choicesOf(control, plate);
+    const label = control.querySelector('button')?.title ?? control.querySelector('input')?.getAttribute('aria-label');
+    return choices.filter(({ isOn }) => isOn).map(({ words }) => choices.length > 1 ? `${label}: ${words}` : words);
+  }).slice(0, 1);
+  if (!plate.querySelector('.room-settings')) one('.plate-title', plate).before(make('p', { class: 'room-settings' }));
+  put(one('.room-settings', plate), keys.flatMap(describe).join(' · '));
+};

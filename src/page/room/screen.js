@@ -1,6 +1,6 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
-import { describeControls, pressControl } from './controls.js';
+import { describeControls, pressControl, showSettings } from './controls.js';
 import { becomes, goTo, lives, openAtStart, plateOf, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, explanation, make, outcome, put, styled, tally, written } from './marks.js';
@@ -78,6 +78,7 @@ const look = async () => {
   if (aside?.parentElement?.hasAttribute('data-closer')) aside.remove();
   wasFilled = Boolean(filling());
   const plate = inSight();
+  if (plate) showSettings(plate);
   const code = plate?.matches('[data-complete]') ? await runOf(plate) : '';
   if (leaves || resets || window.name !== NAME) return;
   const { id, did } = self.get();

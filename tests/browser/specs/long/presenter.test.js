@@ -99,6 +99,7 @@ describe('presenting', () => {
     await choice('300 ms to 600 ms').click();
     await isOn('300 ms to 600 ms');
     assert.equal(await room.locator('#two-leaders .row-control output').textContent(), '300 ms to 600 ms');
+    await room.locator('.room-settings', { hasText: /: 300 ms to 600 ms$/ }).waitFor({ state: 'attached' });
     await choice('the logs').click();
     await isOn('the logs');
     await choice('the logs').click();

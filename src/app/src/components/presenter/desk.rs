@@ -182,6 +182,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
         <div class="desk-screen">
             <p class="desk-alarm" role="alert" data-closed>{closed}</p>
             <p data-shows>{shows}</p>
+            <div class="desk-thumbnail" aria-hidden="true" data-thumbnail hidden=move || !has_thumbnail.get() inner_html=picture node_ref=thumbnail></div>
             <div class="desk-do">
                 <div class="group" data-drive hidden=move || !shows_lesson.get()>
                     <DeskButton id="play" on_press=move || order(ProjectorCommand::Play) attr:disabled=move || room.read().screen.lab.is_none()>
@@ -197,7 +198,6 @@ fn Projector(presenter: Presenter) -> impl IntoView {
                 <DeskButton id="reset" when=is(|room| room.has_screen) on_press=reset>"Reset the room"</DeskButton>
             </div>
             <p data-said role="status">{status}</p>
-            <div class="desk-thumbnail" aria-hidden="true" data-thumbnail hidden=move || !has_thumbnail.get() inner_html=picture node_ref=thumbnail></div>
         </div>
     }
 }
