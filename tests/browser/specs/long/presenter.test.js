@@ -107,6 +107,8 @@ describe('presenting', () => {
     await choice('back to 1990 ms').first().click();
     await showsMoment(room, 'two-leaders', 1990);
 
+    await page.getByRole('button', { name: 'For a projector' }).click();
+    await room.locator('html.is-projector').waitFor();
     // A later section beside the same lab has its controls too, and keeps its place.
     await page.getByRole('button', { name: 'Next section' }).click();
     await until('the next section', () => now(page), (section) => section === 'what-becomes-of-the-old-leader');
@@ -126,6 +128,7 @@ describe('presenting', () => {
     await page.getByRole('link', { name: /^Open this track/ }).first().click();
     await page.waitForURL(/presenter/);   // half of the page has three lessons, too
     await until('the lessons of the track alone', () => page.locator('.talk:visible').count(), (shown) => shown === 3);
+    assert.deepEqual((await page.locator('.talks-list .no').allTextContents()).slice(0, 4), ['1', '2', '18', '3']);
     await page.evaluate(() => { location.hash = 'the-computer-you-didnt-know-existed'; });
     const says = (part, words) => until(part, () => page.locator(`.desk [data-${part}]`).innerText(), (seen) => seen.includes(words));
     await says('plan', `planned from ${Number(times[1].slice(2))}:00 to `);

@@ -116,10 +116,23 @@ pub(crate) fn mount(client: RoomClient) {
         presenter.client.read_value().subscribe(Closure::<dyn Fn()>::new(refresh).into_js_value().unchecked_ref());
         let workshops = desk.get_attribute("data-workshops");
         replace_placeholder(Some(desk), || view! { <desk::DeskPanel presenter workshops/> });
+        let track = Memo::new(move |_| presenter.track());
+        Effect::new(move || order_lessons(&page, &presenter.notes.read_value(), &track.read()));
         Effect::new(move || show_notes(presenter));
         navigation::install_navigation(presenter);
     });
     core::mem::forget(owner);
+}
+
+/// Puts the lessons' notes and their list in a track's order.
+fn order_lessons(page: &Element, notes: &Notes, track: &str) {
+    for lesson in notes.lessons_by_track(track) {
+        let _ = page.append_child(&lesson);
+        let Some(link) = find(page, &format!(".talks-list a[href=\"#{}\"]", lesson.id())) else { continue };
+        let is_off_track = notes.track(track).is_some() && notes.slot(track, &lesson.id()).is_none();
+        let _ = link.class_list().toggle_with_force("is-off-track", is_off_track);
+        let _ = link.parent_node().map(|list| list.append_child(&link));
+    }
 }
 
 /// Shows the current lesson, or else those of the track, and mounts their polls, challenges and controls when first shown.

@@ -76,6 +76,13 @@ impl Notes {
         self.track(track)?.slots.iter().find(|slot| slot.lesson == lesson)
     }
 
+    /// Returns the lessons in a track's order, followed by those that it leaves out.
+    pub(super) fn lessons_by_track(&self, track: &str) -> Vec<Element> {
+        let mut lessons = self.lessons.clone();
+        lessons.sort_by_key(|lesson| self.slot(track, &lesson.id()).map_or(u64::MAX, |slot| slot.from));
+        lessons
+    }
+
     pub(super) fn is_skipped(&self, track: &str, section: &Section) -> bool {
         self.slot(track, &section.lesson_id).is_some_and(|slot| slot.skipped_anchors.contains(&section.anchor))
     }
