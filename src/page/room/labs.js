@@ -2,7 +2,7 @@
 // What a room does to the lesson of a page: it goes to places, and reads and opens the runs of labs.
 import { all, make } from './marks.js';
 
-/** @typedef {{ run_link(plate: HTMLElement): string, mount_lab(plate: HTMLElement): void }} Glue */
+/** @typedef {{ run_link(plate: HTMLElement): string, run_changes(plate: HTMLElement): string, mount_lab(plate: HTMLElement): void }} Glue */
 
 /** The labs' code, which a lab that lives has fetched already. @returns {Promise<Glue>} */
 const glue = () => import(new URL(document.querySelector('meta[name="app-js"]')?.getAttribute('content') ?? '', document.baseURI).href);
@@ -20,10 +20,21 @@ export const becomes = (element, selector) => new Promise(done => {
   if (element.matches(selector)) done(); else observer.observe(element, { attributes: true });
 });
 
+/** The end of its text pushes a lab up. This brings it back, as far as the heading can stay in sight. @param {Element} heading */
+const showLabBeside = heading => {
+  const pair = heading.closest('.beside');
+  const lab = pair?.querySelector(':scope > .place');
+  if (!pair || !lab || lab.getBoundingClientRect().left < heading.getBoundingClientRect().right) return;
+  const hidden = parseFloat(getComputedStyle(lab).top) + lab.clientHeight - pair.getBoundingClientRect().bottom;
+  const spare = innerHeight * 0.8 - heading.getBoundingClientRect().bottom;
+  if (hidden > 1 && spare > 0) scrollBy({ top: -Math.min(hidden, spare), behavior: 'instant' });
+};
+
 /** Brings a place of the page to the top, even one that waits for an answer. @param {Element} place */
 export const goTo = place => {
   place.dispatchEvent(new Event('reveal', { bubbles: true }));
   place.scrollIntoView({ behavior: 'instant' });
+  if (place.matches('h2')) showLabBeside(place);
 };
 
 /** Waits for a lab that is in sight. Says whether it lives. @param {HTMLElement} plate */
@@ -34,6 +45,9 @@ export const lives = async plate => {
 
 /** A live lab's run at its moment, as a code. @param {HTMLElement} plate */
 export const runOf = async plate => /[&;]run=([\w-]+)/.exec((await glue()).run_link(plate))?.[1] ?? '';
+
+/** What tells a live lab's run from others, whatever its moment; empty for the lesson's own. @param {HTMLElement} plate */
+export const changesOf = async plate => (await glue()).run_changes(plate);
 
 /** Starts a live lab anew: with a run, or as the lesson has it. A run that can't be opened leaves a note. @param {HTMLElement} plate @param {string} [code] */
 export const restart = async (plate, code) => {

@@ -166,26 +166,12 @@ const reset = () => {
   location.replace(location.pathname + location.search);
 };
 
-/** The end of its text pushes a lab up. This brings it back, as far as the heading can stay in sight. @param {Element} heading */
-const showLabBeside = heading => {
-  const place = heading.closest('.beside')?.querySelector(':scope > .place');
-  if (!place || getComputedStyle(place).position !== 'sticky') return;
-  const hidden = parseFloat(getComputedStyle(place).top) - place.getBoundingClientRect().top;
-  const spare = innerHeight * 0.7 - heading.getBoundingClientRect().bottom;
-  if (hidden > 1 && spare > 0) scrollBy({ top: -Math.min(hidden, spare), behavior: 'instant' });
-};
-
 /** @param {string} id */
 const visit = id => {
   const place = document.getElementById(id);
   if (!place) return false;
   goTo(place);
-  if (place.matches('.plate')) {
-    place.dispatchEvent(new Event('fill', { bubbles: true }));
-  } else {
-    showLabBeside(place);
-    asked = { id, y: scrollY };
-  }
+  if (place.matches('.plate')) place.dispatchEvent(new Event('fill', { bubbles: true })); else asked = { id, y: scrollY };
   return true;
 };
 
