@@ -133,6 +133,13 @@ pub fn run_link(figure: &HtmlElement) -> String {
     mounted_state(figure).and_then(|state| Some((chunks::controls(&state)?.share_link)(&state))).unwrap_or_default()
 }
 
+/// Returns a text that changes with a run's settings and actions, but not with its moment. It is empty for the lesson's run.
+#[wasm_bindgen]
+#[must_use]
+pub fn run_changes(figure: &HtmlElement) -> String {
+    mounted_state(figure).and_then(|state| Some((chunks::controls(&state)?.run_changes)(&state))).unwrap_or_default()
+}
+
 /// Mounts the history editor in a figure with `data-board`.
 ///
 /// # Errors

@@ -1,11 +1,22 @@
 // @ts-check
 // The presenter's run in a reader's lab, and the switch between it and the reader's own.
-import { lives, plateOf, restart, runOf } from './labs.js';
+import { changesOf, lives, plateOf, restart, runOf } from './labs.js';
 import { button, make, put } from './marks.js';
 import { kept, page } from './state.js';
 
 /** @typedef {import('./state.js').Run} Run */
-/** @typedef {{ theirs: string, sent: number, mine?: string, opened?: number }} Both With `mine`, the lab shows theirs. */
+/**
+ * @typedef {object} Both
+ * @property {string} theirs
+ * @property {number} sent
+ * @property {number} [opened] When the run that was last opened had been sent.
+ * @property {string} [mine] The reader's run, while the lab shows theirs.
+ * @property {boolean} [isChanged] Whether the reader's run differs from the lesson's.
+ * @property {string} [asSent] The changes of theirs, before the reader made any.
+ */
+
+/** How long a press takes to have its effect on a run. */
+const SETTLES_MS = 200;
 
 /** By the lab's id. It outlives a reload, as the lab's run does. */
 const stored = kept('sessionStorage', `runs ${page}`, /** @type {Record<string, Both>} */ ({}));
@@ -16,24 +27,36 @@ const note = (id, change) => stored.set({ ...stored.get(), [id]: { ...stored.get
 const switchOf = plate => {
   let work = Promise.resolve();
   const draw = () => {
-    const { mine, opened, sent } = stored.get()[plate.id];
+    const { mine, opened, sent, isChanged } = stored.get()[plate.id];
     const theirs = mine !== undefined;
     const isLatest = theirs && opened === sent;
     for (const [side, on] of /** @type {const} */ ([[sides[0], isLatest], [sides[1], !theirs]])) side.setAttribute('aria-pressed', String(on));
     plate.toggleAttribute('data-presenters', theirs);
-    if (isLatest) put(says, 'Try what you like. “Mine” is the run that you had before.');
-    else put(says, theirs ? 'The presenter has sent a new run. Press to open it.' : 'The presenter’s run has arrived.');
+    if (isLatest) put(says, `As it was sent. ${isChanged ? 'Changes to it aren’t kept, and “Mine” has your earlier ones.' : 'Change it, and it becomes yours.'}`);
+    else put(says, opened === sent ? '' : 'A new run has arrived: press “The presenter’s run”.');
   };
+  // A reader who has no run of their own to lose takes over the presenter's by changing it.
+  const adopt = async () => {
+    const { mine, isChanged, asSent } = stored.get()[plate.id];
+    if (mine === undefined || isChanged || !plate.matches('[data-complete]') || await changesOf(plate) === asSent) return;
+    note(plate.id, { mine: undefined });
+    draw();
+  };
+  for (const name of ['click', 'input', 'keyup', 'pointerup']) {
+    addEventListener(name, () => setTimeout(() => { work = work.then(adopt).catch(console.error); }, SETTLES_MS));
+  }
   /** @param {boolean} theirs */
   const turn = theirs => work = work.then(async () => {
     if (!await lives(plate)) return;
+    await adopt();
     const both = stored.get()[plate.id];
     if (!theirs && both.mine === undefined) return;
     const mine = both.mine ?? await runOf(plate);
     if (theirs) {
-      note(plate.id, { mine, opened: both.sent });
+      const isChanged = both.mine === undefined ? await changesOf(plate) !== '' : both.isChanged;
+      note(plate.id, { mine, isChanged, opened: both.sent });
       draw();
-      if (await restart(plate, both.theirs)) return;
+      if (await restart(plate, both.theirs)) return note(plate.id, { asSent: await changesOf(plate) });
     }
     const complaint = theirs && plate.querySelector('.link-note');
     await restart(plate, mine);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { launch, phone, visit } from '../lib/browser.js';
+import { launch, phone, until, visit } from '../lib/browser.js';
 import { answer, button, counted, follow, line, present, project, says, serveRoom, showsMoment } from '../lib/room.js';
 import { pages } from '../lib/site.js';
 
@@ -50,6 +50,18 @@ describe('a room', () => {
     for (const window of [projector, page]) await says(window.locator('.room-why'), 'three of five');
     await button(poll, 'Put the answers away').click();
     await showsMoment(page, 'two-leaders', 3000);
+
+    // Whoever changes the presenter's run owns it, and can go back and forth without losing it.
+    const network = (state) => button(page.locator('#two-leaders .row-control'), state);
+    const isOn = (control) => until('a button to be on', () => control.getAttribute('aria-pressed'), (on) => on === 'true');
+    await page.locator('#two-leaders[data-complete]').waitFor();
+    await network('whole').click();
+    await isOn(button(page, 'Mine'));
+    await button(page, 'The presenter’s run').click();
+    await says(page.locator('.room-runs'), 'Changes to it aren’t kept');
+    await isOn(network('cut'));
+    await button(page, 'Mine').click();
+    await isOn(network('whole'));
 
     await server.stop();
     await says(line(page), 'The server has stopped.');

@@ -31,6 +31,7 @@ pub(crate) struct ControlsChunk {
     /// Ends a lasso at a point. Returns whether it made a loop.
     pub(crate) close_lasso: fn(&LabState, &[Point], Point) -> bool,
     pub(crate) share_link: fn(&LabState) -> String,
+    pub(crate) run_changes: fn(&LabState) -> String,
 }
 
 /// The chunk with *Details and settings*. It is fetched when a reader reaches for them.

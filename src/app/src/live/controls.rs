@@ -36,6 +36,7 @@ static CHUNK: ControlsChunk = ControlsChunk {
     draw_lasso: lasso::draw,
     close_lasso: lasso::close,
     share_link: share_link::share_link,
+    run_changes: share_link::run_changes,
 };
 
 /// Returns the chunk's table, and installs the sentences about events, which belong in the same chunk.

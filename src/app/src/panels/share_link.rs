@@ -97,6 +97,13 @@ fn show_link_error(figure: &HtmlElement, why: &str) {
     let _ = figure.prepend_with_node_1(&note);
 }
 
+/// Returns a link to the start of this run, or nothing if it is the lesson's.
+pub(crate) fn run_changes(state: &LabState) -> String {
+    let lab = state.lab();
+    let link = |scenario: &_| (*scenario != lab.scenario).then(|| link::to("", &lab.id, scenario, Time::ZERO));
+    state.scenario.try_with(link).flatten().unwrap_or_default()
+}
+
 /// Returns a link to this run and moment.
 pub(crate) fn share_link(state: &LabState) -> String {
     let at = state.snapshot.with_untracked(|s| s.view.at);

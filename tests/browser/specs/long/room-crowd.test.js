@@ -66,10 +66,10 @@ describe('a room of 25', () => {
     await theirs.click();
     await showsMoment(stray, 'two-leaders', 2250);
     await button(desk, 'Send this run to everyone').click();
-    await says(stray.locator('.room-runs'), 'The presenter has sent a new run.');
+    await says(stray.locator('.room-runs'), 'A new run has arrived');
     assert.equal(await theirs.getAttribute('aria-pressed'), 'false');
     await theirs.click();
-    await says(stray.locator('.room-runs'), 'Try what you like.');
+    await says(stray.locator('.room-runs'), 'Change it, and it becomes yours.');
     await owner.reload();
     await showsMoment(owner, 'two-leaders', 2250);
     await button(owner, 'Mine').click();

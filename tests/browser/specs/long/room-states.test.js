@@ -114,7 +114,7 @@ describe('the states of a room', () => {
 
       await press(button(poll, 'Put the answers away'));
       await showsMoment(page, 'two-leaders', 3000);
-      await says(page.locator('.room-runs'), 'Changes here affect only you.');
+      await says(page.locator('.room-runs'), 'As it was sent.');
       await isSound('the presenter’s run', page);
       await press(button(page, 'Mine'));
       await showsMoment(page, 'two-leaders', 1900);
