@@ -32,7 +32,7 @@ const switchOf = plate => {
     const isLatest = theirs && opened === sent;
     for (const [side, on] of /** @type {const} */ ([[sides[0], isLatest], [sides[1], !theirs]])) side.setAttribute('aria-pressed', String(on));
     plate.toggleAttribute('data-presenters', theirs);
-    if (isLatest) put(says, `As it was sent. ${isChanged ? 'Changes to it aren’t kept, and “Mine” has your earlier ones.' : 'Change it, and it becomes yours.'}`);
+    if (isLatest) put(says, `A copy that doesn’t follow the projector. ${isChanged ? 'Only “Mine” keeps your changes.' : 'Change it, and it becomes yours.'}`);
     else put(says, opened === sent ? '' : 'A new run has arrived: press “The presenter’s run”.');
   };
   // A reader who has no run of their own to lose takes over the presenter's by changing it.

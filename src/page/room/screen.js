@@ -28,7 +28,7 @@ note({ id: self.get().id || token() });
 
 /** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
 let asked;
-/** The section in which the presenter began to experiment with a lab. @type {{ id: string, plate: HTMLElement } | undefined} */
+/** Where the room was when the presenter began to experiment with a lab. @type {{ id: string, anchor: string, plate: HTMLElement } | undefined} */
 let tried;
 /** The cue for which this window is on its way to another page. */
 let bound = 0;
@@ -58,7 +58,7 @@ const inSight = () => {
 const placeOf = id => {
   const heading = headings.find(one => one.id === id) ?? all('h1')[0];
   const number = heading?.querySelector('.no')?.textContent ?? '';
-  return { page, anchor: filling()?.id ?? id, number, title: heading?.textContent?.replace(number, '').trim() ?? '' };
+  return { page, anchor: tried && filling() === tried.plate ? tried.anchor : filling()?.id ?? id, number, title: heading?.textContent?.replace(number, '').trim() ?? '' };
 };
 
 /** @type {HTMLElement | undefined} */
@@ -187,7 +187,7 @@ const carryOut = async order => {
   if (order.act === 'press') {
     const plate = plateOf(order.plate);
     if (!plate) return;
-    tried = { id: section(), plate };
+    tried = { id: section(), anchor: placeOf(section()).anchor, plate };
     visit(plate.id);
     return await lives(plate) && pressControl(plate, order.nth);
   }

@@ -58,7 +58,7 @@ describe('a room', () => {
     await network('whole').click();
     await isOn(button(page, 'Mine'));
     await button(page, 'The presenter’s run').click();
-    await says(page.locator('.room-runs'), 'Changes to it aren’t kept');
+    await says(page.locator('.room-runs'), 'Only “Mine” keeps your changes.');
     await isOn(network('cut'));
     await button(page, 'Mine').click();
     await isOn(network('whole'));

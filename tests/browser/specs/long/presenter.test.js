@@ -114,8 +114,10 @@ describe('presenting', () => {
     await until('the next section', () => now(page), (section) => section === 'what-becomes-of-the-old-leader');
     await choice('crash C').click();
     await room.locator('#two-leaders.is-filling [data-node="C"][data-role="down"]').waitFor({ state: 'attached' });
-    await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
     assert.equal(await now(page), 'what-becomes-of-the-old-leader');
+    await page.evaluate(() => Promise.all(document.getAnimations().map(({ finished }) => finished)));
     assert.deepEqual(await findings(page), []);
     assert.deepEqual(record.errors, []);
     await context.close();

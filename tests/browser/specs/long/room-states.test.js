@@ -114,7 +114,7 @@ describe('the states of a room', () => {
 
       await press(button(poll, 'Put the answers away'));
       await showsMoment(page, 'two-leaders', 3000);
-      await says(page.locator('.room-runs'), 'As it was sent.');
+      await says(page.locator('.room-runs'), 'A copy that doesn’t follow the projector.');
       await isSound('the presenter’s run', page);
       await press(button(page, 'Mine'));
       await showsMoment(page, 'two-leaders', 1900);

@@ -106,7 +106,7 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
     let is_confirming = move || presenter.confirming.get() == Some(Confirmation::LeaveQuestion);
     view! {
         <div class="desk-next" data-next hidden=move || presenter.position.get().is_none()>
-            <p>"Next section: "<b data-next-section>{move || next.get().0.unwrap_or_else(|| "none, this is the last".to_owned())}</b></p>
+            <p>"Next: "<b data-next-section>{move || next.get().0.unwrap_or_else(|| "none, this is the last".to_owned())}</b></p>
             <p>"Next lab: "<span data-next-plate>{move || next.get().1.unwrap_or_else(|| "none".to_owned())}</span></p>
             <p class="desk-alarm" role="alert" data-doubt>{move || is_confirming().then_some("A question is open. Moving on ends it without its answer.")}</p>
             <div class="group">

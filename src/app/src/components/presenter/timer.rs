@@ -53,7 +53,11 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
             None => format!("{to} of {} min planned by the end of this section", minutes(&section.lesson)),
             Some(_) if notes.is_skipped(&track, section) => "Your track skips this section.".to_owned(),
             Some(_) => {
-                format!("This section is planned from {} to {}.", format_clock(from * 60), format_clock(to * 60))
+                format!(
+                    "This section is planned from {} to {} on the timer.",
+                    format_clock(from * 60),
+                    format_clock(to * 60)
+                )
             }
         };
         Some((text, Some((from, to))))
