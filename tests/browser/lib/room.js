@@ -61,6 +61,8 @@ export async function project({ page, context }, title = 'Electing a leader') {
 }
 
 export const button = (page, name) => page.getByRole('button', { name, exact: true });
+/** Waits until a button is pressed in. */
+export const isOn = (control) => until(`${control} to be on`, () => control.getAttribute('aria-pressed'), (on) => on === 'true');
 /** What the line under the bar says. */
 export const line = (page) => page.locator('.room-line p');
 /** Waits until something has these words. */

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { launch, phone, until, visit } from '../lib/browser.js';
-import { answer, button, counted, follow, line, present, project, says, serveRoom, showsMoment } from '../lib/room.js';
+import { launch, phone, visit } from '../lib/browser.js';
+import { answer, button, counted, follow, isOn, line, present, project, says, serveRoom, showsMoment } from '../lib/room.js';
 import { pages } from '../lib/site.js';
 
 describe('a room', () => {
@@ -53,7 +53,6 @@ describe('a room', () => {
 
     // Whoever changes the presenter's run owns it, and can go back and forth without losing it.
     const network = (state) => button(page.locator('#two-leaders .row-control'), state);
-    const isOn = (control) => until('a button to be on', () => control.getAttribute('aria-pressed'), (on) => on === 'true');
     await page.locator('#two-leaders[data-complete]').waitFor();
     await network('whole').click();
     await isOn(button(page, 'Mine'));

@@ -47,7 +47,7 @@ fn final_number(name: &str) -> &str {
 
 /// Returns the part of a long name that tells it from the others: `replica`, of `postgres-replica` beside
 /// `postgres-primary`. Every mark shortens this same part, whatever its size.
-pub(crate) fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
+fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
     if name.chars().count() <= SENTENCE_LETTERS {
         return name;
     }
@@ -58,6 +58,12 @@ pub(crate) fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) ->
     let common: usize = all.map(common).filter(|common| *common < stem).max().unwrap_or(0);
     let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
     &name[if common - word < SHARED_LETTERS { word } else { common }..]
+}
+
+/// Returns a name whole if it has at most `letters` letters, and else what fits of the part that tells it from the others.
+pub(crate) fn abbreviate(name: &str, letters: usize, servers: &[NodeView]) -> String {
+    let fits = name.chars().count() <= letters;
+    shorten(if fits { name } else { distinctive(name, names(servers)) }, letters)
 }
 
 /// Returns what the rings of some servers show of their names, or nothing if each name is short enough for a sentence.
@@ -78,7 +84,7 @@ fn width_in_ring(radius: f32) -> f32 {
     (radius * 1.7).max(CONDENSED_LETTER)
 }
 
-fn letters_in_ring(radius: f32) -> usize {
+pub(crate) fn letters_in_ring(radius: f32) -> usize {
     (width_in_ring(radius) / CONDENSED_LETTER) as usize
 }
 

@@ -111,8 +111,7 @@ const STAMP_MAX: usize = 8;
 /// Draws a ring with its name, epoch and timers.
 fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
     let (now, epoch_word) = (all.at, all.epoch_word);
-    let is_long = name::is_too_long_for_ring(&view.name, scene.ring_radius);
-    let shown = if is_long { name::distinctive(&view.name, name::names(&all.nodes)) } else { &view.name };
+    let shown = name::abbreviate(&view.name, name::letters_in_ring(scene.ring_radius), &all.nodes);
     let up = view.status.is_up_or_paused();
     let (gone, left) = view.heartbeat_timer.filter(|_| up).map(|t| heartbeat_ticks(t, now)).unwrap_or_default();
     let timer = view.election_timer.filter(|_| up && view.heartbeat_timer.is_none());
@@ -132,7 +131,7 @@ fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
         circle.focus-ring r=(Coord(scene.link_end_radius() + 7.0)) {}
         circle.ring r=(Coord(scene.ring_radius)) {}
         @if view.status == Status::Paused { path.bars transform=[shrunk] d="M-12-30.7V30.7M12-30.7V30.7" {} }
-        @if let Some(name) = name::condensed(shown, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
+        @if let Some(name) = name::condensed(&shown, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
             text.pt.is-long[shown.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (shown) }
         }
         " "

@@ -557,10 +557,10 @@ impl Builder<'_, '_, '_> {
             return Some(Target::Role { role: role.to_owned(), nth });
         }
         let all = self.names.nodes.iter().chain(&self.names.clients).map(String::as_str);
-        let known = self.names.help(name, all);
+        let (is_misspelt, known) = (near(name, all.clone()).is_some(), self.names.help(name, all));
         let help = match (near(role, self.roles.iter().copied()), self.roles) {
             (Some(meant), _) => format!("did you mean `{}`?", name.replacen(role, meant, 1)),
-            (None, [first, second, ..] | [first @ second]) if !known.ends_with('?') => {
+            (None, [first, second, ..] | [first @ second]) if !is_misspelt => {
                 format!("{known}, or a role such as {first} or {second}:1")
             }
             (None, _) => known,

@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { findings } from '../../lib/axe.js';
 import { launch, narrow, until, visit, wide } from '../../lib/browser.js';
 import { bringToLife, mount } from '../../lib/plate.js';
-import { showsMoment } from '../../lib/room.js';
+import { isOn, showsMoment } from '../../lib/room.js';
 import { pages, serve } from '../../lib/site.js';
 
 describe('presenting', () => {
@@ -88,20 +88,19 @@ describe('presenting', () => {
     const [room] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: /^Show at 3000 ms/ }).first().click()]);
     const experiments = page.locator('[aria-current="step"] .experiments');
     const choice = (name) => experiments.getByRole('button', { name, exact: true });
-    const isOn = (name) => until(`${name} to be on`, () => choice(name).getAttribute('aria-pressed'), (on) => on === 'true');
-    await isOn('cut');
+    await isOn(choice('cut'));
     assert.equal(await page.locator('.experiments:visible').count(), 1);
     assert.ok(await page.locator('.desk-thumbnail').evaluate((preview) => preview.getBoundingClientRect().bottom <= innerHeight), 'the preview is in sight');
 
     await choice('whole').press('Enter');
-    await isOn('whole');
+    await isOn(choice('whole'));
     assert.ok(await choice('whole').evaluate((button) => button === document.activeElement), 'the button keeps the focus');
     await choice('300 ms to 600 ms').click();
-    await isOn('300 ms to 600 ms');
+    await isOn(choice('300 ms to 600 ms'));
     assert.equal(await room.locator('#two-leaders .row-control output').textContent(), '300 ms to 600 ms');
     await room.locator('.room-settings', { hasText: /: 300 ms to 600 ms$/ }).waitFor({ state: 'attached' });
     await choice('the logs').click();
-    await isOn('the logs');
+    await isOn(choice('the logs'));
     await choice('the logs').click();
     await room.locator('#two-leaders:not([data-closer])').waitFor();
     await choice('back to 1990 ms').first().click();

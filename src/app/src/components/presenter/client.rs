@@ -91,6 +91,11 @@ impl RoomState {
     pub(super) fn question(&self) -> Option<&Question> {
         self.desk.ask.as_ref().filter(|_| self.has_room())
     }
+
+    /// Whether the room is being asked a question whose answer hasn't been revealed.
+    pub(super) fn has_open_question(&self) -> bool {
+        self.question().is_some() && self.desk.said.is_none()
+    }
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq, Deserialize)]

@@ -13,24 +13,35 @@ pub(super) fn mount(presenter: Presenter, section: &Element, position: usize, pa
     mounting::mount(section, None, || view! { <Experiments presenter position page/> }).forget();
 }
 
+/// Follows one field of the lab on the projector. It is empty while the projector shows another section.
+fn lab_field<T>(presenter: Presenter, is_projected: Memo<bool>, field: fn(&ProjectedLab) -> &T) -> Memo<T>
+where
+    T: Clone + Default + PartialEq + Send + Sync + 'static,
+{
+    Memo::new(move |_| {
+        let is_projected = is_projected.get();
+        presenter.room.read().screen.lab.as_ref().filter(|_| is_projected).map(field).cloned().unwrap_or_default()
+    })
+}
+
 #[component]
 fn Experiments(presenter: Presenter, position: usize, page: String) -> impl IntoView {
     let page = StoredValue::new(page);
-    let projected = move || -> Option<ProjectedLab> {
+    let is_projected = Memo::new(move |_| {
         let room = presenter.room.read();
         let is_on_page = room.screen.place.as_ref().is_some_and(|place| place.page == *page.read_value());
-        let is_shown = room.has_screen && is_on_page && presenter.position.get() == Some(position);
-        room.screen.lab.as_ref().filter(|_| is_shown).cloned()
-    };
+        room.has_screen && is_on_page && presenter.position.get() == Some(position)
+    });
     // Apart from each other, so that a press doesn't replace the button that has the focus.
-    let sentences = Memo::new(move |_| projected().unwrap_or_default().controls);
-    let on = Memo::new(move |_| projected().unwrap_or_default().on);
+    let sentences = lab_field(presenter, is_projected, |lab| &lab.controls);
+    let on = lab_field(presenter, is_projected, |lab| &lab.on);
+    let plate = lab_field(presenter, is_projected, |lab| &lab.plate);
+    let name = lab_field(presenter, is_projected, |lab| &lab.name);
     // A press would end a question that has had no answer.
-    let is_asking =
-        Memo::new(move |_| presenter.room.with(|room| room.question().is_some() && room.desk.said.is_none()));
+    let is_asking = Memo::new(move |_| presenter.room.read().has_open_question());
     let button = move |Choice { words, nth }| {
         let press = move |_| {
-            let (page, plate) = (page.get_value(), projected().unwrap_or_default().plate);
+            let (page, plate) = (page.get_value(), plate.get());
             presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear);
         };
         let is_on = move || on.read().get(nth).copied().flatten().map(aria_bool);
@@ -45,7 +56,7 @@ fn Experiments(presenter: Presenter, position: usize, page: String) -> impl Into
     let sentence = move |pieces: Vec<Piece>| view! { <li>{pieces.into_iter().map(piece).collect_view()}</li> };
     view! {
         <div class="experiments" hidden=move || sentences.read().is_empty()>
-            <b>"Try on the projector"</b>" · "{move || projected().map(|lab| lab.name)}
+            <b>"Try on the projector"</b>" · "{name}
             <ul>{move || sentences.get().into_iter().map(sentence).collect_view()}</ul>
         </div>
     }

@@ -33,7 +33,7 @@ impl Presenter {
 
     /// Takes the room to the next section. Leaving an open question needs a second press.
     pub(super) fn go_forward(self) {
-        let has_open_question = self.room.with(|room| room.question().is_some() && room.desk.said.is_none());
+        let has_open_question = self.room.read().has_open_question();
         if let Some(&next) = self
             .upcoming_sections()
             .first()

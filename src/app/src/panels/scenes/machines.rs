@@ -41,14 +41,7 @@ impl Canvas<'_> {
             return name;
         }
         // One letter less, because an ellipsis is wider than a letter.
-        self.abbreviate(&name, (width / self.text_width("name", "n")).max(3.0) as usize - 1)
-    }
-
-    fn abbreviate(&self, name: &str, letters: usize) -> String {
-        if name.chars().count() <= letters {
-            return name.to_owned();
-        }
-        name::shorten(name::distinctive(name, name::names(&self.view.nodes)), letters)
+        name::abbreviate(&name, (width / self.text_width("name", "n")).max(3.0) as usize - 1, &self.view.nodes)
     }
 
     /// Draws a service's ring, with its version under its name if it has one.
@@ -75,7 +68,8 @@ impl Canvas<'_> {
             _ => "",
         };
         if radius >= 7.5 {
-            let name = self.abbreviate(&name, (2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1);
+            let letters = (2.0 * radius / self.text_width(size, "n")).max(2.0) as usize - 1;
+            let name = name::abbreviate(&name, letters, &self.view.nodes);
             self.text(&["mid ", size, " ", tone].concat(), at, &name);
         }
     }
@@ -88,8 +82,8 @@ impl Canvas<'_> {
             ProcessArea { at, half_size: point(REPLICA, REPLICA) },
             if is_leader { "is-plain is-leading" } else { "is-plain" },
         );
-        let name = self.name(id);
-        self.label("mid", at, 2.0 * REPLICA, &[name]);
+        let letters = (2.0 * REPLICA / self.text_width("mid", "n")).max(2.0) as usize;
+        self.text("mid", at, &name::abbreviate(&self.name(id), letters, &self.view.nodes));
     }
 
     /// Draws a ring without any words.
