@@ -5,8 +5,8 @@
 use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 10] =
-    ["sim", "model", PROTOCOL, "registry", "check", "histories", "lesson", "app", "html", "cutset"];
+const ORDER: [&str; 11] =
+    ["sim", "model", PROTOCOL, "registry", "check", "histories", "lesson", "app", "html", "compress", "cutset"];
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
 /// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use brotli::enc::BrotliEncoderParams;
 use brotli::enc::backward_references::BrotliEncoderMode;
+use compress::brotli;
 use flate2::Compression;
 
 use super::cache::{Cache, Key};
@@ -85,12 +86,6 @@ fn params(quality: i32, size_hint: usize) -> BrotliEncoderParams {
         size_hint,
         ..Default::default()
     }
-}
-
-fn brotli(content: &[u8], params: &BrotliEncoderParams) -> Vec<u8> {
-    let mut packed = Vec::new();
-    brotli::BrotliCompress(&mut &content[..], &mut packed, params).expect("writing to memory does not fail");
-    packed
 }
 
 fn gzip(content: &[u8], level: Compression) -> Vec<u8> {

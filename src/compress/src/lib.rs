@@ -1,0 +1,14 @@
+//! Compresses with Brotli.
+//!
+//! The encoder is generic, so it gets the optimisation level of the crate that calls it. This crate is optimised in every
+//! profile, while `cutset` is unoptimised when it builds the site.
+
+use brotli::enc::BrotliEncoderParams;
+
+/// Returns the content, compressed.
+#[must_use]
+pub fn brotli(mut content: &[u8], params: &BrotliEncoderParams) -> Vec<u8> {
+    let mut packed = Vec::new();
+    brotli::BrotliCompress(&mut content, &mut packed, params).expect("writing to memory does not fail");
+    packed
+}
