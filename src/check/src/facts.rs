@@ -4,6 +4,7 @@ mod clients;
 mod gauges;
 mod leaders;
 mod logs;
+mod quotes;
 
 use std::collections::BinaryHeap;
 
@@ -22,6 +23,7 @@ use crate::predicate::{Asked, Part, Predicate, SpanText, count_of};
 use crate::stop;
 use clients::client_name;
 use leaders::plays;
+pub(crate) use quotes::QuotedEvents;
 
 /// What judging found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,14 +70,13 @@ impl Unit {
 ///
 /// The story is clipped to the moment: what was simulated after it does not count.
 #[derive(Clone, Debug)]
-pub struct Facts {
+pub(crate) struct Facts {
     pub(crate) view: View,
     story: RunOverview,
     history: Vec<OpRecord>,
     /// The acknowledged operations that the leader of the newest epoch that had one does not have, if it leads still.
     missing: Vec<OpId>,
-    /// What has happened, in words, if a predicate asks for it.
-    events: Vec<EventView>,
+    pub(crate) quoted_events: QuotedEvents,
     /// The sentence under the picture, if a predicate asks for it and there is one.
     headline: Option<String>,
     /// What was measured, if a predicate asks for it.
@@ -105,23 +106,15 @@ impl Predicate {
 impl Facts {
     /// What the run shows at its cursor, as far as these predicates ask for it. Does not move it.
     #[must_use]
-    pub fn now<'p>(run: &Run, predicates: impl IntoIterator<Item = &'p Predicate>) -> Self {
-        Self::gather(run, predicates, Time::ZERO, Vec::new())
+    pub(crate) fn now<'p>(run: &Run, predicates: impl IntoIterator<Item = &'p Predicate>) -> Self {
+        Self::gather(run, predicates, QuotedEvents::default())
     }
 
-    /// The same at a later moment of the run, for the same predicates: what is in words already stays.
-    #[must_use]
-    pub fn later<'p>(self, run: &Run, predicates: impl IntoIterator<Item = &'p Predicate>) -> Self {
-        let next = self.at() + Span(1);
-        Self::gather(run, predicates, next, self.events)
-    }
-
-    /// `told` are the events before `next`, if a predicate asks for them.
-    fn gather<'p>(
+    /// Like [`Self::now`], with the events that an earlier look at this branch found for the same predicates.
+    pub(crate) fn gather<'p>(
         run: &Run,
         predicates: impl IntoIterator<Item = &'p Predicate>,
-        next: Time,
-        mut told: Vec<EventView>,
+        mut quoted_events: QuotedEvents,
     ) -> Self {
         let (at, mut story, mut history) = (run.cursor_time(), run.overview(), run.op_history());
         for lane in &mut story.server_lanes {
@@ -143,10 +136,8 @@ impl Facts {
         for predicate in predicates {
             predicate.ask(&mut asked);
         }
-        let Asked { events, headline, measures, models } = asked;
-        if events {
-            told.extend(run.events(next, at));
-        }
+        let Asked { quotes, headline, measures, models } = asked;
+        quoted_events.update(run, &quotes);
         let measures = if measures { run.metrics() } else { None };
         let (view, figures) = (run.view(), run.summary().figures);
         let mut facts = Self {
@@ -154,7 +145,7 @@ impl Facts {
             story,
             history,
             missing: Vec::new(),
-            events: told,
+            quoted_events,
             headline: headline.then(|| run.headline()).flatten().map(|headline| headline.text),
             measures,
             figures,
@@ -171,13 +162,13 @@ impl Facts {
 
     /// The moment.
     #[must_use]
-    pub fn at(&self) -> Time {
+    pub(crate) fn at(&self) -> Time {
         self.view.at
     }
 
     /// Judges one predicate.
     #[must_use]
-    pub fn judge(&self, predicate: &Predicate) -> Finding {
+    pub(crate) fn judge(&self, predicate: &Predicate) -> Finding {
         match predicate {
             Predicate::LeaderIn(on) => self.here(self.leaders().any(|node| on.contains(&node.name))),
             Predicate::Leaders(count) => {
@@ -398,8 +389,7 @@ impl Facts {
 
     fn tells(&self, words: &[String], since: Option<SpanText>, low: Option<u32>, high: Option<u32>) -> Finding {
         let since = since.map_or(Time::ZERO, |since| Time::ZERO + since.0);
-        let said = |event: &&EventView| event.at >= since && words.iter().all(|word| has_words(&event.text, word));
-        let mut telling = self.events.iter().filter(said);
+        let mut telling = self.quoted_events.matching(words).filter(|event| event.at >= since);
         let first = telling.next();
         let count = first.map_or(0, |_| 1 + telling.count() as u64);
         let low = low.or(high.is_none().then_some(1)).map_or(0, u64::from);

@@ -13,7 +13,7 @@ pub mod stop;
 pub mod transactions;
 
 pub use clients::ClientHistory;
-pub use facts::{Facts, Finding, Meter, Unit};
+pub use facts::{Finding, Meter, Unit};
 pub use predicate::{Gauge, Goal, NodeGauge, Part, Predicate, SpanText};
 pub use progress::{Mark, Progress};
 pub use stop::Stop;

@@ -420,8 +420,8 @@ pub enum Goal {
 /// What predicates ask of a run that takes time to gather.
 #[derive(Debug, Default)]
 pub(crate) struct Asked {
-    /// What events tell.
-    pub(crate) events: bool,
+    /// For each predicate about events, the words that their sentences have to contain.
+    pub(crate) quotes: Vec<Vec<String>>,
     /// The sentence under the picture.
     pub(crate) headline: bool,
     /// What was measured.
@@ -434,7 +434,7 @@ impl Predicate {
     /// Adds what it asks of a run.
     pub(crate) fn ask(&self, asked: &mut Asked) {
         match self {
-            Self::Tells { .. } => asked.events = true,
+            Self::Tells { words, .. } => asked.quotes.push(words.clone()),
             Self::Headline(_) => asked.headline = true,
             Self::Goodput(_)
             | Self::Offered(_)

@@ -1,8 +1,11 @@
 //! How far a reader has come with a challenge's goals.
 
+use core::mem;
+
+use registry::Run;
 use sim::Time;
 
-use crate::facts::{Facts, Finding};
+use crate::facts::{Facts, Finding, QuotedEvents};
 use crate::predicate::{Goal, Predicate};
 
 /// Where one goal stands.
@@ -20,11 +23,12 @@ pub enum Mark {
 
 /// The standing of a challenge's goals over a run.
 ///
-/// Tell it what the run shows as time goes on. Going back in time takes back what had not happened yet, so
-/// a reader who rewinds and acts differently is judged by the new run.
+/// Show it the run as time goes on. Going back in time takes back what had not happened yet, so a reader who rewinds and
+/// acts differently is judged by the new run. Changing to another branch needs a new one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     goals: Vec<(Mark, Option<Finding>)>,
+    quoted_events: QuotedEvents,
 }
 
 impl Goal {
@@ -47,11 +51,14 @@ impl Goal {
 impl Progress {
     /// Before anything was seen of a run.
     pub fn new<'g>(goals: impl IntoIterator<Item = &'g Goal>) -> Self {
-        Self { goals: goals.into_iter().map(|goal| (goal.start(), None)).collect() }
+        let goals = goals.into_iter().map(|goal| (goal.start(), None)).collect();
+        Self { goals, quoted_events: QuotedEvents::default() }
     }
 
-    /// Takes note of what a run shows at a moment. `goals` are those that it was made for.
-    pub fn update<'g>(&mut self, goals: impl IntoIterator<Item = &'g Goal>, facts: &Facts) {
+    /// Takes note of what a run shows at its cursor. `goals` are those that it was made for.
+    pub fn update<'g>(&mut self, goals: impl IntoIterator<Item = &'g Goal> + Clone, run: &Run) {
+        let predicates = goals.clone().into_iter().map(Goal::predicate);
+        let facts = Facts::gather(run, predicates, mem::take(&mut self.quoted_events));
         let at = facts.at();
         for ((mark, finding), goal) in self.goals.iter_mut().zip(goals) {
             if matches!(mark, Mark::Reached(when) | Mark::Lost(when) if *when > at) {
@@ -69,6 +76,7 @@ impl Progress {
             };
             *finding = Some(found);
         }
+        self.quoted_events = facts.quoted_events;
     }
 
     /// Each goal's standing, with what was found last; `None` before the first look.

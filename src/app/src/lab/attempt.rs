@@ -1,6 +1,6 @@
 //! The reader's attempt at a challenge: progress on its goals, and the fault budget.
 
-use check::{Facts, Finding, Goal, Mark, Progress};
+use check::{Finding, Goal, Mark, Progress};
 use lesson::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
@@ -41,7 +41,7 @@ pub(crate) struct ReaderSolution {
 /// The interval between goal checks during playback, in simulated time.
 pub(super) const JUDGED_EVERY_US: u64 = 20_000;
 
-pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> {
+pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> + Clone {
     challenge.goals.iter().map(|g| &g.goal)
 }
 
@@ -92,7 +92,7 @@ impl ChallengeAttempt {
         self.faults_used = count_faults(run);
         self.is_over = run.cursor_time() >= run.end_time();
         if let Some(progress) = &mut self.progress {
-            progress.update(goals(challenge), &Facts::now(run, goals(challenge).map(Goal::predicate)));
+            progress.update(goals(challenge), run);
         }
         let passed = self.progress.as_ref().is_some_and(Progress::passed);
         if !passed || self.shows_solution {

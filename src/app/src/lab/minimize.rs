@@ -1,7 +1,7 @@
 //! Minimizes a challenge's solution: omits the reader's actions one at a time, reruns the scenario, and checks the same
 //! goals. Actions that aren't needed are dropped.
 
-use check::{Facts, Goal, Progress};
+use check::Progress;
 use lesson::Challenge;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
@@ -86,7 +86,7 @@ impl SolutionMinimizer {
         while !is_over() {
             let to = (run.cursor_time() + Span(JUDGED_EVERY_US)).min(self.until);
             run.seek(to);
-            progress.update(goals(challenge), &Facts::now(run, goals(challenge).map(Goal::predicate)));
+            progress.update(goals(challenge), run);
             if progress.passed() {
                 return SliceResult::Passed;
             }

@@ -1,6 +1,6 @@
 //! Predicates judged on a story that is written down here, so that each verdict can be checked by eye.
 
-use check::{Facts, Goal, Mark, Part, Predicate, Progress, SpanText};
+use check::{Goal, Mark, Part, Predicate, Progress, SpanText};
 use model::op::OpRecord;
 use model::playback::{Refusal, SeekableRun};
 use model::scenario::Scheduled;
@@ -569,7 +569,7 @@ fn a_goal_that_is_reached_stays_reached_and_one_that_is_lost_stays_lost_until_ti
     let mut progress = Progress::new(&goals);
     let mut look = |at: u64| {
         run.seek(ms(at));
-        progress.update(&goals, &Facts::now(&run, goals.iter().map(Goal::predicate)));
+        progress.update(&goals, &run);
         let marks: Vec<Mark> = progress.goals().iter().map(|(mark, _)| *mark).collect();
         (marks, progress.passed(), progress.lost())
     };

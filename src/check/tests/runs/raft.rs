@@ -1,6 +1,6 @@
 //! Predicates judged on real runs of Raft.
 
-use check::{Facts, Goal, Mark, Predicate, Progress, SpanText};
+use check::{Goal, Mark, Predicate, Progress, SpanText};
 use model::testing::{self, ms, writer};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
@@ -70,13 +70,34 @@ fn a_challenge_is_won_when_its_time_is_full() {
     let mut progress = Progress::new(&goals);
     for look in 1..=60 {
         run.seek(ms(look * 500));
-        progress.update(&goals, &Facts::now(&run, goals.iter().map(Goal::predicate)));
+        progress.update(&goals, &run);
         if progress.passed() {
             break;
         }
     }
     let Mark::Reached(when) = progress.goals()[0].0 else { panic!("the goal is reached: {progress:?}") };
     assert!(when >= ms(8_000) && when <= ms(9_500), "five seconds after the second leader stands: {when}");
+}
+
+#[test]
+fn a_goal_counts_each_quoted_event_once_whatever_the_order_of_looks() {
+    let crashes = Predicate::Tells { words: vec!["crash".into()], since: None, at_least: Some(9), at_most: None };
+    let goals = [Goal::Reach(crashes.clone())];
+    let (mut run, mut progress) = (split(), Progress::new(&goals));
+    let mut look = |run: &mut Run, at_ms| {
+        let afresh = crashes.judge(run, ms(at_ms));
+        progress.update(&goals, run);
+        assert_eq!(progress.goals()[0].1.as_ref(), Some(&afresh), "at {at_ms} ms");
+        afresh.found
+    };
+    for (at_ms, node) in [(1_000, 0), (2_000, 1)] {
+        look(&mut run, at_ms);
+        run.act(Action::Crash(Target::Process(ProcessId(node)))).unwrap();
+        look(&mut run, at_ms);
+    }
+    for (at_ms, found) in [(2_500, "2 events"), (1_500, "1 event,"), (500, "not yet"), (2_000, "2 events")] {
+        assert!(look(&mut run, at_ms).starts_with(found), "at {at_ms} ms");
+    }
 }
 
 #[test]

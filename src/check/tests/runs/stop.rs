@@ -1,6 +1,6 @@
 //! Runs that a limit of the simulator stops: nothing is known of what they do not reach.
 
-use check::{Facts, Gauge, Goal, Mark, Predicate, Progress, Stop, stop};
+use check::{Gauge, Goal, Mark, Predicate, Progress, Stop, stop};
 use model::testing::{self, client};
 use protocol_load::{LoadConfig, Tier};
 use registry::{ProtocolConfig, Run, Scenario};
@@ -68,7 +68,7 @@ fn a_goal_to_be_kept_is_not_lost_by_what_is_not_known_and_not_passed_with_it() {
     let mut progress = Progress::new(&goals);
     let mut look = |at| {
         run.seek(Time(at));
-        progress.update(&goals, &Facts::now(&run, goals.iter().map(Goal::predicate)));
+        progress.update(&goals, &run);
         (progress.goals()[1].0, progress.passed())
     };
     assert_eq!(look(1_000_000), (Mark::Kept, false));

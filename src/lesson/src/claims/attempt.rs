@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 use check::hunt::{Options, stage};
-use check::{Facts, Goal, Mark, Progress, Stop};
+use check::{Goal, Mark, Progress, Stop};
 use registry::Scenario;
 use sim::{Span, Time};
 
@@ -32,7 +32,6 @@ pub(super) fn attempt(scenario: &Scenario, challenge: &Challenge) -> Result<Time
     let goals = || challenge.goals.iter().map(|named| &named.goal);
     let mut progress = Progress::new(goals());
     let mut at = Time::ZERO;
-    let mut facts: Option<Facts> = None;
     loop {
         at = (at + LOOK_EVERY).min(scenario.until);
         run.seek(at);
@@ -41,13 +40,7 @@ pub(super) fn attempt(scenario: &Scenario, challenge: &Challenge) -> Result<Time
             let stop = Stop::of(&run).map_or_else(String::new, |stop| format!("{stop}; "));
             return Err(Missed { why: stop + &missing(goals(), &progress), stopped: true });
         }
-        let predicates = goals().map(Goal::predicate);
-        let seen = match facts.take() {
-            Some(before) => before.later(&run, predicates),
-            None => Facts::now(&run, predicates),
-        };
-        progress.update(goals(), &seen);
-        facts = Some(seen);
+        progress.update(goals(), &run);
         if progress.passed() {
             return Ok(at);
         }
