@@ -1,5 +1,6 @@
 //! Rules about the workspace's manifests.
 
 mod arrows;
+mod features;
 mod metadata;
 mod unused;

@@ -27,7 +27,10 @@ pub(crate) fn packages() -> Vec<Package> {
         name: text(&package["name"]),
         roots: list(&package["targets"]).map(|target| text(&target["src_path"]).into()).collect(),
         dependencies: list(&package["dependencies"])
-            .map(|on| Dependency { name: text(&on["name"]), is_for_tests: on["kind"] == "dev" })
+            .map(|on| Dependency {
+                name: text(&on[if on["rename"].is_null() { "name" } else { "rename" }]),
+                is_for_tests: on["kind"] == "dev",
+            })
             .collect(),
     };
     list(&metadata["packages"]).map(package).collect()
