@@ -10,7 +10,7 @@ use crate::report::{BILL, Report};
 use crate::{Fleet, FleetConfig, RequiredMachines, command};
 
 /// The number of equal steps in a whole run's history of downtime.
-const HISTORY_STEPS: u64 = 120;
+const HISTORY_STEPS: u64 = 480;
 
 pub(crate) fn view(fleet: &Fleet, names: &Names, timeline: &Timeline<Fleet>) -> SitesView {
     let (layout, config) = (&*fleet.layout, &fleet.layout.config);
@@ -136,12 +136,12 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     Design { settings, remark, history, history_step, parts, result, duration, is_conclusive }
 }
 
-/// Returns the minutes of downtime in each step of the run that has begun.
+/// Returns the minutes of downtime for each step of the run so far. An outage counts wholly for the step in which it began.
 fn minutes_down(report: &Report<'_>, outages: &[(Time, Time)], Span(step): Span) -> Vec<u32> {
     let (end, minutes) = (report.layout.run_end.0.max(1), u64::from(report.layout.config.simulated_years) * 525_600);
     let down_in = |nth: u64| {
-        let overlap = |(from, to): &(Time, Time)| to.0.min((nth + 1) * step).saturating_sub(from.0.max(nth * step));
-        (outages.iter().map(overlap).sum::<u64>() * minutes).div_ceil(end) as u32
+        let begun = outages.iter().filter(|(from, _)| (nth * step..(nth + 1) * step).contains(&from.0));
+        (begun.map(|(from, to)| to.0.min(end).saturating_sub(from.0)).sum::<u64>() * minutes).div_ceil(end) as u32
     };
     (0..report.now.0.min(end).div_ceil(step)).map(down_in).collect()
 }

@@ -125,6 +125,7 @@ impl DesignComparison {
         let (most, least) = (totals().max().unwrap_or(0).max(1), totals().min().unwrap_or(0));
         let unit = (right - result_width - left) / most as f32;
         self.header(canvas, point(from.x, from.y + 7.0), left, right, parts);
+        let mut is_labelled = [false; HUES.len()];
         for (nth, (design, name)) in self.designs.iter().zip(&names).enumerate() {
             let (mut x, y) = (left, from.y + HEADER + self.row_height * (nth as f32 + 0.5));
             let is_current = nth == self.current;
@@ -137,11 +138,14 @@ impl DesignComparison {
                     ([], false) => "result".to_owned(),
                     _ => ["solid ", hue].concat(),
                 };
-                canvas.rect(&class, point(x, y - half), point(end.max(x + 1.0), y + half));
+                // A result of nothing is a sliver, but a part of nothing is left out.
+                let least_width = if parts.is_empty() || *amount > 0 { 1.0 } else { 0.0 };
+                canvas.rect(&class, point(x, y - half), point(end.max(x + least_width), y + half));
                 if let Some(part) =
                     parts.get(index).filter(|part| canvas.text_width("", part) + 6.0 < end - x && half >= 7.0)
                 {
                     canvas.text(&["mid on-solid ", hue].concat(), point(x.midpoint(end), y), part);
+                    is_labelled[index] = true;
                 }
                 x = end;
             }
@@ -150,6 +154,12 @@ impl DesignComparison {
             let after = x + 14.0 + canvas.text_width("", &design.result);
             if is_best && !parts.is_empty() && after + 54.0 < right {
                 canvas.text("strong", point(after, y), "cheapest");
+            }
+        }
+        for (index, (part, hue)) in parts.iter().zip(HUES).enumerate() {
+            let is_drawn = self.designs.iter().any(|design| design.parts.get(index).is_some_and(|amount| *amount > 0));
+            if is_drawn && !is_labelled[index] {
+                canvas.explain_cell(&["solid ", hue].concat(), part);
             }
         }
     }
@@ -162,9 +172,6 @@ impl DesignComparison {
             right - x + 8.0,
             &[&self.metric],
         );
-        for (part, hue) in parts.iter().zip(HUES) {
-            canvas.explain_cell(&["solid ", hue].concat(), part);
-        }
     }
 }
 

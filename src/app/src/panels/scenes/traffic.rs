@@ -46,6 +46,11 @@ pub(super) fn per_second(rate: u32) -> String {
     with_commas(rate.into()) + "/s"
 }
 
+/// Whether a machine refuses calls: it gets more than it can serve, and its queue is all but full.
+pub(super) fn is_overflowing(load: MachineLoad) -> bool {
+    load.excess() > 0 && load.queued + (load.queue_capacity / 5).min(20) >= load.queue_capacity
+}
+
 impl Canvas<'_> {
     /// Draws the link between two processes as a stream. A link that is cut has none.
     pub(super) fn draw_stream(&mut self, caller: ProcessId, callee: ProcessId, stream: Stream) {
@@ -106,6 +111,7 @@ impl Canvas<'_> {
             let _ = write!(d, "M{} {}h0", Coord(x), Coord(corner.y + 2.0 + length * fallen));
         }
         self.path("flow-dots is-fault", &d);
+        self.add_to_key(html! { path.flow-dots.is-fault d="M-4-4h0M2 0h0M-1 5h0" {} }, "refused");
     }
 
     /// Returns the run's time in the reader's seconds, so that dots move at one pace however fast a lab plays.

@@ -64,7 +64,7 @@ pub(super) fn view(run: &Measured<'_>, timeline: &Timeline<Load>) -> KeysView {
         .for_each(|design| design.history.clone_from(&database_history));
     KeysView {
         placement: maps(run).map(|(first, now)| placement(run, first, now, resized.map(|(at, _)| *at))),
-        homes: homes(run, hot_percent),
+        homes: homes(run, hot_percent, changes.last().map_or(Time::ZERO, |(at, _)| *at)),
         next: run.client.pool.nodes.get(run.client.pool.configured_size).map(|node| node.id),
         hot_percent,
         database: database(run).map(|id| run.load(id, windows)),
@@ -132,11 +132,13 @@ fn placement(run: &Measured<'_>, first: &KeyMap, now: &KeyMap, changed_at: Optio
     Placement { title: [name, remark], has_arcs, ring, changed_at }
 }
 
-fn homes(run: &Measured<'_>, hot_percent: u32) -> Vec<KeyHome> {
+/// Returns the machines in use. Their traffic counts from `placed_at` at the earliest, when keys last got their homes.
+fn homes(run: &Measured<'_>, hot_percent: u32, placed_at: Time) -> Vec<KeyHome> {
+    let windows = run.metrics.windows_between(placed_at, run.world.now()).len().min(MOVING_AVERAGE_WINDOWS);
     let key_count = run.config.workload.key_distribution.map_or(1, |keys| keys.key_count);
     let cache = |id| run.server(id).and_then(|server| server.cache.as_ref());
     let home = |(index, id)| KeyHome {
-        load: run.load(id, MOVING_AVERAGE_WINDOWS),
+        load: run.load(id, windows),
         keys_by_origin: maps(run).map_or_else(|| vec![key_count], |(first, _)| vec![0; first.node_count]),
         cached: run.config.tiers[0]
             .cache
@@ -155,7 +157,7 @@ fn homes(run: &Measured<'_>, hot_percent: u32) -> Vec<KeyHome> {
     }
     // Where nothing can be measured, a machine's traffic follows from its keys.
     let (rate, copies) = (run.client.requests_per_second, homes.iter().filter(|home| home.has_hot_key).count() as u32);
-    for home in homes.iter_mut().filter(|home| run.is_unresponsive(home.load.id) || run.metrics.windows.is_empty()) {
+    for home in homes.iter_mut().filter(|home| run.is_unresponsive(home.load.id) || windows == 0) {
         let hot = if home.has_hot_key { hot_percent / copies } else { 0 };
         home.load.calls = rate * (hot + (100 - hot_percent) * home.keys() / key_count) / 100;
     }

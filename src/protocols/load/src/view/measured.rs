@@ -64,9 +64,10 @@ impl<'a> Measured<'a> {
 
     /// Returns a design whose result is the share of requests that failed between two moments.
     pub(super) fn design(&self, settings: Vec<String>, from: Time, to: Time) -> Design {
-        let (failing, duration) = (percent_failing(self.metrics.windows_between(from, to)), to.since(from));
-        let (parts, result, is_conclusive) =
-            (vec![failing as u64], format!("{failing}%"), duration >= CONCLUSIVE_AFTER);
+        let (windows, duration) = (self.metrics.windows_between(from, to), to.since(from));
+        let failing = percent_failing(windows);
+        let result = if windows.is_empty() { "no data".to_owned() } else { format!("{failing}%") };
+        let (parts, is_conclusive) = (vec![failing as u64], duration >= CONCLUSIVE_AFTER);
         Design { settings, parts, result, duration, is_conclusive, ..Design::default() }
     }
 

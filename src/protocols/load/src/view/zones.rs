@@ -3,7 +3,7 @@
 use model::chart::WindowCounts;
 use model::settings::text::format_percent_number;
 use model::view::scene::{Designs, Membership, ZoneMachine, ZoneView, ZonesView};
-use model::view::{Summary, SummaryItem};
+use model::view::{Figure, Summary, SummaryItem};
 use model::words::count_with_noun;
 use sim::Time;
 
@@ -14,11 +14,13 @@ use crate::message::CheckKind;
 const STEP: usize = 5;
 
 pub(super) fn summary(run: &Measured<'_>) -> Summary {
-    let answered = 100 - percent_failing(run.metrics.windows_between(first_outage(run), run.world.now()));
+    let outage = Some(first_outage(run)).filter(|at| Time::ZERO < *at && *at < run.world.now());
+    let answered = 100 - percent_failing(run.metrics.windows_between(outage.unwrap_or(Time::ZERO), run.world.now()));
+    let label = outage.map(|_| "% answered since the outage");
     let figures = vec![
         figure("Machines", run.client.pool.joined_node_count()),
         figure("In rotation", run.client.outgoing_calls.routing.nodes_in_rotation.len()),
-        figure("% answered so far", answered).with_error_flag(answered < 99),
+        Figure { label, ..figure("% answered so far", answered).with_error_flag(answered < 99) },
     ];
     let item = |nth| {
         let ZoneView { name, machines, .. } = zone(run, nth);

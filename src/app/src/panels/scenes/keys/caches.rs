@@ -9,7 +9,7 @@ use model::view::scene::{KeyHome, KeysView, MachineLoad};
 use super::ring::Ring;
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
-use crate::panels::scenes::traffic::Stream;
+use crate::panels::scenes::traffic::{Stream, is_overflowing};
 use crate::stage::scene::{Point, point};
 
 /// The number of dots that stand for all keys.
@@ -65,13 +65,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
     );
     let unit =
         2.0 * (ring.client_half_size.y - 2.0) / homes.iter().map(|home| home.load.calls).sum::<u32>().max(1) as f32;
+    let stayed: u32 = view.homes.iter().enumerate().filter_map(|(row, home)| home.keys_by_origin.get(row)).sum();
+    let moved = if view.placement.is_some() { shelves.all_keys.saturating_sub(stayed) } else { 0 };
+    explain_keys(canvas, moved > 0);
     let entrance = super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desk_or_phone(40.0, 24.0));
+    label_queue_wait(canvas, database, point(width - 1.0, ring.centre.y - 67.0));
+    let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
+    let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
     let misses =
         |home: &KeyHome| home.load.calls as f32 * (1.1 - home.cached.unwrap_or(0) as f32 / home.keys().max(1) as f32);
     let miss_unit = (unit * database.calls as f32).min(70.0) / homes.iter().map(misses).sum::<f32>().max(1.0);
     let (mut outlet, mut inlet) = (ring.centre.y - ring.client_half_size.y + 2.0, entrance.y);
-    let stayed: u32 = view.homes.iter().enumerate().filter_map(|(row, home)| home.keys_by_origin.get(row)).sum();
-    let moved = if view.placement.is_some() { shelves.all_keys.saturating_sub(stayed) } else { 0 };
     ring.draw(canvas, view, |first, now| match (hue(now.into()), first == now) {
         (hue, true) if moved > 0 => ([hue, " is-unchanged"].concat(), false),
         (hue, is_same) => (hue.to_owned(), !is_same),
@@ -88,17 +92,44 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
         canvas.draw_stream(id, database.id, Stream { from, to, width: missed, is_downward: false, hue: "t0" });
         (outlet, inlet) = (outlet + calls, inlet + missed);
         canvas.draw_named_ring(id, point(x, y), radius, hue(row));
-        draw_cache(canvas, &shelves, home, row);
+        draw_cache(canvas, &shelves, home, row, flown < 1.0 && trades_keys(homes, row));
     }
     if let Some(next) = view.next.filter(|_| homes.len() < rows) {
         canvas.draw_named_ring(next, point(x, shelves.y(homes.len())), radius, "t0 absent is-idle");
         canvas.text("faint", point(shelves.left + 2.0, shelves.y(homes.len())), "not in use");
     }
-    draw_keys(canvas, view, &shelves, homes);
+    draw_keys(canvas, &shelves, homes, flown);
     if moved > 0 {
         ring.caption(canvas, "strong", 0, &format!("{}% of keys", shelves.dot_count(moved)));
         ring.caption(canvas, "strong", 1, "have a new home");
     }
+}
+
+/// Adds the dots to the key, and the two kinds of pieces that the ring has once keys have moved.
+fn explain_keys(canvas: &mut Canvas<'_>, has_moved: bool) {
+    canvas.add_to_key(html! { circle.solid.t1 r="5" {} }, "1% of keys, cached");
+    canvas.add_to_key(html! { circle.hollow.t1 r="5" {} }, "not cached");
+    if has_moved {
+        let [moved, stayed] = if canvas.is_narrow { ["moved", "stayed"] } else { ["new home", "same home"] };
+        canvas.add_to_key(html! { path.arc.t1 d="M-3-2H3" {} }, moved);
+        canvas.add_to_key(html! { path.arc.t1.is-unchanged d="M-3 2H3" {} }, stayed);
+    }
+}
+
+/// Says how long a call that joins the database's queue now will wait, unless that is next to nothing.
+fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, at: Point) {
+    let tenths = database.capacity.and_then(|capacity| (10 * database.queued).checked_div(capacity)).unwrap_or(0);
+    if tenths > 0 {
+        let class = if is_overflowing(database) { "end strong is-fault halo" } else { "end strong halo" };
+        canvas.text(class, at, &format!("{}.{} s in queue", tenths / 10, tenths % 10));
+    }
+}
+
+/// Whether a cache has gained keys from another, or lost some to one.
+fn trades_keys(homes: &[KeyHome], row: usize) -> bool {
+    let first_here = |home: &KeyHome| home.keys_by_origin.get(row).copied().unwrap_or(0);
+    let kept = first_here(&homes[row]);
+    kept < homes[row].keys() || kept < homes.iter().map(first_here).sum::<u32>()
 }
 
 /// Places the shelves from a corner on, with the largest dots that fit the fullest.
@@ -114,20 +145,21 @@ fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> C
     shelves
 }
 
-fn draw_cache(canvas: &mut Canvas<'_>, shelves: &CacheGrid, home: &KeyHome, row: usize) {
+/// Draws a shelf. While keys fly to or from it, its dots don't show the share that is cached, so that isn't given.
+fn draw_cache(canvas: &mut Canvas<'_>, shelves: &CacheGrid, home: &KeyHome, row: usize, is_changing: bool) {
     let (y, half) = (shelves.y(row), shelves.height / 2.0);
     canvas.rect("queue", point(shelves.left, y - half), point(shelves.right, y + half));
     if shelves.dot_spacing >= 42.0 {
         let percent = (100 * home.cached.unwrap_or(0) + home.keys() / 2) / home.keys().max(1);
-        let class = if percent < 50 { "strong is-fault" } else { "muted" };
-        canvas.text(class, point(shelves.left, y - half - 8.0), &format!("{percent}% cached"));
+        let class = if percent < 50 && !is_changing { "strong is-fault" } else { "muted" };
+        let words = if is_changing { "keys are moving".to_owned() } else { format!("{percent}% cached") };
+        canvas.text(class, point(shelves.left, y - half - 8.0), &words);
     }
 }
 
-/// Draws each key on its shelf, or on its way there from the end of its first one.
-fn draw_keys(canvas: &mut Canvas<'_>, view: &KeysView, shelves: &CacheGrid, homes: &[KeyHome]) {
-    let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at);
-    let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
+/// Draws each key on its shelf, or on its way there from the end of its first one. Until it leaves, it looks as it did
+/// there. `flown` is the share of the flight's time that has passed.
+fn draw_keys(canvas: &mut Canvas<'_>, shelves: &CacheGrid, homes: &[KeyHome], flown: f32) {
     let radius = shelves.dot_pitch * 0.34;
     let circle = format!("m-{0} 0a{0} {0} 0 1 0 {1} 0a{0} {0} 0 1 0-{1} 0", Coord(radius), Coord(2.0 * radius));
     let mut left_behind: Vec<usize> = homes
@@ -135,31 +167,36 @@ fn draw_keys(canvas: &mut Canvas<'_>, view: &KeysView, shelves: &CacheGrid, home
         .enumerate()
         .map(|(row, home)| shelves.dot_count(home.keys_by_origin.get(row).copied().unwrap_or(0)))
         .collect();
+    // For each hue, the keys that aren't cached and those that are.
+    let mut paths = vec![[String::new(), String::new()]; homes.len()];
     for (row, home) in homes.iter().enumerate() {
         let (cached, count) = (shelves.dot_count(home.cached.unwrap_or(0)), home.keys_by_origin.len());
-        let ([mut solid, mut hollow], mut keys) = ([String::new(), String::new()], 0);
+        let mut keys = 0;
         // Its own keys come first.
         for origin in (0..count).map(|nth| (row + nth) % count) {
             let before = shelves.dot_count(keys);
             keys += home.keys_by_origin[origin];
             for nth in before..shelves.dot_count(keys) {
-                let mut at = shelves.dot_position(row, nth);
+                let (mut at, mut owner, mut is_cached) = (shelves.dot_position(row, nth), row, nth < cached);
                 if let Some(slot) = left_behind.get_mut(origin).filter(|_| origin != row && flown < 1.0) {
                     let part = (flown * 1.3 - 0.01 * nth as f32).clamp(0.0, 1.0);
                     at = shelves.dot_position(origin, *slot).lerp(at, part * part * (3.0 - 2.0 * part));
                     *slot += 1;
+                    if part < 0.25 {
+                        (owner, is_cached) = (origin, is_warm(&homes[origin], origin));
+                    }
                 }
-                let _ = write!(
-                    if nth < cached { &mut solid } else { &mut hollow },
-                    "M{} {}{circle}",
-                    Coord(at.x),
-                    Coord(at.y)
-                );
+                let _ = write!(paths[owner][usize::from(is_cached)], "M{} {}{circle}", Coord(at.x), Coord(at.y));
             }
         }
-        canvas.path(&["key solid ", hue(row)].concat(), &solid);
-        canvas.path(&["key hollow ", hue(row)].concat(), &hollow);
     }
-    canvas.add_to_key(html! { circle.solid.t1 r="5" {} }, "1% of keys, cached");
-    canvas.add_to_key(html! { circle.hollow.t1 r="5" {} }, "not cached");
+    for (row, [hollow, solid]) in paths.iter().enumerate() {
+        canvas.path(&["key solid ", hue(row)].concat(), solid);
+        canvas.path(&["key hollow ", hue(row)].concat(), hollow);
+    }
+}
+
+/// Whether a cache has most of the keys that have always been its own.
+fn is_warm(home: &KeyHome, row: usize) -> bool {
+    2 * home.cached.unwrap_or(0) >= home.keys_by_origin.get(row).copied().unwrap_or(0)
 }

@@ -6,7 +6,7 @@ use model::view::scene::{KeyHome, KeysView};
 use super::ring::Ring;
 use super::{FLAME, HOT};
 use crate::panels::scenes::canvas::Canvas;
-use crate::panels::scenes::traffic::{Stream, per_second};
+use crate::panels::scenes::traffic::{Stream, is_overflowing, per_second};
 use crate::stage::scene::point;
 
 const HEADER: f32 = 18.0;
@@ -102,7 +102,7 @@ fn draw_machine_row(canvas: &mut Canvas<'_>, home: &KeyHome, y: f32, pitch: f32,
     let half = (stream_unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0)
         .clamp(3.0, (pitch / 2.0 - 3.0).clamp(3.0, 9.0));
     canvas.draw_queue(load, point(queue, y - half), point(machine - radius - 1.0, y + half));
-    if load.excess() > 0 && !canvas.is_down(load.id) {
+    if is_overflowing(load) && !canvas.is_down(load.id) {
         canvas.draw_overflow(
             point(queue + 2.0, y + half),
             (stream_unit * load.excess() as f32).clamp(8.0, 20.0),
@@ -126,12 +126,11 @@ fn draw_machine_row(canvas: &mut Canvas<'_>, home: &KeyHome, y: f32, pitch: f32,
     if home.has_hot_key && !is_lost && served - bars >= 62.0 {
         canvas.symbol("flame", point(bars + 11.0, y + 1.0), FLAME);
         canvas.text(&["on-solid ", hue].concat(), point(bars + 22.0, y), &rate);
-    } else {
-        canvas.text("muted halo", point((end + 5.0).min(canvas.width - 46.0), y), &rate);
-    }
-    let excess = per_second(load.excess());
-    let wordings = [format!("{excess} too many"), "too many".to_owned()];
-    if home.has_hot_key && !is_lost {
+        let wordings = [format!("{} too many", per_second(load.excess())), "too many".to_owned()];
         canvas.optional_label("mid on-solid is-fault", point(served.midpoint(end), y), end - served - 6.0, &wordings);
+    } else if end + 5.0 + canvas.text_width("", &rate) <= canvas.width {
+        canvas.text("muted halo", point(end + 5.0, y), &rate);
+    } else {
+        canvas.text("end on-solid is-fault", point(end - 5.0, y), &rate);
     }
 }

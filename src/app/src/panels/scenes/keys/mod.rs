@@ -9,7 +9,7 @@ use model::view::scene::{KeysView, MachineLoad};
 
 use super::canvas::Canvas;
 use super::designs::DesignComparison;
-use super::traffic::per_second;
+use super::traffic::{is_overflowing, per_second};
 use crate::stage::scene::{Point, point};
 
 /// The hue of the hot key.
@@ -42,17 +42,14 @@ fn draw_database(canvas: &mut Canvas<'_>, load: MachineLoad, y: f32, unit: f32, 
     canvas.draw_database(load.id, point(right - 2.0 * DATABASE, y - 20.0), point(right, y + 20.0));
     canvas.draw_queue(load, entrance, point(entrance.x + queue_length, y + half));
     let class = if load.excess() > 0 { "end strong is-fault halo" } else { "end strong halo" };
-    canvas.text(class, point(right, y - 45.0), &["gets ", &per_second(load.calls)].concat());
+    canvas.text(class, point(right, y - 45.0), &["load ", &per_second(load.calls)].concat());
     if let Some(capacity) = load.capacity {
-        canvas.text("end muted halo", point(right, y - 31.0), &["can do ", &per_second(capacity)].concat());
+        canvas.text("end muted halo", point(right, y - 31.0), &["capacity ", &per_second(capacity)].concat());
     }
-    if load.excess() > 0 && load.queued * 10 >= load.queue_capacity * 9 {
+    if is_overflowing(load) {
         canvas.draw_overflow(point(entrance.x, y + half + 1.0), (unit * load.excess() as f32).min(queue_length), 40.0);
-        canvas.text(
-            "end strong is-fault halo",
-            point(right, y + half + 51.0),
-            &(per_second(load.excess()) + " refused"),
-        );
+        canvas.text("end strong is-fault", point(right, y + half + 51.0), &per_second(load.excess()));
+        canvas.text("end strong is-fault", point(right, y + half + 65.0), "refused");
     }
     entrance
 }

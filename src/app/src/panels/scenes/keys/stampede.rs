@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use model::view::scene::{KeyHome, KeysView, MachineLoad};
 use model::words::count_with_noun;
 
-use super::{FLAME, HOT};
+use super::FLAME;
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::panels::scenes::designs::DesignComparison;
@@ -33,11 +33,11 @@ pub(super) fn draw(
     let (half, unit) = (canvas.ring_half_width(id, 22.0), STREAM / cache.load.calls.max(1) as f32);
     let entrance = super::draw_database(canvas, database, y, unit, canvas.desk_or_phone(56.0, 34.0));
     let stream = |from, to, width, hue| Stream { from, to, width, is_downward: false, hue };
-    let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { HOT });
+    let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { "t0" });
     canvas.draw_stream(client, id, stream(point(46.0, y), point(x - half + 8.0, y), STREAM, hue));
     let width = (unit * database.calls as f32).min(1.3 * STREAM);
     let to = point(entrance.x, y.max(entrance.y + width / 2.0));
-    canvas.draw_stream(id, database.id, stream(point(x + half - 8.0, y), to, width, HOT));
+    canvas.draw_stream(id, database.id, stream(point(x + half - 8.0, y), to, width, "t0"));
     canvas.draw_traffic_source(point(24.0, y), point(22.0, 20.0));
     canvas.draw_service(id, point(x, y), 22.0, "is-plain", "");
     canvas.text("strong", point(0.0, y - 31.0), &per_second(cache.load.calls));
@@ -106,7 +106,7 @@ fn draw_load_chart(
         canvas.draw_stepped_area("is-earlier", origin, step, history.iter().map(|rate| (0.0, unit * *rate as f32)));
         canvas.explain_cell("is-earlier", "the other setting");
     }
-    canvas.draw_stepped_area("solid t2", origin, step, rates().map(|rate| (0.0, unit * rate.min(capacity))));
+    canvas.draw_stepped_area("solid t0", origin, step, rates().map(|rate| (0.0, unit * rate.min(capacity))));
     canvas.draw_stepped_area(
         "solid is-fault",
         origin,

@@ -31,7 +31,7 @@ fn hue(replica: usize) -> &'static str {
 }
 
 /// Draws the replicas between two heights, with their links and their clients. More than two stand in a zigzag, so that
-/// no link passes behind one.
+/// no link passes behind one. It starts at the right, so that with three no link crosses a client's.
 fn draw_replica_network(canvas: &mut Canvas<'_>, top: f32, bottom: f32, moves: &[Move]) -> Rows {
     let count = canvas.view.nodes.len();
     let (pitch, first) = ((bottom - top) / count as f32, canvas.desk_or_phone(72.0, 54.0));
@@ -50,10 +50,10 @@ fn draw_replica_network(canvas: &mut Canvas<'_>, top: f32, bottom: f32, moves: &
     let walls: Vec<usize> = (1..count).filter(|row| is_apart(*row)).collect();
     if count > 2 && walls.len() == count - 1 {
         // The walls say it all, so the cut links fade.
-        canvas.rect("veil", point(first - radius, top), point(first + swing + radius, bottom));
+        canvas.rect("veil", point(first - 4.0, rows.y(0) + 4.0), point(first + swing + 4.0, rows.y(count - 1) - 4.0));
     }
     for id in ids() {
-        let at = point(first + swing * (id.index() % 2) as f32, rows.y(id.index()));
+        let at = point(first + swing * (1 - id.index() % 2) as f32, rows.y(id.index()));
         if canvas.name(id).chars().count() > 2 {
             canvas.draw_service(id, at, radius, &[hue(id.index()), " is-disc"].concat(), "");
         } else {

@@ -1,5 +1,6 @@
 //! What the machines in rotation can serve, against the demand: a block for each machine.
 
+use maud::html;
 use model::view::scene::{Membership, ZoneMachine, ZonesView};
 
 use crate::panels::scenes::canvas::Canvas;
@@ -32,6 +33,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
             Membership::Starting(_) => ("tinted t1", 2.0),
         };
         canvas.rect(class, point(from + inset, TOP + inset), point(to - 1.0 - inset / 2.0, BOTTOM - inset));
+        explain_block(canvas, machine.membership);
         sum += machine.load.capacity.unwrap_or(0);
     }
     canvas.line("stop is-plain", point(x(view.demand), 0.0), point(x(view.demand), BOTTOM + 2.0));
@@ -43,4 +45,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
         right - left,
         &wordings,
     );
+}
+
+/// Adds the block of a machine that doesn't serve to the key.
+fn explain_block(canvas: &mut Canvas<'_>, membership: Membership) {
+    let (class, words) = match membership {
+        Membership::InRotation => return,
+        Membership::Ejected => ("queue", "ejected"),
+        Membership::Starting(_) => ("tinted t1", "starting"),
+    };
+    canvas.add_to_key(html! { rect class=(class) x="-6" y="-5" width="12" height="10" {} }, words);
 }

@@ -50,8 +50,35 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
         let mut bands = String::new();
         named.iter().for_each(|&span| add_span_rect(&mut bands, axis, span, top, base, 2.0));
         canvas.path("band", &bands);
-        canvas.add_to_key(html! { rect.solid.t0 x="-2" y="-7" width="4" height="14" {} }, "machine down");
     }
+}
+
+fn explain_machine_down(canvas: &mut Canvas<'_>) {
+    canvas.add_to_key(html! { rect.solid.t0 x="-2" y="-7" width="4" height="14" {} }, "machine down");
+}
+
+/// Adds the mark of shared failures to the key, with the causes that have struck.
+fn explain_shared_failures(canvas: &mut Canvas<'_>, view: &SitesView) {
+    let has_failed = |cause: &&SharedCause| !cause.failed_at.is_empty();
+    let causes = view.rooms.iter().find(has_failed).into_iter().chain(view.shared_by_all.iter().filter(has_failed));
+    let names: Vec<String> = causes.map(|cause| shared_failure_name(canvas, view, cause)).collect();
+    let fits = (1..=if canvas.is_narrow { 1 } else { 2 }).contains(&names.len());
+    let words = if fits { names.join(" or ") } else { "shared failure".to_owned() };
+    canvas.add_to_key(html! { rect.solid.is-plain x="-2" y="-8" width="4" height="16" {} }, &words);
+}
+
+/// Names the failure of a shared cause, such as `bad release`.
+fn shared_failure_name(canvas: &Canvas<'_>, view: &SitesView, cause: &SharedCause) -> String {
+    if view.rooms.contains(cause) {
+        "power cut".to_owned()
+    } else {
+        ["bad ", &canvas.name(cause.id).to_lowercase()].concat()
+    }
+}
+
+/// Whether one of two spans of time begins within the other, or both begin together.
+fn overlap(one: (Time, Time), other: (Time, Time)) -> bool {
+    one.0 == other.0 || (one.0..one.1).contains(&other.0) || (other.0..other.1).contains(&one.0)
 }
 
 /// Adds a span of time to a path, as a rectangle that is wider by `margin` on both sides.
@@ -74,30 +101,74 @@ fn down_at(view: &SitesView, at: Time) -> impl Iterator<Item = (ProcessId, bool)
     })
 }
 
-/// Names what was down when the service stopped, such as `North + C`.
-fn outage_cause_names(canvas: &Canvas<'_>, view: &SitesView, at: Time) -> String {
-    let mut names = Vec::new();
+/// Names what was down during an outage of the service, such as `North+C`.
+fn outage_cause_names(canvas: &Canvas<'_>, view: &SitesView, outage: (Time, Time)) -> String {
+    let (at, mut names) = (outage.0, Vec::new());
     if down_at(view, at).any(|(_, is_shared)| is_shared) {
         let latest = |cause: &&SharedCause| cause.failed_at.iter().copied().rfind(|failed| *failed <= at);
         let Some(cause) = view.rooms.iter().chain(&view.shared_by_all).max_by_key(latest) else { return String::new() };
-        let is_room = view.rooms.contains(cause);
         if down_at(view, at).count() == view.machines.len() && cause.failed_at.contains(&at) {
-            return if is_room {
-                "power cut".to_owned()
-            } else {
-                ["bad ", &canvas.name(cause.id).to_lowercase()].concat()
-            };
+            return shared_failure_name(canvas, view, cause);
         }
         names.push(canvas.name(cause.id));
     }
-    names.extend(down_at(view, at).filter(|(_, is_shared)| !is_shared).map(|(id, _)| canvas.name(id)));
-    if names.len() > 3 { format!("{} down", down_at(view, at).count()) } else { names.join("+") }
+    let mut down = 0;
+    for machine in &view.machines {
+        let Some(&(.., is_shared)) = machine.outages.iter().find(|(from, to, _)| overlap((*from, *to), outage)) else {
+            continue;
+        };
+        down += 1;
+        names.extend((!is_shared).then(|| canvas.name(machine.id)));
+    }
+    if names.len() > 3 { format!("{down} down") } else { names.join("+") }
 }
 
-/// Names the causes of outages above the chart, as far as their names don't collide.
+/// The place of a label in a line of labels.
+#[derive(Clone, Copy)]
+struct LabelPlace {
+    /// The point that it names, which it has to stay over.
+    anchor: f32,
+    x: f32,
+    half_width: f32,
+}
+
+impl LabelPlace {
+    fn overlap(self, other: Self) -> f32 {
+        self.half_width + other.half_width - (self.x - other.x).abs()
+    }
+
+    /// Returns it moved by a share of its half width.
+    fn shifted(self, share: f32) -> Self {
+        Self { x: self.x + share * self.half_width, ..self }
+    }
+}
+
+/// Adds a label to a line of some width. It and a label in its way step apart. Returns whether there was room.
+fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32) -> bool {
+    let Some(nth) = taken.iter().position(|other| other.overlap(new) > 0.0) else {
+        taken.push(new);
+        return true;
+    };
+    let old = taken[nth];
+    let share = (old.overlap(new) / (old.half_width + new.half_width)).copysign(new.x - old.x);
+    let (old, new) = (old.shifted(-share), new.shifted(share));
+    let is_free = |place: LabelPlace| {
+        (place.x - place.anchor).abs() <= place.half_width
+            && (place.half_width..=width - place.half_width).contains(&place.x)
+            && taken.iter().enumerate().all(|(index, other)| index == nth || other.overlap(place) <= 0.0)
+    };
+    let fits = is_free(old) && is_free(new);
+    if fits {
+        taken[nth] = old;
+        taken.push(new);
+    }
+    fits
+}
+
+/// Names the causes of outages above the chart, as far as there is room for their names.
 fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Time, Time)], axis: TimeAxis, top: f32) {
     let mut labels: Vec<(bool, Time, String)> =
-        outages.iter().map(|&(at, _)| (false, at, outage_cause_names(canvas, view, at))).collect();
+        outages.iter().map(|&outage| (false, outage.0, outage_cause_names(canvas, view, outage))).collect();
     let is_survived = |at: &Time| {
         down_at(view, *at).any(|(_, is_shared)| is_shared)
             && !view.outages.iter().any(|(from, to)| (*from..=*to).contains(at))
@@ -109,21 +180,21 @@ fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Ti
     }
     // Those that stopped the service come first.
     labels.sort_unstable();
-    let mut taken: Vec<(f32, f32)> = Vec::new();
-    for (is_masked, at, words) in labels {
-        let half = canvas.text_width("", &words) / 2.0 + 5.0;
-        let x = axis.x(at).min(canvas.width - half).max(half);
-        if taken.iter().all(|(other, reach)| (x - other).abs() >= half + reach) {
-            canvas.text(if is_masked { "mid muted" } else { "mid strong is-fault" }, point(x, top + 5.0), &words);
-            taken.push((x, half));
-        }
+    let mut taken = Vec::new();
+    labels.retain(|(_, at, words)| {
+        let half_width = canvas.text_width("", words) / 2.0 + 7.0;
+        let x = axis.x(*at).min(canvas.width - half_width).max(half_width);
+        place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width)
+    });
+    for ((is_masked, _, words), place) in labels.iter().zip(taken) {
+        canvas.text(if *is_masked { "mid muted" } else { "mid strong is-fault" }, point(place.x, top + 5.0), words);
     }
 }
 
 fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, top: f32, pitch: f32) {
     let mut machines: Vec<_> = view.machines.iter().collect();
     machines.sort_by_key(|machine| machine.room);
-    let mut shared = String::new();
+    let (mut shared, mut has_masked) = (String::new(), false);
     for (row, machine) in machines.iter().enumerate() {
         let (y, half) = (top + pitch * (row as f32 + 0.5), (pitch / 2.0 - 1.5).min(9.0));
         canvas.rect("track", point(axis.left, y - half), point(axis.right, y + half));
@@ -133,8 +204,11 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
             let (d, half, margin) =
                 if is_shared { (&mut shared, pitch / 2.0 + 0.1, 0.75) } else { (&mut own, half, 0.0) };
             add_span_rect(d, axis, (from, to), y - half, y + half, margin);
-            if !is_shared && view.outages.iter().any(|(at, _)| (from..to).contains(at) && !is_failover(view, *at)) {
-                add_span_rect(&mut fatal, axis, (from, to), y - half, y + half, margin);
+            let is_fatal = |outage: &(Time, Time)| overlap(*outage, (from, to)) && !is_failover(view, outage.0);
+            match (is_shared, view.outages.iter().any(is_fatal)) {
+                (false, true) => add_span_rect(&mut fatal, axis, (from, to), y - half, y + half, margin),
+                (false, false) => has_masked = true,
+                (true, _) => {}
             }
         }
         canvas.path("solid t0 failures", &own);
@@ -148,11 +222,11 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
         }
     }
     canvas.path("solid is-plain", &shared);
-    if !shared.is_empty() && view.bill.is_empty() {
-        canvas.add_to_key(
-            html! { rect.solid.is-plain x="-2" y="-8" width="4" height="16" {} },
-            if view.shared_by_all.is_empty() { "power cut" } else { "shared failure" },
-        );
+    if has_masked {
+        explain_machine_down(canvas);
+    }
+    if !shared.is_empty() {
+        explain_shared_failures(canvas, view);
     }
 }
 
@@ -172,6 +246,9 @@ fn draw_machines_down_chart(canvas: &mut Canvas<'_>, view: &SitesView, axis: Tim
             let d = if down >= too_many { &mut fatal } else { &mut masked };
             add_span_rect(d, axis, (pair[0].0, pair[1].0), base - unit * down.min(levels) as f32, base, 0.0);
         }
+    }
+    if !masked.is_empty() {
+        explain_machine_down(canvas);
     }
     canvas.path("solid t0", &masked);
     canvas.path("solid is-fault", &fatal);

@@ -1,4 +1,4 @@
-//! The service's uptime under each design, as on a status page: a cell for every few days.
+//! The service's uptime under each design, as a strip with a mark for each outage.
 
 use core::fmt::Write as _;
 
@@ -14,8 +14,11 @@ use crate::stage::scene::point;
 /// The least and the most height of a design's row, with its heading.
 pub(super) const ROW: (f32, f32) = (29.0, 58.0);
 const HEADING: f32 = 16.0;
-/// The least downtime that fills a cell, in minutes.
+/// The least downtime whose mark has the strip's full height, in minutes.
 const LONG: u32 = 180;
+/// The least width of a mark, so that the shortest outage can be seen.
+const MARK_MIN: f32 = 1.5;
+const MINUTES_A_YEAR: f32 = 525_600.0;
 
 /// Draws a row for each design from `top` on, and a free slot in the rest of the room.
 pub(super) fn draw(
@@ -40,34 +43,27 @@ pub(super) fn draw(
         y += pitch;
     }
     draw_free_slot(canvas, point(axis.left, y + 12.0), point(axis.right, floor - 3.0));
-    canvas.add_to_key(html! { rect.tinted.t3 x="-3" y="-7" width="6" height="14" {} }, "up");
-    canvas.add_to_key(html! { rect.solid.is-fault x="-3" y="-7" width="6" height="14" {} }, "outage");
-    if comparison.designs().any(|(design, _)| design.history.iter().any(|minutes| (1..LONG).contains(minutes))) {
-        canvas.add_to_key(html! { rect.solid.t2 x="-3" y="1" width="6" height="6" {} }, "short outage");
-    }
 }
 
-/// Draws one design's cells between two heights. A short outage fills only the foot of its cell.
+/// Draws one design's strip between two heights. A short outage marks only the foot of the strip.
 pub(super) fn draw_strip(canvas: &mut Canvas<'_>, design: &Design, axis: TimeAxis, [top, bottom]: [f32; 2]) {
     let end = axis.x(Time::ZERO + design.duration);
+    canvas.rect("tinted t3", point(axis.left, top), point(end, bottom));
     canvas.rect("wash", point(end, top), point(axis.right, bottom));
     let step = axis.x(Time::ZERO + design.history_step) - axis.left;
-    let [mut up, mut short, mut long] = [String::new(), String::new(), String::new()];
-    for (nth, &minutes) in design.history.iter().enumerate() {
-        let (x, width) = (Coord(axis.left + step * nth as f32), Coord(step * 0.8));
-        let border = match minutes {
-            0 => bottom,
-            LONG.. => top,
-            _ => bottom - (bottom - top) * 0.4,
-        };
-        let down = if minutes < LONG { &mut short } else { &mut long };
-        for (d, from, to) in [(&mut up, top, border), (down, border, bottom)] {
-            if from < to {
-                let _ = write!(d, "M{x} {}h{width}V{}h-{width}Z", Coord(from), Coord(to));
-            }
-        }
+    let years = canvas.view.calendar.map_or(1.0, |calendar| calendar.years as f32);
+    let minute = (axis.right - axis.left) / (years * MINUTES_A_YEAR);
+    let [mut short, mut long] = [String::new(), String::new()];
+    for (nth, &minutes) in design.history.iter().enumerate().filter(|(_, minutes)| **minutes > 0) {
+        let (x, width) = (Coord(axis.left + step * nth as f32), Coord((minute * minutes as f32).max(MARK_MIN)));
+        let (d, from) = if minutes < LONG { (&mut short, bottom - (bottom - top) * 0.4) } else { (&mut long, top) };
+        let _ = write!(d, "M{x} {}h{width}V{}h-{width}Z", Coord(from), Coord(bottom));
     }
-    canvas.path("tinted t3", &up);
-    canvas.path("solid t2", &short);
-    canvas.path("solid is-fault", &long);
+    canvas.path("solid is-fault", &[long.as_str(), short.as_str()].concat());
+    canvas.add_to_key(html! { rect.solid.is-fault x="-2" y="-7" width="4" height="14" {} }, "outage");
+    if !short.is_empty() {
+        let words = format!("under {} h", LONG / 60);
+        canvas.add_to_key(html! { rect.solid.is-fault x="-2" y="1" width="4" height="6" {} }, &words);
+    }
+    canvas.explain_cell("tinted t3", "up");
 }

@@ -10,7 +10,7 @@ use super::rooms::{CAPTION, GAP, ROOF, draw_room};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::panels::scenes::designs::DesignComparison;
-use crate::panels::scenes::traffic::{Stream, per_second};
+use crate::panels::scenes::traffic::{Stream, is_overflowing, per_second};
 use crate::stage::scene::{Point, ProcessArea, point};
 
 const BALANCER: Point = point(34.0, 13.0);
@@ -175,13 +175,12 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
         Membership::InRotation => {
             let (half, bottom) = ((radius / 2.0).min(4.5), rows.serving_y - radius - 1.0);
             canvas.draw_queue(load, point(x - half, rows.queue_y), point(x + half, bottom));
-            if load.excess() > 0 && load.queued * 10 >= load.queue_capacity * 8 {
+            if is_overflowing(load) {
                 canvas.draw_overflow(
                     point(x + half + 1.0, rows.queue_y),
                     unit * load.excess() as f32,
                     (bottom - rows.queue_y) * 0.8,
                 );
-                canvas.add_to_key(html! { path.flow-dots.is-fault d="M-4-4h0M2 0h0M-1 5h0" {} }, "refused");
             }
         }
         Membership::Ejected => {
@@ -190,8 +189,11 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
                 canvas.symbol("tick", mark, "M-4 0-1 3 4-3");
             } else {
                 canvas.symbol("cross", mark, "M-3-3 3 3M3-3-3 3");
-                canvas.add_to_key(html! { path.cross d="M-4-4 4 4M4-4-4 4" {} }, "failed its check");
             }
+            canvas.add_to_key(
+                html! { path.tick d="M-11 0-8 3-2-4" {} path.cross d="M2-4 10 4M10-4 2 4" {} },
+                if canvas.is_narrow { "last check" } else { "last health check" },
+            );
         }
         Membership::Starting(percent) => {
             let dashes = format!("{percent} 100");
@@ -199,7 +201,6 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
                 circle.strand.is-heavy.t1 r=(Coord(radius)) pathLength="100" stroke-dasharray=(dashes)
                     transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") rotate(-90)" } {}
             });
-            canvas.add_to_key(html! { circle.strand.t1.absent r="7" {} }, "starting");
         }
     }
 }
