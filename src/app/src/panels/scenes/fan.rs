@@ -21,13 +21,6 @@ struct Chart {
     orders_y: f32,
 }
 
-impl Chart {
-    /// Returns the height of one message in a backlog of up to this many.
-    fn backlog_unit(self, most: usize) -> f32 {
-        (self.row_spacing - if self.row_spacing >= 46.0 { 36.0 } else { 24.0 }) / most.max(16) as f32
-    }
-}
-
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let rows = view.instances.len() + usize::from(view.database.is_some());
     let pitch = ((canvas.height - 12.0) / (rows + 1) as f32).min(92.0);
@@ -56,6 +49,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         );
         let contents: Vec<String> = database.rows.iter().map(|row| format!("{} = {}", row.name, row.value)).collect();
         canvas.label("sql muted", point(left, y + 13.0), canvas.width - left, &[contents.join(", ")]);
+        draw_outbox_backlog(canvas, chart, y, &view.queues);
         draw_uptime(canvas, view, chart, y, &database.outages, None);
         let is_needed =
             view.instances[0].uses_database || view.instances.iter().any(|it| it.call == Some(CallKind::Asynchronous));
@@ -78,9 +72,6 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             let words = format!("not split off: still part of {}", canvas.name(front));
             canvas.label("faint", point(left, y), canvas.width - left, &[&words, "not split off"]);
             continue;
-        }
-        if let Some(queue) = row.checked_sub(1).and_then(|nth| view.queues.get(nth)) {
-            draw_outbox_backlog(canvas, chart, y, queue);
         }
         draw_uptime(canvas, view, chart, y, &instance.outages, instance.call);
         let kind = match instance.call {
@@ -162,24 +153,23 @@ fn draw_uptime(
             canvas.rect("band", point(from, y), point(to, chart.orders_y));
         }
         canvas.rect("solid is-fault", point(from, y - 4.0), point(to, y + 4.0));
-        let words = match call {
-            _ if is_harmful && canvas.is_narrow => format!("down: {failed} fail"),
-            _ if is_harmful => format!("down: {} failed", count_with_noun(failed as u64, "order")),
-            Some(CallKind::Asynchronous) if accepted > 0 => format!("down: {accepted} delayed"),
-            Some(CallKind::Soft) if accepted > 0 => format!("down: {accepted} skipped"),
-            _ => "down".to_owned(),
-        };
-        let width = canvas.text_width("", &words);
-        // The backlog rises over the outage of a service that is called asynchronously.
-        let (x, rise) = match call {
-            Some(CallKind::Asynchronous) if accepted > 0 && chart.row_spacing >= 46.0 => {
-                ((to - width).max(axis.left), (9.0 + chart.backlog_unit(accepted) * accepted as f32).max(13.0))
+        let wordings = match call {
+            _ if is_harmful => {
+                let long = format!("down: {} failed", count_with_noun(failed as u64, "order"));
+                let all = [long, format!("down: {failed} failed"), format!("{failed} failed")];
+                all[usize::from(canvas.is_narrow)..].to_vec()
             }
-            Some(CallKind::Asynchronous) => ((from - width).max(axis.left), 13.0),
-            _ => (from.min(axis.right - width), 13.0),
+            Some(CallKind::Asynchronous) if accepted > 0 => vec![format!("down: {accepted} delayed")],
+            Some(CallKind::Soft) if accepted > 0 => vec![format!("down: {accepted} skipped")],
+            _ => vec!["down".to_owned()],
         };
+        // The words start at the outage if they can, and else end at the edge.
+        let fits = |words: &&String| from + canvas.text_width("", words) <= axis.right;
+        let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
+        let width = canvas.text_width("", words);
+        let x = from.min(axis.right - width);
         if x >= free_from {
-            canvas.text(if is_harmful { "strong is-fault" } else { "strong" }, point(x, y - rise), &words);
+            canvas.text(if is_harmful { "strong is-fault" } else { "strong" }, point(x, y - 13.0), words);
             free_from = x + width + 8.0;
         }
     }
@@ -191,12 +181,13 @@ fn is_during(at: Time, outage: &Outage, end: Time) -> bool {
     outage.from < at && at.0 <= end.0 + GRACE_US
 }
 
-/// Draws the number of outbox rows that wait for a service, as an area over its line.
-fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queue: &QueueView) {
+/// Draws the number of rows that wait in the outbox, as an area over the database's line.
+fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queues: &[QueueView]) {
     const SAMPLES: u64 = 160;
     let (axis, now) = (chart.axis, canvas.view.at);
     let waiting = |at: Time| {
-        queue.messages.iter().filter(|it| it.stored_at <= at && it.removed_at.is_none_or(|gone| gone > at)).count()
+        let messages = queues.iter().flat_map(|queue| &queue.messages);
+        messages.filter(|it| it.stored_at <= at && it.removed_at.is_none_or(|gone| gone > at)).count()
     };
     let times = (0..=SAMPLES).map(|nth| Time(axis.span.0 * nth / SAMPLES)).take_while(|at| *at < now).chain([now]);
     let samples: Vec<(f32, usize)> = times.map(|at| (axis.x(at), waiting(at))).collect();
@@ -204,7 +195,7 @@ fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queue: &Qu
     if most < 2 {
         return;
     }
-    let unit = chart.backlog_unit(most);
+    let unit = (chart.row_spacing - 24.0) / most.max(16) as f32;
     let mut d = format!("M{} {}", Coord(axis.left), Coord(y));
     for (x, count) in samples {
         let _ = write!(d, "H{}V{}", Coord(x), Coord(y - unit * count as f32));

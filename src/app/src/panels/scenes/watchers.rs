@@ -4,6 +4,7 @@
 use core::f32::consts::{FRAC_PI_2, TAU};
 
 use maud::html;
+use model::view::Role;
 use model::view::scene::{Watcher, WatchersView};
 use sim::{ProcessId, Span, Time};
 
@@ -21,6 +22,9 @@ const FEW: usize = 4;
 
 /// The history shows at least this much time, and grows with the run.
 const SPAN_MIN: Span = Span::from_secs(5);
+
+/// The heading of the numbers of items that each watcher has sold for nothing.
+const LOSSES: &str = "given away";
 
 /// Returns a value's colour: by the order in which values first appeared, and red for a price of nothing.
 fn value_hue(view: &WatchersView, value: i64) -> &'static str {
@@ -68,6 +72,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     };
     let (sin, cos) = direction(operator);
     draw_source(canvas, view, centre, point(centre.x + radii.x * cos, centre.y + radii.y * sin));
+    let mut has_delays = false;
     for (nth, watcher) in view.watchers.iter().enumerate() {
         let (sin, cos) = direction(nth + usize::from(nth >= operator));
         let at = point(centre.x + radii.x * cos, centre.y + radii.y * sin);
@@ -84,9 +89,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
             if view.is_pushed { (vec![view.operator], 34.0) } else { (view.servers.clone(), SERVICE) };
         let (from, to) =
             (canvas.edge_facing(watcher.id, centre), centre.lerp(at, reach / centre.distance(at).max(reach)));
-        if customer.is_some() {
-            label_propagation_delay(canvas, view, watcher, to.lerp(from, 0.55));
-        }
+        has_delays |= customer.is_some() && label_propagation_delay(canvas, view, watcher, to.lerp(from, 0.55));
         if is_slow(canvas, watcher.id) && view.watchers.len() <= FEW {
             canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * sin.signum()), "slow link");
         }
@@ -95,6 +98,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     for (_, value) in &view.values[view.values.len().saturating_sub(4)..] {
         canvas.explain_cell(&["solid ", value_hue(view, *value)].concat(), &format!("price {value}"));
     }
+    if has_delays {
+        let words = if canvas.is_narrow {
+            "+ms until it had the price"
+        } else {
+            "+ time until the new price reached that server"
+        };
+        canvas.add_to_key(html! { path.axis d="M-10 0H10" {} }, words);
+    }
+    explain_leader(canvas);
     match (customer, canvas.is_narrow) {
         (Some(customer), _) => draw_customer_pages(canvas, view, customer, wheel),
         (None, true) => draw_value_history(canvas, view, point(0.0, wheel.y + 4.0)),
@@ -102,17 +114,24 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     }
 }
 
-/// Writes how long the latest value took to reach a watcher, on its link.
-fn label_propagation_delay(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at: Point) {
-    let ([_, .., (since, value)], Some((arrived, shown))) = (&view.values[..], watcher.values.last()) else { return };
-    if shown == value && arrived >= since {
-        let words = format_duration(arrived.since(*since));
-        let is_brief = canvas.is_narrow && words.ends_with(" ms");
-        canvas.text("mid muted halo", at, if is_brief { words.trim_end_matches(" ms") } else { &words });
-        if is_brief {
-            canvas.add_to_key(html! { path.axis d="M-10 0H10" {} }, "delay in ms");
-        }
+/// Adds the heavier ring of a replicated service's leader to the key.
+pub(super) fn explain_leader(canvas: &mut Canvas<'_>) {
+    if canvas.view.nodes.iter().any(|node| node.role == Role::Leader) {
+        canvas.add_to_key(html! { circle.machine-outline.is-plain.is-leading r="7" {} }, "leader");
     }
+}
+
+/// Writes how long the latest value took to reach a watcher, on its link. Returns whether it has reached it.
+fn label_propagation_delay(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at: Point) -> bool {
+    let ([_, .., (since, value)], Some((arrived, shown))) = (&view.values[..], watcher.values.last()) else {
+        return false;
+    };
+    let has_arrived = shown == value && arrived >= since;
+    if has_arrived {
+        let words = format!("+{}", format_duration(arrived.since(*since)));
+        canvas.text("mid muted halo", at, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
+    }
+    has_arrived
 }
 
 fn is_slow(canvas: &Canvas<'_>, id: ProcessId) -> bool {
@@ -231,7 +250,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
             canvas.text(
                 "strong is-fault end",
                 point(canvas.width, y + bar / 2.0),
-                &format!("−{}", watcher.giveaways.min(99)),
+                &watcher.giveaways.min(999).to_string(),
             );
         }
         if is_roomy {
@@ -241,9 +260,10 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     let bottom = top + 22.0 + pitch * view.watchers.len() as f32;
     let rollback = view.rollbacks.last().copied().zip(mistake).filter(|(at, (since, _))| at > since);
     if let Some((at, (since, _))) = rollback {
-        let (x, words) = (axis.x(at), format!("rolled back after {}", format_duration(at.since(since))));
+        let (x, words) = (axis.x(at), format!("rollback after {}", format_duration(at.since(since))));
         canvas.line("strand is-plain", point(x, top - 2.0), point(x, bottom));
-        canvas.label("muted", point(axis.left, top - 9.0), axis.right - axis.left, &[&words, "rolled back"]);
+        let room = canvas.width - axis.left - if has_losses { canvas.text_width("", LOSSES) + 8.0 } else { 0.0 };
+        canvas.label("muted", point(axis.left, top - 9.0), room, &[&words, "rollback"]);
     } else {
         canvas.text("muted", point(axis.left, top - 9.0), "price over time");
     }
@@ -251,7 +271,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
         spread_summary(canvas, view, mistake, point(corner.x, bottom + 10.0));
     }
     if has_losses {
-        canvas.text("is-fault end", point(canvas.width, top - 9.0), "lost");
+        canvas.text("is-fault end", point(canvas.width, top - 9.0), LOSSES);
     }
 }
 

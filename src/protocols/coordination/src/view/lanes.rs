@@ -127,6 +127,25 @@ fn token_cell(token: u32, lane: usize) -> ValueCell {
     ValueCell { text: format!("#{token}"), writer: Some(lane), ..ValueCell::default() }
 }
 
+/// Sets a balance against the one that the book should have after a number of payouts.
+fn wrong_balance(balance: &str, payouts: usize) -> Label {
+    let correct = (0..payouts).fold(OPENING_BALANCE, |balance, _| balance - PAYOUT);
+    label!("{balance} should be {correct}", "should be {correct}", "not {correct}")
+}
+
+/// Returns the value that a step stores in a track.
+fn stored_in(step: &LaneStep, track: usize) -> Option<&ValueCell> {
+    step.stored.iter().find(|(index, _)| *index == track)?.1.as_ref()
+}
+
+/// Returns one row for the whole round that ends in a write: its token is taken and released in that row.
+fn folded_round(write: LaneStep, token: Option<ValueCell>, text: Label) -> LaneStep {
+    let is_released = write.stored.contains(&(LOCK, None));
+    let taken = token.filter(|_| is_released).map(|token| (LOCK, Some(token)));
+    let stored = taken.into_iter().chain(write.stored).collect();
+    LaneStep { lane: write.lane, text, tone: Tone::Remark, access: write.access, stored, ..LaneStep::default() }
+}
+
 /// Words a span in seconds, rounded up to a tenth.
 fn seconds(span: Span) -> String {
     let tenths = span.0.div_ceil(100_000);
@@ -145,8 +164,9 @@ fn lease_left(system: &Coordination, world: &World<Coordination>, holder: Proces
 
 /// Returns the rest of a cashier's round.
 fn upcoming(system: &Coordination, step: Step, cashier: &CashierState) -> Vec<Label> {
-    let next = if step == Step::ReleaseLock { Step::RequestLock } else { step };
-    // A read is drawn as soon as the book has answered it.
+    // A read or a write is drawn as soon as the book has answered it.
+    let has_written = step == Step::ReleaseLock || (step == Step::WriteBalance && cashier.token.is_none());
+    let next = if has_written { Step::RequestLock } else { step };
     let has_read = next == Step::ReadBalance && cashier.read_step.is_some();
     let check =
         system.config.checks_lock_before_write.then(|| (Step::CheckLock, label!("check the lock", "check lock")));
@@ -306,7 +326,12 @@ impl Builder<'_> {
 
     fn unaware(&self, lane: usize) -> Label {
         let name = self.names.of(self.actors[lane]);
-        label!("{name} thinks it still has it", "{name} thinks it has it", "doesn’t know")
+        label!(
+            "{name} thinks it has the lock",
+            "{name} thinks it still has it",
+            "{name} thinks it has it",
+            "doesn’t know"
+        )
     }
 
     /// Returns the change of the book's highest token, if a request that it checks raises that.
@@ -346,18 +371,8 @@ impl Builder<'_> {
         let lost =
             self.writers[read_version.min(self.writers.len())..].iter().filter(|writer| **writer != lane).count();
         let (config, is_stale) = (&self.system.config, self.holder != Some(lane));
-        if let Some(token) = token.filter(|_| is_stale && config.fencing_enabled) {
-            let highest = self.highest_token;
-            self.stale_token_accepted = Some(token);
-            self.explain(
-                lane,
-                label!(
-                    "token {token} ≥ {highest}: accepted",
-                    "{token} ≥ {highest}: accepted",
-                    "{token} ≥ {highest}: OK"
-                ),
-            );
-        }
+        let (stale_token, highest) = (token.filter(|_| is_stale && config.fencing_enabled), self.highest_token);
+        self.stale_token_accepted = stale_token.or(self.stale_token_accepted);
         if lost > 0 {
             self.name_anomaly(lane, lost);
             self.is_notable[round] = true;
@@ -378,14 +393,17 @@ impl Builder<'_> {
         if token.is_some() {
             self.end_round(lane);
         }
+        if let Some(token) = stale_token {
+            let text = label!(
+                "token {token} ≥ {highest}: accepted",
+                "{token} ≥ {highest}: accepted",
+                "{token} ≥ {highest}: OK"
+            );
+            self.explain(lane, text);
+        }
         if lost > 0 {
-            let correct = self.writers.iter().fold(OPENING_BALANCE, |balance, _| balance - PAYOUT);
-            self.push(
-                lane,
-                label!("{balance} should be {correct}", "should be {correct}", "not {correct}"),
-                Tone::Statement,
-            )
-            .tone = Tone::Fault;
+            self.push(lane, wrong_balance(&balance.to_string(), self.writers.len()), Tone::Statement).tone =
+                Tone::Fault;
         }
     }
 
@@ -395,8 +413,8 @@ impl Builder<'_> {
         let payouts = count_with_noun(lost as u64, "payout");
         let CashierState { token, read_step, check_step, expiry_step, .. } = self.cashiers[lane];
         let (start, text) = match (self.stale_token_accepted, check_step) {
-            (Some(_), _) => (read_step, label!("the gap between read and write", "the gap")),
-            (None, Some(_)) => (check_step, label!("the gap after the check", "the gap")),
+            (Some(_), _) => (read_step, label!("from {me}’s read to its write")),
+            (None, Some(_)) => (check_step, label!("from {me}’s check to its write")),
             (None, None) => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);
@@ -416,45 +434,34 @@ impl Builder<'_> {
         };
     }
 
-    /// Returns the steps, with one remark in the place of each run of ordinary rounds. While nothing has gone wrong, the
-    /// latest two rounds stay as they are.
+    /// Returns the steps, with one row in the place of each run of ordinary rounds. While nothing has gone wrong, the
+    /// latest two rounds stay as they are. Once the balance is wrong, a run has a row for each cashier.
     fn folded(self) -> Vec<LaneStep> {
         let first_recent = self.is_notable.len().saturating_sub(if self.anomaly.is_empty() { 2 } else { 0 });
-        let (mut steps, mut payouts): (Vec<LaneStep>, u64) = (Vec::new(), 0);
+        let (mut steps, mut run): (Vec<LaneStep>, Vec<LaneStep>) = (Vec::new(), Vec::new());
+        let (mut turns, mut payouts, mut is_wrong, mut token) = (0, 0, false, None);
         for (round, step) in self.steps {
+            let balance = stored_in(&step, BALANCE).cloned();
+            token = stored_in(&step, LOCK).cloned().or(token);
+            payouts += usize::from(balance.is_some());
+            is_wrong |= balance.as_ref().is_some_and(|it| it.is_harmful);
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
-                payouts = 0;
+                turns = 0;
+                steps.append(&mut run);
                 steps.push(step);
-                continue;
+            } else if let Some(balance) = balance {
+                turns += 1;
+                let count = count_with_noun(turns, "more turn");
+                let text = if is_wrong {
+                    wrong_balance(&balance.text, payouts)
+                } else {
+                    label!("{count} at the lock", "{count}")
+                };
+                run.retain(|row| is_wrong && row.lane != step.lane);
+                run.push(folded_round(step, token.clone(), text));
             }
-            let is_write = step.access == Some((Access::Write, BALANCE));
-            let mut stored = step.stored;
-            stored.retain(|(track, _)| *track != LOCK);
-            if !is_write {
-                continue;
-            }
-            if payouts > 0 {
-                steps.pop();
-            }
-            payouts += 1;
-            let count = count_with_noun(payouts, "more turn");
-            let is_short = steps
-                .iter()
-                .flat_map(|step| &step.stored)
-                .any(|(_, cell)| cell.as_ref().is_some_and(|it| it.is_harmful));
-            let text = match is_short {
-                true => label!("{count}, still short", "{payouts} more, still short", "still short"),
-                false => label!("{count} at the lock", "{count}"),
-            };
-            steps.push(LaneStep {
-                lane: step.lane,
-                text,
-                tone: Tone::Remark,
-                access: step.access,
-                stored,
-                ..LaneStep::default()
-            });
         }
+        steps.append(&mut run);
         steps
     }
 }

@@ -212,12 +212,11 @@ impl Builder<'_> {
             Note::RowAccessed(by, row, access, value) if let Some(lane) = self.lane_of(*by) => {
                 self.add_access(lane, self.track_of(row), *access, *value);
             }
-            Note::RowValueTooLow(by, row, value) if let Some(lane) = self.lane_of(*by) => {
+            Note::RowValueTooLow(by, row, _) if let Some(lane) = self.lane_of(*by) => {
                 let track = self.track_of(row);
-                let held = self.versions[track].last().map(|it| ValueCell { text: value.to_string(), ..it.clone() });
-                let step = self.running(lane);
-                (step.access, step.held) = (Some((Access::Read, track)), held);
-                self.push(Some(lane), label!("not enough {row}, so decline", "no {row} left", "decline"), Tone::Fault);
+                self.running(lane).access = Some((Access::Rejected, track));
+                let text = label!("0 rows updated, so decline", "0 rows updated", "0 rows");
+                self.push(Some(lane), text, Tone::Fault);
             }
             Note::BlockedOnLock(by, row, holder) if let Some(lane) = self.lane_of(*by) => {
                 let (track, holder) = (self.track_of(row), self.names.of(*holder));

@@ -78,7 +78,9 @@ pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends:
 fn draw_backlog(canvas: &mut Canvas<'_>, waiting: &[&QueuedMessage], left: f32, mouth: Point) -> Option<Point> {
     let pitch = canvas.desk_or_phone(23.0, 21.0);
     let slots = ((mouth.x - left) / pitch) as usize;
-    let place = |slot: usize| point(mouth.x - pitch * (slot as f32 + 0.5), mouth.y);
+    // The others make room for the outline of a message that is stuck.
+    let gap = if waiting.first().is_some_and(|message| message.failures > 0) { 4.0 } else { 0.0 };
+    let place = |slot: usize| point(mouth.x - pitch * (slot as f32 + 0.5) - if slot > 0 { gap } else { 0.0 }, mouth.y);
     let shown = if waiting.len() > slots { slots.saturating_sub(2) } else { waiting.len() };
     for (slot, message) in waiting[..shown].iter().enumerate() {
         canvas.cell(
@@ -196,7 +198,14 @@ pub(super) fn draw_two_topics(
         let title =
             format!("{} for {}", canvas.name(store), canvas.name(if is_first { middle.id } else { consumer.id }));
         canvas.label("mid name", point(left.midpoint(right), y - PIPE - 13.0), right - left, &[title]);
-        draw_message_fields(canvas, topic.messages.last(), sent, point(left.midpoint(right), y));
+        let is_passed_on = topic.messages.last().is_some_and(|last| {
+            last.removed_at.is_some() || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
+        });
+        if is_passed_on {
+            canvas.explain_cell("tinted t1", "passed on");
+        }
+        let fill = if is_passed_on { Fill::Tinted } else { Fill::Solid };
+        draw_message_fields(canvas, topic.messages.last(), sent, fill, point(left.midpoint(right), y));
     }
     canvas.arrangement.bodies[store.index()] = ProcessArea {
         at: point(left.midpoint(right), centre),
@@ -233,6 +242,7 @@ fn draw_message_fields(
     canvas: &mut Canvas<'_>,
     message: Option<&QueuedMessage>,
     sent: Option<&QueuedMessage>,
+    fill: Fill,
     at: Point,
 ) {
     let Some((message, sent)) = message.zip(sent) else { return canvas.text("mid faint", at, "empty") };
@@ -242,7 +252,7 @@ fn draw_message_fields(
     for (nth, field) in (0_u8..).zip(fields) {
         let at = point(left + (width + 4.0) * (f32::from(nth) + 0.5), at.y);
         if message.fields.contains(field) {
-            canvas.cell(version_hue(nth), Fill::Solid, at, width, field);
+            canvas.cell(version_hue(nth), fill, at, width, field);
         } else {
             canvas.cell("is-fault", Fill::Dashed, at, width, "");
             canvas.cross(at);

@@ -55,7 +55,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
         Row { axis, top: bottom - (pitch - 22.0).clamp(14.0, 22.0), bottom, has_heading: pitch >= 29.0 }
     };
-    steps::draw_step_markers(canvas, &view.deploy_steps, axis, top - 8.0, canvas.height - 4.0);
+    let headings = (0..lanes + view.instances.len()).map(row).filter(|row| row.has_heading);
+    let headings: Vec<_> = headings.map(|row| [row.top - 15.0, row.top]).collect();
+    steps::draw_step_markers(canvas, &view.deploy_steps, axis, [top - 8.0, canvas.height - 4.0], &headings);
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
     canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
     for (nth, column) in columns.iter().enumerate() {
@@ -147,10 +149,18 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
     let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
     while let Some(run) = runs.next() {
-        let (last, hue) = (run[run.len() - 1], version_hue(run[0].version));
-        let ends = [from, row.axis.x(runs.peek().map_or(canvas.view.at, |next| next[0].at))];
-        let name = instance.versions.iter().find(|(index, _)| *index == last.version);
-        let classes = [["solid ", hue].concat(), ["on-solid ", hue].concat()];
+        let last = run[run.len() - 1];
+        let next = runs.peek().map(|next| (next[0].at, next[0].version));
+        let current = instance.versions.last().map_or(last.version, |(version, _)| *version);
+        let (until, successor) = next.unwrap_or((canvas.view.at, current));
+        let mut ends = [from, row.axis.x(until)];
+        // Failures end with the last one, if their version has been replaced since.
+        if last.succeeded == Some(false) && successor != last.version {
+            ends[1] = row.axis.x(last.at).max(from + 3.0).min(ends[1]);
+            if next.is_none() {
+                version_segment(canvas, instance, row, current, [ends[1], row.axis.x(until)]);
+            }
+        }
         if last.succeeded == Some(false) {
             let count = run.len().to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
@@ -160,8 +170,7 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             canvas.symbol("solid is-plain", point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
             canvas.add_to_key(html! { path.solid d=(ROLLBACK) {} }, "rolled back");
         } else {
-            let name = name.map_or("", |(_, name)| name.as_str());
-            row.segment(canvas, [&classes[0], &classes[1]], ends, &[name][..usize::from(!name.is_empty())]);
+            version_segment(canvas, instance, row, last.version, ends);
         }
         (from, before) = (ends[1], last.version);
     }
@@ -171,6 +180,13 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
     if row.has_heading {
         draw_instance_heading(canvas, instance, point(row.axis.left, row.top - 8.0), row.axis.right - row.axis.left);
     }
+}
+
+/// Draws a part of an instance's bar in the colour of a version, with its name.
+fn version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, version: u8, ends: [f32; 2]) {
+    let name = instance.versions.iter().find(|(index, _)| *index == version).map(|(_, name)| name.as_str());
+    let [shape, words] = ["solid ", "on-solid "].map(|class| [class, version_hue(version)].concat());
+    row.segment(canvas, [&shape, &words], ends, name.as_slice());
 }
 
 /// Writes an instance's version, and what that does with the columns.

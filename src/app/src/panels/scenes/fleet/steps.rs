@@ -23,12 +23,22 @@ pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], righ
     }
 }
 
-/// Draws a line down to `bottom` at the start of each step, with its number on top as far as there is room.
-pub(super) fn draw_step_markers(canvas: &mut Canvas<'_>, steps: &[DeployStep], axis: TimeAxis, y: f32, bottom: f32) {
+/// Draws a line down to `bottom` at the start of each step, with its number on top as far as there is room. The
+/// lines skip the headings, which are given by their upper and lower edges.
+pub(super) fn draw_step_markers(
+    canvas: &mut Canvas<'_>,
+    steps: &[DeployStep],
+    axis: TimeAxis,
+    [y, bottom]: [f32; 2],
+    headings: &[[f32; 2]],
+) {
+    let edges = [&[y][..], headings.as_flattened(), &[bottom][..]].concat();
     let mut free_from = axis.left;
     for (nth, at) in steps.iter().filter_map(|step| step.started_at).enumerate() {
         let x = axis.x(at).max(free_from);
-        canvas.line("guide", point(axis.x(at), y), point(axis.x(at), bottom));
+        for ends in edges.chunks(2).filter(|ends| ends[0] < ends[1]) {
+            canvas.line("guide", point(axis.x(at), ends[0]), point(axis.x(at), ends[1]));
+        }
         if x - axis.x(at) < 16.0 && x <= axis.right - 8.0 {
             canvas.badge("is-plain", point(x, y), nth + 1);
             free_from = x + 16.0;

@@ -10,6 +10,7 @@ use model::view::scene::{Access, Activity, LaneStep, LanesView, Tone, ValueCell}
 
 use self::rows::Rows;
 use super::canvas::{CELL, Canvas, Fill};
+use super::watchers::explain_leader;
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, point};
 
@@ -84,7 +85,6 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
         bottom: if verdict.is_empty() { bottom } else { last },
     };
     shade_race_window(canvas, view, &columns, &timeline);
-    canvas.explain_cell("solid t1", "initial");
     let writes = |lane: usize| {
         view.steps.iter().any(|step| {
             step.lane == Some(lane)
@@ -128,6 +128,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     for &(y, step) in &timeline.steps {
         draw_statement(canvas, &columns, y, step);
     }
+    if view.tracks.iter().any(|track| track.owners.len() > 1) {
+        explain_leader(canvas);
+    }
+    canvas.explain_cell("solid t1", "initial");
     if !verdict.is_empty() {
         let y = (timeline.bottom + 20.0).min(canvas.height - 8.0);
         canvas.label(&["mid strong is-large ", tone].concat(), point(canvas.width / 2.0, y), canvas.width, verdict);
@@ -147,10 +151,12 @@ fn name_room(canvas: &Canvas<'_>, view: &LanesView, columns: &ColumnPositions, t
 
 /// Returns a track's values from the top down. `None` ends the one before it.
 fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &Timeline<'a>) -> Vec<(f32, Option<&'a ValueCell>)> {
-    let stored =
-        |step: &'a LaneStep| step.stored.iter().rfind(|(index, _)| *index == track).map(|(_, cell)| cell.as_ref());
-    let first = timeline.earlier_steps.iter().rev().find_map(stored).unwrap_or(view.tracks[track].initial.as_ref());
-    let later = timeline.steps.iter().filter_map(|(y, step)| Some((*y, stored(step)?)));
+    let stored = |step: &'a LaneStep| {
+        step.stored.iter().filter(move |(index, _)| *index == track).map(|(_, cell)| cell.as_ref())
+    };
+    let first =
+        timeline.earlier_steps.iter().flat_map(stored).next_back().unwrap_or(view.tracks[track].initial.as_ref());
+    let later = timeline.steps.iter().flat_map(|&(y, step)| stored(step).map(move |cell| (y, cell)));
     [(timeline.top, first)].into_iter().chain(later).collect()
 }
 
@@ -191,7 +197,7 @@ fn draw_version_tails(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x
             Coord(2.0 * narrow)
         );
         canvas.path(&["solid ", hue].concat(), &d);
-        canvas.add_to_key(html! { path.solid.t0 d="M-7-8H7L0 8Z" {} }, "lease left");
+        canvas.add_to_key(html! { path.solid.(hue) d="M-7-8H7L3 8H-3Z" {} }, "lease left");
         if let Some((_, words)) = lease {
             canvas.text("mid strong halo", point(x, to + 9.0), words);
         }
@@ -244,7 +250,8 @@ fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &Time
     }
 }
 
-/// Shades the window in which things can go wrong. Its words go into a gap between a lane's steps, or else in the key.
+/// Shades the window in which things can go wrong. Its first wording is for the key, and any others are for a gap
+/// between a lane's steps.
 fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPositions, timeline: &Timeline<'_>) {
     let Some((text, lane)) = &view.window else { return };
     let earlier = timeline.earlier_steps.iter().filter(|step| step.bounds_window).map(|_| timeline.top);
@@ -258,11 +265,14 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
     let own = timeline.steps.iter().filter(|(y, step)| step.lane != Some(1 - lane) && (from - 16.0..=to).contains(y));
     let ends: Vec<f32> = [from - 16.0].into_iter().chain(own.map(|(y, _)| *y)).chain([to + 6.0]).collect();
     let gap = ends.windows(2).max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
-    let fits =
-        text.last().is_some_and(|it| canvas.text_width("", it) <= columns.lanes[0] - columns.cell_width / 2.0 - 8.0);
-    match gap.filter(|gap| fits && gap[1] - gap[0] >= 32.0) {
-        Some(gap) => draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", text),
-        None => canvas.explain_cell("band", &text[0]),
+    let room = columns.lanes[0] - columns.cell_width / 2.0 - 8.0;
+    let fits = text[1..].last().is_some_and(|it| canvas.text_width("", it) <= room);
+    let gap = gap.filter(|gap| fits && gap[1] - gap[0] >= 32.0);
+    if let Some(gap) = gap {
+        draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", &text[1..]);
+    }
+    if gap.is_none() || !canvas.is_narrow {
+        canvas.explain_cell("band", &text[0]);
     }
 }
 
@@ -304,6 +314,7 @@ fn draw_access_arrow(
     }
     if matches!(access, Access::Lock | Access::LockingRead) {
         canvas.symbol("padlock", point(x, y - 1.0), PADLOCK);
+        canvas.add_to_key(html! { path.padlock d=(PADLOCK) {} }, "row lock");
     }
 }
 
@@ -320,6 +331,7 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
     );
     if cell.is_harmful {
         canvas.harm_badge(at, width);
+        canvas.explain_cell("harm", "harmful");
     }
 }
 
@@ -353,9 +365,6 @@ fn draw_statement(canvas: &mut Canvas<'_>, columns: &ColumnPositions, y: f32, st
     }
     if step.effect.is_some() {
         canvas.message_marker(if step.tone == Tone::Fault { "is-fault" } else { "is-plain" }, at, 0.9);
-    }
-    if matches!(step.access, Some((Access::Lock | Access::LockingRead, _))) {
-        canvas.add_to_key(html! { path.padlock d=(PADLOCK) {} }, "row lock");
     }
 }
 

@@ -31,10 +31,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
     for (nth, (title, amounts)) in bills.iter().enumerate() {
         let (y, is_expected) = (top + pitch * (nth + 1) as f32 - height - 3.0, nth < view.curves.len());
         let is_cheapest = is_expected && view.curves.len() > 1 && sum(amounts) <= least;
-        let class = if is_cheapest { "strong" } else { "muted" };
-        let total = [unit, &format_amount(sum(amounts))].concat();
-        canvas.label(class, point(from.x, y - 8.0), to.x - from.x - canvas.text_width("", &total) - 4.0, &[title]);
-        canvas.text(&[class, " end"].concat(), point(to.x, y - 8.0), &total);
+        let (class, verdict) = if is_cheapest { ("strong end", "cheaper: ") } else { ("muted end", "") };
+        let total = [verdict, unit, &format_amount(sum(amounts))].concat();
+        let wordings = [title.as_str(), title.trim_end_matches(", expected")];
+        canvas.label("muted", point(from.x, y - 8.0), to.x - from.x - canvas.text_width("", &total) - 4.0, &wordings);
+        canvas.text(class, point(to.x, y - 8.0), &total);
         let mut x = from.x;
         for ((part, amount), hue) in parts.iter().zip(amounts).zip(HUES) {
             let (width, name) = ((to.x - from.x) * amount / most, split_unit(&part.name).1);

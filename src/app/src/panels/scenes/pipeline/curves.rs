@@ -141,7 +141,7 @@ fn shade_overload(canvas: &mut Canvas<'_>, curve: &CostCurve, chart: Chart) {
             point(x.midpoint(chart.to.x), chart.from.y.midpoint(chart.to.y) + 14.0),
             "100%",
         );
-        canvas.explain_cell("band", "load: more changes than it can release");
+        canvas.explain_cell("band", "overload: more changes than it can release");
     }
 }
 

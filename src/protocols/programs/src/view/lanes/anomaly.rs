@@ -53,15 +53,16 @@ impl Builder<'_> {
             };
         } else if let Some(write) = new.writes.first().filter(|_| new.is_compensation) {
             let (track, row) = (self.track_of(&write.row), &write.row);
+            let [.., done, undone] = self.steps_that_store(lane, track)[..] else { return };
             let is_dirty = |step: &LaneStep| step.held.as_ref().is_some_and(|cell| cell.writer == Some(lane));
-            if self.latest_read(1 - lane, track).is_some_and(|step| is_dirty(step)) {
+            let is_rejected =
+                |step: &LaneStep| (step.lane, step.access) == (Some(1 - lane), Some((Access::Rejected, track)));
+            let has_read = self.latest_read(1 - lane, track).is_some_and(|step| is_dirty(step));
+            if has_read {
                 self.mark_read(1 - lane, track);
-                let writes = self.steps_that_store(lane, track);
-                self.set_window(
-                    &writes[writes.len().saturating_sub(2)..],
-                    label!("{row}: not yet undone", "not undone"),
-                    1 - lane,
-                );
+            }
+            if has_read || self.steps[done..undone].iter().any(is_rejected) {
+                self.set_window(&[done, undone], label!("until the change to {row} was undone"), lane);
                 self.anomaly = label!(
                     "no isolation: {other} acted on a change to {row} that was later undone",
                     "{other} acted on a change that was undone"
@@ -97,7 +98,7 @@ impl Builder<'_> {
         let reads = self.read_index(lane, mine).max(self.read_index(1 - lane, theirs));
         let commit = self.steps_that_store(1 - lane, mine).pop();
         if let Some((read, commit)) = reads.zip(commit).filter(|(read, commit)| read < commit) {
-            self.set_window(&[read, commit], label!("both have read, and neither has committed"), lane);
+            self.set_window(&[read, commit], label!("both read, no commit yet"), lane);
         }
     }
 

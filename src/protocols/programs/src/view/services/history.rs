@@ -1,5 +1,7 @@
 //! Reads the trace up to the cursor for the map: outages, results, items and messages.
 
+use std::collections::VecDeque;
+
 use model::view::scene::{Effect, Outage, QueuedMessage, RequestResult};
 use sim::{Event, EventKind, ProcessId, Time, Timeline};
 
@@ -35,7 +37,8 @@ pub(super) struct NodeHistory {
     pub effects: Vec<Effect>,
     /// The time of its latest crash in the middle of a request.
     pub interrupted_at: Option<Time>,
-    running: u32,
+    /// The version that began each request that is still running, oldest first.
+    running: VecDeque<u8>,
 }
 
 struct StoredMessage {
@@ -95,7 +98,7 @@ impl History {
                 self.sent.push((*service, order.clone(), self.version(who)));
             }
             (EventKind::Crashed { .. } | EventKind::Paused { .. }, Some(node)) => {
-                if matches!(event.kind, EventKind::Crashed { .. }) && core::mem::take(&mut node.running) > 0 {
+                if matches!(event.kind, EventKind::Crashed { .. }) && !core::mem::take(&mut node.running).is_empty() {
                     node.interrupted_at = Some(event.at);
                 }
                 if node.outages.last().is_none_or(|last| last.to.is_some()) {
@@ -115,12 +118,14 @@ impl History {
             Note::ClientOrderFinished(_, node, response) if code.config.service_index_of_node(*node) == Some(0) => {
                 self.orders.push(RequestResult { at, version: self.version(*node), succeeded: succeeded(response) });
             }
-            Note::RequestAttemptStarted(_, false) => self.nodes[who.index()].running += 1,
+            Note::RequestAttemptStarted(_, false) => {
+                let version = self.version(who);
+                self.nodes[who.index()].running.push_back(version);
+            }
             Note::RequestFinished { origin, response, .. } => {
-                let result = RequestResult { at, version: self.version(who), succeeded: succeeded(response) };
-                let node = &mut self.nodes[who.index()];
-                node.running = node.running.saturating_sub(1);
-                node.results.push(result);
+                let (current, node) = (self.version(who), &mut self.nodes[who.index()]);
+                let version = node.running.pop_front().unwrap_or(current);
+                node.results.push(RequestResult { at, version, succeeded: succeeded(response) });
                 if let (RequestOrigin::QueuedMessage(store, number), Response::Failed(..)) = (origin, response) {
                     self.message(*store, *number).into_iter().for_each(|message| message.failures += 1);
                 }
