@@ -111,7 +111,7 @@ impl FiguresAndScenes<Self> for Consumers {
         if !self.clients.is_empty() {
             figures.push(harm("Out of order", monitor.count(|record| record.is_overtaken.into())));
         }
-        let partitions = scene::view(self, world).partitions.into_iter().enumerate();
+        let partitions = scene::partitions(self, world).into_iter().enumerate();
         let items = partitions.map(|(nth, partition)| {
             let progress = format!("{} of {} committed", partition.committed, partition.records.len());
             let owner = partition.owner.map_or("nobody", |owner| names.of(owner));
@@ -121,7 +121,7 @@ impl FiguresAndScenes<Self> for Consumers {
     }
 
     fn scene(&self, kind: SceneKind, _names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
-        (kind == SceneKind::Topic).then(|| SceneView::Topic(scene::view(self, timeline.world())))
+        (kind == SceneKind::Topic).then(|| SceneView::Topic(scene::view(self, timeline)))
     }
 
     #[cfg(not(split))]

@@ -94,15 +94,38 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
         }
     }
     route_other_links(canvas, view);
+    if view.partitions.iter().any(|partition| next_offset(partition).is_some()) {
+        canvas.add_to_key(html! { path.solid.t0 d=(POINTER) transform="translate(0 4.5)" {} }, "next up");
+    }
+    canvas.explain_cell("wash", "an order, by offset");
+}
+
+/// Returns the offset of the record that is processed next, if there is one and somebody is reading.
+fn next_offset(partition: &PartitionView) -> Option<u32> {
+    partition.position.filter(|position| (*position as usize) < partition.records.len())
+}
+
+/// Returns whether a consumer has missed its poll deadline, and so has left the group.
+fn has_left(consumer: &ConsumerView) -> bool {
+    consumer.deadline_percent == Some(100)
+}
+
+/// Returns whether a consumer is a member of the group that has a partition.
+fn has_partition(view: &TopicView, id: ProcessId) -> bool {
+    !has_left(&view.consumers[id.index()]) && view.partitions.iter().any(|partition| partition.owner == Some(id))
 }
 
 fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
     let half = canvas.ring_half_width(view.broker, 12.0);
     canvas.draw_service(view.broker, point(half + 2.0, 14.0), 12.0, "is-plain t0", "");
     canvas.draw_unplaced_clients(view.broker, point(2.0 * half + 50.0, 14.0), point(12.0, 0.0), false);
+    let producers = canvas.clients_of(view.broker).into_iter().map(|id| canvas.body(id).at.x + 20.0).reduce(f32::max);
+    if let Some(x) = producers {
+        canvas.text("muted", point(x, 12.0), "producer");
+    }
     let state = if view.is_rebalancing { "rebalancing".to_owned() } else { format!("generation {}", view.generation) };
-    let room = canvas.width - 2.0 * half - 80.0;
     let right = (consumers_x + 90.0).min(canvas.width);
+    let room = right - producers.map_or(2.0 * half, |x| x + canvas.text_width("", "producer")) - 16.0;
     canvas.label(
         "end muted",
         point(right, 12.0),
@@ -116,7 +139,9 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
     );
     let x = canvas.width - half - 4.0;
     canvas.draw_database(view.warehouse, point(x - half, y - 17.0), point(x + half, y + 17.0));
-    canvas.text("mid muted", point(x, y + 28.0), "ships");
+    if canvas.width >= 440.0 {
+        canvas.text("end halo muted", point(canvas.width, y + 30.0), "warehouse");
+    }
 }
 
 /// Draws the consumers, each `middle` below the top of its share of the height if there is room, like a partition.
@@ -128,28 +153,29 @@ fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32
         let (is_tall, top) = (height >= 2.0 * radius + 28.0, height * id.index() as f32);
         let lowest = height - radius - if is_tall { 22.0 } else { 1.0 };
         let at = point(x, HEADER + top + middle.min(lowest).max(radius));
-        let is_idle = !status.is_empty() && !is_failing;
+        let is_idle = !has_partition(view, id) && !canvas.is_down(id);
         canvas.draw_named_ring(id, at, radius, if is_idle { "is-plain absent is-idle t0" } else { "is-plain t0" });
         if let Some(percent) = deadline_percent.filter(|_| is_tall) {
             canvas.add(&html! {
-                circle.countdown.(if *is_failing { "is-fault" } else { "t2" }) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius + 3.5)) pathLength="100" stroke-dasharray={ (percent) " 100" } {}
+                circle.countdown.(if has_left(consumer) { "is-fault" } else { "t2" }) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius + 3.5)) pathLength="100" stroke-dasharray={ (percent) " 100" } {}
             });
             canvas.add_to_key(
                 html! { circle.countdown.t2 r="6" pathLength="100" stroke-dasharray="70 100" {} },
                 "poll deadline",
             );
         }
+        if status.is_empty() {
+            continue;
+        }
         let tone = if *is_failing { "halo strong is-fault" } else { "halo muted" };
-        if is_tall && !status.is_empty() {
-            canvas.label(
-                &["mid ", tone].concat(),
-                point(x, at.y + radius + 14.0),
-                canvas.desk_or_phone(120.0, 70.0),
-                status,
-            );
-        } else if is_idle {
+        if is_tall {
+            // Away from the line to the warehouse, if there is room.
+            let is_above = at.y + radius < canvas.body(view.warehouse).at.y && at.y - radius - 22.0 >= HEADER + top;
+            let y = if is_above { at.y - radius - 14.0 } else { at.y + radius + 14.0 };
+            canvas.label(&["mid ", tone].concat(), point(x, y), canvas.desk_or_phone(110.0, 70.0), status);
+        } else if is_idle && !is_failing {
             canvas.label(tone, point(x + radius + 5.0, at.y), canvas.desk_or_phone(50.0, 30.0), status);
-        } else if !status.is_empty() {
+        } else if *is_failing {
             // Beside the ring, on the side of the partitions, so that the warehouse stays clear.
             canvas.label(
                 &["end ", tone].concat(),
@@ -200,7 +226,7 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         let (class, shift) = if fits_right { ("halo strong", 5.0) } else { ("halo end strong", -5.0) };
         canvas.text(class, point(x + shift, row.top - 18.0), &text);
     }
-    if let Some(position) = partition.position.filter(|position| *position < end) {
+    if let Some(position) = next_offset(partition) {
         canvas.symbol("solid t0", point(row.x(position) + row.pitch / 2.0, row.top), POINTER);
     }
 }
@@ -264,7 +290,7 @@ fn draw_reread(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
 
 /// Draws the line from a partition to its owner. The first line to a consumer is its link to the broker.
 fn draw_owner(canvas: &mut Canvas<'_>, view: &TopicView, partition: &PartitionView, row: Row) {
-    let Some(owner) = partition.owner else { return };
+    let Some(owner) = partition.owner.filter(|id| has_partition(view, *id)) else { return };
     let start = point(row.x(partition.records.len() as u32) + 3.0, row.middle());
     let (corner, to) = (point(row.right + 4.0, start.y), left_of(canvas, owner));
     if canvas.arrangement.routes.iter().any(|route| route.caller == owner) {
@@ -286,7 +312,7 @@ fn route_other_links(canvas: &mut Canvas<'_>, view: &TopicView) {
         let is_cut = |to| canvas.view.links.iter().any(|link| (link.a, link.b) == (id, to) && link.is_cut());
         let (broker_is_cut, warehouse_is_cut) = (is_cut(view.broker), is_cut(view.warehouse));
         let has_work = view.partitions.iter().any(|partition| partition.owner == Some(id));
-        if broker_is_cut && !has_work {
+        if broker_is_cut && !has_partition(view, id) {
             let to = left_of(canvas, id);
             canvas.route(id, view.broker, to, point(to.x - 30.0, to.y + 12.0), Point::default());
         }

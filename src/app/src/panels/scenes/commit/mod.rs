@@ -4,17 +4,21 @@ mod sequence;
 mod table;
 
 use maud::html;
+use model::view::MessageShape;
 use model::view::scene::{CommitLane, CommitLayout, CommitView};
 
 use super::canvas::Canvas;
 use super::machines::REPLICA;
 use crate::dom::number::Coord;
+use crate::stage::message::message_shape;
 use crate::stage::scene::{Point, Route, point};
 
 /// The height of the machines' centres.
 const MACHINES_Y: f32 = 32.0;
 /// The height at which the lanes begin.
 const LANES_TOP: f32 = 54.0;
+/// The distance between two coordinators that stand one above the other.
+const STACK_STEP: f32 = 28.0;
 const PADLOCK: &str = "M-5-1H5V7H-5ZM-3-1V-3.5a3 3 0 0 1 6 0V-1";
 
 /// The three columns.
@@ -23,6 +27,8 @@ struct Lanes {
     middle: f32,
     /// The distance from the middle to each database.
     spread: f32,
+    /// The height at which they begin.
+    top: f32,
 }
 
 impl Lanes {
@@ -41,19 +47,63 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &CommitView) {
         CommitLayout::Sequence(_) => (middle - 168.0).max(middle * 0.52).min(190.0),
         CommitLayout::Table(_) => middle * 0.67,
     };
-    let lanes = Lanes { middle, spread };
+    let lanes = Lanes { middle, spread, top: LANES_TOP + if is_stacked(view) { 18.0 } else { 0.0 } };
     draw_machines(canvas, view, lanes);
     match &view.layout {
         CommitLayout::Sequence(sequence) => sequence::draw(canvas, sequence, lanes),
         CommitLayout::Table(rows) => table::draw(canvas, rows, lanes),
     }
+    for (shape, words) in [(MessageShape::Request, "request"), (MessageShape::Reply, "vote or decision")] {
+        canvas.add_to_key(html! { g transform="scale(.7)" { (message_shape(&shape, 0.0, true)) } }, words);
+    }
+}
+
+/// Returns whether there are two separate coordinators, with room for one above the other.
+fn is_stacked(view: &CommitView) -> bool {
+    !view.is_replicated && view.coordinators.len() == 2 && matches!(view.layout, CommitLayout::Table(_))
 }
 
 fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
+    let y = MACHINES_Y + if is_stacked(view) { 10.0 } else { 0.0 };
     for (id, lane) in view.databases.into_iter().zip([CommitLane::Left, CommitLane::Right]) {
         let (x, half) = (lanes.x(lane), canvas.ring_half_width(id, 20.0).min(lanes.spread * 0.3));
-        canvas.draw_database(id, point(x - half, MACHINES_Y - 17.0), point(x + half, MACHINES_Y + 17.0));
+        canvas.draw_database(id, point(x - half, y - 17.0), point(x + half, y + 17.0));
     }
+    if is_stacked(view) {
+        draw_stack(canvas, view, point(lanes.middle, y));
+    } else {
+        draw_row(canvas, view, lanes);
+    }
+    let titles: &[&str] = match (view.is_replicated, view.coordinators.len()) {
+        (true, _) => &["coordinator, replicated by Raft", "replicated coordinator"],
+        (false, 1) => &["coordinator"],
+        (false, _) => &["coordinators"],
+    };
+    if view.has_peer_link {
+        let [from, to] = [CommitLane::Left, CommitLane::Right].map(|lane| point(lanes.x(lane), y - 19.0));
+        canvas.route(view.databases[0], view.databases[1], from, to, point(0.0, 4.0 - from.y));
+    } else {
+        canvas.label("mid muted", point(lanes.middle, 7.0), 2.0 * lanes.spread, titles);
+    }
+}
+
+/// Draws two coordinators one above the other, each with its own links to the databases.
+fn draw_stack(canvas: &mut Canvas<'_>, view: &CommitView, middle: Point) {
+    for (&id, side) in view.coordinators.iter().zip([-0.5, 0.5]) {
+        canvas.draw_named_ring(
+            id,
+            point(middle.x, middle.y + side * STACK_STEP),
+            STACK_STEP / 2.0 - 2.0,
+            "is-plain t0",
+        );
+        for database in view.databases {
+            canvas.route_straight(database, id);
+        }
+    }
+}
+
+/// Draws the coordinators side by side, with one link to each database for all of them.
+fn draw_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
     let count = view.coordinators.len() as f32;
     let step = (lanes.spread * 1.1 / count).clamp(2.0 * REPLICA + 2.0, 40.0);
     if view.is_replicated {
@@ -72,14 +122,6 @@ fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
             canvas.draw_named_ring(id, at, (step / 2.0 - 3.0).clamp(REPLICA, 17.0), "is-plain t0");
         }
     }
-    let titles: &[&str] = match (view.is_replicated, view.coordinators.len()) {
-        (true, _) => &["coordinator, replicated by Raft", "replicated coordinator"],
-        (false, 1) => &["coordinator"],
-        (false, _) => &["coordinators"],
-    };
-    if !view.has_peer_link {
-        canvas.label("mid muted", point(lanes.middle, 7.0), 2.0 * lanes.spread, titles);
-    }
     let ends = [view.coordinators[0], view.coordinators[view.coordinators.len() - 1]];
     for (database, nearest) in view.databases.into_iter().zip(ends) {
         let (from, to) = (
@@ -89,10 +131,6 @@ fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
         let route =
             Route { caller: database, callees: view.coordinators.clone(), from: to, to: from, bend: Point::default() };
         canvas.arrangement.routes.push(route);
-    }
-    if view.has_peer_link {
-        let [from, to] = [CommitLane::Left, CommitLane::Right].map(|lane| point(lanes.x(lane), MACHINES_Y - 19.0));
-        canvas.route(view.databases[0], view.databases[1], from, to, point(0.0, -9.0));
     }
 }
 

@@ -45,9 +45,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
         let (x, (top, end)) = (lanes.x(lock.lane), rows.extent(lock));
         canvas.rect("tinted t1", point(x - BAR, top), point(x + BAR, end));
         canvas.rect("strand t1", point(x - BAR, top), point(x + BAR, end));
-        if end - top >= 20.0 {
-            draw_padlock(canvas, point(x, top.midpoint(end) - 1.0));
-        }
+        draw_padlocks(canvas, sequence, lock, x, rows);
     }
     for &outage in &sequence.outages {
         let (x, (top, end)) = (lanes.x(outage.lane), rows.extent(outage));
@@ -67,6 +65,22 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
     if let (words @ [_, ..], is_harm) = (&sequence.verdict.0[..], sequence.verdict.1) {
         let class = if is_harm { "mid strong is-large is-fault" } else { "mid strong is-large" };
         canvas.label(class, point(lanes.middle, bottom + 13.0), canvas.width, words);
+    }
+}
+
+/// Draws a padlock on each stretch of a lock's bar that has room for one, clear of the crosses of its database's crashes.
+fn draw_padlocks(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lock: CommitSpan, x: f32, rows: Rows) {
+    const CROSS: f32 = 5.0;
+    let (start, end) = rows.extent(lock);
+    let crashes = sequence.outages.iter().filter(|outage| outage.lane == lock.lane && outage.from >= rows.first);
+    let crosses = crashes.map(|outage| rows.y(outage.from)).filter(|y| (start..=end).contains(y));
+    let mut top = start;
+    for cross in crosses.chain([end + CROSS]) {
+        let bottom = cross - CROSS;
+        if bottom - top >= 19.0 {
+            draw_padlock(canvas, point(x, top.midpoint(bottom) - 1.0));
+        }
+        top = cross + CROSS;
     }
 }
 

@@ -2,7 +2,7 @@
 
 use model::view::scene::{AccountState, CommitLane, LocalOutcome, TransferRow};
 
-use super::{LANES_TOP, Lanes, draw_padlock};
+use super::{Lanes, draw_padlock};
 use crate::panels::scenes::canvas::{Canvas, Fill};
 use crate::stage::scene::{Point, point};
 
@@ -10,9 +10,9 @@ use crate::stage::scene::{Point, point};
 const ROWS: f32 = 4.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) {
-    let height = (canvas.height - LANES_TOP) / ROWS;
+    let height = (canvas.height - lanes.top) / ROWS;
     for (nth, row) in rows.iter().enumerate() {
-        let (top, y) = (LANES_TOP + height * nth as f32, LANES_TOP + height * (nth as f32 + 0.5));
+        let (top, y) = (lanes.top + height * nth as f32, lanes.top + height * (nth as f32 + 0.5));
         canvas.line("guide", point(0.0, top + 1.0), point(canvas.width, top + 1.0));
         for ((account, outcome), lane) in row.sides.iter().zip([CommitLane::Left, CommitLane::Right]) {
             draw_side(canvas, account, *outcome, point(lanes.x(lane), y));

@@ -17,8 +17,8 @@ struct Series {
 
 const SUSPECTING: Series = Series { value: |it| it.suspecting - it.knowing, hue: "t2", words: "suspect it" };
 const KNOWING: Series = Series { value: |it| it.knowing, hue: "t1", words: "know it" };
-const WRONGLY_DEAD: Series = Series { value: |it| it.wrongly_dead, hue: "is-fault", words: "wrongly dead" };
-const LISTED: Series = Series { value: |it| it.listed, hue: "t0", words: "members in the average list" };
+const WRONGLY_DEAD: Series = Series { value: |it| it.wrongly_dead, hue: "is-fault", words: "wrongly dead so far" };
+const LISTED: Series = Series { value: |it| it.listed, hue: "t0", words: "members seen by each node, on average" };
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     let (count, latest) = (view.nodes.len(), view.history.last().copied().unwrap_or_default());

@@ -10,6 +10,8 @@ use crate::stage::scene::{Point, line_path, point};
 
 /// The most cut links that are drawn one by one.
 const SINGLE_CUTS_MAX: usize = 6;
+/// The most that an arrow keeps from the edge of the row or the column that it follows.
+const INSET: f32 = 6.0;
 
 /// Rows of nodes, in the order of their ids.
 #[derive(Clone, Copy)]
@@ -53,47 +55,73 @@ impl Grid {
         point(self.origin.x + self.cell.x * (column + 0.5), self.origin.y + self.cell.y * (row + 0.5))
     }
 
-    /// Returns the ends of a line between two rings.
-    pub(super) fn between(self, one: ProcessId, other: ProcessId) -> (Point, Point) {
-        let (from, to) = (self.centre(one), self.centre(other));
-        let inset = (self.radius + 1.5) / from.distance(to).max(1.0);
-        (from.lerp(to, inset), to.lerp(from, inset))
-    }
-
-    /// Draws an arrow between two nodes. Along a row it swerves, so that it doesn't thread the nodes in between.
-    pub(super) fn draw_arrow(self, canvas: &mut Canvas<'_>, hue: &str, one: ProcessId, other: ProcessId) {
-        let (class, row) = (["strand is-fine ", hue].concat(), one.index() / self.columns);
-        if row != other.index() / self.columns || one.0.abs_diff(other.0) < 2 {
-            let (from, to) = self.between(one, other);
-            canvas.line(&class, from, to);
-            return canvas.arrowhead(hue, from, to);
-        }
+    /// Returns the corners of a way from one ring to another that touches no third.
+    ///
+    /// It follows the edge of the sender's row, and then the edge of the receiver's column. It stays just inside both, so
+    /// each of its points is on one side of a cut.
+    fn way(self, one: ProcessId, other: ProcessId) -> Vec<Point> {
         let (start, end) = (self.centre(one), self.centre(other));
-        let y = start.y + self.cell.y / if row == 0 { 2.0 } else { -2.0 };
-        let step = (self.cell.x / 2.0).copysign(end.x - start.x);
-        let corners = [point(start.x + step, y), point(end.x - step, y)];
-        let rim = |centre: Point, corner: Point| centre.lerp(corner, (self.radius + 1.5) / centre.distance(corner));
-        let (from, to) = (rim(start, corners[0]), rim(end, corners[1]));
-        canvas.path(
-            &class,
-            &[line_path(from, corners[0]), line_path(corners[0], corners[1]), line_path(corners[1], to)].concat(),
-        );
-        canvas.arrowhead(hue, corners[1], to);
+        let place = |id: ProcessId| (id.index() % self.columns, id.index() / self.columns);
+        let ((column, row), (to_column, to_row)) = (place(one), place(other));
+        let (across, down) = (column.abs_diff(to_column), row.abs_diff(to_row));
+        let rim = |centre: Point, next: Point| centre.lerp(next, (self.radius + 1.5) / centre.distance(next).max(1.0));
+        if across.max(down) < 2 {
+            return vec![rim(start, end), rim(end, start)];
+        }
+        // The edges at which it leaves and arrives, along one axis.
+        let edges = |size: f32, from: usize, to: usize| {
+            let reach = size / 2.0 - ((size / 2.0 - self.radius) * 0.35).clamp(0.1, INSET);
+            let out = if to > from || from == 0 { reach } else { -reach };
+            (out, if from == to { out } else { -out })
+        };
+        let ((out_x, in_x), (out_y, in_y)) = (edges(self.cell.x, column, to_column), edges(self.cell.y, row, to_row));
+        let turn = point(end.x + in_x, start.y + out_y);
+        let first = if across < 2 { turn } else { point(start.x + out_x, turn.y) };
+        let last = if down < 2 { turn } else { point(turn.x, end.y + in_y) };
+        vec![rim(start, first), first, turn, last, rim(end, last)]
     }
 
-    /// Returns the point at which the line between two nodes first leaves the sender's side, if that direction is cut.
-    pub(super) fn cut_between(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Point> {
-        const SAMPLES: u8 = 60;
+    /// Draws an arrow between two nodes.
+    pub(super) fn draw_arrow(self, canvas: &mut Canvas<'_>, class: &str, one: ProcessId, other: ProcessId) {
+        let way = self.way(one, other);
+        draw_line_through(canvas, class, &way);
+        canvas.arrowhead(class, way[way.len() - 2], way[way.len() - 1]);
+    }
+
+    /// Draws a packet's arrow, which ends in a cross if its direction is cut. Returns whether it arrives.
+    pub(super) fn draw_packet(self, canvas: &mut Canvas<'_>, class: &str, one: ProcessId, other: ProcessId) -> bool {
+        let Some(way) = self.way_to_cut(canvas, one, other) else {
+            self.draw_arrow(canvas, class, one, other);
+            return true;
+        };
+        draw_line_through(canvas, class, &way);
+        canvas.cross(way[way.len() - 1]);
+        false
+    }
+
+    /// Returns the way between two nodes up to where it first leaves the sender's side, if that direction is cut.
+    fn way_to_cut(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Vec<Point>> {
+        const SAMPLES: u8 = 61;
         let links = canvas.view.links.iter();
         let cut = links.filter(|link| (link.a == sender && link.a_to_b_cut) || (link.b == sender && link.b_to_a_cut));
         let beyond: Members = cut.map(|link| if link.a == sender { link.b } else { link.a }).collect();
-        let is_beyond = |at: &Point| {
+        if !beyond.contains(receiver) {
+            return None;
+        }
+        let is_beyond = |at: Point| {
             let (column, row) = ((at.x - self.origin.x) / self.cell.x, (at.y - self.origin.y) / self.cell.y);
             beyond.contains(ProcessId((row as usize * self.columns + column as usize).min(self.count - 1) as u8))
         };
-        let (from, to) = (self.centre(sender), self.centre(receiver));
-        let mut samples = (1..=SAMPLES).map(|nth| from.lerp(to, f32::from(nth) / f32::from(SAMPLES)));
-        beyond.contains(receiver).then(|| samples.find(is_beyond)).flatten()
+        // It ends where it meets the border, instead of running along it.
+        let is_at_border =
+            |at: &Point| [-1.0, 1.0].iter().any(|side| is_beyond(point(at.x, at.y + side * (INSET + 0.5))));
+        let way = self.way(sender, receiver);
+        let cut_short = (1..way.len()).find_map(|leg| {
+            let sample = |nth: u8| way[leg - 1].lerp(way[leg], f32::from(nth) / f32::from(SAMPLES));
+            let end = (1..=SAMPLES).map(sample).find(is_at_border)?;
+            Some([&way[..leg], &[end][..]].concat())
+        });
+        Some(cut_short.unwrap_or(way))
     }
 
     /// Tints the ground under some nodes.
@@ -129,5 +157,32 @@ impl Grid {
         }
         canvas.add(&html! { path.border d=(border) {} path.border-hit data-heal d=(border) {} });
         canvas.add_to_key(html! { path.border d="M-9 0H9" {} }, "cut");
+    }
+}
+
+fn draw_line_through(canvas: &mut Canvas<'_>, class: &str, corners: &[Point]) {
+    let legs: Vec<String> = corners.windows(2).map(|leg| line_path(leg[0], leg[1])).collect();
+    canvas.path(&["strand is-fine ", class].concat(), &legs.concat());
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_arrow_touches_no_ring_on_its_way() {
+        for (count, size) in [(10, point(670.0, 300.0)), (50, point(670.0, 320.0)), (100, point(340.0, 220.0))] {
+            let grid = Grid::fit(count, Point::default(), size);
+            for one in grid.ids().step_by(7) {
+                for other in grid.ids().filter(|other| *other != one) {
+                    for leg in grid.way(one, other).windows(2) {
+                        for at in (0..=40_u8).map(|nth| leg[0].lerp(leg[1], f32::from(nth) / 40.0)) {
+                            let is_clear = grid.ids().all(|id| grid.centre(id).distance(at) > grid.radius);
+                            assert!(is_clear, "{count} nodes, from {one:?} to {other:?}");
+                        }
+                    }
+                }
+            }
+        }
     }
 }

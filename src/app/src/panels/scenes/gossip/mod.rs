@@ -1,7 +1,7 @@
 //! Gossip: the nodes in a grid, above a chart of what they have believed so far.
 //!
 //! The rings show one node's list if the reader has selected it. Otherwise they show what matters most now: a split, the
-//! news of a crash, or the first healthy node's list.
+//! news of a crash, the list of a node that is stalled, or the first healthy node's list.
 
 mod chart;
 mod grid;
@@ -39,11 +39,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         .state
         .selected_process()
         .filter(|id| view.nodes.get(id.index()).is_some_and(|it| !it.beliefs.is_empty()));
+    let stalled = grid.ids().find(|id| view.nodes[id.index()].is_stalled);
     let mode = match (selected, view.crashed, &view.clusters[..]) {
         (Some(id), ..) => Mode::SeenBy(id),
         (None, _, [_, _, ..]) => Mode::Clusters,
         (None, Some(crashed), _) => Mode::NewsOf(crashed),
-        (None, None, clusters) => Mode::SeenBy(clusters.first().map_or(ProcessId(0), |cluster| cluster[0])),
+        (None, None, clusters) => {
+            Mode::SeenBy(stalled.or(clusters.first().map(|cluster| cluster[0])).unwrap_or(ProcessId(0)))
+        }
     };
     if mode == Mode::Clusters {
         for (nth, members) in view.clusters.iter().enumerate() {
@@ -51,12 +54,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         }
     }
     let has_accusations = draw_accusations(canvas, view, grid, mode);
-    draw_title(canvas, view, mode, has_accusations && selected.is_none());
-    if !has_accusations {
-        draw_probes(canvas, view, grid, selected);
-    }
+    draw_title(canvas, view, mode, has_accusations && selected.or(stalled).is_none());
     for id in grid.ids() {
         draw_node(canvas, view, grid, mode, id, has_accusations);
+    }
+    // After the rings, whose meanings matter more when the key is short of room.
+    if !has_accusations {
+        draw_probes(canvas, view, grid, selected);
     }
     grid.draw_cuts(canvas);
     chart::draw(canvas, view, chart_top);
@@ -107,38 +111,51 @@ fn draw_accusations(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode
     for (accuser, accused) in accusations() {
         grid.draw_arrow(canvas, "is-fault", accuser, accused);
     }
-    canvas.add_to_key(html! { circle.solid.is-fault r="7" {} }, "wrongly declared dead");
-    canvas.add_to_key(
-        html! { path.strand.is-fault d="M-10 0H6" {} path.solid.is-fault d="M11 0 3-3.8V3.8Z" {} },
-        "accuses",
-    );
+    if accusations().any(|(_, id)| is_believed_dead(view, id)) {
+        canvas.add_to_key(html! { circle.solid.is-fault r="7" {} }, "wrongly dead");
+    }
+    if accusations().any(|(_, id)| !is_believed_dead(view, id) && !canvas.is_down(id)) {
+        canvas.add_to_key(html! { circle.harm r="6.5" {} }, "back again");
+    }
+    explain_arrow(canvas, "is-fault", "accused");
     true
 }
 
-/// Draws the probes of the selected node and of a few others. An overdue one also shows its helpers.
+/// Returns whether any node but the busy one lists a node as dead.
+fn is_believed_dead(view: &GossipView, id: ProcessId) -> bool {
+    let busy = view.busy.map(|(busy, _)| busy.index());
+    view.nodes
+        .iter()
+        .enumerate()
+        .any(|(nth, by)| Some(nth) != busy && by.beliefs.get(id.index()) == Some(&Belief::Dead))
+}
+
+fn explain_arrow(canvas: &mut Canvas<'_>, class: &str, words: &str) {
+    canvas.add_to_key(
+        html! { path.strand.is-fine.(class) d="M-10 0H6" {} path.solid.(class) d="M11 0 3-3.8V3.8Z" {} },
+        words,
+    );
+}
+
+/// Draws the probes of the selected node, of the busy one and of a few others. One that is overdue also shows its helpers.
 fn draw_probes(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, selected: Option<ProcessId>) {
     let step = (view.nodes.len() / PROBES_SHOWN).max(1) | 1;
     let is_overdue = |id: &ProcessId| view.nodes[id.index()].probe.as_ref().is_some_and(|probe| probe.is_overdue);
-    let overdue = grid.ids().filter(is_overdue).take(1);
-    let probers: Members = grid.ids().step_by(step).chain(selected).chain(overdue).collect();
+    let notable = selected.into_iter().chain(view.busy.map(|(busy, _)| busy));
+    let overdue = notable.clone().chain(grid.ids()).find(is_overdue);
+    let probers: Members = grid.ids().step_by(step).chain(notable).chain(overdue).collect();
     for id in probers.iter() {
         let Some(probe) = &view.nodes[id.index()].probe else { continue };
         let (hue, words) = if probe.is_overdue { ("t2", "no ack") } else { ("t0", "a probe") };
-        for helper in probe.helpers.iter().filter(|_| probe.is_overdue) {
-            for (from, to) in [grid.between(id, *helper), grid.between(*helper, probe.target)] {
-                canvas.line("strand is-fine absent t2", from, to);
+        grid.draw_packet(canvas, hue, id, probe.target);
+        explain_arrow(canvas, hue, words);
+        for &helper in probe.helpers.iter().filter(|_| overdue == Some(id)) {
+            // A stalled node's requests are stuck in its queue.
+            if grid.draw_packet(canvas, "absent t2", id, helper) && !view.nodes[id.index()].is_stalled {
+                grid.draw_packet(canvas, "absent t2", helper, probe.target);
             }
+            explain_arrow(canvas, "absent t2", "via a helper");
         }
-        if let Some(end) = grid.cut_between(canvas, id, probe.target) {
-            canvas.line(&["strand is-fine ", hue].concat(), grid.centre(id), end);
-            canvas.cross(end);
-        } else {
-            grid.draw_arrow(canvas, hue, id, probe.target);
-        }
-        canvas.add_to_key(
-            html! { path.strand.is-fine.(hue) d="M-10 0H6" {} path.solid.(hue) d="M11 0 3-3.8V3.8Z" {} },
-            words,
-        );
     }
 }
 
@@ -148,9 +165,10 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
         |of: ProcessId, by: ProcessId| view.nodes[by.index()].beliefs.get(of.index()).copied().unwrap_or_default();
     let cluster = view.clusters.iter().position(|members| members.contains(&id));
     let is_busy = view.busy.is_some_and(|(busy, _)| busy == id);
+    let is_wronged = marks_wronged && node.wrongly_accused_by.is_some() && !canvas.is_down(id);
     let (class, hue, meaning) = match (mode, cluster) {
         _ if canvas.is_down(id) => ("is-member", "", ""),
-        _ if marks_wronged && node.wrongly_accused_by.is_some() => ("is-wronged", "is-fault", ""),
+        _ if is_wronged && is_believed_dead(view, id) => ("is-wronged", "is-fault", ""),
         _ if is_busy => ("is-filled", "t2", "overloaded"),
         (Mode::Clusters, Some(0)) => ("is-filled", "t1", "one cluster"),
         (Mode::Clusters, Some(nth)) => ("is-filled", cluster_hue(view, nth), "another"),
@@ -169,7 +187,16 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
     };
     let (at, radius) = (grid.centre(id), grid.radius * if is_busy { 1.25 } else { 1.0 });
     let classes = [class, " ", if hue.is_empty() { "t0" } else { hue }].concat();
-    canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(radius, radius) }, &classes);
+    // The number says enough, and leaves room for a hundred.
+    let name = canvas.name(id);
+    let name = name.strip_prefix('n').filter(|rest| rest.parse::<u8>().is_ok()).unwrap_or(&name);
+    let name_width = canvas.text_width("", name);
+    let is_named = name_width <= 2.0 * radius;
+    let half_width = if is_named && name.len() > 2 { radius.max(name_width / 2.0 + 6.0) } else { radius };
+    canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
+    if is_wronged {
+        canvas.dot("harm", at, radius);
+    }
     canvas.arrangement.bodies[id.index()].half_size = point(radius.max(10.0), radius.max(10.0));
     if !meaning.is_empty() {
         canvas.add_to_key(
@@ -177,10 +204,7 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
             meaning,
         );
     }
-    // The number says enough, and leaves room for a hundred.
-    let name = canvas.name(id);
-    let name = name.strip_prefix('n').filter(|rest| rest.parse::<u8>().is_ok()).unwrap_or(&name);
-    if canvas.text_width("", name) <= 2.0 * radius {
+    if is_named {
         let tone = match class {
             "is-dead" => "muted struck",
             _ if hue.is_empty() => "muted",
