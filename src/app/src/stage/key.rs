@@ -3,7 +3,7 @@
 use core::cell::RefCell;
 
 use maud::{Markup, html};
-use model::view::{MessageShape, Role, Status, ValuesView, Verdict, View};
+use model::view::{Decision, MessageShape, NodeView, ReplicaView, Role, Status, Verdict, View};
 use reactive_graph::prelude::*;
 
 use crate::lab::snapshot::Snapshot;
@@ -12,7 +12,8 @@ use crate::stage::message::{CROSS, message_shape};
 use crate::stage::node::{epoch_class, outcome_class, person_icon};
 use crate::stage::picture::has_rows;
 use crate::stage::replicas::{
-    ARROWHEAD, VoteStatus, client_colour, is_only_election, settled_index, vote_segments, vote_status,
+    ARROWHEAD, VoteStatus, client_colour, is_harmful_removal, is_only_election, late_votes, open_vote, settled_index,
+    vote_segments, vote_status,
 };
 use crate::stage::scene::{connected_components, linked_majority};
 
@@ -30,6 +31,7 @@ enum LegendSymbol {
     SecondWriter,
     Majority,
     CutLink,
+    DoubleVote,
     Removed,
     Unsynced,
     Probe,
@@ -39,6 +41,8 @@ enum LegendSymbol {
     Committed,
     Votes,
     VotedFor,
+    Deposes,
+    LateVote,
     Opposed,
     Unreachable,
     VoteRequest,
@@ -48,6 +52,8 @@ enum LegendSymbol {
     Mismatch,
     Lost,
     Settled,
+    Epochs,
+    WorkingLink,
     Heartbeat,
     Ack,
     Request,
@@ -58,36 +64,87 @@ enum LegendSymbol {
     Periodic,
 }
 
-/// The legend's marks, in slot order.
+/// The legend's marks in slot order: the most important, and those that only a tall window has room for.
 #[derive(Default)]
-struct LegendEntries(RefCell<Vec<LegendSymbol>>);
+struct LegendEntries(RefCell<[Vec<LegendSymbol>; 2]>);
 
 pub(crate) fn legend(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
-    let mut visible = visible_symbols(state, &snapshot);
-    // One line of five, or two lines of three.
-    let slots = if state.viewport.get().is_narrow() { 6 } else { 5 };
-    visible.truncate(slots);
+    let visible = visible_symbols(state, &snapshot);
+    // One or two lines of five, or two lines of three.
+    let (slots, groups) = if state.viewport.get().is_narrow() { (6, 1) } else { (5, 2) };
     let listed = state.extensions.get_or_default::<LegendEntries>();
-    let mut listed = listed.0.borrow_mut();
+    let [first, second] = &mut *listed.0.borrow_mut();
     // While paused, the legend doesn't depend on what was played before.
-    if !state.playing.get() {
-        listed.clear();
+    if !state.playing.get() || groups == 1 {
+        second.clear();
     }
-    for &mark in &visible {
+    if !state.playing.get() {
+        first.clear();
+    }
+    let mut chunks = visible.chunks(slots).take(groups);
+    fill_slots(first, chunks.next().unwrap_or_default(), slots);
+    fill_slots(second, chunks.next().unwrap_or_default(), slots);
+    second.retain(|mark| !first.contains(mark));
+    html! {
+        @for (slot, mark) in first.iter().chain(second.iter()).enumerate() {
+            @let (symbol, words) = mark.symbol_description(&snapshot, has_rows(state.lab()));
+            // `data-slot` keeps the patcher from moving an element to another slot.
+            span.is-extra[slot >= slots] data-slot=(slot) { svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[mark.symbol_epoch(state, &snapshot).map(epoch_class)] { (symbol) } } (mark.symbol_owner_name(state, &snapshot.view)) (words) }
+        }
+    }
+}
+
+/// Adds the visible marks to those that are listed. Once all slots are taken, they replace marks that are gone.
+fn fill_slots(listed: &mut Vec<LegendSymbol>, visible: &[LegendSymbol], slots: usize) {
+    for &mark in visible {
         match listed.iter().position(|old| !visible.contains(old)) {
             _ if listed.contains(&mark) => {}
             Some(gone) if listed.len() >= slots => listed[gone] = mark,
             _ => listed.push(mark),
         }
     }
-    html! {
-        @for (slot, mark) in listed.iter().enumerate() {
-            @let (symbol, words) = mark.symbol_description(&snapshot.view, has_rows(state.lab()));
-            // `data-slot` keeps the patcher from moving an element to another slot.
-            span data-slot=(slot) { svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[mark.symbol_epoch(state, &snapshot).map(epoch_class)] { (symbol) } } (mark.symbol_owner_name(state, &snapshot.view)) (words) }
-        }
-    }
+}
+
+/// Returns the marks of a server's log, and whether each is there.
+fn log_symbols(node: &NodeView, replica: &ReplicaView, settled: u64) -> [(bool, LegendSymbol); 9] {
+    let (log, is_up) = (&node.log, node.status != Status::Down);
+    [
+        (!replica.removed.is_empty(), LegendSymbol::Removed),
+        (replica.synced_index < log.last_index, LegendSymbol::Unsynced),
+        (replica.probed_index.is_some() && replica.election.leader.is_some(), LegendSymbol::Probe),
+        (log.first_index > 1, LegendSymbol::Snapshot),
+        (replica.committed_anywhere < log.last_index, LegendSymbol::Uncommitted),
+        (is_up && log.commit_index.max(settled) < replica.committed_anywhere, LegendSymbol::Untold),
+        (replica.key_entries.iter().any(|entry| entry.committed && entry.index > settled), LegendSymbol::Committed),
+        (settled >= log.first_index && !log.is_empty(), LegendSymbol::Settled),
+        (replica.epoch_starts.len() > 1, LegendSymbol::Epochs),
+    ]
+}
+
+/// Returns the marks of a server's part in elections, and whether each is there.
+fn election_symbols(snapshot: &Snapshot, node: &NodeView, replica: &ReplicaView) -> [(bool, LegendSymbol); 7] {
+    let (election, has_discs) = (replica.election, snapshot.view.clients.is_empty());
+    let has_voter = |status| {
+        let is_asking = has_discs && node.role == Role::Candidate;
+        is_asking && election.voters.iter().any(|voter| vote_status(snapshot, node, voter) == status)
+    };
+    let is_follower = node.status != Status::Down && node.role == Role::Follower;
+    let is_up = |id| snapshot.node(id).is_some_and(|other| other.status != Status::Down);
+    let has_voted_twice = matches!(replica.decision, Some(Decision::VotedTwice(..)));
+    let is_deposed = matches!(replica.decision, Some(Decision::SteppedDown(_))) && election.leader.is_none();
+    [
+        (has_voter(VoteStatus::Opposed), LegendSymbol::Opposed),
+        (has_voter(VoteStatus::Unreachable), LegendSymbol::Unreachable),
+        (has_discs && !late_votes(snapshot, node).is_empty(), LegendSymbol::LateVote),
+        (has_voted_twice, LegendSymbol::DoubleVote),
+        (is_deposed, LegendSymbol::Deposes),
+        (
+            open_vote(node, replica).is_some_and(|id| id != node.id && is_up(id)) && !has_voted_twice,
+            LegendSymbol::VotedFor,
+        ),
+        (is_follower && election.leader.is_some_and(is_up) && !has_voted_twice, LegendSymbol::Follows),
+    ]
 }
 
 /// Returns the marks that are in the picture now, most important first.
@@ -101,35 +158,16 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     let (view, people, has_rows) = (&snapshot.view, &state.lesson_text.stake.people, has_rows(state.lab()));
     let settled = settled_index(state, snapshot);
     for (node, replica) in snapshot.view.nodes.iter().zip(snapshot.replication.iter().flat_map(|logs| &logs.replicas)) {
-        let (log, is_up) = (&node.log, node.status != Status::Down);
-        let mut add = |is_there: bool, mark: LegendSymbol| {
-            let is_of_log = mark == LegendSymbol::Settled
-                || (LegendSymbol::Removed as u8..=LegendSymbol::Committed as u8).contains(&(mark as u8));
-            add(is_there && !(is_of_log && has_rows && is_only_election(view)), mark);
-        };
-        add(!replica.removed.is_empty(), LegendSymbol::Removed);
-        add(replica.synced_index < log.last_index, LegendSymbol::Unsynced);
-        add(replica.probed_index.is_some() && replica.election.leader.is_some(), LegendSymbol::Probe);
-        add(log.first_index > 1, LegendSymbol::Snapshot);
-        add(replica.committed_anywhere < log.last_index, LegendSymbol::Uncommitted);
-        add(is_up && log.commit_index.max(settled) < replica.committed_anywhere, LegendSymbol::Untold);
-        add(log.commit_index > settled, LegendSymbol::Committed);
-        add(settled > 0, LegendSymbol::Settled);
-        add(is_up && node.role == Role::Candidate, LegendSymbol::Votes);
-        let has_roster = has_rows && view.clients.is_empty();
-        for voter in replica.election.voters.iter().filter(|_| has_roster && node.role == Role::Candidate) {
-            add(vote_status(snapshot, node, voter) == VoteStatus::Opposed, LegendSymbol::Opposed);
-            add(vote_status(snapshot, node, voter) == VoteStatus::Unreachable, LegendSymbol::Unreachable);
+        for (is_there, mark) in log_symbols(node, replica, settled) {
+            add(is_there && !(has_rows && is_only_election(view)), mark);
         }
-        let (election, follows) = (replica.election, has_rows && is_up && node.role == Role::Follower);
-        add(
-            follows && election.leader.is_none() && election.voted_for.is_some_and(|id| id != node.id),
-            LegendSymbol::VotedFor,
-        );
-        add(follows && election.leader.is_some(), LegendSymbol::Follows);
+        for (is_there, mark) in election_symbols(snapshot, node, replica) {
+            add(is_there && has_rows, mark);
+        }
+        add(node.status != Status::Down && node.role == Role::Candidate, LegendSymbol::Votes);
     }
-    // A story about people omits routine traffic, such as heartbeats.
-    let shows_routine = people.named.is_empty();
+    // A story about people omits routine traffic, such as heartbeats, unless it is about logs too.
+    let shows_routine = people.named.is_empty() || has_rows;
     for node in &view.nodes {
         add(
             node.election_timer.is_some_and(|timer| {
@@ -151,9 +189,15 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     add(has_work, LegendSymbol::Working);
     add(has_work, LegendSymbol::Queued);
     add(has_rows && linked_majority(view).is_some() && connected_components(view).len() < 2, LegendSymbol::Majority);
-    add(view.has_cut_link() && view.nodes.len() <= 9 && connected_components(view).len() < 2, LegendSymbol::CutLink);
+    let is_partly_cut = view.has_cut_link() && view.nodes.len() <= 9 && connected_components(view).len() < 2;
+    add(is_partly_cut, LegendSymbol::CutLink);
+    let between_servers = view.links.iter().filter(|link| snapshot.node(link.b).is_some());
+    add(
+        has_rows && is_partly_cut && between_servers.filter(|link| link.is_cut()).count() > 1,
+        LegendSymbol::WorkingLink,
+    );
     if let Some(values) = state.values().filter(|_| has_rows) {
-        add(has_overlap(&values), LegendSymbol::Overlap);
+        add(values.quorum_ops.iter().flat_map(|op| &op.responses).any(|one| one.is_overlap), LegendSymbol::Overlap);
         for writer in values.replicas.iter().flat_map(|one| &one.versions).flatten().flat_map(|one| &one.writers) {
             add(client_colour(view, writer.client) == 1, LegendSymbol::FirstWriter);
             add(client_colour(view, writer.client) == 2, LegendSymbol::SecondWriter);
@@ -181,13 +225,6 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     marks
 }
 
-/// Whether the last write's quorum overlaps that of a later read.
-fn has_overlap(values: &ValuesView) -> bool {
-    let ops = &values.quorum_ops;
-    let Some(write) = ops.iter().rposition(|op| op.is_write) else { return false };
-    ops[write + 1..].iter().any(|read| !read.responders.intersection(ops[write].responders).is_empty())
-}
-
 impl LegendSymbol {
     /// Returns the epoch or region that colours this symbol, taken from an instance in the picture.
     fn symbol_epoch(self, state: &LabState, snapshot: &Snapshot) -> Option<u64> {
@@ -196,15 +233,23 @@ impl LegendSymbol {
             replicas.flat_map(|one| one.key_entries.iter().map(|entry| (entry, entry.index <= one.committed_anywhere)));
         let wanted = match self {
             Self::Settled => {
-                let (settled, starts) =
-                    (settled_index(state, snapshot), &snapshot.replication.as_ref()?.replicas.first()?.epoch_starts);
-                // A snapshot may have replaced those entries.
-                return starts.iter().rfind(|(start, _)| *start <= settled).or(starts.first()).map(|(_, epoch)| *epoch);
+                let settled = settled_index(state, snapshot);
+                let starts = &snapshot
+                    .replication
+                    .as_ref()?
+                    .replicas
+                    .iter()
+                    .find(|one| !one.epoch_starts.is_empty())?
+                    .epoch_starts;
+                // Folded entries of several epochs are grey.
+                let folded = starts.first().filter(|_| starts.get(1).is_none_or(|(start, _)| *start > settled));
+                let shown = cells.filter(|(entry, _)| entry.index <= settled).map(|(entry, _)| entry.epoch).max();
+                return shown.or(folded.map(|(_, epoch)| *epoch)).or(Some(0));
             }
             Self::Committed => (true, true),
             Self::Untold => (false, true),
             Self::Uncommitted => (false, false),
-            Self::Follows => return snapshot.leader().map(|leader| leader.epoch),
+            Self::Follows | Self::LateVote => return snapshot.leader().map(|leader| leader.epoch),
             Self::FirstWriter => return Some(1),
             Self::SecondWriter => return Some(2),
             _ => return None,
@@ -222,7 +267,9 @@ impl LegendSymbol {
         client.map_or("", |client| state.lesson_text.stake.people.name_of(client.id).unwrap_or(&client.name))
     }
 
-    fn symbol_description(self, view: &View, has_rows: bool) -> (Markup, &'static str) {
+    fn symbol_description(self, snapshot: &Snapshot, has_rows: bool) -> (Markup, &'static str) {
+        let view = &snapshot.view;
+        let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD) {} } };
         let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (person_icon()) } };
         let voting = |vote: &'static str, other: &'static str| if view.elects_by_vote { vote } else { other };
         let cell = |class: &str| html! { g class=(class) { rect x="-9" y="-7" width="18" height="14" {} } };
@@ -234,7 +281,10 @@ impl LegendSymbol {
             Self::Unanswered => (someone(Some(Verdict::Unknown)), "no response"),
             Self::Working => (html! { g.work { path d="M-8 5A9 9 0 0 1 8-3" {} } }, "request at work"),
             Self::Queued => (html! { circle.odd r="4" {} }, "queued request"),
-            Self::Overlap => (html! { path.overlap d="M-10 0H10" {} }, "in both quorums"),
+            Self::Overlap => (
+                html! { rect.overlap x="-12" y="-7" width="24" height="14" rx="7" {} g.member.is-write { rect x="-8.5" y="-3" width="7" height="6" rx="3" {} } g.member { rect x="1.5" y="-3" width="7" height="6" rx="3" {} } },
+                "in both quorums",
+            ),
             Self::FirstWriter | Self::SecondWriter => (cell("cell is-known"), "’s writes"),
             Self::Opposed => {
                 (html! { g.voter.is-opposed { circle r="7" {} path d="M-7 7 7-7" {} } }, "won’t vote for it")
@@ -242,14 +292,27 @@ impl LegendSymbol {
             Self::Unreachable => (html! { g.voter.is-unreachable { circle r="7" {} } }, "out of its reach"),
             Self::Majority => (html! { polygon.majority points="-10,7 0,-8 10,7" {} }, "linked majority"),
             Self::Follows => (html! { g.is-related { path.link d="M-10 0H10" {} } }, "replication"),
-            Self::VotedFor => (
-                html! { g.is-related transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD) {} } },
-                "voted for",
+            Self::VotedFor => (arrow(""), "voted for"),
+            Self::DoubleVote => (arrow("is-violation"), "double vote"),
+            Self::Deposes => (arrow("is-deposing"), "higher term"),
+            Self::LateVote => (html! { g.voter.is-late { circle r="7" {} } }, "late vote"),
+            Self::WorkingLink => (html! { g.is-related { path.link d="M-10 0H10" {} } }, "working link"),
+            Self::Epochs => (
+                html! { @for (epoch, x) in [(1, -9), (2, 0)] { g.cell.is-known.(epoch_class(epoch)) { rect x=(x) y="-7" width="9" height="14" {} } } },
+                voting("colour = term", "colour = epoch"),
             ),
             Self::CutLink if has_rows => (html! { g.is-severed { path.link d="M-11 0H11" {} } }, "cut link"),
             Self::CutLink => (html! { path.link d="M-11 0h7m8 0h7" {} path.break d="M-4-5V5M4-5V5" {} }, "cut link"),
             Self::Periodic => (html! { path.beat d="M-8 0l-2-4M-3-2l-1-4M3-2l1-4M8 0l2-4" {} }, "heartbeat timer"),
-            Self::Removed => (cell("removed"), "removed"),
+            Self::Removed => {
+                let mut removed =
+                    snapshot.replication.iter().flat_map(|logs| &logs.replicas).flat_map(|one| &one.removed);
+                let is_harm = removed.any(is_harmful_removal);
+                (
+                    html! { g.removed.is-harm[is_harm] { rect x="-9" y="-5" width="18" height="10" {} path d="M-6 0H6" {} } },
+                    "removed",
+                )
+            }
             Self::Unsynced => (cell("cell is-held is-unsynced"), "not on disk"),
             Self::Probe => (html! { path.probe d="M-1-8h2v10l4 6h-10l4-6Z" {} }, "nextIndex"),
             Self::Snapshot => {
@@ -258,11 +321,17 @@ impl LegendSymbol {
             Self::Uncommitted => {
                 (html! { (cell("cell is-held")) path.cell-foot d="M-8 0H8V6H-8Z" {} }, "not committed")
             }
-            Self::Untold => (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "commit unseen"),
+            Self::Untold => {
+                (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
+            }
             Self::Committed => (cell("cell is-known"), "committed"),
-            Self::Settled => (cell("cell is-known is-settled"), "shared history"),
+            Self::Settled => (cell("cell is-known is-settled"), "older commits"),
             Self::Votes => {
-                (html! { circle.timer-track r="7" {} path.votes-won d=(vote_segments(2, 5, 7.0)) {} }, "votes won")
+                let is_real = view.nodes.iter().any(|node| node.role_name == "Candidate");
+                (
+                    html! { circle.timer-track r="7" {} path.votes-won d=(vote_segments(2, 5, 7.0)) {} },
+                    if is_real { "votes won" } else { "pre-votes won" },
+                )
             }
             Self::VoteRequest => (message(MessageShape::VoteRequest), voting("vote request", "asks a peer")),
             Self::VoteGranted => (message(MessageShape::VoteGranted), voting("vote", "peer’s answer")),

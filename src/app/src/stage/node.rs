@@ -538,7 +538,7 @@ pub(crate) fn draw_client_figure(
                 @let waits = who.last_outcome.is_none() && view.pending_op.is_some();
                 @if live || waits {
                     text.client-note x=(Coord(x)) y=(Coord(at.y + 50.0)) text-anchor=(anchor) display=[(!waits).then_some("none")] {
-                        "waits " tspan.waited { (now.since(since).0 / 1_000) } " ms"
+                        "waiting " tspan.waited { (now.since(since).0 / 1_000) } " ms"
                     }
                 }
                 @if !who.outcome_text.is_empty() {

@@ -6,12 +6,12 @@ use sim::{MsgOf, NoteOf, OpId, ProcessId, Protocol, Time, Timeline, World};
 
 use super::state::ServerState;
 use crate::chart::Metrics;
-use crate::collections::members::Members;
 use crate::op::{Epoch, LogIndex};
 use crate::scenario::{Scenario, Scheduled};
 use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
-    Decision, ElectionState, LogCell, OutcomeCounts, ReadLease, RowGroup, ServerRequests, StoredVersion, Summary,
+    Decision, ElectionState, LogCell, OutcomeCounts, QuorumResponse, ReadLease, RowGroup, ServerRequests,
+    StoredVersion, Summary,
 };
 use crate::words::Names;
 
@@ -135,9 +135,14 @@ pub trait ReplicatedValues<P: Protocol> {
         None
     }
 
-    /// Returns the servers that have responded so far, if this process coordinates the operation.
-    fn responders(&self, _process: &P::Process, _op: OpId) -> Members {
-        Members::EMPTY
+    /// Returns whether a server is one of a key's replicas.
+    fn is_replica(&self, _id: ProcessId, _key: &str) -> bool {
+        true
+    }
+
+    /// Returns the responses so far, if this process coordinates the operation.
+    fn pending_responses(&self, _process: &P::Process, _op: OpId) -> Vec<QuorumResponse> {
+        Vec::new()
     }
 
     /// Returns the write that a note gives a timestamp, with that timestamp.
@@ -145,9 +150,14 @@ pub trait ReplicatedValues<P: Protocol> {
         None
     }
 
-    /// Returns the operation that a note completes, with the servers of its quorum.
-    fn quorum_reached(&self, _note: &NoteOf<P>) -> Option<(OpId, Members)> {
+    /// Returns the operation whose quorum a note completes.
+    fn quorum_reached(&self, _note: &NoteOf<P>) -> Option<OpId> {
         None
+    }
+
+    /// Returns the responses that make up such a note's quorum.
+    fn quorum_responses(&self, _note: &NoteOf<P>) -> Vec<QuorumResponse> {
+        Vec::new()
     }
 }
 

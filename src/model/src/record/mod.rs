@@ -16,7 +16,6 @@ use self::availability::AvailabilityTracker;
 use self::flights::Flights;
 use self::lane::Lane;
 use crate::collections::chunked::ChunkedVec;
-use crate::collections::members::Members;
 use crate::invariants::InvariantViolation as _;
 use crate::op::{Op, OpRecord, Outcome};
 use crate::protocol_view::{LogChange, ProtocolView, ReplicatedLog as _, ReplicatedValues as _, TimelineChange};
@@ -50,8 +49,8 @@ pub(crate) struct Record {
     pub(crate) epochs: Vec<(EventId, u64)>,
     pub(crate) availability: AvailabilityTracker,
     pub(crate) log_removals: Vec<LogRemoval>,
-    /// For each operation that reached its quorum: when, and with which servers.
-    pub(crate) quorums_reached: LiteMap<OpId, (Time, Members)>,
+    /// For each operation that reached its quorum: the note that says so.
+    pub(crate) quorums_reached: LiteMap<OpId, EventId>,
     pub(crate) write_timestamps: LiteMap<OpId, String>,
     /// Built on demand.
     pub(crate) flights: RefCell<Flights>,
@@ -112,8 +111,8 @@ impl Record {
                     }
                 }
                 (ReplicatedData::Values, EventKind::Noted(note)) => {
-                    if let Some((op, responders)) = protocol.values().quorum_reached(note) {
-                        self.quorums_reached.insert(op, (event.at, responders));
+                    if let Some(op) = protocol.values().quorum_reached(note) {
+                        self.quorums_reached.insert(op, event.id);
                     }
                     if let Some((op, timestamp)) = protocol.values().write_timestamp(note) {
                         self.write_timestamps.insert(op, timestamp);
@@ -170,8 +169,8 @@ impl Record {
         Some(changed.unwrap_or(last).1)
     }
 
-    /// Whether a read that has just completed returned a value that an acknowledged write had replaced before it began.
-    /// It says no whenever it can't be sure from the latest operations.
+    /// Whether a read that has just completed returned a value that had been replaced before it began, by a write that
+    /// was acknowledged or already read. It says no whenever it can't be sure from the latest operations.
     fn is_stale_read(&self, id: OpId) -> bool {
         let Some(read) = self.op(id).filter(|read| !read.op.is_write()) else { return false };
         let Some((_, Outcome::Value(found))) = &read.completion else { return false };
@@ -180,7 +179,18 @@ impl Record {
         let is_acked_before = |write: &OpRecord, event: EventId| {
             matches!(write.completion, Some((_, Outcome::Written))) && write.completion_event < Some(event)
         };
-        let Some(latest) = writes().rfind(|write| is_acked_before(write, read.invoke_event)) else { return false };
+        let was_read = |write: &OpRecord| {
+            let Op::Put { value, .. } = &write.op else { return false };
+            let returned_it = |earlier: &OpRecord| {
+                let is_between =
+                    (Some(write.invoke_event)..Some(read.invoke_event)).contains(&earlier.completion_event);
+                let is_value = matches!(&earlier.completion, Some((_, Outcome::Value(Some(got)))) if got == value);
+                is_between && is_value && earlier.op.key() == read.op.key()
+            };
+            recent.iter().any(returned_it) && writes().filter(|other| other.op == write.op).count() == 1
+        };
+        let is_visible = |write: &&OpRecord| is_acked_before(write, read.invoke_event) || was_read(write);
+        let Some(latest) = writes().rfind(is_visible) else { return false };
         writes().all(|write| match &write.op {
             Op::Put { value, .. } => Some(value) != found.as_ref() || is_acked_before(write, latest.invoke_event),
             _ => false,

@@ -250,7 +250,8 @@ impl<P: Narrate> Simulation<P> {
                 indexes.push(index);
             }
         };
-        removed(0).chain(conflict).chain([longest]).chain(removed(1)).for_each(&mut add);
+        let leaders_ends = logs().filter(|node| node.role == Role::Leader).map(|node| node.log.last_index);
+        removed(0).chain(conflict).chain([longest]).chain(leaders_ends).chain(removed(1)).for_each(&mut add);
         logs().map(|node| node.log.last_index).for_each(&mut add);
         add(first_difference.map_or(0, |index| index - 1));
         (1..longest).rev().take(KEY_INDEXES_MAX).for_each(add);

@@ -1,13 +1,12 @@
 //! Builds the [`ValuesView`] of a run at its cursor.
 
-use sim::{Action, ProcessId};
+use sim::{Action, EventKind, ProcessId};
 
 use super::Simulation;
-use crate::collections::members::Members;
 use crate::headline::Narrate;
 use crate::op::{Op, OpRecord};
 use crate::protocol_view::{QuorumAvailability as _, QuorumRule, ReplicatedValues as _};
-use crate::view::{LostWrite, QuorumOp, ReplicaValues, StoredVersion, ValuesView, Verdict};
+use crate::view::{LostWrite, QuorumOp, QuorumResponse, ReplicaValues, StoredVersion, ValuesView, Verdict};
 use crate::words;
 
 /// The most keys in a view.
@@ -42,24 +41,19 @@ impl<P: Narrate> Simulation<P> {
         let first = keys.first().map_or("", String::as_str);
         let replica = |id: ProcessId| {
             let of_key = |key: &String| {
-                let versions = values.stored_versions(self.state(id), key).into_iter();
-                versions.map(|version| numbered(version, key, history)).collect()
+                let mut versions = values.stored_versions(self.state(id), key);
+                for version in &mut versions {
+                    number(version, key, history);
+                }
+                versions
             };
             let description = values.describe_replica(id, first, self.timeline.world());
             let needs_leader = keys.iter().map(|key| values.needs_leader(self.state(id), key)).collect();
-            ReplicaValues { description, needs_leader, versions: keys.iter().map(of_key).collect() }
+            let is_replica = values.is_replica(id, first);
+            ReplicaValues { description, is_replica, needs_leader, versions: keys.iter().map(of_key).collect() }
         };
         let replicas: Vec<_> = (0..protocol.server_count()).map(ProcessId).map(replica).collect();
-        // The reads are shown against the latest write, however many have followed it.
-        let on_key = history.iter().rev().filter(|record| record.op.key() == Some(first));
-        let mut quorum_ops: Vec<QuorumOp> = Vec::new();
-        for record in on_key.filter(|_| replication_factor.is_some()) {
-            let has_write = quorum_ops.iter().any(|op| op.is_write);
-            if quorum_ops.len() + usize::from(!has_write && !record.op.is_write()) < QUORUM_OPS_MAX {
-                quorum_ops.extend(self.quorum_op(record, history));
-            }
-        }
-        quorum_ops.reverse();
+        let quorum_ops = if replication_factor.is_some() { self.quorum_ops(first, history) } else { Vec::new() };
         let lost_write = keys.iter().enumerate().find_map(|(nth, key)| self.lost_write(nth, key, &replicas, history));
         let latency_between_regions = values.latency_between_regions(self.timeline.world());
         ValuesView { keys, replicas, latency_between_regions, replication_factor, quorum_ops, lost_write }
@@ -81,45 +75,66 @@ impl<P: Narrate> Simulation<P> {
             let is_held = replicas.iter().flat_map(|one| &one.versions[key_index]).any(|held| held.value == *value);
             let is_acknowledged = *at <= self.timeline.now() && words::verdict(outcome).0 == Verdict::Ok;
             (is_acknowledged && last_invoked < *at && !is_held).then(|| {
-                let timestamp = self.record().write_timestamps.get(&record.id).cloned().unwrap_or_default();
+                let acked = || Some(self.responses(record, history).pop()?.versions.pop()?.timestamp);
+                let timestamp =
+                    self.record().write_timestamps.get(&record.id).cloned().or_else(acked).unwrap_or_default();
                 let version = StoredVersion { value: value.clone(), timestamp, ..StoredVersion::default() };
                 LostWrite { client: record.id.client, key_index, version }
             })
         })
     }
 
-    fn quorum_op(&self, record: &OpRecord, history: &[OpRecord]) -> Option<QuorumOp> {
-        let (protocol, now, is_write) = (self.timeline.protocol(), self.timeline.now(), record.op.is_write());
-        let rules = protocol.quorums().coordinator_quorums()?;
-        let QuorumRule(groups) = if is_write { rules.write_quorum } else { rules.read_quorum };
-        let reached = self.record().quorums_reached.get(&record.id).filter(|(at, _)| *at <= now).map(|(_, by)| *by);
-        let so_far = || {
-            let running = self.timeline.world().processes().iter().flatten();
-            running.map(|server| protocol.values().responders(server, record.id)).fold(Members::EMPTY, Members::union)
+    /// Returns the latest operations on a key, oldest first. The latest write is among them, however many reads have
+    /// followed it.
+    fn quorum_ops(&self, key: &str, history: &[OpRecord]) -> Vec<QuorumOp> {
+        let on_key = || history.iter().rev().filter(|record| record.op.key() == Some(key));
+        let Some(rules) = self.timeline.protocol().quorums().coordinator_quorums() else { return Vec::new() };
+        let write = on_key().find(|record| record.op.is_write());
+        let acks = write.map(|write| self.responses(write, history)).unwrap_or_default();
+        let mut ops: Vec<QuorumOp> = Vec::new();
+        for record in on_key() {
+            let (is_write, has_write) = (record.op.is_write(), ops.iter().any(|op| op.is_write));
+            if ops.len() + usize::from(!has_write && !is_write) >= QUORUM_OPS_MAX {
+                continue;
+            }
+            let mut responses = self.responses(record, history);
+            if let Some(write) = write.filter(|write| !is_write && write.invoke_event < record.invoke_event) {
+                let was_complete = write.completion_event.is_some_and(|end| end < record.invoke_event);
+                for QuorumResponse { server, versions, is_overlap } in &mut responses {
+                    let came_first = |ack: &QuorumResponse| was_complete || versions.contains(&ack.versions[0]);
+                    *is_overlap = acks.iter().any(|ack| ack.server == *server && came_first(ack));
+                }
+            }
+            let QuorumRule(groups) = if is_write { &rules.write_quorum } else { &rules.read_quorum };
+            let quorum_size = groups.first().map_or(0, |group| group.1);
+            ops.insert(0, QuorumOp { client: record.id.client, is_write, quorum_size, responses });
+        }
+        ops
+    }
+
+    fn responses(&self, record: &OpRecord, history: &[OpRecord]) -> Vec<QuorumResponse> {
+        let values = self.timeline.protocol().values();
+        let reached = self.record().quorums_reached.get(&record.id).and_then(|id| self.timeline.trace().get(*id));
+        let mut responses = match reached.filter(|event| event.at <= self.timeline.now()).map(|event| &event.kind) {
+            Some(EventKind::Noted(note)) => values.quorum_responses(note),
+            _ => {
+                let running = self.timeline.world().processes().iter().flatten();
+                running.flat_map(|server| values.pending_responses(server, record.id)).collect()
+            }
         };
-        let value = match (&record.op, &record.completion) {
-            (Op::Put { value, .. }, _) => Some(value.clone()),
-            (_, Some((at, outcome))) if *at <= now => Some(words::verdict(outcome).1),
-            _ => None,
-        };
-        let key = record.op.key()?;
-        Some(QuorumOp {
-            client: record.id.client,
-            is_write,
-            quorum_size: groups.first()?.1,
-            responders: reached.unwrap_or_else(so_far),
-            version: value.map(|value| numbered(StoredVersion { value, ..StoredVersion::default() }, key, history)),
-        })
+        for version in responses.iter_mut().flat_map(|response| &mut response.versions) {
+            number(version, record.op.key().unwrap_or_default(), history);
+        }
+        responses
     }
 }
 
-/// Finds the latest write of this value.
-fn numbered(mut version: StoredVersion, of_key: &str, history: &[OpRecord]) -> StoredVersion {
+/// Gives a version the number of the latest write of its value.
+fn number(version: &mut StoredVersion, of_key: &str, history: &[OpRecord]) {
     let written = history.iter().filter_map(|record| match &record.op {
         Op::Put { key, value } if key == of_key => Some(value),
         _ => None,
     });
     version.write_number =
         (1..).zip(written).filter(|(_, value)| **value == version.value).last().map_or(0, |(n, _)| n);
-    version
 }

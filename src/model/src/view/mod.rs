@@ -41,7 +41,7 @@ pub use replication::{
     ReplicationView,
 };
 pub use summary::{Emphasis, Figure, LivenessGoal, Summary, SummaryItem, SummaryLine};
-pub use values::{LostWrite, QuorumOp, ReplicaValues, StoredVersion, ValuesView, Writer};
+pub use values::{LostWrite, QuorumOp, QuorumResponse, ReplicaValues, StoredVersion, ValuesView, Writer};
 
 /// Everything there is to see at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -120,7 +120,7 @@ pub struct OpEnd {
     pub verdict: Verdict,
     /// A short label for the returned value: `3`, `nothing`. May be empty.
     pub result_label: String,
-    /// Whether it is a read that missed a write which had been acknowledged before it began.
+    /// Whether it is a read that missed a write which had been acknowledged or read before it began.
     pub is_stale_read: bool,
 }
 

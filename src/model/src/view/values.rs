@@ -2,8 +2,6 @@
 
 use sim::{ProcessId, Span};
 
-use crate::collections::members::Members;
-
 /// The values of a few keys on all servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ValuesView {
@@ -37,6 +35,8 @@ pub struct LostWrite {
 pub struct ReplicaValues {
     /// Its place in the system, in words that follow its name: `is the home`. May be empty.
     pub description: String,
+    /// Whether it is one of the first key's replicas. Any other server holds that key only as a hint.
+    pub is_replica: bool,
     /// Its versions of each key. Concurrent writes can leave several.
     pub versions: Vec<Vec<StoredVersion>>,
     /// For each key, whether it needs the leader to write it, if that is a choice.
@@ -74,8 +74,26 @@ pub struct QuorumOp {
     pub is_write: bool,
     /// W or R: the number of responses that it needs.
     pub quorum_size: u8,
-    /// The servers that have responded.
-    pub responders: Members,
-    /// The value that it writes or has read. `None` for a read that is still waiting.
-    pub version: Option<StoredVersion>,
+    /// The responses so far, or those that completed its quorum.
+    pub responses: Vec<QuorumResponse>,
+}
+
+impl QuorumOp {
+    /// Returns a server's response, if it counts.
+    #[must_use]
+    pub fn response_of(&self, server: ProcessId) -> Option<&QuorumResponse> {
+        self.responses.iter().find(|response| response.server == server)
+    }
+}
+
+/// One server's response to a [`QuorumOp`].
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct QuorumResponse {
+    /// The server.
+    pub server: ProcessId,
+    /// The version that it acknowledged, or those that it returned to a read.
+    pub versions: Vec<StoredVersion>,
+    /// Whether it answered this read after acknowledging the latest write, so that the two quorums overlap here. The
+    /// model fills this in.
+    pub is_overlap: bool,
 }

@@ -134,7 +134,7 @@ impl ReplicatedLog<Self> for Backup {
             _ if self.config.broken_rules.ack_before_replication => "waits for no backup",
             AckPolicy::PrimaryOnly => "waits for no backup",
             AckPolicy::OneBackup => "waits for one backup",
-            AckPolicy::AllInSync => "waits for all in sync",
+            AckPolicy::AllInSync => "waits for in-sync backups",
         }
     }
 

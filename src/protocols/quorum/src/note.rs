@@ -1,11 +1,13 @@
 //! Trace notes: each records a rule that fired and the facts behind it. [`super::words`] turns them into sentences.
 
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::{Admin, Op};
 use sim::{OpId, ProcessId};
 
+use super::server::RequestKind;
 use super::version::Versions;
 
 /// The way a version reached a server, with the sender.
@@ -15,6 +17,14 @@ pub enum VersionSource {
     ReadRepair(ProcessId),
     HintedHandoff(ProcessId),
     AntiEntropy(ProcessId),
+}
+
+/// What a request's responders stored or returned. The messages already say so, so it adds nothing to a trace's hash.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Responses(pub RequestKind);
+
+impl Hash for Responses {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 /// A rule that fired or a state change.
@@ -46,12 +56,14 @@ pub enum Note {
         key: String,
         /// The servers that stored the version, a hint of it, or a replacement.
         holders: Members,
+        responses: Responses,
     },
     ReadAnswered {
         id: OpId,
         key: String,
         versions: Arc<Versions>,
         responders: Members,
+        responses: Responses,
     },
     /// Sloppy quorum: a coordinator asks a fallback in place of a silent replica.
     FallbackServerAsked {

@@ -46,11 +46,11 @@ impl Describe for Quorum {
                 let coordinator = name(coordinator);
                 format!("{me} keeps what it holds of {key}: that is as new as what {coordinator} writes, or newer")
             }
-            Note::WriteAcknowledged { id, key, holders } => {
+            Note::WriteAcknowledged { id, key, holders, .. } => {
                 let (client, holders) = (name(&id.client), members(names, *holders));
                 format!("{me} acknowledges {client}'s write of {key}: {holders} answered")
             }
-            Note::ReadAnswered { id, key, versions: of, responders } => {
+            Note::ReadAnswered { id, key, versions: of, responders, .. } => {
                 let (client, found, answered) =
                     (name(&id.client), versions(names, of, join_with_and), members(names, *responders));
                 format!("{me} answers {client}'s read of {key} with {found}: {answered} answered")
@@ -197,14 +197,17 @@ fn value(version: &Version) -> &str {
 /// Formats a version's clock: `A 1.204 s`, or `c1 3, c2 1`.
 pub(crate) fn clock(names: &Names, clock: &VersionClock) -> String {
     match clock {
-        VersionClock::Timestamp(Timestamp { wall_clock_us: wall_clock, issued_by, .. }) => {
-            let sign = if *wall_clock < 0 { "−" } else { "" };
-            format!("{} {sign}{}", names.of(*issued_by), Time(wall_clock.unsigned_abs()))
-        }
+        VersionClock::Timestamp(timestamp) => format!("{} {}", names.of(timestamp.issued_by), wall_clock(timestamp)),
         VersionClock::Vector(vector) => {
             vector.iter().map(|(who, number)| format!("{} {number}", names.of(who))).collect::<Vec<_>>().join(", ")
         }
     }
+}
+
+/// Formats the time in a timestamp, which a slow clock can make negative.
+pub(crate) fn wall_clock(timestamp: &Timestamp) -> String {
+    let sign = if timestamp.wall_clock_us < 0 { "−" } else { "" };
+    format!("{sign}{}", Time(timestamp.wall_clock_us.unsigned_abs()))
 }
 
 /// Formats a version with its clock: `7 (A 1.204 s)`.

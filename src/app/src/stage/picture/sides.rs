@@ -20,7 +20,17 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
         let key = side.members.first().map_or(0, |id| u32::from(id.0));
         let count = (running_count(pic, side) as u64) << 1
             | u64::from(pic.replicas.as_ref().is_some_and(ReplicaScene::needs_leader));
-        (key, fingerprint(&[hash_point(side.at), count, all_able, hash_text(&member_names(pic, side))]))
+        let replicas = side.members.iter().filter(|id| pic.replicas.as_ref().is_some_and(|rows| rows.is_replica(**id)));
+        (
+            key,
+            fingerprint(&[
+                hash_point(side.at),
+                count,
+                replicas.count() as u64,
+                all_able,
+                hash_text(&member_names(pic, side)),
+            ]),
+        )
     };
     pic.scene.sides.iter().map(of).collect()
 }
@@ -53,10 +63,13 @@ pub(super) fn draw_side(pic: &Picture, nth: usize) -> Markup {
 fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
     let able = capability_text(pic, side).rsplit(", ").next().unwrap_or_default();
     let nodes = &pic.snapshot.view.nodes;
+    let is_replica = |node: &NodeView| pic.replicas.as_ref().is_none_or(|rows| rows.is_replica(node.id));
     // A monitor, a learner and a spare server don't count.
     let counts = |node: &&NodeView| {
-        (node.keeps_log || nodes.iter().all(|other| !other.keeps_log)) && pic.snapshot.is_voter(node.id)
+        let has_data = node.keeps_log || nodes.iter().all(|other| !other.keeps_log);
+        has_data && is_replica(node) && pic.snapshot.is_voter(node.id)
     };
+    let unit = if nodes.iter().all(is_replica) { "" } else { " replicas" };
     let logs = nodes.iter().filter(counts);
     let up = logs.clone().filter(|node| node.status != Status::Down && side.members.contains(&node.id)).count();
     // Where servers hold values, what a side can do depends on the operation, and on reaching the server that decides.
@@ -83,7 +96,7 @@ fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
         text.side.is-stuck[is_stuck(pic, side)] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
             // Without votes, the size of a side doesn't decide what it can do.
             @if up > 0 && pic.snapshot.view.has_leaders && !pic.snapshot.view.elects_by_vote { @if !able.is_empty() { "this side " (able) } }
-            @else if up > 0 { tspan.side-n { (up) " of " (logs.count()) } " " (able) }
+            @else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) { tspan.side-n { (up) " of " (logs.count()) (unit) } " " (able) }
         }
     }
 }

@@ -3,6 +3,7 @@
 use lesson::lab::People;
 use maud::{Markup, html};
 use model::view::{ClientView, OpEnd, OpSpan, Verdict};
+use sim::Span;
 
 use super::marks::short_label;
 use super::{ReplicaScene, truncate};
@@ -12,16 +13,19 @@ use crate::stage::name;
 use crate::stage::node::min_visible_wait;
 use crate::stage::scene::{CLIENT_WORDS, Point, point};
 
+/// Operations are frequent if they are closer together than this.
+const FREQUENT: Span = Span::from_millis(900);
+
 impl ReplicaScene {
-    /// Returns the operation that a client's note shows, and its end unless it is pending. A new operation replaces the
-    /// last one only after a short wait, so that the note doesn't flicker.
+    /// Returns the operation that a client's note shows, and its end unless it is pending. Among frequent operations, a
+    /// new one replaces the last only after a short wait, so that the note doesn't flicker.
     fn shown_op(&self, client: &ClientView) -> Option<(&OpSpan, Option<&OpEnd>)> {
         let now = self.snapshot.view.at;
         let lane = self.snapshot.overview.client_lanes.iter().find(|lane| lane.process == client.id)?;
         let mut ops = lane.latest_ops(now);
         let mut op = ops.next()?;
         if client.pending_op.is_some() && now.since(op.from) < min_visible_wait(self.slowdown) {
-            op = ops.next().unwrap_or(op);
+            op = ops.next().filter(|last| op.from.since(last.from) < FREQUENT).unwrap_or(op);
         }
         Some((op, op.completion.as_ref().filter(|end| end.at <= now)))
     }
@@ -92,10 +96,10 @@ impl ReplicaScene {
                 } @else { text.client-note.is-fault[end.is_some_and(|end| end.verdict != Verdict::Ok)] x=(x) y=(Coord(start.y + 15.0)) {
                     @if let Some(end) = end {
                         (outcome_text(op, end, room))
-                    } @else if room >= 13 {
-                        "waits " tspan.waited { (self.snapshot.view.at.since(op.from).0 / 1_000) } " ms"
+                    } @else if room >= 15 {
+                        "waiting " tspan.waited { (self.snapshot.view.at.since(op.from).0 / 1_000) } " ms"
                     } @else {
-                        "waits"
+                        "waiting"
                     }
                 } }
             }
@@ -122,6 +126,10 @@ fn outcome_text(op: &OpSpan, end: &OpEnd, letters: usize) -> String {
             };
         }
         Verdict::Ok if end.result_label.is_empty() => ("confirmed".to_owned(), "OK"),
+        // Unquoted, a word would run on from the verb: "got paid".
+        Verdict::Ok if end.result_label != "nothing" && end.result_label.starts_with(char::is_alphabetic) => {
+            (["got “", &end.result_label, "”"].concat(), "")
+        }
         Verdict::Ok => (["got ", &end.result_label].concat(), ""),
         Verdict::Failed => return "refused".to_owned(),
         Verdict::Unknown => return "timed out".to_owned(),
@@ -131,5 +139,5 @@ fn outcome_text(op: &OpSpan, end: &OpEnd, letters: usize) -> String {
         .into_iter()
         .flatten()
         .map(|words| [words, &took].concat());
-    timed.find(|words| words.len() <= letters).unwrap_or_else(|| truncate(&long, letters))
+    timed.find(|words| words.chars().count() <= letters).unwrap_or_else(|| truncate(&long, letters))
 }

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use model::collections::members::Members;
-use model::view::{Decision, NodeView, Role, Status, TimerView};
+use model::view::{Decision, ElectionState, NodeView, Role, Status, TimerView};
 use sim::{ProcessId, Time};
 
 use super::ReplicaScene;
@@ -17,6 +17,8 @@ use crate::stage::node::{epoch_class, timer_dashes};
 pub(crate) enum VoteStatus {
     /// The voter has voted for the candidate.
     Cast,
+    /// The voter has voted for it too, but it won without that vote.
+    Late,
     /// The voter could still vote for the candidate.
     Open,
     /// The voter chose another candidate, or has a more up-to-date log.
@@ -44,6 +46,19 @@ pub(crate) fn vote_status(snapshot: &Snapshot, candidate: &NodeView, voter: Proc
     } else {
         VoteStatus::Open
     }
+}
+
+/// Returns the servers that have voted for a leader, apart from those that elected it.
+pub(crate) fn late_votes(snapshot: &Snapshot, leader: &NodeView) -> Members {
+    let Some(logs) = snapshot.replication.as_ref().filter(|_| leader.role == Role::Leader) else {
+        return Members::EMPTY;
+    };
+    let election = |node: &NodeView| logs.replicas[node.id.index()].election;
+    let is_late = |voter: &&NodeView| {
+        let is_for_it = voter.epoch == leader.epoch && election(voter).voted_for == Some(leader.id);
+        is_for_it && !election(leader).votes.contains(voter.id)
+    };
+    snapshot.view.nodes.iter().filter(is_late).map(|voter| voter.id).collect()
 }
 
 impl ReplicaScene {
@@ -100,31 +115,20 @@ impl ReplicaScene {
         earliest.next().filter(|_| earliest.next().is_none()).map(|node| node.id)
     }
 
-    /// Returns the votes that a candidate has received. A leader's include those that came after it had won.
-    pub(super) fn votes_received(&self, node: &NodeView) -> Members {
-        let is_late = |voter: &&NodeView| {
-            node.role == Role::Leader
-                && voter.epoch == node.epoch
-                && self.replica(voter).election.voted_for == Some(node.id)
-        };
-        self.snapshot
-            .view
-            .nodes
-            .iter()
-            .filter(is_late)
-            .fold(self.replica(node).election.votes, |votes, voter| votes.with(voter.id))
-    }
-
-    /// Returns each voter's status, if the rows show them. For a leader, only the votes it received matter.
+    /// Returns each voter's status, if the rows show them. For a leader, only the votes for it matter.
     pub(super) fn voter_statuses(&self, node: &NodeView) -> Vec<(ProcessId, VoteStatus)> {
         if node.role == Role::Follower || self.election_width == 0.0 {
             return Vec::new();
         }
-        let voters = self.replica(node).election.voters;
-        match node.role {
-            Role::Candidate => voters.iter().map(|id| (id, vote_status(&self.snapshot, node, id))).collect(),
-            _ => mark_chosen(voters, self.votes_received(node), VoteStatus::Open),
-        }
+        let ElectionState { voters, votes, .. } = self.replica(node).election;
+        let late = late_votes(&self.snapshot, node);
+        let status = |id| match node.role {
+            Role::Candidate => vote_status(&self.snapshot, node, id),
+            _ if votes.contains(id) => VoteStatus::Cast,
+            _ if late.contains(id) => VoteStatus::Late,
+            _ => VoteStatus::Open,
+        };
+        voters.iter().map(|id| (id, status(id))).collect()
     }
 
     /// Draws a disc for each of these servers.
@@ -137,7 +141,7 @@ impl ReplicaScene {
             @for (nth, &(id, ballot)) in all.iter().enumerate() {
                 @let x = Coord(left + pitch * (nth as f32 + 0.5) - 1.0);
                 g.voter.is-cast[ballot == VoteStatus::Cast].is-twice[ballot == VoteStatus::Cast && has_voted_twice(id)]
-                    .is-opposed[ballot == VoteStatus::Opposed].is-unreachable[ballot == VoteStatus::Unreachable] {
+                    .is-late[ballot == VoteStatus::Late].is-opposed[ballot == VoteStatus::Opposed].is-unreachable[ballot == VoteStatus::Unreachable] {
                     circle cx=(x) cy=(Coord(band.middle())) r=(Coord(pitch * 0.43)) {}
                     @if ballot == VoteStatus::Opposed {
                         @let (inner, outer) = (pitch * 0.16, pitch * 0.22);
@@ -154,11 +158,12 @@ impl ReplicaScene {
     /// Draws the row of the monitor, which chooses the primary and the in-sync set.
     pub(super) fn draw_monitor_row(&self, node: &NodeView) -> Markup {
         let (y, left) = (self.scene.position(node.id).y, self.rows.log_left);
-        let servers = self.snapshot.view.nodes.iter().filter(|other| other.keeps_log).map(|other| other.id).collect();
+        let servers = self.snapshot.view.nodes.iter().filter(|other| other.keeps_log);
         let choice = match self.replica(node).decision {
             Some(Decision::Promoted { server, reason }) => Some(("promoted", vec![(server, VoteStatus::Cast)], reason)),
             Some(Decision::ChangedInSyncSet(in_sync)) => {
-                Some(("in sync", mark_chosen(servers, in_sync, VoteStatus::Opposed), ""))
+                let status = |id| if in_sync.contains(id) { VoteStatus::Cast } else { VoteStatus::Opposed };
+                Some(("in sync", servers.map(|other| (other.id, status(other.id))).collect(), ""))
             }
             _ => None,
         };
@@ -177,9 +182,4 @@ impl ReplicaScene {
             }
         }
     }
-}
-
-/// Marks the `chosen` among all as cast, and the others as `rest`.
-fn mark_chosen(all: Members, chosen: Members, rest: VoteStatus) -> Vec<(ProcessId, VoteStatus)> {
-    all.iter().map(|id| (id, if chosen.contains(id) { VoteStatus::Cast } else { rest })).collect()
 }

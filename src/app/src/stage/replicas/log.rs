@@ -12,6 +12,11 @@ use crate::stage::node::epoch_class;
 /// The width of the disk label, left of the logs.
 pub(super) const DISK_LABEL: f32 = 32.0;
 
+/// Whether an entry was confirmed, or was lost and not just overwritten.
+pub(crate) const fn is_harmful_removal(removed: &RemovedEntry) -> bool {
+    removed.lost_acked_write.is_some() || !removed.is_overwritten
+}
+
 impl ReplicaScene {
     /// Draws a server's status line and log.
     pub(super) fn draw_log(&self, node: &NodeView) -> Markup {
@@ -117,11 +122,11 @@ impl ReplicaScene {
         let has_it = |id| self.snapshot.node(id).is_some_and(|voter| voter.log.last_index >= column.first);
         let costs_a_vote =
             self.voter_statuses(node).iter().any(|&(id, ballot)| ballot == VoteStatus::Opposed && has_it(id));
-        let is_next = column.first == node.log.last_index + 1
-            && (costs_a_vote || progress.is_some_and(|last| last.index == column.first));
+        let costs_a_vote = costs_a_vote && column.first == node.log.last_index + 1;
+        let is_awaited = column.first > node.log.last_index && progress.is_some_and(|last| last.index == column.first);
         html! {
-            @if is_next && (costs_a_vote || self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0) {
-                g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 56.0 { "missing" } @else if costs_a_vote { "lacks" } @else { "–" } } }
+            @if costs_a_vote || is_awaited && self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0 {
+                g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 51.0 { "missing" } @else if costs_a_vote { "lacks" } @else { "–" } } }
             }
         }
     }
@@ -142,7 +147,8 @@ impl ReplicaScene {
         let fitting =
             if label.chars().count() > letters && letters > 8 { letters - 1 - wide.div_ceil(3) } else { letters };
         let label = truncate(&label, fitting);
-        let epoch = if is_settled {
+        // The epoch of its last entry decides whom a server votes for.
+        let epoch = if is_settled && entry.index < node.log.last_index {
             String::new()
         } else if word.len() + number.len() < letters {
             [word, " ", &number].concat()
@@ -178,7 +184,7 @@ impl ReplicaScene {
         };
         html! {
             @for (one, (left, right)) in removed.iter().filter_map(|one| Some((one, place(one)?))) {
-                g.removed.is-harm[one.lost_acked_write.is_some() || !one.is_overwritten] data-removed=(one.entry.index) {
+                g.removed.is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {
                     (band.rect(left, right))
                     @if is_full(one.entry.index) {
                         text x=(Coord(left.midpoint(right))) y=(band.baseline()) { (truncate(&short_label(&one.entry.label), self.chars_that_fit(right - left - 3.0))) }

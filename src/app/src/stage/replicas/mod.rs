@@ -27,12 +27,15 @@ use maud::{Markup, html};
 use model::collections::members::Members;
 use model::view::{Decision, NodeView, ReplicaView, ReplicationView, Role, Status, ValuesView, View};
 use reactive_graph::prelude::*;
+use sim::ProcessId;
 
 pub(crate) use self::client::op_label;
 use self::columns::Column;
-pub(crate) use self::election::{VoteStatus, vote_status};
+pub(crate) use self::election::{VoteStatus, late_votes, vote_status};
+pub(crate) use self::log::is_harmful_removal;
 pub(crate) use self::relation::{ARROWHEAD, Relation};
 pub(crate) use self::ring::vote_segments;
+pub(crate) use self::status::open_vote;
 pub(crate) use self::writers::{client_colour, writer_hue};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
@@ -145,6 +148,11 @@ impl ReplicaScene {
     /// Whether a write of any of the values has to go through the leader.
     pub(crate) fn needs_leader(&self) -> bool {
         self.values.iter().flat_map(|values| &values.replicas).any(|one| one.needs_leader.contains(&Some(true)))
+    }
+
+    /// Whether a server keeps the data that is shown, and doesn't just stand in for one that does.
+    pub(crate) fn is_replica(&self, id: ProcessId) -> bool {
+        self.values.as_ref().is_none_or(|values| values.replicas[id.index()].is_replica)
     }
 
     /// Whether the servers hold values, and not logs.

@@ -1,15 +1,19 @@
-//! A column for each recent read and write, with a mark in the row of each server in its quorum. A read sees a write
-//! only if their marks share a row.
+//! A column for each recent read and write, with the response of each server in its quorum. A read is sure to see a
+//! write only if a server responded to both, in that order.
 
 use maud::{Markup, html};
-use model::view::{NodeView, QuorumOp, ValuesView};
+use model::view::{NodeView, QuorumOp, QuorumResponse, ValuesView};
 
-use super::ReplicaScene;
+use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
+use crate::stage::scene::TWO_LINE_HEADER;
 
 /// The number of columns that fit.
 const COLUMNS: f32 = 3.0;
+/// Half the height of a response, and the margin of the frame around responses that overlap.
+const PILL: f32 = 10.5;
+const MARGIN: f32 = 3.0;
 
 impl ReplicaScene {
     fn quorum_width(&self) -> f32 {
@@ -29,38 +33,58 @@ impl ReplicaScene {
             let band = self.value_band(node);
             band.top + band.height / 2.0
         };
-        let (nodes, is_wide) = (&self.snapshot.view.nodes, width >= 60.0);
-        let write = ops.iter().rposition(|op| op.is_write);
+        let (nodes, half) = (&self.snapshot.view.nodes, width / 2.0 - MARGIN - 1.0);
+        let write = ops.iter().rposition(|op| op.is_write).unwrap_or(0);
+        let last_overlap = |node: &NodeView| {
+            ops.iter().rposition(|op| op.response_of(node.id).is_some_and(|response| response.is_overlap))
+        };
         html! {
-            @for (nth, op) in ops.iter().enumerate() {
-                @let shared = write.filter(|write| *write < nth);
-                @for node in nodes.iter().filter(|node| op.responders.contains(node.id)) {
-                    @if let Some(write) = shared.filter(|write| ops[*write].responders.contains(node.id)) {
-                        path.overlap d={ "M" (Coord(x(write))) " " (Coord(y(node))) "H" (Coord(x(nth))) } {}
-                    }
+            @for node in nodes {
+                @if let Some(read) = last_overlap(node) {
+                    @let (left, right) = (x(write) - half - MARGIN, x(read) + half + MARGIN);
+                    rect.overlap x=(Coord(left)) y=(Coord(y(node) - PILL - MARGIN)) width=(Coord(right - left)) height=(Coord(2.0 * (PILL + MARGIN))) rx=(Coord(PILL + MARGIN)) {}
                 }
             }
             @for (nth, op) in ops.iter().enumerate() {
-                g.quorum.(epoch_class(op.version.as_ref().map_or(0, |version| version.write_number))) data-quorum=(if op.is_write { "write" } else { "read" }) {
-                    text.is-strong x=(Coord(x(nth))) y=(Coord(self.rows.top - 5.0)) { (quorum_heading(op, is_wide)) }
+                g.quorum data-quorum=(if op.is_write { "write" } else { "read" }) {
+                    (self.draw_quorum_heading(op, x(nth)))
                     @for node in nodes {
-                        @if op.responders.contains(node.id) {
-                            g.member.is-write[op.is_write] data-member=(node.name) {
-                                rect x=(Coord(x(nth) - width * 0.39)) y=(Coord(y(node) - 10.5)) width=(Coord(width * 0.78)) height="21" rx="10.5" {}
-                                text x=(Coord(x(nth))) y=(Coord(y(node) + 4.2)) { (match (op.is_write, is_wide) { (true, true) => "acked", (false, true) => "read", (true, false) => "W", (false, false) => "R" }) }
+                        @if let Some(response) = op.response_of(node.id) {
+                            @let colour = response.versions.last().map_or(0, |version| version.write_number);
+                            g.member.(epoch_class(colour)).is-write[op.is_write] data-member=(node.name) {
+                                rect x=(Coord(x(nth) - half)) y=(Coord(y(node) - PILL)) width=(Coord(2.0 * half)) height=(Coord(2.0 * PILL)) rx=(Coord(PILL)) {}
+                                text x=(Coord(x(nth))) y=(Coord(y(node) + 4.2)) { (response_label(op, response, self.chars_that_fit(2.0 * half))) }
                             }
                         } @else {
-                            circle cx=(Coord(x(nth))) cy=(Coord(y(node))) r="2" {}
+                            path.no-response d={ "M" (Coord(x(nth) - 4.0)) " " (Coord(y(node))) "h8" } {}
                         }
                     }
                 }
             }
         }
     }
+
+    /// Draws `write W=2`, or just `W=2` in a narrow column, under the client's name if there is room.
+    fn draw_quorum_heading(&self, op: &QuorumOp, x: f32) -> Markup {
+        let (word, letter) = if op.is_write { ("write ", "W=") } else { ("read ", "R=") };
+        let (width, has_name) = (self.quorum_width(), self.rows.top >= TWO_LINE_HEADER);
+        html! {
+            @if has_name {
+                text.is-strong x=(Coord(x)) y=(Coord(self.rows.top - 19.0)) { (truncate(self.client_name(op.client), self.chars_that_fit(width))) }
+            }
+            text x=(Coord(x)) y=(Coord(self.rows.top - 5.0)) { @if width >= 60.0 { (word) } (letter) (op.quorum_size) }
+        }
+    }
 }
 
-/// Returns `write W=2`, or just `W=2` in a narrow column.
-fn quorum_heading(op: &QuorumOp, is_wide: bool) -> String {
-    let (word, letter) = if op.is_write { ("write ", "W=") } else { ("read ", "R=") };
-    [if is_wide { word } else { "" }, letter, &op.quorum_size.to_string()].concat()
+/// Returns what a server responded, in at most this many letters.
+fn response_label(op: &QuorumOp, response: &QuorumResponse, letters: usize) -> String {
+    let wordings = match &response.versions[..] {
+        _ if op.is_write => ["acked".to_owned(), "ack".to_owned()],
+        [] => ["nothing".to_owned(), "nil".to_owned()],
+        [only] => [only.value.clone(), truncate(&only.value, letters)],
+        siblings => [format!("{} values", siblings.len()), format!("{}×", siblings.len())],
+    };
+    let [long, short] = wordings;
+    if long.chars().count() <= letters { long } else { short }
 }

@@ -4,8 +4,8 @@ use maud::{Markup, html};
 use model::view::{Decision, MessageShape, NodeView, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
-use super::ReplicaScene;
 use super::marks::CellRow;
+use super::{ReplicaScene, open_vote};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::LinkGeometry;
@@ -59,7 +59,7 @@ impl ReplicaScene {
             Some(Decision::SteppedDown(id)) if id == to && replica.election.leader.is_none() => {
                 Some(Relation::Deposes { leader: node.id, epoch: node.epoch })
             }
-            _ if self.open_vote(node) == Some(to) => Some(Relation::Vote { to, epoch: node.epoch }),
+            _ if open_vote(node, replica) == Some(to) => Some(Relation::Vote { to, epoch: node.epoch }),
             _ if replica.election.leader == Some(to) && other.role == Role::Leader
                 || self.two_leaders(node).is_some_and(|both| both.contains(&to)) =>
             {
@@ -104,7 +104,7 @@ impl Relation {
                 let words = [word, " ", &epoch.to_string()].concat();
                 let half = words.len() as f32 * 3.3 + 5.0;
                 html! {
-                    (Self::Vote { to: leader, epoch }.draw(link, word))
+                    g.is-deposing { (Self::Vote { to: leader, epoch }.draw(link, word)) }
                     @if link.from.distance(link.to) > 2.0 * half + 24.0 {
                         g.cell.is-known.(epoch_class(epoch)) { (band(at.y).rect(at.x - half, at.x + half + 2.0)) (band(at.y).cell_text(at.x, &words, "", false)) }
                     }

@@ -1,11 +1,11 @@
 //! The annotation by a server's log: what is at risk, why an entry isn't committed, or what the server just refused.
 
 use maud::{Markup, html};
-use model::view::{CommitProgress, Decision, NodeView, ReadLease, Refusal, Role, Status};
+use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
 use sim::Span;
 
-use super::ReplicaScene;
 use super::marks::{CellRow, LOW};
+use super::{ReplicaScene, open_vote};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
@@ -156,7 +156,11 @@ impl ReplicaScene {
                 && node.status == Status::Up
                 && replica.committed_anywhere > node.log.commit_index =>
             {
-                LogAnnotation::plain(&[&["doesn’t know yet that it’s committed"], &["not told of the commit"]])
+                let index = replica.committed_anywhere.to_string();
+                LogAnnotation::plain(&[
+                    &["not told yet that entry ", &index, " is committed"],
+                    &["not told of the commit"],
+                ])
             }
             _ => self.probed_index(node).map_or_else(LogAnnotation::default, |next| {
                 let next = next.to_string();
@@ -176,7 +180,7 @@ impl ReplicaScene {
 
     /// Says why a server has voted for a candidate that lacks its last entry.
     fn stale_candidate_vote_note(&self, node: &NodeView) -> Option<LogAnnotation> {
-        let candidate = self.snapshot.node(self.open_vote(node)?)?;
+        let candidate = self.snapshot.node(open_vote(node, self.replica(node))?)?;
         let mut theirs = self.replica(candidate).epoch_starts.iter();
         let &(start, later) = theirs.rfind(|(_, epoch)| *epoch < node.epoch)?;
         let &(_, own) = self.replica(node).epoch_starts.last()?;
@@ -242,7 +246,8 @@ impl ReplicaScene {
         if is_committed && progress.copies.len() > 1 && self.newer_leader(node).is_some() {
             return LogAnnotation::default();
         }
-        let remark = if is_committed && view.elects_by_vote && progress.epoch < node.epoch {
+        let is_old = view.elects_by_vote && progress.epoch < node.epoch;
+        let remark = if is_committed && is_old && self.has_committed_as_leader(node) {
             LogAnnotation::fault(&[
                 &["old term, on ", &copies, ": called committed"],
                 &["old term, but committed"],
@@ -252,8 +257,15 @@ impl ReplicaScene {
             LogAnnotation::fault(&[&[&entry, " committed, but only here"], &["only copy"]])
         } else if is_committed {
             LogAnnotation::plain(&[&[&entry, " committed, on ", &copies], &["committed"]])
+        } else if is_old && progress.copies.len() < needed {
+            // A majority would not commit it either.
+            LogAnnotation::plain(&[&[&entry, ", of an old term, is on ", &copies], &["on ", &copies]])
         } else if view.elects_by_vote && progress.copies.len() < needed {
-            let in_reach = progress.servers.iter().filter(|id| !self.is_out_of_reach(node, *id)).count();
+            let is_acking = |id| {
+                view.messages.iter().any(|one| (one.from, one.to) == (id, node.id) && one.shape == MessageShape::Ack)
+            };
+            let in_reach =
+                progress.servers.iter().filter(|id| !self.is_out_of_reach(node, *id) || is_acking(*id)).count();
             let (is_stuck, needed) = (in_reach < needed.into(), needed.to_string());
             let verb = if is_stuck { " is stuck on " } else { " is on " };
             let texts: [&[&str]; 3] = [
@@ -262,12 +274,12 @@ impl ReplicaScene {
                 &["needs ", &needed],
             ];
             if is_stuck { LogAnnotation::fault(&texts) } else { LogAnnotation::plain(&texts) }
-        } else if view.elects_by_vote && progress.epoch < node.epoch {
+        } else if is_old {
             let texts: [&[&str]; 3] =
                 [&["on ", &copies, ", but old term: not committed"], &["old term: not committed"], &["old term"]];
             // An entry that is gone matters more than one that is at risk.
             let has_loss = self.logs.replicas.iter().any(|one| !one.removed.is_empty());
-            if has_loss { LogAnnotation::plain(&[&[&entry, " is on ", &copies]]) } else { LogAnnotation::fault(&texts) }
+            if has_loss { LogAnnotation::plain(&texts) } else { LogAnnotation::fault(&texts) }
         } else if let ([last], false) = (&lacking[..], view.elects_by_vote)
             && last.epoch == node.epoch
         {
@@ -277,6 +289,12 @@ impl ReplicaScene {
             LogAnnotation::plain(&[&[&entry, " is on ", &copies, ", awaits acks"], &["awaits acks"]])
         };
         LogAnnotation { gauge: Some(Gauge::Copies(progress)), ..remark }
+    }
+
+    /// Whether a leader has advanced the commit index itself, and not just inherited it.
+    fn has_committed_as_leader(&self, node: &NodeView) -> bool {
+        let times = &self.snapshot.overview.server_lanes[node.id.index()].commit_times;
+        times.iter().rfind(|at| **at <= self.snapshot.view.at).is_some_and(|at| *at > node.role_since)
     }
 
     /// Draws the annotation under the log, or else after its last entry, if it fits.

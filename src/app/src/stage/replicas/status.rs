@@ -1,7 +1,7 @@
 //! The status line above a log: what the server is doing, and what is wrong with it.
 
 use maud::{Markup, html};
-use model::view::{Decision, NodeView, Role, Status};
+use model::view::{Decision, NodeView, ReplicaView, Role, Status};
 use sim::ProcessId;
 
 use super::{ReplicaScene, truncate};
@@ -19,6 +19,14 @@ pub(super) struct StatusLine {
     pub(super) fault_text: String,
     /// Whether the server's whole name would leave no room for these.
     is_abbreviated: bool,
+}
+
+/// Returns the candidate that a follower has voted for, until it hears from a leader.
+pub(crate) fn open_vote(node: &NodeView, replica: &ReplicaView) -> Option<ProcessId> {
+    // A restart makes it forget its leader, but an entry of this epoch shows that the election is over.
+    let is_over = replica.epoch_starts.last().is_some_and(|(_, epoch)| *epoch == node.epoch);
+    let is_open = node.role == Role::Follower && replica.election.leader.is_none() && !is_over;
+    replica.election.voted_for.filter(|_| is_open)
 }
 
 impl ReplicaScene {
@@ -84,12 +92,6 @@ impl ReplicaScene {
         self.snapshot.view.nodes.iter().find(is_obeyed).map(|old| [old.id, new.id])
     }
 
-    /// Returns the candidate that a follower has voted for, until it hears from a leader.
-    pub(super) fn open_vote(&self, node: &NodeView) -> Option<ProcessId> {
-        let election = self.replica(node).election;
-        election.voted_for.filter(|_| node.role == Role::Follower && election.leader.is_none())
-    }
-
     pub(super) fn server_status(&self, node: &NodeView) -> StatusLine {
         let (view, replica) = (&self.snapshot.view, self.replica(node));
         let election = replica.election;
@@ -120,7 +122,7 @@ impl ReplicaScene {
                 let extra = if silent.is_empty() {
                     String::new()
                 } else {
-                    [", and can’t reach ", &silent.join(", ")].concat()
+                    [", hears nothing from ", &silent.join(", ")].concat()
                 };
                 (String::new(), role().replace(" a ", " the "), extra)
             }
@@ -142,11 +144,10 @@ impl ReplicaScene {
                 let voters = [", ", &election.voters.len().to_string(), " voters"].concat();
                 let extra = match replica.decision {
                     _ if !is_all => voters,
-                    Some(Decision::Elected(_)) if self.election_width == 0.0 => [
-                        ", elected by ",
-                        &self.votes_received(node).iter().map(|id| self.name(id)).collect::<Vec<_>>().join(", "),
-                    ]
-                    .concat(),
+                    Some(Decision::Elected(_)) if self.election_width == 0.0 => {
+                        [", elected by ", &election.votes.iter().map(|id| self.name(id)).collect::<Vec<_>>().join(", ")]
+                            .concat()
+                    }
                     _ => String::new(),
                 };
                 (["leads ", &epoch].concat(), String::new(), extra)
@@ -170,7 +171,7 @@ impl ReplicaScene {
             Role::Follower if replica.decision == Some(Decision::LostQuorum) => {
                 ("stepped down".to_owned(), String::new(), ": no majority responds".to_owned())
             }
-            Role::Follower => match (self.open_vote(node), election.leader) {
+            Role::Follower => match (open_vote(node, replica), election.leader) {
                 // A new server hears that it is a learner only once it has caught up.
                 _ if let Some(leader) = self.leader_of_learner(node) => {
                     let lacks_snapshot = node.log.last_index + 1 < leader.log.first_index;
@@ -231,7 +232,7 @@ impl ReplicaScene {
                 ["obeys both ", self.name(old), " and ", self.name(new)].concat()
             }
             Status::Paused => ", paused".to_owned(),
-            Status::Up if replica.is_vote_unsynced && self.open_vote(node).is_some() => ", not on disk".to_owned(),
+            Status::Up if replica.is_vote_unsynced && open_vote(node, replica).is_some() => ", not on disk".to_owned(),
             Status::Up if node.machine.is_faulty() => [", ", &fault_note(node)].concat(),
             Status::Up => String::new(),
         };

@@ -4,11 +4,12 @@ use lesson::Size;
 use model::Op;
 use model::scenario::ClientConfig;
 use model::testing::ms;
+use model::view::Role;
 use protocol_quorum::QuorumConfig;
 use protocol_regions::{PartitionPolicy, RegionsConfig};
 use reactive_graph::prelude::*;
 use registry::ProtocolConfig;
-use sim::{Action, ClockChange, ProcessId};
+use sim::{Action, ClockChange, ProcessId, Span};
 
 use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
 use crate::lab::state::LabState;
@@ -82,6 +83,52 @@ fn a_write_and_a_read_show_their_quorums_and_where_they_overlap() {
     assert_eq!(picture.matches("data-member").count(), 4);
 }
 
+/// Three servers with R = W = 2, and a client at the first and at the last.
+fn quorum_lab() -> LabState {
+    let mut lab = lab(Size::Small);
+    let near = |name: &str, id| ClientConfig { linked_servers: vec![ProcessId(id)], ..ClientConfig::idle(name) };
+    lab.scenario.nodes.truncate(3);
+    lab.scenario.clients = vec![near("writer", 0), near("reader", 2)];
+    lab.scenario.protocol = ProtocolConfig::Quorum(QuorumConfig { read_repair: false, ..QuorumConfig::default() });
+    lab.scenario.script.clear();
+    let run = lab.start();
+    LabState::new(lab, run)
+}
+
+fn request(state: &LabState, client: u8, op: Op) {
+    assert!(state.act(Action::Request { to: ProcessId(client).into(), op }));
+}
+
+#[test]
+fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
+    let state = quorum_lab();
+    let to_others = |change: &dyn Fn(_, _) -> Action<Op>| {
+        (1..3).all(|id| state.act(change(ProcessId(0).into(), ProcessId(id).into())))
+    };
+    assert!(to_others(&|from, to| Action::Cut { from, to, both: true }));
+    request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
+    state.seek(ms(50));
+    request(&state, 4, Op::Get { key: "x".to_owned() });
+    state.seek(ms(150));
+    assert!(to_others(&|from, to| Action::Heal { from, to, both: true }));
+    state.seek(ms(2_000));
+    let ops = &state.values().unwrap().quorum_ops;
+    let [write, read] = &ops[..] else { panic!("{ops:?}") };
+    assert!(read.responses.iter().any(|response| write.response_of(response.server).is_some()), "{ops:?}");
+    let picture = drawn(&state);
+    assert!(!picture.contains("overlap") && picture.matches(">nothing<").count() >= 2, "{picture}");
+}
+
+#[test]
+fn a_vote_from_before_a_restart_is_not_drawn_as_a_new_one() {
+    let state = unscripted_lab(lab(Size::Small));
+    state.seek(ms(1_000));
+    let follower = state.snapshot.get().view.nodes.iter().find(|node| node.role == Role::Follower).unwrap().id;
+    assert!(state.act(Action::Crash(follower.into())) && state.act(Action::Restart(follower.into())));
+    let picture = drawn(&state);
+    assert!(picture.contains("knows no leader") && !picture.contains("voted for"), "{picture}");
+}
+
 #[test]
 fn a_write_is_drawn_as_lost_only_if_no_later_write_replaced_it() {
     let lost = |clock_jump_us| {
@@ -98,9 +145,10 @@ fn a_write_is_drawn_as_lost_only_if_no_later_write_replaced_it() {
         assert!(jump(clock_jump_us));
         state.write();
         state.seek(ms(1_000));
-        drawn(&state).contains("data-removed")
+        let picture = drawn(&state);
+        picture.split_once("data-removed").map(|(_, rest)| rest.split("</g>").next().unwrap().contains(", ts "))
     };
-    assert_eq!([lost(1_000), lost(-4_000_000)], [false, true]);
+    assert_eq!([lost(1_000), lost(-4_000_000)], [None, Some(true)], "a lost write shows its timestamp");
 }
 
 #[test]
@@ -109,7 +157,7 @@ fn a_deposed_leader_says_why_it_cannot_commit_and_then_why_it_stepped_down() {
     let picture = drawn(&state);
     assert!(picture.contains("still leads term") && picture.contains("1 of 5, needs 3"), "{picture}");
     state.act(Action::HealAll);
-    state.seek(state.now() + sim::Span::from_millis(300));
+    state.seek(state.now() + Span::from_millis(300));
     let picture = drawn(&state);
     assert!(picture.contains("stepped down") && !picture.contains("still leads"), "{picture}");
     assert!(!picture.contains("confirmed, "), "its write was never confirmed");
@@ -137,7 +185,8 @@ fn without_clients_rows_show_timers_and_then_the_votes_that_won() {
         ["timer-bar", "is-cast"].map(|mark| drawn(&state).matches(mark).count())
     };
     assert_eq!(counts(1), [5, 0]);
-    assert!(matches!(counts(1_000), [4, 3..=5]));
+    assert_eq!(counts(1_000), [4, 3], "three votes elect a leader, however many come after them");
+    assert_eq!(drawn(&state).matches("is-late").count(), 2);
 }
 
 #[test]

@@ -18,6 +18,15 @@ const COLUMN_MAX: f32 = 116.0;
 /// The most versions of a key that are drawn side by side.
 const SIBLINGS_MAX: usize = 2;
 
+/// What a cell says in place of its timestamp or writer.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Note {
+    /// Its server has to refuse writes to this key.
+    Refuses,
+    /// Its server only keeps it for a replica that is out of reach.
+    Hint,
+}
+
 impl ReplicaScene {
     /// Returns the left edge and the width of a key's column.
     fn key_column(&self, values: &ValuesView, nth: usize) -> (f32, f32) {
@@ -109,33 +118,46 @@ impl ReplicaScene {
                         @let each = width / shown.len() as f32;
                         @let (refuses, span) = (self.refuses_writes(node, values, nth), (left + each * place as f32, each));
                         @let sold = self.draw_sold_items(&values.keys[nth], &version.writers, band, left + width).filter(|_| nth + 1 == values.keys.len());
-                        (self.draw_version(version, refuses, sold.is_none(), band, span))
+                        @let note = if refuses { Some(Note::Refuses) } else { (!values.replicas[node.id.index()].is_replica).then_some(Note::Hint) };
+                        (self.draw_version(version, note, sold.is_none(), band, span))
                         @if let Some(sold) = sold { (sold) }
                     }
                 }
-                (self.lost_write(node, values, band))
+                (self.discarded_write(node, values, band))
             }
         }
     }
 
-    /// Draws a lost write under the value of the server that its client talks to.
-    fn lost_write(&self, node: &NodeView, values: &ValuesView, above: CellRow) -> Markup {
-        let Some(LostWrite { client, key_index, version }) = &values.lost_write else { return html! {} };
-        let view = &self.snapshot.view;
-        let server = view.clients.iter().find(|one| one.id == *client).and_then(|client| client.target_server);
+    /// Draws a lost write under the value of the server that its client talks to. Until it is lost, each server that has
+    /// acknowledged it without keeping it shows it.
+    fn discarded_write(&self, node: &NodeView, values: &ValuesView, above: CellRow) -> Markup {
+        let serves = |lost: &&LostWrite| {
+            let client = self.snapshot.view.clients.iter().find(|one| one.id == lost.client);
+            client.and_then(|client| client.target_server).unwrap_or(ProcessId(0)) == node.id
+        };
+        let discarded = match &values.lost_write {
+            Some(lost) => Some(lost).filter(serves).map(|lost| (lost.key_index, &lost.version)),
+            None => ignored_write(values, node.id).map(|version| (0, version)),
+        };
         let band = CellRow { top: above.top + above.height + 1.0, height: LOW };
         let has_room = band.top + LOW <= self.scene.position(node.id).y + self.rows.height / 2.0 + 1.0;
-        let (left, width) = self.key_column(values, *key_index);
+        let Some((key_index, version)) = discarded.filter(|_| has_room) else { return html! {} };
+        let ((left, width), is_lost) = (self.key_column(values, key_index), values.lost_write.is_some());
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
-        let text = truncate(&[&version.value, comma, &version.timestamp].concat(), self.chars_that_fit(width + 8.0));
+        // It may reach under the quorum columns.
+        let room = if values.keys.len() == 1 { width.max((self.rows.log_right - left) * 0.62) } else { width };
+        let letters = self.chars_that_fit(room + 8.0);
+        let timestamp = timestamp_label(version, letters.saturating_sub(version.value.chars().count() + 2));
+        let text = truncate(&[&version.value, comma, &timestamp].concat(), letters);
+        let width = (self.text_width(&text) + 8.0).clamp(width, room);
+        let notes: &[&str] =
+            if is_lost { &["confirmed, but lost", "lost"] } else { &["looks older: not kept", "not kept"] };
         html! {
-            @if has_room && server.unwrap_or(ProcessId(0)) == node.id {
-                g.removed.is-harm data-removed=(version.value) {
-                    (band.rect(left, left + width))
-                    text x=(Coord(left + width / 2.0)) y=(band.baseline()) { (text) }
-                }
-                (self.note_beside((left, left + width), band, &["confirmed, but lost", "lost"], true))
+            g.removed.is-harm[is_lost].is-ignored[!is_lost] data-removed=(version.value) {
+                (band.rect(left, left + width))
+                text x=(Coord(left + width / 2.0)) y=(band.baseline()) { (text) }
             }
+            (self.note_beside((left, left + width), band, notes, is_lost))
         }
     }
 
@@ -151,19 +173,21 @@ impl ReplicaScene {
     fn draw_version(
         &self,
         version: &StoredVersion,
-        refuses: bool,
+        note: Option<Note>,
         shows_units: bool,
         band: CellRow,
         (left, width): (f32, f32),
     ) -> Markup {
         let letters = self.chars_that_fit(width - 3.0);
+        let (refuses, is_hint) = (note == Some(Note::Refuses), note == Some(Note::Hint));
         let (colour, detail) = match version.writers[..] {
+            _ if is_hint => (version.write_number, "a hint".to_owned()),
             _ if refuses => (0, if letters >= 10 { "can’t write" } else { "no write" }.to_owned()),
             [Writer { client, amount: None }] => {
                 let by = if self.client_name(client).len() + 3 <= letters { "by " } else { "" };
                 (client_colour(&self.snapshot.view, client), [by, self.client_name(client)].concat())
             }
-            _ => (version.write_number, version.timestamp.clone()),
+            _ => (version.write_number, timestamp_label(version, letters)),
         };
         // A negative count means that the system has gone wrong.
         let negative = version.value.strip_prefix('-').map(|digits| ["−", digits].concat());
@@ -174,11 +198,25 @@ impl ReplicaScene {
         let has_units = shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINES;
         let words = if has_units { CellRow { height: band.height - UNITS_HEIGHT - 2.0, ..band } } else { band };
         html! {
-            g.cell.value.(epoch_class(colour)).is-known[colour > 0].is-negative[negative.is_some()].is-refusing[refuses] {
+            g.cell.value.(epoch_class(colour)).is-known[colour > 0 && !is_hint].is-hint[is_hint].is-negative[negative.is_some()].is-refusing[refuses] {
                 (band.rect(left, left + width))
                 (words.cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
                 @if has_units { (self.draw_counter_units(&version.writers, band, (left, width))) }
             }
         }
     }
+}
+
+/// Returns a version's timestamp. If there is room, one that could be taken for a latency is marked `ts`.
+fn timestamp_label(version: &StoredVersion, letters: usize) -> String {
+    let is_marked = version.timestamp.ends_with(" ms") && version.timestamp.chars().count() + 3 <= letters;
+    [if is_marked { "ts " } else { "" }, &version.timestamp].concat()
+}
+
+/// Returns the latest write, if a server has acknowledged it but still holds only earlier ones.
+fn ignored_write(values: &ValuesView, server: ProcessId) -> Option<&StoredVersion> {
+    let acked = values.quorum_ops.iter().rfind(|op| op.is_write)?.response_of(server)?.versions.first()?;
+    let held = values.replicas[server.index()].versions.first()?;
+    let is_earlier = |version: &StoredVersion| (1..acked.write_number).contains(&version.write_number);
+    (!held.is_empty() && held.iter().all(is_earlier)).then_some(acked)
 }

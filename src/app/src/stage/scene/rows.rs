@@ -14,7 +14,7 @@ use crate::lab::viewport::Viewport;
 
 /// The height of the line of indexes above the logs.
 const HEADER: f32 = 18.0;
-/// The header's height when each key has a policy under its name.
+/// The header's height when each key has a policy under its name, or each quorum its client's name.
 pub(crate) const TWO_LINE_HEADER: f32 = 31.0;
 /// The minimum height of a row that fits its status line and its log.
 const ROW_MIN: f32 = 40.0;
@@ -60,8 +60,8 @@ pub(super) fn arrange(view: &View, frame: Viewport) -> Scene {
     let parts = connected_components(view);
     let groups = if parts.len() > 1 { parts.clone() } else { leaky_sides(view).unwrap_or_else(|| parts.clone()) };
     let regions = two_regions(view);
-    let has_policies = regions.is_some() && height - RowLayout::least_height(count) > TWO_LINE_HEADER - HEADER;
-    let header = if has_policies { TWO_LINE_HEADER + 1.0 } else { HEADER };
+    let has_two_lines = !view.has_leaders && height - RowLayout::least_height(count) > TWO_LINE_HEADER - HEADER;
+    let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER };
     let regions = regions.filter(|_| groups.len() < 2);
     let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
     // With five servers, the hub goes in the middle.

@@ -1,8 +1,8 @@
 //! The band of the timeline: who led when, or how requests fared. Things that overlap in time get a lane each.
 
 use maud::{Markup, html};
-use model::view::{AvailabilitySpan, ClientLane, Role, RunOverview, Verdict};
-use sim::Time;
+use model::view::{AvailabilitySpan, ClientLane, OpEnd, Role, RunOverview, Verdict};
+use sim::{Span, Time};
 
 use super::lanes::is_leader_span;
 use super::{BAND, RULER_Y};
@@ -42,7 +42,7 @@ pub(super) fn status_band(state: &LabState, snapshot: &Snapshot, scale: Timeline
     let mut bars = if snapshot.view.has_leaders && !is_unelected {
         leader_bars(&snapshot.overview, snapshot.view.epoch_word)
     } else if state.lab().scenario.protocol.has_kv_clients() && state.lesson_text.stake.scene().is_none() {
-        request_outcome_bars(state, snapshot)
+        request_outcome_bars(state, snapshot, Span(scale.end.0 / 25))
     } else {
         Vec::new()
     };
@@ -133,43 +133,57 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
     all
 }
 
-/// Returns bars for request outcomes: solid for success, red for failure. Two named clients get a lane each.
-fn request_outcome_bars(state: &LabState, snapshot: &Snapshot) -> Vec<Bar> {
-    let people = &state.lesson_text.stake.people;
-    let named: Vec<_> =
-        snapshot.overview.client_lanes.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
-    let [upper, lower] = named[..] else {
-        return operation_outcome_bars(&snapshot.overview.client_lanes, BandLane::Both, None);
-    };
+/// Returns bars for request outcomes: solid for success, red for failure. Requests less than `gap` apart share a bar.
+/// The first of two or three named clients has the upper lane, and the others the lower.
+fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<Bar> {
+    let (people, clients) = (&state.lesson_text.stake.people, &snapshot.overview.client_lanes);
+    let named: Vec<_> = clients.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
+    if !(2..=3).contains(&named.len()) {
+        return operation_outcome_bars(clients, gap, BandLane::Both, None);
+    }
+    let lanes = [BandLane::Upper, BandLane::Lower, BandLane::Lower];
     let of = |((ops, name), lane): ((&ClientLane, &str), BandLane)| {
-        operation_outcome_bars(core::slice::from_ref(ops), lane, Some(name))
+        operation_outcome_bars(core::slice::from_ref(ops), gap, lane, Some(name))
     };
-    [(upper, BandLane::Upper), (lower, BandLane::Lower)].into_iter().flat_map(of).collect()
+    named.into_iter().zip(lanes).flat_map(of).collect()
 }
 
-fn operation_outcome_bars(clients: &[ClientLane], lane: BandLane, name: Option<&str>) -> Vec<Bar> {
-    let mut ends: Vec<(Time, bool, Time)> = Vec::new();
+/// How a request ended.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum RequestOutcome {
+    Failed,
+    Stale,
+    Succeeded,
+}
+
+fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Option<&str>) -> Vec<Bar> {
+    let outcome = |end: &OpEnd| match end.verdict {
+        Verdict::Ok if end.is_stale_read => RequestOutcome::Stale,
+        Verdict::Ok => RequestOutcome::Succeeded,
+        Verdict::Failed | Verdict::Unknown => RequestOutcome::Failed,
+    };
+    let mut ends: Vec<(Time, RequestOutcome, Time)> = Vec::new();
     for client in clients {
         let ended = client.ops.iter_from(0).filter_map(|op| Some((op.completion.as_ref()?, op.from)));
-        ends.extend(ended.map(|(end, from)| (end.at, end.verdict == Verdict::Ok, from)));
+        ends.extend(ended.map(|(end, from)| (end.at, outcome(end), from)));
     }
     ends.sort_unstable();
-    let mut spans: Vec<(Time, Time, bool)> = Vec::new();
-    let mut before = None;
-    for (at, is_ok, from) in ends {
-        match spans.last_mut().filter(|last| last.2 == is_ok) {
-            Some(last) => last.1 = at,
-            None => spans.push((before.unwrap_or(from), at, is_ok)),
+    let mut spans: Vec<(Time, Time, RequestOutcome)> = Vec::new();
+    for (at, outcome, from) in ends {
+        match spans.last_mut().filter(|last| from < last.1 + gap) {
+            Some(last) if last.2 == outcome => last.1 = at,
+            Some(&mut (_, end, _)) => spans.push((from.max(end), at, outcome)),
+            None => spans.push((from, at, outcome)),
         }
-        before = Some(at);
     }
-    let first = spans.first().map(|span| span.0);
-    let bar = |(from, to, is_ok)| {
-        let (class, verb) = if is_ok { ("line-answers", " succeed") } else { ("line-stalled", " fail") };
-        let long = [name.unwrap_or_default(), if name.is_some() { "’s requests" } else { "requests" }, verb].concat();
-        // A lane is named where it begins.
-        let short = name.filter(|_| Some(from) == first).unwrap_or(if is_ok { "OK" } else { "fail" });
-        Bar::new(from, to, lane, class, "on-ink", &[&long, short])
+    let bar = |(from, to, outcome)| {
+        let (class, words, word) = match outcome {
+            RequestOutcome::Succeeded => ("line-answers", "requests succeed", "OK"),
+            RequestOutcome::Stale => ("line-stalled", "reads are stale", "stale"),
+            RequestOutcome::Failed => ("line-stalled", "requests fail", "fail"),
+        };
+        let Some(name) = name else { return Bar::new(from, to, lane, class, "on-ink", &[words, word]) };
+        Bar::new(from, to, lane, class, "on-ink", &[&[name, "’s ", words].concat(), &[name, ": ", word].concat(), name])
     };
     spans.into_iter().map(bar).collect()
 }
@@ -195,7 +209,24 @@ fn draw(bars: &[Bar], scale: TimelineScale) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use model::collections::chunked::ChunkedVec;
+    use model::view::OpSpan;
     use reactive_graph::prelude::*;
+    use sim::{EventId, ProcessId};
+
+    #[test]
+    fn requests_share_a_bar_only_if_they_are_close_together_and_ended_alike() {
+        let op = |(from, is_stale_read)| {
+            let (event, result_label) = (EventId(0), String::new());
+            let end = OpEnd { at: Time(from + 10), event, verdict: Verdict::Ok, result_label, is_stale_read };
+            OpSpan { label: String::new(), from: Time(from), invoke_event: event, completion: Some(end) }
+        };
+        let mut client = ClientLane { process: ProcessId(0), name: String::new(), ops: ChunkedVec::default() };
+        [(0, false), (20, false), (500, false), (520, true)].into_iter().for_each(|one| client.ops.push(op(one)));
+        let bars = operation_outcome_bars(&[client], Span(50), BandLane::Both, None);
+        let spans: Vec<_> = bars.iter().map(|bar| (bar.from.0, bar.to.0, &*bar.label_variants[1])).collect();
+        assert_eq!(spans, [(0, 30, "OK"), (500, 510, "OK"), (520, 530, "stale")]);
+    }
 
     #[test]
     fn two_leaders_at_once_have_a_lane_each() {

@@ -29,8 +29,8 @@ struct Mark<'a> {
     /// The whole sentence; may be empty.
     title: &'a str,
     is_harm: bool,
-    /// Whether it changes the members or the leader.
-    is_command: bool,
+    /// Whether it is a crash, or a command that changes the members or the leader.
+    is_major: bool,
 }
 
 /// Draws the marks up to `now`, and later ones if the reader has rewound. Labels stop before `free_to`, and the x where
@@ -59,9 +59,9 @@ pub(super) fn on_line(
         @for (nth, mark) in marks.iter().enumerate() {
             @let x = scale.x(mark.at);
             @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
-            // A command outranks the labels before it. Those of other commands shrink for it, if that is enough.
-            @let next = marks[nth + 1..].iter().find(|next| next.is_command).map(|next| scale.x(next.at) - 6.0);
-            @let next = next.filter(|next| !mark.is_command || end(&mark.short_label) <= *next);
+            // A major mark outranks the labels before it. Those of other major marks shrink for it, if that is enough.
+            @let next = marks[nth + 1..].iter().find(|next| next.is_major).map(|next| scale.x(next.at) - 6.0);
+            @let next = next.filter(|next| !mark.is_major || end(&mark.short_label) <= *next);
             @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
             @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
             @let room = end(text) - x - 4.0;
@@ -91,7 +91,7 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         long_label: event_label(mark, story, state),
         title: &mark.event.text,
         is_harm: is_harm(mark.event.kind),
-        is_command: false,
+        is_major: mark.label == "crash",
     };
     shown.map(mark).collect()
 }
@@ -113,7 +113,7 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
         };
         let name = &story.server_lanes.get(server.index())?.name;
         let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
-        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_command: true })
+        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_major: true })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
 }
@@ -129,15 +129,20 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
     }
     let went_down =
         |lane: &&LaneView| lane.role_spans.iter().any(|span| span.from == mark.event.at && span.status == Status::Down);
-    if story.server_lanes.iter().filter(went_down).count() > 3 {
-        return "many crash at once".to_owned();
+    let crashed = story.server_lanes.iter().filter(went_down).count();
+    if crashed > 3 {
+        return [&crashed.to_string(), " machines crash"].concat();
     }
     // A violation belongs to an invariant, not to the machine where it shows up.
     let who = mark.event.process.filter(|_| mark.event.kind != EventKind::Violation);
     let lane = who.and_then(|id| story.server_lanes.iter().find(|lane| lane.process == id));
     let is_first_start = |id| mark.label == "restart" && state.snapshot.get().was_never_up(id, mark.event.at);
     let label = if who.is_some_and(is_first_start) { "start" } else { mark.label };
-    lane.map_or_else(|| label.to_owned(), |lane| [label, " ", &lane.name].concat())
+    match lane {
+        Some(lane) if label == "clock" => ["set ", &lane.name, "’s clock"].concat(),
+        Some(lane) => [label, " ", &lane.name].concat(),
+        None => label.to_owned(),
+    }
 }
 
 fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {

@@ -10,7 +10,7 @@ use sim::{OpId, ProcessId, Span, Time};
 use super::{RequestMilestone, Server};
 use crate::config::{BrokenQuorumRules, Versioning};
 use crate::message::{Attempt, Message};
-use crate::note::{Note, VersionSource};
+use crate::note::{Note, Responses, VersionSource};
 use crate::version::{Timestamp, Version, VersionClock, Versions};
 use crate::{Ctx, Timer};
 
@@ -277,11 +277,11 @@ impl Server {
 
     /// §4.1: a get returns all siblings, with the context for the client's next put. Here a put returns a context too.
     fn reply(&mut self, request: &PendingRequest, ctx: &mut Ctx<'_>) {
-        let (id, key) = (request.op_id, request.key.clone());
+        let (id, key, responses) = (request.op_id, request.key.clone(), Responses(request.kind.clone()));
         let (outcome, context) = match &request.kind {
             RequestKind::Put(version) => {
                 let holders = request.responders();
-                ctx.note(Note::WriteAcknowledged { id, key: key.clone(), holders });
+                ctx.note(Note::WriteAcknowledged { id, key: key.clone(), holders, responses });
                 let milestone = RequestMilestone::WriteAcknowledged(id, key, Arc::clone(version));
                 self.volatile.milestones_this_step.push(milestone);
                 (Outcome::Written, Versions::from(Version::clone(version)).causal_context())
@@ -289,7 +289,13 @@ impl Server {
             RequestKind::Get(_) => {
                 let versions = Arc::new(request.merge_responses(&self.config.broken_rules));
                 let responders = request.responders();
-                ctx.note(Note::ReadAnswered { id, key: key.clone(), versions: Arc::clone(&versions), responders });
+                ctx.note(Note::ReadAnswered {
+                    id,
+                    key: key.clone(),
+                    versions: Arc::clone(&versions),
+                    responders,
+                    responses,
+                });
                 self.volatile.milestones_this_step.push(RequestMilestone::ReadAnswered(id, key, Arc::clone(&versions)));
                 (versions.read_outcome(), versions.causal_context())
             }

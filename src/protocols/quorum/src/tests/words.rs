@@ -13,7 +13,9 @@ use sim::OpId;
 use super::*;
 use crate::invariants::{Invariant, Violation};
 use crate::merkle::MerkleNode;
+use crate::note::Responses;
 use crate::note::VersionSource::{AntiEntropy, HintedHandoff, ReadRepair, Write};
+use crate::server::RequestKind;
 use crate::version::{Timestamp, Version, VersionClock};
 use crate::words;
 
@@ -45,12 +47,19 @@ fn siblings() -> Versions {
 fn notes() -> Vec<Note> {
     let key = || "x".to_owned();
     let held = || Arc::new(siblings());
+    let responses = || Responses(RequestKind::Get(Vec::new()));
     let ways = [A, B].into_iter().flat_map(|by| [Write(by), ReadRepair(by), HintedHandoff(B), AntiEntropy(B)]);
     let mut notes: Vec<Note> =
         ways.map(|source| Note::VersionsStored { key: key(), versions: held(), source }).collect();
     for few in [Members::first_n(1), Members::first_n(2)] {
-        notes.push(Note::WriteAcknowledged { id: id(), key: key(), holders: few });
-        notes.push(Note::ReadAnswered { id: id(), key: key(), versions: Arc::default(), responders: few });
+        notes.push(Note::WriteAcknowledged { id: id(), key: key(), holders: few, responses: responses() });
+        notes.push(Note::ReadAnswered {
+            id: id(),
+            key: key(),
+            versions: Arc::default(),
+            responders: few,
+            responses: responses(),
+        });
         notes.push(Note::QuorumNotReached { id: id(), responses: 1, required: 2, unresponsive: few });
         notes.push(Note::ReadRepairSent { key: key(), versions: held(), targets: few });
     }

@@ -2,12 +2,12 @@
 
 use model::collections::members::Members;
 use model::protocol_view::{ReplicatedValues, ServerState};
-use model::view::StoredVersion;
+use model::view::{QuorumResponse, StoredVersion};
 use sim::{OpId, ProcessId, World};
 
 use super::disk;
-use crate::server::PendingRequest;
-use crate::version::Version;
+use crate::server::RequestKind;
+use crate::version::{Version, VersionClock};
 use crate::{Member, Note, Quorum, words};
 
 impl ReplicatedValues<Self> for Quorum {
@@ -15,12 +15,7 @@ impl ReplicatedValues<Self> for Quorum {
         let disk = disk(state);
         let hinted = || disk.hints.iter().find(|((_, of_key), _)| of_key == key).map(|(_, versions)| versions);
         let own = disk.store.iter().find(|(of_key, _)| *of_key == key).map(|(_, versions)| versions);
-        let shown = |version: &Version| StoredVersion {
-            value: version.value.clone().unwrap_or_else(|| "deleted".to_owned()),
-            timestamp: words::clock(&self.process_names, &version.clock),
-            ..StoredVersion::default()
-        };
-        own.or_else(hinted).map(|versions| versions.iter().map(shown).collect()).unwrap_or_default()
+        own.or_else(hinted).iter().flat_map(|versions| versions.iter()).map(|version| self.shown(version)).collect()
     }
 
     fn describe_replica(&self, id: ProcessId, key: &str, world: &World<Self>) -> String {
@@ -39,17 +34,49 @@ impl ReplicatedValues<Self> for Quorum {
         u8::try_from(self.config.n).ok()
     }
 
-    fn responders(&self, process: &Member, op: OpId) -> Members {
-        let request = process.as_server().and_then(|server| server.volatile.pending_requests.get(&op));
-        request.map_or(Members::EMPTY, PendingRequest::responders)
+    fn is_replica(&self, id: ProcessId, key: &str) -> bool {
+        self.ring().is_replica(key, id)
     }
 
-    fn quorum_reached(&self, note: &Note) -> Option<(OpId, Members)> {
+    fn pending_responses(&self, process: &Member, op: OpId) -> Vec<QuorumResponse> {
+        let request = process.as_server().and_then(|server| server.volatile.pending_requests.get(&op));
+        request.map(|request| self.responses(request.responders(), &request.kind)).unwrap_or_default()
+    }
+
+    fn quorum_reached(&self, note: &Note) -> Option<OpId> {
         match note {
-            Note::WriteAcknowledged { id, holders: by, .. } | Note::ReadAnswered { id, responders: by, .. } => {
-                Some((*id, *by))
-            }
+            Note::WriteAcknowledged { id, .. } | Note::ReadAnswered { id, .. } => Some(*id),
             _ => None,
         }
+    }
+
+    fn quorum_responses(&self, note: &Note) -> Vec<QuorumResponse> {
+        match note {
+            Note::WriteAcknowledged { holders: servers, responses, .. }
+            | Note::ReadAnswered { responders: servers, responses, .. } => self.responses(*servers, &responses.0),
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl Quorum {
+    fn shown(&self, version: &Version) -> StoredVersion {
+        let timestamp = match &version.clock {
+            VersionClock::Timestamp(timestamp) => words::wall_clock(timestamp),
+            vector @ VersionClock::Vector(_) => words::clock(&self.process_names, vector),
+        };
+        let value = version.value.clone().unwrap_or_else(|| "deleted".to_owned());
+        StoredVersion { value, timestamp, ..StoredVersion::default() }
+    }
+
+    fn responses(&self, servers: Members, request: &RequestKind) -> Vec<QuorumResponse> {
+        let versions = |server| match request {
+            RequestKind::Put(version) => vec![self.shown(version)],
+            RequestKind::Get(answers) => {
+                let own = answers.iter().filter(|(from, _)| *from == server);
+                own.flat_map(|(_, versions)| versions.iter()).map(|version| self.shown(version)).collect()
+            }
+        };
+        servers.iter().map(|server| QuorumResponse { server, versions: versions(server), is_overlap: false }).collect()
     }
 }
