@@ -367,7 +367,7 @@ impl Facts {
         };
         match promise.violation.as_ref().filter(|breach| breach.at <= self.at()) {
             Some(Violation { at, description: facts, .. }) => told(true, format!("{name} broke at {at}: {facts}")),
-            None => told(false, format!("{name} holds")),
+            None => told(false, format!("the promise “{name}” still holds")),
         }
     }
 
@@ -394,7 +394,7 @@ impl Facts {
         let count = first.map_or(0, |_| 1 + telling.count() as u64);
         let low = low.or(high.is_none().then_some(1)).map_or(0, u64::from);
         let found = match first {
-            None => "not yet".to_owned(),
+            None => NOT_YET.to_owned(),
             Some(first) => {
                 let events = count_of(count, "event", "events");
                 format!("{events}, the first at {}: {}", first.at, first.text)
@@ -459,13 +459,19 @@ impl Facts {
         let findings: Vec<Finding> = inner.iter().map(|predicate| self.judge(predicate)).collect();
         let decided = findings.iter().any(|finding| finding.known && finding.holds == decides);
         let known = decided || findings.iter().all(|finding| finding.known);
-        // Of all that have to hold, those that do are beside the point while one does not.
-        let telling = findings.iter().filter(|finding| decides || !decided || !finding.holds);
+        // Of all that have to hold, only those that are known to fail matter, once there is one.
+        let telling = findings.iter().filter(|finding| decides || !decided || finding.known && !finding.holds);
         let mut found: Vec<&str> = telling.map(|finding| finding.found.as_str()).collect();
         found.dedup();
+        if found.len() > 1 {
+            found.retain(|found| *found != NOT_YET);
+        }
         Finding { holds: known && decided == decides, known, found: found.join("; "), progress: None }
     }
 }
+
+/// The finding about an event that hasn't happened. Beside other findings, it doesn't say which event that is.
+const NOT_YET: &str = "not yet";
 
 /// Whether something holds, and what shows it.
 fn told(holds: bool, found: String) -> Finding {

@@ -24,8 +24,8 @@ describe('a challenge whose run has failed', () => {
       const plate = await mount(page, lab);
       const verdict = () => page.locator(`[data-challenge="${lab}"] [data-part="verdict"]`).innerText();
       await plate.goTo(end);
-      await until('the verdict', verdict, (text) => /^Not passed\. Missing: \w/.test(text));
-      assert.match(await plate.now().innerText(), /^Not passed\. Missing: \w/);
+      await until('the verdict', verdict, (text) => /^Not passed\. Not achieved: “\w/.test(text));
+      assert.match(await plate.now().innerText(), /^Not passed\. Not achieved: “\w/);
       for (const [row, button] of solution) await plate.root.locator('[data-switch]').nth(row).locator('button').nth(button).click();
       await until('the pass', verdict, (text) => text === 'Challenge passed.');
       assert.equal((await plate.state()).us, end * 1_000);

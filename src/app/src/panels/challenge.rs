@@ -24,7 +24,7 @@ pub(crate) fn progress_line(state: &LabState) -> Markup {
         @match open.and_then(|nth| Some((nth, challenge.goals.get(nth)?, standing.get(nth)?))) {
             Some((nth, goal, (mark, finding))) => {
                 b { @if challenge.goals.len() > 1 { "Goal " (nth + 1) " of " (challenge.goals.len()) } @else { "Goal" } } " " (words::caption(&goal.text))
-                " " span.trial-note { @if let Mark::Lost(_) = mark { "lost in this run" } @else if let Some(finding) = finding { (open_note(state, finding)) } }
+                " " span.trial-note { @if let Mark::Lost(_) = mark { "failed in this run" } @else if let Some(finding) = finding { (open_note(state, finding)) } }
             }
             None if standing.is_empty() => b { "Your own setup. Start again to try the challenge." },
             None => b { (icon::icon("ok")) @if trial.shows_solution { " Every goal is reached" } @else { " Challenge passed" } },

@@ -101,7 +101,7 @@ fn is_startup(event: &EventView) -> bool {
 pub(crate) fn failure_verdict(state: &LabState) -> Option<Markup> {
     let missed = state.missed_goals();
     (!missed.is_empty()).then(|| {
-        html! { b { "Not passed." } " Missing:" @for goal in missed { " " (words::caption(goal)) "." } }
+        html! { b { "Not passed." } " Not achieved:" @for goal in missed { " “" (words::caption(goal)) "”." } }
     })
 }
 

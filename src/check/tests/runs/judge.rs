@@ -500,7 +500,7 @@ fn a_broken_promise_counts_from_when_it_broke() {
     check(run, 2_000, &Predicate::PromisesHold(true), false, found);
     check(run, 2_000, &Predicate::PromisesHold(false), true, found);
     let breaks = |name: &str| Predicate::Breaks(name.into());
-    check(run, 1_999, &breaks("Election safety"), false, "Election safety holds");
+    check(run, 1_999, &breaks("Election safety"), false, "the promise “Election safety” still holds");
     check(run, 2_000, &breaks("Election safety"), true, found);
     check(run, 2_000, &breaks("Log matching"), false, "there is no promise Log matching");
 }
