@@ -118,9 +118,36 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 }
 
 #[test]
+fn later_turns_show_each_cashiers_token_and_what_the_balance_should_be() {
+    let said = words(&lab("the-sleeper", &[]), 16_000);
+    for part in ["|#4|", "|#5|", "|980 should be 960|", "|970 should be 950|"] {
+        assert!(said.contains(part), "{part}: {said}");
+    }
+}
+
+#[test]
+fn an_update_that_finds_too_little_is_rejected_and_the_undoing_is_still_blamed() {
+    let state = lab("the-last-seat", &[]);
+    assert!(words(&state, 2_240).contains("|0 rows updated"));
+    assert!(illustrate(&state, DESK).unwrap().markup.contains("class=\"cross\""));
+    assert!(!words(&state, 4_000).contains("was later undone") && words(&state, 4_300).contains("was later undone"));
+}
+
+#[test]
+fn an_instances_failures_end_with_the_version_that_caused_them() {
+    let state = lab("the-rename", &[]);
+    let first_failures = |at| {
+        state.seek(ms(at));
+        let markup = illustrate(&state, DESK).unwrap().markup;
+        markup.split('<').find(|tag| tag.starts_with("rect class=\"solid is-fault\"")).unwrap().to_owned()
+    };
+    assert_eq!([first_failures(2_700), first_failures(4_000)], [first_failures(2_450), first_failures(2_450)]);
+}
+
+#[test]
 fn a_designs_history_adds_up_to_its_downtime() {
     let state = lab("four-machines", &[]);
-    for (at, steps) in [(7_300, 60), (14_600, 120)] {
+    for (at, steps) in [(7_300, 240), (14_600, 480)] {
         state.seek(ms(at));
         let Some(SceneView::Sites(view)) = state.with_run(|run| run.scene(SceneKind::Sites)) else {
             panic!("no sites")
@@ -131,6 +158,41 @@ fn a_designs_history_adds_up_to_its_downtime() {
         }
     }
     assert!(words(&state, 14_600).contains("|3 machines, 1 may fail|84 h down|4 machines, 1 may fail|156 h down|"));
+}
+
+/// Returns the words of the scene's key at a moment.
+fn key_words(state: &LabState, at: u64) -> Vec<String> {
+    state.seek(ms(at));
+    illustrate(state, DESK).unwrap().legend_entries.into_iter().map(|(_, words)| words).collect()
+}
+
+#[test]
+fn the_key_of_a_year_has_the_marks_that_are_drawn() {
+    assert_eq!(key_words(&lab("better-machines", &[]), 14_600), ["outage", "up"]);
+    assert_eq!(key_words(&lab("your-year", &[]), 14_600), ["power cut or bad release", "outage", "under 3 h", "up"]);
+}
+
+#[test]
+fn outages_that_are_close_together_are_each_named_in_full() {
+    let said = words(&lab("four-machines", &[]), 14_600);
+    assert!(said.contains("|B+C|A+D|A+D|B+C|B+C+D|"), "{said}");
+}
+
+#[test]
+fn traffic_follows_the_hot_key_at_once_and_only_a_full_queue_spills() {
+    let state = lab("twice-the-machines", &[]);
+    let said = words(&state, 4_000);
+    assert!(!said.contains("|0/s|") && !said.contains("|0% so far|"), "{said}");
+    assert_eq!([0, 3_000].map(|at| key_words(&state, at).contains(&"refused".to_owned())), [false, true]);
+}
+
+#[test]
+fn a_key_is_cached_until_it_leaves_its_old_home() {
+    let state = lab("the-fifth-cache", &[]);
+    assert!(!words(&state, 3_000).contains("% cached"));
+    let markup = illustrate(&state, DESK).unwrap().markup;
+    assert!(markup.split('<').filter(|tag| tag.contains("key hollow")).all(|tag| tag.contains("d=\"\"")));
+    assert!(words(&state, 8_000).contains("|3.3 s in queue|"), "{}", words(&state, 8_000));
 }
 
 #[test]
@@ -252,6 +314,34 @@ fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
         places.len()
     };
     assert_eq!([crosses(false), crosses(true)], [1, 2]);
+}
+
+#[test]
+fn a_slow_consumer_works_through_its_batch_loses_its_partition_and_has_its_commit_rejected() {
+    let state = lab("the-slow-batch", &[]);
+    for (at, status, has_partition) in
+        [(210, "|batch: 10 to go|", true), (6_210, "|past deadline|", false), (7_255, "|commit rejected|", false)]
+    {
+        assert_eq!(words(&state, at).matches(status).count(), 2, "{}", words(&state, at));
+        let routes = illustrate(&state, DESK).unwrap().arrangement.routes;
+        assert_eq!(routes.iter().any(|route| route.callees == [ProcessId(2)]), has_partition, "at {at}");
+    }
+}
+
+#[test]
+fn a_verdict_is_drawn_as_the_stalled_nodes_own_then_as_everybodys_and_then_as_refuted() {
+    let state = lab("the-accuser", &[]);
+    for (at, counts) in [(11_740, [1, 0, 0]), (15_010, [0, 4, 4]), (16_500, [0, 0, 4])] {
+        state.seek(ms(at));
+        let markup = illustrate(&state, DESK).unwrap().markup;
+        assert_eq!(["is-dead", "is-wronged", "\"harm\""].map(|class| markup.matches(class).count()), counts, "at {at}");
+    }
+}
+
+#[test]
+fn separate_coordinators_have_their_own_links_to_both_databases() {
+    let routes = illustrate(&lab("clean-up", &[]), DESK).unwrap().arrangement.routes;
+    assert_eq!(routes.iter().map(|route| route.callees.len()).collect::<Vec<_>>(), [1; 4]);
 }
 
 #[test]
