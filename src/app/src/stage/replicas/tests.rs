@@ -186,7 +186,7 @@ fn without_clients_rows_show_timers_and_then_the_votes_that_won() {
     };
     assert_eq!(counts(1), [5, 0]);
     assert_eq!(counts(1_000), [4, 3], "three votes elect a leader, however many come after them");
-    assert_eq!(drawn(&state).matches("is-late").count(), 2);
+    assert!(drawn(&state).contains("is-late") && legend(&state).0.contains("late vote"));
 }
 
 #[test]

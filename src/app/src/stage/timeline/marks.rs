@@ -51,8 +51,9 @@ pub(super) fn on_line(
         .find(|mark| mark.event.kind == EventKind::Violation)
         .map(|mark| scale.x(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
-    let mut marks = event_marks(state, story, now);
-    for mark in membership_marks(state, story, now) {
+    // Of the marks at one moment, a command comes first and gets the label.
+    let mut marks = membership_marks(state, story, now);
+    for mark in event_marks(state, story, now) {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
     }
     let drawn = html! {
