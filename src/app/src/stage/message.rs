@@ -215,8 +215,7 @@ pub(crate) fn message_shape(shape: &MessageShape, heading: f32, is_bare: bool) -
 
 /// Draws a tag that points towards the receiver.
 fn pentagon_tag(class: &'static str, heading: f32) -> Markup {
-    let flip = if heading.abs() > 90.0 { "scale(-1 1)" } else { "" };
-    html! { path class=(class) d=(TAG) transform=(flip) {} }
+    html! { path class=(class) d=(TAG) transform={ "rotate(" (Coord(heading)) ")" } {} }
 }
 
 fn entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
