@@ -20,9 +20,7 @@ pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> 
         let unaware =
             monitor.crash.map_or(0, |crash| monitor.count_believing(crash.node, ..Belief::Dead, world.processes()));
         let taken = monitor.crash.map_or(0, |crash| crash.known_at.unwrap_or(world.now()).since(crash.at).0);
-        // It runs like a clock. The result is rounded up, so that it meets a limit only if it is within it.
-        let seconds = if unaware > 0 { taken / 1_000_000 } else { taken.div_ceil(1_000_000) };
-        let seconds = Figure::new("Seconds to find out", seconds.cast_signed());
+        let seconds = Figure::new("Seconds to find out", taken.div_ceil(1_000_000).cast_signed());
         vec![
             if system.config.busy_node.is_some() {
                 short("Wrongly dead", wrong)
