@@ -8,6 +8,7 @@ pub(crate) mod key;
 pub(crate) mod message;
 pub(crate) mod name;
 pub(crate) mod node;
+mod order;
 pub(crate) mod parts;
 pub(crate) mod picture;
 pub(crate) mod queues;

@@ -9,6 +9,7 @@ use sim::ProcessId;
 use super::{CutLine, Point, Side, point};
 use crate::dom::number::sin_cos;
 use crate::lab::viewport::Viewport;
+use crate::stage::order::sort_short;
 
 /// The minimum distance from a cut to a client's centre.
 const CLIENT: f32 = 20.0;
@@ -207,7 +208,7 @@ pub(super) fn sides(parts: &[Vec<ProcessId>], at: &[Point], frame: Viewport) -> 
     }
     // The largest side chooses first.
     let mut order: Vec<&Vec<ProcessId>> = parts.iter().collect();
-    order.sort_by_key(|members| core::cmp::Reverse(members.len()));
+    sort_short(&mut order, |members| core::cmp::Reverse(members.len()));
     let mut found = Vec::new();
     for members in order {
         let near = mean(members);

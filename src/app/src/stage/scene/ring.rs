@@ -9,6 +9,7 @@ use super::{LINK_END_RADIUS, LabelSide, Point, RING_RADIUS, point};
 use crate::dom::number::sin_cos;
 use crate::lab::sides::client_facing_servers;
 use crate::lab::viewport::Viewport;
+use crate::stage::order::sort_short;
 
 /// The furthest that nodes are pushed down by a row of background nodes.
 const BELOW_ROW: f32 = 284.0;
@@ -262,7 +263,7 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
     let is_at_edge = |at: &Point| at.x > centre.x && (at.y - centre.y).abs() < LINK_END_RADIUS;
     let above = if frame.is_narrow() && servers.iter().any(is_at_edge) { (height / 3.0).min(108.0) } else { 0.0 };
     let mut order: Vec<usize> = (0..on_right.len()).collect();
-    order.sort_by(|a, b| height_of(a).total_cmp(&height_of(b)));
+    sort_short(&mut order, height_of);
     let right = on_right.iter().filter(|right| **right).count();
     let counts = [on_right.len() - right, right];
     let mut placed = [0_usize; 2];

@@ -148,8 +148,20 @@ fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec
     named.into_iter().zip(lanes).flat_map(of).collect()
 }
 
+/// Returns the start and the end of each completed operation, merging the clients' lists by their ends.
+fn completed_ops(clients: &[ClientLane]) -> impl Iterator<Item = (Time, &OpEnd)> {
+    let mut lists: Vec<_> = clients
+        .iter()
+        .map(|client| client.ops.iter_from(0).filter_map(|op| Some((op.from, op.completion.as_ref()?))).peekable())
+        .collect();
+    core::iter::from_fn(move || {
+        let heads = lists.iter_mut().filter_map(|list| Some((list.peek()?.1.at, list)));
+        heads.min_by_key(|(at, _)| *at)?.1.next()
+    })
+}
+
 /// How a request ended.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum RequestOutcome {
     Failed,
     Stale,
@@ -162,17 +174,12 @@ fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, nam
         Verdict::Ok => RequestOutcome::Succeeded,
         Verdict::Failed | Verdict::Unknown => RequestOutcome::Failed,
     };
-    let mut ends: Vec<(Time, RequestOutcome, Time)> = Vec::new();
-    for client in clients {
-        let ended = client.ops.iter_from(0).filter_map(|op| Some((op.completion.as_ref()?, op.from)));
-        ends.extend(ended.map(|(end, from)| (end.at, outcome(end), from)));
-    }
-    ends.sort_unstable();
     let mut spans: Vec<(Time, Time, RequestOutcome)> = Vec::new();
-    for (at, outcome, from) in ends {
+    for (from, end) in completed_ops(clients) {
+        let (at, outcome) = (end.at, outcome(end));
         match spans.last_mut().filter(|last| from < last.1 + gap) {
-            Some(last) if last.2 == outcome => last.1 = at,
-            Some(&mut (_, end, _)) => spans.push((from.max(end), at, outcome)),
+            Some(last) if last.2 == outcome => last.1 = last.1.max(at),
+            Some(&mut (_, until, _)) => spans.push((from.max(until).min(at), at, outcome)),
             None => spans.push((from, at, outcome)),
         }
     }

@@ -8,6 +8,7 @@ use super::path::{Path, PathsByStyle};
 use super::{Axis, LANE, LanesLayout};
 use crate::dom::number::Coord;
 use crate::stage::node::{epoch_class, role_class};
+use crate::stage::order::sort_short;
 use crate::stage::words::split_name;
 
 /// Strokes closer than this fall on one pixel, so only one is drawn.
@@ -23,7 +24,7 @@ pub(crate) fn lane_order(story: &RunOverview) -> Vec<usize> {
             let side = side_of(cut, story.server_lanes[i].process).unwrap_or(0);
             cut.sides[side].iter().min().map_or(0, |id| id.index())
         };
-        order.sort_by_key(|&i| (first(i), i));
+        sort_short(&mut order, |&i| first(i));
     }
     order
 }
