@@ -134,18 +134,15 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
 }
 
 /// Returns bars for request outcomes: solid for success, red for failure. Requests less than `gap` apart share a bar.
-/// The first of two or three named clients has the upper lane, and the others the lower.
+/// Two named clients get a lane each.
 fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<Bar> {
     let (people, clients) = (&state.lesson_text.stake.people, &snapshot.overview.client_lanes);
     let named: Vec<_> = clients.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
-    if !(2..=3).contains(&named.len()) {
-        return operation_outcome_bars(clients, gap, BandLane::Both, None);
-    }
-    let lanes = [BandLane::Upper, BandLane::Lower, BandLane::Lower];
+    let [upper, lower] = named[..] else { return operation_outcome_bars(clients, gap, BandLane::Both, None) };
     let of = |((ops, name), lane): ((&ClientLane, &str), BandLane)| {
         operation_outcome_bars(core::slice::from_ref(ops), gap, lane, Some(name))
     };
-    named.into_iter().zip(lanes).flat_map(of).collect()
+    [(upper, BandLane::Upper), (lower, BandLane::Lower)].into_iter().flat_map(of).collect()
 }
 
 /// Returns the start and the end of each completed operation, merging the clients' lists by their ends.
