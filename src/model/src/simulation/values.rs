@@ -108,6 +108,9 @@ impl<P: Narrate> Simulation<P> {
             let QuorumRule(groups) = if is_write { &rules.write_quorum } else { &rules.read_quorum };
             let quorum_size = groups.first().map_or(0, |group| group.1);
             ops.insert(0, QuorumOp { client: record.id.client, is_write, quorum_size, responses });
+            if ops.len() == QUORUM_OPS_MAX {
+                break;
+            }
         }
         ops
     }
