@@ -86,6 +86,13 @@ impl Canvas<'_> {
         self.text("mid", at, &name::abbreviate(&self.name(id), letters, &self.view.nodes));
     }
 
+    /// Adds the heavier ring of a replicated service's leader to the key.
+    pub(super) fn explain_leader(&mut self) {
+        if self.view.nodes.iter().any(|node| node.role == Role::Leader) {
+            self.add_to_key(html! { circle.machine-outline.is-plain.is-leading r="7" {} }, "leader");
+        }
+    }
+
     /// Draws a ring without any words.
     pub(super) fn draw_plain_ring(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
         let ProcessArea { at, half_size: half } = body;

@@ -4,7 +4,6 @@
 use core::f32::consts::{FRAC_PI_2, TAU};
 
 use maud::html;
-use model::view::Role;
 use model::view::scene::{Watcher, WatchersView};
 use sim::{ProcessId, Span, Time};
 
@@ -106,18 +105,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         };
         canvas.add_to_key(html! { path.axis d="M-10 0H10" {} }, words);
     }
-    explain_leader(canvas);
+    canvas.explain_leader();
     match (customer, canvas.is_narrow) {
         (Some(customer), _) => draw_customer_pages(canvas, view, customer, wheel),
         (None, true) => draw_value_history(canvas, view, point(0.0, wheel.y + 4.0)),
         (None, false) => draw_value_history(canvas, view, point(wheel.x + 6.0, 0.0)),
-    }
-}
-
-/// Adds the heavier ring of a replicated service's leader to the key.
-pub(super) fn explain_leader(canvas: &mut Canvas<'_>) {
-    if canvas.view.nodes.iter().any(|node| node.role == Role::Leader) {
-        canvas.add_to_key(html! { circle.machine-outline.is-plain.is-leading r="7" {} }, "leader");
     }
 }
 

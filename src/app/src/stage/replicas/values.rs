@@ -179,15 +179,14 @@ impl ReplicaScene {
         (left, width): (f32, f32),
     ) -> Markup {
         let letters = self.chars_that_fit(width - 3.0);
-        let (refuses, is_hint) = (note == Some(Note::Refuses), note == Some(Note::Hint));
-        let (colour, detail) = match version.writers[..] {
-            _ if is_hint => (version.write_number, "a hint".to_owned()),
-            _ if refuses => (0, if letters >= 10 { "can’t write" } else { "no write" }.to_owned()),
-            [Writer { client, amount: None }] => {
+        let (colour, detail) = match (note, &version.writers[..]) {
+            (Some(Note::Hint), _) => (version.write_number, "a hint".to_owned()),
+            (Some(Note::Refuses), _) => (0, if letters >= 10 { "can’t write" } else { "no write" }.to_owned()),
+            (None, &[Writer { client, amount: None }]) => {
                 let by = if self.client_name(client).len() + 3 <= letters { "by " } else { "" };
                 (client_colour(&self.snapshot.view, client), [by, self.client_name(client)].concat())
             }
-            _ => (version.write_number, timestamp_label(version, letters)),
+            (None, _) => (version.write_number, timestamp_label(version, letters)),
         };
         // A negative count means that the system has gone wrong.
         let negative = version.value.strip_prefix('-').map(|digits| ["−", digits].concat());
@@ -198,7 +197,7 @@ impl ReplicaScene {
         let has_units = shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINES;
         let words = if has_units { CellRow { height: band.height - UNITS_HEIGHT - 2.0, ..band } } else { band };
         html! {
-            g.cell.value.(epoch_class(colour)).is-known[colour > 0 && !is_hint].is-hint[is_hint].is-negative[negative.is_some()].is-refusing[refuses] {
+            g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[note == Some(Note::Refuses)] {
                 (band.rect(left, left + width))
                 (words.cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
                 @if has_units { (self.draw_counter_units(&version.writers, band, (left, width))) }

@@ -10,7 +10,6 @@ use model::view::scene::{Access, Activity, LaneStep, LanesView, Tone, ValueCell}
 
 use self::rows::Rows;
 use super::canvas::{CELL, Canvas, Fill};
-use super::watchers::explain_leader;
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, point};
 
@@ -129,7 +128,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
         draw_statement(canvas, &columns, y, step);
     }
     if view.tracks.iter().any(|track| track.owners.len() > 1) {
-        explain_leader(canvas);
+        canvas.explain_leader();
     }
     canvas.explain_cell("solid t1", "initial");
     if !verdict.is_empty() {
