@@ -83,13 +83,14 @@ fn a_write_and_a_read_show_their_quorums_and_where_they_overlap() {
     assert_eq!(picture.matches("data-member").count(), 4);
 }
 
-/// Three servers with R = W = 2, and a client at the first and at the last.
-fn quorum_lab() -> LabState {
+/// Three servers without read repair. The writer and one reader are at the first, and another reader is at the last.
+fn quorum_lab(r: u32, w: u32) -> LabState {
     let mut lab = lab(Size::Small);
     let near = |name: &str, id| ClientConfig { linked_servers: vec![ProcessId(id)], ..ClientConfig::idle(name) };
     lab.scenario.nodes.truncate(3);
-    lab.scenario.clients = vec![near("writer", 0), near("reader", 2)];
-    lab.scenario.protocol = ProtocolConfig::Quorum(QuorumConfig { read_repair: false, ..QuorumConfig::default() });
+    lab.scenario.clients = vec![near("writer", 0), near("far", 2), near("near", 0)];
+    lab.scenario.protocol =
+        ProtocolConfig::Quorum(QuorumConfig { r, w, read_repair: false, ..QuorumConfig::default() });
     lab.scenario.script.clear();
     let run = lab.start();
     LabState::new(lab, run)
@@ -101,7 +102,7 @@ fn request(state: &LabState, client: u8, op: Op) {
 
 #[test]
 fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
-    let state = quorum_lab();
+    let state = quorum_lab(2, 2);
     let to_others = |change: &dyn Fn(_, _) -> Action<Op>| {
         (1..3).all(|id| state.act(change(ProcessId(0).into(), ProcessId(id).into())))
     };
@@ -117,6 +118,44 @@ fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
     assert!(read.responses.iter().any(|response| write.response_of(response.server).is_some()), "{ops:?}");
     let picture = drawn(&state);
     assert!(!picture.contains("overlap") && picture.matches(">nothing<").count() >= 2, "{picture}");
+}
+
+#[test]
+fn a_read_that_misses_an_unconfirmed_write_is_stale_only_if_another_read_has_seen_it() {
+    let is_stale = |was_seen| {
+        let state = quorum_lab(1, 3);
+        let get = || Op::Get { key: "x".to_owned() };
+        for id in 1..3 {
+            assert!(state.act(Action::Cut { from: ProcessId(0).into(), to: ProcessId(id).into(), both: true }));
+        }
+        request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
+        state.seek(ms(50));
+        if was_seen {
+            request(&state, 5, get());
+        }
+        state.seek(ms(150));
+        request(&state, 4, get());
+        state.seek(ms(250));
+        let snapshot = state.snapshot.get();
+        let end = snapshot.overview.client_lanes[1].latest_ops(ms(250)).next().unwrap().completion.clone().unwrap();
+        assert_eq!(end.result_label, "nothing");
+        end.is_stale_read
+    };
+    assert_eq!([is_stale(false), is_stale(true)], [false, true]);
+}
+
+#[test]
+fn a_commit_that_a_new_leader_inherits_is_not_called_a_fault() {
+    let mut lab = lab(Size::Small);
+    let ProtocolConfig::Raft(config) = &mut lab.scenario.protocol else { unreachable!() };
+    config.no_op_on_election = false;
+    let state = unscripted_lab(lab);
+    state.write();
+    state.seek(ms(2_000));
+    assert!(state.act(Action::Crash(state.snapshot.get().leader().unwrap().id.into())));
+    state.seek(ms(4_000));
+    let picture = drawn(&state);
+    assert!(picture.contains("entry 1 committed, on ") && !picture.contains("old term"), "{picture}");
 }
 
 #[test]
