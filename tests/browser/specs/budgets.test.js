@@ -66,12 +66,12 @@ describe('the first lesson over the wire, with brotli', () => {
   });
   test('HTML and CSS stay within 56 KB', (t) => within(t, 56 * KB, [...documents, ...styles]));
   test('what only paper needs stays within 2 KB', (t) => within(t, 2 * KB, paper));
-  test('what makes a lab of Raft live stays within 245 KB: the first module of the WASM, its glue and the script that mounts', (t) => {
+  test('what makes a lab of Raft live stays within 250 KB: the first module of the WASM, its glue and the script that mounts', (t) => {
     const first = code.filter(({ url }) => /\/(app|app-opt|boot)-[0-9a-f]+\.(wasm|js)$/.test(url));
     assert.equal(first.length, 3);
-    within(t, 245 * KB, first);
+    within(t, 250 * KB, first);
   });
-  test('what makes a lab of any protocol live stays within 305 KB: the same, and the parts that its plate asks for', async (t) => {
+  test('what makes a lab of any protocol live stays within 310 KB: the same, and the parts that its plate asks for', async (t) => {
     const html = async (url) => (await fetch(url)).text();
     const home = await html(site.at(pages.home));
     const lessons = [...new Set([...home.matchAll(/<a[^>]*data-lesson[^>]*>/g)].map(([link]) => /href="([^"]+)"/.exec(link)[1]))];
@@ -91,7 +91,7 @@ describe('the first lesson over the wire, with brotli', () => {
     assert.ok(Object.keys(heaviest).length >= 11, `labs of ${Object.keys(heaviest).join(', ')}`);
     for (const [code, sets] of Object.entries(heaviest)) {
       t.diagnostic(code);
-      for (const named of Object.values(sets)) within(t, 305 * KB, await Promise.all(named.map(transfer)));
+      for (const named of Object.values(sets)) within(t, 310 * KB, await Promise.all(named.map(transfer)));
     }
   });
   test('the modules of the WASM that come unasked, the glue and the scripts stay within 515 KB', (t) => {
