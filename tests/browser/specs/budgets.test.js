@@ -1,4 +1,4 @@
-// Ceilings on what pages fetch, about a third above the real sizes, to catch accidents. The reader's time is what counts:
+// Ceilings on what pages fetch, a little above the real sizes, to catch accidents. The reader's time is what counts:
 // a commit that says why may raise a ceiling, as long as `cargo xtask bench --only visit` meets its goals for text and labs.
 
 import assert from 'node:assert/strict';
