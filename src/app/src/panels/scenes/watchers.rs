@@ -71,6 +71,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     };
     let (sin, cos) = direction(operator);
     draw_source(canvas, view, centre, point(centre.x + radii.x * cos, centre.y + radii.y * sin));
+    let (steep, _) = sin_cos(step / 2.0);
     let mut has_delays = false;
     for (nth, watcher) in view.watchers.iter().enumerate() {
         let (sin, cos) = direction(nth + usize::from(nth >= operator));
@@ -88,7 +89,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
             if view.is_pushed { (vec![view.operator], 34.0) } else { (view.servers.clone(), SERVICE) };
         let (from, to) =
             (canvas.edge_facing(watcher.id, centre), centre.lerp(at, reach / centre.distance(at).max(reach)));
-        has_delays |= customer.is_some() && label_propagation_delay(canvas, view, watcher, to.lerp(from, 0.55));
+        // At the top and the bottom of the wheel, labels would stand side by side. The steepest link has its own further out.
+        let is_steepest = !canvas.is_narrow && (-steep..steep).contains(&cos);
+        let label = to.lerp(from, if is_steepest { 0.8 } else { 0.55 });
+        has_delays |= customer.is_some() && label_propagation_delay(canvas, view, watcher, label);
         if is_slow(canvas, watcher.id) && view.watchers.len() <= FEW {
             canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * sin.signum()), "slow link");
         }
