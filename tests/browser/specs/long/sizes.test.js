@@ -69,8 +69,8 @@ describe('a plate', () => {
   const all = ['clients', 'safety', 'diagram', 'machines', 'logs', 'dials', 'compare-with', 'keys', 'share', 'words'];
   const named = {
     'hold-two-leaders': { row: /^Cut\s*Heal\s*Crash, restart…[^]*Write$/, sheets: all },
-    'two-leaders': { row: /^Network\s*whole\s*cut\s*A follower waits\s*150 ms to 300 ms$/, sheets: all },
-    'first-election': { row: /^A\s*up\s*down\s*A follower waits\s*150 ms to 300 ms$/, sheets: all.slice(1) },
+    'two-leaders': { row: /^Network\s*whole\s*cut\s*Election timeout\s*150 ms to 300 ms$/, sheets: all },
+    'first-election': { row: /^A\s*up\s*down\s*Election timeout\s*150 ms to 300 ms$/, sheets: all.slice(1) },
   };
   for (const [lab, wanted] of Object.entries(named)) {
     for (const how of ['the button', 'A']) {
