@@ -53,3 +53,58 @@ export function illegible(root, least) {
   });
   return found;
 }
+
+/** In the page: brings a lab to life and measures it at each stop, after which it may do something to a machine. */
+async function measureStops([measure, { lab, least, moments, shares, seed }]) {
+  const root = document.getElementById(lab);
+  const frame = () => new Promise((drawn) => { requestAnimationFrame(drawn); });
+  const until = async (what, find) => {
+    for (const deadline = Date.now() + 20_000; !find(); await frame()) {
+      if (Date.now() > deadline) throw new Error(`${lab}: waited in vain for ${what}`);
+    }
+    return find();
+  };
+  const click = (target) => target.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  const random = (count) => (seed = seed * 48_271 % 2_147_483_647) % count;
+  async function jumpTo(ms) {
+    const line = root.appendChild(document.createElement('button'));
+    Object.assign(line.dataset, { do: 'to-line', atUs: ms * 1_000, line: 2 ** 32 - 1 });
+    line.click();
+    line.remove();
+    await until(`${ms} ms`, () => Number(root.querySelector('[data-clock]').dataset.us) === ms * 1_000);
+    // A lab whose room has changed is measured after one frame, and drawn anew in the next.
+    for (let count = 0; count < 3; count += 1) await frame();
+  }
+  async function injectFault() {
+    const nodes = root.querySelectorAll('.stage-svg [data-node]');
+    click(nodes[random(nodes.length)]);
+    const buttons = () => root.querySelectorAll('.chosen button:enabled');
+    await until('the buttons of a machine', () => buttons().length);
+    // The first two crash or restart it, and pause or resume it.
+    click(buttons()[random(Math.min(2, buttons().length))]);
+    await frame();
+    root.querySelector('[data-do="play"].is-on')?.click();
+    root.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+    await until('its buttons to close', () => buttons().length === 0);
+  }
+
+  root.scrollIntoView({ block: 'center', behavior: 'instant' });
+  await until('it to be live', () => root.matches('[data-mounted][data-complete]'));
+  const end = () => Math.min(Number(root.querySelector('[data-playhead]').getAttribute('aria-valuemax')), 14_000);
+  const found = [];
+  for (const stop of moments ?? shares) {
+    const ms = moments ? stop : Math.round(end() * stop);
+    await jumpTo(ms);
+    found.push(...measure(root, least).map((fault) => `${lab} at ${ms} ms: ${fault}`));
+    if (shares && stop < 1) await injectFault();
+  }
+  return found;
+}
+
+/**
+ * Returns what is illegible in a lab: either at its `moments`, in ms, or at `shares` of its run with a random fault after
+ * each. All of it happens in one call to the page, because a round trip takes longer than a measurement.
+ */
+export async function illegibleIn(page, options) {
+  return page.evaluate(measureStops, [await page.evaluateHandle(`(${illegible})`), options]);
+}

@@ -24,6 +24,9 @@ const outOfSight = (plate, selectors) => {
   });
 };
 
+/** In the page: each lab's id, with what `measure` finds in it. */
+const measureEachLab = ([measure, selectors]) => [...document.querySelectorAll('figure.plate[data-lab]')].map((plate) => [plate.id, measure(plate, selectors)]);
+
 describe('a lab beside its text', () => {
   let site, browser;
   before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
@@ -34,25 +37,29 @@ describe('a lab beside its text', () => {
     return { ...visited, plate: await mount(visited.page, lab) };
   }
 
-  for (const [width, height] of screens) {
-    test(`is whole in a window of ${width} by ${height}, in every lesson`, { timeout: 180_000 }, async () => {
-      const { page, context } = await visit(browser, 'about:blank', { ...(width < 500 && phone), viewport: { width, height } });
+  for (const [place, options, sizes] of [['a desk', {}, screens.slice(0, -1)], ['a phone', phone, screens.slice(-1)]]) {
+    test(`is whole in the window of ${place}, in every lesson`, { timeout: 300_000 }, async () => {
+      const { page, context } = await visit(browser, 'about:blank', options);
       const wrong = [];
       let seen = 0;
       for (const lesson of lessons()) {
         await page.goto(site.at(lesson));
         await page.evaluate(() => document.fonts.ready);
-        for (const plate of await page.locator('figure.plate[data-lab]').all()) {
-          seen += 1;
-          const away = await plate.evaluate(outOfSight, rows);
-          if (away.length > 0) wrong.push(`${lesson}#${await plate.getAttribute('id')}: ${away.join(', ')}`);
+        const measure = await page.evaluateHandle(`(${outOfSight})`);
+        for (const [width, height] of sizes) {
+          await page.setViewportSize({ width, height });
+          const labs = await page.evaluate(measureEachLab, [measure, rows]);
+          seen += labs.length;
+          for (const [lab, away] of labs) if (away.length > 0) wrong.push(`${lesson}#${lab} at ${width} by ${height}: ${away.join(', ')}`);
         }
       }
-      assert.ok(seen > 40, `${seen} labs`);
+      assert.ok(seen > 40 * sizes.length, `${seen} labs`);
       assert.deepEqual(wrong, []);
       await context.close();
     });
+  }
 
+  for (const [width, height] of screens) {
     test(`is whole there while it runs and tells what happens, at ${width} by ${height}`, async () => {
       const { plate, context } = await open('two-leaders', { ...(width < 500 && phone), viewport: { width, height } });
       assert.deepEqual(await plate.root.evaluate(outOfSight, rows), []);

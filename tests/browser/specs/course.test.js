@@ -1,11 +1,11 @@
 // Every lesson, as it stands: its labs come to life whatever they run, play, and unfold; nothing is wrong with the page
-// (`long/accessibility.test.js` has the dark theme); nothing runs over its edge on a phone.
+// (`long/accessibility.test.js` has the dark theme).
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { findings } from '../lib/axe.js';
-import { launch, narrow, until, visit, wide } from '../lib/browser.js';
-import { mount, mountAll } from '../lib/plate.js';
+import { launch, visit, wide } from '../lib/browser.js';
+import { mount } from '../lib/plate.js';
 import { lessons, serve } from '../lib/site.js';
 
 /** In the page: what lies over something that unfolds, wherever it is in the window. */
@@ -38,8 +38,9 @@ describe('the lessons', () => {
   });
 
   for (const lesson of lessons()) {
-    test(`${lesson}: every lab comes to life, plays, stops, and unfolds over the text`, async () => {
-      const { page, record, context } = await visit(browser, site.at(lesson), { viewport: wide });
+    test(`${lesson}: axe finds nothing, and every lab comes to life, plays, stops, and unfolds over the text`, async () => {
+      const { page, record, context } = await visit(browser, site.at(lesson), { viewport: wide, colorScheme: 'light' });
+      assert.deepEqual(await findings(page), []);
       const labs = await page.locator('figure.plate[data-plate]').evaluateAll((all) => all.map((one) => one.dataset.plate));
       assert.ok(labs.length >= 3, `it has ${labs.length} labs`);
       const covered = {};
@@ -59,21 +60,6 @@ describe('the lessons', () => {
       }
       assert.deepEqual(record.errors, []);
       assert.deepEqual(covered, {}, 'nothing lies over what unfolds');
-      await context.close();
-    });
-
-    test(`${lesson}: axe finds nothing`, async () => {
-      const { page, context } = await visit(browser, site.at(lesson), { viewport: wide, colorScheme: 'light' });
-      assert.deepEqual(await findings(page), []);
-      await context.close();
-    });
-
-    test(`${lesson}: nothing runs over the edge of a phone, before its labs are live and after`, async () => {
-      const { page, context } = await visit(browser, site.at(lesson), { viewport: narrow });
-      const over = () => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-      assert.equal(await over(), 0);
-      await mountAll(page);
-      assert.equal(await over(), 0, 'with its labs live');
       await context.close();
     });
   }

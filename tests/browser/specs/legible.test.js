@@ -1,10 +1,9 @@
-// Every lab can be read on a small laptop and on a phone, at each moment that its lesson names.
+// Every lab can be read on a small laptop and on a phone: at each moment that its lesson names, and after random faults.
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, phone, visit } from '../lib/browser.js';
-import { illegible, namedMoments } from '../lib/legibility.js';
-import { mount } from '../lib/plate.js';
+import { illegibleIn, namedMoments } from '../lib/legibility.js';
 import { lessons, serve } from '../lib/site.js';
 
 const screens = [
@@ -12,30 +11,38 @@ const screens = [
   ['a phone', phone, 11],
 ];
 
-/** In the page: a lab whose room has changed is measured after one frame, and drawn anew in the next. */
-const redrawn = () => new Promise((drawn) => { requestAnimationFrame(() => requestAnimationFrame(() => requestAnimationFrame(drawn))); });
+/** In the page: the labs that are drawn as scenes, and allow any number of faults. */
+const scenes = () => [...document.querySelectorAll('figure.plate:has(.has-scene):not(:has(.trial))')].map(({ id }) => id);
+
+/** In the page: how far it runs over the window's edge. */
+const overflow = () => document.documentElement.scrollWidth - document.documentElement.clientWidth;
 
 for (const [screen, options, least] of screens) {
-  describe(`on ${screen}, labels have at least ${least} px and lie on no others`, () => {
-    let site, browser;
-    before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
+  describe(`on ${screen}, labels have at least ${least} px and lie on no others, and nothing runs over the edge`, () => {
+    let site, browser, page, record;
+    let faulted = 0;
+    before(async () => {
+      [site, browser] = await Promise.all([serve(), launch()]);
+      ({ page, record } = await visit(browser, 'about:blank', options));
+    });
     after(async () => { await browser?.close(); await site?.close(); });
 
     for (const lesson of lessons()) {
       test(lesson, async () => {
-        const { page, context } = await visit(browser, site.at(lesson), options);
+        await page.goto(site.at(lesson));
+        assert.equal(await page.evaluate(overflow), 0, 'before its labs are live');
         const found = [];
-        for (const [lab, moments] of namedMoments(lesson)) {
-          const plate = await mount(page, lab);
-          for (const ms of moments) {
-            await plate.jumpTo(ms);
-            await page.evaluate(redrawn);
-            found.push(...(await plate.root.evaluate(illegible, least)).map((fault) => `${lab} at ${ms} ms: ${fault}`));
-          }
+        for (const [lab, moments] of namedMoments(lesson)) found.push(...await illegibleIn(page, { lab, least, moments }));
+        assert.equal(await page.evaluate(overflow), 0, 'with its labs live');
+        for (const [nth, lab] of (await page.evaluate(scenes)).entries()) {
+          const seed = Number(process.env.SEED ?? 1) + nth;
+          found.push(...await illegibleIn(page, { lab, least, shares: [0.1, 0.25, 0.4, 0.6, 1], seed }));
+          faulted += 1;
         }
-        assert.deepEqual(found, []);
-        await context.close();
+        assert.deepEqual([found, record.errors.splice(0)], [[], []]);
       });
     }
+
+    test('the scenes were among them', () => assert.ok(faulted >= 39, `${faulted} scenes`));
   });
 }

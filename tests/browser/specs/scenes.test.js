@@ -1,21 +1,16 @@
-// Labs that are drawn as scenes can be pressed and cut, and stay legible whatever happens to them.
+// Labs that are drawn as scenes can be pressed and cut.
 
 import assert from 'node:assert/strict';
-import { after, before, describe, test } from 'node:test';
+import { after, before, test } from 'node:test';
 import { launch, phone, until, visit } from '../lib/browser.js';
-import { illegible } from '../lib/legibility.js';
 import { mount } from '../lib/plate.js';
 import { serve } from '../lib/site.js';
 
 const lessons = {
-  tipping: 'scaling/the-tipping-point/',
   transactions: 'one-truth/transactions-and-isolation/',
   outbox: 'one-truth/two-systems-one-change/',
-  locks: 'agreement/locks-leases-and-fencing/',
   configuration: 'agreement/configuration-as-agreed-state/',
-  deployments: 'operating-it/changing-it-while-it-runs/',
   spares: 'what-breaks/more-machines-more-failures/',
-  shards: 'scaling/sharding-and-hot-keys/',
   merging: 'consistency/merging-instead-of-agreeing/',
   zones: 'operating-it/standing-still-safely/',
   logs: 'one-truth/logs-and-consumers/',
@@ -190,41 +185,3 @@ test('a machine in a chart of load can be pressed and paused', async (t) => {
   await plate.root.locator('.chosen').getByRole('button', { name: 'Pause' }).click();
   await plate.root.locator('[data-traffic="B"]').getByText('paused').waitFor();
 });
-
-/** Goes to a share of the run, and waits until that is drawn. */
-async function goTo(plate, share) {
-  const end = await plate.root.locator('[data-playhead]').first().getAttribute('aria-valuemax');
-  await plate.jumpTo(Math.round(Math.min(Number(end), 14_000) * share));
-  await plate.page.evaluate(() => new Promise((drawn) => { requestAnimationFrame(() => requestAnimationFrame(drawn)); }));
-}
-
-for (const [screen, options, least] of [['1280 × 720', { viewport: { width: 1280, height: 720 } }, 12], ['a phone', phone, 11]]) {
-  describe(`on ${screen}, scenes stay legible after random faults`, () => {
-    for (const lesson of Object.values(lessons)) {
-      test(lesson, async (t) => {
-        const { page } = await open(t, lesson, undefined, options);
-        let seed = Number(process.env.SEED ?? 1);
-        const random = (count) => (seed = seed * 48_271 % 2_147_483_647) % count;
-        const found = [];
-        const labs = await page.locator('figure.plate:has(.has-scene):not(:has(.trial))').evaluateAll((all) => all.map(({ id }) => id));
-        assert.ok(labs.length >= 3);
-        for (const lab of labs) {
-          const plate = await mount(page, lab);
-          const nodes = plate.root.locator('.stage-svg [data-node]');
-          for (const share of [0.1, 0.25, 0.4, 0.6, 1]) {
-            await goTo(plate, share);
-            found.push(...(await plate.root.evaluate(illegible, least)).map((fault) => `${lab} at ${share}: ${fault}`));
-            if (share === 1) break;
-            // The first two buttons crash or restart a machine, and pause or resume it.
-            await nodes.nth(random(await nodes.count())).dispatchEvent('click');
-            const buttons = plate.root.locator('.chosen button:enabled');
-            await buttons.nth(random(Math.min(2, await buttons.count() || 1))).dispatchEvent('click');
-            await plate.root.evaluate((root) => root.querySelector('[data-do="play"].is-on')?.click());
-            await plate.keys('Escape');
-          }
-        }
-        assert.deepEqual(found, []);
-      });
-    }
-  });
-}
