@@ -48,15 +48,19 @@ impl<P: Narrate> Simulation<P> {
             }
         }
         let key_indexes = self.key_indexes(view, &replicas, longest);
+        let known_commits: Vec<_> = view
+            .nodes
+            .iter()
+            .map(|node| (node.id, node.log.commit_index.max(self.last_acked_index(node.id))))
+            .collect();
         for (replica, node) in replicas.iter_mut().zip(&view.nodes).filter(|(_, node)| node.keeps_log) {
             let entries = key_indexes.iter().flat_map(|&index| self.entries(self.state(node.id), index, index));
             replica.key_entries = entries.collect();
             replica.committed_anywhere = last_where(node.log.commit_index, node.log.last_index, |index| {
                 let own = self.slot(node.id, index);
-                let knows = |other: &NodeView| other.log.commit_index >= index && self.slot(other.id, index) == own;
-                own == LogSlot::Snapshot || view.nodes.iter().any(knows)
-            })
-            .max(self.last_acked_index(node.id));
+                let knows = |&(other, commit): &(ProcessId, u64)| commit >= index && self.slot(other, index) == own;
+                own == LogSlot::Snapshot || known_commits.iter().any(knows)
+            });
         }
         let acks_unsynced_entries =
             self.timeline.protocol().log().acks_before_fsync() || view.nodes.iter().any(|node| node.machine.fsync_lies);
