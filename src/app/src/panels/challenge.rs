@@ -14,22 +14,32 @@ use crate::stage::parts::Part;
 use crate::stage::transport::failure_verdict;
 use crate::stage::words;
 
-/// Draws the line above the picture: the first goal that isn't met, and how many faults are left.
+/// Draws the line above the picture: the first goal that isn't met, how many faults are left, and what has to be kept
+/// meanwhile.
 pub(crate) fn progress_line(state: &LabState) -> Markup {
     let (trial, Some(challenge)) = (state.attempt.get(), state.challenge()) else { return html! {} };
     let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
-    let open = standing.iter().position(|(mark, _)| matches!(mark, Mark::Open | Mark::Lost(_)));
+    let all = || challenge.goals.iter().zip(standing);
+    let to_reach = || all().filter(|(_, (mark, _))| matches!(mark, Mark::Open | Mark::Reached(_)));
+    let lost = all().find(|(_, (mark, _))| matches!(mark, Mark::Lost(_)));
+    let open = to_reach().enumerate().find(|(_, (_, (mark, _)))| *mark == Mark::Open);
+    let kept: Vec<_> = all().filter(|(_, (mark, _))| *mark == Mark::Kept).map(|(goal, _)| &goal.text).collect();
     let left = challenge.fault_budget.saturating_sub(trial.faults_used);
     html! {
-        @match open.and_then(|nth| Some((nth, challenge.goals.get(nth)?, standing.get(nth)?))) {
-            Some((nth, goal, (mark, finding))) => {
-                b { @if challenge.goals.len() > 1 { "Goal " (nth + 1) " of " (challenge.goals.len()) } @else { "Goal" } } " " (words::caption(&goal.text))
-                " " span.trial-note { @if let Mark::Lost(_) = mark { "failed in this run" } @else if let Some(finding) = finding { (open_note(state, finding)) } }
-            }
-            None if standing.is_empty() => b { "Your own setup. Start again to try the challenge." },
-            None => b { (icon::icon("ok")) @if trial.shows_solution { " Every goal is reached" } @else { " Challenge passed" } },
+        @if let Some((goal, _)) = lost {
+            b { "Failed in this run" } " " (words::caption(&goal.text))
+        } @else if let Some((nth, (goal, (_, finding)))) = open {
+            b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::caption(&goal.text))
+            " " span.trial-note { @if let Some(finding) = finding { (open_note(state, finding)) } }
+        } @else if standing.is_empty() {
+            b { "Your own setup. Start again to try the challenge." }
+        } @else {
+            b { (icon::icon("ok")) @if trial.shows_solution { " Every goal is reached" } @else { " Challenge passed" } }
         }
         @if challenge.fault_budget > 0 && trial.is_judged() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
+        @if lost.is_none() && open.is_some() && !kept.is_empty() {
+            span.trial-kept { b { @if kept.len() > 1 { "Rules" } @else { "Rule" } } @for (nth, text) in kept.iter().enumerate() { (if nth > 0 { " · " } else { " " }) (words::caption(text)) } }
+        }
     }
 }
 
@@ -174,10 +184,12 @@ fn open_note(state: &LabState, finding: &Finding) -> String {
     };
     let when = if !finding.known && finding.progress.is_none() {
         "Not known yet: "
-    } else if state.missed_goals().is_empty() {
+    } else if !state.missed_goals().is_empty() {
+        "In the end: "
+    } else if finding.progress.is_some() {
         "So far: "
     } else {
-        "In the end: "
+        ""
     };
     [when, &found].concat()
 }

@@ -53,6 +53,11 @@ pub(crate) fn is_loading(state: &LabState) -> bool {
     state.lesson_text.stake.scene().is_some() && ILLUSTRATE.get().is_none()
 }
 
+/// Wraps a mark of an illustration for its legend.
+pub(crate) fn legend_symbol(symbol: &Markup) -> Markup {
+    html! { svg.illustration.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { (symbol) } }
+}
+
 /// Draws the scene beside the playground's map. It isn't interactive: the map has the buttons and the links.
 pub(crate) fn draw_beside_map(state: &LabState) -> Markup {
     let frame = Viewport::NARROW.with_layout(Layout::Illustrated, 320, 280);

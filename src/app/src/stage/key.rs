@@ -3,17 +3,19 @@
 use core::cell::RefCell;
 
 use maud::{Markup, html};
-use model::view::{Decision, MessageShape, NodeView, ReplicaView, Role, Status, Verdict, View};
+use model::view::{LogCell, MessageShape, NodeView, ReplicaView, Role, Status, Verdict, View};
 use reactive_graph::prelude::*;
+use sim::Time;
 
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
+use crate::stage::illustration;
 use crate::stage::message::{CROSS, message_shape};
 use crate::stage::node::{epoch_class, outcome_class, person_icon};
 use crate::stage::picture::has_rows;
 use crate::stage::replicas::{
-    ARROWHEAD, VoteStatus, client_colour, is_harmful_removal, is_only_election, late_votes, open_vote, settled_index,
-    vote_segments, vote_status,
+    ARROWHEAD, Relation, VoteStatus, client_colour, is_harmful_removal, is_known_committed, is_only_election,
+    late_votes, settled_index, vote_segments, vote_status,
 };
 use crate::stage::scene::{connected_components, linked_majority};
 
@@ -62,6 +64,7 @@ enum LegendSymbol {
     Follows,
     Timer,
     Periodic,
+    NoLeader,
 }
 
 /// The legend's marks in slot order: the most important, and those that only a tall window has room for.
@@ -88,11 +91,23 @@ pub(crate) fn legend(state: &LabState) -> Markup {
     second.retain(|mark| !first.contains(mark));
     html! {
         @for (slot, mark) in first.iter().chain(second.iter()).enumerate() {
-            @let (symbol, words) = mark.symbol_description(&snapshot, has_rows(state.lab()));
             // `data-slot` keeps the patcher from moving an element to another slot.
-            span.is-extra[slot >= slots] data-slot=(slot) { svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[mark.symbol_epoch(state, &snapshot).map(epoch_class)] { (symbol) } } (mark.symbol_owner_name(state, &snapshot.view)) (words) }
+            span.is-extra[slot >= slots] data-slot=(slot) { (mark.draw(state, &snapshot)) }
         }
     }
+}
+
+/// Draws every mark that is in the picture, including those that the legend under it has no room for.
+pub(crate) fn whole_legend(state: &LabState) -> Markup {
+    let snapshot = state.snapshot.get();
+    let marks = html! {
+        @if let Some(illustration) = illustration::of(state, state.viewport.get()) {
+            @for (symbol, words) in &illustration.legend_entries { li { (illustration::legend_symbol(symbol)) (words) } }
+        } @else if !state.lesson_text.stake.hides_stage() {
+            @for mark in visible_symbols(state, &snapshot) { li { (mark.draw(state, &snapshot)) } }
+        }
+    };
+    html! { @if !marks.0.is_empty() { h3 { "In the picture now" } ul.is-marks { (marks) } } }
 }
 
 /// Adds the visible marks to those that are listed. Once all slots are taken, they replace marks that are gone.
@@ -109,6 +124,7 @@ fn fill_slots(listed: &mut Vec<LegendSymbol>, visible: &[LegendSymbol], slots: u
 /// Returns the marks of a server's log, and whether each is there.
 fn log_symbols(node: &NodeView, replica: &ReplicaView, settled: u64) -> [(bool, LegendSymbol); 9] {
     let (log, is_up) = (&node.log, node.status != Status::Down);
+    let is_solid = |entry| is_known_committed(node, replica, entry);
     [
         (!replica.removed.is_empty(), LegendSymbol::Removed),
         (replica.synced_index < log.last_index, LegendSymbol::Unsynced),
@@ -116,35 +132,34 @@ fn log_symbols(node: &NodeView, replica: &ReplicaView, settled: u64) -> [(bool, 
         (log.first_index > 1, LegendSymbol::Snapshot),
         (replica.committed_anywhere < log.last_index, LegendSymbol::Uncommitted),
         (is_up && log.commit_index.max(settled) < replica.committed_anywhere, LegendSymbol::Untold),
-        (replica.key_entries.iter().any(|entry| entry.committed && entry.index > settled), LegendSymbol::Committed),
+        (replica.key_entries.iter().any(|entry| is_solid(entry) && entry.index > settled), LegendSymbol::Committed),
         (settled >= log.first_index && !log.is_empty(), LegendSymbol::Settled),
         (replica.epoch_starts.len() > 1, LegendSymbol::Epochs),
     ]
 }
 
-/// Returns the marks of a server's part in elections, and whether each is there.
-fn election_symbols(snapshot: &Snapshot, node: &NodeView, replica: &ReplicaView) -> [(bool, LegendSymbol); 7] {
-    let (election, has_discs) = (replica.election, snapshot.view.clients.is_empty());
+/// Returns the marks among a server's voter discs, and whether each is there.
+fn voter_symbols(snapshot: &Snapshot, node: &NodeView, replica: &ReplicaView) -> [(bool, LegendSymbol); 3] {
     let has_voter = |status| {
-        let is_asking = has_discs && node.role == Role::Candidate;
-        is_asking && election.voters.iter().any(|voter| vote_status(snapshot, node, voter) == status)
+        let mut voters = replica.election.voters.iter();
+        node.role == Role::Candidate && voters.any(|voter| vote_status(snapshot, node, voter) == status)
     };
-    let is_follower = node.status != Status::Down && node.role == Role::Follower;
-    let is_up = |id| snapshot.node(id).is_some_and(|other| other.status != Status::Down);
-    let has_voted_twice = matches!(replica.decision, Some(Decision::VotedTwice(..)));
-    let is_deposed = matches!(replica.decision, Some(Decision::SteppedDown(_))) && election.leader.is_none();
     [
         (has_voter(VoteStatus::Opposed), LegendSymbol::Opposed),
         (has_voter(VoteStatus::Unreachable), LegendSymbol::Unreachable),
-        (has_discs && !late_votes(snapshot, node).is_empty(), LegendSymbol::LateVote),
-        (has_voted_twice, LegendSymbol::DoubleVote),
-        (is_deposed, LegendSymbol::Deposes),
-        (
-            open_vote(node, replica).is_some_and(|id| id != node.id && is_up(id)) && !has_voted_twice,
-            LegendSymbol::VotedFor,
-        ),
-        (is_follower && election.leader.is_some_and(is_up) && !has_voted_twice, LegendSymbol::Follows),
+        (!late_votes(snapshot, node).is_empty(), LegendSymbol::LateVote),
     ]
+}
+
+/// Returns the mark of a link's relation, unless that explains itself.
+const fn relation_symbol(relation: Relation) -> Option<LegendSymbol> {
+    match relation {
+        Relation::Follows { .. } => Some(LegendSymbol::Follows),
+        Relation::Vote { .. } => Some(LegendSymbol::VotedFor),
+        Relation::DoubleVote { .. } => Some(LegendSymbol::DoubleVote),
+        Relation::Deposes { .. } => Some(LegendSymbol::Deposes),
+        Relation::Refuses { .. } | Relation::Asks => None,
+    }
 }
 
 /// Returns the marks that are in the picture now, most important first.
@@ -161,11 +176,19 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
         for (is_there, mark) in log_symbols(node, replica, settled) {
             add(is_there && !(has_rows && is_only_election(view)), mark);
         }
-        for (is_there, mark) in election_symbols(snapshot, node, replica) {
-            add(is_there && has_rows, mark);
+        for (is_there, mark) in voter_symbols(snapshot, node, replica) {
+            add(is_there && has_rows && view.clients.is_empty(), mark);
         }
         add(node.status != Status::Down && node.role == Role::Candidate, LegendSymbol::Votes);
     }
+    let working = view.links.iter().filter(|link| has_rows && !link.is_cut());
+    for mark in working.filter_map(|link| relation_symbol(Relation::between(snapshot, link.a, link.b)?)) {
+        add(true, mark);
+    }
+    add(
+        view.elects_by_vote && state.lesson_text.stake.standstill.is_none() && view.at > Time::ZERO,
+        LegendSymbol::NoLeader,
+    );
     // A story about people omits routine traffic, such as heartbeats, unless it is about logs too.
     let shows_routine = people.named.is_empty() || has_rows;
     for node in &view.nodes {
@@ -226,11 +249,23 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
 }
 
 impl LegendSymbol {
+    /// Draws the symbol and its label.
+    fn draw(self, state: &LabState, snapshot: &Snapshot) -> Markup {
+        let (symbol, words) = self.symbol_description(snapshot, has_rows(state.lab()));
+        html! {
+            svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.symbol_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
+            (self.symbol_owner_name(state, &snapshot.view)) (words)
+        }
+    }
+
     /// Returns the epoch or region that colours this symbol, taken from an instance in the picture.
     fn symbol_epoch(self, state: &LabState, snapshot: &Snapshot) -> Option<u64> {
         let replicas = snapshot.replication.iter().flat_map(|logs| &logs.replicas);
-        let cells =
-            replicas.flat_map(|one| one.key_entries.iter().map(|entry| (entry, entry.index <= one.committed_anywhere)));
+        let cells = replicas.zip(&snapshot.view.nodes).flat_map(|(one, node)| {
+            let status =
+                move |entry: &LogCell| (is_known_committed(node, one, entry), entry.index <= one.committed_anywhere);
+            one.key_entries.iter().map(move |entry| (entry, status(entry)))
+        });
         let wanted = match self {
             Self::Settled => {
                 let settled = settled_index(state, snapshot);
@@ -254,10 +289,7 @@ impl LegendSymbol {
             Self::SecondWriter => return Some(2),
             _ => return None,
         };
-        cells
-            .filter(|(entry, is_committed)| (entry.committed, *is_committed) == wanted)
-            .map(|(entry, _)| entry.epoch)
-            .max()
+        cells.filter(|(_, status)| *status == wanted).map(|(entry, _)| entry.epoch).max()
     }
 
     /// Returns the client's name that starts this symbol's label, or "" if it has none.
@@ -347,6 +379,9 @@ impl LegendSymbol {
             Self::Request => (message(MessageShape::Request), "request"),
             Self::Reply => (message(MessageShape::Reply), "response"),
             Self::Redirect => (message(MessageShape::Rejection), if view.has_leaders { "rejection" } else { "error" }),
+            Self::NoLeader => {
+                (html! { rect.line-answers.is-refused x="-9" y="-6" width="18" height="12" {} }, "no leader")
+            }
             Self::Timer => (html! { path.timer d="M0-7A7 7 0 1 1-7 0" {} }, voting("election timer", "timer")),
         }
     }

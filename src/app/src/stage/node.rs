@@ -431,7 +431,7 @@ pub(crate) const fn outcome_class(ended: Option<Verdict>) -> &'static str {
 
 /// Returns how long a client must wait before its last outcome gives way to "waiting", so that quick requests don't
 /// flicker. The delay is constant in real time, at any playback speed.
-pub(crate) const fn min_visible_wait(slowed: u32) -> Span {
+pub(crate) const fn flicker_delay(slowed: u32) -> Span {
     const REAL: Span = Span::from_millis(150);
     if slowed == 0 { Span(REAL.0 * 5) } else { Span(REAL.0 / slowed as u64) }
 }
@@ -449,9 +449,9 @@ pub(crate) struct NamedClient<'a> {
 impl<'a> NamedClient<'a> {
     /// Returns `None` unless the lesson has named this client.
     #[must_use]
-    pub(crate) fn of(view: &ClientView, people: &'a People, now: Time, slowed: u32) -> Option<Self> {
+    pub(crate) fn of(view: &ClientView, people: &'a People, now: Time, min_visible_wait: Span) -> Option<Self> {
         let name = people.name_of(view.id)?;
-        let waits = view.pending_op.as_ref().is_some_and(|(_, since)| now.since(*since) >= min_visible_wait(slowed));
+        let waits = view.pending_op.as_ref().is_some_and(|(_, since)| now.since(*since) >= min_visible_wait);
         let told = view.last_outcome.filter(|_| !waits);
         let said = match told {
             Some(Verdict::Ok) => "served",
@@ -664,7 +664,7 @@ mod tests {
                 inspector_groups: groups,
                 latest_timestamp: stamp,
             };
-            NamedClient::of(&view, &people, Time(1_000_000), slowed)
+            NamedClient::of(&view, &people, Time(1_000_000), flicker_delay(slowed))
                 .map(|who| (who.last_outcome, who.outcome_text.to_owned()))
         };
         let (open, solid) = (Some((None, String::new())), Some((Some(Verdict::Ok), "has paid".to_owned())));

@@ -35,7 +35,7 @@ pub(crate) fn business_impact(state: &LabState) -> Markup {
                 @for (words, one) in counted { (tally(words, *one, worth)) }
                 @if worth > 1 { small { "Each stroke stands for " (worth) "." } }
             }
-            @if let Some(words) = &stake.shelf { (stock_per_side(words, &now.stock_per_partition, &names)) }
+            @if let Some(words) = &stake.shelf { (stock_per_side(words, &now, &names)) }
             @if let Some(words) = &stake.ledger { (ledger(words, &now.ledger, &stake.people, snapshot.end)) }
         }
     }
@@ -121,10 +121,11 @@ pub(crate) const ITEM_WIDTH: f32 = 34.0;
 pub(crate) const ITEM_HEIGHT: f32 = 42.0;
 
 /// Draws a shelf for each side of a partition.
-fn stock_per_side(words: &Shelf, sides: &[StockView], names: &[String]) -> Markup {
+fn stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) -> Markup {
+    let sides = &now.stock_per_partition;
     html! {
         div.shelves {
-            @for side in sides {
+            @for (nth, side) in sides.iter().enumerate() {
                 div.shelf {
                     p.shelf-head { b { (side_label(words, side, sides.len(), names).replace(" sees", ":").replace(" see", ":")) } " " span { (caption(&words.things)) } }
                     strong { (format_signed(side.net_stock())) }
@@ -132,11 +133,22 @@ fn stock_per_side(words: &Shelf, sides: &[StockView], names: &[String]) -> Marku
                     p.shelf-note {
                         @if side.sold > 0 { span { (side.sold) " sold" } }
                         @if side.oversold > 0 { " " span.is-owed { (side.oversold) " sold, but never existed" } }
+                        @if let Some(excess) = unnoticed_oversale(now).filter(|_| nth + 1 == sides.len()) {
+                            " " span.is-owed { (now.items_sold) " in all, " (excess) " too many" }
+                        }
                     }
                 }
             }
         }
     }
+}
+
+/// Returns how many items too many the sides of a partition have sold together, while none of them can tell.
+fn unnoticed_oversale(now: &BusinessImpact) -> Option<u32> {
+    let sides = &now.stock_per_partition;
+    let existed = sides.iter().map(|side| side.in_stock + side.sold).max()?;
+    let is_unnoticed = sides.len() > 1 && sides.iter().all(|side| side.oversold == 0);
+    now.items_sold.checked_sub(existed).filter(|excess| *excess > 0 && is_unnoticed)
 }
 
 /// Returns a shelf's heading: `The west sees`, `Both sides see`, `A sees`.
@@ -269,6 +281,9 @@ fn ledger_description(stake: &Stake, now: &BusinessImpact, names: &[String]) -> 
             let there = format_signed(side.net_stock());
             said.push(format!("{who} {there} {}, {} sold{owed}.", words.things, side.sold).trim_start().to_owned());
         }
+        said.extend(
+            unnoticed_oversale(now).map(|excess| format!("{} sold in all, {excess} too many.", now.items_sold)),
+        );
     }
     if let Some(words) = &stake.ledger {
         for (title, rows) in
@@ -309,6 +324,16 @@ mod tests {
         assert_eq!(seen(&[0, 1], 2), "The west sees");
         assert_eq!(seen(&[0, 1, 2], 1), "Both sides see");
         assert_eq!([seen(&[1], 3), seen(&[1, 2], 2)], ["B sees", "B and C see"], "a reader cuts elsewhere");
+    }
+
+    #[test]
+    fn sides_can_oversell_together_while_each_shelf_adds_up() {
+        let side = StockView { partition_servers: Vec::new(), in_stock: 0, sold: 2, oversold: 0 };
+        let excess = |items_sold| {
+            let stock_per_partition = vec![side.clone(), side.clone()];
+            unnoticed_oversale(&BusinessImpact { stock_per_partition, items_sold, ..BusinessImpact::default() })
+        };
+        assert_eq!([excess(2), excess(4)], [None, Some(2)], "the first two were sold before the cut");
     }
 
     #[test]

@@ -181,6 +181,7 @@ impl Facts {
             Some(write) => {
                 format!("{write} was acknowledged, but is not in the log of {name}, leader of {word} {epoch}")
             }
+            None if writes == 0 => "no write has been acknowledged".to_owned(),
             None if writes == 1 => format!("the acknowledged write is in {name}'s log"),
             None => format!("all {writes} acknowledged writes are in {name}'s log"),
         };

@@ -125,6 +125,11 @@ pub trait ReplicatedValues<P: Protocol> {
         None
     }
 
+    /// Returns whether a server needs the leader to answer reads.
+    fn reads_need_leader(&self, _state: ServerState<'_, P>) -> bool {
+        false
+    }
+
     /// Returns the one-way latency between regions, if it is fixed and the same on all links.
     fn latency_between_regions(&self, _world: &World<P>) -> Option<sim::Span> {
         None

@@ -18,6 +18,7 @@ impl<P: Narrate> Simulation<P> {
         BusinessImpact {
             outcome_counts: of.op_kinds_to_count.iter().map(|kind| self.tally(*kind)).collect(),
             stock_per_partition: of.stock_level_key.as_ref().map_or_else(Vec::new, |key| self.stock(key)),
+            items_sold: of.stock_level_key.as_ref().map_or(0, |key| self.items_sold(key)),
             ledger: of.payment_amounts_key.as_ref().map_or_else(LedgerView::default, |key| self.ledger(key)),
         }
     }
@@ -67,6 +68,16 @@ impl<P: Narrate> Simulation<P> {
             Some(StockView { partition_servers: members, in_stock, sold: first.saturating_sub(in_stock), oversold })
         };
         sides.into_iter().filter_map(view).collect()
+    }
+
+    fn items_sold(&self, stock_key: &str) -> u32 {
+        let sold = |record: &OpRecord| match (&record.op, ended(record, self.timeline.now())?) {
+            (Op::Take { key, count }, (_, outcome)) if key == stock_key => {
+                (words::verdict(outcome).0 == Verdict::Ok).then_some(*count)
+            }
+            _ => None,
+        };
+        self.invoked_ops().iter().filter_map(sold).fold(0, u32::saturating_add)
     }
 
     /// Returns the number that the most up-to-date of these servers holds for a key.

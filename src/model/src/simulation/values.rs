@@ -49,8 +49,13 @@ impl<P: Narrate> Simulation<P> {
             };
             let description = values.describe_replica(id, first, self.timeline.world());
             let needs_leader = keys.iter().map(|key| values.needs_leader(self.state(id), key)).collect();
-            let is_replica = values.is_replica(id, first);
-            ReplicaValues { description, is_replica, needs_leader, versions: keys.iter().map(of_key).collect() }
+            ReplicaValues {
+                description,
+                is_replica: values.is_replica(id, first),
+                versions: keys.iter().map(of_key).collect(),
+                needs_leader,
+                reads_need_leader: values.reads_need_leader(self.state(id)),
+            }
         };
         let replicas: Vec<_> = (0..protocol.server_count()).map(ProcessId).map(replica).collect();
         let quorum_ops = if replication_factor.is_some() { self.quorum_ops(first, history) } else { Vec::new() };

@@ -25,6 +25,8 @@ pub struct BusinessImpact {
     /// The stock as each side of a partition sees it, in order of id. One entry if nothing is cut, and none if no
     /// server holds the number.
     pub stock_per_partition: Vec<StockView>,
+    /// The items that clients were told they got, on all sides together.
+    pub items_sold: u32,
     /// The amounts.
     pub ledger: LedgerView,
 }

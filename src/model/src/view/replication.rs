@@ -99,7 +99,7 @@ pub enum Decision {
         reason: &'static str,
     },
     /// As the monitor, it made these servers the in-sync set.
-    ChangedInSyncSet(Members),
+    ChoseInSyncSet(Members),
 }
 
 /// The reason for a [`Decision::Refused`].

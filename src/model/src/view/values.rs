@@ -41,6 +41,8 @@ pub struct ReplicaValues {
     pub versions: Vec<Vec<StoredVersion>>,
     /// For each key, whether it needs the leader to write it, if that is a choice.
     pub needs_leader: Vec<Option<bool>>,
+    /// Whether it needs the leader to answer reads.
+    pub reads_need_leader: bool,
 }
 
 /// A version of a key on one server.

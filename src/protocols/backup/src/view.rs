@@ -13,7 +13,7 @@ use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _};
 
 use crate::config::{AckPolicy, PromotionPolicy};
-use crate::{Backup, DiskState, Member, Message, Note, Timer};
+use crate::{Backup, DiskState, FIRST_EPOCH, Member, Message, Note, Timer};
 
 impl ProtocolView for Backup {
     model::capabilities!(log, quorums);
@@ -151,7 +151,10 @@ impl ReplicatedLog<Self> for Backup {
                 };
                 Some(Decision::Promoted { server, reason })
             }
-            Note::ChangesInSyncSet { in_sync, .. } => Some(Decision::ChangedInSyncSet(in_sync)),
+            Note::ChangesInSyncSet { in_sync, .. } => Some(Decision::ChoseInSyncSet(in_sync)),
+            Note::MonitorBoots { epoch: FIRST_EPOCH, .. } if self.config.ack_policy == AckPolicy::AllInSync => {
+                Some(Decision::ChoseInSyncSet(Members::first_n(Self::server_count(self))))
+            }
             _ => None,
         }
     }

@@ -160,6 +160,10 @@ impl ReplicatedValues<Self> for Regions {
         Some(server.policy_for(key) == PartitionPolicy::Linearizable)
     }
 
+    fn reads_need_leader(&self, state: ServerState<'_, Self>) -> bool {
+        matches!(state, ServerState::Up(Member::Server(server)) if server.routes_reads_to_home_node())
+    }
+
     fn latency_between_regions(&self, world: &World<Self>) -> Option<Span> {
         let nodes = || (0..self.node_count).map(ProcessId);
         let region = |id| self.config.region_of(id, self.node_count);

@@ -57,7 +57,7 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     let tenths = |at| {
         state.seek(ms(at));
         let said = read(&strip_below_picture(&state));
-        said.rsplit(' ').nth(3).unwrap().replace('.', "").parse::<u32>().unwrap()
+        said.split(' ').nth(2).unwrap().replace('.', "").parse::<u32>().unwrap()
     };
     let election = tenths(3_000);
     assert!((1..10).contains(&election));

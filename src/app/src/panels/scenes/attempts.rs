@@ -26,7 +26,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
     canvas.text("muted", point(0.0, top - 12.0), "one line for each request");
     canvas.line("axis", point(0.0, bottom + 4.0), point(width, bottom + 4.0));
     canvas.text("muted end", point(width, bottom + 15.0), "time");
-    canvas.add_to_key(html! { path.attempts.is-fault d="M-9 0h7m3 0h7" stroke-width="3" {} }, "aborted attempt");
+    canvas.add_to_key(
+        html! { path.attempts.is-fault d="M-9 0h7m3 0h7" stroke-width="3" {} },
+        if canvas.is_narrow { "aborted" } else { "aborted by a conflicting write" },
+    );
     canvas.add_to_key(html! { circle.solid.t1 r="5" {} }, "commit");
     canvas.add_to_key(html! { path.attempts.t0 d="M-9 0H9" stroke-width="3" {} }, "running");
     let pitch = ((bottom - top) / view.requests.len().max(1) as f32).min(14.0);
@@ -67,7 +70,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
             point(corner.x + 16.0, corner.y),
         );
         let wordings = [
-            format!("the first {half}: {tries} attempts in all"),
+            format!("{half} requests take {tries} attempts"),
             format!("first {half}: {tries} in all"),
             format!("{tries} in all"),
         ];

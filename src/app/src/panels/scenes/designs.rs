@@ -178,6 +178,7 @@ impl DesignComparison {
 /// Marks the room for designs that haven't been tried, if there is enough of it.
 pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
     if to.y - from.y >= 24.0 {
+        let to = point(to.x, to.y.min(from.y + 40.0));
         canvas.rect("axis absent", from, to);
         let wordings = ["Try another design, and it appears here beside this one", "Try another design to compare"];
         canvas.label("mid faint", from.lerp(to, 0.5), to.x - from.x - 8.0, &wordings);

@@ -32,7 +32,7 @@ use self::canvas::Canvas;
 pub(crate) use super::figures::run_statistics;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
-use crate::stage::illustration::Illustration;
+use crate::stage::illustration::{Illustration, legend_symbol};
 
 /// Draws a lab's scene at its cursor.
 pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
@@ -64,16 +64,19 @@ pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustrati
 /// Draws the key of the marks that are in the scene.
 pub(crate) fn legend(state: &LabState) -> Markup {
     let frame = state.viewport.get();
-    let mut key = illustrate(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
-    // The key is one line.
-    let (letter, mut room) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0);
-    key.retain(|(_, words)| {
-        room -= 32.0 + letter * words.chars().count() as f32;
-        room > -8.0
-    });
+    let key = illustrate(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
+    // The key is one line, or two in a tall window.
+    let (letter, width) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0 + 8.0);
+    let (mut line, mut used) = (0, 0.0);
+    let line_of = |words: &str| {
+        let own = 32.0 + letter * words.chars().count() as f32;
+        (line, used) = if used + own < width { (line, used + own) } else { (line + 1, own) };
+        line
+    };
+    let lines = key.iter().map(|(_, words)| &**words).map(line_of);
     html! {
-        @for (slot, (symbol, words)) in key.iter().enumerate() {
-            span data-slot=(slot) { svg.illustration.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { (symbol) } (words) }
+        @for (slot, ((symbol, words), line)) in key.iter().zip(lines).enumerate().take_while(|(_, (_, line))| *line < 2) {
+            span.is-extra[line > 0] data-slot=(slot) { (legend_symbol(symbol)) (words) }
         }
     }
 }

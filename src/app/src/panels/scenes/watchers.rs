@@ -4,6 +4,7 @@
 use core::f32::consts::{FRAC_PI_2, TAU};
 
 use maud::html;
+use model::view::MessageShape;
 use model::view::scene::{Watcher, WatchersView};
 use sim::{ProcessId, Span, Time};
 
@@ -94,7 +95,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         let label = to.lerp(from, if is_steepest { 0.8 } else { 0.55 });
         has_delays |= customer.is_some() && label_propagation_delay(canvas, view, watcher, label);
         if is_slow(canvas, watcher.id) && view.watchers.len() <= FEW {
-            canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * sin.signum()), "slow link");
+            label_slow_link(canvas, watcher.id, at, sin.signum());
         }
         canvas.arrangement.routes.push(Route { caller: watcher.id, callees, from, to, bend: Point::default() });
     }
@@ -128,6 +129,19 @@ fn label_propagation_delay(canvas: &mut Canvas<'_>, view: &WatchersView, watcher
         canvas.text("mid muted halo", at, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
     }
     has_arrived
+}
+
+/// Labels a watcher's slow link, above or below its ring, and says what is on the way.
+fn label_slow_link(canvas: &mut Canvas<'_>, id: ProcessId, at: Point, side: f32) {
+    canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * side), "slow link");
+    let words = canvas.view.messages.iter().find_map(|message| match message.shape {
+        MessageShape::Request if message.from == id => Some("its read is under way"),
+        MessageShape::Reply if message.to == id => Some("news is under way"),
+        _ => None,
+    });
+    if let Some(words) = words.filter(|_| !canvas.is_narrow) {
+        canvas.text("mid muted", point(at.x, at.y + (WATCHER + 24.0) * side), words);
+    }
 }
 
 fn is_slow(canvas: &Canvas<'_>, id: ProcessId) -> bool {

@@ -16,7 +16,7 @@ use model::View;
 use model::system::ReplicatedData;
 use model::view::{ClientView, NodeView, REPLICAS_MAX};
 use reactive_graph::prelude::*;
-use sim::ProcessId;
+use sim::{ProcessId, Span};
 
 use self::cuts::{cut_keys, draw_cut};
 use self::links::{draw_link, individual_links, link_keys};
@@ -48,8 +48,7 @@ pub(crate) struct Picture {
     log_cell_count: usize,
     /// Whether the story is about one key.
     one_key: bool,
-    /// The playback slowdown relative to real time.
-    slowdown: u32,
+    min_visible_wait: Span,
     pub(crate) selection: Selection,
     selected: Option<ProcessId>,
     sides: Option<Vec<Vec<ProcessId>>>,
@@ -131,7 +130,7 @@ impl Picture {
             },
             named_clients: state.lesson_text.stake.people.clone(),
             one_key: state.lesson_text.stake.copies().is_some(),
-            slowdown: state.slowdown.get(),
+            min_visible_wait: min_visible_wait(state),
             selected: state.selected_process(),
             sides: state.picked_sides.get(),
             can_cut: state.allows_cuts(),
@@ -155,7 +154,7 @@ impl Picture {
             log_cell_count: frame.visible_log_cells(),
             named_clients: People::default(),
             one_key: false,
-            slowdown: 1,
+            min_visible_wait: Span::ZERO,
             selected: None,
             sides: None,
             can_cut: false,
@@ -236,7 +235,7 @@ impl Picture {
     }
 
     fn named_client(&self, client: &ClientView) -> Option<node::NamedClient<'_>> {
-        node::NamedClient::of(client, &self.named_clients, self.snapshot.view.at, self.slowdown)
+        node::NamedClient::of(client, &self.named_clients, self.snapshot.view.at, self.min_visible_wait)
     }
 
     /// Returns a process's area, if an illustration has placed it.
@@ -323,6 +322,11 @@ pub(crate) fn narrow_viewport(state: &LabState) -> Viewport {
 /// Whether each server gets a row, with its log or its values. The playground's map has the rows beside it instead.
 pub(crate) fn has_rows(lab: &Lab) -> bool {
     fits_rows(lab) && lab.scenario.clients.len() <= 4 && MAP_ARRANGEMENT.get().is_none()
+}
+
+/// Returns how long a request has to be pending before its client is drawn as waiting. Paused rows show every request.
+pub(crate) fn min_visible_wait(state: &LabState) -> Span {
+    if has_rows(state.lab()) && !state.playing.get() { Span::ZERO } else { node::flicker_delay(state.slowdown.get()) }
 }
 
 /// Whether the servers replicate data and are few enough for a row each.

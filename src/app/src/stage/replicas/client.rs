@@ -10,7 +10,6 @@ use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::stage::fingerprint::hash_value;
 use crate::stage::name;
-use crate::stage::node::min_visible_wait;
 use crate::stage::scene::{CLIENT_WORDS, Point, point};
 
 /// Operations are frequent if they are closer together than this.
@@ -24,7 +23,7 @@ impl ReplicaScene {
         let lane = self.snapshot.overview.client_lanes.iter().find(|lane| lane.process == client.id)?;
         let mut ops = lane.latest_ops(now);
         let mut op = ops.next()?;
-        if client.pending_op.is_some() && now.since(op.from) < min_visible_wait(self.slowdown) {
+        if client.pending_op.is_some() && now.since(op.from) < self.min_visible_wait {
             op = ops.next().filter(|last| op.from.since(last.from) < FREQUENT).unwrap_or(op);
         }
         Some((op, op.completion.as_ref().filter(|end| end.at <= now)))

@@ -161,7 +161,7 @@ impl ReplicaScene {
         let servers = self.snapshot.view.nodes.iter().filter(|other| other.keeps_log);
         let choice = match self.replica(node).decision {
             Some(Decision::Promoted { server, reason }) => Some(("promoted", vec![(server, VoteStatus::Cast)], reason)),
-            Some(Decision::ChangedInSyncSet(in_sync)) => {
+            Some(Decision::ChoseInSyncSet(in_sync)) => {
                 let status = |id| if in_sync.contains(id) { VoteStatus::Cast } else { VoteStatus::Opposed };
                 Some(("in sync", servers.map(|other| (other.id, status(other.id))).collect(), ""))
             }

@@ -1,7 +1,7 @@
 //! A server's log in its row, with its removed entries underneath.
 
 use maud::{Markup, html};
-use model::view::{LogCell, NodeView, RemovedEntry, Status};
+use model::view::{LogCell, NodeView, RemovedEntry, ReplicaView, Status};
 
 use super::columns::{Column, extent};
 use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES, short_label};
@@ -15,6 +15,11 @@ pub(super) const DISK_LABEL: f32 = 32.0;
 /// Whether an entry was confirmed, or was lost and not just overwritten.
 pub(crate) const fn is_harmful_removal(removed: &RemovedEntry) -> bool {
     removed.lost_acked_write.is_some() || !removed.is_overwritten
+}
+
+/// Whether an entry is drawn solid. A crashed server has forgotten its commit index, but committed entries stay committed.
+pub(crate) fn is_known_committed(node: &NodeView, replica: &ReplicaView, entry: &LogCell) -> bool {
+    entry.committed || node.status == Status::Down && entry.index <= replica.committed_anywhere
 }
 
 impl ReplicaScene {
@@ -123,7 +128,8 @@ impl ReplicaScene {
         let costs_a_vote =
             self.voter_statuses(node).iter().any(|&(id, ballot)| ballot == VoteStatus::Opposed && has_it(id));
         let costs_a_vote = costs_a_vote && column.first == node.log.last_index + 1;
-        let is_awaited = column.first > node.log.last_index && progress.is_some_and(|last| last.index == column.first);
+        let is_awaited = column.first > node.log.last_index
+            && progress.is_some_and(|last| last.index == column.first && last.servers.contains(node.id));
         html! {
             @if costs_a_vote || is_awaited && self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0 {
                 g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 51.0 { "missing" } @else if costs_a_vote { "lacks" } @else { "–" } } }
@@ -137,8 +143,7 @@ impl ReplicaScene {
         let is_settled = entry.index <= self.settled_index;
         let is_committed = entry.index <= replica.committed_anywhere;
         let is_doomed = replica.acked_indexes_that_leader_lacks.contains(&entry.index);
-        // A crashed server has forgotten its commit index, but committed entries stay committed.
-        let is_known = entry.committed || is_settled || is_committed && node.status == Status::Down;
+        let is_known = is_settled || is_known_committed(node, replica, entry);
         let (middle, word) = (column.left + column.width / 2.0 - 1.25, self.snapshot.view.epoch_word);
         let letters = self.chars_that_fit(column.width - 3.0);
         let (label, number) = (short_label(&entry.label), entry.epoch.to_string());
@@ -184,7 +189,7 @@ impl ReplicaScene {
         };
         html! {
             @for (one, (left, right)) in removed.iter().filter_map(|one| Some((one, place(one)?))) {
-                g.removed.is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {
+                g.removed.is-tinted.(epoch_class(one.entry.epoch)).is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {
                     (band.rect(left, right))
                     @if is_full(one.entry.index) {
                         text x=(Coord(left.midpoint(right))) y=(band.baseline()) { (truncate(&short_label(&one.entry.label), self.chars_that_fit(right - left - 3.0))) }

@@ -27,15 +27,15 @@ use maud::{Markup, html};
 use model::collections::members::Members;
 use model::view::{Decision, NodeView, ReplicaView, ReplicationView, Role, Status, ValuesView, View};
 use reactive_graph::prelude::*;
-use sim::ProcessId;
+use sim::{ProcessId, Span};
 
 pub(crate) use self::client::op_label;
 use self::columns::Column;
 pub(crate) use self::election::{VoteStatus, late_votes, vote_status};
-pub(crate) use self::log::is_harmful_removal;
+pub(crate) use self::log::{is_harmful_removal, is_known_committed};
 pub(crate) use self::relation::{ARROWHEAD, Relation};
 pub(crate) use self::ring::vote_segments;
-pub(crate) use self::status::open_vote;
+use self::status::open_vote;
 pub(crate) use self::writers::{client_colour, writer_hue};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
@@ -43,6 +43,7 @@ use crate::lab::state::LabState;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_value};
 use crate::stage::name;
 use crate::stage::node::epoch_class;
+use crate::stage::picture::min_visible_wait;
 use crate::stage::scene::{Point, RowLayout, Scene, linked_majority, side_of};
 
 /// The input for drawing the rows.
@@ -67,8 +68,7 @@ pub(crate) struct ReplicaScene {
     named_clients: People,
     /// The key that counts the lesson's stock, and the icon for one item.
     stock_key: Option<(String, Thing)>,
-    /// The playback slowdown relative to real time.
-    slowdown: u32,
+    min_visible_wait: Span,
     /// A fingerprint of the columns and the rows' dimensions.
     layout_fingerprint: u64,
 }
@@ -112,7 +112,6 @@ impl ReplicaScene {
             |all, one: &Column| fingerprint(&[all, one.last, one.is_full.into(), one.width.to_bits().into()]);
         let layout_fingerprint = columns.iter().fold(fingerprint(&measures), of_column);
         let settled_index = settled_index(state, snapshot);
-        let (people, slowed) = (state.lesson_text.stake.people.clone(), state.slowdown.get());
         Some(Self {
             snapshot: Arc::clone(snapshot),
             logs,
@@ -125,9 +124,9 @@ impl ReplicaScene {
             entries_left,
             longest_label: letters,
             settled_index,
-            named_clients: people,
+            named_clients: state.lesson_text.stake.people.clone(),
             stock_key: state.lesson_text.stake.shelf.as_ref().map(|shelf| (shelf.key.clone(), shelf.thing)),
-            slowdown: slowed,
+            min_visible_wait: min_visible_wait(state),
             layout_fingerprint,
         })
     }
@@ -201,9 +200,10 @@ impl ReplicaScene {
         }
     }
 
-    /// Returns the epoch that tints a server's row, or 0. An epoch without a running leader has no tint.
+    /// Returns the epoch that tints a server's row, or 0. Without a running leader, it has no tint.
     fn tint_epoch(&self, node: &NodeView) -> u64 {
-        let leads = |one: &NodeView| one.epoch == node.epoch && one.role == Role::Leader && one.status != Status::Down;
+        let is_its_own = |one: &NodeView| one.epoch == node.epoch || self.replica(node).election.leader == Some(one.id);
+        let leads = |one: &NodeView| is_its_own(one) && one.role == Role::Leader && one.status != Status::Down;
         let is_led = self.has_values() || self.snapshot.view.nodes.iter().any(leads);
         if is_led && node.status != Status::Down && !self.is_monitor(node) { node.epoch } else { 0 }
     }

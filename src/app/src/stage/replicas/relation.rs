@@ -5,8 +5,10 @@ use model::view::{Decision, MessageShape, NodeView, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
 use super::marks::CellRow;
+use super::status::two_leaders;
 use super::{ReplicaScene, open_vote};
 use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::LinkGeometry;
 
@@ -23,7 +25,7 @@ pub(crate) enum Relation {
     /// One has voted for the other, and for a second candidate in the same epoch.
     DoubleVote { to: ProcessId },
     /// One refuses its vote, because the other's log is behind or because it has a leader.
-    Refuses { by: ProcessId, epoch: u64 },
+    Refuses { by: ProcessId },
     /// One has made the other step down by sending it this epoch.
     Deposes { leader: ProcessId, epoch: u64 },
     /// A request or its response is in flight between two servers that hold values.
@@ -31,70 +33,71 @@ pub(crate) enum Relation {
 }
 
 impl ReplicaScene {
-    /// Returns a working link's relation, if it has one.
+    /// Returns a link's relation, if it has one.
     pub(crate) fn relation(&self, link: &LinkGeometry) -> Option<Relation> {
-        let (a, b) = (self.snapshot.node(link.a)?, self.snapshot.node(link.b)?);
-        if link.ab_cut || link.ba_cut || a.status == Status::Down || b.status == Status::Down {
-            return None;
-        }
-        self.relation_to(a, b).or_else(|| self.relation_to(b, a))
-    }
-
-    fn relation_to(&self, node: &NodeView, other: &NodeView) -> Option<Relation> {
-        if self.has_values() {
-            let mut sent = self.snapshot.view.messages.iter().filter(|one| (one.from, one.to) == (node.id, other.id));
-            let asks = sent.any(|one| matches!(one.shape, MessageShape::VoteRequest | MessageShape::VoteGranted));
-            return asks.then_some(Relation::Asks);
-        }
-        let (replica, to) = (self.replica(node), other.id);
-        match replica.decision {
-            Some(Decision::VotedTwice(first, second)) if to == first || to == second => {
-                Some(Relation::DoubleVote { to })
-            }
-            Some(Decision::Refused { sender, reason: Refusal::LogBehind | Refusal::HasLeader })
-                if sender == to && other.role == Role::Candidate =>
-            {
-                Some(Relation::Refuses { by: node.id, epoch: other.epoch })
-            }
-            Some(Decision::SteppedDown(id)) if id == to && replica.election.leader.is_none() => {
-                Some(Relation::Deposes { leader: node.id, epoch: node.epoch })
-            }
-            _ if open_vote(node, replica) == Some(to) => Some(Relation::Vote { to, epoch: node.epoch }),
-            _ if replica.election.leader == Some(to) && other.role == Role::Leader
-                || self.two_leaders(node).is_some_and(|both| both.contains(&to)) =>
-            {
-                let differs = |own: &Span| {
-                    self.logs.replicas.iter().any(|one| one.latency_to_leader.is_some_and(|other| other != *own))
-                };
-                Some(Relation::Follows { epoch: other.epoch, latency: replica.latency_to_leader.filter(differs) })
-            }
-            _ => None,
-        }
+        Relation::between(&self.snapshot, link.a, link.b).filter(|_| !link.ab_cut && !link.ba_cut)
     }
 }
 
 impl Relation {
+    /// Returns the relation between two running servers whose link works.
+    pub(crate) fn between(snapshot: &Snapshot, a: ProcessId, b: ProcessId) -> Option<Self> {
+        let running = |id| snapshot.node(id).filter(|node| node.status != Status::Down);
+        let (a, b) = (running(a)?, running(b)?);
+        Self::of(snapshot, a, b).or_else(|| Self::of(snapshot, b, a))
+    }
+
+    fn of(snapshot: &Snapshot, node: &NodeView, other: &NodeView) -> Option<Self> {
+        let Some(logs) = &snapshot.replication else {
+            let mut sent = snapshot.view.messages.iter().filter(|one| (one.from, one.to) == (node.id, other.id));
+            let asks = sent.any(|one| matches!(one.shape, MessageShape::VoteRequest | MessageShape::VoteGranted));
+            return asks.then_some(Self::Asks);
+        };
+        let (replica, to) = (&logs.replicas[node.id.index()], other.id);
+        match replica.decision {
+            Some(Decision::VotedTwice(first, second)) if to == first || to == second => Some(Self::DoubleVote { to }),
+            Some(Decision::Refused { sender, reason: Refusal::LogBehind | Refusal::HasLeader })
+                if sender == to && other.role == Role::Candidate =>
+            {
+                Some(Self::Refuses { by: node.id })
+            }
+            Some(Decision::SteppedDown(id)) if id == to && replica.election.leader.is_none() => {
+                Some(Self::Deposes { leader: node.id, epoch: node.epoch })
+            }
+            _ if open_vote(node, replica) == Some(to) => Some(Self::Vote { to, epoch: node.epoch }),
+            _ if replica.election.leader == Some(to) && other.role == Role::Leader
+                || two_leaders(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
+            {
+                let differs = |own: &Span| {
+                    logs.replicas.iter().any(|one| one.latency_to_leader.is_some_and(|other| other != *own))
+                };
+                Some(Self::Follows { epoch: other.epoch, latency: replica.latency_to_leader.filter(differs) })
+            }
+            _ => None,
+        }
+    }
+
     /// Returns the class of its link's colour.
     pub(crate) fn colour(self) -> &'static str {
         match self {
-            Self::Follows { epoch, .. }
-            | Self::Vote { epoch, .. }
-            | Self::Refuses { epoch, .. }
-            | Self::Deposes { epoch, .. } => epoch_class(epoch),
+            Self::Follows { epoch, .. } | Self::Vote { epoch, .. } | Self::Deposes { epoch, .. } => epoch_class(epoch),
             Self::DoubleVote { .. } => "is-violation",
-            Self::Asks => "is-plain",
+            Self::Refuses { .. } | Self::Asks => "is-plain",
         }
     }
 
     /// Draws its arrowhead or label on a link. `word` is the protocol's name for an epoch.
     pub(crate) fn draw(self, link: &LinkGeometry, word: &str) -> Markup {
         let toward = |id| if id == link.b { (link.from, link.to) } else { (link.to, link.from) };
+        let arrowhead = |to, part: f32| {
+            let (from, end) = toward(to);
+            let at = from.lerp(end, part);
+            html! { path.vote-head d=(ARROWHEAD) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") rotate(" (Coord(from.direction_degrees(end))) ")" } {} }
+        };
         match self {
-            Self::Vote { to, .. } | Self::DoubleVote { to } => {
-                let (from, end) = toward(to);
-                html! { path.vote-head d=(ARROWHEAD) transform={ "translate(" (Coord(end.x)) " " (Coord(end.y)) ") rotate(" (Coord(from.direction_degrees(end))) ")" } {} }
-            }
-            Self::Refuses { by, .. } => {
+            // At the end of the link, a new leader's first messages would cover it.
+            Self::Vote { to, .. } | Self::DoubleVote { to } => arrowhead(to, 0.6),
+            Self::Refuses { by } => {
                 let (from, end) = toward(by);
                 let at = end.lerp(from, (9.0 / from.distance(end).max(1.0)).min(0.5));
                 html! { g.badge { circle cx=(Coord(at.x)) cy=(Coord(at.y)) r="10" {} text x=(Coord(at.x)) y=(Coord(at.y + 3.5)) { "no" } } }
@@ -104,7 +107,7 @@ impl Relation {
                 let words = [word, " ", &epoch.to_string()].concat();
                 let half = words.len() as f32 * 3.3 + 5.0;
                 html! {
-                    g.is-deposing { (Self::Vote { to: leader, epoch }.draw(link, word)) }
+                    g.is-deposing { (arrowhead(leader, 1.0)) }
                     @if link.from.distance(link.to) > 2.0 * half + 24.0 {
                         g.cell.is-known.(epoch_class(epoch)) { (band(at.y).rect(at.x - half, at.x + half + 2.0)) (band(at.y).cell_text(at.x, &words, "", false)) }
                     }

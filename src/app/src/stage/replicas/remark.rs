@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
-use sim::Span;
+use sim::{ProcessId, Span};
 
 use super::marks::{CellRow, LOW};
 use super::{ReplicaScene, open_vote};
@@ -138,7 +138,7 @@ impl ReplicaScene {
                     .node(sender)
                     .is_some_and(|one| one.role == Role::Candidate || reason == Refusal::StaleLeader) =>
             {
-                vote_refusal_note(self.name(sender), reason)
+                self.vote_refusal_note(node, sender, reason)
             }
             Some(Decision::ReadLocally) if newer_leader.is_some() => {
                 LogAnnotation::harm(&[&["answered from its own, outdated copy"], &["read its own copy"]])
@@ -249,7 +249,7 @@ impl ReplicaScene {
         let is_old = view.elects_by_vote && progress.epoch < node.epoch;
         let remark = if is_committed && is_old && self.has_committed_as_leader(node) {
             LogAnnotation::fault(&[
-                &["old term, on ", &copies, ": called committed"],
+                &["old term, on ", &copies, ": wrongly committed"],
                 &["old term, but committed"],
                 &["committed"],
             ])
@@ -264,6 +264,11 @@ impl ReplicaScene {
             let is_acking = |id| {
                 view.messages.iter().any(|one| (one.from, one.to) == (id, node.id) && one.shape == MessageShape::Ack)
             };
+            if let Some(id) = progress.servers.iter().find(|id| is_acking(*id) && self.has_lost(*id, progress.index)) {
+                let ack = [self.name(id), "’s ack is on its way"].concat();
+                let remark = LogAnnotation::fault(&[&["on ", &copies, ", but ", &ack], &[&ack]]);
+                return LogAnnotation { gauge: Some(Gauge::Copies(progress)), ..remark };
+            }
             let in_reach =
                 progress.servers.iter().filter(|id| !self.is_out_of_reach(node, *id) || is_acking(*id)).count();
             let (is_stuck, needed) = (in_reach < needed.into(), needed.to_string());
@@ -289,6 +294,11 @@ impl ReplicaScene {
             LogAnnotation::plain(&[&[&entry, " is on ", &copies, ", awaits acks"], &["awaits acks"]])
         };
         LogAnnotation { gauge: Some(Gauge::Copies(progress)), ..remark }
+    }
+
+    /// Whether a server has lost its entry at an index, other than by overwriting it.
+    fn has_lost(&self, id: ProcessId, index: u64) -> bool {
+        self.logs.replicas[id.index()].removed.iter().any(|one| one.entry.index == index && !one.is_overwritten)
     }
 
     /// Whether a leader has advanced the commit index itself, and not just inherited it.
@@ -328,18 +338,26 @@ impl ReplicaScene {
             }
         }
     }
-}
 
-fn vote_refusal_note(sender: &str, reason: Refusal) -> LogAnnotation {
-    let refuses = ["refuses ", sender].concat();
-    match reason {
-        Refusal::LogBehind => LogAnnotation::fault(&[
-            &["no vote for ", sender, ": ", sender, "’s log is behind"],
-            &[&refuses, ": log behind"],
-            &[&refuses],
-        ]),
-        Refusal::AlreadyVoted => LogAnnotation::plain(&[&[&refuses, ": has voted already"], &[&refuses]]),
-        Refusal::HasLeader => LogAnnotation::fault(&[&[&refuses, ": still has a leader"], &[&refuses]]),
-        Refusal::StaleLeader => LogAnnotation::plain(&[&[&refuses, ", the old primary"], &[&refuses]]),
+    fn vote_refusal_note(&self, node: &NodeView, sender: ProcessId, reason: Refusal) -> LogAnnotation {
+        let mut others = self.snapshot.view.nodes.iter().filter(|other| ![node.id, sender].contains(&other.id));
+        let reaches_only_it = others.all(|other| self.is_out_of_reach(node, other.id));
+        let sender = self.name(sender);
+        let refuses = ["refuses ", sender].concat();
+        match reason {
+            Refusal::LogBehind if reaches_only_it => LogAnnotation::fault(&[
+                &["reaches only ", sender, ", whose log is behind"],
+                &[&refuses, ": log behind"],
+                &[&refuses],
+            ]),
+            Refusal::LogBehind => LogAnnotation::fault(&[
+                &[&refuses, ": ", sender, "’s log is behind"],
+                &[&refuses, ": log behind"],
+                &[&refuses],
+            ]),
+            Refusal::AlreadyVoted => LogAnnotation::plain(&[&[&refuses, ": has voted already"], &[&refuses]]),
+            Refusal::HasLeader => LogAnnotation::fault(&[&[&refuses, ": still has a leader"], &[&refuses]]),
+            Refusal::StaleLeader => LogAnnotation::plain(&[&[&refuses, ", the old primary"], &[&refuses]]),
+        }
     }
 }

@@ -6,6 +6,7 @@ use sim::ProcessId;
 
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
 use crate::stage::node::fault_note;
 
 /// One line about a server, after its name.
@@ -27,6 +28,19 @@ pub(crate) fn open_vote(node: &NodeView, replica: &ReplicaView) -> Option<Proces
     let is_over = replica.epoch_starts.last().is_some_and(|(_, epoch)| *epoch == node.epoch);
     let is_open = node.role == Role::Follower && replica.election.leader.is_none() && !is_over;
     replica.election.voted_for.filter(|_| is_open)
+}
+
+/// Returns the old and the new leader, if a follower has taken entries from the new one and still obeys the old.
+pub(super) fn two_leaders(snapshot: &Snapshot, node: &NodeView, replica: &ReplicaView) -> Option<[ProcessId; 2]> {
+    let new = snapshot.leader().filter(|_| node.role == Role::Follower)?;
+    let has_dropped_new = replica.removed.iter().any(|one| one.is_overwritten && one.entry.epoch == new.epoch);
+    let has_taken_new = has_dropped_new || replica.epoch_starts.iter().any(|(_, epoch)| *epoch == new.epoch);
+    let is_obeyed = |old: &&NodeView| {
+        let wrote_last = replica.epoch_starts.last().is_some_and(|(_, epoch)| *epoch == old.epoch);
+        let follows = replica.election.leader == Some(old.id) && has_taken_new;
+        old.role == Role::Leader && old.epoch < new.epoch && (follows || has_dropped_new && wrote_last)
+    };
+    snapshot.view.nodes.iter().find(is_obeyed).map(|old| [old.id, new.id])
 }
 
 impl ReplicaScene {
@@ -79,19 +93,6 @@ impl ReplicaScene {
         self.snapshot.leader().filter(|leader| leader.epoch > node.epoch)
     }
 
-    /// Returns the old and the new leader, if a follower has taken entries from the new one and still obeys the old.
-    pub(super) fn two_leaders(&self, node: &NodeView) -> Option<[ProcessId; 2]> {
-        let (replica, new) = (self.replica(node), self.snapshot.leader().filter(|_| node.role == Role::Follower)?);
-        let has_dropped_new = replica.removed.iter().any(|one| one.is_overwritten && one.entry.epoch == new.epoch);
-        let has_taken_new = has_dropped_new || replica.epoch_starts.iter().any(|(_, epoch)| *epoch == new.epoch);
-        let is_obeyed = |old: &&NodeView| {
-            let wrote_last = replica.epoch_starts.last().is_some_and(|(_, epoch)| *epoch == old.epoch);
-            let follows = replica.election.leader == Some(old.id) && has_taken_new;
-            old.role == Role::Leader && old.epoch < new.epoch && (follows || has_dropped_new && wrote_last)
-        };
-        self.snapshot.view.nodes.iter().find(is_obeyed).map(|old| [old.id, new.id])
-    }
-
     pub(super) fn server_status(&self, node: &NodeView) -> StatusLine {
         let (view, replica) = (&self.snapshot.view, self.replica(node));
         let election = replica.election;
@@ -106,12 +107,15 @@ impl ReplicaScene {
             }
             _ if node.status == Status::Down => Default::default(),
             _ if let Some(values) = &self.values => {
-                let words = values.replicas[node.id.index()].description.clone();
+                let own = &values.replicas[node.id.index()];
+                let words = own.description.clone();
                 let is_home = node.epoch > 0 && node.role == Role::Leader;
                 match is_home {
-                    true if self.needs_leader() || self.scene.ring_radius == 0.0 => {
-                        (words, String::new(), String::new())
-                    }
+                    true if self.needs_leader() || self.scene.ring_radius == 0.0 => (
+                        words,
+                        String::new(),
+                        if own.reads_need_leader { ", answers all reads" } else { "" }.to_owned(),
+                    ),
                     true => Default::default(),
                     false => (String::new(), words, String::new()),
                 }
@@ -203,7 +207,7 @@ impl ReplicaScene {
             Some(Decision::VotedTwice(..) | Decision::ForgotVote(_)) if node.role == Role::Follower => {
                 Default::default()
             }
-            _ if self.two_leaders(node).is_some() => Default::default(),
+            _ if two_leaders(&self.snapshot, node, replica).is_some() => Default::default(),
             _ => (strong, plain, extra),
         };
         let fault = match node.status {
@@ -228,7 +232,7 @@ impl ReplicaScene {
                 self.name(id),
             ]
             .concat(),
-            Status::Up if let Some([old, new]) = self.two_leaders(node) => {
+            Status::Up if let Some([old, new]) = two_leaders(&self.snapshot, node, replica) => {
                 ["obeys both ", self.name(old), " and ", self.name(new)].concat()
             }
             Status::Paused => ", paused".to_owned(),

@@ -14,7 +14,7 @@ use sim::{Action, ClockChange, ProcessId, Span};
 use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::key::legend;
+use crate::stage::key::{legend, whole_legend};
 use crate::stage::picture::{Picture, wide_viewport};
 
 fn drawn(state: &LabState) -> String {
@@ -327,4 +327,30 @@ fn a_hub_stands_in_the_middle_and_a_majority_is_shaded_once_it_is_linked() {
     let (from, to) = link(1, 2);
     assert!(state.act(Action::Heal { from, to, both: true }));
     assert!(drawn(&state).contains("<polygon") && legend(&state).0.contains("linked majority"));
+}
+
+#[test]
+fn what_precedes_an_acknowledged_write_stays_committed_when_all_servers_are_down() {
+    let state = unscripted_lab(lab(Size::Small));
+    state.seek(ms(1_000));
+    let view = state.snapshot.get().view.clone();
+    let behind = view.nodes.iter().rfind(|node| node.role == Role::Follower).unwrap().id;
+    assert!(state.act(Action::Crash(behind.into())));
+    state.write();
+    state.seek(ms(2_000));
+    view.nodes
+        .iter()
+        .filter(|node| node.id != behind)
+        .for_each(|node| assert!(state.act(Action::Crash(node.id.into()))));
+    state.seek(ms(2_100));
+    assert!(!drawn(&state).contains("is-held"), "{}", drawn(&state));
+    let key = legend(&state).0;
+    assert!(key.contains("</svg>committed") && !key.contains("replication"), "{key}");
+}
+
+#[test]
+fn the_details_list_the_marks_that_the_key_has_no_room_for() {
+    let state = deposed_leader_lab();
+    state.viewport.set(Viewport::NARROW.with_layout(Layout::Rows, 354, 330));
+    assert!(!legend(&state).0.contains("no leader") && whole_legend(&state).0.contains("no leader"));
 }

@@ -1,7 +1,7 @@
 //! A server's values in its row. A version has the colour of its write, or of its writer where that is known.
 
 use maud::{Markup, html};
-use model::view::{LostWrite, NodeView, Status, StoredVersion, ValuesView, Writer};
+use model::view::{LostWrite, NodeView, ReplicaValues, Status, StoredVersion, ValuesView, Writer};
 use model::words::epoch_ring_label;
 use sim::ProcessId;
 
@@ -23,6 +23,8 @@ const SIBLINGS_MAX: usize = 2;
 enum Note {
     /// Its server has to refuse writes to this key.
     Refuses,
+    /// Its server has to refuse reads as well.
+    Unavailable,
     /// Its server only keeps it for a replica that is out of reach.
     Hint,
 }
@@ -116,9 +118,9 @@ impl ReplicaScene {
                     @let shown = &versions[versions.len().saturating_sub(SIBLINGS_MAX)..];
                     @for (place, version) in shown.iter().enumerate() {
                         @let each = width / shown.len() as f32;
-                        @let (refuses, span) = (self.refuses_writes(node, values, nth), (left + each * place as f32, each));
+                        @let span = (left + each * place as f32, each);
                         @let sold = self.draw_sold_items(&values.keys[nth], &version.writers, band, left + width).filter(|_| nth + 1 == values.keys.len());
-                        @let note = if refuses { Some(Note::Refuses) } else { (!values.replicas[node.id.index()].is_replica).then_some(Note::Hint) };
+                        @let note = self.cell_note(node, &values.replicas[node.id.index()], nth);
                         (self.draw_version(version, note, sold.is_none(), band, span))
                         @if let Some(sold) = sold { (sold) }
                     }
@@ -161,13 +163,15 @@ impl ReplicaScene {
         }
     }
 
-    /// Whether a server has to refuse writes to a key, because it is cut off from the home region.
-    fn refuses_writes(&self, node: &NodeView, values: &ValuesView, key: usize) -> bool {
+    /// Returns what is special about a server's copy of a key. Cut off from the home, it refuses what needs the home.
+    fn cell_note(&self, node: &NodeView, replica: &ReplicaValues, key: usize) -> Option<Note> {
         let is_cut_off = |home: &NodeView| {
             self.scene.sides.iter().any(|side| side.members.contains(&node.id) && !side.members.contains(&home.id))
         };
-        values.replicas[node.id.index()].needs_leader[key] == Some(true)
-            && self.snapshot.leader().is_some_and(is_cut_off)
+        if replica.needs_leader[key] == Some(true) && self.snapshot.leader().is_some_and(is_cut_off) {
+            return Some(if replica.reads_need_leader { Note::Unavailable } else { Note::Refuses });
+        }
+        (!replica.is_replica).then_some(Note::Hint)
     }
 
     fn draw_version(
@@ -182,6 +186,7 @@ impl ReplicaScene {
         let (colour, detail) = match (note, &version.writers[..]) {
             (Some(Note::Hint), _) => (version.write_number, "a hint".to_owned()),
             (Some(Note::Refuses), _) => (0, if letters >= 10 { "can’t write" } else { "no write" }.to_owned()),
+            (Some(Note::Unavailable), _) => (0, if letters >= 10 { "unavailable" } else { "refuses" }.to_owned()),
             (None, &[Writer { client, amount: None }]) => {
                 let by = if self.client_name(client).len() + 3 <= letters { "by " } else { "" };
                 (client_colour(&self.snapshot.view, client), [by, self.client_name(client)].concat())
@@ -197,7 +202,7 @@ impl ReplicaScene {
         let has_units = shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINES;
         let words = if has_units { CellRow { height: band.height - UNITS_HEIGHT - 2.0, ..band } } else { band };
         html! {
-            g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[note == Some(Note::Refuses)] {
+            g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[matches!(note, Some(Note::Refuses | Note::Unavailable))] {
                 (band.rect(left, left + width))
                 (words.cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
                 @if has_units { (self.draw_counter_units(&version.writers, band, (left, width))) }

@@ -4,9 +4,9 @@ use maud::{Markup, html};
 use model::collections::members::Members;
 use model::op::{Admin, Op};
 use model::scenario::Scheduled;
-use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
+use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark, Verdict};
 use reactive_graph::prelude::*;
-use sim::{Action, By, Time};
+use sim::{Action, By, Target, Time};
 
 use super::lanes::is_leader_span;
 use super::{Axis, BAND, LanesLayout, RULER_Y, guess};
@@ -56,12 +56,13 @@ pub(super) fn on_line(
     for mark in event_marks(state, story, now) {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
     }
+    join_close_marks(&mut marks, scale);
     let drawn = html! {
         @for (nth, mark) in marks.iter().enumerate() {
             @let x = scale.x(mark.at);
             @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
             // A major mark outranks the labels before it. Those of other major marks shrink for it, if that is enough.
-            @let next = marks[nth + 1..].iter().find(|next| next.is_major).map(|next| scale.x(next.at) - 6.0);
+            @let next = marks[nth + 1..].iter().find(|next| next.is_major).map(|next| scale.x(next.at) - 3.0);
             @let next = next.filter(|next| !mark.is_major || end(&mark.short_label) <= *next);
             @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
             @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
@@ -77,6 +78,22 @@ pub(super) fn on_line(
     };
     // Exclude the gap before the next label.
     (drawn, free_from - 7.0)
+}
+
+/// Gives a major mark the label of the next one too, if that is too close to get its own.
+fn join_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
+    let mut major = marks.iter_mut().filter(|mark| mark.is_major).peekable();
+    while let Some(first) = major.next() {
+        let end = scale.x(first.at) + 7.0 + first.short_label.chars().count() as f32 * LETTER;
+        if let Some(second) = major.next_if(|next| scale.x(next.at) < end && next.long_label != first.long_label) {
+            let rest = second
+                .long_label
+                .strip_prefix(first.kind)
+                .map_or_else(|| [" ", &second.long_label].concat(), str::to_owned);
+            first.long_label = [&first.long_label, ",", &rest].concat();
+            second.is_major = false;
+        }
+    }
 }
 
 /// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
@@ -113,10 +130,32 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
             Admin::Reconfigure(_) | Admin::CompactLog | Admin::TargetedByRole(..) => return None,
         };
         let name = &story.server_lanes.get(server.index())?.name;
-        let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
-        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_major: true })
+        let is_harm = was_refused(story, step.at, now);
+        let (short_label, long_label) = if is_harm {
+            ("refused".to_owned(), [kind, " ", name, ": refused"].concat())
+        } else {
+            ([sign, name].concat(), [kind, " ", name, suffix].concat())
+        };
+        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm, is_major: true })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
+}
+
+/// Whether the request that was made at `asked` has been refused by `now`.
+fn was_refused(story: &RunOverview, asked: Time, now: Time) -> bool {
+    let latest = story.client_lanes.iter().filter_map(|lane| lane.latest_ops(asked).next());
+    let mut ends = latest.filter(|op| op.from == asked).filter_map(|op| op.completion.as_ref());
+    ends.any(|end| end.at <= now && end.verdict == Verdict::Failed)
+}
+
+/// Returns the ends of a link between servers, as in `B–D`, if it is all that the script cuts or heals at `at`.
+fn single_link(state: &LabState, story: &RunOverview, at: Time) -> Option<String> {
+    state.with_script(|script| {
+        let mut steps = script.iter().filter(|step| step.at == at);
+        let (Action::Cut { from, to, .. } | Action::Heal { from, to, .. }) = &steps.next()?.action else { return None };
+        let (Target::Process(from), Target::Process(to), None) = (from, to, steps.next()) else { return None };
+        Some([&*story.server_lanes.get(from.index())?.name, "–", &story.server_lanes.get(to.index())?.name].concat())
+    })
 }
 
 fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> String {
@@ -128,11 +167,18 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
     if let Some(invariant) = state.snapshot.get().view.invariants.iter().find(is_violated) {
         return [mark.label, ": ", invariant.name].concat();
     }
+    if matches!(mark.label, "cut" | "heal")
+        && let Some(link) = single_link(state, story, mark.event.at)
+    {
+        return [mark.label, " ", &link].concat();
+    }
     let went_down =
         |lane: &&LaneView| lane.role_spans.iter().any(|span| span.from == mark.event.at && span.status == Status::Down);
     let crashed = story.server_lanes.iter().filter(went_down).count();
     if crashed > 3 {
-        return [&crashed.to_string(), " machines crash"].concat();
+        // A scene leaves out machines that aren't in use, so the count wouldn't match it.
+        let count = if state.lesson_text.stake.scene().is_some() { String::new() } else { format!("{crashed} ") };
+        return count + "machines crash";
     }
     // A violation belongs to an invariant, not to the machine where it shows up.
     let who = mark.event.process.filter(|_| mark.event.kind != EventKind::Violation);

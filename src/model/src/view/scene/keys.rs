@@ -1,6 +1,6 @@
 //! Keys, the machines that are their homes, and the traffic that they attract.
 
-use sim::{ProcessId, Time};
+use sim::{ProcessId, Span, Time};
 
 use super::Designs;
 
@@ -17,6 +17,8 @@ pub struct KeysView {
     pub hot_percent: u32,
     /// The first machine of the tier behind, if there is one.
     pub database: Option<MachineLoad>,
+    /// How long the machines wait for it.
+    pub database_timeout: Span,
     /// The calls a second that it got, in equal steps of time up to now.
     pub database_history: Vec<u32>,
     /// The designs that have been in force.

@@ -27,9 +27,8 @@ struct CashierState {
     round: usize,
     /// The number of writes that the book had accepted when it read the balance.
     read_version: usize,
-    /// The indexes of the steps in which its current round has read the balance, and checked the lock.
+    /// The index of the step in which its current round has read the balance.
     read_step: Option<usize>,
-    check_step: Option<usize>,
     /// The index of the step in which its current lease has expired.
     expiry_step: Option<usize>,
     paused_at: Time,
@@ -280,7 +279,6 @@ impl Builder<'_> {
             (&Note::LockChecked { is_held: true }, Some(lane)) => {
                 self.push(lane, label!("check: still mine", "check: mine"), Tone::Statement).access =
                     Some((Access::Read, LOCK));
-                self.cashiers[lane].check_step = Some(self.steps.len() - 1);
             }
             (Note::LockChecked { .. }, Some(lane)) => {
                 self.push(lane, label!("check: lost, so stop", "check: lost"), Tone::Remark).access =
@@ -411,11 +409,10 @@ impl Builder<'_> {
     fn name_anomaly(&mut self, lane: usize, lost: usize) {
         let (me, other) = (self.names.of(self.actors[lane]), self.names.of(self.actors[1 - lane]));
         let payouts = count_with_noun(lost as u64, "payout");
-        let CashierState { token, read_step, check_step, expiry_step, .. } = self.cashiers[lane];
-        let (start, text) = match (self.stale_token_accepted, check_step) {
-            (Some(_), _) => (read_step, label!("from {me}’s read to its write")),
-            (None, Some(_)) => (check_step, label!("from {me}’s check to its write")),
-            (None, None) => (expiry_step.or(read_step), self.unaware(lane)),
+        let CashierState { token, read_step, expiry_step, .. } = self.cashiers[lane];
+        let (start, text) = match self.stale_token_accepted {
+            Some(_) => (read_step, label!("{me} has read, but the book hasn’t seen its token")),
+            None => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);
         self.anomaly = match (self.stale_token_accepted, token) {

@@ -68,6 +68,7 @@ pub(super) fn view(run: &Measured<'_>, timeline: &Timeline<Load>) -> KeysView {
         next: run.client.pool.nodes.get(run.client.pool.configured_size).map(|node| node.id),
         hot_percent,
         database: database(run).map(|id| run.load(id, windows)),
+        database_timeout: run.config.tiers.first().map(|tier| tier.downstream_calls.timeout).unwrap_or_default(),
         database_history,
         designs,
     }

@@ -215,7 +215,8 @@ impl Builder<'_> {
             Note::RowValueTooLow(by, row, _) if let Some(lane) = self.lane_of(*by) => {
                 let track = self.track_of(row);
                 self.running(lane).access = Some((Access::Rejected, track));
-                let text = label!("0 rows updated, so decline", "0 rows updated", "0 rows");
+                let name = &self.code.rows[track].name;
+                let text = label!("not enough {name}: 0 rows updated", "not enough {name}", "too few");
                 self.push(Some(lane), text, Tone::Fault);
             }
             Note::BlockedOnLock(by, row, holder) if let Some(lane) = self.lane_of(*by) => {

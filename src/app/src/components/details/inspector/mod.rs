@@ -14,6 +14,7 @@ use crate::dom::number::ms;
 use crate::lab::state::{LabState, Selection};
 use crate::panels::legend;
 use crate::stage::command::ToolCommand;
+use crate::stage::key;
 use crate::stage::picture::has_rows;
 use crate::stage::words;
 
@@ -36,6 +37,7 @@ pub(super) fn Inspector() -> impl IntoView {
                 {selection}
                 <Show when=move || lab.with(|state| state.selection.get() == Selection::Nothing)>
                     <Picture part="legend" class="inspector-key" draw=|state| legend::legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
+                    <Picture part="whole-key" class="whole-key" draw=key::whole_legend/>
                 </Show>
             </div>
             <div data-part="why">{lab.view(cause_chain)}</div>

@@ -64,7 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     }
 }
 
-/// Shades the times of stalls and cuts.
+/// Shades the times of stalls and cuts, and the time from the first suspicion of a crash to the first verdict.
 fn draw_bands(canvas: &mut Canvas<'_>, view: &GossipView, axis: TimeAxis, ceiling: f32, floor: f32) {
     let (now, at) = (canvas.view.at, |nth: usize| Time(nth as u64 * GossipSample::INTERVAL.0));
     let mut bands: Vec<(Time, Time, &str, &[&str])> = Vec::new();
@@ -77,6 +77,17 @@ fn draw_bands(canvas: &mut Canvas<'_>, view: &GossipView, axis: TimeAxis, ceilin
     }
     for cut in canvas.state.snapshot.get_untracked().overview.cuts.iter().filter(|cut| cut.from <= now) {
         bands.push((cut.from, cut.to.map_or(now, |to| to.min(now)), "band", &["network cut", "cut", ""]));
+    }
+    if let Some(first) =
+        view.history.iter().position(|it| it.suspecting > 0).filter(|_| view.crashed.is_some() && view.busy.is_none())
+    {
+        let until = view.history.iter().position(|it| it.knowing > 0).map_or(now, at);
+        bands.push((
+            at(first),
+            until,
+            "wash",
+            &["waiting out the suspicion timeout", "suspicion timeout", "timeout", ""],
+        ));
     }
     let mut free_from = 0.0;
     for (from, to, class, words) in bands {

@@ -146,12 +146,18 @@ fn draw_probes(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, selected:
     let probers: Members = grid.ids().step_by(step).chain(notable).chain(overdue).collect();
     for id in probers.iter() {
         let Some(probe) = &view.nodes[id.index()].probe else { continue };
+        if view.nodes[id.index()].is_stalled {
+            for &to in probe.helpers.iter().chain([&probe.target]) {
+                grid.draw_stuck_packet(canvas, "t2", id, to);
+            }
+            canvas.add_to_key(html! { path.strand.t2 d="M-9 0H6M6-5V5" {} }, "stuck packet");
+            continue;
+        }
         let (hue, words) = if probe.is_overdue { ("t2", "no ack") } else { ("t0", "a probe") };
         grid.draw_packet(canvas, hue, id, probe.target);
         explain_arrow(canvas, hue, words);
         for &helper in probe.helpers.iter().filter(|_| overdue == Some(id)) {
-            // A stalled node's requests are stuck in its queue.
-            if grid.draw_packet(canvas, "absent t2", id, helper) && !view.nodes[id.index()].is_stalled {
+            if grid.draw_packet(canvas, "absent t2", id, helper) {
                 grid.draw_packet(canvas, "absent t2", helper, probe.target);
             }
             explain_arrow(canvas, "absent t2", "via a helper");

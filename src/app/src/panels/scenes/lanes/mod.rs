@@ -295,7 +295,8 @@ fn draw_access_arrow(
     match access {
         Access::Read | Access::LockingRead => {
             canvas.arrow(step.held.as_ref().map_or(own, |cell| writer_hue(cell.writer)), before_track(0.0), start);
-            canvas.dot("hollow is-plain", point(x, y), 3.5);
+            canvas.dot("solid is-plain", point(x, y), 3.75);
+            canvas.add_to_key(html! { circle.solid.is-plain r="4" {} }, "read");
         }
         Access::Lock | Access::Write => canvas.arrow(own, start, before_track(7.0)),
         Access::Blocked => {
@@ -334,15 +335,14 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
     }
 }
 
+/// Draws a committed value that was overwritten unseen. It keeps its fill, because its commit did succeed.
 fn draw_lost_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) {
-    let (hue, half) = (writer_hue(cell.writer), point(width / 2.0, CELL / 2.0));
-    canvas.rect(
-        &["hollow absent ", hue].concat(),
-        point(at.x - half.x, at.y - half.y),
-        point(at.x + half.x, at.y + half.y),
+    canvas.cell(writer_hue(cell.writer), Fill::Tinted, at, width, &cell.text);
+    canvas.symbol("strand is-fault", at, &format!("M-{0} {1}L{0}-{1}", Coord(width / 2.0), Coord(CELL / 2.0)));
+    canvas.add_to_key(
+        html! { rect.tinted.t0 x="-9" y="-7" width="18" height="14" {} path.strand.is-fault d="M-9 7 9-7" {} },
+        "overwritten",
     );
-    canvas.label("mid strong struck is-fault", at, width, &[&cell.text]);
-    canvas.explain_cell("hollow absent t0", "lost");
 }
 
 fn draw_statement(canvas: &mut Canvas<'_>, columns: &ColumnPositions, y: f32, step: &LaneStep) {

@@ -18,7 +18,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
     let Some((total, parts)) = figures.split_last() else { return };
     let mut bills: Vec<(String, Vec<f32>)> =
         view.curves.iter().map(|curve| (format!("{}, expected", design_name(curve)), curve.parts.clone())).collect();
-    bills.push(("this run so far".to_owned(), parts.iter().map(|part| part.value as f32).collect()));
+    let own = if canvas.view.at < canvas.end { "this run so far" } else { "this run, by chance" };
+    bills.push((own.to_owned(), parts.iter().map(|part| part.value as f32).collect()));
     bills.truncate(((to.y - from.y) / ROW_MIN) as usize);
     if bills.len() < view.curves.len() {
         return;

@@ -178,8 +178,10 @@ fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Ti
             room.failed_at.iter().copied().filter(is_survived).map(|at| (true, at, canvas.name(room.id) + " off")),
         );
     }
-    // Those that stopped the service come first.
-    labels.sort_unstable();
+    // Those that stopped the service come first, and among them the shared causes.
+    labels.sort_unstable_by_key(|&(is_masked, at, _)| {
+        (is_masked, !down_at(view, at).any(|(_, is_shared)| is_shared), at)
+    });
     let mut taken = Vec::new();
     labels.retain(|(_, at, words)| {
         let half_width = canvas.text_width("", words) / 2.0 + 7.0;

@@ -150,7 +150,10 @@ fn draw_zone(
     }
     let (class, wordings) = match (idle, starting, zone.free) {
         _ if is_dark => ("end strong on-dark-fault", vec!["zone is down".to_owned(), "down".to_owned()]),
-        (1.., ..) => ("end strong is-fault", vec![format!("{idle} alive but ejected"), format!("{idle} ejected")]),
+        (1.., ..) => (
+            "end strong is-fault",
+            vec![format!("{idle} alive but ejected"), format!("{idle} alive, ejected"), format!("{idle} ejected")],
+        ),
         (_, 1.., _) => ("end strong", vec![format!("{starting} starting")]),
         (_, _, 1..) if can_grow => ("end muted", vec![format!("can add {}", zone.free)]),
         _ => return is_dark,
@@ -223,8 +226,8 @@ fn draw_request_chart(canvas: &mut Canvas<'_>, view: &ZonesView, from: Point, to
         let words = format!("{} s to start", ready.since(began).0.div_ceil(1_000_000));
         canvas.text("mid strong", point(left.midpoint(right).max(from.x + 38.0), y - 8.0), &words);
     }
-    canvas.text("muted", point(from.x, from.y - 9.0), "answered");
-    canvas.text("strong is-fault", point(from.x + 62.0, from.y - 9.0), "failed");
+    canvas.text("muted", point(from.x, from.y - 9.0), "answered /");
+    canvas.text("strong is-fault", point(from.x + canvas.desk_or_phone(67.0, 62.0), from.y - 9.0), "failed");
     let machines = view.zones.iter().flat_map(|zone| &zone.machines);
     let alive = machines.filter(|it| !canvas.is_down(it.load.id) && !matches!(it.membership, Membership::Starting(_)));
     let (count, capacity) =
