@@ -83,17 +83,27 @@ async function measure(browser, bench, { name, faster }) {
   return { frames: sorted.length, speed, messages, streams, shifts, shift: shifts.reduce((sum, { value }) => sum + value, 0), longest: longestTask(playing), mount: longestTask(mounting), median: at(sorted, 0.5), p95: at(sorted, 0.95), max: at(sorted, 1) };
 }
 
-/** Counts the frames a second that the slow phone shows, layout and painting included, at each of these speeds. */
+/** The processor time that the page's thread spends on a frame while the lab plays, in ms: script, style, layout and painting. */
+async function threadTime(browser, page) {
+  const events = ofPage(await traced(browser, () => page.waitForTimeout(PLAYED_MS / 2)));
+  const tasks = events.filter(({ name }) => name === 'ThreadControllerImpl::RunTask');
+  return tasks.reduce((sum, task) => sum + (took(task) || 0), 0) / events.filter(({ name }) => name === 'PrePaint').length;
+}
+
+/** At each of these speeds: the frames a second that the slow phone shows, and how long its page's thread works on one. */
 async function frameRates(browser, address, speeds) {
-  const rate = Math.max(1, SLOWER * await speed(browser) / DESKTOP);
+  const slower = SLOWER * await speed(browser) / DESKTOP;
   const { page, context } = await visit(browser, address, phone);
   const plate = await mount(page, 'bench-seven');
-  await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate });
+  const devtools = await context.newCDPSession(page);
   await plate.press('play');
   const rates = [];
   for (const slowed of speeds) {
     await plate.speed(slowed);
-    rates.push([slowed, await frameRate(page)]);
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+    const busy = await threadTime(browser, page) * slower;
+    await devtools.send('Emulation.setCPUThrottlingRate', { rate: Math.max(1, slower) });
+    rates.push([slowed, await frameRate(page), busy]);
   }
   await context.close();
   return rates;
@@ -143,9 +153,9 @@ try {
     // To three decimals, as browsers' tools tell it: a clock that gets one more digit moves the "ms" after it.
     if (Number(found.shift.toFixed(3)) > 0) over.push(`${lab.what}: the layout shifts by ${found.shift}: ${[...new Set(found.shifts.flatMap(({ what }) => what))].slice(0, 5).join(', ')}`);
   }
-  for (const [slowed, rate] of await frameRates(browser, bench.at('seven'), [20, 5, 1])) {
+  for (const [slowed, rate, busy] of await frameRates(browser, bench.at('seven'), [20, 5, 1])) {
     const line = `7 nodes on the slow phone, ${slowed === 1 ? 'in real time' : `${slowed}× slower`}: ${rate.toFixed(1)} frames a second`;
-    console.log(line);
+    console.log(`${line}; the page's thread takes ${busy.toFixed(1)} of a frame's 16.7 ms`);
     if (Math.round(rate) < 60) over.push(`${line}, and it should be 60`);
   }
   const gossip = await gossipRate(browser, bench.site);

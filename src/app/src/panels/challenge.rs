@@ -27,7 +27,7 @@ pub(crate) fn progress_line(state: &LabState) -> Markup {
     let left = challenge.fault_budget.saturating_sub(trial.faults_used);
     html! {
         @if let Some((goal, _)) = lost {
-            b { "Failed in this run" } " " (words::caption(&goal.text))
+            b { "Rule" } " " (words::caption(&goal.text)) " " span.trial-note.is-broken { "broken in this run" }
         } @else if let Some((nth, (goal, (_, finding)))) = open {
             b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::caption(&goal.text))
             " " span.trial-note { @if let Some(finding) = finding { (open_note(state, finding)) } }

@@ -83,6 +83,11 @@ pub enum Decision {
         /// Why.
         reason: Refusal,
     },
+    /// It refused an operator's command.
+    RefusedCommand {
+        /// The index of the uncommitted membership change, if that is the reason.
+        pending_change: Option<u64>,
+    },
     /// These servers elected it.
     Elected(Members),
     /// It stopped leading, because this server told it of a later epoch.

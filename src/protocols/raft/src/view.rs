@@ -17,7 +17,7 @@ use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _};
 
 use crate::membership::Membership;
-use crate::note::VoteRefusalReason;
+use crate::note::{AdminRefusalReason, VoteRefusalReason};
 use crate::server::{ReplicationState, first_configuration};
 use crate::{AppendResult, Member, Message, Note, Raft, Timer};
 
@@ -211,6 +211,10 @@ impl ReplicatedLog<Self> for Raft {
             Note::BecomesLeader { votes, .. } => Decision::Elected(votes),
             Note::StepsDown { was_leader: true, learned_from, .. } => Decision::SteppedDown(learned_from),
             Note::LosesQuorum { .. } => Decision::LostQuorum,
+            Note::RefusesAdminRequest { why: AdminRefusalReason::MembershipChangePending { index }, .. } => {
+                Decision::RefusedCommand { pending_change: Some(index) }
+            }
+            Note::RefusesAdminRequest { .. } => Decision::RefusedCommand { pending_change: None },
             Note::ServesRead { mode: ReadMode::Local | ReadMode::Lease, .. } => Decision::ReadLocally,
             _ => return None,
         })

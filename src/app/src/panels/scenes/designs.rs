@@ -175,14 +175,29 @@ impl DesignComparison {
     }
 }
 
-/// Marks the room for designs that haven't been tried, if there is enough of it.
+/// Marks the room for designs that haven't been tried with an empty row for each that fits.
 pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
-    if to.y - from.y >= 24.0 {
-        let to = point(to.x, to.y.min(from.y + 40.0));
-        canvas.rect("axis absent", from, to);
-        let wordings = ["Try another design, and it appears here beside this one", "Try another design to compare"];
-        canvas.label("mid faint", from.lerp(to, 0.5), to.x - from.x - 8.0, &wordings);
+    const GAP: f32 = 14.0;
+    if to.y - from.y < 24.0 {
+        return;
     }
+    let rows = ((to.y - from.y + GAP) / 46.0).max(1.0) as u8;
+    let pitch = (to.y - from.y + GAP) / f32::from(rows);
+    for row in 0..rows {
+        let top = from.y + pitch * f32::from(row);
+        canvas.rect(
+            if row == 0 { "axis absent" } else { "enclosure absent" },
+            point(from.x, top),
+            point(to.x, top + pitch - GAP),
+        );
+    }
+    let wordings = ["Try another design, and it appears here beside this one", "Try another design to compare"];
+    canvas.label(
+        "mid faint",
+        point(from.x.midpoint(to.x), from.y + (pitch - GAP) / 2.0),
+        to.x - from.x - 8.0,
+        &wordings,
+    );
 }
 
 /// Returns the first number in some words.

@@ -140,6 +140,15 @@ impl ReplicaScene {
             {
                 self.vote_refusal_note(node, sender, reason)
             }
+            Some(Decision::RefusedCommand { pending_change: Some(index) }) if index > node.log.commit_index => {
+                let entry = ["entry ", &index.to_string()].concat();
+                LogAnnotation::fault(&[
+                    &["refuses the command: ", &entry, " isn’t committed"],
+                    &["refuses: ", &entry, " is pending"],
+                    &["refuses"],
+                ])
+            }
+            Some(Decision::RefusedCommand { .. }) => LogAnnotation::fault(&[&["refused the command"], &["refused"]]),
             Some(Decision::ReadLocally) if newer_leader.is_some() => {
                 LogAnnotation::harm(&[&["answered from its own, outdated copy"], &["read its own copy"]])
             }

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::collections::members::Members;
 use model::op::{Admin, Op};
 use model::scenario::Scheduled;
-use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark, Verdict};
+use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
 use reactive_graph::prelude::*;
 use sim::{Action, By, Target, Time};
 
@@ -130,22 +130,10 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
             Admin::Reconfigure(_) | Admin::CompactLog | Admin::TargetedByRole(..) => return None,
         };
         let name = &story.server_lanes.get(server.index())?.name;
-        let is_harm = was_refused(story, step.at, now);
-        let (short_label, long_label) = if is_harm {
-            ("refused".to_owned(), [kind, " ", name, ": refused"].concat())
-        } else {
-            ([sign, name].concat(), [kind, " ", name, suffix].concat())
-        };
-        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm, is_major: true })
+        let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
+        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_major: true })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
-}
-
-/// Whether the request that was made at `asked` has been refused by `now`.
-fn was_refused(story: &RunOverview, asked: Time, now: Time) -> bool {
-    let latest = story.client_lanes.iter().filter_map(|lane| lane.latest_ops(asked).next());
-    let mut ends = latest.filter(|op| op.from == asked).filter_map(|op| op.completion.as_ref());
-    ends.any(|end| end.at <= now && end.verdict == Verdict::Failed)
 }
 
 /// Returns the ends of a link between servers, as in `B–D`, if it is all that the script cuts or heals at `at`.
