@@ -186,10 +186,10 @@ fn open_note(state: &LabState, finding: &Finding) -> String {
         "Not known yet: "
     } else if !state.missed_goals().is_empty() {
         "In the end: "
-    } else if finding.progress.is_some() {
-        "So far: "
-    } else {
+    } else if found.contains(':') {
         ""
+    } else {
+        "So far: "
     };
     [when, &found].concat()
 }

@@ -40,6 +40,7 @@ enum LegendSymbol {
     Snapshot,
     Uncommitted,
     Untold,
+    Unapplied,
     Committed,
     Votes,
     VotedFor,
@@ -221,6 +222,7 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     );
     if let Some(values) = state.values().filter(|_| has_rows) {
         add(values.quorum_ops.iter().flat_map(|op| &op.responses).any(|one| one.is_overlap), LegendSymbol::Overlap);
+        add(values.replicas.iter().any(|one| one.has_unapplied_write.contains(&true)), LegendSymbol::Unapplied);
         for writer in values.replicas.iter().flat_map(|one| &one.versions).flatten().flat_map(|one| &one.writers) {
             add(client_colour(view, writer.client) == 1, LegendSymbol::FirstWriter);
             add(client_colour(view, writer.client) == 2, LegendSymbol::SecondWriter);
@@ -356,6 +358,10 @@ impl LegendSymbol {
             Self::Untold => {
                 (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
             }
+            Self::Unapplied => (
+                html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } },
+                "stored, not applied",
+            ),
             Self::Committed => (cell("cell is-known"), "committed"),
             Self::Settled => (cell("cell is-known is-settled"), "older commits"),
             Self::Votes => {

@@ -125,6 +125,11 @@ pub trait ReplicatedValues<P: Protocol> {
         None
     }
 
+    /// Returns whether a server has stored a write to a key, but doesn't know yet that it is committed.
+    fn has_unapplied_write(&self, _state: ServerState<'_, P>, _key: &str) -> bool {
+        false
+    }
+
     /// Returns whether a server needs the leader to answer reads.
     fn reads_need_leader(&self, _state: ServerState<'_, P>) -> bool {
         false

@@ -54,6 +54,7 @@ impl<P: Narrate> Simulation<P> {
                 is_replica: values.is_replica(id, first),
                 versions: keys.iter().map(of_key).collect(),
                 needs_leader,
+                has_unapplied_write: keys.iter().map(|key| values.has_unapplied_write(self.state(id), key)).collect(),
                 reads_need_leader: values.reads_need_leader(self.state(id)),
             }
         };

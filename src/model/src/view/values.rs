@@ -41,6 +41,8 @@ pub struct ReplicaValues {
     pub versions: Vec<Vec<StoredVersion>>,
     /// For each key, whether it needs the leader to write it, if that is a choice.
     pub needs_leader: Vec<Option<bool>>,
+    /// For each key, whether it has stored a write that it doesn't know to be committed.
+    pub has_unapplied_write: Vec<bool>,
     /// Whether it needs the leader to answer reads.
     pub reads_need_leader: bool,
 }

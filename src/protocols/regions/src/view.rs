@@ -160,6 +160,10 @@ impl ReplicatedValues<Self> for Regions {
         Some(server.policy_for(key) == PartitionPolicy::Linearizable)
     }
 
+    fn has_unapplied_write(&self, state: ServerState<'_, Self>, key: &str) -> bool {
+        matches!(state, ServerState::Up(Member::Server(server)) if server.has_uncommitted_write(key))
+    }
+
     fn reads_need_leader(&self, state: ServerState<'_, Self>) -> bool {
         matches!(state, ServerState::Up(Member::Server(server)) if server.routes_reads_to_home_node())
     }

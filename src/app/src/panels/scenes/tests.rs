@@ -128,7 +128,7 @@ fn later_turns_show_each_cashiers_token_and_what_the_balance_should_be() {
 #[test]
 fn an_update_that_finds_too_little_is_rejected_and_the_undoing_is_still_blamed() {
     let state = lab("the-last-seat", &[]);
-    assert!(words(&state, 2_240).contains("|not enough seats"));
+    assert!(words(&state, 2_240).contains("|no seats"));
     assert!(illustrate(&state, DESK).unwrap().markup.contains("class=\"cross\""));
     assert!(!words(&state, 4_000).contains("was later undone") && words(&state, 4_300).contains("was later undone"));
 }

@@ -164,7 +164,7 @@ impl ReplicaScene {
             g.cell.(if is_known { "is-known" } else { "is-held" }).is-settled[is_settled].(epoch_class(entry.epoch)).is-unsynced[is_unsynced].is-doomed[is_doomed] data-entry=(entry.index) {
                 (band.rect(column.left, column.left + column.width))
                 @if !is_known && !is_committed && band.height >= TWO_LINES { (band.uncommitted_tint(column.left, column.left + column.width)) }
-                @if is_committed && !is_known { path.is-untold d={ "M" (Coord(column.left + 1.0)) " " (Coord(band.top + 1.0)) "h11l-11 11Z" } {} }
+                @if is_committed && !is_known { (band.untold_corner(column.left)) }
                 (band.cell_text(middle, &label, &epoch, band.height >= LARGE && self.longest_label * 5 <= letters * 4))
             }
         }
@@ -178,7 +178,9 @@ impl ReplicaScene {
         let is_full = |index| self.columns.iter().any(|column| column.is_full && column.first == index);
         let span = extent(&self.columns, first.entry.index, last.entry.index).unwrap_or_default();
         let is_harm = removed.iter().any(|one| one.lost_acked_write.is_some());
+        let is_held_elsewhere = self.logs.replicas.iter().any(|one| !one.acked_indexes_that_leader_lacks.is_empty());
         let reason: &[&str] = match (is_harm, last.is_overwritten) {
+            (true, true) if is_held_elsewhere => &["confirmed, then overwritten", "overwritten"],
             (true, true) => &["confirmed, then overwritten", "confirmed, but lost", "overwritten", "lost"],
             (true, false) if self.was_wiped(node) => &["confirmed, but lost", "wiped"],
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],

@@ -22,6 +22,11 @@ pub(super) struct CellRow {
 }
 
 impl CellRow {
+    /// Draws the corner that marks a write whose commit the server hasn't heard of.
+    pub(super) fn untold_corner(self, left: f32) -> Markup {
+        html! { path.is-untold d={ "M" (Coord(left + 1.0)) " " (Coord(self.top + 1.0)) "h11l-11 11Z" } {} }
+    }
+
     pub(super) fn rect(self, left: f32, right: f32) -> Markup {
         html! { rect x=(Coord(left + 0.75)) y=(Coord(self.top + 0.75)) width=(Coord((right - left - 4.0).max(0.5))) height=(Coord(self.height - 1.5)) {} }
     }

@@ -149,6 +149,10 @@ impl ReplicaScene {
                 ])
             }
             Some(Decision::RefusedCommand { .. }) => LogAnnotation::fault(&[&["refused the command"], &["refused"]]),
+            // The fault takes the place of the reason in the status line.
+            Some(Decision::LostQuorum) if node.machine.is_faulty() => {
+                LogAnnotation::plain(&[&["no majority responded"], &["no majority"]])
+            }
             Some(Decision::ReadLocally) if newer_leader.is_some() => {
                 LogAnnotation::harm(&[&["answered from its own, outdated copy"], &["read its own copy"]])
             }
@@ -355,7 +359,7 @@ impl ReplicaScene {
         let refuses = ["refuses ", sender].concat();
         match reason {
             Refusal::LogBehind if reaches_only_it => LogAnnotation::fault(&[
-                &["reaches only ", sender, ", whose log is behind"],
+                &["reaches only ", sender, "; ", &refuses, ": log behind"],
                 &[&refuses, ": log behind"],
                 &[&refuses],
             ]),

@@ -354,3 +354,18 @@ fn the_details_list_the_marks_that_the_key_has_no_room_for() {
     state.viewport.set(Viewport::NARROW.with_layout(Layout::Rows, 354, 330));
     assert!(!legend(&state).0.contains("no leader") && whole_legend(&state).0.contains("no leader"));
 }
+
+#[test]
+fn a_write_through_the_home_is_drawn_as_stored_before_it_is_applied() {
+    let mut lab = lab(Size::Small);
+    lab.scenario.protocol = ProtocolConfig::Regions(RegionsConfig::default());
+    let state = unscripted_lab(lab);
+    let to = ProcessId(5).into();
+    state.seek(ms(500));
+    assert!(state.act(Action::Request { to, op: Op::Take { key: "stock".to_owned(), count: 1 } }));
+    let is_marked = |at| {
+        state.seek(ms(at));
+        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("stored, not applied")
+    };
+    assert!((500..700).step_by(10).any(is_marked) && !is_marked(1_500));
+}

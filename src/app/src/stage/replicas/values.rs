@@ -112,8 +112,9 @@ impl ReplicaScene {
                 @if self.has_status(node) { (self.status_line(node, band.top - 4.0)) }
                 @for (nth, versions) in values.replicas[node.id.index()].versions.iter().enumerate() {
                     @let (left, width) = self.key_column(values, nth);
+                    @let is_pending = values.replicas[node.id.index()].has_unapplied_write[nth];
                     @if versions.is_empty() {
-                        g.no-value { (band.rect(left, left + width)) text x=(Coord(left + width / 2.0)) y=(band.baseline()) { @if width > 48.0 { "nothing" } @else { "–" } } }
+                        g.no-value { (band.rect(left, left + width)) text x=(Coord(left + width / 2.0)) y=(band.baseline()) { @if width <= 48.0 { "–" } @else if is_pending { "stored" } @else { "nothing" } } }
                     }
                     @let shown = &versions[versions.len().saturating_sub(SIBLINGS_MAX)..];
                     @for (place, version) in shown.iter().enumerate() {
@@ -124,6 +125,7 @@ impl ReplicaScene {
                         (self.draw_version(version, note, sold.is_none(), band, span))
                         @if let Some(sold) = sold { (sold) }
                     }
+                    @if is_pending { g.is-plain { (band.untold_corner(left)) } }
                 }
                 (self.discarded_write(node, values, band))
             }

@@ -178,7 +178,12 @@ fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, nam
         let (at, outcome) = (end.at, outcome(end));
         match spans.last_mut().filter(|last| from < last.1 + gap) {
             Some(last) if last.2 == outcome => last.1 = last.1.max(at),
-            Some(&mut (_, until, _)) => spans.push((from.max(until).min(at), at, outcome)),
+            // Success fills the time around a failure, which would otherwise look like a longer outage.
+            Some(last) => {
+                let border = if last.2 == RequestOutcome::Succeeded { from.max(last.1) } else { last.1 }.min(at);
+                last.1 = last.1.max(border);
+                spans.push((border, at, outcome));
+            }
             None => spans.push((from, at, outcome)),
         }
     }
@@ -231,7 +236,7 @@ mod tests {
         [(0, false), (20, false), (500, false), (520, true)].into_iter().for_each(|one| client.ops.push(op(one)));
         let bars = operation_outcome_bars(&[client], Span(50), BandLane::Both, None);
         let spans: Vec<_> = bars.iter().map(|bar| (bar.from.0, bar.to.0, &*bar.label_variants[1])).collect();
-        assert_eq!(spans, [(0, 30, "OK"), (500, 510, "OK"), (520, 530, "stale")]);
+        assert_eq!(spans, [(0, 30, "OK"), (500, 520, "OK"), (520, 530, "stale")]);
     }
 
     #[test]

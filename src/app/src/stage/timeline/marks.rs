@@ -29,7 +29,7 @@ struct Mark<'a> {
     /// The whole sentence; may be empty.
     title: &'a str,
     is_harm: bool,
-    /// Whether it is a crash, or a command that changes the members or the leader.
+    /// Whether it is a crash, a cut, or a command that changes the members or the leader.
     is_major: bool,
 }
 
@@ -109,7 +109,7 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         long_label: event_label(mark, story, state),
         title: &mark.event.text,
         is_harm: is_harm(mark.event.kind),
-        is_major: mark.label == "crash",
+        is_major: matches!(mark.label, "crash" | "cut"),
     };
     shown.map(mark).collect()
 }

@@ -172,7 +172,7 @@ fn upcoming(system: &Coordination, step: Step, cashier: &CashierState) -> Vec<La
     let wait = if next == Step::AwaitLock {
         label!("waits for the lock", "waits")
     } else {
-        label!("acquire the lock", "acquire lock")
+        label!("acquire the lock", "acquire lock", "get lock")
     };
     let lines = [
         Some((Step::AwaitLock, wait)),
@@ -360,7 +360,7 @@ impl Builder<'_> {
             (Some((Access::Read, BALANCE)), Some(held), raised.into_iter().collect());
         self.cashiers[lane].read_step = Some(self.steps.len() - 1);
         if self.system.config.fencing_enabled && token > self.highest_token && self.cashiers[1 - lane].token.is_some() {
-            self.explain(lane, label!("reads aren’t checked", "not checked"));
+            self.explain(lane, label!("reads aren’t fenced", "not fenced"));
         }
     }
 
@@ -411,7 +411,7 @@ impl Builder<'_> {
         let payouts = count_with_noun(lost as u64, "payout");
         let CashierState { token, read_step, expiry_step, .. } = self.cashiers[lane];
         let (start, text) = match self.stale_token_accepted {
-            Some(_) => (read_step, label!("{me} has read, but the book hasn’t seen its token")),
+            Some(_) => (read_step, label!("the book hasn’t seen {me}’s token")),
             None => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);

@@ -212,11 +212,12 @@ impl Builder<'_> {
             Note::RowAccessed(by, row, access, value) if let Some(lane) = self.lane_of(*by) => {
                 self.add_access(lane, self.track_of(row), *access, *value);
             }
-            Note::RowValueTooLow(by, row, _) if let Some(lane) = self.lane_of(*by) => {
+            Note::RowValueTooLow(by, row, value) if let Some(lane) = self.lane_of(*by) => {
                 let track = self.track_of(row);
                 self.running(lane).access = Some((Access::Rejected, track));
                 let name = &self.code.rows[track].name;
-                let text = label!("not enough {name}: 0 rows updated", "not enough {name}", "too few");
+                let lack = if *value == 0 { "no" } else { "not enough" };
+                let text = label!("{lack} {name}: 0 rows updated", "{lack} {name} left", "{lack} {name}", "0 rows");
                 self.push(Some(lane), text, Tone::Fault);
             }
             Note::BlockedOnLock(by, row, holder) if let Some(lane) = self.lane_of(*by) => {

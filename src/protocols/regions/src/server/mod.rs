@@ -262,6 +262,14 @@ impl Server {
         vector
     }
 
+    /// Whether the local copy of the home's stream has a write to a key beyond the commit index.
+    pub fn has_uncommitted_write(&self, key: &str) -> bool {
+        let stream_id = self.total_order_stream_id();
+        let uncommitted = self.persistent.commit_index + 1..=self.ordered_len();
+        let mut entries = uncommitted.filter_map(|seq| self.persistent.log.get_by_id(EntryId { stream_id, seq }));
+        entries.any(|entry| entry.op.is_write() && entry.op.key() == Some(key))
+    }
+
     /// Returns the length of the local copy of the home's stream.
     fn ordered_len(&self) -> u64 {
         self.persistent.log.stream_len(self.total_order_stream_id())

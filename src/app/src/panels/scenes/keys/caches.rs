@@ -71,14 +71,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
     let moved = if view.placement.is_some() { shelves.all_keys.saturating_sub(stayed) } else { 0 };
     explain_keys(canvas, moved > 0);
     let entrance = super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desk_or_phone(40.0, 24.0));
-    let wait = Span(
-        database
-            .capacity
-            .and_then(|capacity| (1_000_000 * u64::from(database.queued)).checked_div(capacity.into()))
-            .unwrap_or(0),
-    );
-    label_queue_wait(canvas, database, wait, point(width - 1.0, ring.centre.y - 67.0));
-    let timeout = Some(view.database_timeout).filter(|timeout| (Span(1)..wait).contains(timeout));
+    label_queue_wait(canvas, database, view.database_timeout, point(width - 1.0, ring.centre.y - 67.0));
     let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
     let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
     let misses =
@@ -101,7 +94,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
         canvas.draw_stream(id, database.id, Stream { from, to, width: missed, is_downward: false, hue: "t0" });
         (outlet, inlet) = (outlet + calls, inlet + missed);
         canvas.draw_named_ring(id, point(x, y), radius, hue(row));
-        draw_cache(canvas, &shelves, home, row, flown < 1.0 && trades_keys(homes, row), timeout);
+        draw_cache(canvas, &shelves, home, row, flown < 1.0 && trades_keys(homes, row));
     }
     if let Some(next) = view.next.filter(|_| homes.len() < rows) {
         canvas.draw_named_ring(next, point(x, shelves.y(homes.len())), radius, "t0 absent is-idle");
@@ -126,11 +119,18 @@ fn explain_keys(canvas: &mut Canvas<'_>, has_moved: bool) {
 }
 
 /// Says how long a call that joins the database's queue now will wait, unless that is next to nothing.
-fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, wait: Span, at: Point) {
-    let tenths = wait.0 / 100_000;
+fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, timeout: Span, at: Point) {
+    let tenths = database.capacity.and_then(|capacity| (10 * database.queued).checked_div(capacity)).unwrap_or(0);
     if tenths > 0 {
         let class = if is_overflowing(database) { "end strong is-fault halo" } else { "end strong halo" };
         canvas.text(class, at, &format!("{}.{} s in queue", tenths / 10, tenths % 10));
+    }
+    if (1..u64::from(tenths) * 100_000).contains(&timeout.0) {
+        canvas.text(
+            "end strong is-fault halo",
+            point(at.x, at.y - 14.0),
+            &["timeout ", &format_span(timeout)].concat(),
+        );
     }
 }
 
@@ -155,25 +155,14 @@ fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> C
 }
 
 /// Draws a shelf. While keys fly to or from it, its dots don't show the share that is cached, so that isn't given.
-/// `timeout` is set if the database answers later than that.
-fn draw_cache(
-    canvas: &mut Canvas<'_>,
-    shelves: &CacheGrid,
-    home: &KeyHome,
-    row: usize,
-    is_changing: bool,
-    timeout: Option<Span>,
-) {
+fn draw_cache(canvas: &mut Canvas<'_>, shelves: &CacheGrid, home: &KeyHome, row: usize, is_changing: bool) {
     let (y, half) = (shelves.y(row), shelves.height / 2.0);
     canvas.rect("queue", point(shelves.left, y - half), point(shelves.right, y + half));
     if shelves.dot_spacing >= 42.0 {
         let percent = (100 * home.cached.unwrap_or(0) + home.keys() / 2) / home.keys().max(1);
         let class = if percent < 50 && !is_changing { "strong is-fault" } else { "muted" };
         let words = if is_changing { "keys remapped".to_owned() } else { format!("{percent}% cached") };
-        let reason = timeout.filter(|_| row == 0 && !is_changing);
-        let reason = reason.map(|timeout| format!("{words}: misses time out after {}", format_span(timeout)));
-        let wordings: Vec<String> = reason.into_iter().chain([words]).collect();
-        canvas.label(class, point(shelves.left, y - half - 8.0), canvas.width - shelves.left, &wordings);
+        canvas.text(class, point(shelves.left, y - half - 8.0), &words);
     }
 }
 
