@@ -358,10 +358,9 @@ impl LegendSymbol {
             Self::Untold => {
                 (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
             }
-            Self::Unapplied => (
-                html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } },
-                "stored, not applied",
-            ),
+            Self::Unapplied => {
+                (html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } }, "not applied")
+            }
             Self::Committed => (cell("cell is-known"), "committed"),
             Self::Settled => (cell("cell is-known is-settled"), "older commits"),
             Self::Votes => {

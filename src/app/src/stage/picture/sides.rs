@@ -80,7 +80,9 @@ fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
         let role = decider.role_name.to_ascii_lowercase();
         return html! {
             text.side.is-stuck[is_cut_off] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
-                @if is_cut_off { "cannot reach the " (role) } @else if !is_needed { "this side accepts writes on its own" }
+                @if is_cut_off { "cannot reach the " (role) } @else if !is_needed {
+                    @if pic.scene.viewport.is_narrow() { "writes on its own" } @else { "this side accepts writes on its own" }
+                }
             }
         };
     }

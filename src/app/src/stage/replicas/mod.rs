@@ -26,7 +26,6 @@ use lesson::lab::{People, Thing};
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::view::{Decision, NodeView, ReplicaView, ReplicationView, Role, Status, ValuesView, View};
-use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 
 pub(crate) use self::client::op_label;

@@ -365,7 +365,7 @@ fn a_write_through_the_home_is_drawn_as_stored_before_it_is_applied() {
     assert!(state.act(Action::Request { to, op: Op::Take { key: "stock".to_owned(), count: 1 } }));
     let is_marked = |at| {
         state.seek(ms(at));
-        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("stored, not applied")
+        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("not applied")
     };
     assert!((500..700).step_by(10).any(is_marked) && !is_marked(1_500));
 }
