@@ -187,6 +187,7 @@ fn open_note(state: &LabState, finding: &Finding) -> String {
     } else if !state.missed_goals().is_empty() {
         "In the end: "
     } else if found.contains(':') {
+        // It has a label of its own.
         ""
     } else {
         "So far: "

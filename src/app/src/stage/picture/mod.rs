@@ -110,7 +110,7 @@ impl Picture {
 
     /// `same` is the last picture, if it had this scene.
     fn in_scene(state: &LabState, snapshot: Arc<Snapshot>, scene: Arc<Scene>, same: Option<&Self>) -> Self {
-        let picked = state.selection.get();
+        let (picked, min_visible_wait) = (state.selection.get(), min_visible_wait(state));
         // Reuse the last result, because a crowd has thousands of links.
         let links = same.filter(|last| last.selection == picked);
         let (apart, mesh) = links.map_or_else(
@@ -119,7 +119,7 @@ impl Picture {
         );
         Self {
             batched_links_fingerprint: mesh,
-            replicas: ReplicaScene::of(state, &snapshot, &scene),
+            replicas: ReplicaScene::of(state, &snapshot, &scene, min_visible_wait),
             illustration: None,
             is_hero: state.lab().size == Size::Hero,
             names: words::process_names(&snapshot.view),
@@ -130,7 +130,7 @@ impl Picture {
             },
             named_clients: state.lesson_text.stake.people.clone(),
             one_key: state.lesson_text.stake.copies().is_some(),
-            min_visible_wait: min_visible_wait(state),
+            min_visible_wait,
             selected: state.selected_process(),
             sides: state.picked_sides.get(),
             can_cut: state.allows_cuts(),
@@ -325,7 +325,7 @@ pub(crate) fn has_rows(lab: &Lab) -> bool {
 }
 
 /// Returns how long a request has to be pending before its client is drawn as waiting. Paused rows show every request.
-pub(crate) fn min_visible_wait(state: &LabState) -> Span {
+fn min_visible_wait(state: &LabState) -> Span {
     if has_rows(state.lab()) && !state.playing.get() { Span::ZERO } else { node::flicker_delay(state.slowdown.get()) }
 }
 

@@ -42,7 +42,6 @@ use crate::lab::state::LabState;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_value};
 use crate::stage::name;
 use crate::stage::node::epoch_class;
-use crate::stage::picture::min_visible_wait;
 use crate::stage::scene::{Point, RowLayout, Scene, linked_majority, side_of};
 
 /// The input for drawing the rows.
@@ -74,7 +73,12 @@ pub(crate) struct ReplicaScene {
 
 impl ReplicaScene {
     /// Returns `None` unless the scene has rows.
-    pub(crate) fn of(state: &LabState, snapshot: &Arc<Snapshot>, scene: &Arc<Scene>) -> Option<Self> {
+    pub(crate) fn of(
+        state: &LabState,
+        snapshot: &Arc<Snapshot>,
+        scene: &Arc<Scene>,
+        min_visible_wait: Span,
+    ) -> Option<Self> {
         let rows = scene.rows?;
         let values = state.values();
         let no_logs = || ReplicationView {
@@ -125,7 +129,7 @@ impl ReplicaScene {
             settled_index,
             named_clients: state.lesson_text.stake.people.clone(),
             stock_key: state.lesson_text.stake.shelf.as_ref().map(|shelf| (shelf.key.clone(), shelf.thing)),
-            min_visible_wait: min_visible_wait(state),
+            min_visible_wait,
             layout_fingerprint,
         })
     }

@@ -1,5 +1,7 @@
 //! Marks for outside actions and violations, labelled above the band where there is room. Clicking one seeks to it.
 
+use std::borrow::Cow;
+
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::op::{Admin, Op};
@@ -26,8 +28,8 @@ struct Mark<'a> {
     kind: &'a str,
     short_label: String,
     long_label: String,
-    /// The whole sentence; may be empty.
-    title: &'a str,
+    /// What it says when pointed at; may be empty.
+    title: Cow<'a, str>,
     is_harm: bool,
     /// Whether it is a crash, a cut, or a command that changes the members or the leader.
     is_major: bool,
@@ -86,14 +88,19 @@ fn join_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
     while let Some(first) = major.next() {
         let end = scale.x(first.at) + 7.0 + first.short_label.chars().count() as f32 * LETTER;
         if let Some(second) = major.next_if(|next| scale.x(next.at) < end && next.long_label != first.long_label) {
-            let rest = second
-                .long_label
-                .strip_prefix(first.kind)
-                .map_or_else(|| [" ", &second.long_label].concat(), str::to_owned);
-            first.long_label = [&first.long_label, ",", &rest].concat();
+            first.long_label = joined_label(&first.long_label, &second.long_label);
             second.is_major = false;
         }
     }
+}
+
+/// Joins two labels. A verb that they share is said once: `crash A, B`.
+fn joined_label(first: &str, second: &str) -> String {
+    let object = match (first.split_once(' '), second.split_once(' ')) {
+        (Some((verb, _)), Some((same, object))) if verb == same => object,
+        _ => second,
+    };
+    [first, ", ", object].concat()
 }
 
 /// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
@@ -107,7 +114,7 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         kind: mark.label,
         short_label: mark.label.to_owned(),
         long_label: event_label(mark, story, state),
-        title: &mark.event.text,
+        title: Cow::Borrowed(&mark.event.text),
         is_harm: is_harm(mark.event.kind),
         is_major: matches!(mark.label, "crash" | "cut"),
     };
@@ -131,7 +138,8 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
         };
         let name = &story.server_lanes.get(server.index())?.name;
         let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
-        Some(Mark { at: step.at, kind, short_label, long_label, title: "", is_harm: false, is_major: true })
+        let title = Cow::Owned(long_label.clone());
+        Some(Mark { at: step.at, kind, short_label, long_label, title, is_harm: false, is_major: true })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
 }
@@ -184,7 +192,7 @@ fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Tim
     let x = scale.x_of(mark.at);
     html! {
         g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
-            title { (if mark.title.is_empty() { &mark.long_label } else { mark.title }) }
+            title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
             line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND + 1.0)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
             @if let Some(text) = text { text.mark-name x=(x) dx="4" y="14" { (text) } }
@@ -219,4 +227,16 @@ fn epoch_label(b: &RoleSpan, y: f32, axis: Axis, word: &str, now: Time) -> Marku
 #[must_use]
 pub(super) const fn is_harm(kind: EventKind) -> bool {
     matches!(kind, EventKind::Fault | EventKind::Violation)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::joined_label;
+
+    #[test]
+    fn joined_labels_share_their_verb_only_if_both_have_an_object() {
+        assert_eq!(joined_label("crash B", "crash A"), "crash B, A");
+        assert_eq!(joined_label("add D", "remove D"), "add D, remove D");
+        assert_eq!(joined_label("cut A–B", "cut"), "cut A–B, cut");
+    }
 }

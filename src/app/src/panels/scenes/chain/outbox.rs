@@ -209,7 +209,7 @@ fn draw_deliveries(canvas: &mut Canvas<'_>, outbox: &QueueView, relay: &Instance
             [format!("picked up {count} times"), format!("{count} times")]
         };
         canvas.label("strong", point(from.x + 19.0, y), canvas.width - from.x - 19.0, &wordings);
-        canvas.explain_cell("solid t2", "repeat");
+        canvas.explain_cell("solid t2", "duplicate");
     }
 }
 
@@ -229,7 +229,7 @@ fn draw_queued_messages(canvas: &mut Canvas<'_>, queue: &QueueView, at: Point) {
             &format!("order {}", message.order),
         );
         if is_repeat {
-            canvas.explain_cell("solid t2", "repeat");
+            canvas.explain_cell("solid t2", "duplicate");
         }
         if fill == Fill::Tinted {
             canvas.explain_cell("tinted t1", "passed on");

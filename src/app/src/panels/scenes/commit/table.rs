@@ -1,5 +1,6 @@
 //! Several transfers, a row for each: its state in both databases, and between them what the coordinator's log says.
 
+use model::view::Status;
 use model::view::scene::{AccountState, CommitLane, LocalOutcome, TransferRow};
 
 use super::{Lanes, draw_padlock};
@@ -30,7 +31,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
         if !row.harm.is_empty() {
             canvas.label("mid strong is-fault", at, room, &row.harm);
         } else if row.sides.iter().any(|(_, outcome)| *outcome == LocalOutcome::InDoubt) {
-            let state = if canvas.is_down(row.coordinator) { "is gone" } else { "is still alive" };
+            let state = match canvas.view.nodes[row.coordinator.index()].status {
+                Status::Down => "is gone",
+                Status::Paused => "is only paused",
+                Status::Up => "is still alive",
+            };
             canvas.label("mid muted", at, room, &[format!("{name} {state}")]);
         }
     }

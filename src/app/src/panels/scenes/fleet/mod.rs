@@ -134,7 +134,7 @@ fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [Stri
     };
     match (&*users(false), &*users(true)) {
         ("", "") => ["unused now".to_owned(), "unused".to_owned()],
-        (writers, "") => [format!("now written by {writers}, and not read"), format!("written by {writers}")],
+        (writers, "") => [format!("now written by {writers}"), format!("written by {writers}")],
         ("", readers) => [format!("now read by {readers}, and not written"), format!("read by {readers}")],
         (writers, readers) => {
             [format!("now written by {writers}, and read by {readers}"), format!("read by {readers}")]

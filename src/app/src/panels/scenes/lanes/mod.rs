@@ -338,7 +338,7 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
 /// Draws a committed value that was overwritten unseen. It keeps its fill, because its commit did succeed.
 fn draw_lost_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) {
     canvas.cell(writer_hue(cell.writer), Fill::Tinted, at, width, &cell.text);
-    canvas.symbol("strand is-fault", at, &format!("M-{0} {1}L{0}-{1}", Coord(width / 2.0), Coord(CELL / 2.0)));
+    canvas.symbol("strand struck is-fault", at, &format!("M-{0} {1}L{0}-{1}", Coord(width / 2.0), Coord(CELL / 2.0)));
     canvas.add_to_key(
         html! { rect.tinted.t0 x="-9" y="-7" width="18" height="14" {} path.strand.is-fault d="M-9 7 9-7" {} },
         "overwritten",

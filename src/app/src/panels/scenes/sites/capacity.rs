@@ -51,7 +51,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
 fn explain_block(canvas: &mut Canvas<'_>, membership: Membership) {
     let (class, words) = match membership {
         Membership::InRotation => return,
-        Membership::Ejected => ("queue", "ejected"),
+        Membership::Ejected => ("queue", "ejected capacity"),
         Membership::Starting(_) => ("tinted t1", "starting"),
     };
     canvas.add_to_key(html! { rect class=(class) x="-6" y="-5" width="12" height="10" {} }, words);
