@@ -31,8 +31,16 @@ struct Mark<'a> {
     /// What it says when pointed at; may be empty.
     title: Cow<'a, str>,
     is_harm: bool,
-    /// Whether it is a crash, a cut, or a command that changes the members or the leader.
-    is_major: bool,
+    rank: Rank,
+}
+
+/// Decides which mark gets a label where there is room for only one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Minor,
+    Cut,
+    /// A crash, or a command that changes the members or the leader.
+    Major,
 }
 
 /// Draws the marks up to `now`, and later ones if the reader has rewound. Labels stop before `free_to`, and the x where
@@ -63,9 +71,9 @@ pub(super) fn on_line(
         @for (nth, mark) in marks.iter().enumerate() {
             @let x = scale.x(mark.at);
             @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
-            // A major mark outranks the labels before it. Those of other major marks shrink for it, if that is enough.
-            @let next = marks[nth + 1..].iter().find(|next| next.is_major).map(|next| scale.x(next.at) - 3.0);
-            @let next = next.filter(|next| !mark.is_major || end(&mark.short_label) <= *next);
+            // A label gives way to a later mark of a higher rank. A major one shrinks for the next, if that is enough.
+            @let next = marks[nth + 1..].iter().find(|next| next.rank > mark.rank || next.rank == Rank::Major).map(|next| scale.x(next.at) - 3.0);
+            @let next = next.filter(|next| mark.rank < Rank::Major || end(&mark.short_label) <= *next);
             @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
             @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
             @let room = end(text) - x - 4.0;
@@ -84,12 +92,12 @@ pub(super) fn on_line(
 
 /// Gives a major mark the label of the next one too, if that is too close to get its own.
 fn join_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
-    let mut major = marks.iter_mut().filter(|mark| mark.is_major).peekable();
+    let mut major = marks.iter_mut().filter(|mark| mark.rank == Rank::Major).peekable();
     while let Some(first) = major.next() {
         let end = scale.x(first.at) + 7.0 + first.short_label.chars().count() as f32 * LETTER;
         if let Some(second) = major.next_if(|next| scale.x(next.at) < end && next.long_label != first.long_label) {
             first.long_label = joined_label(&first.long_label, &second.long_label);
-            second.is_major = false;
+            second.rank = Rank::Minor;
         }
     }
 }
@@ -116,7 +124,11 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         long_label: event_label(mark, story, state),
         title: Cow::Borrowed(&mark.event.text),
         is_harm: is_harm(mark.event.kind),
-        is_major: matches!(mark.label, "crash" | "cut"),
+        rank: match mark.label {
+            "crash" => Rank::Major,
+            "cut" => Rank::Cut,
+            _ => Rank::Minor,
+        },
     };
     shown.map(mark).collect()
 }
@@ -139,7 +151,7 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
         let name = &story.server_lanes.get(server.index())?.name;
         let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
         let title = Cow::Owned(long_label.clone());
-        Some(Mark { at: step.at, kind, short_label, long_label, title, is_harm: false, is_major: true })
+        Some(Mark { at: step.at, kind, short_label, long_label, title, is_harm: false, rank: Rank::Major })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
 }
@@ -237,6 +249,6 @@ mod tests {
     fn joined_labels_share_their_verb_only_if_both_have_an_object() {
         assert_eq!(joined_label("crash B", "crash A"), "crash B, A");
         assert_eq!(joined_label("add D", "remove D"), "add D, remove D");
-        assert_eq!(joined_label("cut A–B", "cut"), "cut A–B, cut");
+        assert_eq!(joined_label("crash A", "crash"), "crash A, crash");
     }
 }
