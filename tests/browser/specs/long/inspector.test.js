@@ -153,7 +153,9 @@ describe('the inspector', () => {
       const { plate, panel, hand, context } = await open(options, 'hold-two-leaders');
       const key = panel.locator('.inspector-key');
       await key.waitFor();
-      const others = (await panel.innerText()).replace(await key.innerText(), '');
+      const current = await panel.locator('.whole-key').innerText();
+      assert.match(current, /^In the picture now\n[^]*replication/);
+      const others = (await panel.innerText()).replace(await key.innerText(), '').replace(current, '').replace(/\n+$/, '\n');
       assert.match(others, /^Select a machine.*\n([A-E]\t(leader|follower), term 1\t8 of 8 entries committed\n){5}$/, 'and nothing else');
       for (const words of ['asks to lead', 'crashed', 'solid: known to be committed', 'a cut link']) {
         assert.ok((await key.innerText()).includes(words), words);
