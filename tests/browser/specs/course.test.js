@@ -41,6 +41,8 @@ describe('the lessons', () => {
     test(`${lesson}: axe finds nothing, and every lab comes to life, plays, stops, and unfolds over the text`, async () => {
       const { page, record, context } = await visit(browser, site.at(lesson), { viewport: wide, colorScheme: 'light' });
       assert.deepEqual(await findings(page), []);
+      // For axe, the bar and the labs were made to scroll with the page, which changes what lies over what.
+      await page.reload();
       const labs = await page.locator('figure.plate[data-plate]').evaluateAll((all) => all.map((one) => one.dataset.plate));
       assert.ok(labs.length >= 3, `it has ${labs.length} labs`);
       const covered = {};

@@ -20,7 +20,7 @@ const overflow = () => document.documentElement.scrollWidth - document.documentE
 for (const [screen, options, least] of screens) {
   describe(`on ${screen}, labels have at least ${least} px and lie on no others, and nothing runs over the edge`, () => {
     let site, browser, page, record;
-    let faulted = 0;
+    let lessonsOfScenes = 0;
     before(async () => {
       [site, browser] = await Promise.all([serve(), launch()]);
       ({ page, record } = await visit(browser, 'about:blank', options));
@@ -34,15 +34,16 @@ for (const [screen, options, least] of screens) {
         const found = [];
         for (const [lab, moments] of namedMoments(lesson)) found.push(...await illegibleIn(page, { lab, least, moments }));
         assert.equal(await page.evaluate(overflow), 0, 'with its labs live');
-        for (const [nth, lab] of (await page.evaluate(scenes)).entries()) {
+        const labs = await page.evaluate(scenes);
+        if (labs.length >= 3) lessonsOfScenes += 1;
+        for (const [nth, lab] of labs.entries()) {
           const seed = Number(process.env.SEED ?? 1) + nth;
           found.push(...await illegibleIn(page, { lab, least, shares: [0.1, 0.25, 0.4, 0.6, 1], seed }));
-          faulted += 1;
         }
         assert.deepEqual([found, record.errors.splice(0)], [[], []]);
       });
     }
 
-    test('the scenes were among them', () => assert.ok(faulted >= 39, `${faulted} scenes`));
+    test('thirteen lessons had three scenes or more', () => assert.ok(lessonsOfScenes >= 13, `${lessonsOfScenes} lessons`));
   });
 }
