@@ -417,6 +417,7 @@ impl Facts {
 
     fn no_commit_for(&self, lasting: Span) -> Finding {
         let commits = self.story.server_lanes.iter().flat_map(|lane| lane.commit_times.iter().copied());
+        let latest = commits.clone().max().unwrap_or(Time::ZERO);
         let moments = sorted(commits.chain([self.at()]).collect());
         let (mut before, mut longest, mut from) = (Time::ZERO, Span::ZERO, Time::ZERO);
         for moment in moments {
@@ -425,10 +426,9 @@ impl Facts {
             }
             before = moment;
         }
-        at_least(
-            Unit::Micros.meter(longest.0, lasting.0),
-            format!("no commit for {longest} at the longest, from {from}"),
-        )
+        // A gap that ended too early brings the goal no nearer, so only the current one counts as progress.
+        let gap = if longest >= lasting { longest } else { self.at().since(latest.min(self.at())) };
+        at_least(Unit::Micros.meter(gap.0, lasting.0), format!("no commit for {longest} at the longest, from {from}"))
     }
 
     /// See [`Predicate::FaultsOnlyOn`].
@@ -466,7 +466,10 @@ impl Facts {
         if found.len() > 1 {
             found.retain(|found| *found != NOT_YET);
         }
-        Finding { holds: known && decided == decides, known, found: found.join("; "), progress: None }
+        // A percentage needs no label to say which of the parts it measures.
+        let mut meters = findings.iter().filter_map(|finding| finding.progress);
+        let progress = meters.find(|meter| !decides && meter.unit == Unit::Percent);
+        Finding { holds: known && decided == decides, known, found: found.join("; "), progress }
     }
 }
 

@@ -144,6 +144,15 @@ pub struct Challenge {
 }
 
 impl Challenge {
+    /// Returns the predicates that have to be reached, with each `all` replaced by its parts.
+    pub fn targets(&self) -> impl Iterator<Item = &Predicate> {
+        self.goals.iter().flat_map(|named| match &named.goal {
+            Goal::Reach(Predicate::All(parts)) => &parts[..],
+            Goal::Reach(one) => core::slice::from_ref(one),
+            Goal::Keep(_) => &[],
+        })
+    }
+
     /// A lab's scenario with the solution in its script.
     #[must_use]
     pub fn solved(&self, scenario: &Scenario) -> Scenario {

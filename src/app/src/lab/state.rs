@@ -1,14 +1,16 @@
 //! The state of one lab: its run, cursor, selection and active tool. Everything drawn is derived from it.
 
 use core::cell::{Cell, OnceCell, RefCell};
+use core::ops::Range;
 use std::sync::Arc;
 
+use check::Predicate;
 use lesson::lab::{People, Said, Telling};
 use lesson::{Challenge, Control, Lab, Sealed};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
-use model::view::{BusinessImpact, ServerRequests};
+use model::view::{BusinessImpact, ImpactQuery, ServerRequests};
 use reactive_graph::prelude::*;
 use reactive_graph::signal::{ArcRwSignal, ArcTrigger};
 use registry::Run;
@@ -282,7 +284,16 @@ impl LabState {
     /// Returns the business figures that the lesson asks for.
     #[must_use]
     pub(crate) fn business_impact(&self) -> BusinessImpact {
-        self.with_run(|run| run.business_impact(&self.lesson_text.stake.asked()))
+        let query = ImpactQuery { period: self.judged_period(), ..self.lesson_text.stake.asked() };
+        self.with_run(|run| run.business_impact(&query))
+    }
+
+    /// Returns the period whose requests the challenge judges, if it has one.
+    pub(crate) fn judged_period(&self) -> Option<Range<Time>> {
+        self.challenge()?.targets().find_map(|target| match target {
+            Predicate::Answered { since, to, .. } => Some(Time::ZERO + since.0..Time::ZERO + to.0),
+            _ => None,
+        })
     }
 
     /// Whether the tab that shows this sheet is open.

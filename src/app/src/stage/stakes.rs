@@ -5,6 +5,7 @@ use core::fmt::Write as _;
 
 use lesson::lab::{Ledger, People, Shelf, Stake, Tally, Thing};
 use maud::{Markup, html};
+use model::headline::format_span;
 use model::view::{BusinessImpact, LedgerRow, LedgerView, OutcomeCounts, StockView, Verdict};
 use model::words::join_with_and;
 use reactive_graph::prelude::*;
@@ -33,7 +34,15 @@ pub(crate) fn business_impact(state: &LabState) -> Markup {
                 div.outcomes { @for (words, one) in counted { (outcome_bar(words, *one)) } }
             } @else {
                 @for (words, one) in counted { (tally(words, *one, worth)) }
-                @if worth > 1 { small { "Each stroke stands for " (worth) "." } }
+            }
+            @let is_scaled = worth > 1 && stake.tallies.len() <= TALLIES_MAX;
+            @let period = state.judged_period().filter(|_| !stake.tallies.is_empty());
+            @let period = period.map(|it| [it.start, it.end].map(|at| format_span(at.since(Time::ZERO))));
+            @if is_scaled || period.is_some() {
+                small {
+                    @if let Some([from, to]) = period { "Requests from " (from) " to " (to) ". " }
+                    @if is_scaled { "Each stroke stands for " (worth) "." }
+                }
             }
             @if let Some(words) = &stake.shelf { (stock_per_side(words, &now, &names)) }
             @if let Some(words) = &stake.ledger { (ledger(words, &now.ledger, &stake.people, snapshot.end)) }

@@ -122,11 +122,16 @@ impl Facts {
         let spans = sorted(answered.map(|(op, ended)| ended.since(op.invoked_at)).collect());
         // The nearest rank: the shortest that is not shorter than so many percent of them.
         let rank = (spans.len() * usize::from(percent)).div_ceil(100);
+        let progress = high.filter(|_| low.is_none()).map(|high| {
+            let in_time = spans.partition_point(|span| *span <= high) as u64;
+            Unit::Percent.meter(in_time * 100 / spans.len().max(1) as u64, percent.into())
+        });
         let Some(&span) = spans.get(rank.saturating_sub(1)) else {
-            return unknown("nothing to measure yet".to_owned());
+            return Finding { progress, ..unknown("nothing to measure yet".to_owned()) };
         };
         let holds = low.is_none_or(|low| span >= low) && high.is_none_or(|high| span <= high);
-        told(holds, format!("{percent} percent of {} were answered within {span}", spans.len()))
+        let found = format!("{percent} percent of {} were answered within {span}", spans.len());
+        Finding { progress, ..told(holds, found) }
     }
 
     /// See [`Predicate::Success`].

@@ -282,6 +282,7 @@ impl Stake {
     pub fn asked(&self) -> ImpactQuery {
         ImpactQuery {
             op_kinds_to_count: self.tallies.iter().map(|tally| tally.of).collect(),
+            period: None,
             stock_level_key: self.shelf.as_ref().map(|shelf| shelf.key.clone()),
             payment_amounts_key: self.ledger.as_ref().map(|ledger| ledger.key.clone()),
         }

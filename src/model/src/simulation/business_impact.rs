@@ -1,6 +1,8 @@
 //! Computes [`BusinessImpact`] from the client history and the servers' stores and logs. Only
 //! [`crate::protocol_view::AggregatedTraffic::outcome_counts`] and [`crate::protocol_view::FiguresAndScenes::initial_stock`] are protocol-specific.
 
+use core::ops::Range;
+
 use sim::{EventKind as Kind, OpId, ProcessId, Time};
 
 use super::Simulation;
@@ -16,7 +18,7 @@ use crate::words;
 impl<P: Narrate> Simulation<P> {
     pub(super) fn compute_stakes(&self, of: &ImpactQuery) -> BusinessImpact {
         BusinessImpact {
-            outcome_counts: of.op_kinds_to_count.iter().map(|kind| self.tally(*kind)).collect(),
+            outcome_counts: of.op_kinds_to_count.iter().map(|kind| self.tally(*kind, of.period.as_ref())).collect(),
             stock_per_partition: of.stock_level_key.as_ref().map_or_else(Vec::new, |key| self.stock(key)),
             items_sold: of.stock_level_key.as_ref().map_or(0, |key| self.items_sold(key)),
             ledger: of.payment_amounts_key.as_ref().map_or_else(LedgerView::default, |key| self.ledger(key)),
@@ -33,7 +35,7 @@ impl<P: Narrate> Simulation<P> {
         &history[..history.partition_point(|record| record.invoked_at <= self.timeline.now())]
     }
 
-    fn tally(&self, kind: Option<OpKind>) -> OutcomeCounts {
+    fn tally(&self, kind: Option<OpKind>, period: Option<&Range<Time>>) -> OutcomeCounts {
         let (world, protocol) = (self.timeline.world(), self.timeline.protocol());
         let counted: Vec<OutcomeCounts> =
             self.clients().filter_map(|id| protocol.traffic().outcome_counts(world.process(id)?)).collect();
@@ -45,7 +47,8 @@ impl<P: Narrate> Simulation<P> {
             });
         }
         let mut tally = OutcomeCounts::default();
-        for record in self.invoked_ops().iter().filter(|record| kind.is_none() || record.op.kind() == kind) {
+        let records = self.invoked_ops().iter().filter(|record| kind.is_none() || record.op.kind() == kind);
+        for record in records.filter(|record| period.is_none_or(|period| period.contains(&record.invoked_at))) {
             let Some((_, outcome)) = ended(record, self.timeline.now()) else { continue };
             match words::verdict(outcome).0 {
                 Verdict::Ok => tally.succeeded += 1,

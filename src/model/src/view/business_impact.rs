@@ -1,6 +1,8 @@
 //! The business outcome of a run at one moment: requests, stock and amounts. The run supplies the numbers, and the
 //! lesson names them.
 
+use core::ops::Range;
+
 use sim::{ProcessId, Time};
 
 use super::Verdict;
@@ -11,6 +13,8 @@ use crate::op::OpKind;
 pub struct ImpactQuery {
     /// Requests to count: those of one kind, or all.
     pub op_kinds_to_count: Vec<Option<OpKind>>,
+    /// If set, only the requests that began in this period are counted.
+    pub period: Option<Range<Time>>,
     /// The key that holds the number of items in stock.
     pub stock_level_key: Option<String>,
     /// The key whose writes are amounts.

@@ -79,6 +79,7 @@ fn check(scenario: &Scenario, key: &str, expected: &[(u64, &str)]) {
     let mut run = scenario.start().unwrap_or_else(|invalid| panic!("{invalid}"));
     let of = ImpactQuery {
         op_kinds_to_count: vec![None],
+        period: None,
         stock_level_key: Some(key.into()),
         payment_amounts_key: Some(key.into()),
     };
@@ -222,6 +223,7 @@ fn stores_of_all_kinds_tell_who_was_served_and_what_is_left() {
         let mut run = scenario(protocol, nodes, 2, script()).start().unwrap();
         let of = ImpactQuery {
             op_kinds_to_count: vec![None, Some(OpKind::Take)],
+            period: None,
             stock_level_key: Some("lamps".into()),
             payment_amounts_key: None,
         };

@@ -1,6 +1,7 @@
 //! Response times: a bar for each client's latest request of each kind, all on one scale, and divided into the
 //! messages on its critical path.
 
+use check::Predicate;
 use maud::{Markup, html};
 use model::view::{OpSpan, Verdict};
 use reactive_graph::prelude::*;
@@ -22,6 +23,14 @@ struct Request<'a> {
     client: &'a str,
     label: String,
     op: &'a OpSpan,
+}
+
+/// Returns the response time that the lab's challenge asks for, if it does.
+fn deadline(state: &LabState) -> Option<Span> {
+    state.challenge()?.targets().find_map(|target| match target {
+        Predicate::Took { at_most, .. } => at_most.map(|limit| limit.0),
+        _ => None,
+    })
 }
 
 pub(super) fn latencies(state: &LabState) -> Markup {
@@ -49,7 +58,8 @@ pub(super) fn latencies(state: &LabState) -> Markup {
     while requests.len() > BARS_MAX {
         requests.remove(requests.iter().position(is_read).unwrap_or(0));
     }
-    let longest = requests.iter().map(|request| wait(request.op)).fold(SCALE_MIN, Span::max);
+    let deadline = deadline(state);
+    let longest = requests.iter().map(|request| wait(request.op)).chain(deadline).fold(SCALE_MIN, Span::max);
     let share = |span: Span| span.0 as f32 / longest.0 as f32;
     let names = process_names(&snapshot.view);
     let name = |id: ProcessId| people.name_of(id).unwrap_or(&names[id.index()]);
@@ -59,7 +69,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
     };
     html! {
         div.stakes.latencies {
-            p { b { "Response times" } span { "one block for each message" } }
+            p { b { "Response times" } @if let Some(deadline) = deadline { span.deadline { "goal: " (deadline.0 / 1_000) " ms" } } span { "one block for each message" } }
             ul {
                 @for Request { id, client, label, op } in requests {
                     @let ms = wait(op).0 / 1_000;
@@ -67,6 +77,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
                         span { i { (client) } " " (label) }
                         svg.bar-svg aria-hidden="true" {
                             rect width=(Percent(share(wait(op)))) height="100%" {}
+                            @if let Some(x) = deadline.map(share) { line x1=(Percent(x)) x2=(Percent(x)) y2="100%" {} }
                             @let hops = hops(op);
                             @let starts = [op.from].into_iter().chain(hops.iter().map(|hop| hop.delivered_at));
                             @let ends = hops.iter().map(|hop| hop.sent_at).chain([op.from + wait(op)]);

@@ -18,12 +18,12 @@ const FIGURE: &str = "M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z";
 const NAME_MAX: usize = 10;
 
 impl Canvas<'_> {
-    fn draw_status(&self, id: ProcessId) -> Status {
+    pub(super) fn status(&self, id: ProcessId) -> Status {
         self.view.nodes.get(id.index()).map_or(Status::Up, |node| node.status)
     }
 
     pub(super) fn is_down(&self, id: ProcessId) -> bool {
-        self.draw_status(id) == Status::Down
+        self.status(id) == Status::Down
     }
 
     /// Returns half the width of a ring, which is stretched for a long name.
@@ -93,15 +93,20 @@ impl Canvas<'_> {
         }
     }
 
-    /// Draws a ring without any words.
-    pub(super) fn draw_plain_ring(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
+    /// Draws only the outline of a ring.
+    pub(super) fn draw_outline(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
         let ProcessArea { at, half_size: half } = body;
         self.add(&html! {
             rect.machine-outline.(class).is-down[self.is_down(id)] x=(Coord(at.x - half.x)) y=(Coord(at.y - half.y))
                 width=(Coord(2.0 * half.x)) height=(Coord(2.0 * half.y)) rx=(Coord(half.y)) {}
         });
+    }
+
+    /// Draws a ring without any words.
+    pub(super) fn draw_plain_ring(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
+        self.draw_outline(id, body, class);
         // A dark zone says by itself that its machines are down.
-        if class.contains("on-dark") && half.y < 15.0 {
+        if class.contains("on-dark") && body.half_size.y < 15.0 {
             self.arrangement.bodies[id.index()] = body;
         } else {
             self.register_body(id, body);
@@ -185,7 +190,7 @@ impl Canvas<'_> {
     /// Records a process's body, and marks a crash or a pause at its upper right.
     fn register_body(&mut self, id: ProcessId, body: ProcessArea) {
         self.arrangement.bodies[id.index()] = body;
-        self.fault_badge(body, self.draw_status(id));
+        self.fault_badge(body, self.status(id));
     }
 
     pub(super) fn fault_badge(&mut self, body: ProcessArea, status: Status) {

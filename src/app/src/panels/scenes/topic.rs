@@ -203,6 +203,9 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         let (class, text, meaning) = match record {
             _ if offset < committed => ("solid t1", "mid on-solid t1", "committed"),
             RecordView { parcels: 1.., .. } => ("hollow t1", "mid strong", "processed"),
+            _ if partition.position.is_some_and(|next| (next..next + partition.polled).contains(&offset)) => {
+                ("tinted t2", "mid", "in the batch")
+            }
             _ => ("wash", "mid faint", ""),
         };
         let (x, gap) = (row.x(offset), (row.pitch * 0.08).max(0.9));

@@ -108,6 +108,10 @@ fn is_stuck(pic: &Picture, side: &Side) -> bool {
     side_status(pic, side).1
 }
 
+fn server_count(pic: &Picture, side: &Side) -> usize {
+    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some()).count()
+}
+
 fn running_count(pic: &Picture, side: &Side) -> usize {
     side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status != Status::Down)).count()
 }
@@ -157,6 +161,8 @@ fn side_status(pic: &Picture, side: &Side) -> (&'static str, bool) {
         (false, None, _) => ("", false),
         (true, Some(true), _) => ("can elect, can commit", false),
         (true, Some(false), true) => ("a majority, cannot commit yet", true),
+        // An ack that a crashed member had already sent can still commit an entry.
+        (true, Some(false), false) if server_count(pic, side) * 2 > view.nodes.len() => ("up: no majority", true),
         (true, Some(false), false) => ("cannot elect, cannot commit", true),
         (true, None, true) => ("a majority", false),
         (true, None, false) => ("no majority", true),

@@ -132,7 +132,7 @@ impl ReplicaScene {
             && progress.is_some_and(|last| last.index == column.first && last.servers.contains(node.id));
         html! {
             @if costs_a_vote || is_awaited && self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0 {
-                g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 51.0 { "missing" } @else if costs_a_vote { "lacks" } @else { "–" } } }
+                g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 51.0 { "missing" } @else if costs_a_vote { "behind" } @else { "–" } } }
             }
         }
     }

@@ -35,7 +35,7 @@ pub(crate) enum Relation {
 impl ReplicaScene {
     /// Returns a link's relation, if it has one.
     pub(crate) fn relation(&self, link: &LinkGeometry) -> Option<Relation> {
-        Relation::between(&self.snapshot, link.a, link.b).filter(|_| !link.ab_cut && !link.ba_cut)
+        if link.ab_cut || link.ba_cut { None } else { Relation::between(&self.snapshot, link.a, link.b) }
     }
 }
 

@@ -88,6 +88,8 @@ pub struct ZoneMachine {
     pub membership: Membership,
     /// Whether it passed its latest health check; `None` before the first.
     pub passed_check: Option<bool>,
+    /// Whether the autoscaler has started it.
+    pub is_replacement: bool,
 }
 
 /// How the load balancer treats a machine.

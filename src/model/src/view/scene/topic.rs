@@ -32,6 +32,8 @@ pub struct PartitionView {
     pub owner: Option<ProcessId>,
     /// The offset of the next record that its owner will process, if the owner is running.
     pub position: Option<u32>,
+    /// The number of records from there on that its owner has polled and not yet processed.
+    pub polled: u32,
 }
 
 /// One record.

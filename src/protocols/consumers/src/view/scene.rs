@@ -29,7 +29,8 @@ pub(super) fn partitions(system: &Consumers, world: &World<Consumers>) -> Vec<Pa
         let position = |id: ProcessId| {
             let consumer = consumer(world, id)?;
             let &(_, next) = consumer.positions.iter().find(|(partition, _)| usize::from(*partition) == nth)?;
-            Some((consumer.generation, id, next))
+            let is_batch = consumer.positions.last().is_some_and(|(partition, _)| usize::from(*partition) == nth);
+            Some((consumer.generation, id, next, if is_batch { consumer.batch.len() as u32 } else { 0 }))
         };
         // A consumer that has lost the partition still counts while nobody else works on it.
         let reader = layout.consumers().filter_map(position).max();
@@ -39,8 +40,9 @@ pub(super) fn partitions(system: &Consumers, world: &World<Consumers>) -> Vec<Pa
         PartitionView {
             records: (0..disk.logs[nth].len() as u32).map(|offset| monitor.fate(nth, offset)).collect(),
             committed: monitor.committed[nth],
-            owner: reader.map(|(_, id, _)| id).or(assigned),
-            position: reader.map(|(.., next)| next),
+            owner: reader.map(|(_, id, ..)| id).or(assigned),
+            position: reader.map(|(.., next, _)| next),
+            polled: reader.map_or(0, |(.., polled)| polled),
         }
     };
     (0..disk.logs.len()).map(partition).collect()

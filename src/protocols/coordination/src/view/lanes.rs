@@ -212,12 +212,24 @@ impl Builder<'_> {
         self.window = Some((text, lane));
     }
 
+    /// Closes the window at the latest step, if it is this cashier's and still open.
+    fn close_window(&mut self, lane: usize) {
+        self.cashiers[lane].expiry_step = None;
+        let is_own = self.window.as_ref().is_some_and(|(_, owner)| *owner == lane);
+        if is_own && self.steps.iter().filter(|(_, step)| step.bounds_window).count() == 1 {
+            self.steps.last_mut().into_iter().for_each(|(_, step)| step.bounds_window = true);
+        }
+    }
+
+    /// Whether the book checks the tokens of writes, but not those of reads.
+    fn has_unfenced_reads(&self) -> bool {
+        self.system.config.fencing_enabled && self.system.config.broken_rules.fence_writes_only
+    }
+
     /// Ends a cashier's round with its latest step.
     fn end_round(&mut self, lane: usize) {
         self.cashiers[lane].token = None;
-        if self.cashiers[lane].expiry_step.take().is_some() && self.anomaly.is_empty() {
-            self.steps.last_mut().into_iter().for_each(|(_, step)| step.bounds_window = true);
-        }
+        self.close_window(lane);
         let is_released = self.holder.take_if(|holder| *holder == lane).is_some();
         if let Some((_, step)) = self.steps.last_mut() {
             step.activity = Some(Activity::Idle);
@@ -252,8 +264,7 @@ impl Builder<'_> {
             }
             (EventKind::Crashed { .. }, Some(lane)) => {
                 self.push(lane, label!("crashes"), Tone::Fault).activity = Some(Activity::Down);
-                let expired = self.cashiers[lane].expiry_step.take().filter(|_| self.anomaly.is_empty());
-                self.steps.last_mut().into_iter().for_each(|(_, step)| step.bounds_window = expired.is_some());
+                self.close_window(lane);
                 self.cashiers[lane].token = None;
             }
             (EventKind::Restarted { .. }, Some(lane)) => {
@@ -294,7 +305,7 @@ impl Builder<'_> {
                     let step = self.push(lane, label!("its lease expires", "lease expires"), Tone::Fault);
                     (step.access, step.stored) = (Some((Access::Expired, LOCK)), vec![(LOCK, None)]);
                     self.cashiers[lane].expiry_step = self.cashiers[lane].token.map(|_| self.steps.len() - 1);
-                    if self.anomaly.is_empty() && self.cashiers[lane].token.is_some() {
+                    if self.anomaly.is_empty() && self.cashiers[lane].token.is_some() && !self.has_unfenced_reads() {
                         self.set_window([self.cashiers[lane].expiry_step, None], self.unaware(lane), lane);
                     }
                 }
@@ -332,6 +343,11 @@ impl Builder<'_> {
         )
     }
 
+    fn token_unseen(&self, lane: usize) -> Label {
+        let name = self.names.of(self.actors[lane]);
+        label!("the book hasn’t seen {name}’s token")
+    }
+
     /// Returns the change of the book's highest token, if a request that it checks raises that.
     fn raise_token(&mut self, lane: usize, token: u32, is_write: bool) -> Option<(usize, Option<ValueCell>)> {
         let config = &self.system.config;
@@ -360,6 +376,9 @@ impl Builder<'_> {
             (Some((Access::Read, BALANCE)), Some(held), raised.into_iter().collect());
         self.cashiers[lane].read_step = Some(self.steps.len() - 1);
         if self.system.config.fencing_enabled && token > self.highest_token && self.cashiers[1 - lane].token.is_some() {
+            if self.anomaly.is_empty() {
+                self.set_window([self.cashiers[lane].read_step, None], self.token_unseen(lane), lane);
+            }
             self.explain(lane, label!("reads aren’t fenced", "not fenced"));
         }
     }
@@ -411,7 +430,7 @@ impl Builder<'_> {
         let payouts = count_with_noun(lost as u64, "payout");
         let CashierState { token, read_step, expiry_step, .. } = self.cashiers[lane];
         let (start, text) = match self.stale_token_accepted {
-            Some(_) => (read_step, label!("the book hasn’t seen {me}’s token")),
+            Some(_) => (read_step, self.token_unseen(lane)),
             None => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);
@@ -432,10 +451,10 @@ impl Builder<'_> {
     }
 
     /// Returns the steps, with one row in the place of each run of ordinary rounds. While nothing has gone wrong, the
-    /// latest two rounds stay as they are. Once the balance is wrong, a run has a row for each cashier.
+    /// latest two rounds stay as they are.
     fn folded(self) -> Vec<LaneStep> {
         let first_recent = self.is_notable.len().saturating_sub(if self.anomaly.is_empty() { 2 } else { 0 });
-        let (mut steps, mut run): (Vec<LaneStep>, Vec<LaneStep>) = (Vec::new(), Vec::new());
+        let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
         let (mut turns, mut payouts, mut is_wrong, mut token) = (0, 0, false, None);
         for (round, step) in self.steps {
             let balance = stored_in(&step, BALANCE).cloned();
@@ -444,7 +463,7 @@ impl Builder<'_> {
             is_wrong |= balance.as_ref().is_some_and(|it| it.is_harmful);
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
                 turns = 0;
-                steps.append(&mut run);
+                steps.extend(run.take());
                 steps.push(step);
             } else if let Some(balance) = balance {
                 turns += 1;
@@ -454,11 +473,10 @@ impl Builder<'_> {
                 } else {
                     label!("{count} at the lock", "{count}")
                 };
-                run.retain(|row| is_wrong && row.lane != step.lane);
-                run.push(folded_round(step, token.clone(), text));
+                run = Some(folded_round(step, token.clone(), text));
             }
         }
-        steps.append(&mut run);
+        steps.extend(run);
         steps
     }
 }

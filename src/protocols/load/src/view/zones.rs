@@ -86,7 +86,8 @@ fn zone(run: &Measured<'_>, zone: usize) -> ZoneView {
         } else if run.is_unresponsive(node.id) || run.metrics.windows.is_empty() {
             load.calls = run.client.requests_per_second / rotation.len() as u32;
         }
-        machines.push(ZoneMachine { load, membership, passed_check: node.passed_check() });
+        let is_replacement = index >= run.client.pool.configured_size;
+        machines.push(ZoneMachine { load, membership, passed_check: node.passed_check(), is_replacement });
     }
     ZoneView { name: config.zones[zone].name.clone(), machines, free }
 }

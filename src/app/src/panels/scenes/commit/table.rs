@@ -31,7 +31,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
         if !row.harm.is_empty() {
             canvas.label("mid strong is-fault", at, room, &row.harm);
         } else if row.sides.iter().any(|(_, outcome)| *outcome == LocalOutcome::InDoubt) {
-            let state = match canvas.view.nodes[row.coordinator.index()].status {
+            let state = match canvas.status(row.coordinator) {
                 Status::Down => "is gone",
                 Status::Paused => "is only paused",
                 Status::Up => "is still alive",

@@ -100,14 +100,13 @@ impl Grid {
     }
 
     /// Draws a packet that hasn't left its sender: a stub in its direction, which ends in a bar.
-    pub(super) fn draw_stuck_packet(self, canvas: &mut Canvas<'_>, hue: &str, one: ProcessId, other: ProcessId) {
+    pub(super) fn draw_stuck_packet(self, canvas: &mut Canvas<'_>, one: ProcessId, other: ProcessId) {
         let (start, end) = (self.centre(one), self.centre(other));
         let along = |distance: f32| start.lerp(end, distance / start.distance(end).max(1.0));
         let tip = along(self.radius * 1.25 + 8.0);
         let across = point((start.y - tip.y) * 0.2, (tip.x - start.x) * 0.2);
-        let class = ["strand ", hue].concat();
-        canvas.line(&class, along(self.radius), tip);
-        canvas.line(&class, point(tip.x + across.x, tip.y + across.y), point(tip.x - across.x, tip.y - across.y));
+        canvas.line("strand t2", along(self.radius), tip);
+        canvas.line("strand t2", point(tip.x + across.x, tip.y + across.y), point(tip.x - across.x, tip.y - across.y));
     }
 
     /// Returns the way between two nodes up to where it first leaves the sender's side, if that direction is cut.

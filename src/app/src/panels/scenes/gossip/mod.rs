@@ -148,7 +148,7 @@ fn draw_probes(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, selected:
         let Some(probe) = &view.nodes[id.index()].probe else { continue };
         if view.nodes[id.index()].is_stalled {
             for &to in probe.helpers.iter().chain([&probe.target]) {
-                grid.draw_stuck_packet(canvas, "t2", id, to);
+                grid.draw_stuck_packet(canvas, id, to);
             }
             canvas.add_to_key(html! { path.strand.t2 d="M-9 0H6M6-5V5" {} }, "stuck packet");
             continue;

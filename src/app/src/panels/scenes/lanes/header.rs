@@ -29,9 +29,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPo
         let places =
             view.tracks.iter().zip(&columns.tracks).filter(|(track, _)| track.owners == [store]).map(|(_, x)| *x);
         let x = places.clone().sum::<f32>() / places.count() as f32;
-        // On a phone a replicated service is above the store, in the middle, where their links have room.
+        // On a phone a replicated service is above the store, which moves inward so that its links have room.
         let is_stacked = single.len() < stores.len() && canvas.is_narrow;
-        let (x, half) = (if is_stacked { canvas.width / 2.0 } else { x }, canvas.ring_half_width(store, 20.0));
+        let (x, half) =
+            (if is_stacked { x.min(columns.lanes[1] - 60.0) } else { x }, canvas.ring_half_width(store, 20.0));
         canvas.draw_database(store, point(x - half, y - 15.0), point(x + half, y + 16.0));
         for (lane, actor) in view.actors.into_iter().enumerate() {
             if stores.len() == 1 || is_stacked || stores[lane.min(stores.len() - 1)] == [store] {
@@ -49,7 +50,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPo
     }
     for servers in stores.iter().filter(|owners| owners.len() > 1) {
         if canvas.is_narrow {
-            replicas_in_a_row(canvas, servers, view.actors);
+            replicas_in_a_row(canvas, servers, view.actors, point(columns.tracks[0], y + RADIUS));
         } else {
             replicas_in_a_ring(canvas, servers, view.actors, point(columns.tracks[0], y));
         }
@@ -70,12 +71,16 @@ fn draw_clients(canvas: &mut Canvas<'_>, actor: ProcessId, outward: f32) {
     canvas.draw_unplaced_clients(actor, point(x, at.y), point(outward * 2.0 * (PERSON + 2.0), 0.0), false);
 }
 
-/// Draws the servers of the lock service in a row at the top. Each actor has one route to all of them.
-fn replicas_in_a_row(canvas: &mut Canvas<'_>, servers: &[ProcessId], actors: [ProcessId; 2]) {
+/// Draws the servers of the lock service in a row at the top, joined to their track. Each actor has one route to all of
+/// them.
+fn replicas_in_a_row(canvas: &mut Canvas<'_>, servers: &[ProcessId], actors: [ProcessId; 2], track: Point) {
     let (middle, pitch, y) = (canvas.width / 2.0, 2.0 * REPLICA + 4.0, REPLICA - 1.0);
     let half = pitch * servers.len() as f32 / 2.0;
+    let first = middle - half + pitch / 2.0;
+    canvas.line("lifeline", point(first, y), point(middle + half - pitch / 2.0, y));
+    canvas.line("lifeline", point(first, y), track);
     for (nth, &id) in (0_u8..).zip(servers) {
-        let at = point(middle - half + pitch * (f32::from(nth) + 0.5), y);
+        let at = point(first + pitch * f32::from(nth), y);
         canvas.draw_replica(id, at);
     }
     canvas.text("muted", point(middle + half + 6.0, y - 6.0), "lock service");

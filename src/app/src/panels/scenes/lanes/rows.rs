@@ -58,6 +58,7 @@ impl Rows {
 fn tightest_offsets(steps: &[LaneStep]) -> (Vec<f32>, [f32; 2]) {
     let (mut lanes, mut held) = ([-LINE; 2], [-CELLS; 2]);
     let (mut y, mut arrow, mut cell) = (0.0_f32, -ARROWS, 0.0_f32);
+    let mut is_refused = [false; 2];
     let place = |step: &LaneStep| {
         let stores = step.stored.iter().any(|(_, cell)| cell.is_some());
         let takes_room = step.held.is_some() || step.effect.is_some();
@@ -75,8 +76,12 @@ fn tightest_offsets(steps: &[LaneStep]) -> (Vec<f32>, [f32; 2]) {
         if stores || step.lane.is_none() {
             cell = y;
         }
-        if step.access.is_some() {
+        // The reason for a refusal must not stand level with the other lane's next arrow.
+        if step.access.is_some() || step.lane.is_some_and(|lane| is_refused[lane]) {
             arrow = y;
+        }
+        if let Some(lane) = step.lane {
+            is_refused[lane] = matches!(step.access, Some((Access::Rejected, _)));
         }
         for lane in [0, 1].into_iter().filter(|lane| step.lane.is_none_or(|own| own == *lane)) {
             (lanes[lane], held[lane]) = (y, if takes_room { y } else { held[lane] });

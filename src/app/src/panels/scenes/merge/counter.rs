@@ -241,7 +241,7 @@ fn person(canvas: &mut Canvas<'_>, class: &str, feet: Point, height: f32) {
     });
 }
 
-/// Draws those who really came, between two heights. Those beyond the limit are red, and free places are pale.
+/// Draws those who really came, between two heights. The area beyond the limit is red, and free places are pale.
 fn draw_actual_visitors(
     canvas: &mut Canvas<'_>,
     truth: &[u32],
@@ -256,15 +256,19 @@ fn draw_actual_visitors(
         let symbol = maud::html! { path.solid.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} };
         canvas.add_to_key(symbol, &format!("{each} people"));
     }
+    if let Some(limit) = limit.filter(|limit| came > *limit) {
+        let (from, to) = (point(scale.x(limit), top), point(scale.x(came.next_multiple_of(per_column)), floor));
+        canvas.rect("band", from, to);
+        canvas.rect("harm", from, to);
+    }
     for nth in 0..came.max(limit.unwrap_or(0)).div_ceil(each) {
         let mut before = 0;
         let author = truth.iter().position(|count| {
             before += count;
             nth * each < before
         });
-        let hue = if limit.is_some_and(|limit| nth * each >= limit) { "is-fault" } else { hue(author.unwrap_or(0)) };
         let feet = point(scale.left + pitch * ((nth / lines) as f32 + 0.5), floor - 1.0 - size * (nth % lines) as f32);
-        let class = if author.is_some() { ["solid ", hue].concat() } else { "tinted t0".to_owned() };
+        let class = author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", hue(author)].concat());
         person(canvas, &class, feet, size - 1.0);
     }
     if limit.is_some_and(|limit| came < limit) {

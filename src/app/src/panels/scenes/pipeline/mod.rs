@@ -6,8 +6,8 @@ mod curves;
 use core::fmt::Write as _;
 
 use maud::html;
-use model::view::Figure;
 use model::view::scene::{CallKind, CostCurve, PipelineView, ReleaseLane};
+use model::view::{Figure, Status};
 use model::words::count_with_noun;
 use sim::ProcessId;
 
@@ -122,22 +122,21 @@ fn not_split_off(canvas: &mut Canvas<'_>, services: &[ProcessId], front: Process
     let mut x = end.x;
     for &id in services.iter().rev() {
         let half = canvas.ring_half_width(id, RING) - 2.0;
-        canvas.draw_plain_ring(
-            id,
-            ProcessArea { at: point(x - half - 1.0, end.y), half_size: point(half, RING - 1.0) },
-            "t0 absent",
-        );
+        let body = ProcessArea { at: point(x - half - 1.0, end.y), half_size: point(half, RING - 1.0) };
+        canvas.draw_outline(id, body, "t0 absent");
+        canvas.arrangement.bodies[id.index()] = body;
         let name = canvas.name(id);
         canvas.label("mid muted", point(x - half - 1.0, end.y), 2.0 * half, &[name]);
         x -= 2.0 * half + 3.0;
     }
     let name = canvas.name(front);
-    canvas.label(
-        "muted end",
-        point(x - 3.0, end.y),
-        x - 3.0,
-        &[format!("still inside {name}:"), format!("in {name}:")],
-    );
+    // Such a service has no machine of its own, so a fault there does no harm and gets no badge.
+    let (class, wordings) = if services.iter().any(|id| canvas.status(*id) != Status::Up) {
+        ("strong end", [format!("inside {name}, so no outage:"), "no outage:".to_owned()])
+    } else {
+        ("muted end", [format!("still inside {name}:"), format!("in {name}:")])
+    };
+    canvas.label(class, point(x - 3.0, end.y), x - 3.0, &wordings);
     34.0
 }
 

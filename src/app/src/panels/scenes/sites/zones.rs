@@ -166,6 +166,7 @@ fn draw_zone(
 fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Rows, is_dark: bool, unit: f32) {
     let (load, radius) = (machine.load, rows.radius);
     let (at, class) = match machine.membership {
+        Membership::InRotation if machine.is_replacement => (point(x, rows.serving_y), "t1 is-new"),
         Membership::InRotation => (point(x, rows.serving_y), "is-plain"),
         Membership::Ejected => (point(x, rows.ejected_y), "t0 is-idle"),
         Membership::Starting(_) => (point(x, rows.ejected_y), "t1 absent"),
@@ -176,6 +177,9 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
     }
     match machine.membership {
         Membership::InRotation => {
+            if machine.is_replacement {
+                canvas.add_to_key(html! { circle.machine-outline.t1.is-new r="6" {} }, "new");
+            }
             let (half, bottom) = ((radius / 2.0).min(4.5), rows.serving_y - radius - 1.0);
             canvas.draw_queue(load, point(x - half, rows.queue_y), point(x + half, bottom));
             if is_overflowing(load) {
