@@ -585,3 +585,30 @@ fn a_goal_that_is_reached_stays_reached_and_one_that_is_lost_stays_lost_until_ti
         "on another way to the goal"
     );
 }
+
+fn meter(run: &Told, at: u64, predicate: &Predicate) -> Option<(u64, u64)> {
+    predicate.judge(&mut run.run(), ms(at)).progress.map(|meter| (meter.got, meter.wanted))
+}
+
+#[test]
+fn a_gap_without_commits_counts_as_progress_only_while_it_lasts() {
+    let run = &mut told();
+    run.commits = vec![ms(1_000), ms(4_000)];
+    let none = |lasting| Predicate::NoCommitFor(span(lasting));
+    assert_eq!(meter(run, 3_500, &none(3_200)), Some((2_500_000, 3_200_000)));
+    assert_eq!(meter(run, 4_500, &none(3_200)), Some((500_000, 3_200_000)));
+    assert_eq!(meter(run, 4_500, &none(3_000)), Some((3_000_000, 3_000_000)));
+}
+
+#[test]
+fn a_deadline_is_measured_by_the_share_that_met_it_even_among_other_goals() {
+    let run = &mut told();
+    run.history = [(1, 10), (2, 20), (3, 21), (4, 90)]
+        .map(|(seq, took)| op(seq, put("1"), 100, Some((100 + took, Outcome::Written))))
+        .into();
+    let took = Predicate::Took { percent: 75, since: span(0), of: None, at_least: None, at_most: Some(span(20)) };
+    assert_eq!(meter(run, 1_000, &took), Some((50, 75)));
+    let parts = vec![Predicate::NoCommitFor(span(2_000)), took];
+    assert_eq!(meter(run, 1_000, &Predicate::All(parts.clone())), Some((50, 75)));
+    assert_eq!(meter(run, 1_000, &Predicate::Any(parts)), None);
+}

@@ -237,6 +237,9 @@ fn stores_of_all_kinds_tell_who_was_served_and_what_is_left() {
             );
             assert_eq!(stakes.stock_per_partition.first().map(|side| side.in_stock), Some(there), "{name} at {ms} ms");
         }
+        run.seek(Time(2_500_000));
+        let second_only = ImpactQuery { period: Some(Time(2_000_000)..Time(3_000_000)), ..of };
+        assert_eq!(run.business_impact(&second_only).outcome_counts[0].succeeded, 1, "{name}");
     }
 }
 

@@ -1,12 +1,13 @@
 //! The drawings, of real runs.
 
-use lesson::Size;
-use lesson::lab::Stake;
+use check::{Goal, Predicate, SpanText};
+use lesson::lab::{NamedGoal, Stake};
+use lesson::{Challenge, Size};
 use model::op::{Admin, Op};
 use model::testing::ms;
 use protocol_load::{CallConfig, LoadConfig, Tier, Workload};
 use registry::ProtocolConfig;
-use sim::{Action, ProcessId};
+use sim::{Action, ProcessId, Span};
 
 use super::*;
 use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
@@ -109,4 +110,23 @@ fn a_response_time_is_divided_into_the_messages_that_it_waited_for() {
         latencies::latencies(&state).0.matches("in-transit").count()
     };
     assert_eq!([hops(400), hops(900)], [0, 4], "to the leader, to a follower, and both ways back");
+}
+
+#[test]
+fn response_times_are_drawn_against_the_deadline_of_a_challenge() {
+    let state = deposed_leader_lab();
+    state.seek(ms(900));
+    assert!(!latencies::latencies(&state).0.contains("<line"));
+    let (since, at_most) = (SpanText(Span::ZERO), Some(SpanText(Span::from_millis(20))));
+    let goal = Goal::Reach(Predicate::Took { percent: 50, since, of: None, at_least: None, at_most });
+    state.start_challenge(Some(Challenge {
+        goal: String::new(),
+        goals: vec![NamedGoal { text: String::new(), goal }],
+        fault_budget: 0,
+        hints: Vec::new(),
+        solution: Vec::new(),
+        settings: Vec::new(),
+    }));
+    let drawn = latencies::latencies(&state);
+    assert!(drawn.0.contains("<line") && read(&drawn).contains("goal: 20 ms"), "{}", drawn.0);
 }

@@ -133,11 +133,7 @@ impl DesignComparison {
             let half = self.row_height / 2.0 - 3.0;
             for (index, (amount, hue)) in design.parts.iter().zip(HUES).enumerate() {
                 let end = x + unit * *amount as f32;
-                let class = match (parts, is_current) {
-                    ([], true) => "result is-current".to_owned(),
-                    ([], false) => "result".to_owned(),
-                    _ => ["solid ", hue].concat(),
-                };
+                let class = ["solid ", if parts.is_empty() { "is-fault" } else { hue }].concat();
                 // A result of nothing is a sliver, but a part of nothing is left out.
                 let least_width = if parts.is_empty() || *amount > 0 { 1.0 } else { 0.0 };
                 canvas.rect(&class, point(x, y - half), point(end.max(x + least_width), y + half));

@@ -118,11 +118,12 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 }
 
 #[test]
-fn later_turns_show_each_cashiers_token_and_what_the_balance_should_be() {
+fn later_turns_are_one_row_with_the_last_token_and_what_the_balance_should_be() {
     let said = words(&lab("the-sleeper", &[]), 16_000);
-    for part in ["|#4|", "|#5|", "|980 should be 960|", "|970 should be 950|"] {
+    for part in ["|#5|", "|970 should be 950|"] {
         assert!(said.contains(part), "{part}: {said}");
     }
+    assert_eq!(said.matches("should be").count(), 1, "{said}");
 }
 
 #[test]
@@ -358,5 +359,47 @@ fn a_record_whose_parcel_is_not_yet_acknowledged_is_not_said_to_be_read_again() 
     let lab = lab("the-slow-batch", &[]);
     for ms in (0..3_000).step_by(10) {
         assert!(!words(&lab, ms).contains("read again"), "at {ms} ms");
+    }
+}
+
+#[test]
+fn a_polled_record_is_marked_as_part_of_the_batch() {
+    let state = lab("the-slow-batch", &[]);
+    assert_eq!([0, 210].map(|at| key_words(&state, at).contains(&"in the batch".to_owned())), [false, true]);
+}
+
+#[test]
+fn without_the_autoscaler_no_machine_is_new_and_requests_still_fail_at_the_end() {
+    for (zone, is_lost) in [("1", false), ("3", true)] {
+        let state = lab("the-autoscaler", &[("load.control.zone", zone)]);
+        let said = words(&state, 60_000);
+        assert_eq!(key_words(&state, 60_000).contains(&"new".to_owned()), !is_lost);
+        assert_eq!(said.contains("no machine is added"), is_lost, "{said}");
+        assert_eq!(said.contains("still failing"), is_lost, "{said}");
+    }
+}
+
+#[test]
+fn failovers_by_hand_are_marked_and_get_no_line_that_they_never_reach() {
+    for (needs, is_by_hand) in [("one", true), ("majority", false)] {
+        let state = lab("better-machines", &[("fleet.machines", "3"), ("fleet.needs", needs)]);
+        assert_eq!(words(&state, 14_600).contains("= outage"), !is_by_hand);
+        assert_eq!(key_words(&state, 14_600).contains(&"failover".to_owned()), is_by_hand);
+    }
+}
+
+#[test]
+fn a_power_cut_is_marked_as_survived_only_if_the_service_stayed_up() {
+    for (rooms, is_survived) in [("1", false), ("3", true)] {
+        let state = lab("one-room", &[("fleet.rooms", rooms)]);
+        assert_eq!(key_words(&state, 14_600).contains(&"survived".to_owned()), is_survived);
+    }
+}
+
+#[test]
+fn an_unfenced_read_opens_a_window_that_is_named_for_the_unseen_token() {
+    let state = lab("the-numbers", &[]);
+    for at in [11_300, 11_800] {
+        assert!(words(&state, at).contains("hasn’t seen"), "{}", words(&state, at));
     }
 }

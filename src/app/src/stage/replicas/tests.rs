@@ -57,6 +57,14 @@ fn only_the_side_without_a_majority_is_marked_as_stuck() {
 }
 
 #[test]
+fn a_side_that_crashes_left_without_a_majority_says_so() {
+    let state = deposed_leader_lab();
+    (3..5).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
+    state.seek(ms(4_000));
+    assert!(drawn(&state).contains("up: no majority"));
+}
+
+#[test]
 fn a_mark_joins_the_key_when_it_first_appears() {
     let state = deposed_leader_lab();
     assert!(!legend(&state).0.contains("removed"));

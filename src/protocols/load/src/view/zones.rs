@@ -37,7 +37,11 @@ pub(super) fn view(run: &Measured<'_>) -> ZonesView {
     let rates = |step: &[WindowCounts]| {
         (per_second(sum(step, |window| window.answered_in_time), step.len()), per_second(failed(step), step.len()))
     };
-    let design = run.design(settings(run), first_outage(run), run.world.now());
+    let mut design = run.design(settings(run), first_outage(run), run.world.now());
+    // A share alone can't tell a short, deep outage from a shallow one that never ends.
+    if design.is_conclusive && run.percent_failing_now() > 1 {
+        design.result.push_str(", still failing");
+    }
     ZonesView {
         zones: (0..run.config.zones.len()).map(|nth| zone(run, nth)).collect(),
         demand: run.client.requests_per_second,

@@ -126,11 +126,11 @@ fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, timeout: Spa
         canvas.text(class, at, &format!("{}.{} s in queue", tenths / 10, tenths % 10));
     }
     if (1..u64::from(tenths) * 100_000).contains(&timeout.0) {
-        canvas.text(
-            "end strong is-fault halo",
-            point(at.x, at.y - 14.0),
-            &["timeout ", &format_span(timeout)].concat(),
-        );
+        let class = "end strong is-fault halo";
+        canvas.text(class, point(at.x, at.y - 14.0), &["timeout ", &format_span(timeout)].concat());
+        if at.y >= 34.0 {
+            canvas.text(class, point(at.x, at.y - 28.0), "too late to cache");
+        }
     }
 }
 

@@ -38,7 +38,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
     }
     canvas.line("stop is-plain", point(x(view.demand), 0.0), point(x(view.demand), BOTTOM + 2.0));
     let (has, needs) = (per_second(serving), view.demand);
-    let wordings = [format!("capacity {has}, needs {needs}"), format!("{has}, needs {needs}"), has.clone()];
+    let wordings = [
+        format!("capacity {has}, needs {needs}"),
+        format!("has {has}, needs {needs}"),
+        format!("{has}, needs {needs}"),
+        has.clone(),
+    ];
     canvas.label(
         if is_short { "strong is-fault" } else { "muted" },
         point(left, BOTTOM + 9.0),

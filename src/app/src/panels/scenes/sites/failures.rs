@@ -50,6 +50,27 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
         let mut bands = String::new();
         named.iter().for_each(|&span| add_span_rect(&mut bands, axis, span, top, base, 2.0));
         canvas.path("band", &bands);
+        draw_survived_power_cuts(canvas, view, axis, [top, base]);
+    }
+}
+
+/// Returns the power cuts that took machines down and left the service up, each with its room.
+fn survived_power_cuts(view: &SitesView) -> impl Iterator<Item = (ProcessId, Time)> {
+    let cuts = view.rooms.iter().flat_map(|room| room.failed_at.iter().map(|at| (room.id, *at)));
+    cuts.filter(|(_, at)| {
+        down_at(view, *at).any(|(_, is_shared)| is_shared)
+            && !view.outages.iter().any(|(from, to)| (*from..=*to).contains(at))
+    })
+}
+
+fn draw_survived_power_cuts(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, base]: [f32; 2]) {
+    let mut bands = String::new();
+    for (_, at) in survived_power_cuts(view).take(BANDS_MAX) {
+        add_span_rect(&mut bands, axis, (at, at), top, base, 3.0);
+    }
+    canvas.path("band is-survived", &bands);
+    if !bands.is_empty() {
+        canvas.add_to_key(html! { rect.band.is-survived x="-4" y="-8" width="8" height="16" {} }, "survived");
     }
 }
 
@@ -169,15 +190,7 @@ fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32) -> bool
 fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Time, Time)], axis: TimeAxis, top: f32) {
     let mut labels: Vec<(bool, Time, String)> =
         outages.iter().map(|&outage| (false, outage.0, outage_cause_names(canvas, view, outage))).collect();
-    let is_survived = |at: &Time| {
-        down_at(view, *at).any(|(_, is_shared)| is_shared)
-            && !view.outages.iter().any(|(from, to)| (*from..=*to).contains(at))
-    };
-    for room in &view.rooms {
-        labels.extend(
-            room.failed_at.iter().copied().filter(is_survived).map(|at| (true, at, canvas.name(room.id) + " off")),
-        );
-    }
+    labels.extend(survived_power_cuts(view).map(|(room, at)| (true, at, canvas.name(room) + " off")));
     // Those that stopped the service come first, and among them the shared causes.
     labels.sort_unstable_by_key(|&(is_masked, at, _)| {
         (is_masked, !down_at(view, at).any(|(_, is_shared)| is_shared), at)
@@ -200,7 +213,7 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
     for (row, machine) in machines.iter().enumerate() {
         let (y, half) = (top + pitch * (row as f32 + 0.5), (pitch / 2.0 - 1.5).min(9.0));
         canvas.rect("track", point(axis.left, y - half), point(axis.right, y + half));
-        let [mut own, mut fatal] = [String::new(), String::new()];
+        let [mut own, mut fatal, mut failovers] = [String::new(), String::new(), String::new()];
         for &(from, to, is_shared) in &machine.outages {
             // A shared outage is one bar through all its machines.
             let (d, half, margin) =
@@ -209,12 +222,19 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
             let is_fatal = |outage: &(Time, Time)| overlap(*outage, (from, to)) && !is_failover(view, outage.0);
             match (is_shared, view.outages.iter().any(is_fatal)) {
                 (false, true) => add_span_rect(&mut fatal, axis, (from, to), y - half, y + half, margin),
+                (false, false) if view.needed == 1 && view.outages.iter().any(|outage| outage.0 == from) => {
+                    add_span_rect(&mut failovers, axis, (from, to), y - half, y + half, margin);
+                }
                 (false, false) => has_masked = true,
                 (true, _) => {}
             }
         }
         canvas.path("solid t0 failures", &own);
         canvas.path("solid is-fault", &fatal);
+        canvas.path("solid t2", &failovers);
+        if !failovers.is_empty() {
+            canvas.add_to_key(html! { rect.solid.t2 x="-2" y="-7" width="4" height="14" {} }, "failover");
+        }
         let name = canvas.name(machine.id);
         let is_first = row == 0 || machines[row - 1].room != machine.room;
         let room = machine.room.filter(|_| is_first && name.chars().count() == 1).map(|room| canvas.name(room));

@@ -42,7 +42,8 @@ fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top,
     let rows = comparison.designs().count() as f32;
     // The pile gives way to many designs, unless it is all that fits.
     let strips_fit = floor - top - uptime::ROW.0 * rows >= failures::full_height(view, false) * 0.6;
-    let has_pile = view.machines.len() > 1 && (rows <= 2.0 || !strips_fit);
+    // Where one machine serves, most outages are failovers, which never reach the pile's line.
+    let has_pile = view.needed > 1 && (rows <= 2.0 || !strips_fit);
     let spare = floor - top - failures::full_height(view, has_pile);
     let pitch = (spare / rows).clamp(uptime::ROW.0, uptime::ROW.1);
     let border = floor - if comparison.has_several() { pitch * rows } else { spare.max(pitch) };

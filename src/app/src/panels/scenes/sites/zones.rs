@@ -230,6 +230,10 @@ fn draw_request_chart(canvas: &mut Canvas<'_>, view: &ZonesView, from: Point, to
         let words = format!("{} s to start", ready.since(began).0.div_ceil(1_000_000));
         canvas.text("mid strong", point(left.midpoint(right).max(from.x + 38.0), y - 8.0), &words);
     }
+    if view.startup.is_none() && height >= 34.0 && view.control.is_some_and(|(id, _)| canvas.is_down(id)) {
+        let wordings = ["the autoscaler is down, so no machine is added", "autoscaler down: none added"];
+        canvas.optional_label("mid strong", point(from.x.midpoint(to.x), to.y - 10.0), to.x - from.x, &wordings);
+    }
     canvas.text("muted", point(from.x, from.y - 9.0), "answered /");
     canvas.text("strong is-fault", point(from.x + canvas.desk_or_phone(67.0, 62.0), from.y - 9.0), "failed");
     let machines = view.zones.iter().flat_map(|zone| &zone.machines);
