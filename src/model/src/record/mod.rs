@@ -59,6 +59,7 @@ pub(crate) struct Record {
 /// An event that may have removed entries from a server's log: a truncation, a crash, or the loss of its disk.
 #[derive(Clone, Debug)]
 pub(crate) struct LogRemoval {
+    pub(crate) event: EventId,
     pub(crate) at: Time,
     pub(crate) server: ProcessId,
     pub(crate) is_truncation: bool,
@@ -73,7 +74,7 @@ impl LogRemoval {
             EventKind::Noted(note) if protocol.log().log_change(note) == Some(LogChange::Truncated) => true,
             _ => return None,
         };
-        Some(Self { at: event.at, server: event.process?, is_truncation, entries: OnceCell::new() })
+        Some(Self { event: event.id, at: event.at, server: event.process?, is_truncation, entries: OnceCell::new() })
     }
 }
 

@@ -220,7 +220,7 @@ impl<P: Narrate> Simulation<P> {
 
     /// Finds what a removal took, by comparing the log just before it with the log just after. The trace doesn't say.
     fn replay_removal(&self, removal: &LogRemoval) -> Vec<LogCell> {
-        let (before, after) = (self.timeline.world_at(removal.at - Span(1)), self.timeline.world_at(removal.at));
+        let [before, after] = self.timeline.worlds_around(removal.event, removal.at);
         let (before, after) = (state_in(&before, removal.server), state_in(&after, removal.server));
         let log = self.timeline.protocol().brief_server_display(removal.server, before).log;
         if log.is_empty() {

@@ -14,7 +14,7 @@ use crate::id::EventId;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
 use crate::refused::Refused;
-use crate::time::Time;
+use crate::time::{Span, Time};
 use crate::trace::Trace;
 use crate::world::{Setup, World};
 use checkpoints::Checkpoints;
@@ -169,15 +169,20 @@ impl<P: Protocol> Timeline<P> {
         self.past = Some(world);
     }
 
-    /// Replays the world at a moment up to the frontier, without moving the cursor.
+    /// Replays the world just before and just after the step that an event belongs to, without moving the cursor.
+    /// Time alone can't tell them apart from other steps: a process that resumes takes many in one instant.
     #[must_use]
-    pub fn world_at(&self, at: Time) -> World<P> {
-        let branch = self.branch();
-        let mut world = World::clone(self.checkpoints.last_until(self.current, at));
+    pub fn worlds_around(&self, event: EventId, at: Time) -> [World<P>; 2] {
+        let (branch, earlier) = (self.branch(), at - Span(1));
+        let mut world = World::clone(self.checkpoints.last_until(self.current, earlier));
         let mut trace = branch.trace.prefix(world.events() as usize);
-        while world.step(&self.setup, &branch.script, at, &mut trace) {}
-        world.pass_to(at);
-        world
+        while at > earlier && world.step(&self.setup, &branch.script, earlier, &mut trace) {}
+        loop {
+            let before = world.clone();
+            if !world.step(&self.setup, &branch.script, at, &mut trace) || world.events() > event.0 {
+                return [before, world];
+            }
+        }
     }
 
     /// Does something at the cursor, as the reader, after all that has happened there. Returns its event.

@@ -38,6 +38,18 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
 }
 
 #[test]
+fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log() {
+    let course = lesson::Course::read(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
+    let block = course.pages().flat_map(lesson::course::Page::labs).find(|block| block.lab.id == "lose-one").unwrap();
+    let mut lab = block.lab.clone();
+    lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&lab.scenario);
+    let run = lab.start();
+    let state = LabState::new(lab, run);
+    state.seek(ms(2_000));
+    assert_eq!(drawn(&state).matches("data-removed").count(), 1);
+}
+
+#[test]
 fn a_server_that_never_ran_is_not_drawn_as_crashed_and_a_wiped_one_says_so() {
     let state = unscripted_lab(lab(Size::Small));
     assert!(state.act(Action::Crash(ProcessId(4).into())));
