@@ -208,6 +208,8 @@ impl LabState {
     pub(crate) fn skip(&self, span: Span) {
         let from = self.play_until.get().filter(|_| self.playing.get_untracked()).map_or(self.now(), |(at, _)| at);
         self.forget_stop();
+        self.playing.set(false);
+        self.judge_on_the_way(from + span);
         self.pause_at(from + span);
     }
 

@@ -5,7 +5,7 @@ use lesson::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By};
+use sim::{Action, By, Span, Time};
 
 use super::attempt::{ChallengeAttempt, PASSED_NOTICE, ReaderSolution, count_faults};
 use super::minimize::SolutionMinimizer;
@@ -81,6 +81,19 @@ impl LabState {
     pub(crate) fn judge_if_due(&self) {
         let now = self.now();
         if self.attempt.with_untracked(|t| t.is_due(now)) {
+            self.judge_challenge();
+        }
+    }
+
+    /// Checks the goals at a few moments between the cursor and `to`, since a goal may hold only for a while.
+    pub(super) fn judge_on_the_way(&self, to: Time) {
+        const STOPS: u64 = 8;
+        let (from, is_open) = (self.now(), |trial: &ChallengeAttempt| trial.is_judged() && trial.solution.is_none());
+        for nth in 1..STOPS {
+            if !self.attempt.with_untracked(is_open) {
+                return;
+            }
+            self.with_run(|run| run.seek(from + Span(to.since(from).0 * nth / STOPS)));
             self.judge_challenge();
         }
     }
