@@ -9,27 +9,40 @@ use crate::playback::SeekableRun;
 use crate::run::Run;
 use crate::view::{LinkView, Status, View};
 
-/// Returns the index of the action that matches the run's state at the cursor, if any. For example, a crash matches
-/// while its node is down. Among writes to a live setting, the one with the current value matches. Among other writes,
-/// the latest acknowledged one does, or the first action until there is one.
+/// Returns for each action whether it matches the run's state at the cursor. For example, a crash matches while its
+/// node is down. Among writes to a live setting, the one with the current value matches. Among other writes, the latest
+/// acknowledged one does, or the first action until there is one. Writes to different keys don't exclude each other, and
+/// none of them matches by default.
 #[must_use]
-pub fn index_of_active_action<C: AnyConfig>(run: &Run<C>, actions: &[Action<Op>]) -> Option<usize> {
-    if let Some(Action::Request { to, op }) = actions.first() {
-        let (key, asked) = (op.key()?, id(to)?);
-        if let Some(asked_for) = pending_action(&**run, actions) {
-            return Some(asked_for);
+pub fn active_actions<C: AnyConfig>(run: &Run<C>, actions: &[Action<Op>]) -> Vec<bool> {
+    let active = match actions.first().and_then(key_of) {
+        Some(key) if actions.iter().any(|action| key_of(action) != Some(key)) => {
+            return actions.chunks(1).map(|one| active_write(run, one, None).is_some()).collect();
         }
-        let written = run.live_setting(asked, key).or_else(|| written(&**run, key));
-        let Some(written) = written else { return Some(0) };
-        let same = |value: &str| {
-            value == written || value.parse::<Span>().is_ok_and(|span| written.parse().ok() == Some(span))
-        };
-        return actions
-            .iter()
-            .position(|action| matches!(action, Action::Request { op: Op::Put { value, .. }, .. } if same(value)));
+        Some(_) => active_write(run, actions, Some(0)),
+        None => {
+            let view = run.brief_view();
+            actions.iter().position(|action| is_in_effect(&view, action) == Some(true))
+        }
+    };
+    (0..actions.len()).map(|nth| active == Some(nth)).collect()
+}
+
+fn key_of(action: &Action<Op>) -> Option<&str> {
+    if let Action::Request { op, .. } = action { op.key() } else { None }
+}
+
+/// Returns the index of the write whose value their common key has, or `default` if it has none yet.
+fn active_write<C: AnyConfig>(run: &Run<C>, writes: &[Action<Op>], default: Option<usize>) -> Option<usize> {
+    let Action::Request { to, op } = writes.first()? else { return None };
+    let (key, asked) = (op.key()?, id(to)?);
+    if let Some(asked_for) = pending_action(&**run, writes) {
+        return Some(asked_for);
     }
-    let view = run.brief_view();
-    actions.iter().position(|action| is_in_effect(&view, action) == Some(true))
+    let Some(written) = run.live_setting(asked, key).or_else(|| written(&**run, key)) else { return default };
+    let same =
+        |value: &str| value == written || value.parse::<Span>().is_ok_and(|span| written.parse().ok() == Some(span));
+    writes.iter().position(|write| matches!(write, Action::Request { op: Op::Put { value, .. }, .. } if same(value)))
 }
 
 /// Returns whether an action's effect can be recognized in a run. It can't if it targets a role, since roles move.

@@ -186,6 +186,16 @@ describe('in a lab', () => {
     });
   }
 
+  test('policies for different operations stay pressed together, and pass the challenge', async () => {
+    const { plate, context } = await open('consistency/partition/', 'thirty-seconds');
+    const row = plate.root.locator('.row');
+    for (const name of ['likes', 'edits', 'reads']) await row.getByRole('button', { name, exact: true }).click();
+    await row.getByRole('button', { name: 'Run the partition' }).click();
+    await plate.root.getByText('Challenge passed').first().waitFor();
+    assert.deepEqual(await row.locator('[aria-pressed="true"]').allTextContents(), ['likes', 'edits', 'reads']);
+    await context.close();
+  });
+
   test('a goal says one number against one target, and never more than all', async () => {
     const { page, plate, context } = await open('consistency/partition/', 'thirty-seconds');
     const challenge = page.locator('[data-challenge="thirty-seconds"]');

@@ -84,9 +84,9 @@ fn sync_pressed_switches(handle: &LabHandle, switches: Vec<ProseSwitch>) -> Imme
         }
         state.snapshot.with(|_| {});
         for ProseSwitch { buttons, actions: acts } in switches {
-            let pressed = state.with_run(|run| model::active_action::index_of_active_action(run, acts));
-            for (nth, button) in buttons.iter().enumerate() {
-                let _ = button.set_attribute("aria-pressed", if pressed == Some(nth) { "true" } else { "false" });
+            let pressed = state.with_run(|run| model::active_action::active_actions(run, acts));
+            for (button, is_pressed) in buttons.iter().zip(pressed) {
+                let _ = button.set_attribute("aria-pressed", if is_pressed { "true" } else { "false" });
             }
         }
     })

@@ -8,7 +8,7 @@
 //! Those of a lab's own row are written in its block, and do without its name.
 //!
 //! A switch is a `do:` with several acts. Each of its buttons has its act in `data-value`, and which of them is pressed
-//! is told by the run ([`model::active_action::index_of_active_action`]).
+//! is told by the run ([`model::active_action::active_actions`]).
 
 use model::settings::{Dial, Setting};
 use model::{Op, active_action, dials};
@@ -245,11 +245,11 @@ fn acts(what: &str, wished: &Wished, block: &LabBlock, problems: &mut Problems<'
     let pressed = each.iter().map(lasting).collect::<Option<Vec<_>>>().map(|acts| {
         let mut run = block.lab.start();
         run.seek(block.opening().poster);
-        active_action::index_of_active_action(&run, &acts)
+        active_action::active_actions(&run, &acts)
     });
     let button = |(nth, (steps, words)): (usize, (&Vec<Step>, &str))| {
         let aims = steps.iter().find_map(Step::act).map_or_else(String::new, |act| aims(act, scenario));
-        let on = pressed.map_or_else(String::new, |pressed| format!(" aria-pressed=\"{}\"", pressed == Some(nth)));
+        let on = pressed.as_ref().map_or_else(String::new, |pressed| format!(" aria-pressed=\"{}\"", pressed[nth]));
         button(
             "act",
             &steps.iter().map(Step::code).collect::<Vec<_>>().join(" "),
@@ -520,6 +520,13 @@ mod tests {
         assert!(html.contains("aria-pressed=\"true\">up<") && html.contains("aria-pressed=\"false\">down<"), "{html}");
         assert_eq!(parted("a = \"x | y\" | b", OR), ["a = \"x | y\" ", " b"]);
         refused("[a / b / c](<do:l restart = \"C\" | crash = \"C\">)", "2 acts, and words for 3");
+    }
+
+    #[test]
+    fn writes_to_different_keys_are_each_pressed_by_themselves() {
+        let html =
+            written_as("[a / b](<do:l write = { key = 'a', value = '1' } | write = { key = 'b', value = '1' }>)");
+        assert_eq!(html.matches("aria-pressed=\"false\"").count(), 2, "{html}");
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Which position of a switch is shown as pressed.
 
 use model::Op;
-use model::active_action::{has_detectable_effect, index_of_active_action};
+use model::active_action::{active_actions, has_detectable_effect};
 use model::scenario::Scheduled;
 use model::testing::{self, A, B};
 use protocol_raft::RaftConfig;
@@ -31,7 +31,7 @@ fn pressed_after(done: &[Action<Op>], acts: &[Action<Op>]) -> Vec<Option<usize>>
     let mut run = scenario.start().expect("the scenario is valid");
     let look = |nth: u64| {
         run.seek(Time(500_000 + 1_000_000 * nth));
-        index_of_active_action(&run, acts)
+        active_actions(&run, acts).iter().position(|is_active| *is_active)
     };
     (0..).take(done.len() + 1).map(look).collect()
 }
