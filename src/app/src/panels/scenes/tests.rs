@@ -118,9 +118,9 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 }
 
 #[test]
-fn later_turns_are_one_row_with_the_last_token_and_what_the_balance_should_be() {
+fn later_turns_are_one_row_that_counts_them_and_has_the_last_token_and_balance() {
     let said = words(&lab("the-sleeper", &[]), 16_000);
-    for part in ["|#5|", "|970 should be 950|"] {
+    for part in ["|990 should be 970|", "|2 more turns at the lock|", "|#5|", "|970|"] {
         assert!(said.contains(part), "{part}: {said}");
     }
     assert_eq!(said.matches("should be").count(), 1, "{said}");
@@ -402,4 +402,50 @@ fn an_unfenced_read_opens_a_window_that_is_named_for_the_unseen_token() {
     for at in [11_300, 11_800] {
         assert!(words(&state, at).contains("hasn’t seen"), "{}", words(&state, at));
     }
+}
+
+/// Returns a challenge's lab with its solution in the script.
+fn solved(id: &str) -> LabState {
+    let mut block = labs().find(|block| block.lab.id == id).unwrap().clone();
+    block.lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&block.lab.scenario);
+    opened(&block, &[])
+}
+
+#[test]
+fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
+    let said = words(&solved("one-pause"), 12_000);
+    assert!(said.contains("A wrote from a stale balance") && !said.contains("B thinks"), "{said}");
+}
+
+#[test]
+fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token() {
+    let said = words(&solved("the-right-pause"), 6_000);
+    for part in ["|has sent its write|", "|its write arrives late|", "|token 1 ≥ 0: accepted|", "token 1 got in"] {
+        assert!(said.contains(part), "{part}: {said}");
+    }
+    assert!(!said.contains("B thinks"), "{said}");
+}
+
+#[test]
+fn a_goal_that_holds_only_for_a_while_is_not_skipped_over() {
+    let block = labs().find(|block| block.lab.id == "one-pause").unwrap();
+    let state = opened(block, &[]);
+    state.start_challenge(block.lab.challenge.clone());
+    for act in &block.lab.challenge.as_ref().unwrap().solution {
+        state.seek(act.at);
+        assert!(state.act(act.action.clone()));
+    }
+    state.skip(sim::Span::from_secs(1));
+    assert!(state.attempt.get().solution.is_some());
+}
+
+#[test]
+fn a_finished_migration_keeps_the_width_of_its_chart() {
+    let state = solved("six-steps");
+    let last_marker = |at| {
+        state.seek(ms(at));
+        let markup = illustrate(&state, DESK).unwrap().markup;
+        markup.split('<').filter(|tag| tag.contains("class=\"guide\"")).map(str::to_owned).next_back().unwrap()
+    };
+    assert_eq!(last_marker(20_000), last_marker(60_000));
 }

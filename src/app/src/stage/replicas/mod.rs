@@ -108,8 +108,7 @@ impl ReplicaScene {
             ((room - 28.0) / 4.0).clamp(52.0, 72.0)
         };
         let cell = (letters as f32 * letter + 11.0).min(room / 2.0 - 5.0).max(least).floor();
-        let right = rows.log_right.min(if is_about_stalls(state) { entries_left + 2.0 * cell } else { f32::MAX });
-        let columns = columns::lay_out(&logs.key_indexes, last, cell, entries_left, right);
+        let columns = columns::lay_out(&logs.key_indexes, last, cell, entries_left, rows.log_right);
         let measures =
             [rows.top, rows.height, entries_left, cell, letters as f32].map(|measure| u64::from(measure.to_bits()));
         let of_column =
@@ -320,11 +319,6 @@ pub(crate) fn settled_index(state: &LabState, snapshot: &Snapshot) -> u64 {
     let unsettled = removed.chain(conflicts).map(|entry| entry.index).fold(last, u64::min);
     let with_logs = logs.replicas.iter().zip(&snapshot.view.nodes).filter(|(_, node)| node.keeps_log);
     with_logs.map(|(one, _)| one.committed_anywhere).fold(unsettled.saturating_sub(1), u64::min)
-}
-
-/// Whether a lab counts stalls and has no use for logs, so that their last entry is enough.
-fn is_about_stalls(state: &LabState) -> bool {
-    state.lesson_text.stake.standstill.is_some() && !state.lab().panels.contains(&lesson::Panel::Logs)
 }
 
 /// Whether the run is only an election: no clients, and at most the first leader's no-op in the logs.

@@ -10,7 +10,7 @@ use super::{ReplicaScene, open_vote};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
-use crate::stage::scene::LinkGeometry;
+use crate::stage::scene::{LinkGeometry, Point, point};
 
 /// The head of an arrow that points right.
 pub(crate) const ARROWHEAD: &str = "M-11-6 1 0-11 6Z";
@@ -103,9 +103,10 @@ impl Relation {
                 html! { g.badge { circle cx=(Coord(at.x)) cy=(Coord(at.y)) r="10" {} text x=(Coord(at.x)) y=(Coord(at.y + 3.5)) { "no" } } }
             }
             Self::Deposes { leader, epoch } => {
-                let (at, band) = (link.from.lerp(link.to, 0.5), |y: f32| CellRow { top: y - 9.0, height: 18.0 });
+                let band = |y: f32| CellRow { top: y - 9.0, height: 18.0 };
                 let words = [word, " ", &epoch.to_string()].concat();
                 let half = words.len() as f32 * 3.3 + 5.0;
+                let at = beside(link, point(half, 9.0));
                 html! {
                     g.is-deposing { (arrowhead(leader, 1.0)) }
                     @if link.from.distance(link.to) > 2.0 * half + 24.0 {
@@ -124,4 +125,13 @@ impl Relation {
             Self::Follows { .. } | Self::Asks => html! {},
         }
     }
+}
+
+/// Returns the centre of a label of some half size, above the middle of a link and clear of its messages.
+fn beside(link: &LinkGeometry, half: Point) -> Point {
+    const CLEARANCE: f32 = 5.0;
+    let (middle, length) = (link.from.lerp(link.to, 0.5), link.from.distance(link.to).max(1.0));
+    let (dx, dy) = ((link.to.x - link.from.x) / length, (link.to.y - link.from.y) / length);
+    let distance = (half.x * dy.abs() + half.y * dx.abs() + CLEARANCE).copysign(dx);
+    point(middle.x + dy * distance, middle.y - dx * distance)
 }

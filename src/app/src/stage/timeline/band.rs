@@ -159,6 +159,9 @@ fn completed_ops(clients: &[ClientLane]) -> impl Iterator<Item = (Time, &OpEnd)>
     })
 }
 
+/// The least width of a failure, as a fraction of the gap that separates bars.
+const REFUSALS_IN_A_GAP: u64 = 5;
+
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RequestOutcome {
@@ -187,16 +190,29 @@ fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, nam
             None => spans.push((from, at, outcome)),
         }
     }
-    let bar = |(from, to, outcome)| {
+    // A refusal takes next to no time, so it gets its width from the bar before it.
+    let least = Span(gap.0 / REFUSALS_IN_A_GAP);
+    for nth in 1..spans.len() {
+        if let [before, (from, to, RequestOutcome::Failed)] = &mut spans[nth - 1..=nth]
+            && before.1 == *from
+            && to.since(*from) < least
+        {
+            *from = Time(to.0.saturating_sub(least.0)).max(before.0);
+            before.1 = *from;
+        }
+    }
+    let bar = |(nth, (from, to, outcome))| {
         let (class, words, word) = match outcome {
             RequestOutcome::Succeeded => ("line-answers", "requests succeed", "OK"),
             RequestOutcome::Stale => ("line-stalled", "reads are stale", "stale"),
             RequestOutcome::Failed => ("line-stalled", "requests fail", "fail"),
         };
         let Some(name) = name else { return Bar::new(from, to, lane, class, "on-ink", &[words, word]) };
-        Bar::new(from, to, lane, class, "on-ink", &[&[name, "’s ", words].concat(), &[name, ": ", word].concat(), name])
+        // The bare name says whose lane this is, which is needed only once.
+        let texts = [&[name, "’s ", words].concat(), &[name, ": ", word].concat(), name];
+        Bar::new(from, to, lane, class, "on-ink", &texts[..if nth == 0 { 3 } else { 2 }])
     };
-    spans.into_iter().map(bar).collect()
+    spans.into_iter().enumerate().map(bar).collect()
 }
 
 fn draw(bars: &[Bar], scale: TimelineScale) -> Markup {
@@ -237,6 +253,23 @@ mod tests {
         let bars = operation_outcome_bars(&[client], Span(50), BandLane::Both, None);
         let spans: Vec<_> = bars.iter().map(|bar| (bar.from.0, bar.to.0, &*bar.label_variants[1])).collect();
         assert_eq!(spans, [(0, 30, "OK"), (500, 520, "OK"), (520, 530, "stale")]);
+    }
+
+    #[test]
+    fn a_quick_refusal_is_wide_enough_to_be_seen() {
+        let mut client = ClientLane { process: ProcessId(0), name: String::new(), ops: ChunkedVec::default() };
+        for (from, verdict) in [(0, Verdict::Ok), (500, Verdict::Failed), (900, Verdict::Ok)] {
+            let (event, result_label) = (EventId(0), String::new());
+            let end = OpEnd { at: Time(from + 1), event, verdict, result_label, is_stale_read: false };
+            client.ops.push(OpSpan {
+                label: String::new(),
+                from: Time(from),
+                invoke_event: event,
+                completion: Some(end),
+            });
+        }
+        let bars = operation_outcome_bars(&[client], Span(100 * REFUSALS_IN_A_GAP + 500), BandLane::Both, None);
+        assert!(bars[1].to.since(bars[1].from) >= Span(100) && bars[0].to == bars[1].from);
     }
 
     #[test]

@@ -31,6 +31,8 @@ struct CashierState {
     read_step: Option<usize>,
     /// The index of the step in which its current lease has expired.
     expiry_step: Option<usize>,
+    /// The token of a write that it has sent, and that hasn't reached the book.
+    write_in_flight: Option<u32>,
     paused_at: Time,
 }
 
@@ -251,6 +253,10 @@ impl Builder<'_> {
             ) => {
                 self.lane_of(*to).into_iter().for_each(|lane| self.add_read(lane, *fencing_token, *balance));
             }
+            (
+                EventKind::Sent { message: Message::LedgerRequest { fencing_token, balance: Some(_) }, .. },
+                Some(lane),
+            ) => self.cashiers[lane].write_in_flight = Some(*fencing_token),
             (EventKind::Paused { .. }, Some(lane)) => {
                 self.cashiers[lane].paused_at = event.at;
                 let activity = Some(Activity::Paused(self.cashiers[lane].token.is_some()));
@@ -263,6 +269,9 @@ impl Builder<'_> {
                 step.activity = Some(if token.is_some() { Activity::Holding } else { Activity::Idle });
             }
             (EventKind::Crashed { .. }, Some(lane)) => {
+                if self.cashiers[lane].write_in_flight.is_some() {
+                    self.push(lane, label!("has sent its write", "write sent"), Tone::Warning);
+                }
                 self.push(lane, label!("crashes"), Tone::Fault).activity = Some(Activity::Down);
                 self.close_window(lane);
                 self.cashiers[lane].token = None;
@@ -321,6 +330,7 @@ impl Builder<'_> {
                     "{token} < {highest_token}: rejected",
                     "rejected"
                 );
+                self.cashiers[lane].write_in_flight = None;
                 self.push(lane, text, Tone::Fault).access =
                     Some((Access::Rejected, if lane == 0 { BALANCE } else { HIGHEST_TOKEN }));
                 self.end_round(lane);
@@ -375,7 +385,11 @@ impl Builder<'_> {
         (step.access, step.held, step.stored) =
             (Some((Access::Read, BALANCE)), Some(held), raised.into_iter().collect());
         self.cashiers[lane].read_step = Some(self.steps.len() - 1);
-        if self.system.config.fencing_enabled && token > self.highest_token && self.cashiers[1 - lane].token.is_some() {
+        let other = &self.cashiers[1 - lane];
+        if self.system.config.fencing_enabled
+            && token > self.highest_token
+            && other.token.or(other.write_in_flight).is_some()
+        {
             if self.anomaly.is_empty() {
                 self.set_window([self.cashiers[lane].read_step, None], self.token_unseen(lane), lane);
             }
@@ -384,30 +398,36 @@ impl Builder<'_> {
     }
 
     fn add_write(&mut self, lane: usize, balance: i64) {
-        let CashierState { token, read_version, round, .. } = self.cashiers[lane];
+        let CashierState { token: held, read_version, round, .. } = self.cashiers[lane];
+        // A write can arrive after its sender has stopped.
+        let token = self.cashiers[lane].write_in_flight.take().or(held);
         let lost =
             self.writers[read_version.min(self.writers.len())..].iter().filter(|writer| **writer != lane).count();
         let (config, is_stale) = (&self.system.config, self.holder != Some(lane));
         let (stale_token, highest) = (token.filter(|_| is_stale && config.fencing_enabled), self.highest_token);
         self.stale_token_accepted = stale_token.or(self.stale_token_accepted);
         if lost > 0 {
-            self.name_anomaly(lane, lost);
+            // The holder may overwrite a stale write in turn, but that one stays the cause.
+            if is_stale || self.anomaly.is_empty() {
+                self.name_anomaly(lane, lost);
+            }
             self.is_notable[round] = true;
         }
+        let closes_window = lost > 0 && self.steps.iter().filter(|(_, step)| step.bounds_window).count() == 1;
         self.writers.push(lane);
         let raised = token.and_then(|token| self.raise_token(lane, token, true));
         let text = match token.filter(|_| self.system.config.fencing_enabled) {
+            _ if held.is_none() => label!("its write arrives late", "late write"),
             Some(token) => label!("write {balance}, token {token}", "write {balance}"),
             None => label!("write {balance}, pay {PAYOUT}", "write {balance}"),
         };
         let step = self.push(lane, text, Tone::Statement);
-        (step.access, step.bounds_window) = (Some((Access::Write, BALANCE)), lost > 0);
+        (step.access, step.bounds_window) = (Some((Access::Write, BALANCE)), closes_window);
         step.stored = [(BALANCE, Some(ValueCell { is_harmful: lost > 0, ..cell(balance, Some(lane)) }))]
             .into_iter()
             .chain(raised)
             .collect();
-        // A write can arrive after its sender has stopped.
-        if token.is_some() {
+        if held.is_some() {
             self.end_round(lane);
         }
         if let Some(token) = stale_token {
@@ -431,6 +451,8 @@ impl Builder<'_> {
         let CashierState { token, read_step, expiry_step, .. } = self.cashiers[lane];
         let (start, text) = match self.stale_token_accepted {
             Some(_) => (read_step, self.token_unseen(lane)),
+            None if self.holder == Some(lane) => (read_step, label!("{other} can still write", "{other} writes too")),
+            None if token.is_none() => (read_step, label!("{me}’s write is on its way")),
             None => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);
@@ -442,6 +464,10 @@ impl Builder<'_> {
             _ if self.system.config.checks_lock_before_write && self.holder != Some(lane) => label!(
                 "stale check: {me} lost the lock after checking it, and erased {payouts} by {other}",
                 "stale check: {me} lost the lock after checking it"
+            ),
+            _ if self.holder == Some(lane) => label!(
+                "lost update: {other} wrote without the lock, between {me}’s read and write",
+                "lost update: {other} wrote without the lock"
             ),
             _ => label!(
                 "lost update: {me} wrote from a stale balance, and erased {payouts} by {other}",
@@ -455,24 +481,17 @@ impl Builder<'_> {
     fn folded(self) -> Vec<LaneStep> {
         let first_recent = self.is_notable.len().saturating_sub(if self.anomaly.is_empty() { 2 } else { 0 });
         let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
-        let (mut turns, mut payouts, mut is_wrong, mut token) = (0, 0, false, None);
+        let (mut turns, mut token) = (0, None);
         for (round, step) in self.steps {
-            let balance = stored_in(&step, BALANCE).cloned();
             token = stored_in(&step, LOCK).cloned().or(token);
-            payouts += usize::from(balance.is_some());
-            is_wrong |= balance.as_ref().is_some_and(|it| it.is_harmful);
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
                 turns = 0;
                 steps.extend(run.take());
                 steps.push(step);
-            } else if let Some(balance) = balance {
+            } else if stored_in(&step, BALANCE).is_some() {
                 turns += 1;
                 let count = count_with_noun(turns, "more turn");
-                let text = if is_wrong {
-                    wrong_balance(&balance.text, payouts)
-                } else {
-                    label!("{count} at the lock", "{count}")
-                };
+                let text = label!("{count} at the lock", "{count}");
                 run = Some(folded_round(step, token.clone(), text));
             }
         }

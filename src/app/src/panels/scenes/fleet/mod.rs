@@ -13,6 +13,8 @@ use crate::stage::scene::{Point, ProcessArea, point};
 
 /// The axis shows at least this much time, and grows with the run.
 const SPAN_MIN: Span = Span::from_secs(10);
+/// The axis stops growing this long after the last change.
+const AFTERMATH: Span = Span::from_secs(3);
 const ROLLBACK: &str = "M-4 0 3-4V4Z";
 
 /// One row of the chart.
@@ -47,7 +49,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let Some(database) = &view.database else { return };
     let (width, top) = (canvas.width, if view.deployer.is_some() { 70.0 } else { 4.0 });
     let (columns, rings) = (&database.columns[..database.columns.len().min(3)], canvas.desk_or_phone(112.0, 58.0));
-    let (lanes, now) = (columns.len().max(2), canvas.view.at.0);
+    let (lanes, now) = (columns.len().max(2), quiet_from(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0));
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
     let axis = TimeAxis { left: rings + canvas.desk_or_phone(68.0, 42.0), right: width, span };
     let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
@@ -84,6 +86,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         canvas.draw_unplaced_clients(deployer.id, point(width - 13.0, at.y), point(0.0, 28.0), false);
         steps::draw_step_list(canvas, &view.deploy_steps, at.x - 30.0);
     }
+}
+
+/// Returns the time from which nothing more happens after the steps of a deployment, if it has any.
+fn quiet_from(view: &ServicesView) -> Option<Time> {
+    let last_step = view.deploy_steps.iter().filter_map(|step| step.started_at).max()?;
+    let last_change = |instance: &Instance| {
+        let is_news = |pair: &&[RequestResult]| pair[1].succeeded == Some(false) || pair[0].version != pair[1].version;
+        Some(instance.results.windows(2).rfind(is_news)?[1].at)
+    };
+    Some(view.instances.iter().filter_map(last_change).fold(last_step, Time::max) + AFTERMATH)
 }
 
 /// Draws a column's states over time, and names the instances that it fails.

@@ -164,8 +164,9 @@ impl LabelPlace {
     }
 }
 
-/// Adds a label to a line of some width. It and a label in its way step apart. Returns whether there was room.
-fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32) -> bool {
+/// Adds a label to a line of some width. It and a label in its way step apart, but neither may end up nearer to one of
+/// the `unrelated` points than to its own. Returns whether there was room.
+fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelated: &[f32]) -> bool {
     let Some(nth) = taken.iter().position(|other| other.overlap(new) > 0.0) else {
         taken.push(new);
         return true;
@@ -174,7 +175,9 @@ fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32) -> bool
     let share = (old.overlap(new) / (old.half_width + new.half_width)).copysign(new.x - old.x);
     let (old, new) = (old.shifted(-share), new.shifted(share));
     let is_free = |place: LabelPlace| {
-        (place.x - place.anchor).abs() <= place.half_width
+        let shift = (place.x - place.anchor).abs();
+        shift <= place.half_width
+            && unrelated.iter().all(|x| (place.x - x).abs() >= shift)
             && (place.half_width..=width - place.half_width).contains(&place.x)
             && taken.iter().enumerate().all(|(index, other)| index == nth || other.overlap(place) <= 0.0)
     };
@@ -195,11 +198,12 @@ fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Ti
     labels.sort_unstable_by_key(|&(is_masked, at, _)| {
         (is_masked, !down_at(view, at).any(|(_, is_shared)| is_shared), at)
     });
+    let survived: Vec<f32> = survived_power_cuts(view).map(|(_, at)| axis.x(at)).collect();
     let mut taken = Vec::new();
     labels.retain(|(_, at, words)| {
         let half_width = canvas.text_width("", words) / 2.0 + 7.0;
         let x = axis.x(*at).min(canvas.width - half_width).max(half_width);
-        place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width)
+        place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width, &survived)
     });
     for ((is_masked, _, words), place) in labels.iter().zip(taken) {
         canvas.text(if *is_masked { "mid muted" } else { "mid strong is-fault" }, point(place.x, top + 5.0), words);
