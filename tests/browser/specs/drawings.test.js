@@ -67,7 +67,7 @@ describe('what is at stake', () => {
     ['agreement/the-replicated-log/', 'before-fsync', 340, 940, /confirmed, but lost/],
     ['agreement/the-replicated-log/', 'lost-vote', 112, 120, /forgot its vote for A/],
     ['agreement/the-replicated-log/', 'lost-vote', 120, 140, /voted twice: A, then B/],
-    ['agreement/raft-on-a-bad-network/', 'wrong-centre', 100, 3_000, /refuses A: log behind/],
+    ['agreement/raft-on-a-bad-network/', 'wrong-centre', 100, 3_000, /refuses A: A’s log is behind/],
     ['agreement/raft-on-a-bad-network/', 'lease-and-clock', 2_200, 2_300, /got 30: stale/],
   ]) {
     test(`${lab} says ${harm.source} in red, once that has happened`, async () => {

@@ -37,8 +37,10 @@ impl ReplicaScene {
 
     /// Hashes what [`Self::client_note`] shows.
     pub(crate) fn client_fingerprint(&self, client: &ClientView) -> u64 {
+        // With another setting, a request that begins at the same moment can end differently.
+        let outcome = |end: &OpEnd| hash_value(&(end.at.0, end.verdict, &end.result_label, end.is_stale_read));
         hash_value(&(
-            self.shown_op(client).map(|(op, end)| (op.from.0, end.is_some(), self.is_lost(op))),
+            self.shown_op(client).map(|(op, end)| (op.from.0, &op.label, end.map(outcome), self.is_lost(op))),
             self.note_place(client).1,
             self.note_place(client).0.y.to_bits(),
         ))

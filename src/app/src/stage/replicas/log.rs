@@ -108,12 +108,22 @@ impl ReplicaScene {
             runs = vec![(start, end, 0, true)];
         }
         let (left, right) = (column.x(first.min(column.last)), column.x(last.max(column.first) + 1) - 2.5);
+        let has_room_after = self
+            .columns
+            .iter()
+            .filter(|it| it.left > column.left && it.left < right + 76.0)
+            .all(|it| !it.is_full || self.draw_missing_entry(node, it, band).0.is_empty())
+            && right + 76.0 < self.rows.log_right;
         html! {
             @for (start, end, epoch, is_committed) in runs {
                 @let (left, right) = (column.x(start), column.x(end + 1));
                 rect.folded.(epoch_class(epoch)).is-known[is_committed] x=(Coord(left)) y=(Coord(band.top)) width=(Coord((right.min(column.left + column.width - 2.0) - left - 0.5).max(0.5))) height=(Coord(band.height)) {}
             }
             @if first <= last && right - left >= 14.0 { path.ellipsis d={ "M" (Coord(left.midpoint(right) - 4.0)) " " (Coord(band.middle())) "h0m4 0h0m4 0h0" } {} }
+            // A fold is too narrow to show where in it a log ends.
+            @if (first..column.last).contains(&node.log.last_index) && has_room_after {
+                text.log-note x=(Coord(right + 6.0)) y=(band.baseline()) { "ends at " (last) }
+            }
         }
     }
 

@@ -359,7 +359,8 @@ impl ReplicaScene {
         let refuses = ["refuses ", sender].concat();
         match reason {
             Refusal::LogBehind if reaches_only_it => LogAnnotation::fault(&[
-                &["reaches only ", sender, "; ", &refuses, ": log behind"],
+                &["reaches only ", sender, "; ", &refuses, ": ", sender, "’s log is behind"],
+                &[&refuses, ": ", sender, "’s log is behind"],
                 &[&refuses, ": log behind"],
                 &[&refuses],
             ]),

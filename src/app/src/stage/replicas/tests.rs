@@ -1,5 +1,7 @@
 //! The rows, of real runs.
 
+use std::path::Path;
+
 use lesson::Size;
 use model::Op;
 use model::scenario::ClientConfig;
@@ -15,10 +17,21 @@ use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::key::{legend, whole_legend};
-use crate::stage::picture::{Picture, wide_viewport};
+use crate::stage::picture::{LAYERS, Picture, wide_viewport};
 
 fn drawn(state: &LabState) -> String {
     Picture::of(state, wide_viewport(state), None).svg("").into_string()
+}
+
+fn course_lab(id: &str, is_solved: bool) -> LabState {
+    let course = lesson::Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
+    let block = course.pages().flat_map(lesson::course::Page::labs).find(|block| block.lab.id == id).unwrap();
+    let mut lab = block.lab.clone();
+    if is_solved {
+        lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&lab.scenario);
+    }
+    let run = lab.start();
+    LabState::new(lab, run)
 }
 
 #[test]
@@ -39,14 +52,29 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
 
 #[test]
 fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log() {
-    let course = lesson::Course::read(&std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
-    let block = course.pages().flat_map(lesson::course::Page::labs).find(|block| block.lab.id == "lose-one").unwrap();
-    let mut lab = block.lab.clone();
-    lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&lab.scenario);
-    let run = lab.start();
-    let state = LabState::new(lab, run);
+    let state = course_lab("lose-one", true);
     state.seek(ms(2_000));
     assert_eq!(drawn(&state).matches("data-removed").count(), 1);
+}
+
+#[test]
+fn a_log_that_ends_within_a_fold_says_where() {
+    let state = course_lab("no-rest", false);
+    state.seek(ms(3_440));
+    assert!(drawn(&state).contains("ends at 17"));
+}
+
+#[test]
+fn a_clients_note_is_redrawn_when_a_setting_changes_only_how_long_it_waited() {
+    let note = |state: &LabState| {
+        state.seek(ms(4_170));
+        let clients = LAYERS.iter().find(|layer| layer.name == "clients").unwrap();
+        (clients.keyed_items)(&Picture::of(state, wide_viewport(state), None))
+    };
+    let state = course_lab("wait-for-all", false);
+    let before = note(&state);
+    state.set_setting("backup.ack", "one").unwrap();
+    assert_ne!(note(&state), before);
 }
 
 #[test]
