@@ -69,7 +69,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
     };
     html! {
         div.stakes.latencies {
-            p { b { "Response times" } @if let Some(deadline) = deadline { span.deadline { "goal: " (deadline.0 / 1_000) " ms" } } span { "one block for each message" } }
+            p { b { "Response times" } @if let Some(deadline) = deadline { span { "the line is the goal: " (deadline.0 / 1_000) " ms" } } span { "one block for each message" } }
             ul {
                 @for Request { id, client, label, op } in requests {
                     @let ms = wait(op).0 / 1_000;
@@ -77,7 +77,6 @@ pub(super) fn latencies(state: &LabState) -> Markup {
                         span { i { (client) } " " (label) }
                         svg.bar-svg aria-hidden="true" {
                             rect width=(Percent(share(wait(op)))) height="100%" {}
-                            @if let Some(x) = deadline.map(share) { line x1=(Percent(x)) x2=(Percent(x)) y2="100%" {} }
                             @let hops = hops(op);
                             @let starts = [op.from].into_iter().chain(hops.iter().map(|hop| hop.delivered_at));
                             @let ends = hops.iter().map(|hop| hop.sent_at).chain([op.from + wait(op)]);
@@ -91,6 +90,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
                                     text x=(Percent(left + width / 2.0)) y="50%" dy=".35em" { (name(hop.from)) " to " (name(hop.to)) }
                                 }
                             }
+                            @if let Some(x) = deadline.map(share) { line x1=(Percent(x)) x2=(Percent(x)) y2="100%" {} }
                         }
                         b { @match verdict(op) {
                             None => { (ms) " ms…" },

@@ -16,7 +16,7 @@ pub(super) fn standstill(state: &LabState, words: &str) -> Markup {
     html! {
         div.stakes.standstill.has-stalled[stuck > 0] title="The time in which no leader could commit" {
             p { b { (caption(words)) } " for" }
-            strong { (seconds(stuck)) " s" }
+            strong { @if (1..100_000).contains(&stuck) { "<0.1" } @else { (seconds(stuck)) } " s" }
             @if stuck > 0 { p { "of " (seconds(now.0)) " s" } }
             (voters(state))
         }

@@ -65,7 +65,7 @@ pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustrati
 pub(crate) fn legend(state: &LabState) -> Markup {
     let frame = state.viewport.get();
     let key = illustrate(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
-    // The key is one line, or two in a tall window.
+    // The key is one line, or two on a phone and in a tall window.
     let (letter, width) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0 + 8.0);
     let (mut line, mut used) = (0, 0.0);
     let line_of = |words: &str| {

@@ -118,12 +118,11 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 }
 
 #[test]
-fn later_turns_are_one_row_that_counts_them_and_has_the_last_token_and_balance() {
+fn later_turns_are_one_row_that_counts_them_with_the_last_token_and_what_the_balance_should_be() {
     let said = words(&lab("the-sleeper", &[]), 16_000);
-    for part in ["|990 should be 970|", "|2 more turns at the lock|", "|#5|", "|970|"] {
+    for part in ["|990 should be 970|", "|2 more turns at the lock|", "|#5|", "|970 should be 950|"] {
         assert!(said.contains(part), "{part}: {said}");
     }
-    assert_eq!(said.matches("should be").count(), 1, "{said}");
 }
 
 #[test]
@@ -336,6 +335,7 @@ fn a_verdict_is_drawn_as_the_stalled_nodes_own_then_as_everybodys_and_then_as_re
         state.seek(ms(at));
         let markup = illustrate(&state, DESK).unwrap().markup;
         assert_eq!(["is-dead", "is-wronged", "\"harm\""].map(|class| markup.matches(class).count()), counts, "at {at}");
+        assert_eq!(markup.contains("has heard"), counts[0] > 0, "at {at}");
     }
 }
 
@@ -448,4 +448,10 @@ fn a_finished_migration_keeps_the_width_of_its_chart() {
         markup.split('<').filter(|tag| tag.contains("class=\"guide\"")).map(str::to_owned).next_back().unwrap()
     };
     assert_eq!(last_marker(20_000), last_marker(60_000));
+}
+
+#[test]
+fn copies_of_a_hot_key_say_what_a_write_costs() {
+    let state = solved("cool-the-lamp");
+    assert_eq!([500, 5_000].map(|at| words(&state, at).contains("each write goes to all 3")), [false, true]);
 }

@@ -476,10 +476,11 @@ impl Builder<'_> {
         };
     }
 
-    /// Returns the steps, with one row in the place of each run of ordinary rounds. While nothing has gone wrong, the
+    /// Returns the steps, with one row in the place of each run of ordinary rounds. Until there is a verdict, the
     /// latest two rounds stay as they are.
     fn folded(self) -> Vec<LaneStep> {
-        let first_recent = self.is_notable.len().saturating_sub(if self.anomaly.is_empty() { 2 } else { 0 });
+        let has_verdict = !self.anomaly.is_empty() || !self.safeguard.is_empty();
+        let first_recent = self.is_notable.len().saturating_sub(if has_verdict { 0 } else { 2 });
         let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
         let (mut turns, mut token) = (0, None);
         for (round, step) in self.steps {
@@ -495,7 +496,12 @@ impl Builder<'_> {
                 run = Some(folded_round(step, token.clone(), text));
             }
         }
-        steps.extend(run);
+        // Later turns carry the error along, and can reach the very balance that an earlier row called correct.
+        let still_wrong = run.as_ref().filter(|_| !self.anomaly.is_empty()).and_then(|row| {
+            let text = wrong_balance(&stored_in(row, BALANCE)?.text, self.writers.len());
+            Some(LaneStep { lane: row.lane, text, tone: Tone::Fault, ..LaneStep::default() })
+        });
+        steps.extend(run.into_iter().chain(still_wrong));
         steps
     }
 }

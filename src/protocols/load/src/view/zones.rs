@@ -39,8 +39,8 @@ pub(super) fn view(run: &Measured<'_>) -> ZonesView {
     };
     let mut design = run.design(settings(run), first_outage(run), run.world.now());
     // A share alone can't tell a short, deep outage from a shallow one that never ends.
-    if design.is_conclusive && run.percent_failing_now() > 1 {
-        design.result.push_str(", still failing");
+    if design.is_conclusive && design.total() > 1 {
+        design.result.push_str(if run.percent_failing_now() > 1 { ", still failing" } else { ", recovered" });
     }
     ZonesView {
         zones: (0..run.config.zones.len()).map(|nth| zone(run, nth)).collect(),

@@ -177,8 +177,7 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             let count = run.len().to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
         } else if last.version < before && ends[1] - from >= 9.0 {
-            // It is a pale gap in the newer version, so that the versions still form steps.
-            row.segment(canvas, [&["tinted ", version_hue(before)].concat(), ""], ends, &[]);
+            row.segment(canvas, [&["tinted ", version_hue(last.version)].concat(), ""], ends, &[]);
             canvas.symbol("solid is-plain", point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
             canvas.add_to_key(html! { path.solid d=(ROLLBACK) {} }, "rolled back");
         } else {

@@ -79,11 +79,16 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
         Mode::NewsOf(id) => format!("Who knows that {} has crashed?", canvas.name(id)),
         Mode::Clusters => format!("{} clusters", view.clusters.len()),
     };
+    let untold = if let Mode::SeenBy(id) = mode { untold_verdicts(view, id) } else { 0 };
     let remarks = match (mode, view.busy) {
         (Mode::Clusters, _) if canvas.view.has_cut_link() => vec!["each has declared the other nodes dead".to_owned()],
         (Mode::Clusters, _) => vec![
             "the network works, but each thinks that the others are dead".to_owned(),
             "though the network works".to_owned(),
+        ],
+        (Mode::SeenBy(_), _) if !is_tally && untold > 0 => vec![
+            format!("{untold} dead, but its packets are stuck, so no other node has heard"),
+            format!("{untold} dead, but no other has heard"),
         ],
         (_, Some((id, stall))) => {
             let (name, stall) = (canvas.name(id), format_span(stall));
@@ -98,6 +103,14 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
     let room = canvas.width - canvas.text_width("is-large", &title) - 14.0;
     canvas.text("strong is-large", point(0.0, 8.0), &title);
     canvas.label("end muted", point(canvas.width, 8.0), room, &remarks);
+}
+
+/// Returns the number of nodes that a stalled node lists as dead, if no other node lists any of them so.
+fn untold_verdicts(view: &GossipView, id: ProcessId) -> usize {
+    let node = &view.nodes[id.index()];
+    let dead = || (0_u8..).zip(&node.beliefs).filter(|(_, belief)| **belief == Belief::Dead);
+    let is_private = node.is_stalled && !dead().any(|(other, _)| is_believed_dead(view, ProcessId(other)));
+    if is_private { dead().count() } else { 0 }
 }
 
 /// Draws an arrow to each healthy node that was declared dead, unless so many were accusers that it says nothing.

@@ -73,7 +73,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
     if let Some(capacity) = capacity {
         let x = bars + columns.bar_unit * capacity as f32;
         canvas.line("limit", point(x, top - 2.0), point(x, bottom));
-        canvas.text("mid strong", point(x, top - 10.0), &["capacity ", &per_second(capacity)].concat());
+        let words = ["capacity ", &per_second(capacity)].concat();
+        canvas.text("mid strong", point(x, top - 10.0), &words);
+        let copies = view.homes.iter().filter(|home| home.has_hot_key).count();
+        if copies > 1 {
+            let wordings = [format!("each write goes to all {copies}"), format!("writes: {copies}×")];
+            let room = x - canvas.text_width("", &words) / 2.0 - 6.0 - queue;
+            canvas.optional_label("muted", point(queue, top - 10.0), room, &wordings);
+        }
     }
     if view.hot_percent > 0 && view.placement.is_some() {
         canvas.symbol("flame", point(ring.centre.x - ring.radius * 0.6, ring.centre.y + ring.radius * 0.8), FLAME);

@@ -108,11 +108,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
         canvas.label("mid muted", point(*x, names), name_room(canvas, view, &columns, index), &view.tracks[index].name);
         draw_version_tails(canvas, view, index, *x, &timeline);
     }
-    for &(y, step) in &timeline.steps {
-        step.lane
-            .zip(step.access)
-            .into_iter()
-            .for_each(|(lane, access)| draw_access_arrow(canvas, &columns, lane, y, step, access));
+    for (nth, &(y, step)) in timeline.steps.iter().enumerate() {
+        if let Some((lane, access)) = step.lane.zip(step.access) {
+            let sent_y = sent_before_crash(&timeline.steps[..nth], lane).filter(|_| access.0 != Access::Expired);
+            draw_access_arrow(canvas, &columns, lane, [sent_y.unwrap_or(y), y], step, access);
+        }
     }
     for (index, x) in columns.tracks.iter().enumerate() {
         let values = track_values(view, index, &timeline);
@@ -270,23 +270,29 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
     if let Some(gap) = gap {
         draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", &text[1..]);
     }
-    if gap.is_none() || !canvas.is_narrow {
-        canvas.explain_cell("band", &text[0]);
-    }
+    canvas.explain_cell("band", &text[0]);
 }
 
+/// Returns the place of a lane's last step before its crash, if it is down after these steps.
+fn sent_before_crash(steps: &[(f32, &LaneStep)], lane: usize) -> Option<f32> {
+    let mut own = steps.iter().rev().filter(|(_, step)| step.lane == Some(lane));
+    own.find_map(|(_, step)| step.activity).filter(|activity| *activity == Activity::Down)?;
+    own.next().map(|(y, _)| *y)
+}
+
+/// Draws an access that leaves its lane at `sent_y`, and reaches its track at `y`.
 fn draw_access_arrow(
     canvas: &mut Canvas<'_>,
     columns: &ColumnPositions,
     lane: usize,
-    y: f32,
+    [sent_y, y]: [f32; 2],
     step: &LaneStep,
     (access, track): (Access, usize),
 ) {
     let (outward, x) = (ColumnPositions::label_direction(lane), columns.tracks[track]);
     let start = point(
         columns.lanes[lane] - outward * if step.held.is_some() { columns.cell_width / 2.0 + 2.0 } else { 8.0 },
-        y,
+        sent_y,
     );
     let has_cell = |track: usize| step.stored.iter().any(|(index, cell)| *index == track && cell.is_some());
     let before_track =
