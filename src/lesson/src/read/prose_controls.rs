@@ -524,8 +524,8 @@ mod tests {
 
     #[test]
     fn writes_to_different_keys_are_each_pressed_by_themselves() {
-        let html =
-            written_as("[a / b](<do:l write = { key = 'a', value = '1' } | write = { key = 'b', value = '1' }>)");
+        let [a, b] = ["a", "b"].map(|key| format!("write = {{ client = 'c1', key = '{key}', value = '1' }}"));
+        let html = written_as(&format!("[a / b](<do:l {a} | {b}>)"));
         assert_eq!(html.matches("aria-pressed=\"false\"").count(), 2, "{html}");
     }
 

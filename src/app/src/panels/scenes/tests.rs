@@ -373,9 +373,14 @@ fn without_the_autoscaler_no_machine_is_new_and_requests_still_fail_at_the_end()
     for (zone, is_lost) in [("1", false), ("3", true)] {
         let state = lab("the-autoscaler", &[("load.control.zone", zone)]);
         let said = words(&state, 60_000);
+        let Some(SceneView::Zones(view)) = state.with_run(|run| run.scene(state.lesson_text.stake.scene().unwrap()))
+        else {
+            panic!("no zones")
+        };
         assert_eq!(key_words(&state, 60_000).contains(&"new".to_owned()), !is_lost);
         assert_eq!(said.contains("no machine is added"), is_lost, "{said}");
-        assert_eq!(said.contains("still failing"), is_lost, "{said}");
+        let result = &view.designs.all[0].result;
+        assert!(result.ends_with(if is_lost { "%, still failing" } else { "%, recovered" }), "{result}");
     }
 }
 
@@ -400,7 +405,7 @@ fn a_power_cut_is_marked_as_survived_only_if_the_service_stayed_up() {
 fn an_unfenced_read_opens_a_window_that_is_named_for_the_unseen_token() {
     let state = lab("the-numbers", &[]);
     for at in [11_300, 11_800] {
-        assert!(words(&state, at).contains("hasn’t seen"), "{}", words(&state, at));
+        assert!(key_words(&state, at).contains(&"the book hasn’t seen B’s token".to_owned()), "at {at}");
     }
 }
 
@@ -420,7 +425,7 @@ fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
 #[test]
 fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token() {
     let said = words(&solved("the-right-pause"), 6_000);
-    for part in ["|has sent its write|", "|its write arrives late|", "|token 1 ≥ 0: accepted|", "token 1 got in"] {
+    for part in ["|has sent its write|", "|late write|", "|token 1 ≥ 0: accepted|", "token 1 got in"] {
         assert!(said.contains(part), "{part}: {said}");
     }
     assert!(!said.contains("B thinks"), "{said}");
