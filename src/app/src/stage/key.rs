@@ -278,10 +278,9 @@ impl LegendSymbol {
                     .iter()
                     .find(|one| !one.epoch_starts.is_empty())?
                     .epoch_starts;
-                // Folded entries of several epochs are grey.
-                let folded = starts.first().filter(|_| starts.get(1).is_none_or(|(start, _)| *start > settled));
-                let shown = cells.filter(|(entry, _)| entry.index <= settled).map(|(entry, _)| entry.epoch).max();
-                return shown.or(folded.map(|(_, epoch)| *epoch)).or(Some(0));
+                // Entries of several epochs get grey, as their fold does.
+                let only = starts.first().filter(|_| starts.get(1).is_none_or(|(start, _)| *start > settled));
+                return Some(only.map_or(0, |(_, epoch)| *epoch));
             }
             Self::Committed => (true, true),
             Self::Untold => (false, true),
@@ -359,7 +358,7 @@ impl LegendSymbol {
                 (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
             }
             Self::Unapplied => {
-                (html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } }, "not applied")
+                (html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } }, "write pending")
             }
             Self::Committed => (cell("cell is-known"), "committed"),
             Self::Settled => (cell("cell is-known is-settled"), "older commits"),

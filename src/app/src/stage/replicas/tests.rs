@@ -58,6 +58,15 @@ fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log()
 }
 
 #[test]
+fn older_commits_of_several_terms_are_grey_in_the_key_as_in_their_fold() {
+    let state = course_lab("two-leaders", false);
+    state.seek(ms(5_157));
+    let key = legend(&state).0;
+    let entry = key.split("<span").find(|entry| entry.contains("older commits")).unwrap();
+    assert!(entry.contains("class=\"t0\""), "{entry}");
+}
+
+#[test]
 fn a_log_that_ends_within_a_fold_says_where() {
     let state = course_lab("no-rest", false);
     state.seek(ms(3_440));
@@ -413,7 +422,7 @@ fn a_write_through_the_home_is_drawn_as_stored_before_it_is_applied() {
     assert!(state.act(Action::Request { to, op: Op::Take { key: "stock".to_owned(), count: 1 } }));
     let is_marked = |at| {
         state.seek(ms(at));
-        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("not applied")
+        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("write pending")
     };
     assert!((500..700).step_by(10).any(is_marked) && !is_marked(1_500));
 }
