@@ -54,6 +54,7 @@ impl ReplicaScene {
                 @if self.logs.acks_unsynced_entries { (self.draw_persisted_tray(node, cells, spacing.min(4.0))) }
                 (self.draw_snapshot(node, cells))
                 @for column in &self.columns { (self.draw_column(node, column, cells)) }
+                (self.draw_end_within_fold(node, cells, under))
                 @if replica.removed.is_empty() { (self.draw_remark(node, cells, under)) } @else { (self.draw_removed_entries(node, under)) }
                 @if let Some(next) = self.probed_index(node) { path.probe d=(self.draw_next_index_marker(next, cells)) {} }
             }
@@ -108,23 +109,27 @@ impl ReplicaScene {
             runs = vec![(start, end, 0, true)];
         }
         let (left, right) = (column.x(first.min(column.last)), column.x(last.max(column.first) + 1) - 2.5);
-        let has_room_after = self
-            .columns
-            .iter()
-            .filter(|it| it.left > column.left && it.left < right + 76.0)
-            .all(|it| !it.is_full || self.draw_missing_entry(node, it, band).0.is_empty())
-            && right + 76.0 < self.rows.log_right;
         html! {
             @for (start, end, epoch, is_committed) in runs {
                 @let (left, right) = (column.x(start), column.x(end + 1));
                 rect.folded.(epoch_class(epoch)).is-known[is_committed] x=(Coord(left)) y=(Coord(band.top)) width=(Coord((right.min(column.left + column.width - 2.0) - left - 0.5).max(0.5))) height=(Coord(band.height)) {}
             }
             @if first <= last && right - left >= 14.0 { path.ellipsis d={ "M" (Coord(left.midpoint(right) - 4.0)) " " (Coord(band.middle())) "h0m4 0h0m4 0h0" } {} }
-            // A fold is too narrow to show where in it a log ends.
-            @if (first..column.last).contains(&node.log.last_index) && has_room_after {
-                text.log-note x=(Coord(right + 6.0)) y=(band.baseline()) { "ends at " (last) }
-            }
         }
+    }
+
+    /// Says where a log ends within a fold, which is too narrow to show that, unless something else has the place.
+    fn draw_end_within_fold(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
+        const WIDTH: f32 = 76.0;
+        let last = node.log.last_index;
+        let x = self.entry_left_edge(last + 1) + 3.5;
+        let is_folded = self.columns.iter().any(|it| (it.first.max(node.log.first_index)..it.last).contains(&last));
+        let mut next = self.columns.iter().filter(|it| it.is_full && it.first > last && it.left < x + WIDTH);
+        let is_shown = is_folded
+            && x + WIDTH < self.rows.log_right
+            && next.all(|it| self.draw_missing_entry(node, it, cells).0.is_empty())
+            && (under.height >= LOW || self.log_annotation(node).texts.is_empty());
+        html! { @if is_shown { text.log-note x=(Coord(x)) y=(cells.baseline()) { "ends at " (last) } } }
     }
 
     /// Draws an empty slot where a server lacks a client write that its leader has, or an entry that costs it a vote.

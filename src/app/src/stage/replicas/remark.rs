@@ -15,7 +15,7 @@ const CHIP: f32 = 20.0;
 /// One annotation in several wordings, longest first.
 #[derive(Debug, Default, Hash)]
 pub(super) struct LogAnnotation {
-    texts: Vec<String>,
+    pub(super) texts: Vec<String>,
     severity: Severity,
     gauge: Option<Gauge>,
 }
