@@ -466,9 +466,13 @@ impl Facts {
         if found.len() > 1 {
             found.retain(|found| *found != NOT_YET);
         }
-        // A percentage needs no label to say which of the parts it measures.
-        let mut meters = findings.iter().filter_map(|finding| finding.progress);
-        let progress = meters.find(|meter| !decides && meter.unit == Unit::Percent);
+        // A percentage needs no label to say which of the parts it measures, and nor does the only part left after it.
+        let is_percentage = |finding: &&Finding| finding.progress.is_some_and(|meter| meter.unit == Unit::Percent);
+        let shown = match &findings.iter().filter(|finding| !finding.holds).collect::<Vec<_>>()[..] {
+            [only] if findings.iter().any(|finding| is_percentage(&finding)) => Some(*only),
+            _ => findings.iter().find(is_percentage),
+        };
+        let progress = shown.filter(|_| !decides).and_then(|finding| finding.progress);
         Finding { holds: known && decided == decides, known, found: found.join("; "), progress }
     }
 }
