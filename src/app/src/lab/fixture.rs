@@ -1,6 +1,12 @@
-//! A lab for rendering tests: five nodes, two writing clients, and a partition between *A* and *B* and the rest.
+//! Labs for rendering tests: the course's own, and one with five nodes, two writing clients, and a partition between
+//! *A* and *B* and the rest.
 
-use lesson::{Control, Lab, Panel, Size};
+use std::path::Path;
+use std::sync::LazyLock;
+
+use lesson::course::{LabBlock, Page};
+use lesson::{Control, Course, Lab, Panel, Size};
+use model::dials;
 use model::scenario::{ClientConfig, Scheduled};
 use model::testing::ms;
 use protocol_raft::RaftConfig;
@@ -8,6 +14,37 @@ use registry::{ProtocolConfig, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
 
 use crate::lab::state::LabState;
+
+static COURSE: LazyLock<Course> =
+    LazyLock::new(|| Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap());
+
+pub(crate) fn course_labs() -> impl Iterator<Item = &'static LabBlock> {
+    COURSE.pages().flat_map(Page::labs)
+}
+
+/// Starts a lab of the course, with some settings changed.
+pub(crate) fn opened(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
+    let mut lab = block.lab.clone();
+    for (key, value) in settings {
+        dials::set(&mut lab.scenario, key, value).unwrap();
+    }
+    let run = lab.start();
+    let mut state = LabState::new(lab, run);
+    state.lesson_text = block.telling.clone();
+    state
+}
+
+/// Starts the first lab of the course that has this id.
+pub(crate) fn course_lab(id: &str) -> LabState {
+    opened(course_labs().find(|block| block.lab.id == id).unwrap(), &[])
+}
+
+/// Starts a challenge of the course, with its solution in the script.
+pub(crate) fn solved(id: &str) -> LabState {
+    let mut block = course_labs().find(|block| block.lab.id == id).unwrap().clone();
+    block.lab.scenario = block.lab.solved().unwrap();
+    opened(&block, &[])
+}
 
 /// Returns the lab in this size, with panels and controls.
 pub(crate) fn lab(size: Size) -> Lab {

@@ -8,6 +8,7 @@ mod explain;
 pub(crate) mod extensions;
 pub(crate) mod hooks;
 mod judge;
+pub(crate) mod lesson_run;
 pub(crate) mod minimize;
 mod people;
 pub(crate) mod scenario;

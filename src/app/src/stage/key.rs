@@ -338,12 +338,12 @@ impl LegendSymbol {
             Self::CutLink => (html! { path.link d="M-11 0h7m8 0h7" {} path.break d="M-4-5V5M4-5V5" {} }, "cut link"),
             Self::Periodic => (html! { path.beat d="M-8 0l-2-4M-3-2l-1-4M3-2l1-4M8 0l2-4" {} }, "heartbeat timer"),
             Self::Removed => {
-                let mut removed =
-                    snapshot.replication.iter().flat_map(|logs| &logs.replicas).flat_map(|one| &one.removed);
-                let is_harm = removed.any(is_harmful_removal);
+                let removed =
+                    || snapshot.replication.iter().flat_map(|logs| &logs.replicas).flat_map(|one| &one.removed);
+                let is_harm = removed().any(is_harmful_removal);
                 (
                     html! { g.removed.is-harm[is_harm] { rect x="-9" y="-5" width="18" height="10" {} path d="M-6 0H6" {} } },
-                    "removed",
+                    if removed().all(|one| one.is_overwritten) { "overwritten" } else { "removed" },
                 )
             }
             Self::Unsynced => (cell("cell is-held is-unsynced"), "not on disk"),

@@ -43,6 +43,11 @@ pub trait ReplicatedLog<P: Protocol> {
         None
     }
 
+    /// Returns whether a leader holds back a read until a majority confirms that it still leads.
+    fn is_confirming_read(&self, _leader: ServerState<'_, P>) -> bool {
+        false
+    }
+
     /// Returns what a leader waits for before it confirms a write, if that is a setting: `waits for one backup`.
     fn describe_commit_rule(&self) -> &'static str {
         ""
@@ -50,6 +55,11 @@ pub trait ReplicatedLog<P: Protocol> {
 
     /// Returns whether servers acknowledge entries before they call fsync.
     fn acks_before_fsync(&self) -> bool {
+        false
+    }
+
+    /// Returns whether servers keep their votes only in memory.
+    fn keeps_votes_in_memory(&self) -> bool {
         false
     }
 

@@ -42,17 +42,16 @@ impl<P: Narrate> Simulation<P> {
             replica.commit_progress = self.commit_progress(view, node, replica.election);
             let held = missing.iter().filter(|write| self.slot(node.id, write.index) == LogSlot::Entry(write.epoch));
             replica.acked_indexes_that_leader_lacks = held.map(|write| write.index).collect();
-            for RemovedEntry { entry, lost_acked_write, .. } in &mut replica.removed {
+            for RemovedEntry { entry, was_acked, lost_acked_write, .. } in &mut replica.removed {
                 let write = missing.iter().find(|write| (write.index, write.epoch) == (entry.index, entry.epoch));
                 *lost_acked_write = write.map(|write| write.invoke_event);
+                *was_acked = write.is_some()
+                    || self.acked_places(self.timeline.now()).any(|place| place == (entry.index, entry.epoch));
             }
         }
         let key_indexes = self.key_indexes(view, &replicas, longest);
-        let known_commits: Vec<_> = view
-            .nodes
-            .iter()
-            .map(|node| (node.id, node.log.commit_index.max(self.last_acked_index(node.id))))
-            .collect();
+        let known_commits: Vec<_> =
+            view.nodes.iter().map(|node| (node.id, node.log.commit_index.max(self.last_acked_index(node)))).collect();
         for (replica, node) in replicas.iter_mut().zip(&view.nodes).filter(|(_, node)| node.keeps_log) {
             let entries = key_indexes.iter().flat_map(|&index| self.entries(self.state(node.id), index, index));
             replica.key_entries = entries.collect();
@@ -62,22 +61,33 @@ impl<P: Narrate> Simulation<P> {
                 own == LogSlot::Snapshot || known_commits.iter().any(knows)
             });
         }
-        let acks_unsynced_entries =
-            self.timeline.protocol().log().acks_before_fsync() || view.nodes.iter().any(|node| node.machine.fsync_lies);
-        let commit_rule = self.timeline.protocol().log().describe_commit_rule();
-        ReplicationView { key_indexes, replicas, commit_rule, acks_unsynced_entries }
+        let log = self.timeline.protocol().log();
+        ReplicationView {
+            key_indexes,
+            replicas,
+            commit_rule: log.describe_commit_rule(),
+            acks_unsynced_entries: log.acks_before_fsync() || view.nodes.iter().any(|node| node.machine.fsync_lies),
+            grants_unsynced_votes: log.keeps_votes_in_memory(),
+        }
     }
 
-    /// Returns the last index at which a server holds a recent acknowledged write. That was committed, even if all
-    /// that knew it have crashed since. A write that was retried into several entries doesn't say which.
-    fn last_acked_index(&self, id: ProcessId) -> u64 {
-        let held = |op: &OpRecord| match (&op.completion, &op.log_indexes_and_epochs[..]) {
-            (Some((at, Outcome::Written)), &[(index, epoch)]) if *at <= self.timeline.now() => {
-                (self.slot(id, index) == LogSlot::Entry(epoch)).then_some(index)
-            }
+    /// Returns the index and epoch of the acknowledged writes among the last operations invoked by `until`, newest
+    /// first. A write that was retried into several entries doesn't say which of them counted, so it is left out.
+    fn acked_places(&self, until: Time) -> impl Iterator<Item = (u64, u64)> {
+        let (ops, now) = (self.invoked_ops(), self.timeline.now());
+        let place = move |op: &OpRecord| match (&op.completion, &op.log_indexes_and_epochs[..]) {
+            (Some((at, Outcome::Written)), &[place]) if *at <= now => Some(place),
             _ => None,
         };
-        self.invoked_ops().iter().rev().take(SEARCH_DEPTH).find_map(held).unwrap_or(0)
+        ops[..ops.partition_point(|op| op.invoked_at <= until)].iter().rev().take(SEARCH_DEPTH).filter_map(place)
+    }
+
+    /// Returns the last index at which a server holds an acknowledged write. That was committed, even if all that knew
+    /// it have since crashed or compacted their logs.
+    fn last_acked_index(&self, node: &NodeView) -> u64 {
+        let until = if node.status == Status::Down { node.role_since } else { self.timeline.now() };
+        let is_held = |&(index, epoch): &(u64, u64)| self.slot(node.id, index) == LogSlot::Entry(epoch);
+        self.acked_places(until).find(is_held).map_or(0, |(index, _)| index)
     }
 
     /// Returns the recent acknowledged writes that the newest leader lacks. Without a leader: that every server lacks.
@@ -127,7 +137,10 @@ impl<P: Narrate> Simulation<P> {
     fn latency_to_leader(&self, view: &View, node: &NodeView, election: ElectionState) -> Option<Span> {
         let leader = election.leader.filter(|leader| *leader != node.id)?;
         let latency = |to: &NodeView| self.timeline.world().quality(leader, to.id).latency;
-        let mut followers = view.nodes.iter().filter(|other| other.keeps_log && other.id != leader);
+        let ElectionState { voters, learners, .. } = election;
+        let is_member = |id| voters.is_empty() || voters.contains(id) || learners.contains(id);
+        let mut followers =
+            view.nodes.iter().filter(|other| other.keeps_log && other.id != leader && is_member(other.id));
         match latency(node) {
             own @ Latency::Fixed(span) if followers.any(|other| latency(other) != own) => Some(span),
             _ => None,
@@ -190,6 +203,7 @@ impl<P: Narrate> Simulation<P> {
             removed: self.removed_entries(id, longest),
             probed_index,
             lease: log.read_lease(self.state(id), self.timeline.world().clock(id)),
+            is_confirming_read: log.is_confirming_read(self.state(id)),
             ..ReplicaView::default()
         }
     }
@@ -209,6 +223,7 @@ impl<P: Narrate> Simulation<P> {
                         RemovedEntry {
                             entry: entry.clone(),
                             is_overwritten: removal.is_truncation,
+                            was_acked: false,
                             lost_acked_write: None,
                         },
                     );

@@ -20,6 +20,8 @@ pub struct ReplicationView {
     pub commit_rule: &'static str,
     /// Whether a server can acknowledge entries that are not on its disk.
     pub acks_unsynced_entries: bool,
+    /// Whether a server can grant a vote that is not on its disk.
+    pub grants_unsynced_votes: bool,
 }
 
 /// What a server's [`super::NodeView`] leaves out about its log and its vote.
@@ -43,7 +45,9 @@ pub struct ReplicaView {
     pub probed_index: Option<u64>,
     /// Its read lease, if it leads and has had one.
     pub lease: Option<ReadLease>,
-    /// The latency of its link to the leader, if that is fixed and not the same for all.
+    /// Whether it leads, and holds back a read until a majority confirms that.
+    pub is_confirming_read: bool,
+    /// The latency of its link to the leader, if that is fixed and not the same for all members.
     pub latency_to_leader: Option<Span>,
     /// Its latest decision, while that still explains the picture.
     pub decision: Option<Decision>,
@@ -155,6 +159,8 @@ pub struct RemovedEntry {
     pub entry: LogCell,
     /// Whether a leader had it removed. Otherwise it was lost in a crash, or with its disk.
     pub is_overwritten: bool,
+    /// Whether a client was told that it is written.
+    pub was_acked: bool,
     /// The invocation of its write, if that was acknowledged and the newest leader lacks it.
     pub lost_acked_write: Option<EventId>,
 }

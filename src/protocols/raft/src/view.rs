@@ -186,8 +186,17 @@ impl ReplicatedLog<Self> for Raft {
         leader.lease_expiry().map(|end| ReadLease { remaining: end.since(clock.min(end)), duration: leader.lease() })
     }
 
+    fn is_confirming_read(&self, leader: ServerState<'_, Self>) -> bool {
+        let ServerState::Up(Member::Server(leader)) = leader else { return false };
+        leader.leadership().is_some_and(|leadership| !leadership.pending_reads.is_empty())
+    }
+
     fn acks_before_fsync(&self) -> bool {
         self.config.broken_rules.ack_before_fsync
+    }
+
+    fn keeps_votes_in_memory(&self) -> bool {
+        self.config.broken_rules.skip_persisting_vote
     }
 
     fn probed_index(&self, leader: ServerState<'_, Self>, follower: ProcessId) -> Option<u64> {

@@ -59,7 +59,8 @@ pub(super) fn latencies(state: &LabState) -> Markup {
         requests.remove(requests.iter().position(is_read).unwrap_or(0));
     }
     let deadline = deadline(state);
-    let longest = requests.iter().map(|request| wait(request.op)).chain(deadline).fold(SCALE_MIN, Span::max);
+    let least = SCALE_MIN.max(state.lesson_slowest_response());
+    let longest = requests.iter().map(|request| wait(request.op)).chain(deadline).fold(least, Span::max);
     let share = |span: Span| span.0 as f32 / longest.0 as f32;
     let names = process_names(&snapshot.view);
     let name = |id: ProcessId| people.name_of(id).unwrap_or(&names[id.index()]);
@@ -87,7 +88,10 @@ pub(super) fn latencies(state: &LabState) -> Markup {
                                 @let (left, width) = (share(hop.sent_at.since(op.from)), share(hop.delivered_at.since(hop.sent_at)));
                                 rect.in-transit x=(Percent(left)) width=(Percent(width)) height="100%" {}
                                 @if width > 0.3 {
-                                    text x=(Percent(left + width / 2.0)) y="50%" dy=".35em" { (name(hop.from)) " to " (name(hop.to)) }
+                                    // The label keeps to the longer side of the deadline.
+                                    @let line = deadline.map(share).filter(|x| (left..left + width).contains(x));
+                                    @let middle = line.map_or(left + width / 2.0, |x| if x - left < width / 2.0 { x.midpoint(left + width) } else { x.midpoint(left) });
+                                    text x=(Percent(middle)) y="50%" dy=".35em" { (name(hop.from)) " to " (name(hop.to)) }
                                 }
                             }
                             @if let Some(x) = deadline.map(share) { line x1=(Percent(x)) x2=(Percent(x)) y2="100%" {} }

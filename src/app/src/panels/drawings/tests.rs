@@ -3,6 +3,7 @@
 use check::{Goal, Predicate, SpanText};
 use lesson::lab::{NamedGoal, Stake};
 use lesson::{Challenge, Size};
+use maud::Render as _;
 use model::op::{Admin, Op};
 use model::testing::ms;
 use protocol_load::{CallConfig, LoadConfig, Tier, Workload};
@@ -10,7 +11,8 @@ use registry::ProtocolConfig;
 use sim::{Action, ProcessId, Span};
 
 use super::*;
-use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
+use crate::dom::number::Percent;
+use crate::lab::fixture::{course_lab, deposed_leader_lab, lab, unscripted_lab};
 use crate::stage::timeline::line::scripted_actions;
 
 /// Two machines that can do 100 requests a second each, and get 150 together.
@@ -129,4 +131,13 @@ fn response_times_are_drawn_against_the_deadline_of_a_challenge() {
     }));
     let drawn = latencies::latencies(&state);
     assert!(drawn.0.contains("<line") && read(&drawn).contains("goal: 20 ms"), "{}", drawn.0);
+}
+
+#[test]
+fn response_times_keep_their_scale_when_a_setting_makes_them_shorter() {
+    let state = course_lab("wait-for-all");
+    state.set_setting("backup.ack", "one").unwrap();
+    state.seek(ms(4_170));
+    let drawn = latencies::latencies(&state).0;
+    assert!(drawn.contains(&format!("<rect width=\"{}\"", Percent(40.0 / 280.0).render().0)), "{drawn}");
 }

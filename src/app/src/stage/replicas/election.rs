@@ -72,15 +72,17 @@ impl ReplicaScene {
             _ if node.role != Role::Follower => {
                 html! { g.(epoch_class(node.epoch)) { (self.draw_voter_discs(&self.voter_statuses(node), (left, width), band)) } }
             }
-            _ if is_at_risk && band.height >= TWO_LINES => {
+            _ if (is_at_risk || self.on_disks.votes && replica.election.voted_for.is_some())
+                && band.height >= TWO_LINES =>
+            {
                 let (half, vote) =
                     ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.name(id)));
                 html! {
-                    g.cell.is-held.is-unsynced {
+                    g.cell.value.t0.is-unsynced[is_at_risk] {
                         (band.rect(left, left + half))
                         (band.cell_text(left + half / 2.0 - 1.0, vote, if half > 54.0 { "memory" } else { "RAM" }, false))
                     }
-                    g.cell.value.t0 { (band.rect(left + half, left + 2.0 * half)) (band.cell_text(left + half * 1.5 - 1.0, "–", "disk", false)) }
+                    g.cell.value.t0 { (band.rect(left + half, left + 2.0 * half)) (band.cell_text(left + half * 1.5 - 1.0, if is_at_risk { "–" } else { vote }, "disk", false)) }
                 }
             }
             Some(timer) => {

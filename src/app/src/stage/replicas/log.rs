@@ -14,7 +14,7 @@ pub(super) const DISK_LABEL: f32 = 32.0;
 
 /// Whether an entry was confirmed, or was lost and not just overwritten.
 pub(crate) const fn is_harmful_removal(removed: &RemovedEntry) -> bool {
-    removed.lost_acked_write.is_some() || !removed.is_overwritten
+    removed.was_acked || !removed.is_overwritten
 }
 
 /// Whether an entry is drawn solid. A crashed server has forgotten its commit index, but committed entries stay committed.
@@ -51,10 +51,10 @@ impl ReplicaScene {
             g.replica.is-down[node.status == Status::Down] data-log=(node.name) {
                 (self.status_line(node, top + 10.0))
                 @if self.election_width > 0.0 { (self.draw_election(node, cells)) }
-                @if self.logs.acks_unsynced_entries { (self.draw_persisted_tray(node, cells, spacing.min(4.0))) }
+                @if self.on_disks.entries { (self.draw_persisted_tray(node, cells, spacing.min(4.0))) }
                 (self.draw_snapshot(node, cells))
                 @for column in &self.columns { (self.draw_column(node, column, cells)) }
-                (self.draw_end_within_fold(node, cells, under))
+                (self.draw_log_end(node, cells, under))
                 @if replica.removed.is_empty() { (self.draw_remark(node, cells, under)) } @else { (self.draw_removed_entries(node, under)) }
                 @if let Some(next) = self.probed_index(node) { path.probe d=(self.draw_next_index_marker(next, cells)) {} }
             }
@@ -91,10 +91,7 @@ impl ReplicaScene {
         let replica = self.replica(node);
         if column.is_full {
             let entry = replica.key_entries.iter().find(|entry| entry.index == column.first);
-            return entry.map_or_else(
-                || self.draw_missing_entry(node, column, band),
-                |entry| self.draw_entry(node, entry, column, band),
-            );
+            return html! { @if let Some(entry) = entry { (self.draw_entry(node, entry, column, band)) } };
         }
         let (first, last) = (column.first.max(node.log.first_index), column.last.min(node.log.last_index));
         let mut runs = Vec::new();
@@ -118,38 +115,49 @@ impl ReplicaScene {
         }
     }
 
-    /// Says where a log ends within a fold, which is too narrow to show that, unless something else has the place.
-    fn draw_end_within_fold(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
-        const WIDTH: f32 = 76.0;
+    /// Draws what follows a log's last entry: an empty slot for what it lacks, or else where it ends within a fold.
+    fn draw_log_end(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
+        const END_WIDTH: f32 = 76.0;
         let last = node.log.last_index;
-        let x = self.entry_left_edge(last + 1) + 3.5;
+        let left = self.entry_left_edge(last + 1);
+        let slot = |right: f32, is_needed: bool, wordings: &[&str]| {
+            let text = wordings.iter().find(|text| self.text_width(text) + 5.0 <= right - left);
+            html! {
+                g.no-value.is-needed[is_needed] {
+                    (cells.rect(left, right))
+                    @if let Some(text) = text { text x=(Coord(left.midpoint(right) - 1.0)) y=(cells.baseline()) { (text) } }
+                }
+            }
+        };
+        if self.is_refused_for_short_log(node) && self.columns.iter().any(|it| it.is_full && it.first == last + 1) {
+            return slot(self.entry_left_edge(last + 2), true, &["missing", "behind", "–"]);
+        }
+        if let Some(newest) =
+            self.awaited_index(node).filter(|_| self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0)
+        {
+            let count = (newest - last).to_string();
+            let (long, short) = ([&count, " entries missing"].concat(), [&count, " missing"].concat());
+            let wordings = [&*long, &*short, "missing", "–"];
+            return slot(self.entry_left_edge(newest + 1), false, &wordings[if newest == last + 1 { 2 } else { 0 }..]);
+        }
         let is_folded = self.columns.iter().any(|it| (it.first.max(node.log.first_index)..it.last).contains(&last));
-        let mut next = self.columns.iter().filter(|it| it.is_full && it.first > last && it.left < x + WIDTH);
         let is_shown = is_folded
-            && x + WIDTH < self.rows.log_right
-            && next.all(|it| self.draw_missing_entry(node, it, cells).0.is_empty())
+            && left + 3.5 + END_WIDTH < self.rows.log_right
             && (under.height >= LOW || self.log_annotation(node).texts.is_empty());
-        html! { @if is_shown { text.log-note x=(Coord(x)) y=(cells.baseline()) { "ends at " (last) } } }
+        html! { @if is_shown { text.log-note x=(Coord(left + 3.5)) y=(cells.baseline()) { "ends at " (last) } } }
     }
 
-    /// Draws an empty slot where a server lacks a client write that its leader has, or an entry that costs it a vote.
-    fn draw_missing_entry(&self, node: &NodeView, column: &Column, band: CellRow) -> Markup {
-        let progress = self
-            .snapshot
-            .leader()
-            .filter(|leader| leader.epoch == node.epoch)
-            .and_then(|leader| self.replica(leader).commit_progress);
-        let has_it = |id| self.snapshot.node(id).is_some_and(|voter| voter.log.last_index >= column.first);
-        let costs_a_vote =
-            self.voter_statuses(node).iter().any(|&(id, ballot)| ballot == VoteStatus::Opposed && has_it(id));
-        let costs_a_vote = costs_a_vote && column.first == node.log.last_index + 1;
-        let is_awaited = column.first > node.log.last_index
-            && progress.is_some_and(|last| last.index == column.first && last.servers.contains(node.id));
-        html! {
-            @if costs_a_vote || is_awaited && self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0 {
-                g.no-value.is-needed[costs_a_vote] { (band.rect(column.left, column.left + column.width)) text x=(Coord(column.left + column.width / 2.0 - 1.0)) y=(band.baseline()) { @if column.width > 51.0 { "missing" } @else if costs_a_vote { "behind" } @else { "–" } } }
-            }
-        }
+    /// Whether a candidate lacks an entry that costs it a vote.
+    fn is_refused_for_short_log(&self, node: &NodeView) -> bool {
+        let is_longer = |id| self.snapshot.node(id).is_some_and(|voter| voter.log.last_index > node.log.last_index);
+        self.voter_statuses(node).iter().any(|&(id, status)| status == VoteStatus::Opposed && is_longer(id))
+    }
+
+    /// Returns the last index of a server's leader, if clients are writing and the server's log is shorter.
+    fn awaited_index(&self, node: &NodeView) -> Option<u64> {
+        let leader = self.snapshot.leader().filter(|leader| leader.epoch == node.epoch)?;
+        let progress = self.replica(leader).commit_progress.filter(|last| last.servers.contains(node.id))?;
+        (progress.index > node.log.last_index).then_some(progress.index)
     }
 
     fn draw_entry(&self, node: &NodeView, entry: &LogCell, column: &Column, band: CellRow) -> Markup {
@@ -192,15 +200,17 @@ impl ReplicaScene {
         let place = |one: &RemovedEntry| extent(&self.columns, one.entry.index, one.entry.index);
         let is_full = |index| self.columns.iter().any(|column| column.is_full && column.first == index);
         let span = extent(&self.columns, first.entry.index, last.entry.index).unwrap_or_default();
-        let is_harm = removed.iter().any(|one| one.lost_acked_write.is_some());
-        let is_held_elsewhere = self.logs.replicas.iter().any(|one| !one.acked_indexes_that_leader_lacks.is_empty());
+        let is_lost = removed.iter().any(|one| one.lost_acked_write.is_some());
+        let is_harm = is_lost || removed.iter().any(|one| one.was_acked && one.is_overwritten);
+        let is_held_elsewhere =
+            !is_lost || self.logs.replicas.iter().any(|one| !one.acked_indexes_that_leader_lacks.is_empty());
         let reason: &[&str] = match (is_harm, last.is_overwritten) {
             (true, true) if is_held_elsewhere => &["confirmed, then overwritten", "overwritten"],
             (true, true) => &["confirmed, then overwritten", "confirmed, but lost", "overwritten", "lost"],
             (true, false) if self.was_wiped(node) => &["confirmed, but lost", "wiped"],
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],
-            (false, true) if self.snapshot.view.elects_by_vote => &["overwritten, never confirmed", "overwritten"],
-            (false, true) => &["overwritten"],
+            (false, true) if removed.iter().any(|one| one.entry.committed) => &["overwritten"],
+            (false, true) => &["overwritten, never confirmed", "never confirmed", "overwritten"],
             (false, false) if self.was_wiped(node) => &["lost with its disk", "lost"],
             (false, false) => &["lost in a crash", "lost"],
         };

@@ -37,6 +37,7 @@ pub(crate) use self::ring::vote_segments;
 use self::status::open_vote;
 pub(crate) use self::writers::{client_colour, writer_hue};
 use crate::dom::number::Coord;
+use crate::lab::lesson_run::UnsyncedState;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_value};
@@ -57,6 +58,8 @@ pub(crate) struct ReplicaScene {
     abbreviations: Vec<String>,
     /// The width reserved left of the logs for votes and timers, or 0.
     election_width: f32,
+    /// What is drawn on disks, because this run or the lesson's can lose it.
+    on_disks: UnsyncedState,
     /// The left edge of the first entry.
     entries_left: f32,
     /// The length of the longest entry label, in characters.
@@ -96,8 +99,12 @@ impl ReplicaScene {
         let last = ends.max().filter(|_| values.is_none() && !is_hidden).unwrap_or(0);
         let election_width = (rows.log_right - rows.log_left) * if is_hidden { 0.98 } else { 0.52 };
         let election_width = if is_election { election_width } else { 0.0 };
-        let entries_left =
-            rows.log_left + election_width + if logs.acks_unsynced_entries { log::DISK_LABEL } else { 0.0 };
+        let lessons = state.lesson_unsynced_state();
+        let on_disks = UnsyncedState {
+            entries: lessons.entries || logs.acks_unsynced_entries,
+            votes: lessons.votes || logs.grants_unsynced_votes,
+        };
+        let entries_left = rows.log_left + election_width + if on_disks.entries { log::DISK_LABEL } else { 0.0 };
         let (letter, room) = (letter_width(scene), rows.log_right - entries_left);
         // A short log has room for larger cells.
         let least = if last <= 3 {
@@ -124,6 +131,7 @@ impl ReplicaScene {
             columns,
             abbreviations: name::abbreviations(&snapshot.view.nodes, scene.ring_radius),
             election_width,
+            on_disks,
             entries_left,
             longest_label: letters,
             settled_index,
@@ -268,7 +276,7 @@ impl ReplicaScene {
             .map(|leader| (leader.epoch, self.replica(leader).commit_progress.map(|last| last.index)));
         let twice = self.logs.replicas.iter().filter(|one| matches!(one.decision, Some(Decision::VotedTwice(..))));
         let shared = hash_value(&(leader, twice.count(), self.settled_index, &self.values, self.scene.sides.len()));
-        let shared = (shared, (self.election_width > 0.0).then(|| self.first_to_time_out()));
+        let shared = (shared, (self.election_width > 0.0).then(|| (self.first_to_time_out(), self.on_disks.votes)));
         let of = |node: &NodeView| {
             let (log, place) = (&node.log, hash_point(self.scene.position(node.id)));
             let timer = node.election_timer.filter(|_| self.election_width > 0.0).map(|timer| timer.fires_at);

@@ -68,10 +68,7 @@ impl Relation {
             _ if replica.election.leader == Some(to) && other.role == Role::Leader
                 || two_leaders(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
             {
-                let differs = |own: &Span| {
-                    logs.replicas.iter().any(|one| one.latency_to_leader.is_some_and(|other| other != *own))
-                };
-                Some(Self::Follows { epoch: other.epoch, latency: replica.latency_to_leader.filter(differs) })
+                Some(Self::Follows { epoch: other.epoch, latency: replica.latency_to_leader })
             }
             _ => None,
         }

@@ -115,6 +115,13 @@ impl ReplicaScene {
             let acked = if self.logs.acks_unsynced_entries && node.role == Role::Follower { "acked, but " } else { "" };
             return LogAnnotation::fault(&[&[acked, "only in memory"], &["only in memory"], &["in memory"]]);
         }
+        if replica.is_confirming_read {
+            return LogAnnotation::plain(&[
+                &["ReadIndex: the read waits for a majority’s acks"],
+                &["the read waits for a majority"],
+                &["read waits"],
+            ]);
+        }
         if let Some(lease) = replica.lease {
             let ms = lease.remaining.0.div_ceil(1_000).to_string();
             let short = ["lease: ", &ms, " ms"];

@@ -1,7 +1,5 @@
 //! The rows, of real runs.
 
-use std::path::Path;
-
 use lesson::Size;
 use model::Op;
 use model::scenario::ClientConfig;
@@ -13,7 +11,7 @@ use reactive_graph::prelude::*;
 use registry::ProtocolConfig;
 use sim::{Action, ClockChange, ProcessId, Span};
 
-use crate::lab::fixture::{deposed_leader_lab, lab, unscripted_lab};
+use crate::lab::fixture::{course_lab, deposed_leader_lab, lab, solved, unscripted_lab};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::key::{legend, whole_legend};
@@ -21,17 +19,6 @@ use crate::stage::picture::{LAYERS, Picture, wide_viewport};
 
 fn drawn(state: &LabState) -> String {
     Picture::of(state, wide_viewport(state), None).svg("").into_string()
-}
-
-fn course_lab(id: &str, is_solved: bool) -> LabState {
-    let course = lesson::Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
-    let block = course.pages().flat_map(lesson::course::Page::labs).find(|block| block.lab.id == id).unwrap();
-    let mut lab = block.lab.clone();
-    if is_solved {
-        lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&lab.scenario);
-    }
-    let run = lab.start();
-    LabState::new(lab, run)
 }
 
 #[test]
@@ -42,7 +29,7 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
     state.act(Action::HealAll);
     state.seek(ms(3_200));
     assert_eq!(removed(), 1);
-    assert!(drawn(&state).contains("overwritten"));
+    assert!(drawn(&state).contains("never confirmed"));
     state.seek(ms(2_000));
     assert_eq!(removed(), 0);
     state.act(Action::Crash(ProcessId(0).into()));
@@ -52,14 +39,14 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
 
 #[test]
 fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log() {
-    let state = course_lab("lose-one", true);
+    let state = solved("lose-one");
     state.seek(ms(2_000));
     assert_eq!(drawn(&state).matches("data-removed").count(), 1);
 }
 
 #[test]
 fn older_commits_of_several_terms_are_grey_in_the_key_as_in_their_fold() {
-    let state = course_lab("two-leaders", false);
+    let state = course_lab("two-leaders");
     state.seek(ms(5_157));
     let key = legend(&state).0;
     let entry = key.split("<span").find(|entry| entry.contains("older commits")).unwrap();
@@ -68,7 +55,7 @@ fn older_commits_of_several_terms_are_grey_in_the_key_as_in_their_fold() {
 
 #[test]
 fn a_log_that_ends_within_a_fold_says_where() {
-    let state = course_lab("no-rest", false);
+    let state = course_lab("no-rest");
     state.seek(ms(3_440));
     assert!(drawn(&state).contains("ends at 17"));
 }
@@ -80,7 +67,7 @@ fn a_clients_note_is_redrawn_when_a_setting_changes_only_how_long_it_waited() {
         let clients = LAYERS.iter().find(|layer| layer.name == "clients").unwrap();
         (clients.keyed_items)(&Picture::of(state, wide_viewport(state), None))
     };
-    let state = course_lab("wait-for-all", false);
+    let state = course_lab("wait-for-all");
     let before = note(&state);
     state.set_setting("backup.ack", "one").unwrap();
     assert_ne!(note(&state), before);
@@ -116,10 +103,10 @@ fn a_side_that_crashes_left_without_a_majority_says_so() {
 #[test]
 fn a_mark_joins_the_key_when_it_first_appears() {
     let state = deposed_leader_lab();
-    assert!(!legend(&state).0.contains("removed"));
+    assert!(!legend(&state).0.contains("overwritten"));
     state.act(Action::HealAll);
     state.seek(ms(3_200));
-    assert!(legend(&state).0.contains("removed"));
+    assert!(legend(&state).0.contains("overwritten"));
 }
 
 #[test]
@@ -425,4 +412,50 @@ fn a_write_through_the_home_is_drawn_as_stored_before_it_is_applied() {
         drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("write pending")
     };
     assert!((500..700).step_by(10).any(is_marked) && !is_marked(1_500));
+}
+
+#[test]
+fn one_slot_spans_all_the_entries_that_a_follower_lacks() {
+    let state = course_lab("no-rest");
+    state.seek(ms(2_388));
+    assert!(drawn(&state).contains("8 entries missing"), "{}", drawn(&state));
+}
+
+#[test]
+fn disks_stay_in_the_picture_when_the_reader_turns_the_fix_on() {
+    let state = course_lab("before-fsync");
+    state.set_setting("raft.rules.ack_before_fsync", "false").unwrap();
+    assert_eq!(drawn(&state).matches(">disk<").count(), 3);
+    let state = course_lab("lost-vote");
+    state.set_setting("raft.rules.forget_vote", "false").unwrap();
+    state.seek(ms(137));
+    assert!(drawn(&state).contains(">disk<") && !drawn(&state).contains("is-unsynced"), "{}", drawn(&state));
+}
+
+#[test]
+fn a_leader_says_that_it_holds_back_a_read() {
+    let is_said = |reads| {
+        let state = course_lab("lease-and-clock");
+        state.set_setting("raft.reads", reads).unwrap();
+        state.seek(ms(2_300));
+        drawn(&state).contains("the read waits")
+    };
+    assert_eq!([is_said("lease"), is_said("index")], [false, true]);
+}
+
+#[test]
+fn a_confirmed_write_that_one_backup_overwrites_is_harm() {
+    let state = course_lab("no-fence");
+    state.seek(ms(4_000));
+    assert!(drawn(&state).contains("is-harm\" data-removed") && !drawn(&state).contains("never confirmed"));
+}
+
+#[test]
+fn a_crashed_servers_entries_stay_committed_after_the_others_have_compacted_theirs() {
+    let state = solved("replace-two");
+    state.seek(ms(12_000));
+    let snapshot = state.snapshot.get();
+    let (log, replica) = (&snapshot.view.nodes[2].log, &snapshot.replication.as_ref().unwrap().replicas[2]);
+    assert!(snapshot.leader().unwrap().log.first_index > log.last_index);
+    assert_eq!(replica.committed_anywhere, log.last_index);
 }

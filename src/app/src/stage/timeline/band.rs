@@ -197,7 +197,7 @@ fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, nam
             && before.1 == *from
             && to.since(*from) < least
         {
-            *from = Time(to.0.saturating_sub(least.0)).max(before.0);
+            *from = (*to - least).max(before.0);
             before.1 = *from;
         }
     }
@@ -227,7 +227,7 @@ fn draw(bars: &[Bar], scale: TimelineScale) -> Markup {
             @let ((top, height), room) = (place(bar), scale.x(bar.to) - scale.x(bar.from));
             rect class=(bar.class) x=(scale.x_of(bar.from)) y=(Coord(top)) width=(scale.wide(bar.from, bar.to)) height=(Coord(height)) {}
             @if let Some(text) = bar.label_variants.iter().find(|text| text.chars().count() as f32 * LETTER + 8.0 <= room) {
-                text.band-n.(bar.text_class) x=(scale.x_of(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.0)) { (text) }
+                text.band-n.(bar.text_class) x=(scale.x_of(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.3)) { (text) }
             }
         }
     }
