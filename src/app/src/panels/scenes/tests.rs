@@ -1,39 +1,21 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
-use std::path::Path;
-use std::sync::LazyLock;
-
-use lesson::Course;
-use lesson::course::{LabBlock, Page};
-use model::dials;
+use lesson::course::LabBlock;
 use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::scene::SceneKind;
 use sim::{Action, ProcessId, Time};
 
 use super::*;
+use crate::lab::fixture::{course_labs, opened, solved};
 use crate::lab::viewport::Layout;
 use crate::panels::figures::after_number;
 use crate::stage::scene::ProcessArea;
 
-static COURSE: LazyLock<Course> =
-    LazyLock::new(|| Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap());
-
 const DESK: Viewport = Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380);
 
 fn labs() -> impl Iterator<Item = &'static LabBlock> {
-    COURSE.pages().flat_map(Page::labs).filter(|block| block.telling.stake.scene().is_some())
-}
-
-fn opened(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
-    let mut lab = block.lab.clone();
-    for (key, value) in settings {
-        dials::set(&mut lab.scenario, key, value).unwrap();
-    }
-    let run = lab.start();
-    let mut state = LabState::new(lab, run);
-    state.lesson_text = block.telling.clone();
-    state
+    course_labs().filter(|block| block.telling.stake.scene().is_some())
 }
 
 /// Two lessons have a lab called `the-checker`. The last one is `the-checker 2`.
@@ -409,13 +391,6 @@ fn an_unfenced_read_opens_a_window_that_is_named_for_the_unseen_token() {
     }
 }
 
-/// Returns a challenge's lab with its solution in the script.
-fn solved(id: &str) -> LabState {
-    let mut block = labs().find(|block| block.lab.id == id).unwrap().clone();
-    block.lab.scenario = block.lab.challenge.as_ref().unwrap().solved(&block.lab.scenario);
-    opened(&block, &[])
-}
-
 #[test]
 fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
     let said = words(&solved("one-pause"), 12_000);
@@ -459,4 +434,43 @@ fn a_finished_migration_keeps_the_width_of_its_chart() {
 fn copies_of_a_hot_key_say_what_a_write_costs() {
     let state = solved("cool-the-lamp");
     assert_eq!([500, 5_000].map(|at| words(&state, at).contains("each write goes to all 3")), [false, true]);
+}
+
+#[test]
+fn a_lone_accusers_timeout_is_held_against_the_stall() {
+    let said = |lifeguard| words(&lab("the-accuser", &[("gossip.lifeguard", lifeguard)]), 1_000);
+    assert!(said("false").contains("|6.8 s: ends within a stall|"), "{}", said("false"));
+    assert!(
+        said("true").contains("|40.8 s: outlasts a stall|") && said("true").contains("|6.8 s|"),
+        "{}",
+        said("true")
+    );
+}
+
+#[test]
+fn probing_costs_a_node_the_same_in_a_small_cluster_as_in_a_large_one() {
+    for nodes in ["10", "100"] {
+        let said = words(&lab("a-hundred-nodes", &[("gossip.nodes", nodes)]), 8_000);
+        assert!(said.contains("probing takes 2 packets/s per node"), "{said}");
+    }
+}
+
+#[test]
+fn the_ejection_limit_is_shown_with_the_machines_that_it_keeps() {
+    let state = lab("the-autoscaler", &[]);
+    assert!(words(&state, 20_000).contains("|5 of 5: no more can go|"));
+    assert!(key_words(&state, 20_000).contains(&"failed a check, but kept".to_owned()));
+    assert!(words(&lab("need-nobody", &[]), 20_000).contains("with no limit"));
+}
+
+#[test]
+fn each_copy_of_a_hot_key_shows_its_writes() {
+    let state = solved("cool-the-lamp");
+    assert!(key_words(&state, 5_000).contains(&"hot key’s writes: 21/s per copy".to_owned()));
+    assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("\"solid t1\"").count(), 3);
+}
+
+#[test]
+fn a_deployment_that_is_rolled_back_on_trial_says_so() {
+    assert!(words(&solved("six-steps"), 2_500).contains("rollback"));
 }

@@ -13,6 +13,12 @@ pub struct GossipView {
     pub clusters: Vec<Vec<ProcessId>>,
     /// The node that stalls again and again, and for how long.
     pub busy: Option<(ProcessId, Span)>,
+    /// How long a suspicion lasts while only one node has it.
+    pub lone_timeout: Span,
+    /// How long it lasts once enough others have confirmed it.
+    pub confirmed_timeout: Span,
+    /// The packets that a node sent per second before the latest crash, or else lately.
+    pub usual_packet_rate: u32,
     /// The cluster so far, at intervals of [`GossipSample::INTERVAL`].
     pub history: Vec<GossipSample>,
 }

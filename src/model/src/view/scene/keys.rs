@@ -15,6 +15,8 @@ pub struct KeysView {
     pub next: Option<ProcessId>,
     /// The percentage of requests that are for the hot key; 0 if there is none.
     pub hot_percent: u32,
+    /// The writes a second to the hot key, each of which goes to all of its copies.
+    pub hot_writes: u32,
     /// The first machine of the tier behind, if there is one.
     pub database: Option<MachineLoad>,
     /// How long the machines wait for it.

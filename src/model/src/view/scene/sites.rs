@@ -60,6 +60,8 @@ pub struct ZonesView {
     pub demand: u32,
     /// The control plane, with the index of its zone if it is in one.
     pub control: Option<(ProcessId, Option<usize>)>,
+    /// The most machines that health checks may eject, if that is fewer than all.
+    pub ejection_limit: Option<usize>,
     /// When the first replacement began to start, and when it is ready.
     pub startup: Option<(Time, Time)>,
     /// The requests a second that were answered and that failed, in equal steps of time up to now.

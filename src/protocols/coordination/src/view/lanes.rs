@@ -218,9 +218,14 @@ impl Builder<'_> {
     fn close_window(&mut self, lane: usize) {
         self.cashiers[lane].expiry_step = None;
         let is_own = self.window.as_ref().is_some_and(|(_, owner)| *owner == lane);
-        if is_own && self.steps.iter().filter(|(_, step)| step.bounds_window).count() == 1 {
+        if is_own && self.is_window_open() {
             self.steps.last_mut().into_iter().for_each(|(_, step)| step.bounds_window = true);
         }
+    }
+
+    /// Whether the window has its first step, but not yet its last.
+    fn is_window_open(&self) -> bool {
+        self.steps.iter().filter(|(_, step)| step.bounds_window).count() == 1
     }
 
     /// Whether the book checks the tokens of writes, but not those of reads.
@@ -413,7 +418,7 @@ impl Builder<'_> {
             }
             self.is_notable[round] = true;
         }
-        let closes_window = lost > 0 && self.steps.iter().filter(|(_, step)| step.bounds_window).count() == 1;
+        let closes_window = lost > 0 && self.is_window_open();
         self.writers.push(lane);
         let raised = token.and_then(|token| self.raise_token(lane, token, true));
         let text = match token.filter(|_| self.system.config.fencing_enabled) {

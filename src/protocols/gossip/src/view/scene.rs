@@ -23,11 +23,15 @@ pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
             }),
         }
     };
+    let count = system.node_ids().count() as u8;
     GossipView {
         nodes: system.node_ids().map(describe).collect(),
         crashed: monitor.crash.map(|crash| crash.node),
         clusters: clusters(system, world),
         busy: config.busy_node.filter(|_| config.stall > Span::ZERO).map(|busy| (busy, config.stall)),
+        lone_timeout: config.suspicion_timeout(count, 0),
+        confirmed_timeout: config.min_suspicion(count),
+        usual_packet_rate: monitor.packet_rate(monitor.crash.map_or_else(|| world.now(), |crash| crash.at)),
         history: monitor.history(world.now()),
     }
 }

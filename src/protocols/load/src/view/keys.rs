@@ -67,6 +67,8 @@ pub(super) fn view(run: &Measured<'_>, timeline: &Timeline<Load>) -> KeysView {
         homes: homes(run, hot_percent, changes.last().map_or(Time::ZERO, |(at, _)| *at)),
         next: run.client.pool.nodes.get(run.client.pool.configured_size).map(|node| node.id),
         hot_percent,
+        hot_writes: run.client.requests_per_second * hot_percent / 100 * (keys.write_share.0 / (Share::ALL.0 / 100))
+            / 100,
         database: database(run).map(|id| run.load(id, windows)),
         database_timeout: run.config.tiers.first().map(|tier| tier.downstream_calls.timeout).unwrap_or_default(),
         database_history,

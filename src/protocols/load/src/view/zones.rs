@@ -42,10 +42,13 @@ pub(super) fn view(run: &Measured<'_>) -> ZonesView {
     if design.is_conclusive && design.total() > 1 {
         design.result.push_str(if run.percent_failing_now() > 1 { ", still failing" } else { ", recovered" });
     }
+    let pool = &run.client.pool;
     ZonesView {
         zones: (0..run.config.zones.len()).map(|nth| zone(run, nth)).collect(),
         demand: run.client.requests_per_second,
         control: run.config.control_plane.map(|control| (control.node, run.config.zone_of(control.node))),
+        ejection_limit: Some(pool.max_ejected_nodes())
+            .filter(|limit| pool.health_check.is_some() && *limit < pool.joined_node_count()),
         startup: startup(run),
         history: run.metrics.windows.chunks_exact(STEP).map(rates).collect(),
         designs: Designs {

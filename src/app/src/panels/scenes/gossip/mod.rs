@@ -5,6 +5,7 @@
 
 mod chart;
 mod grid;
+mod timeouts;
 
 use maud::html;
 use model::collections::members::Members;
@@ -18,6 +19,8 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::{ProcessArea, point};
 
 const TITLE_HEIGHT: f32 = 20.0;
+/// The height that the grid needs before the timeouts get any.
+const GRID_MIN: f32 = 130.0;
 /// The number of nodes whose probes are drawn.
 const PROBES_SHOWN: usize = 4;
 
@@ -34,7 +37,12 @@ enum Mode {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
     let chart_top = canvas.height - (canvas.height * 0.24).clamp(52.0, 96.0);
-    let grid = Grid::fit(view.nodes.len(), point(0.0, TITLE_HEIGHT), point(canvas.width, chart_top - 4.0));
+    let stall = view.busy.map(|(_, stall)| stall).filter(|_| chart_top >= TITLE_HEIGHT + GRID_MIN + timeouts::HEIGHT);
+    let grid_bottom = chart_top - 4.0 - if stall.is_some() { timeouts::HEIGHT } else { 0.0 };
+    let grid = Grid::fit(view.nodes.len(), point(0.0, TITLE_HEIGHT), point(canvas.width, grid_bottom));
+    if let Some(stall) = stall {
+        timeouts::draw(canvas, view, stall, grid_bottom + 2.0);
+    }
     let selected = canvas
         .state
         .selected_process()
@@ -96,6 +104,14 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
                 format!("{name} is overloaded, and stalls for {stall} at a time"),
                 format!("{name} stalls for {stall} at a time"),
                 format!("{name} stalls"),
+            ]
+        }
+        (Mode::NewsOf(_), None) if view.usual_packet_rate > 0 => {
+            let rate = view.usual_packet_rate;
+            vec![
+                format!("probing takes {rate} packets/s per node; the news adds a few"),
+                format!("probing: {rate} packets/s per node"),
+                String::new(),
             ]
         }
         _ => vec!["each node probes one other at a time".to_owned(), String::new()],

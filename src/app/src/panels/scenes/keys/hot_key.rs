@@ -63,7 +63,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
         let from = point(ring.centre.x + ring.client_half_size.x, outlet + width / 2.0);
         canvas.draw_stream(client, id, Stream { from, to: point(queue, y), width, is_downward: false, hue });
         outlet += width;
-        draw_machine_row(canvas, home, y, pitch, columns);
+        draw_machine_row(canvas, home, view.hot_writes, y, pitch, columns);
     }
     let bottom = top + pitch * shown.len() as f32;
     if let Some(most) = others.iter().map(|home| home.load.calls).max() {
@@ -103,7 +103,14 @@ fn visible_machines(homes: &[KeyHome], rows: usize) -> (Vec<&KeyHome>, Vec<&KeyH
     })
 }
 
-fn draw_machine_row(canvas: &mut Canvas<'_>, home: &KeyHome, y: f32, pitch: f32, columns: ColumnPositions) {
+fn draw_machine_row(
+    canvas: &mut Canvas<'_>,
+    home: &KeyHome,
+    hot_writes: u32,
+    y: f32,
+    pitch: f32,
+    columns: ColumnPositions,
+) {
     let ColumnPositions { queue, machine, bars, bar_unit, stream_unit, radius } = columns;
     let (load, hue) = (home.load, if home.has_hot_key { HOT } else { "t0" });
     let half = (stream_unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0)
@@ -129,10 +136,16 @@ fn draw_machine_row(canvas: &mut Canvas<'_>, home: &KeyHome, y: f32, pitch: f32,
         point(served, y + half),
     );
     canvas.rect("solid is-fault", point(served, y - half), point(end, y + half));
+    let has_writes = home.has_hot_key && !is_lost && hot_writes > 0;
+    let reads = if has_writes { (bars + bar_unit * hot_writes as f32).min(served) } else { bars };
+    if has_writes {
+        canvas.rect("solid t1", point(bars, y - half), point(reads, y + half));
+        canvas.explain_cell("solid t1", &format!("hot key’s writes: {} per copy", per_second(hot_writes)));
+    }
     let rate = per_second(load.calls);
-    if home.has_hot_key && !is_lost && served - bars >= 62.0 {
-        canvas.symbol("flame", point(bars + 11.0, y + 1.0), FLAME);
-        canvas.text(&["on-solid ", hue].concat(), point(bars + 22.0, y), &rate);
+    if home.has_hot_key && !is_lost && served - reads >= 62.0 {
+        canvas.symbol("flame", point(reads + 11.0, y + 1.0), FLAME);
+        canvas.text(&["on-solid ", hue].concat(), point(reads + 22.0, y), &rate);
         let wordings = [format!("{} too many", per_second(load.excess())), "too many".to_owned()];
         canvas.optional_label("mid on-solid is-fault", point(served.midpoint(end), y), end - served - 6.0, &wordings);
     } else if end + 5.0 + canvas.text_width("", &rate) <= canvas.width {

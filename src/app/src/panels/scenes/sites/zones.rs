@@ -20,6 +20,7 @@ const OUTLET: f32 = 44.0;
 const SLOTS_MIN: usize = 4;
 /// The length of a step of the history, in µs.
 const STEP_US: f32 = 500_000.0;
+const SMALL_CROSS: &str = "M-3-3 3 3M3-3-3 3";
 
 /// The heights at which the parts of each zone stand.
 #[derive(Clone, Copy)]
@@ -103,6 +104,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         if is_any_starting {
             canvas.text("muted", point(0.0, ejected + 14.0), "or starting");
         }
+        draw_ejection_limit(canvas, view, centre - BALANCER.x - 110.0);
     }
     let right = if comparison.has_several() && !is_stacked { width * 0.45 } else { width - 1.0 };
     draw_request_chart(
@@ -119,6 +121,22 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
             &[],
         );
     }
+}
+
+/// Says how many machines the health checks may eject, left of the load balancer.
+fn draw_ejection_limit(canvas: &mut Canvas<'_>, view: &ZonesView, right: f32) {
+    let machines = || view.zones.iter().flat_map(|zone| &zone.machines);
+    let ejected = machines().filter(|machine| machine.membership == Membership::Ejected).count();
+    if machines().all(|machine| machine.passed_check.is_none()) {
+        return;
+    }
+    let (class, limit) = match view.ejection_limit {
+        Some(limit) if ejected >= limit => ("strong", format!("{ejected} of {limit}: no more can go")),
+        Some(limit) => ("muted", format!("{ejected} of at most {limit}")),
+        None => ("muted", format!("{ejected}, with no limit")),
+    };
+    canvas.optional_label("strong", point(0.0, 7.0), right, &["ejected by health checks", "ejected"]);
+    canvas.optional_label(class, point(0.0, 21.0), right, &[limit]);
 }
 
 /// Draws a zone's walls and its caption. Returns whether it is dark.
@@ -180,6 +198,10 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
             if machine.is_replacement {
                 canvas.add_to_key(html! { circle.machine-outline.t1.is-new r="6" {} }, "new");
             }
+            if machine.passed_check == Some(false) {
+                canvas.symbol("cross", point(x, rows.serving_y + radius + 7.0), SMALL_CROSS);
+                canvas.add_to_key(html! { path.cross d=(SMALL_CROSS) {} }, "failed a check, but kept");
+            }
             let (half, bottom) = ((radius / 2.0).min(4.5), rows.serving_y - radius - 1.0);
             canvas.draw_queue(load, point(x - half, rows.queue_y), point(x + half, bottom));
             if is_overflowing(load) {
@@ -195,7 +217,7 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
             if machine.passed_check == Some(true) {
                 canvas.symbol("tick", mark, "M-4 0-1 3 4-3");
             } else {
-                canvas.symbol("cross", mark, "M-3-3 3 3M3-3-3 3");
+                canvas.symbol("cross", mark, SMALL_CROSS);
             }
             canvas.add_to_key(
                 html! { path.tick d="M-11 0-8 3-2-4" {} path.cross d="M2-4 10 4M10-4 2 4" {} },

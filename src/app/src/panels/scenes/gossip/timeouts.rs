@@ -1,0 +1,41 @@
+//! The suspicion timeouts as bars, against the length of the busy node's stalls. A lone accuser whose timeout is
+//! shorter than its stall declares healthy nodes dead.
+
+use model::view::scene::GossipView;
+use sim::Span;
+
+use crate::panels::scenes::canvas::Canvas;
+use crate::stage::scene::point;
+
+pub(super) const HEIGHT: f32 = 50.0;
+const PITCH: f32 = 15.0;
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, stall: Span, top: f32) {
+    let (lone, confirmed) = (view.lone_timeout, view.confirmed_timeout);
+    let bars = [
+        (["a stall lasts"; 2], stall, "tinted t2"),
+        (
+            ["timeout for a lone accuser", "lone accuser waits"],
+            lone,
+            if lone < stall { "solid is-fault" } else { "solid t0" },
+        ),
+        (["timeout once others confirm", "confirmed: waits"], confirmed, "solid t1"),
+    ];
+    let left = canvas.desk_or_phone(176.0, 110.0);
+    let unit = (canvas.width - left - canvas.desk_or_phone(190.0, 44.0)) / lone.max(stall).0.max(1) as f32;
+    for (nth, (wordings, length, class)) in (0_u8..).zip(bars) {
+        let (y, right) = (top + 9.0 + PITCH * f32::from(nth), left + unit * length.0 as f32);
+        canvas.label("muted", point(0.0, y), left - 2.0, &wordings);
+        canvas.rect(class, point(left, y - 5.0), point(right, y + 5.0));
+        let tenths = (length.0 + 50_000) / 100_000;
+        let seconds = format!("{}.{} s", tenths / 10, tenths % 10);
+        let remark = match nth {
+            1 if lone < stall => ": ends within a stall",
+            1 => ": outlasts a stall",
+            2 if confirmed == lone => ": no shorter",
+            _ => "",
+        };
+        let class = if nth == 1 && lone < stall { "strong is-fault" } else { "strong" };
+        canvas.label(class, point(right + 6.0, y), canvas.width - right - 6.0, &[[&seconds, remark].concat(), seconds]);
+    }
+}
