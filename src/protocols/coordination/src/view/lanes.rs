@@ -139,11 +139,13 @@ fn stored_in(step: &LaneStep, track: usize) -> Option<&ValueCell> {
     step.stored.iter().find(|(index, _)| *index == track)?.1.as_ref()
 }
 
-/// Returns one row for the whole round that ends in a write: its token is taken and released in that row.
-fn folded_round(write: LaneStep, token: Option<ValueCell>, text: Label) -> LaneStep {
+/// Returns one row for the whole round that ends in a write: its token is taken and released in that row. `highest` is
+/// the book's highest token, if a folded read has raised it.
+fn folded_round(write: LaneStep, token: Option<ValueCell>, highest: Option<ValueCell>, text: Label) -> LaneStep {
     let is_released = write.stored.contains(&(LOCK, None));
     let taken = token.filter(|_| is_released).map(|token| (LOCK, Some(token)));
-    let stored = taken.into_iter().chain(write.stored).collect();
+    let raised = highest.filter(|_| stored_in(&write, HIGHEST_TOKEN).is_none()).map(|it| (HIGHEST_TOKEN, Some(it)));
+    let stored = taken.into_iter().chain(write.stored).chain(raised).collect();
     LaneStep { lane: write.lane, text, tone: Tone::Remark, access: write.access, stored, ..LaneStep::default() }
 }
 
@@ -265,7 +267,7 @@ impl Builder<'_> {
             (EventKind::Paused { .. }, Some(lane)) => {
                 self.cashiers[lane].paused_at = event.at;
                 let activity = Some(Activity::Paused(self.cashiers[lane].token.is_some()));
-                self.push(lane, label!("is paused"), Tone::Fault).activity = activity;
+                self.push(lane, label!("is paused"), Tone::Warning).activity = activity;
             }
             (EventKind::Resumed { .. }, Some(lane)) => {
                 let CashierState { token, paused_at, .. } = self.cashiers[lane];
@@ -316,7 +318,7 @@ impl Builder<'_> {
             }
             (Note::ExpiringSession { client, .. }, _) => {
                 if let Some(lane) = self.holder.take_if(|holder| self.actors[*holder] == *client) {
-                    let step = self.push(lane, label!("its lease expires", "lease expires"), Tone::Fault);
+                    let step = self.push(lane, label!("its lease expires", "lease expires"), Tone::Warning);
                     (step.access, step.stored) = (Some((Access::Expired, LOCK)), vec![(LOCK, None)]);
                     self.cashiers[lane].expiry_step = self.cashiers[lane].token.map(|_| self.steps.len() - 1);
                     if self.anomaly.is_empty() && self.cashiers[lane].token.is_some() && !self.has_unfenced_reads() {
@@ -358,9 +360,9 @@ impl Builder<'_> {
         )
     }
 
-    fn token_unseen(&self, lane: usize) -> Label {
+    fn gap_before_write(&self, lane: usize) -> Label {
         let name = self.names.of(self.actors[lane]);
-        label!("the book hasn’t seen {name}’s token")
+        label!("between {name}’s read and write", "an unprotected gap", "unprotected")
     }
 
     /// Returns the change of the book's highest token, if a request that it checks raises that.
@@ -396,9 +398,9 @@ impl Builder<'_> {
             && other.token.or(other.write_in_flight).is_some()
         {
             if self.anomaly.is_empty() {
-                self.set_window([self.cashiers[lane].read_step, None], self.token_unseen(lane), lane);
+                self.set_window([self.cashiers[lane].read_step, None], self.gap_before_write(lane), lane);
             }
-            self.explain(lane, label!("reads aren’t fenced", "not fenced"));
+            self.explain(lane, label!("token {token} isn’t recorded", "token not recorded", "not fenced"));
         }
     }
 
@@ -455,7 +457,7 @@ impl Builder<'_> {
         let payouts = count_with_noun(lost as u64, "payout");
         let CashierState { token, read_step, expiry_step, .. } = self.cashiers[lane];
         let (start, text) = match self.stale_token_accepted {
-            Some(_) => (read_step, self.token_unseen(lane)),
+            Some(_) => (read_step, self.gap_before_write(lane)),
             None if self.holder == Some(lane) => (read_step, label!("{other} can still write", "{other} writes too")),
             None if token.is_none() => (read_step, label!("{me}’s write is on its way")),
             None => (expiry_step.or(read_step), self.unaware(lane)),
@@ -487,25 +489,29 @@ impl Builder<'_> {
         let has_verdict = !self.anomaly.is_empty() || !self.safeguard.is_empty();
         let first_recent = self.is_notable.len().saturating_sub(if has_verdict { 0 } else { 2 });
         let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
-        let (mut turns, mut token) = (0, None);
+        let (mut turns, mut token, mut highest) = (0, None, None);
         for (round, step) in self.steps {
             token = stored_in(&step, LOCK).cloned().or(token);
+            highest = stored_in(&step, HIGHEST_TOKEN).cloned().or(highest);
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
-                turns = 0;
+                (turns, highest) = (0, None);
                 steps.extend(run.take());
                 steps.push(step);
             } else if stored_in(&step, BALANCE).is_some() {
                 turns += 1;
                 let count = count_with_noun(turns, "more turn");
                 let text = label!("{count} at the lock", "{count}");
-                run = Some(folded_round(step, token.clone(), text));
+                run = Some(folded_round(step, token.clone(), highest.clone(), text));
             }
         }
-        // Later turns carry the error along, and can reach the very balance that an earlier row called correct.
+        // Later turns carry the error along, so the remark about the balance moves after them.
         let still_wrong = run.as_ref().filter(|_| !self.anomaly.is_empty()).and_then(|row| {
             let text = wrong_balance(&stored_in(row, BALANCE)?.text, self.writers.len());
             Some(LaneStep { lane: row.lane, text, tone: Tone::Fault, ..LaneStep::default() })
         });
+        let is_remark =
+            |step: &mut LaneStep| step.tone == Tone::Fault && step.access.is_none() && step.activity.is_none();
+        steps.pop_if(|step| still_wrong.is_some() && is_remark(step));
         steps.extend(run.into_iter().chain(still_wrong));
         steps
     }

@@ -14,6 +14,7 @@ use crate::dom::number::Coord;
 use crate::stage::scene::{Point, point};
 
 const PADLOCK: &str = "M-5-1h10v8h-10ZM-3-1v-2.5a3 3 0 0 1 6 0V-1";
+const LOST: &str = "M-4-4 4 4M4-4-4 4";
 
 /// The horizontal places.
 struct ColumnPositions {
@@ -249,8 +250,8 @@ fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &Time
     }
 }
 
-/// Shades the window in which things can go wrong. Its first wording is for the key, and any others are for a gap
-/// between a lane's steps.
+/// Shades the window in which things can go wrong. It is labelled in a gap between a lane's steps, or else in the key,
+/// which gets its first wording.
 fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPositions, timeline: &Timeline<'_>) {
     let Some((text, lane)) = &view.window else { return };
     let earlier = timeline.earlier_steps.iter().filter(|step| step.bounds_window).map(|_| timeline.top);
@@ -267,10 +268,10 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
     let room = columns.lanes[0] - columns.cell_width / 2.0 - 8.0;
     let fits = text[1..].last().is_some_and(|it| canvas.text_width("", it) <= room);
     let gap = gap.filter(|gap| fits && gap[1] - gap[0] >= 32.0);
-    if let Some(gap) = gap {
-        draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", &text[1..]);
+    match gap {
+        Some(gap) => draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", &text[1..]),
+        None => canvas.explain_cell("band", &text[0]),
     }
-    canvas.explain_cell("band", &text[0]);
 }
 
 /// Returns the place of a lane's last step before its crash, if it is down after these steps.
@@ -303,6 +304,14 @@ fn draw_access_arrow(
             canvas.arrow(step.held.as_ref().map_or(own, |cell| writer_hue(cell.writer)), before_track(0.0), start);
             canvas.dot("solid is-plain", point(x, y), 3.75);
             canvas.add_to_key(html! { circle.solid.is-plain r="4" {} }, "read");
+        }
+        // A delayed write stays beside its lane, clear of the tracks between.
+        Access::Write if sent_y < y => {
+            let corner = point(start.x - outward * 12.0, y);
+            let d = format!("M{} {}H{}V{}", Coord(start.x), Coord(sent_y), Coord(corner.x), Coord(y));
+            canvas.path(&["strand absent ", own].concat(), &d);
+            canvas.arrow(own, corner, before_track(7.0));
+            canvas.add_to_key(html! { path.strand.absent.(own) d="M-10 0H10" {} }, "on its way");
         }
         Access::Lock | Access::Write => canvas.arrow(own, start, before_track(7.0)),
         Access::Blocked => {
@@ -344,9 +353,10 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
 /// Draws a committed value that was overwritten unseen. It keeps its fill, because its commit did succeed.
 fn draw_lost_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) {
     canvas.cell(writer_hue(cell.writer), Fill::Tinted, at, width, &cell.text);
-    canvas.symbol("strand struck is-fault", at, &format!("M-{0} {1}L{0}-{1}", Coord(width / 2.0), Coord(CELL / 2.0)));
+    // A cross on its corner leaves the digits readable.
+    canvas.symbol("cross is-lost", point(at.x + width / 2.0 - 1.0, at.y - CELL / 2.0 + 1.0), LOST);
     canvas.add_to_key(
-        html! { rect.tinted.t0 x="-9" y="-7" width="18" height="14" {} path.strand.is-fault d="M-9 7 9-7" {} },
+        html! { rect.tinted.t0 x="-9" y="-5" width="16" height="12" {} path.cross d=(LOST) transform="translate(6 -4)" {} },
         "overwritten",
     );
 }
