@@ -146,7 +146,7 @@ impl ReplicatedLog<Self> for Backup {
             }
             Note::PromotesServer { server, .. } => {
                 let reason = match self.config.promotion_policy {
-                    PromotionPolicy::MostUpToDate => "freshest log",
+                    PromotionPolicy::MostUpToDate => "freshest that answered",
                     PromotionPolicy::FirstToReply => "first to answer",
                 };
                 Some(Decision::Promoted { server, reason })

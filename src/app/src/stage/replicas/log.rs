@@ -210,7 +210,9 @@ impl ReplicaScene {
             (true, false) if self.was_wiped(node) => &["confirmed, but lost", "wiped"],
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],
             (false, true) if removed.iter().any(|one| one.entry.committed) => &["overwritten"],
-            (false, true) => &["overwritten, never confirmed", "never confirmed", "overwritten"],
+            (false, true) => {
+                &["overwritten, never confirmed", "overwritten, unconfirmed", "never confirmed", "overwritten"]
+            }
             (false, false) if self.was_wiped(node) => &["lost with its disk", "lost"],
             (false, false) => &["lost in a crash", "lost"],
         };

@@ -150,12 +150,14 @@ impl ReplicaScene {
             Some(Decision::RefusedCommand { pending_change: Some(index) }) if index > node.log.commit_index => {
                 let entry = ["entry ", &index.to_string()].concat();
                 LogAnnotation::fault(&[
-                    &["refuses the command: ", &entry, " isn’t committed"],
+                    &["refuses another change: ", &entry, " isn’t committed"],
                     &["refuses: ", &entry, " is pending"],
                     &["refuses"],
                 ])
             }
-            Some(Decision::RefusedCommand { .. }) => LogAnnotation::fault(&[&["refused the command"], &["refused"]]),
+            Some(Decision::RefusedCommand { .. }) => {
+                LogAnnotation::fault(&[&["refused the operator’s command"], &["refused the command"], &["refused"]])
+            }
             // The fault takes the place of the reason in the status line.
             Some(Decision::LostQuorum) if node.machine.is_faulty() => {
                 LogAnnotation::plain(&[&["no majority responded"], &["no majority"]])
@@ -235,6 +237,7 @@ impl ReplicaScene {
                 Some(LogAnnotation::plain(&[&["reaches only ", only], &["only ", only]]))
             }
             _ if view.elects_by_vote
+                && (node.role == Role::Candidate || self.election_width > 0.0)
                 && self.snapshot.leader().is_none()
                 && 2 * (left.len() + 1) > view.nodes.len()
                 && view.nodes.len() > 3 =>

@@ -28,6 +28,8 @@ struct Mark<'a> {
     kind: &'a str,
     short_label: String,
     long_label: String,
+    /// Its label, if that stands before it.
+    label_before: Option<String>,
     /// What it says when pointed at; may be empty.
     title: Cow<'a, str>,
     is_harm: bool,
@@ -66,7 +68,7 @@ pub(super) fn on_line(
     for mark in event_marks(state, story, now) {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
     }
-    join_close_marks(&mut marks, scale);
+    separate_close_marks(&mut marks, scale);
     let drawn = html! {
         @for (nth, mark) in marks.iter().enumerate() {
             @let x = scale.x(mark.at);
@@ -80,7 +82,9 @@ pub(super) fn on_line(
             @let fits = x + 4.0 >= free_from && end(text) <= limit;
             @let named = fits && !guess::overlaps_guess(state, scale, x + 4.0, x + 4.0 + room);
             // Skip an unlabelled mark that would fall on the same pixel as the last one.
-            @if named || x - last >= 1.0 {
+            @if let Some(text) = &mark.label_before {
+                (draw_mark(mark, scale, (!guess::overlaps_guess(state, scale, 2.0 * x - end(text), x)).then_some(text), now))
+            } @else if named || x - last >= 1.0 {
                 ({ last = x; if named { free_from = x + room + 10.0; } html! {} })
                 (draw_mark(mark, scale, named.then_some(text), now))
             }
@@ -90,12 +94,22 @@ pub(super) fn on_line(
     (drawn, free_from - 7.0)
 }
 
-/// Gives a major mark the label of the next one too, if that is too close to get its own.
-fn join_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
-    let mut major = marks.iter_mut().filter(|mark| mark.rank == Rank::Major).peekable();
-    while let Some(first) = major.next() {
-        let end = scale.x(first.at) + 7.0 + first.short_label.chars().count() as f32 * LETTER;
-        if let Some(second) = major.next_if(|next| scale.x(next.at) < end && next.long_label != first.long_label) {
+/// Makes room between two major marks that are too close for a label. The first gets its label before it if that is
+/// free, and else the label of the second too.
+fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
+    let width = |text: &str| 4.0 + text.chars().count() as f32 * LETTER;
+    for nth in 0..marks.len() {
+        let (earlier, rest) = marks.split_at_mut(nth);
+        let Some((first, later)) = rest.split_first_mut().filter(|(first, _)| first.rank == Rank::Major) else {
+            continue;
+        };
+        let (x, second) = (scale.x(first.at), later.iter_mut().find(|next| next.rank == Rank::Major));
+        let is_close = |next: &&mut Mark<'_>| scale.x(next.at) < x + 3.0 + width(&first.short_label);
+        let Some(second) = second.filter(is_close).filter(|next| next.long_label != first.long_label) else { continue };
+        let free_from = earlier.iter().map(|it| scale.x(it.at) + width(&it.long_label) + 6.0).fold(0.0, f32::max);
+        if let Some(text) = [&first.long_label, &first.short_label].into_iter().find(|it| x - width(it) >= free_from) {
+            first.label_before = Some(text.clone());
+        } else {
             first.long_label = joined_label(&first.long_label, &second.long_label);
             second.rank = Rank::Minor;
         }
@@ -122,6 +136,7 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         kind: mark.label,
         short_label: mark.label.to_owned(),
         long_label: event_label(mark, story, state),
+        label_before: None,
         title: Cow::Borrowed(&mark.event.text),
         is_harm: is_harm(mark.event.kind),
         rank: match mark.label {
@@ -151,7 +166,16 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
         let name = &story.server_lanes.get(server.index())?.name;
         let (short_label, long_label) = ([sign, name].concat(), [kind, " ", name, suffix].concat());
         let title = Cow::Owned(long_label.clone());
-        Some(Mark { at: step.at, kind, short_label, long_label, title, is_harm: false, rank: Rank::Major })
+        Some(Mark {
+            at: step.at,
+            kind,
+            short_label,
+            long_label,
+            label_before: None,
+            title,
+            is_harm: false,
+            rank: Rank::Major,
+        })
     };
     state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
 }
@@ -201,13 +225,13 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
 }
 
 fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {
-    let x = scale.x_of(mark.at);
+    let (x, is_before) = (scale.x_of(mark.at), mark.label_before.is_some());
     html! {
         g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
             title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
             line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND + 1.0)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
-            @if let Some(text) = text { text.mark-name x=(x) dx="4" y="14" { (text) } }
+            @if let Some(text) = text { text.mark-name x=(x) dx=(if is_before { -4 } else { 4 }) y="14" text-anchor=[is_before.then_some("end")] { (text) } }
         }
     }
 }
@@ -243,7 +267,19 @@ pub(super) const fn is_harm(kind: EventKind) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use model::testing::ms;
+
     use super::joined_label;
+    use crate::lab::fixture::solved;
+    use crate::stage::timeline::line::scripted_actions;
+
+    #[test]
+    fn a_command_right_after_a_crash_keeps_its_label() {
+        let state = solved("replace-two");
+        state.seek(ms(10_000));
+        let drawn = scripted_actions(&state).0;
+        assert!(drawn.contains("text-anchor=\"end\">crash") && drawn.contains("\">remove C</text>"), "{drawn}");
+    }
 
     #[test]
     fn joined_labels_share_their_verb_only_if_both_have_an_object() {
