@@ -48,7 +48,7 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the yearly average of `sum` in multiples of `unit`, rounded. The first year is not extrapolated.
-    fn yearly(&self, sum: u64, unit: u64) -> u64 {
+    pub(crate) fn yearly(&self, sum: u64, unit: u64) -> u64 {
         let divisor = u128::from(self.minutes().max(YEAR)) * u128::from(unit);
         u64::try_from((u128::from(sum) * u128::from(YEAR) + divisor / 2) / divisor).unwrap_or(u64::MAX)
     }
@@ -57,7 +57,7 @@ impl<'a> Report<'a> {
         self.layout.sim_time_to_modelled_minutes(self.now.since(Time::ZERO))
     }
 
-    fn minutes_down(&self) -> u64 {
+    pub(crate) fn minutes_down(&self) -> u64 {
         self.layout.sim_time_to_modelled_minutes(self.monitor.total_downtime(self.now))
     }
 

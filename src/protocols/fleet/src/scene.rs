@@ -82,7 +82,8 @@ fn designs(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time
         (None, 1) => "hours down".to_owned(),
         (None, _) => "hours down a year".to_owned(),
     };
-    Designs { assumptions: assumptions(config), measure, all }
+    let downtime_price = config.prices.map(|prices| prices.per_downtime_hour);
+    Designs { assumptions: assumptions(config), downtime_price, measure, all }
 }
 
 /// Returns the times at which more than `tolerated` of these machines were down.
@@ -107,7 +108,7 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     let rule = match config.required_machines {
         _ if machines.len() == 1 => "",
         RequiredMachines::Majority if config.failover_minutes == 0 => "",
-        RequiredMachines::One if config.failover_minutes > 0 => "failover",
+        RequiredMachines::One if config.failover_minutes > 0 => "by hand",
         RequiredMachines::One => "any one",
         RequiredMachines::Majority => "majority",
         RequiredMachines::All => "all needed",
@@ -128,12 +129,23 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     let is_plain = config.required_machines == RequiredMachines::Majority && config.shared_resources.is_empty();
     let remark = if is_plain && config.failover_minutes == 0 && machines.len() > 1 {
         format!("{spares} may fail")
+    } else if config.simulated_years > 1 && config.prices.is_none() {
+        count_with_noun(report.yearly(repairs(report, machines), 1), "ticket") + " a year"
     } else {
         String::new()
     };
     let history_step = Span(layout.run_end.0.max(1).div_ceil(HISTORY_STEPS));
     let history = minutes_down(report, outages, history_step);
-    Design { settings, remark, history, history_step, parts, result, duration, is_conclusive }
+    let downtime_minutes = report.yearly(report.minutes_down(), 1);
+    Design { settings, remark, history, history_step, parts, downtime_minutes, result, duration, is_conclusive }
+}
+
+/// Returns the number of repairs of these machines, which may be only the first few.
+fn repairs(report: &Report<'_>, machines: &[SiteMachine]) -> u64 {
+    if machines.len() == report.layout.machine_count {
+        return report.monitor.technician_visits;
+    }
+    machines.iter().flat_map(|machine| &machine.outages).filter(|(.., is_shared)| !is_shared).count() as u64
 }
 
 /// Returns the minutes of downtime for each step of the run so far. An outage counts wholly for the step in which it began.
@@ -151,8 +163,7 @@ fn assumptions(config: &FleetConfig) -> Vec<u64> {
         vec![config.mean_uptime_days, config.repair_hours, config.failover_minutes, config.simulated_years];
     numbers.extend(config.shared_resources.iter().flat_map(|shared| [shared.mean_uptime_days, shared.outage_hours]));
     if let Some(prices) = config.prices {
-        numbers.extend([prices.per_machine_year, prices.per_extra_room_year]);
-        numbers.extend([prices.per_technician_visit, prices.per_downtime_hour]);
+        numbers.extend([prices.per_machine_year, prices.per_extra_room_year, prices.per_technician_visit]);
     }
     numbers.into_iter().map(u64::from).collect()
 }

@@ -57,6 +57,9 @@ impl DesignComparison {
             kept.drain(..kept.len().saturating_sub(KEPT_MAX));
         }
         let mut all = kept.clone();
+        if let Some(price) = designs.downtime_price {
+            all.iter_mut().for_each(|design| design.reprice(price));
+        }
         for design in &designs.all {
             all.retain(|other| other.settings != design.settings);
             all.push(design.clone());
@@ -99,6 +102,16 @@ impl DesignComparison {
             .chain(Some(&*design.remark).filter(|it| !it.is_empty()))
             .collect::<Vec<_>>()
             .join(", ")
+    }
+
+    /// Adds its length to each result that covers much less time than another.
+    pub(super) fn with_durations(mut self) -> Self {
+        let longest = self.designs.iter().map(|design| design.duration.0).max().unwrap_or(0);
+        for design in self.designs.iter_mut().filter(|it| it.is_conclusive && it.duration.0 < longest * 3 / 4) {
+            let share = design.result.split(',').next().unwrap_or_default();
+            design.result = format!("{share} in the first {} s", design.duration.0 / 1_000_000);
+        }
+        self
     }
 
     /// Says that a design's run is unfinished, if another's isn't.
@@ -187,7 +200,7 @@ pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
             point(to.x, top + pitch - GAP),
         );
     }
-    let wordings = ["Try another design, and it appears here beside this one", "Try another design to compare"];
+    let wordings = ["Try another design, and it appears here for comparison", "Try another design to compare"];
     canvas.label(
         "mid faint",
         point(from.x.midpoint(to.x), from.y + (pitch - GAP) / 2.0),

@@ -95,16 +95,18 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
     for (id, at, lost) in [("the-sleeper", 13_000, 0), ("the-sleeper", 13_500, 2), ("the-purses", 4_200, 0)] {
         let state = lab(id, &[]);
         state.seek(ms(at));
-        assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("struck").count(), lost, "{id} at {at}");
+        assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("is-lost").count(), lost, "{id} at {at}");
     }
 }
 
 #[test]
 fn later_turns_are_one_row_that_counts_them_with_the_last_token_and_what_the_balance_should_be() {
     let said = words(&lab("the-sleeper", &[]), 16_000);
-    for part in ["|990 should be 970|", "|2 more turns at the lock|", "|#5|", "|970 should be 950|"] {
+    for part in ["|2 more turns at the lock|", "|#5|", "|970 should be 950|"] {
         assert!(said.contains(part), "{part}: {said}");
     }
+    assert_eq!(said.matches("should be").count(), 1, "{said}");
+    assert!(words(&lab("the-sleeper", &[]), 13_400).contains("|990 should be 970|"));
 }
 
 #[test]
@@ -384,10 +386,12 @@ fn a_power_cut_is_marked_as_survived_only_if_the_service_stayed_up() {
 }
 
 #[test]
-fn an_unfenced_read_opens_a_window_that_is_named_for_the_unseen_token() {
+fn an_unfenced_read_opens_a_window_that_lasts_until_its_write() {
     let state = lab("the-numbers", &[]);
     for at in [11_300, 11_800] {
-        assert!(key_words(&state, at).contains(&"the book hasn’t seen B’s token".to_owned()), "at {at}");
+        let is_in_key = key_words(&state, at).contains(&"between B’s read and write".to_owned());
+        let said = words(&state, at);
+        assert!(said.contains("recorded|") && is_in_key != said.contains("unprotected"), "{at}: {said}");
     }
 }
 
@@ -438,7 +442,8 @@ fn copies_of_a_hot_key_say_what_a_write_costs() {
 
 #[test]
 fn a_lone_accusers_timeout_is_held_against_the_stall() {
-    let said = |lifeguard| words(&lab("the-accuser", &[("gossip.lifeguard", lifeguard)]), 1_000);
+    let said = |lifeguard| words(&lab("the-accuser", &[("gossip.lifeguard", lifeguard)]), 16_000);
+    assert!(!words(&lab("fast-and-fair", &[]), 28_000).contains("within a stall"), "it has done no harm");
     assert!(said("false").contains("|6.8 s: ends within a stall|"), "{}", said("false"));
     assert!(
         said("true").contains("|40.8 s: outlasts a stall|") && said("true").contains("|6.8 s|"),
@@ -472,5 +477,43 @@ fn each_copy_of_a_hot_key_shows_its_writes() {
 
 #[test]
 fn a_deployment_that_is_rolled_back_on_trial_says_so() {
-    assert!(words(&solved("six-steps"), 2_500).contains("rollback"));
+    assert!(words(&solved("six-steps"), 2_500).contains("undo, redo"));
+}
+
+#[test]
+fn later_turns_raise_the_highest_token_where_reads_are_fenced_too() {
+    let said = words(&lab("the-numbers", &[("coordination.rules.fence_writes_only", "false")]), 14_000);
+    assert_eq!(said.matches("|#4|").count(), 2, "{said}");
+}
+
+#[test]
+fn a_script_leaves_the_unused_store_out_of_the_picture() {
+    let has_store = |value| words(&lab("two-prices", &[("coordination.follow", value)]), 1_000).contains("|store|");
+    assert_eq!([has_store("watch"), has_store("script")], [true, false]);
+}
+
+#[test]
+fn designs_that_were_tried_get_the_bill_that_a_run_at_the_new_price_has() {
+    let state = lab("your-year", &[]);
+    words(&state, 14_600);
+    state.set_setting("fleet.machines", "2").unwrap();
+    words(&state, 14_600);
+    state.set_setting("fleet.prices.hour_down", "20000").unwrap();
+    let said = words(&state, 14_600);
+    let alone = words(&lab("your-year", &[("fleet.prices.hour_down", "20000")]), 14_600);
+    assert!(alone.contains("|€1,121,500|") && said.contains("|€1,121,500|") && said.contains("|€183,050|"), "{said}");
+}
+
+#[test]
+fn a_result_that_covers_less_time_than_another_says_so() {
+    let state = lab("the-autoscaler", &[]);
+    words(&state, 25_000);
+    state.set_setting("load.control.zone", "3").unwrap();
+    assert!(words(&state, 60_000).contains("% in the first 20 s|"), "{}", words(&state, 60_000));
+}
+
+#[test]
+fn a_migration_shows_when_each_column_is_written_and_read() {
+    let said = words(&solved("six-steps"), 13_200);
+    assert_eq!([said.matches("|written|").count(), said.matches("|read|").count()], [2, 2], "{said}");
 }

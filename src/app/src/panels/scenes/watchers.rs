@@ -73,7 +73,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     let (sin, cos) = direction(operator);
     draw_source(canvas, view, centre, point(centre.x + radii.x * cos, centre.y + radii.y * sin));
     let (steep, _) = sin_cos(step / 2.0);
-    let mut has_delays = false;
+    let mut delays = Vec::new();
     for (nth, watcher) in view.watchers.iter().enumerate() {
         let (sin, cos) = direction(nth + usize::from(nth >= operator));
         let at = point(centre.x + radii.x * cos, centre.y + radii.y * sin);
@@ -93,7 +93,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         // At the top and the bottom of the wheel, labels would stand side by side. The steepest link has its own further out.
         let is_steepest = !canvas.is_narrow && (-steep..steep).contains(&cos);
         let label = to.lerp(from, if is_steepest { 0.8 } else { 0.55 });
-        has_delays |= customer.is_some() && label_propagation_delay(canvas, view, watcher, label);
+        // Watchers that waited equally long share one label.
+        if let Some(words) = propagation_delay(view, watcher).filter(|it| customer.is_some() && !delays.contains(it)) {
+            canvas.text("mid muted halo", label, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
+            delays.push(words);
+        }
         if is_slow(canvas, watcher.id) && view.watchers.len() <= FEW {
             label_slow_link(canvas, watcher.id, at, sin.signum());
         }
@@ -102,7 +106,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     for (_, value) in &view.values[view.values.len().saturating_sub(4)..] {
         canvas.explain_cell(&["solid ", value_hue(view, *value)].concat(), &format!("price {value}"));
     }
-    if has_delays {
+    if !delays.is_empty() {
         let words = if canvas.is_narrow {
             "+ms until it had the price"
         } else {
@@ -110,7 +114,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         };
         canvas.add_to_key(html! { path.axis d="M-10 0H10" {} }, words);
     }
-    canvas.explain_leader();
+    if !view.is_pushed {
+        canvas.explain_leader();
+    }
     match (customer, canvas.is_narrow) {
         (Some(customer), _) => draw_customer_pages(canvas, view, customer, wheel),
         (None, true) => draw_value_history(canvas, view, point(0.0, wheel.y + 4.0)),
@@ -118,17 +124,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     }
 }
 
-/// Writes how long the latest value took to reach a watcher, on its link. Returns whether it has reached it.
-fn label_propagation_delay(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at: Point) -> bool {
+/// Words how long the latest value took to reach a watcher, if it has.
+fn propagation_delay(view: &WatchersView, watcher: &Watcher) -> Option<String> {
     let ([_, .., (since, value)], Some((arrived, shown))) = (&view.values[..], watcher.values.last()) else {
-        return false;
+        return None;
     };
-    let has_arrived = shown == value && arrived >= since;
-    if has_arrived {
-        let words = format!("+{}", format_duration(arrived.since(*since)));
-        canvas.text("mid muted halo", at, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
-    }
-    has_arrived
+    (shown == value && arrived >= since).then(|| format!("+{}", format_duration(arrived.since(*since))))
 }
 
 /// Labels a watcher's slow link, above or below its ring, and says what is on the way.
@@ -149,14 +150,10 @@ fn is_slow(canvas: &Canvas<'_>, id: ProcessId) -> bool {
     links.flat_map(|link| [&link.a_to_b_override, &link.b_to_a_override]).flatten().any(|it| it.latency.is_some())
 }
 
-/// Draws the source of the value in the middle: the service, or else the operator's script, with the service in a corner.
+/// Draws the source of the value in the middle: the service, or else the operator's script, which doesn't use it.
 fn draw_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, operator: Point) {
-    let (latest, corner) = (view.values.last().map_or(0, |(_, value)| *value), point(14.0, 14.0));
+    let latest = view.values.last().map_or(0, |(_, value)| *value);
     if view.is_pushed {
-        for (nth, &id) in (0_u8..).zip(&view.servers) {
-            let (column, row) = (nth.saturating_sub(2), 2_u8.saturating_sub(nth));
-            canvas.draw_replica(id, point(corner.x + 26.0 * f32::from(column), corner.y + 26.0 * f32::from(row)));
-        }
         canvas.dot("wash", centre, 34.0);
         canvas.draw_client(view.operator, point(centre.x, centre.y - 10.0));
         return canvas.text("mid muted", point(centre.x, centre.y + 14.0), "script");
@@ -342,7 +339,10 @@ fn spread_summary(canvas: &mut Canvas<'_>, view: &WatchersView, (since, value): 
     canvas.label(class, at, canvas.width - at.x, &wordings);
     if let Some(stage) = first_stage(view).filter(|_| !canvas.is_narrow) {
         let length = format_duration(stage);
+        let is_in_time = view.rollbacks.last().is_some_and(|at| *at > since && at.since(since) < stage);
+        let verdict = is_in_time.then(|| format!("stages of {length} outlast the rollback"));
         let wordings = [format!("the first stage lasts {length}"), format!("first stage: {length}")];
+        let wordings: Vec<_> = verdict.into_iter().chain(wordings).collect();
         canvas.label("muted", point(at.x, at.y + 15.0), canvas.width - at.x, &wordings);
     }
 }

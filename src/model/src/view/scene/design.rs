@@ -2,11 +2,15 @@
 
 use sim::Span;
 
+use crate::words::with_commas;
+
 /// The designs that a run shows by itself. The last one is in force.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Designs {
     /// The numbers that the results depend on, apart from the design. Results are comparable only if these are equal.
     pub assumptions: Vec<u64>,
+    /// The price of an hour of downtime, if the results are bills. It changes no run, so it isn't an assumption.
+    pub downtime_price: Option<u32>,
     /// What the results measure, such as `requests that failed`.
     pub measure: String,
     /// The designs.
@@ -26,6 +30,8 @@ pub struct Design {
     pub history_step: Span,
     /// Its result, in parts that add up. Less is better.
     pub parts: Vec<u64>,
+    /// Its minutes of downtime a year, if its result is a bill. The last part is their cost.
+    pub downtime_minutes: u64,
     /// Its result in words.
     pub result: String,
     /// The length of time that the result covers.
@@ -39,5 +45,13 @@ impl Design {
     #[must_use]
     pub fn total(&self) -> u64 {
         self.parts.iter().sum()
+    }
+
+    /// Works out its bill at a price for each hour of downtime.
+    pub fn reprice(&mut self, price: u32) {
+        if let Some(downtime) = self.parts.last_mut() {
+            *downtime = (self.downtime_minutes * u64::from(price) + 30) / 60;
+        }
+        self.result = ["€", &with_commas(self.total())].concat();
     }
 }

@@ -53,6 +53,8 @@ pub struct Instance {
     pub uses_database: bool,
     /// The columns that its program uses, each with whether it reads it.
     pub columns: Vec<(String, bool)>,
+    /// The same for each of `versions`.
+    pub columns_by_version: Vec<Vec<(String, bool)>>,
     /// The fields of a message that its program knows, if it declares them.
     pub known_fields: Option<Vec<String>>,
     /// The times in which it was crashed or paused.

@@ -125,11 +125,12 @@ fn instance(system: &Programs, world: &World<Programs>, history: &mut History, s
     let is_deployed = code.has_step(&|step| matches!(*step, Step::Deploy(to, _) if to == service));
     let named = |version: &u8| (*version, config.program_versions[usize::from(*version)].name.clone());
     let names = |names: &[crate::language::Name]| names.iter().map(ToString::to_string).collect::<Vec<_>>();
-    let columns = program.iter().flat_map(|line| match &line.step {
+    let columns_in = |line: &Line| match &line.step {
         Step::Table(TableStatement::Insert(columns)) => names(columns).into_iter().map(|name| (name, false)).collect(),
         Step::Table(TableStatement::Select(column)) => vec![(column.to_string(), true)],
         _ => Vec::new(),
-    });
+    };
+    let columns = |version: &u8| code.program(service, *version).iter().flat_map(columns_in).collect();
     let expected = |line: &Line| if let Step::Expect(fields) = &line.step { Some(names(fields)) } else { None };
     let (lines, crashed_after) = progress(code, world, (service, version), id, past.interrupted_at);
     let last_run_at = world.monitor().journal.of(id).next_back().map(|(at, _)| *at);
@@ -142,7 +143,8 @@ fn instance(system: &Programs, world: &World<Programs>, history: &mut History, s
         call: (service > 0 && code.may_call(0, service))
             .then(|| call_kind(code, service, system.shown_call_mode(service, world))),
         uses_database: program.iter().any(|line| line.step.row().is_some() || matches!(line.step, Step::Table(_))),
-        columns: columns.collect(),
+        columns: columns(&version),
+        columns_by_version: past.versions.iter().filter(|_| is_deployed).map(columns).collect(),
         known_fields: program.iter().find_map(expected),
         outages: past.outages,
         results: past.results,
@@ -164,7 +166,7 @@ fn deploy_steps(code: &Code, world: &World<Programs>, service: u8, id: ProcessId
         let is_rolled_back = lines.get(index + 1).is_some_and(|next| matches!(next.step, Step::Deploy(_, None)));
         let mut text = sql::statement(code, &lines[index], None);
         if let ([_, short, ..], Step::Deploy(..), true) = (&text[..], &lines[index].step, is_rolled_back) {
-            text.splice(..1, [", with a trial rollback", " + rollback"].map(|rest| [short, rest].concat()));
+            text.splice(..1, [", roll back, redeploy", ", undo, redo"].map(|rest| [short, rest].concat()));
         }
         is_step.then_some(DeployStep { text, started_at })
     };

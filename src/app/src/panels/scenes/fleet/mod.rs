@@ -2,6 +2,7 @@
 //! by one.
 
 mod steps;
+mod uses;
 
 use maud::html;
 use model::view::scene::{ColumnState, ColumnView, Instance, RequestResult, ServicesView};
@@ -53,8 +54,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
     let axis = TimeAxis { left: rings + canvas.desk_or_phone(68.0, 42.0), right: width, span };
     let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
+    let lift = if pitch >= uses::PITCH_MIN { 38.0 - pitch } else { -4.0 };
     let row = |nth: usize| {
-        let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
+        let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { lift } else { 6.0 };
         Row { axis, top: bottom - (pitch - 22.0).clamp(14.0, 22.0), bottom, has_heading: pitch >= 29.0 }
     };
     let headings = (0..lanes + view.instances.len()).map(row).filter(|row| row.has_heading);
@@ -63,7 +65,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
     canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
     for (nth, column) in columns.iter().enumerate() {
-        column_row(canvas, view, column, row(nth));
+        let row = row(nth);
+        let bottom = if pitch >= uses::PITCH_MIN { row.top + uses::BAR } else { row.bottom };
+        column_row(canvas, view, column, Row { bottom, ..row }, pitch < uses::PITCH_MIN);
+        if pitch >= uses::PITCH_MIN {
+            uses::draw(canvas, view, &column.name, axis, bottom);
+        }
     }
     for (nth, instance) in view.instances.iter().enumerate() {
         let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desk_or_phone(19.0, 16.0)));
@@ -99,7 +106,7 @@ fn quiet_from(view: &ServicesView) -> Option<Time> {
 }
 
 /// Draws a column's states over time, and names the instances that it fails.
-fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
+fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row, names_users: bool) {
     let (axis, now) = (row.axis, canvas.view.at);
     canvas.rect("track", point(axis.left, row.top), point(axis.right, row.bottom));
     canvas.line("axis absent", point(axis.left, row.middle()), point(axis.x(now), row.middle()));
@@ -131,7 +138,7 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
             room,
             &[&format!("{what}, but used by {users}"), &format!("{what}: {users}"), what],
         );
-    } else if state != ColumnState::Absent {
+    } else if names_users && state != ColumnState::Absent {
         let wordings = describe_use(canvas, view, &column.name);
         canvas.optional_label("muted end", point(axis.right, y), room, &wordings);
     }
@@ -177,7 +184,8 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             let count = run.len().to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
         } else if last.version < before && ends[1] - from >= 9.0 {
-            row.segment(canvas, [&["tinted ", version_hue(last.version)].concat(), ""], ends, &[]);
+            row.segment(canvas, [&["solid ", version_hue(last.version)].concat(), ""], ends, &[]);
+            canvas.dot("hollow t0", point(from.midpoint(ends[1]), row.middle()), (ends[1] - from).min(14.0) / 2.0);
             canvas.symbol("solid is-plain", point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
             canvas.add_to_key(html! { path.solid d=(ROLLBACK) {} }, "rolled back");
         } else {

@@ -12,12 +12,14 @@ const PITCH: f32 = 15.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, stall: Span, top: f32) {
     let (lone, confirmed) = (view.lone_timeout, view.confirmed_timeout);
+    // A probe has to fail first, so a timeout that is only a little shorter than the stall may do no harm.
+    let is_too_short = lone < stall && view.history.last().is_some_and(|latest| latest.wrongly_dead > 0);
     let bars = [
         (["a stall lasts"; 2], stall, "tinted t2"),
         (
             ["timeout for a lone accuser", "lone accuser waits"],
             lone,
-            if lone < stall { "solid is-fault" } else { "solid t0" },
+            if is_too_short { "solid is-fault" } else { "solid t0" },
         ),
         (["timeout once others confirm", "confirmed: waits"], confirmed, "solid t1"),
     ];
@@ -30,12 +32,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, stall: Span, top:
         let tenths = (length.0 + 50_000) / 100_000;
         let seconds = format!("{}.{} s", tenths / 10, tenths % 10);
         let remark = match nth {
-            1 if lone < stall => ": ends within a stall",
-            1 => ": outlasts a stall",
-            2 if confirmed == lone => ": no shorter",
+            1 if is_too_short => ": ends within a stall",
+            1 if lone > stall => ": outlasts a stall",
+            2 if confirmed == lone => ": the same",
             _ => "",
         };
-        let class = if nth == 1 && lone < stall { "strong is-fault" } else { "strong" };
+        let class = if nth == 1 && is_too_short { "strong is-fault" } else { "strong" };
         canvas.label(class, point(right + 6.0, y), canvas.width - right - 6.0, &[[&seconds, remark].concat(), seconds]);
     }
 }

@@ -39,7 +39,8 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         canvas,
         &view.designs,
         if is_stacked { (height - 250.0).clamp(54.0, 74.0) } else { 60.0 },
-    );
+    )
+    .with_durations();
     let floor = height - if is_stacked && comparison.has_several() { comparison.height() + 2.0 } else { 0.0 };
     let (top, bottom) = ((floor * 0.5 - 104.0).clamp(40.0, 90.0), floor - (floor * 0.27).clamp(64.0, 112.0));
     let slots = |zone: &ZoneView| zone.machines.len().max(SLOTS_MIN) as f32;
@@ -86,8 +87,14 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         outlet += width;
     }
     let is_any_starting = places.iter().any(|(machine, ..)| matches!(machine.membership, Membership::Starting(_)));
+    let is_at_limit = view.ejection_limit.is_some_and(|limit| ejected_count(view) >= limit);
     for (machine, x, is_dark) in places {
         draw_machine(canvas, machine, x, rows, is_dark, unit);
+        let is_failing = machine.passed_check == Some(false) && !canvas.is_down(machine.load.id);
+        if is_at_limit && is_failing && machine.membership == Membership::InRotation {
+            canvas.symbol("cross", point(x, serving + radius + 7.0), SMALL_CROSS);
+            canvas.add_to_key(html! { path.cross d=(SMALL_CROSS) {} }, "failed a check, but kept");
+        }
     }
     canvas.text("end strong", point(centre - BALANCER.x - 8.0, 7.0), "load balancer");
     canvas.text("end muted", point(centre - BALANCER.x - 8.0, 21.0), &format!("{} requests/s", view.demand));
@@ -123,14 +130,18 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
     }
 }
 
+fn ejected_count(view: &ZonesView) -> usize {
+    view.zones.iter().flat_map(|zone| &zone.machines).filter(|it| it.membership == Membership::Ejected).count()
+}
+
 /// Says how many machines the health checks may eject, left of the load balancer.
 fn draw_ejection_limit(canvas: &mut Canvas<'_>, view: &ZonesView, right: f32) {
-    let machines = || view.zones.iter().flat_map(|zone| &zone.machines);
-    let ejected = machines().filter(|machine| machine.membership == Membership::Ejected).count();
-    if machines().all(|machine| machine.passed_check.is_none()) {
+    if view.zones.iter().flat_map(|zone| &zone.machines).all(|machine| machine.passed_check.is_none()) {
         return;
     }
+    let ejected = ejected_count(view);
     let (class, limit) = match view.ejection_limit {
+        Some(0) => ("strong", "none may be".to_owned()),
         Some(limit) if ejected >= limit => ("strong", format!("{ejected} of {limit}: no more can go")),
         Some(limit) => ("muted", format!("{ejected} of at most {limit}")),
         None => ("muted", format!("{ejected}, with no limit")),
@@ -197,10 +208,6 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
         Membership::InRotation => {
             if machine.is_replacement {
                 canvas.add_to_key(html! { circle.machine-outline.t1.is-new r="6" {} }, "new");
-            }
-            if machine.passed_check == Some(false) {
-                canvas.symbol("cross", point(x, rows.serving_y + radius + 7.0), SMALL_CROSS);
-                canvas.add_to_key(html! { path.cross d=(SMALL_CROSS) {} }, "failed a check, but kept");
             }
             let (half, bottom) = ((radius / 2.0).min(4.5), rows.serving_y - radius - 1.0);
             canvas.draw_queue(load, point(x - half, rows.queue_y), point(x + half, bottom));
