@@ -26,7 +26,7 @@ const RING_HEIGHT_MIN: f32 = 160.0;
 
 /// The minimum width and height of a scene, on a desktop and on a phone.
 const SCENE_WIDE_MIN: (f32, f32) = (466.0, 232.0);
-const SCENE_NARROW_MIN: (f32, f32) = (340.0, 270.0);
+const SCENE_NARROW_MIN: (f32, f32) = (340.0, 255.0);
 
 /// The debounce delay for window resizes.
 const RESIZE_DEBOUNCE_MS: u32 = 100;

@@ -38,7 +38,7 @@ pub(crate) fn progress_line(state: &LabState) -> Markup {
         }
         @if challenge.fault_budget > 0 && trial.is_judged() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
         @if lost.is_none() && open.is_none() {
-            span.trial-kept { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::caption(&goal.text)) } }
+            span.trial-kept.is-reached { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::caption(&goal.text)) } }
         }
         @if lost.is_none() && open.is_some() && !kept.is_empty() {
             span.trial-kept { b { @if kept.len() > 1 { "Rules" } @else { "Rule" } } @for (nth, text) in kept.iter().enumerate() { (if nth > 0 { " · " } else { " " }) (words::caption(text)) } }

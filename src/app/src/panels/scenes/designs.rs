@@ -161,8 +161,8 @@ impl DesignComparison {
             canvas.text(if is_current { "strong" } else { "muted" }, point(x + 6.0, y), &results[nth]);
             let is_best = self.has_several() && design.total() == least && least < most && design.is_conclusive;
             let after = x + 14.0 + canvas.text_width("", &design.result);
-            if is_best && !parts.is_empty() && after + 54.0 < right {
-                canvas.text("strong", point(after, y), "cheapest");
+            if is_best && !parts.is_empty() {
+                canvas.optional_label("strong", point(after, y), right - after, &["cheapest so far", "cheapest"]);
             }
         }
         for (index, (part, hue)) in parts.iter().zip(HUES).enumerate() {

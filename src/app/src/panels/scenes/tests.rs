@@ -206,7 +206,7 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
         (Viewport::WIDE, 466, 232),
         (Viewport::WIDE, 900, 300),
         (Viewport::WIDE, 520, 700),
-        (Viewport::NARROW, 340, 270),
+        (Viewport::NARROW, 340, 255),
     ];
     assert!(labs().count() >= 45);
     for (block, seed) in labs().flat_map(|block| (0..3).map(move |seed| (block, seed))) {
@@ -477,7 +477,8 @@ fn each_copy_of_a_hot_key_shows_its_writes() {
 
 #[test]
 fn a_deployment_that_is_rolled_back_on_trial_says_so() {
-    assert!(words(&solved("six-steps"), 2_500).contains("undo, redo"));
+    let is_said = |at| key_words(&solved("six-steps"), at).iter().any(|words| words.contains("rollback"));
+    assert_eq!([is_said(200), is_said(13_200)], [false, true]);
 }
 
 #[test]
@@ -516,4 +517,19 @@ fn a_result_that_covers_less_time_than_another_says_so() {
 fn a_migration_shows_when_each_column_is_written_and_read() {
     let said = words(&solved("six-steps"), 13_200);
     assert_eq!([said.matches("|written|").count(), said.matches("|read|").count()], [2, 2], "{said}");
+}
+
+#[test]
+fn only_the_list_that_survives_is_said_to_have_won() {
+    let said = words(&lab("the-list", &[("merge.lists", "newer_wins")]), 1_560);
+    assert!(said.matches("’s list won|").count() == 1 && said.contains("ignored|"), "{said}");
+}
+
+#[test]
+fn the_remark_about_a_wrong_balance_follows_later_turns_even_after_another_fault() {
+    let state = lab("the-sleeper", &[]);
+    state.seek(ms(16_000));
+    assert!(state.act(Action::Pause(ProcessId(3).into())));
+    let said = words(&state, 16_000);
+    assert!(said.contains("|970 should be 950|") && !said.contains("should be 970"), "{said}");
 }

@@ -6,6 +6,7 @@ use model::scenario::Scheduled;
 use sim::{Action, By, Time};
 
 use super::guess;
+use crate::lab::snapshot::START;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 
@@ -48,7 +49,8 @@ pub(super) fn last_scripted_time(state: &LabState) -> Time {
 /// Returns the lesson's actions after `now`, with one combined label for each time.
 fn upcoming_actions(script: &[Scheduled], now: Time) -> Vec<(Time, String)> {
     let mut all: Vec<(Time, String)> = Vec::new();
-    for act in script.iter().filter(|act| act.by == By::Lesson && act.at > now) {
+    let sets_the_scene = |act: &Scheduled| act.at <= START && matches!(act.action, Action::Crash(_));
+    for act in script.iter().filter(|act| act.by == By::Lesson && act.at > now && !sets_the_scene(act)) {
         let Some(word) = action_label(&act.action) else { continue };
         match all.last_mut().filter(|last| last.0 == act.at) {
             Some(last) if last.1.ends_with(word) => {}

@@ -149,6 +149,21 @@ fn folded_round(write: LaneStep, token: Option<ValueCell>, highest: Option<Value
     LaneStep { lane: write.lane, text, tone: Tone::Remark, access: write.access, stored, ..LaneStep::default() }
 }
 
+/// Appends the row of some folded rounds. They carry an error along, so the latest remark about a wrong balance moves
+/// after them.
+fn add_folded_row(steps: &mut Vec<LaneStep>, row: Option<LaneStep>, payouts: usize) {
+    let Some(row) = row else { return };
+    let is_remark = |step: &LaneStep| step.tone == Tone::Fault && step.access.is_none() && step.activity.is_none();
+    let remark = steps.iter().rposition(is_remark).map(|index| steps.remove(index));
+    let moved = remark.zip(stored_in(&row, BALANCE)).map(|(remark, balance)| LaneStep {
+        lane: row.lane,
+        text: wrong_balance(&balance.text, payouts),
+        ..remark
+    });
+    steps.push(row);
+    steps.extend(moved);
+}
+
 /// Words a span in seconds, rounded up to a tenth.
 fn seconds(span: Span) -> String {
     let tenths = span.0.div_ceil(100_000);
@@ -489,30 +504,24 @@ impl Builder<'_> {
         let has_verdict = !self.anomaly.is_empty() || !self.safeguard.is_empty();
         let first_recent = self.is_notable.len().saturating_sub(if has_verdict { 0 } else { 2 });
         let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
-        let (mut turns, mut token, mut highest) = (0, None, None);
+        let (mut turns, mut writes, mut token, mut highest) = (0, 0, None, None);
         for (round, step) in self.steps {
             token = stored_in(&step, LOCK).cloned().or(token);
             highest = stored_in(&step, HIGHEST_TOKEN).cloned().or(highest);
+            let is_write = stored_in(&step, BALANCE).is_some();
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
                 (turns, highest) = (0, None);
-                steps.extend(run.take());
+                add_folded_row(&mut steps, run.take(), writes);
                 steps.push(step);
-            } else if stored_in(&step, BALANCE).is_some() {
+            } else if is_write {
                 turns += 1;
                 let count = count_with_noun(turns, "more turn");
                 let text = label!("{count} at the lock", "{count}");
                 run = Some(folded_round(step, token.clone(), highest.clone(), text));
             }
+            writes += usize::from(is_write);
         }
-        // Later turns carry the error along, so the remark about the balance moves after them.
-        let still_wrong = run.as_ref().filter(|_| !self.anomaly.is_empty()).and_then(|row| {
-            let text = wrong_balance(&stored_in(row, BALANCE)?.text, self.writers.len());
-            Some(LaneStep { lane: row.lane, text, tone: Tone::Fault, ..LaneStep::default() })
-        });
-        let is_remark =
-            |step: &mut LaneStep| step.tone == Tone::Fault && step.access.is_none() && step.activity.is_none();
-        steps.pop_if(|step| still_wrong.is_some() && is_remark(step));
-        steps.extend(run.into_iter().chain(still_wrong));
+        add_folded_row(&mut steps, run, writes);
         steps
     }
 }

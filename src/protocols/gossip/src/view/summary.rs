@@ -33,7 +33,8 @@ pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> 
     } else if system.config.busy_node.is_some() {
         vec![Figure::new("Nodes crashed", 0), wrong]
     } else {
-        vec![Figure::new("Clusters", count(clusters.len())).with_error_flag(clusters.len() > 1), wrong]
+        let clusters = Figure::new("Clusters", count(clusters.len())).with_error_flag(clusters.len() > 1);
+        vec![clusters, short("Wrongly declared dead so far", wrong)]
     };
     let cluster = |members: &Vec<ProcessId>| {
         SummaryItem::new("A cluster of", count_with_noun(members.len() as u64, "node"), names.join_with_and(members))

@@ -163,12 +163,7 @@ fn deploy_steps(code: &Code, world: &World<Programs>, service: u8, id: ProcessId
         let lines = code.program(service, version);
         let is_repeat = lines[..index].iter().any(|earlier| earlier.step == lines[index].step);
         let is_step = matches!(lines[index].step, Step::Table(_) | Step::Deploy(_, Some(_))) && !is_repeat;
-        let is_rolled_back = lines.get(index + 1).is_some_and(|next| matches!(next.step, Step::Deploy(_, None)));
-        let mut text = sql::statement(code, &lines[index], None);
-        if let ([_, short, ..], Step::Deploy(..), true) = (&text[..], &lines[index].step, is_rolled_back) {
-            text.splice(..1, [", roll back, redeploy", ", undo, redo"].map(|rest| [short, rest].concat()));
-        }
-        is_step.then_some(DeployStep { text, started_at })
+        is_step.then(|| DeployStep { text: sql::statement(code, &lines[index], None), started_at })
     };
     taken.chain(rest).filter_map(step).collect()
 }

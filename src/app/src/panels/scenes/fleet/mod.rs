@@ -10,13 +10,13 @@ use sim::{Span, Time};
 
 use super::canvas::{Canvas, TimeAxis};
 use super::program::{version_hue, version_of};
+use crate::dom::number::Coord;
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// The axis shows at least this much time, and grows with the run.
 const SPAN_MIN: Span = Span::from_secs(10);
 /// The axis stops growing this long after the last change.
 const AFTERMATH: Span = Span::from_secs(3);
-const ROLLBACK: &str = "M-4 0 3-4V4Z";
 
 /// One row of the chart.
 #[derive(Clone, Copy)]
@@ -161,15 +161,37 @@ fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [Stri
     }
 }
 
-/// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
-fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
-    let (mut from, mut before) = (row.axis.left, 0);
-    canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
+/// Consecutive requests of an instance that fared alike.
+struct Phase {
+    first: RequestResult,
+    last: RequestResult,
+    count: usize,
+}
+
+/// Groups an instance's requests by version and success. A version that is rolled back without a failure shares its
+/// phase with that rollback, so that phase begins and ends with different versions.
+fn phases(instance: &Instance) -> Vec<Phase> {
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
-    let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
-    while let Some(run) = runs.next() {
-        let last = run[run.len() - 1];
-        let next = runs.peek().map(|next| (next[0].at, next[0].version));
+    let mut phases: Vec<Phase> = Vec::new();
+    for run in instance.results.chunk_by(|one, next| kind(one) == kind(next)) {
+        let (first, last, count) = (run[0], run[run.len() - 1], run.len());
+        match phases.last_mut() {
+            Some(phase) if kind(&first).zip(kind(&phase.last)).is_some_and(|(now, before)| now < before) => {
+                (phase.last, phase.count) = (last, phase.count + count);
+            }
+            _ => phases.push(Phase { first, last, count }),
+        }
+    }
+    phases
+}
+
+/// Draws an instance's requests over time, in the colour of their version.
+fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
+    let mut from = row.axis.left;
+    canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
+    let phases = phases(instance);
+    for (nth, &Phase { first, last, count }) in phases.iter().enumerate() {
+        let next = phases.get(nth + 1).map(|next| (next.first.at, next.first.version));
         let current = instance.versions.last().map_or(last.version, |(version, _)| *version);
         let (until, successor) = next.unwrap_or((canvas.view.at, current));
         let mut ends = [from, row.axis.x(until)];
@@ -181,17 +203,14 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             }
         }
         if last.succeeded == Some(false) {
-            let count = run.len().to_string();
+            let count = count.to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
-        } else if last.version < before && ends[1] - from >= 9.0 {
-            row.segment(canvas, [&["solid ", version_hue(last.version)].concat(), ""], ends, &[]);
-            canvas.dot("hollow t0", point(from.midpoint(ends[1]), row.middle()), (ends[1] - from).min(14.0) / 2.0);
-            canvas.symbol("solid is-plain", point(from.midpoint(ends[1]), row.middle()), ROLLBACK);
-            canvas.add_to_key(html! { path.solid d=(ROLLBACK) {} }, "rolled back");
-        } else {
+        } else if first.version == last.version {
             version_segment(canvas, instance, row, last.version, ends);
+        } else {
+            rollback_segment(canvas, row, [last.version, first.version], ends);
         }
-        (from, before) = (ends[1], last.version);
+        from = ends[1];
     }
     for (index, name) in &instance.versions {
         canvas.explain_cell(&["solid ", version_hue(*index)].concat(), name);
@@ -206,6 +225,17 @@ fn version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, versi
     let name = instance.versions.iter().find(|(index, _)| *index == version).map(|(_, name)| name.as_str());
     let [shape, words] = ["solid ", "on-solid "].map(|class| [class, version_hue(version)].concat());
     row.segment(canvas, [&shape, &words], ends, name.as_slice());
+}
+
+/// Draws a part of an instance's bar in the colours of both an old version and a new one, split along its diagonal.
+fn rollback_segment(canvas: &mut Canvas<'_>, row: Row, versions: [u8; 2], [from, to]: [f32; 2]) {
+    let [old, new] = versions.map(|version| ["solid is-area ", version_hue(version)].concat());
+    row.segment(canvas, [&old, ""], [from, to], &[]);
+    canvas.path(&new, &format!("M{} {}H{}V{}Z", Coord(from), Coord(row.bottom), Coord(to), Coord(row.top)));
+    canvas.add_to_key(
+        html! { rect class=(old) x="-9" y="-7" width="18" height="14" {} path class=(new) d="M-9 7H9V-7Z" {} },
+        if canvas.is_narrow { "with a rollback" } else { "both in turn: a rollback" },
+    );
 }
 
 /// Writes an instance's version, and what that does with the columns.

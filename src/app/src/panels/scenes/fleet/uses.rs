@@ -4,6 +4,7 @@
 use model::view::scene::{Instance, ServicesView};
 use sim::Time;
 
+use super::{Phase, phases};
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::stage::scene::point;
 
@@ -18,7 +19,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, column: &str, a
     for (y, is_read, words) in [(top + LINE * 0.6, false, "written"), (top + LINE * 1.6, true, "read")] {
         let spans =
             merged(view.instances.iter().flat_map(|it| spans_of(it, column, is_read, canvas.view.at)).collect());
-        for &(from, to) in &spans {
+        for &(from, to) in spans.iter().filter(|(from, to)| axis.x(*to) - axis.x(*from) >= 12.0) {
             let (left, right) = (axis.x(from), axis.x(to));
             canvas.line("strand is-plain", point(left, y), point(right, y));
             canvas.symbol("strand is-plain", point(left, y), "M0-3V3");
@@ -28,20 +29,21 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, column: &str, a
     }
 }
 
-/// Returns the times from the first to the last of an instance's consecutive requests that use the column.
+/// Returns the times of an instance's phases that use the column.
 fn spans_of(instance: &Instance, column: &str, is_read: bool, now: Time) -> Vec<(Time, Time)> {
     let uses = |version: u8| {
         let nth = instance.versions.iter().position(|(index, _)| *index == version);
         let columns = nth.map_or(&instance.columns, |nth| &instance.columns_by_version[nth]);
         columns.iter().any(|(name, reads)| name == column && *reads == is_read)
     };
-    let mut runs = instance.results.chunk_by(|one, next| uses(one.version) == uses(next.version)).peekable();
-    let mut spans = Vec::new();
-    while let Some(run) = runs.next() {
-        let until = if runs.peek().is_some() { run[run.len() - 1].at } else { now };
-        spans.extend(uses(run[0].version).then_some((run[0].at, until)));
-    }
-    spans
+    let phases = phases(instance);
+    let span = |(nth, phase): (usize, &Phase)| {
+        let until = phases.get(nth + 1).map_or(now, |next| next.first.at);
+        let is_used = |phase: &Phase| uses(phase.first.version) || uses(phase.last.version);
+        let goes_on = phases.get(nth + 1).is_none_or(is_used);
+        is_used(phase).then_some((phase.first.at, if goes_on { until } else { phase.last.at }))
+    };
+    phases.iter().enumerate().filter_map(span).collect()
 }
 
 fn merged(mut spans: Vec<(Time, Time)>) -> Vec<(Time, Time)> {

@@ -143,8 +143,11 @@ fn draw_machine_row(
         canvas.explain_cell("solid t1", &format!("hot key’s writes: {} per copy", per_second(hot_writes)));
     }
     let rate = per_second(load.calls);
-    if home.has_hot_key && !is_lost && served - reads >= 62.0 {
+    let has_flame = home.has_hot_key && !is_lost && served - reads >= 20.0;
+    if has_flame {
         canvas.symbol("flame", point(reads + 11.0, y + 1.0), FLAME);
+    }
+    if has_flame && served - reads >= 62.0 {
         canvas.text(&["on-solid ", hue].concat(), point(reads + 22.0, y), &rate);
         let wordings = [format!("{} too many", per_second(load.excess())), "too many".to_owned()];
         canvas.optional_label("mid on-solid is-fault", point(served.midpoint(end), y), end - served - 6.0, &wordings);

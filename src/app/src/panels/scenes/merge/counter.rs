@@ -205,7 +205,7 @@ fn draw_escrow_share(
         hue(nth),
         point(scale.left, y - half),
         point(scale.x(used) + 1.5, y + half),
-        &[format!("{used} in"), used.to_string()],
+        &[format!("{used} let in"), used.to_string()],
     );
     let words = if used + free == 0 { "no share".to_owned() } else { format!("{free} free") };
     let (width, mut x) = (canvas.text_width("", &words) + 8.0, end + 7.0);

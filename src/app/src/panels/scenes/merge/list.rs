@@ -120,6 +120,10 @@ fn draw_sent_list(
             cell(canvas, theirs, point(x, y), point((pitch / 2.0 - 5.0).min(38.0), 9.0), true);
         }
         let (hue, wordings): (&str, Vec<String>) = match (theirs.state, mine.state) {
+            (ItemState::Listed | ItemState::Resurrected, ItemState::Lost) => (
+                "is-fault",
+                vec![format!("{name}’s list is older: ignored"), "older: ignored".into(), "ignored".into()],
+            ),
             (_, ItemState::Lost) => ("is-fault", vec![format!("{name}’s list won"), "lost".into()]),
             (ItemState::Listed | ItemState::Resurrected, ItemState::Resurrected) => {
                 ("is-fault", vec!["deleted, but back".into(), "is back".into()])

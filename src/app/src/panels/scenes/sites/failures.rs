@@ -33,8 +33,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
     let named = &outages[..if count > 1 { outages.len().min(BANDS_MAX) } else { 0 }];
     let least = if has_pile { PILE_MIN } else { STRIP_MIN * count as f32 };
     let has_causes = count > 1 && base - top >= least + CAUSES;
+    let survived = survived_power_cuts(view);
     if has_causes {
-        label_outage_causes(canvas, view, named, axis, top);
+        label_outage_causes(canvas, view, named, &survived, axis, top);
     }
     let top = top + if has_causes { CAUSES } else { 0.0 };
     let pile = if has_pile { ((base - top) / 3.0).max(PILE_MIN) } else { 0.0 };
@@ -50,22 +51,28 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
         let mut bands = String::new();
         named.iter().for_each(|&span| add_span_rect(&mut bands, axis, span, top, base, 2.0));
         canvas.path("band", &bands);
-        draw_survived_power_cuts(canvas, view, axis, [top, base]);
+        draw_survived_power_cuts(canvas, &survived, axis, [top, base]);
     }
 }
 
 /// Returns the power cuts that took machines down and left the service up, each with its room.
-fn survived_power_cuts(view: &SitesView) -> impl Iterator<Item = (ProcessId, Time)> {
+fn survived_power_cuts(view: &SitesView) -> Vec<(ProcessId, Time)> {
     let cuts = view.rooms.iter().flat_map(|room| room.failed_at.iter().map(|at| (room.id, *at)));
     cuts.filter(|(_, at)| {
         down_at(view, *at).any(|(_, is_shared)| is_shared)
             && !view.outages.iter().any(|(from, to)| (*from..=*to).contains(at))
     })
+    .collect()
 }
 
-fn draw_survived_power_cuts(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, base]: [f32; 2]) {
+fn draw_survived_power_cuts(
+    canvas: &mut Canvas<'_>,
+    survived: &[(ProcessId, Time)],
+    axis: TimeAxis,
+    [top, base]: [f32; 2],
+) {
     let mut bands = String::new();
-    for (_, at) in survived_power_cuts(view).take(BANDS_MAX) {
+    for &(_, at) in survived.iter().take(BANDS_MAX) {
         add_span_rect(&mut bands, axis, (at, at), top, base, 3.0);
     }
     canvas.path("band is-survived", &bands);
@@ -190,15 +197,22 @@ fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelat
 }
 
 /// Names the causes of outages above the chart, as far as there is room for their names.
-fn label_outage_causes(canvas: &mut Canvas<'_>, view: &SitesView, outages: &[(Time, Time)], axis: TimeAxis, top: f32) {
+fn label_outage_causes(
+    canvas: &mut Canvas<'_>,
+    view: &SitesView,
+    outages: &[(Time, Time)],
+    survived: &[(ProcessId, Time)],
+    axis: TimeAxis,
+    top: f32,
+) {
     let mut labels: Vec<(bool, Time, String)> =
         outages.iter().map(|&outage| (false, outage.0, outage_cause_names(canvas, view, outage))).collect();
-    labels.extend(survived_power_cuts(view).map(|(room, at)| (true, at, canvas.name(room) + " off")));
+    labels.extend(survived.iter().map(|&(room, at)| (true, at, canvas.name(room) + " off")));
     // Those that stopped the service come first, and among them the shared causes.
     labels.sort_unstable_by_key(|&(is_masked, at, _)| {
         (is_masked, !down_at(view, at).any(|(_, is_shared)| is_shared), at)
     });
-    let survived: Vec<f32> = survived_power_cuts(view).map(|(_, at)| axis.x(at)).collect();
+    let survived: Vec<f32> = survived.iter().map(|(_, at)| axis.x(*at)).collect();
     let mut taken = Vec::new();
     labels.retain(|(_, at, words)| {
         let half_width = canvas.text_width("", words) / 2.0 + 7.0;
@@ -280,8 +294,11 @@ fn draw_machines_down_chart(canvas: &mut Canvas<'_>, view: &SitesView, axis: Tim
     canvas.path("solid is-fault", &fatal);
     let y = base - unit * (too_many as f32 - 0.5);
     canvas.line("limit", point(axis.left, y), point(axis.right, y));
-    let label = y.min(base - 19.0);
-    canvas.text("strong", point(0.0, label - 7.0), &format!("{too_many} down"));
-    canvas.text("muted", point(0.0, label + 7.0), "= outage");
+    let rest: &[&str] = if base - top >= 56.0 { &["at once", "= outage"] } else { &["= outage"] };
+    let label = y.min(base - 5.0 - 14.0 * rest.len() as f32) - 7.0;
+    canvas.text("strong", point(0.0, label), &format!("{too_many} down"));
+    for (nth, words) in (1_u8..).zip(rest) {
+        canvas.text("muted", point(0.0, label + 14.0 * f32::from(nth)), words);
+    }
     canvas.line("guide", point(axis.left, base), point(axis.right, base));
 }

@@ -33,7 +33,8 @@ pub(super) fn draw(
         let (class, heading) = (if is_current { "strong" } else { "muted" }, y + HEADING / 2.0 + (pitch - ROW.0) / 4.0);
         let result = comparison.result_in_full(design);
         let room = axis.right - axis.left - canvas.text_width("", &result) - 8.0;
-        canvas.label(class, point(axis.left, heading), room, &[comparison.name(design)]);
+        let name = comparison.name(design);
+        canvas.label(class, point(axis.left, heading), room, &[&name, name.trim_end_matches(" a year")]);
         canvas.text(&["end ", class].concat(), point(axis.right, heading), &result);
         let strip = [heading + HEADING / 2.0, y + pitch - 1.0];
         draw_strip(canvas, design, axis, strip);
