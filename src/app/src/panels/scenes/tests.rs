@@ -476,9 +476,14 @@ fn each_copy_of_a_hot_key_shows_its_writes() {
 }
 
 #[test]
-fn a_deployment_that_is_rolled_back_on_trial_says_so() {
-    let is_said = |at| key_words(&solved("six-steps"), at).iter().any(|words| words.contains("rollback"));
-    assert_eq!([is_said(200), is_said(13_200)], [false, true]);
+fn each_version_of_a_migration_has_one_bar_that_overlaps_the_next() {
+    let state = solved("six-steps");
+    let said = words(&state, 13_200);
+    for name in ["|old|", "|writes both|", "|reads new|", "|new only|"] {
+        assert_eq!(said.matches(name).count(), 1, "{name}: {said}");
+    }
+    assert!(key_words(&state, 13_200).iter().any(|words| words.starts_with("both in use")));
+    assert!(!words(&lab("the-rename", &[]), 9_000).contains("overlap"), "one change keeps a lane for each instance");
 }
 
 #[test]
@@ -511,12 +516,6 @@ fn a_result_that_covers_less_time_than_another_says_so() {
     words(&state, 25_000);
     state.set_setting("load.control.zone", "3").unwrap();
     assert!(words(&state, 60_000).contains("% in the first 20 s|"), "{}", words(&state, 60_000));
-}
-
-#[test]
-fn a_migration_shows_when_each_column_is_written_and_read() {
-    let said = words(&solved("six-steps"), 13_200);
-    assert_eq!([said.matches("|written|").count(), said.matches("|read|").count()], [2, 2], "{said}");
 }
 
 #[test]

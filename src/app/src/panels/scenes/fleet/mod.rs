@@ -1,16 +1,14 @@
-//! A table's columns and a service's instances on one time axis. The table changes in an instant, and the instances one
-//! by one.
+//! A table's columns and a service's instances or versions on one time axis. The table changes in an instant, and the
+//! instances one by one.
 
 mod steps;
-mod uses;
+mod versions;
 
-use maud::html;
 use model::view::scene::{ColumnState, ColumnView, Instance, RequestResult, ServicesView};
 use sim::{Span, Time};
 
 use super::canvas::{Canvas, TimeAxis};
 use super::program::{version_hue, version_of};
-use crate::dom::number::Coord;
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// The axis shows at least this much time, and grows with the run.
@@ -54,23 +52,26 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
     let axis = TimeAxis { left: rings + canvas.desk_or_phone(68.0, 42.0), right: width, span };
     let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
-    let lift = if pitch >= uses::PITCH_MIN { 38.0 - pitch } else { -4.0 };
     let row = |nth: usize| {
-        let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { lift } else { 6.0 };
+        let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
         Row { axis, top: bottom - (pitch - 22.0).clamp(14.0, 22.0), bottom, has_heading: pitch >= 29.0 }
     };
-    let headings = (0..lanes + view.instances.len()).map(row).filter(|row| row.has_heading);
-    let headings: Vec<_> = headings.map(|row| [row.top - 15.0, row.top]).collect();
+    let spans = versions::spans(view, canvas.view.at);
+    // A lane for each instance is clear only for a single change of version.
+    let is_scripted = !canvas.state.lab().scenario.script.is_empty();
+    let is_deployed = view.instances.iter().any(|instance| !instance.versions.is_empty());
+    let by_version = is_deployed && (!is_scripted || spans.len() > 2 || view.instances.iter().any(was_rolled_back));
+    let versions_top = top + pitch * lanes as f32 + 4.0;
+    let headings =
+        (0..lanes + if by_version { 0 } else { view.instances.len() }).map(row).filter(|row| row.has_heading);
+    let headings = headings.map(|row| [row.top - 15.0, row.top]);
+    let headings: Vec<_> =
+        headings.chain(by_version.then_some([versions_top, versions_top + versions::HEADING])).collect();
     steps::draw_step_markers(canvas, &view.deploy_steps, axis, [top - 8.0, canvas.height - 4.0], &headings);
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
     canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
     for (nth, column) in columns.iter().enumerate() {
-        let row = row(nth);
-        let bottom = if pitch >= uses::PITCH_MIN { row.top + uses::BAR } else { row.bottom };
-        column_row(canvas, view, column, Row { bottom, ..row }, pitch < uses::PITCH_MIN);
-        if pitch >= uses::PITCH_MIN {
-            uses::draw(canvas, view, &column.name, axis, bottom);
-        }
+        column_row(canvas, view, column, row(nth));
     }
     for (nth, instance) in view.instances.iter().enumerate() {
         let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desk_or_phone(19.0, 16.0)));
@@ -84,7 +85,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         );
         let (from, to) = (point(rings + canvas.body(instance.id).half_size.x + 3.0, y), point(rings + 23.0, store));
         canvas.route(instance.id, database.id, from, to, point(canvas.desk_or_phone(7.0, 5.0) * (nth + 1) as f32, 0.0));
-        instance_row(canvas, instance, row);
+        if !by_version {
+            instance_row(canvas, instance, row);
+        }
+    }
+    if by_version {
+        versions::draw(canvas, &spans, axis, [versions_top, canvas.height - 4.0]);
     }
     draw_clients(canvas, &view.instances, row(lanes).top.midpoint(canvas.height) - 6.0);
     if let Some(deployer) = &view.deployer {
@@ -93,6 +99,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         canvas.draw_unplaced_clients(deployer.id, point(width - 13.0, at.y), point(0.0, 28.0), false);
         steps::draw_step_list(canvas, &view.deploy_steps, at.x - 30.0);
     }
+}
+
+fn was_rolled_back(instance: &Instance) -> bool {
+    instance.results.windows(2).any(|pair| pair[1].version < pair[0].version)
 }
 
 /// Returns the time from which nothing more happens after the steps of a deployment, if it has any.
@@ -106,7 +116,7 @@ fn quiet_from(view: &ServicesView) -> Option<Time> {
 }
 
 /// Draws a column's states over time, and names the instances that it fails.
-fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row, names_users: bool) {
+fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
     let (axis, now) = (row.axis, canvas.view.at);
     canvas.rect("track", point(axis.left, row.top), point(axis.right, row.bottom));
     canvas.line("axis absent", point(axis.left, row.middle()), point(axis.x(now), row.middle()));
@@ -136,9 +146,9 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
             "strong is-fault end",
             point(axis.right, y),
             room,
-            &[&format!("{what}, but used by {users}"), &format!("{what}: {users}"), what],
+            &[&format!("{what}, but used by {users}"), &format!("{what} for {users}"), what],
         );
-    } else if names_users && state != ColumnState::Absent {
+    } else if state != ColumnState::Absent {
         let wordings = describe_use(canvas, view, &column.name);
         canvas.optional_label("muted end", point(axis.right, y), room, &wordings);
     }
@@ -161,37 +171,15 @@ fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [Stri
     }
 }
 
-/// Consecutive requests of an instance that fared alike.
-struct Phase {
-    first: RequestResult,
-    last: RequestResult,
-    count: usize,
-}
-
-/// Groups an instance's requests by version and success. A version that is rolled back without a failure shares its
-/// phase with that rollback, so that phase begins and ends with different versions.
-fn phases(instance: &Instance) -> Vec<Phase> {
-    let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
-    let mut phases: Vec<Phase> = Vec::new();
-    for run in instance.results.chunk_by(|one, next| kind(one) == kind(next)) {
-        let (first, last, count) = (run[0], run[run.len() - 1], run.len());
-        match phases.last_mut() {
-            Some(phase) if kind(&first).zip(kind(&phase.last)).is_some_and(|(now, before)| now < before) => {
-                (phase.last, phase.count) = (last, phase.count + count);
-            }
-            _ => phases.push(Phase { first, last, count }),
-        }
-    }
-    phases
-}
-
-/// Draws an instance's requests over time, in the colour of their version.
+/// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
 fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
     let mut from = row.axis.left;
     canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
-    let phases = phases(instance);
-    for (nth, &Phase { first, last, count }) in phases.iter().enumerate() {
-        let next = phases.get(nth + 1).map(|next| (next.first.at, next.first.version));
+    let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
+    let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
+    while let Some(run) = runs.next() {
+        let last = run[run.len() - 1];
+        let next = runs.peek().map(|next| (next[0].at, next[0].version));
         let current = instance.versions.last().map_or(last.version, |(version, _)| *version);
         let (until, successor) = next.unwrap_or((canvas.view.at, current));
         let mut ends = [from, row.axis.x(until)];
@@ -203,12 +191,10 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
             }
         }
         if last.succeeded == Some(false) {
-            let count = count.to_string();
+            let count = run.len().to_string();
             row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
-        } else if first.version == last.version {
-            version_segment(canvas, instance, row, last.version, ends);
         } else {
-            rollback_segment(canvas, row, [last.version, first.version], ends);
+            version_segment(canvas, instance, row, last.version, ends);
         }
         from = ends[1];
     }
@@ -227,24 +213,17 @@ fn version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, versi
     row.segment(canvas, [&shape, &words], ends, name.as_slice());
 }
 
-/// Draws a part of an instance's bar in the colours of both an old version and a new one, split along its diagonal.
-fn rollback_segment(canvas: &mut Canvas<'_>, row: Row, versions: [u8; 2], [from, to]: [f32; 2]) {
-    let [old, new] = versions.map(|version| ["solid is-area ", version_hue(version)].concat());
-    row.segment(canvas, [&old, ""], [from, to], &[]);
-    canvas.path(&new, &format!("M{} {}H{}V{}Z", Coord(from), Coord(row.bottom), Coord(to), Coord(row.top)));
-    canvas.add_to_key(
-        html! { rect class=(old) x="-9" y="-7" width="18" height="14" {} path class=(new) d="M-9 7H9V-7Z" {} },
-        if canvas.is_narrow { "with a rollback" } else { "both in turn: a rollback" },
-    );
+/// Lists the columns that a program writes, and those that it reads.
+fn written_and_read(columns: &[(String, bool)]) -> [String; 2] {
+    [false, true].map(|is_read| {
+        let names = columns.iter().filter(|(_, reads)| *reads == is_read).map(|(name, _)| name.as_str());
+        names.collect::<Vec<_>>().join(", ")
+    })
 }
 
 /// Writes an instance's version, and what that does with the columns.
 fn draw_instance_heading(canvas: &mut Canvas<'_>, instance: &Instance, at: Point, width: f32) {
-    let used = |is_read: bool| {
-        let columns = instance.columns.iter().filter(|(_, reads)| *reads == is_read);
-        columns.map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(", ")
-    };
-    let (version, writes, reads) = (version_of(instance).1, used(false), used(true));
+    let (version, [writes, reads]) = (version_of(instance).1, written_and_read(&instance.columns));
     let (class, wordings) = match (&*writes, &*reads) {
         (_, "") => ("sql muted", [format!("INSERT INTO orders ({writes})"), format!("INSERT {writes}")]),
         ("", _) => ("sql muted", [format!("SELECT {reads} FROM orders"), format!("SELECT {reads}")]),

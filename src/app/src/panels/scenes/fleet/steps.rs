@@ -19,7 +19,7 @@ pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], righ
         let at = point(left + 8.0 + width * (nth / ROWS) as f32, 8.0 + LINE * (nth % ROWS) as f32);
         let (disc, class) = if step.started_at.is_some() { ("is-plain", "sql") } else { ("t0", "sql faint") };
         canvas.badge(disc, at, first + nth + 1);
-        canvas.label(class, point(at.x + 12.0, at.y), width - 22.0, &step.text);
+        canvas.label(class, point(at.x + 12.0, at.y), width - 28.0, &step.text);
     }
 }
 
