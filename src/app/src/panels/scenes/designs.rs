@@ -3,6 +3,7 @@
 use core::cell::RefCell;
 
 use model::view::scene::{Design, Designs};
+use model::words::with_commas;
 use sim::{Action, By};
 
 use super::canvas::Canvas;
@@ -58,7 +59,7 @@ impl DesignComparison {
         }
         let mut all = kept.clone();
         if let Some(price) = designs.downtime_price {
-            all.iter_mut().for_each(|design| design.reprice(price));
+            all.iter_mut().for_each(|design| reprice(design, price));
         }
         for design in &designs.all {
             all.retain(|other| other.settings != design.settings);
@@ -207,6 +208,14 @@ pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
         to.x - from.x - 8.0,
         &wordings,
     );
+}
+
+/// Works out a design's bill at a price for each hour of downtime.
+fn reprice(design: &mut Design, price: u32) {
+    if let Some(downtime) = design.parts.last_mut() {
+        *downtime = (design.downtime_minutes * u64::from(price) + 30) / 60;
+    }
+    design.result = ["€", &with_commas(design.total())].concat();
 }
 
 /// Returns the first number in some words.

@@ -95,7 +95,7 @@ pub(super) fn on_line(
 }
 
 /// Makes room between two major marks that are too close for a label. The first gets its label before it if that is
-/// free, and else the label of the second too.
+/// free. Otherwise a crash, which the picture shows, gives way to a command, and any other mark takes both labels.
 fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
     let width = |text: &str| 4.0 + text.chars().count() as f32 * LETTER;
     for nth in 0..marks.len() {
@@ -109,6 +109,8 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
         let free_from = earlier.iter().map(|it| scale.x(it.at) + width(&it.long_label) + 6.0).fold(0.0, f32::max);
         if let Some(text) = [&first.long_label, &first.short_label].into_iter().find(|it| x - width(it) >= free_from) {
             first.label_before = Some(text.clone());
+        } else if first.is_harm && !second.is_harm {
+            first.rank = Rank::Minor;
         } else {
             first.long_label = joined_label(&first.long_label, &second.long_label);
             second.rank = Rank::Minor;
@@ -268,6 +270,7 @@ pub(super) const fn is_harm(kind: EventKind) -> bool {
 #[cfg(test)]
 mod tests {
     use model::testing::ms;
+    use reactive_graph::prelude::*;
 
     use super::joined_label;
     use crate::lab::fixture::solved;
@@ -277,8 +280,13 @@ mod tests {
     fn a_command_right_after_a_crash_keeps_its_label() {
         let state = solved("replace-two");
         state.seek(ms(10_000));
-        let drawn = scripted_actions(&state).0;
-        assert!(drawn.contains("text-anchor=\"end\">crash") && drawn.contains("\">remove C</text>"), "{drawn}");
+        let drawn = |width| {
+            state.timeline_px.set(width);
+            scripted_actions(&state).0
+        };
+        let (desk, phone) = (drawn(600.0), drawn(290.0));
+        assert!(desk.contains("text-anchor=\"end\">crash") && desk.contains(">remove C</text>"), "{desk}");
+        assert!(phone.contains(">−C</text>"), "{phone}");
     }
 
     #[test]

@@ -95,11 +95,12 @@ pub(super) fn scripted_actions(state: &LabState, scale: TimelineScale, now: Time
 #[cfg(test)]
 mod tests {
     use super::*;
+    use model::testing::ms;
     use sim::ProcessId;
 
     #[test]
     fn each_moment_ahead_is_named_once() {
-        let act = |at, by, action| Scheduled { at: Time(at), by, action };
+        let act = |at, by, action| Scheduled { at: ms(at), by, action };
         let crash = |id: u8| Action::Crash(ProcessId(id).into());
         let script = [
             act(1, By::Lesson, crash(0)),
@@ -109,6 +110,8 @@ mod tests {
             act(7, By::Lesson, Action::HealAll),
             act(8, By::Lesson, Action::Request { to: ProcessId(3).into(), op: Op::Get { key: "x".to_owned() } }),
         ];
-        assert_eq!(upcoming_actions(&script, Time(1)), [(Time(5), "crash".to_owned()), (Time(7), "heal".to_owned())]);
+        let expected = [(ms(5), "crash".to_owned()), (ms(7), "heal".to_owned())];
+        assert_eq!(upcoming_actions(&script, ms(1)), expected);
+        assert_eq!(upcoming_actions(&script, Time::ZERO), expected, "the first crash only sets the scene");
     }
 }

@@ -2,8 +2,6 @@
 
 use sim::Span;
 
-use crate::words::with_commas;
-
 /// The designs that a run shows by itself. The last one is in force.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Designs {
@@ -45,13 +43,5 @@ impl Design {
     #[must_use]
     pub fn total(&self) -> u64 {
         self.parts.iter().sum()
-    }
-
-    /// Works out its bill at a price for each hour of downtime.
-    pub fn reprice(&mut self, price: u32) {
-        if let Some(downtime) = self.parts.last_mut() {
-            *downtime = (self.downtime_minutes * u64::from(price) + 30) / 60;
-        }
-        self.result = ["€", &with_commas(self.total())].concat();
     }
 }
