@@ -105,10 +105,15 @@ impl DesignComparison {
             .join(", ")
     }
 
-    /// Adds its length to each result that covers much less time than another.
+    /// Adds its length to each result that covers much less time than another. Unless its run is still going, it loses
+    /// its bar, which couldn't be compared with the others.
     pub(super) fn with_durations(mut self) -> Self {
         let longest = self.designs.iter().map(|design| design.duration.0).max().unwrap_or(0);
-        for design in self.designs.iter_mut().filter(|it| it.is_conclusive && it.duration.0 < longest * 3 / 4) {
+        let is_short = |design: &Design| design.is_conclusive && design.duration.0 < longest * 3 / 4;
+        for (nth, design) in self.designs.iter_mut().enumerate().filter(|(_, design)| is_short(design)) {
+            if nth != self.current {
+                design.parts.clear();
+            }
             let share = design.result.split(',').next().unwrap_or_default();
             design.result = format!("{share} in the first {} s", design.duration.0 / 1_000_000);
         }

@@ -511,11 +511,19 @@ fn designs_that_were_tried_get_the_bill_that_a_run_at_the_new_price_has() {
 }
 
 #[test]
-fn a_result_that_covers_less_time_than_another_says_so() {
+fn a_result_that_covers_less_time_than_another_says_so_and_has_no_bar() {
     let state = lab("the-autoscaler", &[]);
     words(&state, 25_000);
     state.set_setting("load.control.zone", "3").unwrap();
     assert!(words(&state, 60_000).contains("% in the first 20 s|"), "{}", words(&state, 60_000));
+    let bars =
+        |state: &LabState| illustrate(state, DESK).unwrap().markup.matches("<rect class=\"solid is-fault\"").count();
+    let with_short_run = bars(&state);
+    for zone in ["1", "3"] {
+        state.set_setting("load.control.zone", zone).unwrap();
+        words(&state, 60_000);
+    }
+    assert_eq!(bars(&state), with_short_run + 1);
 }
 
 #[test]
