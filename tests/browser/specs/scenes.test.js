@@ -168,7 +168,7 @@ test('a press on a room cuts its power, and the room goes dark', async (t) => {
   assert.equal(await plate.root.locator('.walls.is-dark').count(), 1);
 });
 
-test('the designs that a reader tries stay side by side, until the business changes', async (t) => {
+test('the designs that a reader tries stay side by side, and get new bills when the business changes', async (t) => {
   const { plate } = await open(t, lessons.zones, 'your-year');
   const press = (name) => plate.root.locator('.row').getByRole('button', { name, exact: true }).click();
   const bills = async () => (await words(plate)).filter((text) => text.startsWith('€'));
@@ -176,7 +176,7 @@ test('the designs that a reader tries stay side by side, until the business chan
   await press('2');
   await until('both bills', bills, (all) => all.join(' ') === '€12,700 €4,850');
   await press('Payments');
-  await until('one bill', bills, (all) => all.join(' ') === '€183,050');
+  await until('the new bills', bills, (all) => all.join(' ') === '€1,121,500 €183,050');
 });
 
 test('a machine in a chart of load can be pressed and paused', async (t) => {
