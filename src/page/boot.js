@@ -39,37 +39,24 @@ const inPieces = async piece => {
   }
 };
 
-// Other chunks of the app are modules of their own, which share the first one's memory. A file holds one module or more,
-// each after its number and its length. It is fetched once, and again if that failed. A small module can lie in several
-// files, and is instantiated once.
-const files = {};
-const file = url => files[url] ??= fetch(url)
+// Other chunks of the app are modules of their own, which share the first one's memory. Each is fetched once, and again
+// if that failed.
+const instances = {};
+const instantiateFile = url => instances[url] ??= fetch(url)
   .then(async answer => {
     if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
-    const bytes = await answer.arrayBuffer();
-    const modules = [];
-    let at = 0;
-    await inPieces(() => {
-      const head = new DataView(bytes, at);
-      const code = bytes.slice(at + 8, at += 8 + head.getUint32(4, true));
-      const compiled = Promise.all([head.getUint32(0, true), WebAssembly.compile(code)]);
-      compiled.catch(() => {});   // it is told below
-      modules.push(compiled);
-      return at < bytes.byteLength;
-    });
-    return Promise.all(modules);
+    const canStream = answer.headers.get('content-type') === 'application/wasm';
+    const module = await (canStream ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer()));
+    await load();
+    return WebAssembly.instantiate(module, { __wasm_split: exported });
   })
   .catch(error => {
-    delete files[url];
+    delete instances[url];
     throw error;
   });
-const instances = {};
 const instantiate = async name => {
   const urls = document.querySelector(`meta[name="app-${name}"]`)?.content.split(' ') ?? [];
-  const modules = urls.map(url => file(new URL(url, document.baseURI).href));
-  const [glue, , ...compiled] = await Promise.all([load(), equipped, ...modules]);
-  const imports = { __wasm_split: exported };
-  await Promise.all(compiled.flat().map(([number, module]) => instances[number] ??= WebAssembly.instantiate(module, imports)));
+  const [glue] = await Promise.all([load(), equipped, ...urls.map(url => instantiateFile(new URL(url, document.baseURI).href))]);
   return glue;
 };
 

@@ -4,22 +4,16 @@
 /** @typedef {{ run_job(chunks: string, job: string, post: (reports: string) => void): void }} App */
 
 /**
- * Instantiates the app and its further modules. A file holds one or more, each after its number and its length.
+ * Instantiates the app and its further modules.
  * @param {string} glue @param {string} wasm @param {string[]} files @returns {Promise<App>}
  */
 async function load(glue, wasm, files) {
   const [app, first, ...answers] = await Promise.all([import(glue), ...[wasm, ...new Set(files)].map(url => fetch(url))]);
   const imports = { __wasm_split: await app.default({ module_or_path: first }) };
-  const modules = new Map();
-  for (const answer of answers) {
+  await Promise.all(answers.map(async answer => {
     if (!answer.ok) throw new Error(`${answer.url}: ${answer.status}`);
-    const bytes = await answer.arrayBuffer();
-    for (let at = 0; at < bytes.byteLength;) {
-      const head = new DataView(bytes, at);
-      modules.set(head.getUint32(0, true), bytes.slice(at + 8, at += 8 + head.getUint32(4, true)));
-    }
-  }
-  await Promise.all([...modules.values()].map(code => WebAssembly.instantiate(code, imports)));
+    await WebAssembly.instantiate(await answer.arrayBuffer(), imports);
+  }));
   return app;
 }
 

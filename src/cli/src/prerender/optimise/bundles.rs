@@ -2,53 +2,47 @@
 //!
 //! The splitter makes a module for each set of parts that share something, and most of those are tiny.
 
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::split::Parted;
-use crate::prerender::{Problem, files, shell};
 
 /// The largest module that lies in one file with others that other parts need.
 const SHARED_MAX: usize = 32 * 1024;
 
-/// Writes the files, and returns the names of those that each part needs. A file holds one module or more, each after its
-/// number and its length, which are 32 bits in little-endian order.
-pub(super) fn write(out: &Path, parted: &Parted) -> Result<BTreeMap<String, Vec<String>>, Problem> {
-    let mut contents: BTreeMap<String, Vec<u8>> = BTreeMap::new();
-    let mut needs: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for (number, module) in (0_u32..).zip(&parted.others) {
-        let code = fs::read(module).map_err(|source| Problem::io(module, source))?;
-        let users = parted.lines.iter().filter(|(_, line)| line.contains(module));
-        let users: Vec<&str> = users.map(|(part, _)| part.as_str()).collect();
-        let mut holders = Vec::new();
-        for user in &users {
-            let stem = file_of(user, &users, code.len());
-            if !holders.contains(&stem) {
-                let length = u32::try_from(code.len()).unwrap_or(u32::MAX);
-                let content = contents.entry(stem.clone()).or_default();
-                content.extend([&number.to_le_bytes()[..], &length.to_le_bytes(), &code].concat());
-                holders.push(stem.clone());
-            }
-            let needed = needs.entry(user).or_default();
-            if !needed.contains(&stem) {
-                needed.push(stem);
-            }
-        }
-    }
-    let mut names = BTreeMap::new();
-    for (stem, content) in contents {
-        let all = out.join("part.small.wasm");
-        files::write(&all, &content)?;
-        names.insert(stem.clone(), shell::rename(out, &all, &format!("part-{stem}"), "wasm")?);
-    }
-    let named =
-        |(part, stems): (&str, Vec<String>)| (part.to_owned(), stems.iter().map(|stem| names[stem].clone()).collect());
-    Ok(needs.into_iter().map(named).collect())
+/// The files of the later chunks, by their stems.
+#[derive(Default)]
+pub(super) struct Bundles<'a> {
+    /// The modules that go into each file.
+    pub(super) contents: BTreeMap<String, Vec<&'a [u8]>>,
+    /// The files that each chunk needs.
+    pub(super) needs: BTreeMap<String, Vec<String>>,
 }
 
-/// The chunks of Leptos components. The first three are only ever loaded with `controls`.
-const COMPONENTS: [&str; 7] = ["details", "menus", "playground", "history", "files", "presenter", "repair"];
+impl<'a> Bundles<'a> {
+    /// Assigns each of the `modules`, which are the contents of [`Parted::others`], to one file or more.
+    pub(super) fn new(parted: &Parted, modules: &'a [Vec<u8>]) -> Self {
+        let mut bundles = Self::default();
+        for (path, code) in parted.others.iter().zip(modules) {
+            let users = parted.lines.iter().filter(|(_, line)| line.contains(path));
+            let users: Vec<&str> = users.map(|(chunk, _)| chunk.as_str()).collect();
+            let mut holders = BTreeSet::new();
+            for user in &users {
+                let stem = file_of(user, &users, code.len());
+                if holders.insert(stem.clone()) {
+                    bundles.contents.entry(stem.clone()).or_default().push(code);
+                }
+                let needed = bundles.needs.entry((*user).to_owned()).or_default();
+                if !needed.contains(&stem) {
+                    needed.push(stem);
+                }
+            }
+        }
+        bundles
+    }
+}
+
+/// The chunks of `app::components`. The first four are only ever loaded with `controls`.
+const COMPONENTS: [&str; 8] = ["details", "menus", "playground", "remote", "history", "files", "presenter", "repair"];
 /// The chunks that only a Web Worker loads.
 const WORKERS: [&str; 2] = ["attack_worker", "repair_worker"];
 
@@ -65,11 +59,13 @@ fn file_of(chunk: &str, users: &[&str], size: usize) -> String {
             _ => file_of(chunk, &in_page, size),
         };
     }
-    // A tab of the details is loaded with them. It has its own copy of what it shares with one other tab at most.
+    // A tab of the details is loaded with them. They hold what most tabs need, unless the tab that most labs open on
+    // doesn't. A tab has its own copy of the rest.
     let is_tab = |user: &str| user.starts_with("tab_");
     if users.iter().any(|user| is_tab(user)) {
         let mut merged: Vec<&str> = users.iter().copied().filter(|user| !is_tab(user)).collect();
-        let is_common = merged.contains(&"details") || merged.contains(&"controls") || users.len() - merged.len() > 2;
+        let is_popular = users.len() - merged.len() > 2 && users.contains(&"tab_machines");
+        let is_common = merged.contains(&"details") || merged.contains(&"controls") || is_popular;
         if is_common && !merged.contains(&"details") {
             merged.insert(0, "details");
         }
@@ -81,7 +77,7 @@ fn file_of(chunk: &str, users: &[&str], size: usize) -> String {
     }
     let (components, others): (Vec<&str>, Vec<&str>) = users.iter().partition(|user| COMPONENTS.contains(user));
     let (is_large, has_controls) = (size > SHARED_MAX, others.contains(&"controls"));
-    let is_standalone = |chunk: &&str| COMPONENTS[3..].contains(chunk);
+    let is_standalone = |chunk: &&str| COMPONENTS[4..].contains(chunk);
     if is_large && has_controls && components.iter().any(is_standalone) {
         "common".to_owned()
     } else if !COMPONENTS.contains(&chunk) {
@@ -156,6 +152,7 @@ mod tests {
     fn a_tab_finds_in_the_details_only_what_most_tabs_need() {
         assert_eq!(files(&["tab_machines", "tab_results"], 100), ["tab_machines", "tab_results"]);
         assert_eq!(files(&["tab_machines", "tab_results", "tab_export"], 100), ["details"; 3]);
+        assert_eq!(files(&["tab_logs", "tab_results", "tab_export"], 100), ["tab_logs", "tab_results", "tab_export"]);
         assert_eq!(files(&["controls", "tab_export"], 100), ["controls"; 2]);
     }
 

@@ -1,15 +1,19 @@
 //! What makes the page's code small for readers: it is parted, and goes through Binaryen and terser.
 
 mod bundles;
+mod merge;
 mod names;
 mod split;
 mod streams;
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
 
+use self::bundles::Bundles;
+use self::split::Parted;
 use super::cache::{Cache, Key};
 use super::shell::{Shell, rename, without_comments};
 use super::{Parting, Problem, files, tool};
@@ -29,8 +33,7 @@ pub(super) fn site(
     let whole = out.join(&shell.app_wasm);
     if let Some(parted) = split::part(parting, out)? {
         prune(binaryen, &parted.glue, &parted.shared, &parted.first)?;
-        shrink(binaryen, parted.others.iter().chain([&parted.first]), cache)?;
-        shell.parts = bundles::write(out, &parted)?;
+        shell.parts = write_chunks(&parted, out, binaryen, cache)?;
         files::write(&out.join(&shell.app_js), files::read(&parted.glue)?.as_bytes())?;
         shell.app_wasm = rename(out, &parted.first, "app-opt", "wasm")?;
         files::remove_all(&whole)?;
@@ -54,6 +57,38 @@ pub(super) fn site(
     Ok(())
 }
 
+/// Merges the later modules into files, and shrinks those and the first module. Returns the files that each chunk needs.
+fn write_chunks(
+    parted: &Parted,
+    out: &Path,
+    binaryen: &Path,
+    cache: &Cache,
+) -> Result<BTreeMap<String, Vec<String>>, Problem> {
+    let unmergeable = |why| Problem::Shell(format!("the page's code can't be merged: {why}"));
+    let modules = parted.others.iter().map(|module| read(module)).collect::<Result<Vec<_>, _>>()?;
+    let end_of_constants = merge::end_of_constants(&parted.linked).map_err(unmergeable)?;
+    let first = merge::with_variables(&read(&parted.first)?, &modules, end_of_constants).map_err(unmergeable)?;
+    files::write(&parted.first, &first)?;
+
+    let Bundles { contents, needs } = Bundles::new(parted, &modules);
+    let merged = files::each(&Vec::from_iter(&contents), |(stem, modules)| {
+        let path = parted.folder.join(format!("part-{stem}.wasm"));
+        files::write(&path, &merge::merge(modules, end_of_constants).map_err(unmergeable)?).map(|()| path)
+    })?;
+    shrink(binaryen, merged.iter().chain([&parted.first]), cache)?;
+
+    let mut names = BTreeMap::new();
+    for (stem, path) in contents.keys().zip(&merged) {
+        names.insert(stem, rename(out, path, &format!("part-{stem}"), "wasm")?);
+    }
+    let named = |stems: Vec<String>| stems.iter().map(|stem| names[stem].clone()).collect();
+    Ok(needs.into_iter().map(|(chunk, stems)| (chunk, named(stems))).collect())
+}
+
+fn read(path: &Path) -> Result<Vec<u8>, Problem> {
+    fs::read(path).map_err(|source| Problem::io(path, source))
+}
+
 /// Takes out of a WASM what neither the glue nor `others` reach through its exports, and shortens the names that it shares
 /// with the glue.
 fn prune(binaryen: &Path, glue: &Path, others: &[String], module: &Path) -> Result<(), Problem> {
@@ -64,15 +99,13 @@ fn prune(binaryen: &Path, glue: &Path, others: &[String], module: &Path) -> Resu
     // Without it, the WASM is larger, and that is all.
     let _ = tool::run(metadce.arg(module).arg("-f").arg(&graph).arg("-g").arg("-o").arg(module));
     files::remove_all(&graph)?;
-    let code = fs::read(module).map_err(|source| Problem::io(module, source))?;
-    let (script, code) = names::shortened(&script, &code)?;
+    let (script, code) = names::shortened(&script, &read(module)?)?;
     files::write(glue, script.as_bytes())?;
     files::write(module, &code)
 }
 
 /// Makes WASM smaller, each file in its place, unless the cache has the result.
 fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>, cache: &Cache) -> Result<(), Problem> {
-    let read = |path: &Path| fs::read(path).map_err(|source| Problem::io(path, source));
     let version = read(&binaryen.join("package.json"))?;
     let mut due = Vec::new();
     for module in modules {

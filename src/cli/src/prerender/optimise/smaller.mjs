@@ -85,7 +85,7 @@ function byLikeness(functions) {
   });
   const having = new Map();
   for (const [nth, own] of runs.entries()) {
-    for (const run of own) having.set(run, [...having.get(run) ?? [], nth]);
+    for (const run of own) (having.get(run) ?? having.set(run, []).get(run)).push(nth);
   }
   const left = new Set(functions.keys());
   const common = new Float64Array(functions.length);

@@ -16,6 +16,8 @@ use crate::prerender::{Parting, Problem, files, tool};
 /// The modules as files in a folder of their own, before they are made small.
 pub(super) struct Parted {
     pub(super) folder: PathBuf,
+    /// What they were split from.
+    pub(super) linked: Vec<u8>,
     /// The first module's glue.
     pub(super) glue: PathBuf,
     /// The first module.
@@ -57,7 +59,7 @@ pub(super) fn part(tools: &Parting, out: &Path) -> Result<Option<Parted>, Proble
     files::write(&glue, own_loader(&own_start(&made)?)?.as_bytes())?;
     let shared = shared(&files::read(&folder.join(LOADER))?);
     let first = folder.join("app_bg.wasm");
-    Ok(Some(Parted { glue, first, others: parted.split_modules, lines, shared, folder }))
+    Ok(Some(Parted { linked: wasm, glue, first, others: parted.split_modules, lines, shared, folder }))
 }
 
 /// The glue with calls into the page that are made where they stand. wasm-bindgen has each that may throw made by a helper
