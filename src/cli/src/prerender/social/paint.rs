@@ -23,16 +23,17 @@ pub(super) fn paint(svg: &str, fonts: &Fonts) -> Result<Vec<u8>, String> {
 pub(super) struct Fonts(Vec<FontData>);
 
 /// Their families and whether they are italic, in the order of [`Fonts`]; the first is used where a name is unknown.
-const FONTS: [(&str, bool, &str); 9] = [
+const FONTS: [(&str, bool, &str); 10] = [
     ("Cutset Sans", false, "sans"),
     ("Cutset Display", false, "serif-display"),
     ("Cutset Serif", false, "serif-text"),
     ("Cutset Serif", true, "serif-italic"),
-    ("IBM Plex Mono", false, "ibm-plex-mono-latin-500-normal"),
+    ("Cutset Mono", false, "mono-medium"),
     ("Cutset Sans", false, "sans-accents"),
     ("Cutset Display", false, "serif-display-accents"),
     ("Cutset Serif", false, "serif-text-accents"),
     ("Cutset Serif", true, "serif-italic-accents"),
+    ("Cutset Mono", false, "mono-medium-accents"),
 ];
 /// How many places after a font its accented letters stand.
 const ACCENTS: u64 = 5;
