@@ -33,6 +33,8 @@ struct Builder<'a> {
     lock_times: Vec<(Time, Option<Time>)>,
     /// The payments that have had to wait for its locks.
     blocked: Vec<Payment>,
+    /// Whether a database has decided alone at its deadline.
+    has_guess: bool,
 }
 
 /// Shows the transfer that has been in doubt for longest, or else the latest.
@@ -63,6 +65,7 @@ pub(super) fn sequence(system: &Commit, names: &Names, timeline: &Timeline<Commi
         crashed_at,
         lock_times,
         blocked,
+        has_guess: false,
     };
     let events = trace.since(begin.id.0 as usize).take_while(|event| event.at <= timeline.now());
     events.take(EVENTS_MAX).for_each(|event| builder.read(event, begin.at));
@@ -290,6 +293,7 @@ impl Builder<'_> {
         let was_prepared = self.sequence.locks.iter().any(|lock| lock.lane == lane);
         match authority {
             Authority::Deadline => {
+                self.has_guess = true;
                 _ = self.step(at, lane, Tone::Fault, label(&["stops waiting after 2 s", "2 s deadline", "deadline"]));
             }
             Authority::Operator => _ = self.step(at, lane, Tone::Warning, label(&["an operator decides", "by hand"])),
@@ -337,6 +341,8 @@ impl Builder<'_> {
             let amount = transfer.payment.amount;
             let place = if transfer.imbalance() < 0 { "neither account" } else { "both accounts" };
             self.sequence.verdict.0 = vec![format!("for now, €{amount} is in {place}")];
+        } else if self.has_guess && !transfer.states.contains(&Some(LocalState::Prepared)) {
+            self.sequence.verdict.0 = label(&["That was a guess: the two agree only by luck", "right only by luck"]);
         }
     }
 }
