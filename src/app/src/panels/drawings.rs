@@ -19,14 +19,13 @@ mod standstill;
 #[cfg(test)]
 mod tests;
 mod traffic;
-mod voters;
 
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
 #[cfg(feature = "ssr")]
 #[must_use]
 pub fn has_drawings(lab: &lesson::Lab, telling: &lesson::lab::Telling) -> bool {
     let stake = &telling.stake;
-    let is_under_load = !lab.scenario.protocol.has_kv_clients() && stake.scene().is_none();
+    let is_under_load = !lab.scenario.protocol.has_kv_clients() && !stake.has_scene();
     is_under_load || stake.hides_stage() || crate::stage::picture::has_strip(lab, stake)
 }
 

@@ -100,7 +100,7 @@ pub(crate) fn selection_toolbar(state: &LabState) -> Markup {
 
 /// Returns the moves that the selected process offers.
 pub(crate) fn moves_of_selection(state: &LabState) -> Vec<Move> {
-    let Some(id) = state.selected_process().filter(|_| state.lesson_text.stake.scene().is_some()) else {
+    let Some(id) = state.selected_process().filter(|_| state.lesson_text.stake.has_scene()) else {
         return Vec::new();
     };
     scene_of(state).moves_of(id).map(|(it, _)| it.clone()).collect()

@@ -45,12 +45,12 @@ thread_local! {
 
 /// Returns a lab's illustration, if it has one and the code has loaded.
 pub(crate) fn of(state: &LabState, frame: Viewport) -> Option<Illustration> {
-    ILLUSTRATE.get().filter(|_| state.lesson_text.stake.scene().is_some())?(state, frame)
+    ILLUSTRATE.get().filter(|_| state.lesson_text.stake.has_scene())?(state, frame)
 }
 
 /// Whether a lab has an illustration whose code hasn't loaded yet.
 pub(crate) fn is_loading(state: &LabState) -> bool {
-    state.lesson_text.stake.scene().is_some() && ILLUSTRATE.get().is_none()
+    state.lesson_text.stake.has_scene() && ILLUSTRATE.get().is_none()
 }
 
 /// Wraps a mark of an illustration for its legend.

@@ -136,7 +136,7 @@ fn render(context: &Context, source: &Source, block: &LabBlock, number: &str) ->
     let lab = Lab { size: Size::Small, number: number.to_owned(), ..block.opening() };
     let back = links.to(&format!("{}#{}", source.path, lab.id));
     let drawings = app::has_drawings(&lab, &block.telling).then_some("drawings");
-    let scenes = block.telling.stake.scene().map(|_| "scenes");
+    let scenes = block.telling.stake.has_scene().then_some("scenes");
     let parts = drawings.into_iter().chain(scenes).chain([lab.scenario.protocol.name()]).collect();
     let preview = html! {
         link rel="alternate" type="application/json+oembed" href=(url.of(&context.path) + OEMBED);

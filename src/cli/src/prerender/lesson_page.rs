@@ -76,7 +76,7 @@ fn credit(origin: Origin) -> Markup {
 fn parts(lesson: &Lesson) -> BTreeSet<&str> {
     let protocols = lesson.page.labs().map(|block| block.lab.scenario.protocol.name());
     let drawn = lesson.page.labs().filter(|block| app::has_drawings(&block.lab, &block.telling)).map(|_| "drawings");
-    let scenes = lesson.page.labs().filter_map(|block| block.telling.stake.scene()).map(|_| "scenes");
+    let scenes = lesson.page.labs().filter(|block| block.telling.stake.has_scene()).map(|_| "scenes");
     protocols.chain(drawn).chain(scenes).chain(lesson.page.boards().map(|_| "history")).collect()
 }
 

@@ -118,6 +118,8 @@ pub enum Drawing {
     Topic,
     /// The scene of a coordinator between two databases.
     Commit,
+    /// The scene of a cluster's voters, after each change.
+    Members,
 }
 
 impl Drawing {
@@ -138,7 +140,7 @@ impl Drawing {
         all.into_iter().find(|drawing| drawing.scene().is_some_and(|kind| run.scene(kind).is_some()))
     }
 
-    /// Returns its kind of scene, if the stage draws it. The other pictures stand in the stage's place.
+    /// Returns the kind of scene that it needs from the protocol, if any.
     #[must_use]
     pub const fn scene(self) -> Option<SceneKind> {
         match self {
@@ -151,7 +153,7 @@ impl Drawing {
             Self::Gossip => Some(SceneKind::Gossip),
             Self::Topic => Some(SceneKind::Topic),
             Self::Commit => Some(SceneKind::Commit),
-            Self::Load | Self::Traffic | Self::Logs | Self::Cards => None,
+            Self::Load | Self::Traffic | Self::Logs | Self::Cards | Self::Members => None,
         }
     }
 }
@@ -250,7 +252,13 @@ impl Stake {
             && self.standstill.is_none()
     }
 
-    /// Returns the kind of scene that the stage draws, if the lab asks for one.
+    /// Whether the stage draws a scene.
+    #[must_use]
+    pub fn has_scene(&self) -> bool {
+        self.scene().is_some() || self.picture == Some(Drawing::Members)
+    }
+
+    /// Returns the kind of scene that the stage needs from the protocol, if any.
     #[must_use]
     pub fn scene(&self) -> Option<SceneKind> {
         self.picture?.scene()
@@ -265,7 +273,7 @@ impl Stake {
     /// Whether a picture stands in the stage's place.
     #[must_use]
     pub fn hides_stage(&self) -> bool {
-        self.picture.is_some() && self.scene().is_none()
+        self.picture.is_some() && !self.has_scene()
     }
 
     /// The key whose copies are shown.

@@ -129,7 +129,7 @@ impl Reader<'_, '_, '_> {
             stake.holdings.get_or_insert(Holdings::Figures);
         }
         // A scene has the figures under it anyway.
-        if stake.scene().is_some() {
+        if stake.has_scene() {
             stake.holdings.take_if(|holdings| *holdings == Holdings::Figures);
         }
         stake
@@ -153,6 +153,10 @@ impl Reader<'_, '_, '_> {
             Drawing::Gossip => (has_scene(), "the protocol `gossip`"),
             Drawing::Topic => (has_scene(), "the protocol `consumers`"),
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
+            Drawing::Members => (
+                self.scenario.protocol.name() == "raft" && self.scenario.nodes.len() <= model::view::REPLICAS_MAX,
+                "the protocol `raft`, with up to seven servers",
+            ),
             Drawing::Map => {
                 (has_scene(), "services in a chain, a fan or a fleet, or up to 12 shops that follow a price")
             }

@@ -214,7 +214,7 @@ fn no_last_sentence_outlives_its_figures() {
         soon != end && run.view().nodes.iter().all(|node| node.status == Status::Up)
     };
     let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs());
-    let with_figures = labs.filter(|block| block.telling.stake.scene().is_some());
+    let with_figures = labs.filter(|block| block.telling.stake.has_scene());
     let stale: Vec<_> = with_figures.filter(is_stale).map(|block| &block.lab.id).collect();
     assert!(stale.is_empty(), "{stale:?}");
 }

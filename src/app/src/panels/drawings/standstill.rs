@@ -3,7 +3,6 @@
 use maud::{Markup, html};
 use reactive_graph::prelude::*;
 
-use super::voters::voters;
 use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
 use crate::stage::words::caption;
@@ -18,7 +17,6 @@ pub(super) fn standstill(state: &LabState, words: &str) -> Markup {
             p { b { (caption(words)) } " for" }
             strong { @if (1..100_000).contains(&stuck) { "<0.1" } @else { (seconds(stuck)) } " s" }
             @if stuck > 0 { p { "of " (seconds(now.0)) " s" } }
-            (voters(state))
         }
     }
 }

@@ -4,7 +4,6 @@ use check::{Goal, Predicate, SpanText};
 use lesson::lab::{NamedGoal, Stake};
 use lesson::{Challenge, Size};
 use maud::Render as _;
-use model::op::{Admin, Op};
 use model::testing::ms;
 use protocol_load::{CallConfig, LoadConfig, Tier, Workload};
 use registry::ProtocolConfig;
@@ -67,25 +66,6 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     assert_eq!(tenths(4_000), election);
     (1..4).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
     assert_eq!(tenths(6_000), election + 20);
-}
-
-#[test]
-fn the_voters_appear_once_they_change_with_the_majority_that_they_need() {
-    let state = unscripted_lab(lab(Size::Small));
-    assert!(state.act(Action::Expire { who: ProcessId(0).into(), timer: "election".into() }));
-    state.seek(ms(500));
-    assert_eq!(voters::voters(&state).0, "");
-    assert!(state.act(Action::Request { to: ProcessId(0).into(), op: Op::Admin(Admin::Remove(ProcessId(4))) }));
-    assert!(state.act(Action::Crash(ProcessId(1).into())));
-    state.seek(ms(1_000));
-    let steps = "voters A B C D E 5 of 5 up B down A C D E B 4 of 5 up remove E A C D B 3 up, needs 3";
-    assert_eq!(read(&voters::voters(&state)), steps);
-    assert!(!voters::voters(&state).0.contains("is-short"));
-    assert!(scripted_actions(&state).0.contains("<title>remove E</title>"));
-    assert!(state.act(Action::Crash(ProcessId(0).into())));
-    state.seek(ms(2_000));
-    assert!(read(&voters::voters(&state)).ends_with("remove E A C D B 3 of 4 up A down C D A B 2 up, needs 3"));
-    assert!(voters::voters(&state).0.contains("is-short"));
 }
 
 #[test]

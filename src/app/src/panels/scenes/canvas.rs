@@ -131,7 +131,7 @@ impl<'a> Canvas<'a> {
     }
 
     /// Draws a number in a disc.
-    pub(super) fn badge(&mut self, class: &str, at: Point, number: usize) {
+    pub(super) fn number_badge(&mut self, class: &str, at: Point, number: usize) {
         self.dot(&["solid ", class].concat(), at, 7.5);
         self.text(&["mid on-solid ", class].concat(), at, &number.to_string());
     }

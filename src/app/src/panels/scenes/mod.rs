@@ -1,4 +1,4 @@
-//! The scenes: lanes, maps, pipelines, sites, keys, merges, gossip, topics and commits. The page fetches them with the labs that use them.
+//! The scenes: lanes, maps, pipelines, sites, keys, merges, gossip, topics, commits and members. The page fetches them with the labs that use them.
 //!
 //! Each module turns one [`SceneView`] into marks on a [`Canvas`]. It also places the processes and routes their links,
 //! so that the stage can make them pressable ([`crate::stage::illustration`]).
@@ -14,6 +14,7 @@ mod gossip;
 mod keys;
 mod lanes;
 mod machines;
+mod members;
 mod merge;
 mod pipeline;
 mod program;
@@ -24,22 +25,25 @@ mod topic;
 mod traffic;
 mod watchers;
 
+use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
 
 use self::canvas::Canvas;
-pub(crate) use super::figures::run_statistics;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::{Illustration, legend_symbol};
 
 /// Draws a lab's scene at its cursor.
 pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
-    let (snapshot, kind) = (state.snapshot.get(), state.lesson_text.stake.scene_anywhere()?);
-    let scene = state.with_run(|run| run.scene(kind))?;
+    let snapshot = state.snapshot.get();
     let mut canvas = Canvas::new(state, &snapshot, frame);
-    match &scene {
+    if state.lesson_text.stake.picture == Some(Drawing::Members) {
+        members::draw(&mut canvas);
+        return Some(canvas.finish());
+    }
+    match &scene_view(state)? {
         SceneView::Lanes(view) => lanes::draw(&mut canvas, view),
         SceneView::Attempts(view) => attempts::draw(&mut canvas, view),
         SceneView::Services(view) => match view.layout {
@@ -59,6 +63,24 @@ pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustrati
         SceneView::Commit(view) => commit::draw(&mut canvas, view),
     }
     Some(canvas.finish())
+}
+
+fn scene_view(state: &LabState) -> Option<SceneView> {
+    let kind = state.lesson_text.stake.scene_anywhere()?;
+    state.with_run(|run| run.scene(kind))
+}
+
+/// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
+pub(crate) fn run_statistics(state: &LabState) -> Markup {
+    let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
+    let is_repeated =
+        is_gossip && matches!(scene_view(state), Some(SceneView::Gossip(view)) if gossip::compares_sizes(state, &view));
+    let figures = super::figures::run_statistics(state);
+    if is_repeated {
+        html! { div.vh { (figures) } }
+    } else {
+        figures
+    }
 }
 
 /// Draws the key of the marks that are in the scene.

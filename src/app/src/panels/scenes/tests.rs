@@ -15,7 +15,7 @@ use crate::stage::scene::ProcessArea;
 const DESK: Viewport = Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380);
 
 fn labs() -> impl Iterator<Item = &'static LabBlock> {
-    course_labs().filter(|block| block.telling.stake.scene().is_some())
+    course_labs().filter(|block| block.telling.stake.has_scene())
 }
 
 /// Two lessons have a lab called `the-checker`. The last one is `the-checker 2`.
@@ -265,7 +265,7 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
         let text = format!("{head}\nprotocol = \"{protocol}\"\nnodes = [{}]\n{settings}", nodes(count));
         let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
         let run = lab.start();
-        let picture = lesson::lab::Drawing::scene_of(&run);
+        let picture = Drawing::scene_of(&run);
         let mut state = LabState::new(lab, run);
         state.lesson_text.stake.picture = picture;
         for (at, frame) in
@@ -286,7 +286,7 @@ fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
         let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both };
         lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::By::Lesson, action });
         let run = lab.start();
-        let picture = lesson::lab::Drawing::scene_of(&run);
+        let picture = Drawing::scene_of(&run);
         let mut state = LabState::new(lab, run);
         state.lesson_text.stake.picture = picture;
         let mut places = std::collections::BTreeSet::new();
@@ -458,10 +458,75 @@ fn a_lone_accusers_timeout_is_held_against_the_stall() {
 
 #[test]
 fn probing_costs_a_node_the_same_in_a_small_cluster_as_in_a_large_one() {
-    for nodes in ["10", "100"] {
-        let said = words(&lab("a-hundred-nodes", &[("gossip.nodes", nodes)]), 8_000);
-        assert!(said.contains("probing takes 2 packets/s per node"), "{said}");
+    let (state, mut columns) = (lab("a-hundred-nodes", &[]), Vec::new());
+    assert!(words(&state, 8_000).contains("|100|2|…|"));
+    for nodes in ["100", "30", "10"] {
+        state.set_setting("gossip.nodes", nodes).unwrap();
+        let said = words(&state, 20_000);
+        let figures = state.with_run(|run| run.summary()).figures;
+        let seconds = figures.iter().find(|figure| figure.name == "Seconds to find out").unwrap().value;
+        columns.insert(0, format!("|{nodes}|2|{seconds} s"));
+        assert!(said.contains(&columns.concat()), "{columns:?}: {said}");
     }
+    state.set_setting("network.loss", "10%").unwrap();
+    assert!(words(&state, 20_000).contains("|try another size|"), "runs with other assumptions aren't compared");
+}
+
+fn membership_lab(id: &str) -> LabState {
+    opened(labs().find(|block| block.lab.id == id && block.lab.scenario.protocol.name() == "raft").unwrap(), &[])
+}
+
+#[test]
+fn a_voter_that_never_starts_raises_the_majority_and_stops_writes() {
+    let state = membership_lab("the-typo");
+    assert!(words(&state, 2_400).contains("|C crashes|A|B|C|go on|2 up, needs 2|"), "{}", words(&state, 2_400));
+    assert!(!words(&state, 2_400).contains("|stop"));
+    let said = words(&state, 9_000);
+    let stuck = "|add D|never started|A|B|C|D|stop for 4.0 s|2 up, needs 3|remove D|refused: that needs a majority too|C is up|A|B|C|D|back after 0.4 s|";
+    assert!(said.contains(stuck), "{said}");
+}
+
+#[test]
+fn a_learner_has_a_seat_but_doesnt_count_until_it_is_promoted() {
+    let said = words(&membership_lab("remove-first"), 9_000);
+    let last = "|add D|as learner|A|B|D|go on|2 up, needs 2|promote D|A|B|D|go on|3 up, needs 2|";
+    assert!(said.contains(last) && !said.contains("|stop") && !said.contains("refused"), "{said}");
+}
+
+#[test]
+fn a_new_voter_doesnt_count_as_ready_until_it_has_caught_up() {
+    let state = membership_lab("the-typo");
+    state.seek(ms(2_400));
+    assert!(state.act(Action::Restart(ProcessId(3).into())));
+    let (during, after) = (words(&state, 3_000), words(&state, 4_400));
+    assert!(during.contains("|add D|must catch up|A|B|D|C|stop for 0.4 s|2 ready, needs 3|"), "{during}");
+    assert!(!during.contains("caught up") && after.contains("|D caught up|A|B|D|C|go on|3 up, needs 3|"), "{after}");
+}
+
+#[test]
+fn a_guess_at_the_deadline_is_called_one_even_if_it_does_no_harm() {
+    let verdict = |policy| words(&lab("the-deadline", &[("commit.in_doubt", policy)]), 4_000).contains("only by luck");
+    assert_eq!(["commit", "abort", "ask"].map(verdict), [true, false, false]);
+}
+
+#[test]
+fn a_partition_names_an_owner_that_doesnt_stand_beside_it() {
+    let state = opened(
+        labs().find(|block| block.lab.title == "A crash" && block.lab.scenario.protocol.name() == "consumers").unwrap(),
+        &[],
+    );
+    assert_eq!([1_000, 14_800].map(|at| words(&state, at).contains("|read by C|")), [false, true]);
+}
+
+#[test]
+fn a_stall_belongs_to_the_step_that_caused_it() {
+    let state = membership_lab("replace-two");
+    state.seek(ms(2_000));
+    let remove_leader = model::Op::Admin(model::op::Admin::Remove(ProcessId(0)));
+    assert!(state.act(Action::Request { to: ProcessId(0).into(), op: remove_leader }));
+    let said = words(&state, 5_000);
+    assert!(said.contains("|go on|2 up, needs 2|remove A|B|C|stop for 3.0 s|1 up, needs 2|"), "{said}");
+    assert!(!words(&solved("replace-two"), 12_000).contains("|stop"));
 }
 
 #[test]

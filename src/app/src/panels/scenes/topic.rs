@@ -65,7 +65,7 @@ impl Row {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
     let consumers_x = canvas.width - if canvas.width < 440.0 { 80.0 } else { 136.0 };
-    let (left, right) = (canvas.desk_or_phone(52.0, 40.0), consumers_x - canvas.desk_or_phone(62.0, 38.0));
+    let (left, right) = (canvas.desk_or_phone(52.0, 43.0), consumers_x - canvas.desk_or_phone(62.0, 46.0));
     let height = (canvas.height - HEADER) / view.partitions.len().max(1) as f32;
     let longest = view.partitions.iter().map(|partition| partition.records.len()).fold(1, usize::max);
     let pitch = ((right - left) / longest as f32).clamp(PITCH.0, PITCH.1);
@@ -229,6 +229,18 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         let fits_right = x + canvas.text_width("", &text) + 8.0 < row.right;
         let (class, shift) = if fits_right { ("halo strong", 5.0) } else { ("halo end strong", -5.0) };
         canvas.text(class, point(x + shift, row.top - 18.0), &text);
+        // The line to an owner that stands elsewhere is hard to follow, so name it on the side that is free.
+        if let Some(owner) = partition.owner.filter(|id| (canvas.body(*id).at.y - row.middle()).abs() > height / 2.0) {
+            let width = canvas.text_width("", &text) + 16.0;
+            let (before, after) = if fits_right { (x - 8.0, x + width) } else { (x - width, x + 8.0) };
+            let (class, at, room) = if before - row.left > row.right - after {
+                ("strong", row.left, before - row.left)
+            } else {
+                ("end strong", row.right, row.right - after)
+            };
+            let name = canvas.name(owner);
+            canvas.optional_label(class, point(at, row.top - 18.0), room, &[format!("read by {name}")]);
+        }
     }
     if let Some(position) = next_offset(partition) {
         canvas.symbol("solid t0", point(row.x(position) + row.pitch / 2.0, row.top), POINTER);

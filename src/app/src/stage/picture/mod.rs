@@ -9,7 +9,7 @@ mod sides;
 
 use std::sync::Arc;
 
-use lesson::lab::{People, Stake};
+use lesson::lab::{Drawing, People, Stake};
 use lesson::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::View;
@@ -296,7 +296,7 @@ pub(crate) fn viewports(state: &LabState) -> Vec<(Viewport, &'static str)> {
 pub(crate) fn wide_viewport(state: &LabState) -> Viewport {
     let lab = state.lab();
     match lab.size {
-        _ if state.lesson_text.stake.scene().is_some() => Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380),
+        _ if state.lesson_text.stake.has_scene() => Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380),
         _ if MAP_ARRANGEMENT.get().is_some() => Viewport::MAP,
         Size::Hero if has_rows(lab) => Viewport::HERO,
         _ if has_rows(lab) => Viewport::WIDE.with_layout(Layout::Rows, 588, 380),
@@ -310,7 +310,7 @@ pub(crate) fn wide_viewport(state: &LabState) -> Viewport {
 pub(crate) fn narrow_viewport(state: &LabState) -> Viewport {
     let lab = state.lab();
     match lab.size {
-        _ if state.lesson_text.stake.scene().is_some() => Viewport::NARROW.with_layout(Layout::Illustrated, 354, 356),
+        _ if state.lesson_text.stake.has_scene() => Viewport::NARROW.with_layout(Layout::Illustrated, 354, 356),
         _ if MAP_ARRANGEMENT.get().is_some() => Viewport::MAP_NARROW,
         Size::Hero if has_rows(lab) => Viewport::NARROW.with_layout(Layout::Rows, 354, 290),
         _ if has_rows(lab) => Viewport::NARROW.with_layout(Layout::Rows, 354, 330),
@@ -336,7 +336,8 @@ pub(crate) fn fits_rows(lab: &Lab) -> bool {
 
 /// Whether the `strip` part appears under the picture. Rows already show a key's copies, so those don't count.
 pub(crate) fn has_strip(lab: &Lab, stake: &Stake) -> bool {
-    stake.standstill.is_some() || (stake.holdings.is_some() && !(stake.copies().is_some() && has_rows(lab)))
+    let has_stall_total = stake.standstill.is_some() && stake.picture != Some(Drawing::Members);
+    has_stall_total || (stake.holdings.is_some() && !(stake.copies().is_some() && has_rows(lab)))
 }
 
 /// Whether there are few enough processes for a single line.

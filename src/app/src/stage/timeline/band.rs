@@ -41,7 +41,7 @@ pub(super) fn status_band(state: &LabState, snapshot: &Snapshot, scale: Timeline
     let is_unelected = snapshot.view.nodes.iter().all(|node| node.epoch == 0 && !node.keeps_log);
     let mut bars = if snapshot.view.has_leaders && !is_unelected {
         leader_bars(&snapshot.overview, snapshot.view.epoch_word)
-    } else if state.lab().scenario.protocol.has_kv_clients() && state.lesson_text.stake.scene().is_none() {
+    } else if state.lab().scenario.protocol.has_kv_clients() && !state.lesson_text.stake.has_scene() {
         // The pause between a client's regular requests is no outage.
         let intervals = state.lab().scenario.clients.iter().filter_map(|client| client.op_interval);
         request_outcome_bars(state, snapshot, intervals.fold(Span(scale.end.0 / 25), Span::max))

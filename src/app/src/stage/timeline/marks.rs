@@ -215,7 +215,7 @@ fn single_link(state: &LabState, story: &RunOverview, at: Time) -> Option<String
 
 fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> String {
     // A scene names the harm itself, in plainer words than the invariant's.
-    if mark.event.kind == EventKind::Violation && state.lesson_text.stake.scene().is_some() {
+    if mark.event.kind == EventKind::Violation && state.lesson_text.stake.has_scene() {
         return "promise broken".to_owned();
     }
     let is_violated = |one: &&InvariantView| one.violation.as_ref().is_some_and(|first| first.event == mark.event.id);
@@ -232,7 +232,7 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
     let crashed = story.server_lanes.iter().filter(went_down).count();
     if crashed > 3 {
         // A scene leaves out machines that aren't in use, so the count wouldn't match it.
-        let count = if state.lesson_text.stake.scene().is_some() { String::new() } else { format!("{crashed} ") };
+        let count = if state.lesson_text.stake.has_scene() { String::new() } else { format!("{crashed} ") };
         return count + "machines crash";
     }
     // A violation belongs to an invariant, not to the machine where it shows up.

@@ -228,7 +228,7 @@ fn version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, versi
 }
 
 /// Lists the columns that a program writes, and those that it reads.
-fn written_and_read(columns: &[(String, bool)]) -> [String; 2] {
+fn written_and_read_columns(columns: &[(String, bool)]) -> [String; 2] {
     [false, true].map(|is_read| {
         let names = columns.iter().filter(|(_, reads)| *reads == is_read).map(|(name, _)| name.as_str());
         names.collect::<Vec<_>>().join(", ")
@@ -237,7 +237,7 @@ fn written_and_read(columns: &[(String, bool)]) -> [String; 2] {
 
 /// Writes an instance's version, and what that does with the columns.
 fn draw_instance_heading(canvas: &mut Canvas<'_>, instance: &Instance, at: Point, width: f32) {
-    let (version, [writes, reads]) = (version_of(instance).1, written_and_read(&instance.columns));
+    let (version, [writes, reads]) = (version_of(instance).1, written_and_read_columns(&instance.columns));
     let (class, wordings) = match (&*writes, &*reads) {
         (_, "") => ("sql muted", [format!("INSERT INTO orders ({writes})"), format!("INSERT {writes}")]),
         ("", _) => ("sql muted", [format!("SELECT {reads} FROM orders"), format!("SELECT {reads}")]),

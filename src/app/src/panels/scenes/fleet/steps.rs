@@ -18,7 +18,7 @@ pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], righ
     for (nth, step) in steps[first..].iter().enumerate() {
         let at = point(left + 8.0 + width * (nth / ROWS) as f32, 8.0 + LINE * (nth % ROWS) as f32);
         let (disc, class) = if step.started_at.is_some() { ("is-plain", "sql") } else { ("t0", "sql faint") };
-        canvas.badge(disc, at, first + nth + 1);
+        canvas.number_badge(disc, at, first + nth + 1);
         canvas.label(class, point(at.x + 12.0, at.y), width - 28.0, &step.text);
     }
 }
@@ -40,7 +40,7 @@ pub(super) fn draw_step_markers(
             canvas.line("guide", point(axis.x(at), ends[0]), point(axis.x(at), ends[1]));
         }
         if x - axis.x(at) < 16.0 && x <= axis.right - 8.0 {
-            canvas.badge("is-plain", point(x, y), nth + 1);
+            canvas.number_badge("is-plain", point(x, y), nth + 1);
             free_from = x + 16.0;
         }
     }

@@ -4,7 +4,7 @@
 use model::view::scene::ServicesView;
 use sim::Time;
 
-use super::written_and_read;
+use super::written_and_read_columns;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::panels::scenes::program::version_hue;
 use crate::stage::scene::point;
@@ -75,7 +75,7 @@ fn draw_bar(canvas: &mut Canvas<'_>, span: &VersionSpan<'_>, axis: TimeAxis, y: 
     if is_named {
         canvas.text(&["mid on-solid ", hue].concat(), point(left.midpoint(right), y), span.name);
     }
-    let [writes, reads] = written_and_read(span.columns);
+    let [writes, reads] = written_and_read_columns(span.columns);
     let uses = [("writes ", &writes), ("reads ", &reads)].into_iter().filter(|(_, columns)| !columns.is_empty());
     let uses: Vec<_> = uses.map(|(verb, columns)| [verb, columns].concat()).collect();
     let (tone, details) = match span.failures.len() {

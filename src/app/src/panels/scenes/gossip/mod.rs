@@ -5,6 +5,7 @@
 
 mod chart;
 mod grid;
+mod sizes;
 mod timeouts;
 
 use maud::html;
@@ -15,6 +16,7 @@ use sim::{Action, ProcessId};
 
 use self::grid::Grid;
 use super::canvas::Canvas;
+use crate::lab::state::LabState;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::{ProcessArea, point};
 
@@ -36,10 +38,13 @@ enum Mode {
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
+    if compares_sizes(canvas.state, view) && canvas.state.lesson_text.stake.has_scene() {
+        canvas.height -= sizes::HEIGHT;
+        sizes::draw(canvas, view, canvas.height);
+    }
     let chart_top = canvas.height - (canvas.height * 0.24).clamp(52.0, 96.0);
     // Where a stall meets a crash, the timeouts explain both, and take the chart's place.
-    let has_crash = canvas.state.lab().scenario.script.iter().any(|step| matches!(step.action, Action::Crash(_)));
-    let has_chart = view.busy.is_none() || !has_crash;
+    let has_chart = view.busy.is_none() || !has_scripted_crash(canvas.state);
     let (floor, timeouts_height) =
         if has_chart { (chart_top, timeouts::HEIGHT_MIN) } else { (canvas.height, canvas.height - chart_top + 4.0) };
     let stall = view.busy.map(|(_, stall)| stall).filter(|_| floor >= TITLE_HEIGHT + GRID_MIN + timeouts_height);
@@ -63,7 +68,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
     };
     if mode == Mode::Clusters {
         for (nth, members) in view.clusters.iter().enumerate() {
-            grid.tint(canvas, cluster_hue(view, nth), members);
+            grid.tint(canvas, cluster_hue(nth), members);
         }
     }
     let has_accusations = draw_accusations(canvas, view, grid, mode);
@@ -82,9 +87,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
     canvas.arrangement.is_mesh = true;
 }
 
-/// Returns a cluster's hue. The second hue is the busy node's, if there is one.
-fn cluster_hue(view: &GossipView, nth: usize) -> &'static str {
-    epoch_class(nth as u64 + 1 + u64::from(nth > 0 && view.busy.is_some()))
+/// Whether the lab is about how a crash becomes known, so that the scene compares the sizes of clusters.
+pub(super) fn compares_sizes(state: &LabState, view: &GossipView) -> bool {
+    view.busy.is_none() && has_scripted_crash(state)
+}
+
+fn has_scripted_crash(state: &LabState) -> bool {
+    state.lab().scenario.script.iter().any(|step| matches!(step.action, Action::Crash(_)))
+}
+
+/// Returns a cluster's hue. The second hue is left to a busy node.
+fn cluster_hue(nth: usize) -> &'static str {
+    epoch_class(nth as u64 + 1 + u64::from(nth > 0))
 }
 
 fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: bool) {
@@ -115,14 +129,6 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
                 format!("{name} is overloaded, and stalls for {stall} at a time"),
                 format!("{name} stalls for {stall} at a time"),
                 format!("{name} stalls"),
-            ]
-        }
-        (Mode::NewsOf(_), None) if view.usual_packet_rate > 0 => {
-            let rate = view.usual_packet_rate;
-            vec![
-                format!("probing takes {rate} packets/s per node; the news adds a few"),
-                format!("probing: {rate} packets/s per node"),
-                String::new(),
             ]
         }
         _ => vec!["each node probes one other at a time".to_owned(), String::new()],
@@ -241,7 +247,7 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
         _ if is_wronged && is_believed_dead(view, id) => ("is-wronged", "is-fault", ""),
         _ if is_busy => ("is-filled", "t2", "overloaded"),
         (Mode::Clusters, Some(0)) => ("is-filled", "t1", "one cluster"),
-        (Mode::Clusters, Some(nth)) => ("is-filled", cluster_hue(view, nth), "another"),
+        (Mode::Clusters, Some(nth)) => ("is-filled", cluster_hue(nth), "another"),
         (Mode::Clusters, None) => ("is-member", "", ""),
         (Mode::NewsOf(crashed), _) => match belief(crashed, id) {
             Belief::Alive => ("is-member", "", "unaware"),

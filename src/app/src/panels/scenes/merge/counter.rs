@@ -82,7 +82,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
 }
 
 /// Returns half the height of a row's bar, and its middle. A remark may stand under it.
-fn bar_geometry(rows: Rows, nth: usize) -> (f32, f32) {
+fn bar_half_height_and_middle(rows: Rows, nth: usize) -> (f32, f32) {
     if rows.row_spacing >= 40.0 {
         ((rows.row_spacing / 2.0 - 11.0).min(14.0), rows.y(nth) - ((64.0 - rows.row_spacing) / 3.0).clamp(0.0, 7.0))
     } else {
@@ -100,7 +100,7 @@ fn segment(canvas: &mut Canvas<'_>, hue: &str, from: Point, to: Point, labels: &
 }
 
 fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: usize, rows: Rows, scale: Scale) {
-    let (replica, (half, y)) = (&view.replicas[nth], bar_geometry(rows, nth));
+    let (replica, (half, y)) = (&view.replicas[nth], bar_half_height_and_middle(rows, nth));
     let corners = |from: u32, length: u32| (point(scale.x(from), y - half), point(scale.x(from + length), y + half));
     if let Some(limit) = view.limit {
         canvas.rect("wash", corners(0, limit).0, corners(0, limit).1);
@@ -197,7 +197,7 @@ fn draw_escrow_share(
     rows: Rows,
     scale: Scale,
 ) {
-    let (used, (half, y)) = (replica.by_author[nth], bar_geometry(rows, nth));
+    let (used, (half, y)) = (replica.by_author[nth], bar_half_height_and_middle(rows, nth));
     let end = scale.x(used + free).max(scale.left + 2.0);
     canvas.rect(&["hollow ", hue(nth)].concat(), point(scale.left, y - half), point(end, y + half));
     segment(

@@ -1,0 +1,102 @@
+//! The cluster sizes that a reader has tried, side by side: each node's load, and how soon a crash is known.
+
+use core::cell::RefCell;
+
+use model::dials;
+use model::settings::Dial;
+use model::view::scene::{GossipSample, GossipView};
+use model::view::{NodeView, Status};
+use registry::Scenario;
+use sim::By;
+
+use crate::panels::scenes::canvas::Canvas;
+use crate::stage::scene::point;
+
+const ROW: f32 = 17.0;
+pub(super) const HEIGHT: f32 = 3.0 * ROW + 8.0;
+const COLUMNS: usize = 3;
+const SIZE_SETTING: &str = "gossip.nodes";
+
+#[derive(Clone, Copy)]
+struct Column {
+    nodes: usize,
+    /// The packets that a node sent per second before the crash.
+    packet_rate: u32,
+    /// The time from the crash until all knew, rounded up.
+    seconds: Option<u64>,
+}
+
+/// The finished runs that differ from the current one in their size alone, oldest first.
+#[derive(Default)]
+struct TriedSizes {
+    scenario: Option<Scenario>,
+    assumptions: (u64, Vec<Dial>),
+    columns: Vec<Column>,
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
+    let current = Column {
+        nodes: view.nodes.len(),
+        packet_rate: view.usual_packet_rate,
+        seconds: seconds_to_spread(canvas, view),
+    };
+    let columns = record(canvas, current);
+    let pitch = canvas.desk_or_phone(76.0, 58.0);
+    let (left, y) = (canvas.width - pitch * COLUMNS as f32, |row: f32| top + 7.0 + ROW * (row + 0.5));
+    let titles: [&[&str]; 3] = [
+        &["Nodes"],
+        &["Packets/s per node, while all is well", "Packets/s per node, all well", "Packets/s per node"],
+        &["A crash is known everywhere within", "All know of a crash within", "All know within"],
+    ];
+    for (nth, column) in (0_u8..).zip(&columns) {
+        let (x, is_current) = (left + pitch * f32::from(nth), column.nodes == current.nodes);
+        if is_current {
+            canvas.rect("track", point(x, y(-0.5)), point(x + pitch, y(2.5)));
+        }
+        let seconds = column.seconds.map_or_else(|| "…".to_owned(), |seconds| format!("{seconds} s"));
+        for (row, text) in (0_u8..).zip([column.nodes.to_string(), column.packet_rate.to_string(), seconds]) {
+            canvas.text("mid strong is-large", point(x + pitch / 2.0, y(row.into())), &text);
+        }
+    }
+    for (row, wordings) in (0_u8..).zip(titles) {
+        canvas.line("guide", point(0.0, y(f32::from(row) - 0.5)), point(canvas.width, y(f32::from(row) - 0.5)));
+        canvas.label(if row == 0 { "strong" } else { "muted" }, point(0.0, y(row.into())), left, wordings);
+    }
+    if columns.len() == 1 {
+        let at = point(left + 2.0 * pitch, y(0.0));
+        canvas.label("mid faint", at, 2.0 * pitch, &["try another size"]);
+    }
+}
+
+fn seconds_to_spread(canvas: &Canvas<'_>, view: &GossipView) -> Option<u64> {
+    let crashed_at = canvas.view.nodes.get(view.crashed?.index())?.role_since;
+    let healthy = canvas.view.nodes.iter().filter(|node: &&NodeView| !node.hidden && node.status == Status::Up).count();
+    let all_know = |sample: &GossipSample| usize::from(sample.knowing) >= healthy;
+    let samples_before = view.history.iter().rposition(|sample| !all_know(sample))? + 1;
+    let known_at = (samples_before as u64 + 1) * GossipSample::INTERVAL.0;
+    (samples_before < view.history.len()).then(|| known_at.saturating_sub(crashed_at.0).div_ceil(1_000_000))
+}
+
+/// Remembers a finished run that the reader hasn't disturbed. Returns it with the latest others, smallest first.
+fn record(canvas: &Canvas<'_>, current: Column) -> Vec<Column> {
+    let tried = canvas.state.extensions.get_or_default::<RefCell<TriedSizes>>();
+    let tried = &mut *tried.borrow_mut();
+    let is_disturbed = canvas.state.scenario.with(|scenario| {
+        if tried.scenario.as_ref() != Some(scenario) {
+            let others = dials::list(scenario).into_iter().filter(|setting| setting.key != SIZE_SETTING);
+            let assumptions = (scenario.seed, others.map(|setting| setting.dial).collect());
+            tried.columns.retain(|_| tried.assumptions == assumptions);
+            (tried.scenario, tried.assumptions) = (Some(scenario.clone()), assumptions);
+        }
+        scenario.script.iter().any(|step| step.by == By::Reader)
+    });
+    let mut columns = tried.columns.clone();
+    columns.retain(|other| other.nodes != current.nodes);
+    columns.drain(..columns.len().saturating_sub(COLUMNS - 1));
+    columns.push(current);
+    if current.seconds.is_some() && !is_disturbed {
+        tried.columns.clone_from(&columns);
+    }
+    columns.sort_by_key(|column| column.nodes);
+    columns
+}

@@ -1,0 +1,180 @@
+//! The history of a cluster's members: each command, crash and cut, with the voters that it left.
+
+use model::Op;
+use model::collections::members::Members;
+use model::op::Admin;
+use model::view::{EventKind, LaneView, Status};
+use sim::{Action, ProcessId, Span, Time};
+
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::LabState;
+use crate::stage::timeline::band::commit_stalls;
+
+/// A leader learns that a new voter is behind from its first response, which takes at most this long.
+const FIRST_CONTACT: Span = Span::from_millis(500);
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Change {
+    #[default]
+    Start,
+    AddVoter(ProcessId),
+    AddLearner(ProcessId),
+    Promote(ProcessId),
+    Remove(ProcessId),
+    /// Any other change of the voters, such as either half of a joint consensus.
+    Reconfigure,
+    HandOver(ProcessId),
+    Becomes(ProcessId, Status),
+    CatchesUp(ProcessId),
+    Cut,
+    Heal,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Step {
+    pub at: Time,
+    pub change: Change,
+    /// Whether it is a command that was refused, and so changed nothing.
+    pub is_refused: bool,
+    pub voters: Members,
+    pub learners: Members,
+    /// The servers that are neither down nor paused.
+    pub running: Members,
+    /// The new voter that is running, but that writes have to wait for.
+    pub behind: Option<ProcessId>,
+    /// How long no leader could commit, from this step until the next that wasn't refused.
+    pub stall: Span,
+    /// Whether no leader could commit when it began.
+    pub begins_stalled: bool,
+    /// Whether it is the latest step, and no leader can commit yet.
+    pub is_waiting: bool,
+}
+
+impl Step {
+    pub(super) fn is_ready(&self, id: ProcessId) -> bool {
+        self.running.contains(id) && self.behind != Some(id)
+    }
+
+    pub(super) fn ready_voters(&self) -> u8 {
+        self.voters.iter().map(|id| u8::from(self.is_ready(id))).sum()
+    }
+
+    pub(super) fn majority(&self) -> u8 {
+        self.voters.len() / 2 + 1
+    }
+
+    pub(super) fn lacks_majority(&self) -> bool {
+        self.ready_voters() < self.majority()
+    }
+}
+
+/// Returns the steps up to the cursor, oldest first.
+pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
+    let (overview, now) = (&snapshot.overview, snapshot.view.at);
+    let voters_at = |at: Time| match overview.voters.iter().rfind(|(since, _)| *since <= at) {
+        Some((_, voters)) => voters.iter().copied().collect(),
+        None => snapshot.membership().unwrap_or_default().voters,
+    };
+    let running_at = |at: Time| {
+        let lanes = overview.server_lanes.iter().filter(|lane| !snapshot.was_never_up(lane.process, at));
+        let is_up = |lane: &&LaneView| {
+            lane.role_spans.iter().rfind(|span| span.from <= at).is_none_or(|span| span.status == Status::Up)
+        };
+        lanes.filter(is_up).map(|lane| lane.process).collect()
+    };
+    let voters = overview.voters.first().map_or_else(|| voters_at(now), |(since, _)| voters_at(*since));
+    let start = Step { voters, running: running_at(Time::ZERO), ..Step::default() };
+    let mut steps = vec![start];
+    for (at, change, is_refused) in changes(state, snapshot) {
+        let before = steps[steps.len() - 1];
+        let voters = if overview.voters.iter().any(|(since, _)| *since <= at) { voters_at(at) } else { before.voters };
+        let is_learner = |id| before.learners.contains(id);
+        let change = match change {
+            Change::AddVoter(id) if is_learner(id) => Change::Promote(id),
+            Change::Becomes(id, _) if !before.voters.contains(id) && !is_learner(id) => continue,
+            Change::Reconfigure if voters == before.voters && !is_refused => continue,
+            other => other,
+        };
+        let learners = match change {
+            _ if is_refused => before.learners,
+            Change::AddLearner(id) => before.learners.with(id),
+            Change::Remove(id) => before.learners.iter().filter(|other| *other != id).collect(),
+            _ => before.learners.iter().filter(|id| !voters.contains(*id)).collect(),
+        };
+        steps.push(Step { at, change, is_refused, voters, learners, running: running_at(at), ..start });
+    }
+    let (stalls, mut until) = (commit_stalls(overview, now), now);
+    for &stall in &stalls {
+        mark_catching_up(&mut steps, stall, now);
+    }
+    let mut is_waiting = stalls.last().is_some_and(|(_, to)| *to == now);
+    for step in steps.iter_mut().rev().filter(|step| !step.is_refused) {
+        step.stall = Span(stalls.iter().map(|(from, to)| until.min(*to).0.saturating_sub(step.at.max(*from).0)).sum());
+        step.begins_stalled = stalls.iter().any(|(from, to)| *from < step.at && step.at <= *to);
+        step.is_waiting = core::mem::take(&mut is_waiting);
+        until = step.at;
+    }
+    steps
+}
+
+/// If a stall follows the addition of a voter although a majority is running, blames that voter, and adds a step for its end.
+fn mark_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: Time) {
+    let Some(first) = steps.iter().rposition(|step| step.at <= from && !step.is_refused) else { return };
+    let (Change::AddVoter(id) | Change::Promote(id)) = steps[first].change else { return };
+    let caught_up = Step { at: to, change: Change::CatchesUp(id), ..steps[first] };
+    let is_needed = !caught_up.lacks_majority() && Step { behind: Some(id), ..caught_up }.lacks_majority();
+    if !is_needed || from.since(steps[first].at) > FIRST_CONTACT {
+        return;
+    }
+    let end = first + 1 + steps[first + 1..].iter().take_while(|step| step.is_refused && step.at <= to).count();
+    for step in &mut steps[first..end] {
+        step.behind = Some(id);
+    }
+    if to < now && steps.get(end).is_none_or(|next| next.at >= to) {
+        steps.insert(end, caught_up);
+    }
+}
+
+/// Returns what has happened up to the cursor, in order, each with whether it was refused.
+fn changes(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
+    let (overview, now) = (&snapshot.overview, snapshot.view.at);
+    let mut changes = Vec::new();
+    for lane in &overview.server_lanes {
+        for pair in lane.role_spans.windows(2).filter(|pair| pair[0].status != pair[1].status) {
+            if !snapshot.was_never_up(lane.process, pair[1].from) || pair[1].status == Status::Up {
+                changes.push((pair[1].from, Change::Becomes(lane.process, pair[1].status), false));
+            }
+        }
+    }
+    for cut in &overview.cuts {
+        changes.push((cut.from, Change::Cut, false));
+        changes.extend(cut.to.map(|to| (to, Change::Heal, false)));
+    }
+    let commands: Vec<(Time, Change)> = state.with_script(|script| {
+        script.iter().filter(|step| step.at <= now).filter_map(|step| Some((step.at, command(&step.action)?))).collect()
+    });
+    for together in commands.chunk_by(|one, next| one.0 == next.0) {
+        let events = state.with_run(|run| run.notable_events(together[0].0, together[0].0));
+        // A leader takes one change at a time, so it is the last ones that it refuses.
+        let refusals = events.iter().filter(|event| event.kind == EventKind::ActionRefused).count();
+        let accepted = together.len().saturating_sub(refusals);
+        changes.extend(together.iter().enumerate().map(|(nth, &(at, change))| (at, change, nth >= accepted)));
+    }
+    changes.extend(overview.voters.iter().map(|(at, _)| (*at, Change::Reconfigure, false)));
+    changes.retain(|(at, ..)| *at <= now);
+    changes.sort_by_key(|(at, ..)| *at);
+    changes.dedup();
+    changes
+}
+
+fn command(action: &Action<Op>) -> Option<Change> {
+    let Action::Request { op: Op::Admin(command), .. } = action else { return None };
+    match *command {
+        Admin::AddVoter(id) => Some(Change::AddVoter(id)),
+        Admin::AddLearner(id) => Some(Change::AddLearner(id)),
+        Admin::Remove(id) => Some(Change::Remove(id)),
+        Admin::TransferLeader(id) => Some(Change::HandOver(id)),
+        Admin::Reconfigure(_) => Some(Change::Reconfigure),
+        Admin::CompactLog | Admin::TargetedByRole(..) => None,
+    }
+}
