@@ -96,15 +96,6 @@ const loadForLabs = async names => {
     glued.on_chunk_failed();
   }
 };
-// Components are fetched as soon as a reader reaches for them.
-for (const reaches of ['pointerover', 'focusin']) {
-  addEventListener(reaches, ({ target, pointerType }) => {
-    // A finger is about to press, and the press knows which tab to fetch first.
-    const isReaching = pointerType === 'mouse' || target.matches?.(':focus-visible');
-    if (isReaching && target.closest('[data-complete] .to-closer')) loadForLabs('details');
-    if (target.closest?.('[data-complete] :is(.chosen, [data-on="menu-machine"])')) loadForLabs('menus');
-  });
-}
 
 // Play can be pressed before its lab is there: the plate says so, and the lab plays when it comes.
 const asked = new Map();   // plates, with the words in whose place that is said
@@ -208,7 +199,7 @@ const near = new IntersectionObserver(entries => {
 
 // The text comes first. On a fast line the code would be here before it is painted, and take the processor from it. On a
 // slow one the text and its styles have come by now, and the line would be idle while they are laid out.
-const SLOW_MS = 600;
+const SLOW_MS = 400;
 const due = new Promise(done => {
   if (performance.now() > SLOW_MS) return done();
   new PerformanceObserver(done).observe({ type: 'paint', buffered: true });

@@ -6,13 +6,16 @@
 use js_sys::{Function, Promise};
 use reactive_graph::prelude::*;
 use registry::chunks::poll_loaded;
+use strum::VariantArray;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{File, HtmlElement};
 
 use crate::components::presenter::RoomClient;
+use crate::components::presenter::remote::{self, RemoteChunk};
 use crate::components::{details, file_viewer, history_editor, menus, playground, presenter, repair};
 use crate::dom::events::with_figure;
+use crate::lab::sheet::Sheet;
 use crate::live::chunks::{self, ControlsChunk, DetailsChunk, OpenMenu};
 use crate::live::mount::{mounted_state, mounted_states};
 use crate::live::{controls, frame};
@@ -49,6 +52,7 @@ split_points! {
     playground: fn(Function) -> Promise = playground::open;
     files: fn(File) = file_viewer::open;
     presenter: fn(RoomClient) = presenter::mount;
+    remote: &'static RemoteChunk = &remote::CHUNK;
     repair: fn() = repair::mount;
     attack_worker: fn(&str, &Function) = worker::attack_lab;
     repair_worker: fn(&str, &Function) = worker::attack_script;
@@ -76,11 +80,17 @@ pub fn on_chunk_loaded(name: &str) {
                 chunks::SCENE_PARTS.set(parts);
             }
         }
-        "history" | "playground" | "files" | "presenter" | "repair" => return,
+        "history" | "playground" | "files" | "presenter" | "remote" | "repair" => return,
+        tab if tab.starts_with("tab_") && chunks::is_loaded(tab) => return,
         tab if tab.starts_with("tab_") => {}
         protocol => register_protocol(protocol),
     }
     chunks::LOADED.with_borrow_mut(|loaded| loaded.push(name.to_owned()));
+    for state in mounted_states() {
+        if Sheet::VARIANTS.iter().any(|sheet| sheet.chunk() == name && state.shows_sheet(*sheet)) {
+            state.refresh();
+        }
+    }
     frame::request_frame();
 }
 
@@ -169,6 +179,21 @@ pub fn open_file(file: File) {
 pub fn mount_presenter(client: RoomClient) {
     if let Some(mount) = poll_loaded(split::presenter()) {
         mount(client);
+    }
+}
+
+/// Returns the sentences that hold a lab's controls, and which of them are on, as JSON for the presenter.
+#[wasm_bindgen]
+#[must_use]
+pub fn describe_controls(figure: &HtmlElement) -> Option<String> {
+    poll_loaded(split::remote()).map(|remote| (remote.describe)(figure))
+}
+
+/// Presses one of the choices that [`describe_controls`] has numbered.
+#[wasm_bindgen]
+pub fn press_control(figure: &HtmlElement, nth: usize) {
+    if let Some(remote) = poll_loaded(split::remote()) {
+        (remote.press)(figure, nth);
     }
 }
 

@@ -1,4 +1,4 @@
-import { root } from './common.js';
+import { plateNote, root } from './common.js';
 
 // theme.js never ran: it opens the search.
 if (!root.matches('.has-script, [data-still]')) {
@@ -18,10 +18,7 @@ addEventListener('pageshow', boxes);   // browsers tick a box again that was tic
 
 // A browser that knows no layers of styles: the text is set plainly, and the labs stay away (main.css).
 if (root.classList.contains('is-bare')) {
-  const note = document.createElement('p');
-  note.className = 'plate-note';
-  note.textContent = 'You can read all of the text here. For the labs, and for the page as it is meant to look, this browser is too old: they need Chrome 108, Firefox 110 or Safari 16.4, or a newer one.';
-  document.querySelector('main').prepend(note);
+  document.querySelector('main').prepend(plateNote('You can read all of the text here. For the labs, and for the page as it is meant to look, this browser is too old: they need Chrome 108, Firefox 110 or Safari 16.4, or a newer one.'));
 }
 
 // Read from a folder, without a server: browsers take a folder's address for its list of files.

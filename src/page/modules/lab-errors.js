@@ -1,12 +1,10 @@
-import { CURE, root } from './common.js';
+import { CURE, plateNote, root } from './common.js';
 
 // The labs' script never ran: browsers take modules from a server only, and only under the right type.
 addEventListener('load', async () => {
   const [first] = document.querySelectorAll('[data-lab], [data-board]');
   if (!first || root.hasAttribute('data-boot')) return;
-  const note = document.createElement('p');
-  note.className = 'plate-note';
-  note.setAttribute('role', 'status');
+  const note = plateNote('', 'status');
   first.prepend(note);
   const still = 'The labs on this page are drawings here, ';
   if (location.protocol === 'file:') {
@@ -29,12 +27,8 @@ const cure = error => {
   return CURE;
 };
 document.addEventListener('excuse', ({ target, detail: error }) => {
-  const note = document.createElement('p');
-  note.className = 'plate-note';
-  note.setAttribute('role', 'alert');
   const why = error ?? 'it ran into a bug. Reload the page to start it again.';
-  note.textContent = typeof why === 'string'
+  target.prepend(plateNote(typeof why === 'string'
     ? `This lab could not be started: ${why}`
-    : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`;
-  target.prepend(note);
+    : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`, 'alert'));
 });

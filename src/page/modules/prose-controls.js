@@ -26,29 +26,11 @@ document.addEventListener('click', event => {
   }).observe(plate, { attributeFilter: ['data-mounted'] });
 });
 
-// A lab that draws load or logs has its network one press away.
-document.addEventListener('click', ({ target }) => {
-  const button = target.closest?.('[data-network]');
-  button?.setAttribute('aria-pressed', !button.closest('.plate').querySelector('.stage').classList.toggle('is-drawn'));
-});
-
 // A link to a lab leads to all of it, in its own place.
 document.addEventListener('click', ({ target }) => {
   const id = target.closest?.('.challenge a.btn')?.hash.slice(1);
   if (id) document.getElementById(id).querySelector('.undock')?.click();
 });
-
-// While one points at an act, the picture marks what it is aimed at.
-for (const comes of ['pointerover', 'focusin', 'click']) {
-  document.addEventListener(comes, ({ target }) => {
-    for (const marked of document.querySelectorAll('[data-aimed]')) marked.removeAttribute('data-aimed');
-    const act = comes !== 'click' && target.closest?.('[data-aims]');
-    if (!act) return;
-    for (const thing of document.getElementById(act.parentElement.dataset.evidence).querySelectorAll('[data-node], [data-link]')) {
-      thing.toggleAttribute('data-aimed', act.dataset.aims.split(' ').includes(thing.dataset.node ?? thing.dataset.link));
-    }
-  });
-}
 
 // A control that stands away from its lab says where that is.
 for (const control of document.querySelectorAll('.control')) {

@@ -1,6 +1,6 @@
 // @ts-check
 // What a room does to the lesson of a page: it goes to places, and reads and opens the runs of labs.
-import { all, make } from './marks.js';
+import { all, make, one } from './marks.js';
 
 /** @typedef {{ run_link(plate: HTMLElement): string, run_changes(plate: HTMLElement): string, mount_lab(plate: HTMLElement): void }} Glue */
 
@@ -48,6 +48,15 @@ export const runOf = async plate => /[&;]run=([\w-]+)/.exec((await glue()).run_l
 
 /** What tells a live lab's run from others, whatever its moment; empty for the lesson's own. @param {HTMLElement} plate */
 export const changesOf = async plate => (await glue()).run_changes(plate);
+
+/** The labs' code with the chunk that works their controls. @returns {Promise<{ describe_controls(plate: HTMLElement): string, press_control(plate: HTMLElement, nth: number): void }>} */
+const remote = async () => (await import(/** @type {HTMLScriptElement} */ (one('script[data-boot]')).src)).loadChunks('remote');
+
+/** A live lab's controls, for the presenter. There are none while their code can't be fetched. @param {HTMLElement} plate */
+export const describeControls = plate => remote().then(app => JSON.parse(app.describe_controls(plate)), () => ({}));
+
+/** @param {HTMLElement} plate @param {number} nth */
+export const pressControl = async (plate, nth) => (await remote()).press_control(plate, nth);
 
 /** Starts a live lab anew: with a run, or as the lesson has it. A run that can't be opened leaves a note. @param {HTMLElement} plate @param {string} [code] */
 export const restart = async (plate, code) => {

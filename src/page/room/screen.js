@@ -1,7 +1,6 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
-import { describeControls, pressControl, showSettings } from './controls.js';
-import { becomes, goTo, lives, openAtStart, plateOf, restart, revisit, runOf } from './labs.js';
+import { becomes, describeControls, goTo, lives, openAtStart, plateOf, pressControl, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, explanation, make, outcome, put, styled, tally, written } from './marks.js';
 import { draw, fit } from './overlays.js';
@@ -78,8 +77,8 @@ const look = async () => {
   if (aside?.parentElement?.hasAttribute('data-closer')) aside.remove();
   wasFilled = Boolean(filling());
   const plate = inSight();
-  if (plate) showSettings(plate);
   const code = plate?.matches('[data-complete]') ? await runOf(plate) : '';
+  const controls = plate && code && lesson ? await describeControls(plate) : undefined;
   if (leaves || resets || window.name !== NAME) return;
   const { id, did } = self.get();
   const ms = Math.floor(Number(plate?.querySelector('[data-clock]')?.getAttribute('data-us')) / 1_000);
@@ -87,7 +86,7 @@ const look = async () => {
   const now = {
     id, did, lesson, section: section(), large: root.classList.contains('is-projector'),
     place: lesson || page === 'playground/' ? placeOf(section()) : undefined,
-    lab: plate && code && lesson ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays, ...describeControls(plate) } : undefined,
+    lab: plate && controls ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays, ...controls } : undefined,
   };
   if (JSON.stringify(now) !== told || lead.screen.closed || !lead.screen.id) report(now);
   told = JSON.stringify(now);

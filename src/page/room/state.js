@@ -6,7 +6,6 @@
 /** @typedef {{ id: string, round: number, again: boolean, choices: number, setting?: Words[], question: Words[], options: Words[][] }} Ask `id` is `LESSON/QUESTION`. */
 /** @typedef {{ id: string, counts: number[], before?: number[], answer?: number, because?: Words[] }} Said `answer` and `because` come once the run has shown it. */
 /** @typedef {{ sent: number, page: string, plate: string, code: string }} Run */
-/** @typedef {string | { words: string, nth: number }[]} Piece Some text of a sentence, or the choices of a control in it. */
 /** @typedef {{ plate: string, faults: number, name?: string, run?: number, says?: string }} Done */
 
 /**
@@ -63,7 +62,7 @@
  * @property {string} [lesson]
  * @property {string} [section]
  * @property {Place} [place]
- * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean, controls: Piece[][], on: (boolean | null)[] }} [lab]
+ * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean }} [lab] With its controls, which only Rust reads.
  * @property {boolean} [large] Whether it is in projector mode.
  * @property {number} [did] The last cue that it has carried out to the end.
  */

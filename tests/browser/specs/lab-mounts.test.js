@@ -13,7 +13,7 @@ describe('a lab', () => {
   const named = (page, but = '[name=""]') => page.locator(`meta[name^="app-"]:not(${but})`).evaluateAll((all) => [...new Set(all
     .flatMap(({ content }) => content.split(' ')).map((address) => new URL(address, document.baseURI).href))].sort());
   /** The chunks of Leptos components and of the attacks' worker, which a reader who only plays never fetches. */
-  const components = '[name="app-details"], [name="app-menus"], [name^="app-tab_"], [name="app-attack_worker"]';
+  const components = '[name="app-details"], [name="app-menus"], [name="app-remote"], [name^="app-tab_"], [name="app-attack_worker"]';
   /** What of it has been fetched. */
   const fetched = async (page, record) => {
     const all = await named(page);

@@ -206,4 +206,23 @@ describe('in a lab', () => {
     assert.match(notes[0], /^So far: \d+ %, needs 95 %$/);
     await context.close();
   });
+
+  for (const [lesson, lab] of [['agreement/electing-a-leader/', 'first-election'], ['consistency/who-is-alive/', 'the-accuser']]) {
+    test(`a new mark in the picture of ${lab} doesn't have the page restyled`, async () => {
+      const { page, plate, context } = await open(lesson, lab);
+      await plate.goTo(100);
+      await browser.startTracing(page, { categories: ['devtools.timeline'] });
+      await plate.root.locator('.stage-svg').evaluate((stage) => {
+        getComputedStyle(stage).fill;
+        console.timeStamp('before');
+        getComputedStyle(stage.appendChild(document.createElementNS(stage.namespaceURI, 'g'))).fill;
+        console.timeStamp('after');
+      });
+      const { traceEvents } = JSON.parse(await browser.stopTracing());
+      const [from, to] = ['before', 'after'].map((message) => traceEvents.find(({ args }) => args?.data?.message === message).ts);
+      const restyled = traceEvents.filter(({ name, ts }) => name === 'UpdateLayoutTree' && from <= ts && ts <= to);
+      assert.deepEqual(restyled.map(({ args }) => args.elementCount), [1]);
+      await context.close();
+    });
+  }
 });

@@ -167,7 +167,7 @@ impl KeyedList {
     }
 
     /// Returns the nth item's fingerprint and element.
-    pub(crate) fn get(&self, nth: usize) -> Option<(u64, &Element)> {
+    pub(crate) fn item_at(&self, nth: usize) -> Option<(u64, &Element)> {
         self.items.get(nth).map(|k| (k.fingerprint, &k.el))
     }
 

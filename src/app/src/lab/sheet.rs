@@ -71,6 +71,21 @@ impl Sheet {
         }
     }
 
+    /// Returns its WASM chunk, as `components::details` names it. A tab's sheets share one, except that the logs have
+    /// their own, because most labs open on their tab.
+    pub(crate) const fn chunk(self) -> &'static str {
+        match self.tab() {
+            _ if matches!(self, Self::Logs) => "tab_logs",
+            Tab::Results => "tab_results",
+            Tab::Messages => "tab_messages",
+            Tab::Machines => "tab_machines",
+            Tab::Settings => "tab_settings",
+            Tab::TextView => "tab_text",
+            Tab::Share => "tab_export",
+            Tab::Attack => "tab_attack",
+        }
+    }
+
     /// Returns its value of `data-sheet`.
     pub(crate) fn id(self) -> &'static str {
         self.into()
@@ -101,19 +116,6 @@ impl Tab {
             Self::TextView => Sheet::TextView,
             Self::Share => Sheet::Share,
             Self::Attack => Sheet::Attack,
-        }
-    }
-
-    /// Returns the WASM chunk with its sheets, as `components::details` names it.
-    pub(crate) const fn chunk(self) -> &'static str {
-        match self {
-            Self::Results => "tab_results",
-            Self::Messages => "tab_messages",
-            Self::Machines => "tab_machines",
-            Self::Settings => "tab_settings",
-            Self::TextView => "tab_text",
-            Self::Share => "tab_export",
-            Self::Attack => "tab_attack",
         }
     }
 

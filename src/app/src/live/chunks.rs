@@ -85,7 +85,7 @@ pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
 
 /// Returns the names of the chunks that a command needs, separated by spaces, unless it can run now.
 pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<String> {
-    let tab = |sheet: Sheet| ["details", sheet.tab().chunk()];
+    let tab = |sheet: Sheet| ["details", sheet.tab().main_sheet().chunk(), sheet.chunk()];
     let needed: &[&str] = match command {
         Command::Core(_) => return None,
         Command::Tool(_) => &[],
@@ -95,8 +95,16 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         Command::Details(DetailsCommand::Toggle) => &tab(state.default_sheet.get()),
         Command::Details(_) => &["details"],
     };
-    let are_loaded = LOADED.with_borrow(|loaded| needed.iter().all(|name| loaded.iter().any(|other| other == name)));
-    (!are_loaded || controls(state).is_none()).then(|| needed.join(" "))
+    (!needed.iter().all(|name| is_loaded(name)) || controls(state).is_none()).then(|| needed.join(" "))
+}
+
+pub(crate) fn is_loaded(chunk: &str) -> bool {
+    LOADED.with_borrow(|loaded| loaded.iter().any(|other| other == chunk))
+}
+
+/// Fetches `controls` and these other chunks, whose names are separated by spaces.
+pub(crate) fn fetch(chunks: &str) {
+    LOADER.with_borrow(|load| load.as_ref().map(|load| load.call1(&JsValue::NULL, &JsValue::from_str(chunks))));
 }
 
 /// Fetches `controls` and these other chunks, and keeps a command until they have loaded.
@@ -107,7 +115,7 @@ pub(crate) fn defer(state: &LabState, command: Command, chunks: &str) {
     pending.retain(|earlier| !matches!((earlier, &command), (Command::Details(a), Command::Details(b)) if a == b));
     pending.push(command);
     state.notice.set("One moment: this part of the lab is on its way.".to_owned());
-    LOADER.with_borrow(|load| load.as_ref().map(|load| load.call1(&JsValue::NULL, &JsValue::from_str(chunks))));
+    fetch(chunks);
 }
 
 /// Runs the pending commands, in order, as far as their chunks have loaded.

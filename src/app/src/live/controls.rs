@@ -2,15 +2,17 @@
 
 use sim::Time;
 use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
+use web_sys::{Event, HtmlElement};
 
+use crate::dom::events::closest;
 use crate::dom::page::{find_in_page, for_each_match, now_ms, set_flag};
-use crate::lab::state::{ControlHooks, LabState};
-use crate::live::chunks::{ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
+use crate::lab::state::{ControlHooks, LabState, Selection};
+use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
 use crate::live::parts::keep_drawn;
 use crate::live::{buttons, input, motion, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
+use crate::stage::command::{Command, DetailsCommand};
 use crate::stage::handle::LabHandle;
 use crate::stage::parts::Part;
 use crate::stage::timeline::line;
@@ -88,6 +90,7 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     all.listeners.extend(text_view::listen(handle));
     all.listeners.push(handle.on(figure, "keydown", input::keys::on_key_down));
     all.listeners.extend(["click", "keydown"].map(|kind| handle.on(figure, kind, buttons::move_focus_off_disabled)));
+    all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.on(figure, kind, prefetch_components)));
     let challenge = find_in_page(&["[data-challenge=\"", &state.lab().id, "\"]"].concat());
     if let Some(section) = challenge.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {
         all.effects.extend(keep_drawn(&section, state, &challenge::PARTS));
@@ -96,6 +99,20 @@ fn attach(handle: &LabHandle) -> Subscriptions {
         all.listeners.push(handle.on(&section, "click", buttons::move_focus_off_disabled));
     }
     all
+}
+
+/// Fetches components as soon as a reader reaches for them: with the pointer, a finger that touches down, or the keys.
+fn prefetch_components(handle: &LabHandle, event: &Event) {
+    let command = if closest(event, ".to-closer").is_some() {
+        DetailsCommand::Toggle.into()
+    } else if closest(event, ".chosen, [data-on=menu-machine]").is_some() {
+        Command::OpenMenu(Selection::Nothing, None)
+    } else {
+        return;
+    };
+    if let Some(missing) = chunks::missing_chunks(&handle.state, &command) {
+        chunks::fetch(&missing);
+    }
 }
 
 /// Hides the no-WASM text view, and removes dead components from a figure that was cloned after a crash.

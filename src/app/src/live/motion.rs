@@ -83,7 +83,7 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
 
 /// Replaces a lab's poster with its scene, once the scene's chunk has loaded.
 pub(crate) fn redraw_with_illustration(state: &LabState) {
-    if state.lesson_text.stake.scene().is_some() {
+    if state.lesson_text.stake.has_scene() {
         state.viewport.set(state.viewport.get_untracked());
     }
 }
@@ -166,7 +166,7 @@ impl StageElements {
         let _ = self.svg.set_attribute("aria-label", &words::stage_name(view));
         for ((hand, node), i) in self.timers.iter_mut().zip(&view.nodes).zip(0..) {
             if hand.log != log_extent(node)
-                && let Some((_, el)) = self.layers[NODES_LAYER].get(i)
+                && let Some((_, el)) = self.layers[NODES_LAYER].item_at(i)
             {
                 hand.log = log_extent(node);
                 let _ = el.set_attribute("aria-label", &words::node_name(node, view.epoch_word));
@@ -179,7 +179,7 @@ impl StageElements {
         let (picture, view) = (&self.picture, &self.picture.snapshot.view);
         self.timers.truncate(view.nodes.len());
         for (i, node) in view.nodes.iter().enumerate() {
-            let Some((looks, el)) = self.layers[NODES_LAYER].get(i) else { continue };
+            let Some((looks, el)) = self.layers[NODES_LAYER].item_at(i) else { continue };
             match self.timers.get_mut(i) {
                 Some(hand) if hand.fingerprint == looks => {}
                 Some(hand) => *hand = TimerElements::of(el, looks, hand.log),
@@ -187,10 +187,10 @@ impl StageElements {
             }
         }
         let rows = (0..view.nodes.len()).filter(|_| picture.scene.rows.is_some() && view.clients.is_empty());
-        self.timer_bars = rows.map(|i| find_inside(self.layers[LOGS_LAYER].get(i)?.1, ".timer-bar")).collect();
+        self.timer_bars = rows.map(|i| find_inside(self.layers[LOGS_LAYER].item_at(i)?.1, ".timer-bar")).collect();
         self.wait_labels.truncate(view.clients.len());
         for i in 0..view.clients.len() {
-            let Some((looks, el)) = self.layers[CLIENTS_LAYER].get(i) else { continue };
+            let Some((looks, el)) = self.layers[CLIENTS_LAYER].item_at(i) else { continue };
             match self.wait_labels.get_mut(i) {
                 Some(wait) if wait.fingerprint == looks => {}
                 Some(wait) => *wait = WaitLabel::of(el, looks),

@@ -15,8 +15,8 @@ use sim::{Action, By, Span, Time};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
-use crate::dom::events::Listener;
-use crate::dom::page::{controls_in_text, for_each_match};
+use crate::dom::events::{Listener, closest};
+use crate::dom::page::{attribute, controls_in_text, for_each_match, set_flag};
 use crate::lab::state::LabState;
 use crate::live::input;
 use crate::live::scheduler::{self, RenderTask};
@@ -25,12 +25,27 @@ use crate::stage::handle::LabHandle;
 /// Keeps the controls in sync with the run, and listens to sliders. `mount` listens to the buttons.
 pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, Vec<Listener>) {
     let all = controls_in_text(&handle.state.lab().id);
+    let mut listeners: Vec<_> = all.iter().flat_map(|place| mark_targets(handle, place)).collect();
     let (turned, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|place| place.has_attribute("data-key"));
     let beside = turned.iter().filter(|place| !handle.figure.contains(Some(place)));
-    let listeners = beside.map(|el| handle.on(el, "input", input::command::on_input)).collect();
+    listeners.extend(beside.map(|el| handle.on(el, "input", input::command::on_input)));
     let switches: Vec<_> =
         others.iter().filter(|place| place.has_attribute("data-switch")).map(ProseSwitch::of).collect();
     (vec![settings_shown(handle, turned), sync_pressed_switches(handle, switches)], listeners)
+}
+
+/// While the pointer or the focus is on a control's button, marks the machines and links that it would act on.
+fn mark_targets(handle: &LabHandle, control: &HtmlElement) -> [Listener; 5] {
+    ["pointerover", "focusin", "pointerout", "focusout", "click"].map(|kind| {
+        handle.on(control, kind, move |handle, event| {
+            let button = closest(event, "[data-aims]").filter(|_| matches!(kind, "pointerover" | "focusin"));
+            let targets = button.map(|button| attribute(&button, "data-aims")).unwrap_or_default();
+            for_each_match(&handle.figure, "[data-node], [data-link]", |mark| {
+                let name = mark.get_attribute("data-node").unwrap_or_else(|| attribute(mark, "data-link"));
+                set_flag(mark, "data-aimed", targets.split(' ').any(|target| target == name));
+            });
+        })
+    })
 }
 
 fn settings_shown(handle: &LabHandle, places: Vec<HtmlElement>) -> ImmediateEffect {

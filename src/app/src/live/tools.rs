@@ -81,6 +81,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::ToggleMenu if menu::is_open(state) => menu::close(handle),
         ToolCommand::ToggleMenu => handle.send(Command::OpenMenu(menu_target(state), None)),
         ToolCommand::ToggleFullScreen => toggle_full_screen(handle),
+        ToolCommand::ToggleNetwork => _ = toggle_network(handle),
         ToolCommand::DismissLinkError => drop(handle.find(".link-note").inspect(web_sys::Element::remove)),
         ToolCommand::Escape => on_escape(handle),
     }
@@ -131,4 +132,9 @@ fn toggle_full_screen(handle: &LabHandle) {
     } else if handle.figure.request_fullscreen().is_err() {
         handle.state.notice.set("This browser can’t show a lab in full screen.".to_owned());
     }
+}
+
+fn toggle_network(handle: &LabHandle) -> Option<()> {
+    let is_hidden = handle.find(".stage")?.class_list().toggle("is-drawn").ok()?;
+    handle.find("[data-do=network]")?.set_attribute("aria-pressed", if is_hidden { "false" } else { "true" }).ok()
 }

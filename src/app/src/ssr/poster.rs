@@ -28,7 +28,8 @@ pub fn poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup
     let inside = figure_content(&state, inserts).into_string();
     let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
     let telling = lesson::encode_telling(telling);
-    let (class, id) = (figure_class(lab.size), &lab.id);
+    let (class, id) =
+        ([figure_class(lab.size), if lab.challenge.is_some() { " has-challenge" } else { "" }].concat(), &lab.id);
     let part = lab.scenario.protocol.name();
     format!(
         "<figure class=\"{class}\" id=\"{id}\" data-plate=\"{id}\" aria-labelledby=\"{id}-title\" data-code=\"{part}\" data-telling=\"{telling}\" data-lab=\"{code}\">{inside}</figure>"

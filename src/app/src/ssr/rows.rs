@@ -28,7 +28,7 @@ pub(crate) fn rows(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str
         } @else {
             (stage(state, draw))
             div.now { (now) }
-            @if state.lesson_text.stake.scene().is_none() && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
+            @if !state.lesson_text.stake.has_scene() && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
         }
         (playback_row(state, draw))
         div.row role="group" aria-label="Controls" { @if row.is_empty() { (controls(state.lab())) } @else { (PreEscaped(row)) } }
@@ -41,9 +41,9 @@ pub(crate) fn rows(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str
 /// Renders the picture, with its legend and business figures.
 pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
-    let works = stake.scene().is_none() && !state.server_requests().is_empty();
+    let works = !stake.has_scene() && !state.server_requests().is_empty();
     html! {
-        div.stage.is-drawn[stake.hides_stage()].has-scene[stake.scene().is_some()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] {
+        div.stage.is-drawn[stake.hides_stage()].has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] {
             @if stake.hides_stage() { div.drawing data-part="drawing" { (draw(state, "drawing")) } }
             div.stage-stack {
                 div data-part="stage" { (draw(state, "stage")) }
@@ -52,7 +52,7 @@ pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
             }
             (legend(state, draw))
             div.chosen-place data-part="chosen" {}
-            @if stake.scene().is_some() { div data-part="figures" { (draw(state, "figures")) } }
+            @if stake.has_scene() { div data-part="figures" { (draw(state, "figures")) } }
             @if has_strip(state.lab(), stake) { div data-part="strip" { (draw(state, "strip")) } }
             div.stakes-place data-part="stakes" { (draw(state, "stakes")) }
             div.sides-place data-part="sides" {}
@@ -63,7 +63,7 @@ pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
 
 /// Renders the legend of the marks that have appeared.
 fn legend(state: &LabState, draw: DrawPart) -> Markup {
-    let part = if state.lesson_text.stake.scene().is_some() { "scene-key" } else { "key" };
+    let part = if state.lesson_text.stake.has_scene() { "scene-key" } else { "key" };
     html! {
         p.stage-key.is-marks {
             @if state.allows_cuts() && state.lab().size != Size::Hero { span.needs-script { span.only-narrow { "Swipe across links to cut" } } }
@@ -128,7 +128,7 @@ fn footer(state: &LabState) -> Markup {
         div.plate-foot {
             button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
             @if state.lesson_text.stake.hides_stage() {
-                button.btn.is-quiet type="button" data-network aria-pressed="false" title="Show the machines, their links and the messages" { "Network" }
+                button.btn.is-quiet type="button" data-do="network" data-network aria-pressed="false" disabled title="Show the machines, their links and the messages" { "Network" }
             } @else if state.allows_cuts() {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
             }

@@ -90,6 +90,8 @@ pub(crate) enum ToolCommand {
     /// Opens the menu of the selection, or closes the open one.
     ToggleMenu,
     ToggleFullScreen,
+    /// Switches between a picture that replaces the stage and the stage itself.
+    ToggleNetwork,
     DismissLinkError,
     Escape,
 }
@@ -195,6 +197,7 @@ impl Command {
             "whole-story" => Tool::InspectEvent(event("data-event")?).into(),
             "earlier" => Tool::ShowEarlierLines.into(),
             "to-line" => Tool::GoToLine(time("data-at-us")?, event("data-line")?).into(),
+            "network" => Tool::ToggleNetwork.into(),
             "hint" => Tool::ShowHint.into(),
             "solution" => Tool::PlaySolution.into(),
             "act" => {

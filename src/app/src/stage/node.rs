@@ -288,7 +288,7 @@ fn status_label(view: &NodeView, scene: &Scene) -> String {
 }
 
 /// Returns the positions of a node's log and label, and the label's `text-anchor`.
-fn label_anchors(at: Point, side: LabelSide, cells: usize, scene: &Scene) -> (Point, Point, &'static str) {
+fn log_and_label_placement(at: Point, side: LabelSide, cells: usize, scene: &Scene) -> (Point, Point, &'static str) {
     let (frame, ground) = (scene.viewport, scene.link_end_radius());
     let (limit, height) = frame.size();
     let width = (cells as f32 * (cell_size(frame) + 2.0) - 2.0).max(0.0);
@@ -319,7 +319,7 @@ pub(crate) fn draw_log_beside(view: &NodeView, scene: &Scene, cells: usize) -> M
     let hidden = view.log.cells.len().saturating_sub(cells);
     let cells = &view.log.cells[hidden..];
     let (log, words, anchor) =
-        label_anchors(scene.position(view.id), scene.label_sides[view.id.index()], cells.len(), scene);
+        log_and_label_placement(scene.position(view.id), scene.label_sides[view.id.index()], cells.len(), scene);
     let bar = commit_index_bar(cells, view.log.commit_index, size);
     html! {
         g.strip {
@@ -599,7 +599,7 @@ mod tests {
             return taken;
         }
         for (i, (at, side)) in scene.positions.iter().zip(&scene.label_sides).enumerate() {
-            let (log, words, anchor) = label_anchors(*at, *side, cells, scene);
+            let (log, words, anchor) = log_and_label_placement(*at, *side, cells, scene);
             let length = cells as f32 * (cell_size(frame) + 2.0) - 2.0;
             taken.push(words_at(format!("the words of {i}"), words, anchor, "Follower".len()));
             taken.push((format!("the log of {i}"), [log.x, log.y - 4.0, log.x + length, log.y + 28.0]));

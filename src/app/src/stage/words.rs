@@ -204,14 +204,14 @@ pub(crate) fn with_styled_names(text: &str, names: &[String]) -> Markup {
     let mut out = String::new();
     let mut rest = text;
     while !rest.is_empty() {
-        let end = rest.find(|c| !is_letter(c)).unwrap_or(rest.len());
+        let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
         let (word, tail) = rest.split_at(end);
         if names.iter().any(|n| n == word) {
             styled_name(word).render_to(&mut out);
         } else {
             word.render_to(&mut out);
         }
-        let gap = tail.find(is_letter).unwrap_or(tail.len());
+        let gap = tail.find(is_name_char).unwrap_or(tail.len());
         tail[..gap].render_to(&mut out);
         rest = &tail[gap..];
     }
@@ -225,7 +225,7 @@ pub(crate) fn narration_markup(state: &LabState, text: &str, names: &[String]) -
 }
 
 /// Whether a character can be part of a name. Unicode's tables would add too much to the WASM.
-const fn is_letter(c: char) -> bool {
+const fn is_name_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || !c.is_ascii()
 }
 

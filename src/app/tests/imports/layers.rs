@@ -18,7 +18,7 @@ const LAYERS: [(&str, &[&str]); 11] = [
     ("playground", &["dom", "lab", "stage", "panels", "ssr", "forms"]),
     ("components", &["dom", "lab", "stage", "panels", "live", "ssr", "forms", "playground"]),
     ("worker", &[]),
-    ("entry", &["dom", "stage", "panels", "live", "components", "worker"]),
+    ("entry", &["dom", "lab", "stage", "panels", "live", "components", "worker"]),
 ];
 
 /// What a lab must never name: it is the same without a page. Of the ground layer it takes what tells of changes, and
@@ -62,7 +62,10 @@ fn every_arrow_between_the_layers_points_down() {
     for path in sources(root) {
         let within = path.strip_prefix(root).expect("it lies there");
         let steps: Vec<&str> = within.iter().filter_map(|step| step.to_str()).collect();
-        let [layer, .., file] = steps[..] else { continue };
+        let (layer, file) = (steps[0].trim_end_matches(".rs"), steps[steps.len() - 1]);
+        if layer == "lib" {
+            continue;
+        }
         let depth = steps.len() - usize::from(file == "mod.rs");
         let code = std::fs::read_to_string(&path).expect("it can be read");
         findings.extend(wrong(layer, depth, &code).into_iter().map(|what| format!("{}: {what}", within.display())));

@@ -136,7 +136,7 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
 pub(super) fn code(context: &Context, parts: &BTreeSet<&str>) -> Markup {
     let Context { links, shell, .. } = context;
     let needs = |part: &str| {
-        matches!(part, "controls" | "details" | "menus" | "attack_worker")
+        matches!(part, "controls" | "details" | "menus" | "remote" | "attack_worker")
             || part.starts_with("tab_")
             || parts.contains(part.trim_end_matches("_queries"))
     };

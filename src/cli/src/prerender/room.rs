@@ -13,7 +13,6 @@ use super::{files, paths};
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "room",
     scripts: &[
-        ("controls.js", include_str!("../../../page/room/controls.js")),
         ("following.js", include_str!("../../../page/room/following.js")),
         ("guest.js", include_str!("../../../page/room/guest.js")),
         ("labs.js", include_str!("../../../page/room/labs.js")),

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use model::view::InvariantView;
 use sim::Time;
 
-use super::inspector::cause_chain;
+use super::inspector::cause_chain_view;
 use crate::components::context::use_lab;
 use crate::components::widgets::{EventButton, Icon, SeekButton, narration, plain_label};
 use crate::lab::state::{LabState, Selection};
@@ -59,7 +59,7 @@ fn violation_details(state: &LabState, invariant: &InvariantView) -> Option<AnyV
             <p><b>{invariant.name}</b>{format!(" broke at {}: ", state.format_time(at))}{narration(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
             <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=plain_label("Why?")/></p>
-            {(state.selection.get() == Selection::Event(event)).then(|| cause_chain(state))}
+            {(state.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
         </div>
     };
     Some(view.into_any())

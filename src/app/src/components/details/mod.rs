@@ -28,7 +28,7 @@ use crate::dom::page::{document, find, find_in_page, focus, focus_without_scroll
 use crate::lab::sheet::{Sheet, Tab};
 use crate::lab::snapshot::compute_details;
 use crate::lab::state::LabState;
-use crate::live::chunks::DetailsChunk;
+use crate::live::chunks::{self, DetailsChunk};
 use crate::live::sheet_playheads;
 use crate::panels;
 use crate::stage::command::DetailsCommand;
@@ -46,13 +46,14 @@ struct DetailsState {
     requested_attack: ArcRwSignal<Option<String>>,
 }
 
-/// Defines `content`, which returns the view of a sheet. Each view goes into the chunk of its tab ([`Tab::chunk`]).
+/// Defines `sheet_view`, which returns the view of a sheet. Each view goes into the chunk that [`Sheet::chunk`] names.
 macro_rules! lazy_sheets {
     ($($chunk:ident { $($sheet:ident => $view:expr,)* })*) => {
         #[allow(non_snake_case, reason = "the split points are named after their sheets")]
         fn sheet_view(sheet: Sheet) -> Option<AnyView> {
             match sheet {
                 $($(Sheet::$sheet => {
+                    const { assert!(Sheet::$sheet.chunk().eq_ignore_ascii_case(stringify!($chunk)), "`Sheet::chunk` names another chunk") };
                     #[cfg_attr(split, wasm_split_helpers::wasm_split($chunk))]
                     fn $sheet() -> AnyView {
                         $view.into_any()
@@ -75,6 +76,8 @@ lazy_sheets! {
     }
     tab_machines {
         Machines => view! { <timeline::RunOverview/> <inspector::Inspector/> },
+    }
+    tab_logs {
         Logs => view! { <logs::LogsSheet/> },
     }
     tab_settings {
@@ -145,11 +148,17 @@ fn TabButton(tab: Tab, class: &'static str, children: Children) -> impl IntoView
     }
 }
 
-/// A sheet's content, which exists only while its tab is open.
+/// A sheet's content, which exists only while its tab is open. A tab may open before all its sheets have loaded.
 #[component]
 fn SheetContent(sheet: Sheet) -> impl IntoView {
     let lab = use_lab();
-    view! { <Show when=move || lab.with(|state| state.shows_sheet(sheet))>{sheet_view(sheet)}</Show> }
+    let is_open = move || lab.with(|state| state.shows_sheet(sheet));
+    let is_loaded = move || lab.with(|_| chunks::is_loaded(sheet.chunk()));
+    let loading = move || {
+        chunks::fetch(sheet.chunk());
+        view! { <p class="quiet">"Loading…"</p> }
+    };
+    view! { <Show when=is_open><Show when=is_loaded fallback=loading>{sheet_view(sheet)}</Show></Show> }
 }
 
 #[component]

@@ -138,7 +138,7 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
         <div class="place judged-board" node_ref=editor></div>
         <div class="judged-text">
             {anomalies.collect_view()}
-            {(!transactions && drawn > 0).then(|| lines_in_file(&bars))}
+            {(!transactions && drawn > 0).then(|| cited_lines_table(&bars))}
             {notes.collect_view()}
             <p data-size>{format!("{size}, checked as {model}.")}</p>
         </div>
@@ -202,7 +202,7 @@ fn level_rows(levels: &[Level]) -> Vec<AnyView> {
     rows.collect()
 }
 
-fn lines_in_file(bars: &[Bar]) -> AnyView {
+fn cited_lines_table(bars: &[Bar]) -> AnyView {
     let rows = bars.iter().filter(|bar| bar.role != Role::Near).map(|bar| {
         view! {
             <tr>

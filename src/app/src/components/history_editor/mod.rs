@@ -75,13 +75,13 @@ impl Editor {
     }
 }
 
-fn read_board(code: &str) -> Option<Board> {
+fn decode_history(code: &str) -> Option<Board> {
     decode(&decode_base64url(code).ok()?)
 }
 
 /// Makes the history in a figure's `data-board` editable.
 pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
-    let board = read_board(&attribute(figure, "data-board")).ok_or("This lab’s history can’t be read.")?;
+    let board = decode_history(&attribute(figure, "data-board")).ok_or("This lab’s history can’t be read.")?;
     let (owner, challenge) = (root_owner(), find_in_page(&format!("[data-challenge=\"{}\"]", board.id)));
     owner.with(|| {
         let history = RwSignal::new(HistoryEditor::new(board));
@@ -193,7 +193,7 @@ fn listen_to_page(editor: Editor) {
         .iter()
         .flat_map(|control| find_all(control, "[data-do=board-set]"))
     {
-        if let Some(board) = read_board(&attribute(&button, "data-value")) {
+        if let Some(board) = decode_history(&attribute(&button, "data-value")) {
             listen(&button, ev::click, move |_| editor.edit(|history| history.replace(board.acts.clone())));
         }
     }

@@ -1,4 +1,4 @@
-//! The menus of servers, clients, links, messages and the network. Every fault but a partition of the simulator is in one of them.
+//! The menus of servers, clients, links, messages and the network. They offer every fault except a partition.
 //!
 //! To add an entry, add an [`Entry`](entries::Entry) to a [`Row`](entries::Row) of the target's menu. Its `action`
 //! returns the [`sim::Action`] to perform.

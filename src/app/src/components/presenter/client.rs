@@ -240,7 +240,7 @@ pub(super) struct ProjectedLab {
 }
 
 /// A part of a sentence.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(super) enum Piece {
     Text(String),
@@ -248,7 +248,7 @@ pub(super) enum Piece {
 }
 
 /// A button of a control, or a value of a slider.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Choice {
     pub(super) words: String,
     /// Its number among all choices of its lab.

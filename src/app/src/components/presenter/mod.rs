@@ -9,6 +9,7 @@ mod navigation;
 mod notes;
 mod people;
 mod poll;
+pub(crate) mod remote;
 mod timer;
 
 use leptos::prelude::*;

@@ -5,7 +5,7 @@ use model::collections::members::Members;
 use model::view::Status;
 use sim::ProcessId;
 
-fn running_servers(view: &View) -> Members {
+fn up_or_paused_servers(view: &View) -> Members {
     view.nodes.iter().filter(|node| node.status != Status::Down).map(|node| node.id).collect()
 }
 
@@ -13,12 +13,13 @@ fn running_servers(view: &View) -> Members {
 fn neighbours(view: &View, id: ProcessId) -> Members {
     let whole = view.links.iter().filter(|link| !link.is_cut() && link.b.index() < view.nodes.len());
     let own = whole.filter(|link| link.a == id || link.b == id);
-    own.fold(Members::EMPTY.with(id), |all, link| all.with(link.a).with(link.b)).intersection(running_servers(view))
+    own.fold(Members::EMPTY.with(id), |all, link| all.with(link.a).with(link.b))
+        .intersection(up_or_paused_servers(view))
 }
 
 /// Returns the server that reaches all running servers, if it alone holds them together.
 pub(super) fn hub(view: &View) -> Option<ProcessId> {
-    let up = running_servers(view);
+    let up = up_or_paused_servers(view);
     let hub = up.iter().find(|id| neighbours(view, *id) == up).filter(|_| up.len() > 3)?;
     let mut joined = Members::EMPTY.with(up.iter().find(|id| *id != hub)?);
     for _ in up.iter() {

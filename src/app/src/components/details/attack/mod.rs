@@ -34,7 +34,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
     Effect::new(move || {
         request.track();
         if let Some(preset) = request.try_update_untracked(Option::take).flatten() {
-            untrack(|| session.take_request(lab, &preset));
+            untrack(|| session.start_requested_attack(lab, &preset));
         }
     });
     let found = Memo::new(move |_| progress.read().found.clone());

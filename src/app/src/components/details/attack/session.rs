@@ -57,7 +57,7 @@ impl Session {
     }
 
     /// Starts a lesson's attack. Without a preset, attacks the lab as it stands, unless that has been done.
-    pub(super) fn take_request(self, lab: LabContext, preset: &str) {
+    pub(super) fn start_requested_attack(self, lab: LabContext, preset: &str) {
         let Some(Preset { plan, settings }) = from_text(preset) else {
             if self.target.get_untracked() != Some(self.current_target(lab)) {
                 self.start(lab);

@@ -40,7 +40,7 @@ pub(super) fn Inspector() -> impl IntoView {
                     <Picture part="whole-key" class="whole-key" draw=key::whole_legend/>
                 </Show>
             </div>
-            <div data-part="why">{lab.view(cause_chain)}</div>
+            <div data-part="why">{lab.view(cause_chain_view)}</div>
         </div>
     }
 }
@@ -105,7 +105,7 @@ fn event_details(state: &LabState, id: EventId) -> AnyView {
 }
 
 /// The causes of the selection, newest first.
-pub(super) fn cause_chain(state: &LabState) -> Option<AnyView> {
+pub(super) fn cause_chain_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.snapshot.get();
     let steps = &snapshot.explanation.steps;
     let effect = &steps.first()?.event;

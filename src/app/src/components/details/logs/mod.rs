@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use model::view::{NodeView, Role, StoreEntry};
 use sim::ProcessId;
 
-use self::table::{Pointer, compacted_range};
+use self::table::{IndexMarker, compacted_range};
 use crate::components::context::{LabContext, use_lab};
 use crate::components::widgets::{EventButton, narration_markup, styled_markup};
 use crate::dom::number::ms;
@@ -77,8 +77,8 @@ pub(super) fn LogsSheet() -> impl IntoView {
             "Solid: committed, and there to stay. Hollow: written, but this machine doesn’t know it to be committed. "
             <span class="ptr-note">
                 "Below a cell, what a leader knows of that log: "
-                <span class="ptr is-match"><Pointer/></span>" the same as its own up to here ("<code>"matchIndex"</code>"), "
-                <span class="ptr is-next"><Pointer/></span>" it sends this next ("<code>"nextIndex"</code>")."
+                <span class="ptr is-match"><IndexMarker/></span>" the same as its own up to here ("<code>"matchIndex"</code>"), "
+                <span class="ptr is-next"><IndexMarker/></span>" it sends this next ("<code>"nextIndex"</code>")."
             </span>
         </p>
         <div class="events" data-part="events">

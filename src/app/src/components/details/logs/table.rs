@@ -75,7 +75,7 @@ fn row(logs: LogTable, state: &LabState, server: &NodeView, columns: RangeInclus
             [("ptr is-match", peer.match_index, *leader), ("ptr is-next", peer.next_index, *leader)]
         });
         let pointers = pointers.filter(|(_, at, _)| *at == index).map(|(class, _, leader)| {
-            view! { <span class=class aria-hidden="true"><Pointer/><span class="nd">{leader.clone()}</span></span> }
+            view! { <span class=class aria-hidden="true"><IndexMarker/><span class="nd">{leader.clone()}</span></span> }
         });
         let (is_commit_end, is_selected) =
             (log.commit_index == index && entry.is_some(), logs.selected_entry(state) == Some((server.id, index)));
@@ -112,6 +112,6 @@ fn Entry(logs: LogTable, server: ProcessId, entry: LogCell, is_selected: bool) -
 
 /// The triangle that marks a leader's `matchIndex` or `nextIndex`.
 #[component]
-pub(super) fn Pointer() -> impl IntoView {
+pub(super) fn IndexMarker() -> impl IntoView {
     view! { <svg width="9" height="7" viewBox="0 0 9 7"><path d="M.9 6.2 4.5 1 8.1 6.2Z"/></svg> }
 }
