@@ -80,8 +80,9 @@ async function measureStops([measure, { lab, least, moments, shares, seed }]) {
     click(nodes[random(nodes.length)]);
     const buttons = () => root.querySelectorAll('.chosen button:enabled');
     await until('the buttons of a machine', () => buttons().length);
-    // The first two crash or restart it, and pause or resume it.
-    click(buttons()[random(Math.min(2, buttons().length))]);
+    // The first two crash or restart it, and pause or resume it. A crashed one can't be paused, so its second opens a menu.
+    const button = buttons()[random(Math.min(2, buttons().length))];
+    if (button.dataset.do !== 'menu') click(button);
     await frame();
     root.querySelector('[data-do="play"].is-on')?.click();
     root.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));

@@ -62,7 +62,7 @@ describe('a lab', () => {
     await mountAll(page);
     assert.deepEqual(await fetched(page, record), await named(page, components), 'and no second time for the other labs');
     await (await mount(page, labs[0])).sheets();
-    const withDetails = (await named(page)).filter((url) => !/part-(menus|tab_attack|attack_worker)-/.test(url));
+    const withDetails = (await named(page)).filter((url) => !/part-(menus|remote|tab_attack|attack_worker)-/.test(url));
     await until('the other tabs', () => fetched(page, record), (all) => all.length >= withDetails.length);
     assert.deepEqual(await fetched(page, record), withDetails, 'the details come when they are asked for, and the menus and the attack do not');
     await context.close();

@@ -6,7 +6,7 @@ use sim::{Action, ProcessId};
 use crate::dom::page::{document, focus};
 use crate::lab::sheet::Sheet;
 use crate::lab::state::{LabState, Selection};
-use crate::live::prose;
+use crate::live::{chunks, prose};
 use crate::panels::{menu, sides, text_view, why};
 use crate::stage::command::{Command, DetailsCommand, ServerAction, ToolCommand};
 use crate::stage::handle::LabHandle;
@@ -111,6 +111,8 @@ fn menu_target(state: &LabState) -> Selection {
 /// Closes the innermost of: the menu, the side picker and the details, full screen, the selection.
 fn on_escape(handle: &LabHandle) {
     let state = &handle.state;
+    // Whatever is still loading must not open afterwards.
+    chunks::drop_pending(state);
     let has_sheet = state.open_sheet.get_untracked().is_some();
     if menu::is_open(state) {
         menu::close(handle);

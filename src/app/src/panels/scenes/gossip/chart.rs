@@ -8,6 +8,9 @@ use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::stage::scene::point;
 
+/// The height from which the chart labels its time axis.
+pub(super) const HEIGHT_WITH_TIMES: f32 = 76.0;
+
 /// A number over time, with its hue and its words.
 struct Series {
     value: fn(&GossipSample) -> u8,
@@ -30,7 +33,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
         (None, None) => (&[LISTED], count),
     };
     let axis = TimeAxis { left: 26.0, right: canvas.width - 2.0, span: canvas.end };
-    let has_times = canvas.height - top >= 76.0;
+    let has_times = canvas.height - top >= HEIGHT_WITH_TIMES;
     let (ceiling, floor) = (top + 20.0, canvas.height - if has_times { 17.0 } else { 5.0 });
     let y = |value: u8| floor - (floor - ceiling) * f32::from(value) / most.max(1) as f32;
     let x = |nth: usize| axis.x(Time(nth as u64 * GossipSample::INTERVAL.0));
@@ -62,6 +65,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
             canvas.text("strong", point(label_x + 14.0, top + 8.0), &text);
             label_x += canvas.text_width("", &text) + 24.0;
         }
+    }
+    if let Some(crashed) = view.crashed {
+        canvas.cross(point(axis.x(canvas.view.nodes[crashed.index()].role_since), floor));
     }
 }
 

@@ -42,7 +42,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         canvas.height -= sizes::HEIGHT;
         sizes::draw(canvas, view, canvas.height);
     }
-    let chart_top = canvas.height - (canvas.height * 0.24).clamp(52.0, 96.0);
+    let has_room_for_times = compares_sizes(canvas.state, view) && canvas.height >= 260.0;
+    let least_chart = if has_room_for_times { chart::HEIGHT_WITH_TIMES } else { 52.0 };
+    let chart_top = canvas.height - (canvas.height * 0.24).clamp(least_chart, 96.0);
     // Where a stall meets a crash, the timeouts explain both, and take the chart's place.
     let has_chart = view.busy.is_none() || !has_scripted_crash(canvas.state);
     let (floor, timeouts_height) =

@@ -54,7 +54,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
             canvas.rect("track", point(x, y(-0.5)), point(x + pitch, y(2.5)));
         }
         let seconds = column.seconds.map_or_else(|| "…".to_owned(), |seconds| format!("{seconds} s"));
-        for (row, text) in (0_u8..).zip([column.nodes.to_string(), column.packet_rate.to_string(), seconds]) {
+        let rate = if column.packet_rate == 0 { "…".to_owned() } else { column.packet_rate.to_string() };
+        for (row, text) in (0_u8..).zip([column.nodes.to_string(), rate, seconds]) {
             canvas.text("mid strong is-large", point(x + pitch / 2.0, y(row.into())), &text);
         }
     }

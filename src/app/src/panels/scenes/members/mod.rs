@@ -81,8 +81,10 @@ fn draw_server(canvas: &mut Canvas<'_>, snapshot: &Snapshot, server: &NodeView, 
         _ if is_learner => ("absent ", ""),
         _ => (if is_voter { "" } else { "is-member " }, ""),
     };
-    let (hue, body) =
-        (epoch_class(server.epoch), ProcessArea { at, half_size: point(ring.server_radius, ring.server_radius) });
+    let (hue, body) = (
+        epoch_class(if is_voter || is_learner { server.epoch } else { 0 }),
+        ProcessArea { at, half_size: point(ring.server_radius, ring.server_radius) },
+    );
     canvas.draw_outline(id, body, &[class, hue].concat());
     canvas.arrangement.bodies[id.index()] = body;
     if !is_absent {
