@@ -8,8 +8,8 @@ import globals from 'globals';
 
 /** What a page does as well without: it is set a little less finely, scrolls a little less smoothly, or prints less. */
 const decoration = [
-  'accent-color', 'break-after', 'break-before', 'contain-intrinsic-size', 'content-visibility', 'field-sizing', 'forced-color-adjust', 'hanging-punctuation',
-  'orphans', 'outline', 'overflow-anchor', 'overflow-clip-margin', 'overscroll-behavior', 'overscroll-behavior-x', 'paint-order', 'print-color-adjust',
+  'accent-color', 'break-after', 'break-before', 'content-visibility', 'field-sizing', 'forced-color-adjust', 'hanging-punctuation',
+  'orphans', 'outline', 'overflow-anchor', 'overscroll-behavior', 'overscroll-behavior-x', 'paint-order', 'print-color-adjust',
   'scrollbar-color', 'scrollbar-width', 'text-size-adjust', 'text-wrap', 'user-select', 'widows',
 ];
 
