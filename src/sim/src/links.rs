@@ -22,14 +22,28 @@ pub struct Cut {
     pub links: Vec<(ProcessId, ProcessId)>,
 }
 
-/// One direction of a link.
-#[derive(Clone, Copy, Debug, Default)]
-struct Link {
-    exists: bool,
-    cut: Option<EventId>,
-    /// When something was last sent over it, and how many times in that moment.
-    sent_at: Time,
-    sent_then: u32,
+/// When a process last sent something, and how many messages to each receiver in that moment.
+#[derive(Clone, Debug, Default)]
+struct LastSends {
+    at: Time,
+    counts: Vec<(ProcessId, u32)>,
+}
+
+impl LastSends {
+    /// Counts a message. Returns how many went to its receiver before it in the same moment.
+    #[inline]
+    fn count(&mut self, to: ProcessId, at: Time) -> u32 {
+        if self.at != at {
+            self.at = at;
+            self.counts.clear();
+        }
+        let Some((_, count)) = self.counts.iter_mut().find(|(receiver, _)| *receiver == to) else {
+            self.counts.push((to, 1));
+            return 0;
+        };
+        *count += 1;
+        *count - 1
+    }
 }
 
 /// What a message finds that is sent over a link.
@@ -42,12 +56,15 @@ pub(crate) struct Way<'a> {
     pub(crate) quality: &'a Quality,
 }
 
-/// The state of all links.
+/// The state of all links. The tables grow with the square of the processes, so checkpoints share them.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
     population: u8,
-    /// One row a sender, one column a receiver.
-    links: Vec<Link>,
+    /// Whether each direction exists: one row a sender, one column a receiver.
+    exists: Arc<Vec<bool>>,
+    /// The event that cut each direction, in the same order. Empty until the first cut.
+    cut_by: Arc<Vec<Option<EventId>>>,
+    last_sends: Vec<LastSends>,
     cuts: Vec<Cut>,
     /// The quality of all links at first, but for `special_at_first`.
     common: Quality,
@@ -87,10 +104,20 @@ impl Links {
     pub(crate) fn new(population: u8, network: &Network, linked: impl Fn(ProcessId, ProcessId) -> bool) -> Self {
         let ids = || (0..population).map(ProcessId);
         let links = ids().flat_map(|a| ids().map(move |b| (a, b)));
-        let links = links.map(|(a, b)| Link { exists: a != b && linked(a, b), ..Link::default() }).collect();
+        let exists = Arc::new(links.map(|(a, b)| a != b && linked(a, b)).collect());
+        let last_sends = vec![LastSends::default(); population.into()];
         let special = Arc::new(special_at_first(network));
         let (common, special_at_first) = (network.quality, Arc::clone(&special));
-        Self { population, links, cuts: Vec::new(), common, special_at_first, special }
+        Self {
+            population,
+            exists,
+            cut_by: Arc::default(),
+            last_sends,
+            cuts: Vec::new(),
+            common,
+            special_at_first,
+            special,
+        }
     }
 
     fn index(&self, from: ProcessId, to: ProcessId) -> usize {
@@ -99,12 +126,12 @@ impl Links {
 
     /// Whether there is a link, cut or whole.
     pub(crate) fn exists(&self, from: ProcessId, to: ProcessId) -> bool {
-        from.0 < self.population && to.0 < self.population && self.links[self.index(from, to)].exists
+        from.0 < self.population && to.0 < self.population && self.exists[self.index(from, to)]
     }
 
     /// The event that cut this direction of a link, if it is cut.
     pub(crate) fn cut_by(&self, from: ProcessId, to: ProcessId) -> Option<EventId> {
-        self.links[self.index(from, to)].cut
+        self.cut_by.get(self.index(from, to)).copied().flatten()
     }
 
     /// Whether every link is as it was at first.
@@ -120,27 +147,22 @@ impl Links {
     /// Counts a message sent over a link, if there is one.
     #[inline]
     pub(crate) fn send(&mut self, from: ProcessId, to: ProcessId, at: Time) -> Option<Way<'_>> {
-        if from.0 >= self.population || to.0 >= self.population {
+        if !self.exists(from, to) {
             return None;
         }
-        let index = self.index(from, to);
-        let link = &mut self.links[index];
-        if !link.exists {
-            return None;
-        }
-        if link.sent_at != at {
-            (link.sent_at, link.sent_then) = (at, 0);
-        }
-        let nth = link.sent_then;
-        link.sent_then += 1;
-        let cut = link.cut;
+        let (nth, cut) = (self.last_sends[from.index()].count(to, at), self.cut_by(from, to));
         let quality = special_quality(&self.special, (from, to)).unwrap_or(&self.common);
         Some(Way { nth, cut, quality })
     }
 
     /// About how many bytes a clone takes.
     pub(crate) fn bytes(&self) -> usize {
-        size_of_val(self.links.as_slice())
+        size_of_val(self.cut_by.as_slice())
+            + self
+                .last_sends
+                .iter()
+                .map(|sends| size_of_val(sends) + size_of_val(sends.counts.as_slice()))
+                .sum::<usize>()
             + self.cuts.iter().map(|cut| size_of_val(cut.links.as_slice())).sum::<usize>()
     }
 
@@ -190,10 +212,11 @@ impl Links {
 
     /// Cuts links that exist and are whole.
     pub(crate) fn cut(&mut self, cut: Cut) {
+        Arc::make_mut(&mut self.cut_by).resize(self.exists.len(), None);
         for &(from, to) in &cut.links {
+            debug_assert!(self.exists(from, to) && self.cut_by(from, to).is_none(), "only whole links are cut");
             let index = self.index(from, to);
-            debug_assert!(self.links[index].exists && self.links[index].cut.is_none(), "only whole links are cut");
-            self.links[index].cut = Some(cut.event);
+            Arc::make_mut(&mut self.cut_by)[index] = Some(cut.event);
         }
         self.cuts.push(cut);
     }
@@ -202,14 +225,26 @@ impl Links {
     pub(crate) fn heal(&mut self, links: &[Direction]) {
         for &(from, to) in links {
             let index = self.index(from, to);
-            self.links[index].cut = None;
+            Arc::make_mut(&mut self.cut_by)[index] = None;
         }
         for cut in &mut self.cuts {
             cut.links.retain(|&(from, to)| {
-                let link = &self.links[from.index() * usize::from(self.population) + to.index()];
-                link.cut == Some(cut.event)
+                self.cut_by[from.index() * usize::from(self.population) + to.index()] == Some(cut.event)
             });
         }
         self.cuts.retain(|cut| !cut.links.is_empty());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn messages_are_counted_for_each_receiver_within_a_moment() {
+        let mut sends = LastSends::default();
+        let counts =
+            [(1, 5), (2, 5), (1, 5), (1, 5), (1, 6), (2, 6)].map(|(to, at)| sends.count(ProcessId(to), Time(at)));
+        assert_eq!(counts, [0, 0, 1, 2, 0, 0]);
     }
 }

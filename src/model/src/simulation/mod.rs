@@ -35,6 +35,9 @@ use crate::words::{self, Names};
 
 pub use causes::CAUSE_CHAIN_MAX;
 
+/// The most slices that one seek is simulated in.
+const SLICES_MAX: u64 = 32;
+
 /// A run of protocol `P`.
 pub struct Simulation<P: ProtocolView> {
     /// The scenario that it started from.
@@ -174,6 +177,13 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
     }
 
     fn seek(&mut self, to: Time) {
+        // A long way is simulated in slices, so that the record reads each event while it is still in the processor's cache.
+        let (frontier, to) = (self.timeline.frontier(), to.min(self.timeline.end()));
+        let slices = (to.0.saturating_sub(frontier.0) / 1_000_000).min(SLICES_MAX);
+        for nth in 1..slices {
+            self.timeline.seek(Time(frontier.0 + (to.0 - frontier.0) / slices * nth));
+            self.follow();
+        }
         self.timeline.seek(to);
         self.follow();
     }
