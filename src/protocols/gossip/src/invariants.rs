@@ -1,13 +1,11 @@
 //! The invariants, and the counts that the figures come from. A step costs no more than the changes that it made.
 
-use core::ops::RangeBounds;
-
 use model::collections::members::Members;
 use model::view::scene::{Belief, GossipSample};
 use sim::{Monitor, ProcessId, Span, Time};
 
 use crate::membership::{Change, Status, Update};
-use crate::{GossipConfig, Member};
+use crate::{GossipConfig, Member, Node};
 
 /// The number of whole seconds over which the rate of packets is measured.
 const RATE_SECONDS: usize = 5;
@@ -37,6 +35,26 @@ pub(crate) struct Crash {
     pub known_at: Option<Time>,
     /// The healthy nodes whose own probes of it have failed.
     pub witnesses: Members,
+    /// The running nodes that list it as alive.
+    unsuspecting: Members,
+    /// The running nodes that don't list it as dead.
+    unaware: Members,
+}
+
+impl Crash {
+    fn new(node: ProcessId, at: Time, processes: &[Option<Member>]) -> Self {
+        let none = Members::EMPTY;
+        let mut crash = Self { node, at, known_at: None, witnesses: none, unsuspecting: none, unaware: none };
+        processes.iter().flatten().filter_map(Member::node).for_each(|observer| crash.note_belief_of(observer));
+        crash
+    }
+
+    fn note_belief_of(&mut self, observer: &Node) {
+        let belief = observer.status_of(self.node).belief;
+        let update = |set: Members, is_in| if is_in { set.with(observer.id) } else { set.without(observer.id) };
+        self.unsuspecting = update(self.unsuspecting, belief == Belief::Alive);
+        self.unaware = update(self.unaware, belief != Belief::Dead);
+    }
 }
 
 /// Watches every change to every list.
@@ -45,6 +63,7 @@ pub struct InvariantMonitor {
     /// For each node, the one that first declared it dead while it was healthy.
     pub(crate) wrongly_accused_by: Vec<Option<ProcessId>>,
     pub(crate) crash: Option<Crash>,
+    all: Members,
     /// The nodes that are down, paused or busy.
     pub(crate) unhealthy: Members,
     /// The nodes that have ever been, so that it isn't wrong to declare them dead.
@@ -67,6 +86,7 @@ impl InvariantMonitor {
         Self {
             wrongly_accused_by: vec![None; nodes.into()],
             crash: None,
+            all: Members::first_n(nodes),
             unhealthy: busy_node.into_iter().collect(),
             excused: busy_node.into_iter().collect(),
             busy_node,
@@ -101,14 +121,17 @@ impl InvariantMonitor {
         GossipSample { listed: (self.dead_counts.len() - (dead + count / 2) / count.max(1)) as u8, ..self.latest }
     }
 
-    /// Counts the healthy nodes whose belief about a node is in this range.
-    pub(crate) fn count_believing(&self, of: ProcessId, range: impl RangeBounds<Belief>, all: &[Option<Member>]) -> u8 {
-        let healthy = all.iter().flatten().filter_map(Member::node).filter(|node| !self.unhealthy.contains(node.id));
-        healthy.filter(|node| range.contains(&node.status_of(of).belief)).count() as u8
+    fn count_healthy(&self, nodes: Members) -> u8 {
+        nodes.len() - nodes.intersection(self.unhealthy).len()
+    }
+
+    /// Counts the healthy nodes that don't know of the latest crash yet.
+    pub(crate) fn count_unaware(&self) -> u8 {
+        self.crash.map_or(0, |crash| self.count_healthy(crash.unaware))
     }
 
     /// Counts what a healthy node's new belief means for the figures.
-    fn tally(&mut self, at: Time, update: Update, processes: &[Option<Member>]) {
+    fn tally(&mut self, at: Time, update: Update) {
         let subject = update.node;
         let accuser = &mut self.wrongly_accused_by[subject.index()];
         if update.status.belief == Belief::Dead && !self.excused.contains(subject) && accuser.is_none() {
@@ -116,10 +139,10 @@ impl InvariantMonitor {
             self.latest.wrongly_dead += 1;
         }
         if let Some(crash) = self.crash.filter(|crash| crash.node == subject && crash.known_at.is_none()) {
-            self.latest.suspecting = self.count_believing(subject, Belief::Suspect.., processes);
-            self.latest.knowing = self.count_believing(subject, Belief::Dead.., processes);
-            let is_known = self.count_believing(subject, ..Belief::Dead, processes) == 0;
-            self.crash = Some(Crash { known_at: is_known.then_some(at), ..crash });
+            let (healthy, unaware) = (self.count_healthy(self.all), self.count_unaware());
+            self.latest.suspecting = healthy - self.count_healthy(crash.unsuspecting);
+            self.latest.knowing = healthy - unaware;
+            self.crash = Some(Crash { known_at: (unaware == 0).then_some(at), ..crash });
         }
     }
 
@@ -167,7 +190,7 @@ impl Monitor<Member> for InvariantMonitor {
             None => {
                 self.dead_counts[who.index()] = None;
                 self.latest.is_stalled &= self.busy_node != Some(who);
-                return self.set_crash(Some(Crash { node: who, at, known_at: None, witnesses: Members::EMPTY }));
+                return self.set_crash(Some(Crash::new(who, at, processes)));
             }
         };
         if self.crash.is_some_and(|crash| crash.node == who) {
@@ -180,6 +203,10 @@ impl Monitor<Member> for InvariantMonitor {
             && !self.unhealthy.contains(who)
         {
             crash.witnesses = crash.witnesses.with(who);
+        }
+        let has_restarted = self.dead_counts[who.index()].is_none();
+        if let Some(crash) = self.crash.as_mut().filter(|_| has_restarted || !node.changes_this_step.is_empty()) {
+            crash.note_belief_of(node);
         }
         let second = (at.0 / 1_000_000) as usize;
         self.packets_by_second.resize(second + 1, 0);
@@ -195,7 +222,7 @@ impl Monitor<Member> for InvariantMonitor {
             dead_count += u8::from(update.status.belief == Belief::Dead);
             dead_count -= u8::from(old.belief == Belief::Dead);
             if !self.unhealthy.contains(who) {
-                self.tally(at, update, processes);
+                self.tally(at, update);
             }
         }
         self.dead_counts[who.index()] = Some(dead_count);

@@ -1,5 +1,7 @@
 //! A node's list of members, and the rules by which updates change it (SWIM §4.2).
 
+use std::sync::Arc;
+
 use model::collections::members::Members;
 use model::view::scene::Belief;
 use sim::{ProcessId, Span, Time};
@@ -137,7 +139,7 @@ impl Node {
 
     fn record(&mut self, update: Update, is_hearsay: bool, ctx: &mut Ctx<'_>) {
         let (Update { node, status, origin }, now) = (update, ctx.clock());
-        let old = core::mem::replace(&mut self.list[node.index()], Entry { status, since: now });
+        let old = core::mem::replace(&mut Arc::make_mut(&mut self.list)[node.index()], Entry { status, since: now });
         self.changes_this_step.push(Change { update, old: old.status, old_age: now.since(old.since), is_hearsay });
         self.suspicions.retain(|suspicion| suspicion.node != node);
         if status.belief == Belief::Suspect {

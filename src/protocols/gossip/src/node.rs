@@ -24,8 +24,8 @@ const HELD_PACKETS_MAX: usize = 1_024;
 pub struct Node {
     pub(crate) id: ProcessId,
     pub(crate) config: Arc<GossipConfig>,
-    /// What it believes of each node, by id.
-    pub(crate) list: Vec<Entry>,
+    /// What it believes of each node, by id. It seldom changes, so checkpoints share it.
+    pub(crate) list: Arc<[Entry]>,
     pub(crate) suspicions: Vec<Suspicion>,
     pub(crate) probe: Option<Probe>,
     /// The members that it has yet to probe in this round.
@@ -57,7 +57,7 @@ impl Node {
         Self {
             id,
             config,
-            list: vec![Entry::default(); node_count.into()],
+            list: vec![Entry::default(); node_count.into()].into(),
             suspicions: Vec::new(),
             probe: None,
             unprobed: Vec::new(),
@@ -176,7 +176,7 @@ impl RoleHandler<Member> for Node {
     }
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + size_of_val(self.list.as_slice()) + self.unprobed.len()
+        size_of::<Self>() + size_of_val(&*self.list) + self.unprobed.len()
     }
 }
 

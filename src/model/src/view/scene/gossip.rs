@@ -9,6 +9,8 @@ pub struct GossipView {
     pub nodes: Vec<GossipNode>,
     /// The node that crashed last, if it is still down.
     pub crashed: Option<ProcessId>,
+    /// How long it took until all healthy nodes knew of that crash, once they do.
+    pub time_to_spread: Option<Span>,
     /// The healthy nodes whose own probes of it failed before they knew of its crash.
     pub witnesses: Vec<ProcessId>,
     /// The groups of healthy nodes that list each other as members, largest first.

@@ -27,6 +27,7 @@ pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
     GossipView {
         nodes: system.node_ids().map(describe).collect(),
         crashed: monitor.crash.map(|crash| crash.node),
+        time_to_spread: monitor.crash.and_then(|crash| Some(crash.known_at?.since(crash.at))),
         witnesses: monitor.crash.iter().flat_map(|crash| crash.witnesses.iter()).collect(),
         clusters: clusters(system, world),
         busy: config.busy_node.filter(|_| config.stall > Span::ZERO).map(|busy| (busy, config.stall)),

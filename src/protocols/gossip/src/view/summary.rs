@@ -1,6 +1,5 @@
 //! The figures, and the cluster's state in words.
 
-use model::view::scene::Belief;
 use model::view::{Figure, Summary, SummaryItem};
 use model::words::{Names, count_with_noun};
 use sim::{ProcessId, World};
@@ -17,8 +16,7 @@ pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> 
     // Three figures have to fit a phone.
     let short = |label, figure| Figure { label: Some(label), ..figure };
     let figures = if system.has_scripted_crash || monitor.crash.is_some() {
-        let unaware =
-            monitor.crash.map_or(0, |crash| monitor.count_believing(crash.node, ..Belief::Dead, world.processes()));
+        let unaware = monitor.count_unaware();
         let taken = monitor.crash.map_or(0, |crash| crash.known_at.unwrap_or(world.now()).since(crash.at).0);
         let seconds = Figure::new("Seconds to find out", taken.div_ceil(1_000_000).cast_signed());
         vec![

@@ -4,8 +4,7 @@ use core::cell::RefCell;
 
 use model::dials;
 use model::settings::Dial;
-use model::view::scene::{GossipSample, GossipView};
-use model::view::{NodeView, Status};
+use model::view::scene::GossipView;
 use registry::Scenario;
 use sim::By;
 
@@ -38,7 +37,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     let current = Column {
         nodes: view.nodes.len(),
         packet_rate: view.usual_packet_rate,
-        seconds: seconds_to_spread(canvas, view),
+        seconds: view.time_to_spread.map(|span| span.0.div_ceil(1_000_000)),
     };
     let columns = record(canvas, current);
     let pitch = canvas.desk_or_phone(76.0, 58.0);
@@ -67,15 +66,6 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
         let at = point(left + 2.0 * pitch, y(0.0));
         canvas.label("mid faint", at, 2.0 * pitch, &["try another size"]);
     }
-}
-
-fn seconds_to_spread(canvas: &Canvas<'_>, view: &GossipView) -> Option<u64> {
-    let crashed_at = canvas.view.nodes.get(view.crashed?.index())?.role_since;
-    let healthy = canvas.view.nodes.iter().filter(|node: &&NodeView| !node.hidden && node.status == Status::Up).count();
-    let all_know = |sample: &GossipSample| usize::from(sample.knowing) >= healthy;
-    let samples_before = view.history.iter().rposition(|sample| !all_know(sample))? + 1;
-    let known_at = (samples_before as u64 + 1) * GossipSample::INTERVAL.0;
-    (samples_before < view.history.len()).then(|| known_at.saturating_sub(crashed_at.0).div_ceil(1_000_000))
 }
 
 /// Remembers a finished run that the reader hasn't disturbed. Returns it with the latest others, smallest first.
