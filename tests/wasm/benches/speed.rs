@@ -11,7 +11,7 @@ use criterion::{Criterion, criterion_group, criterion_main};
 use registry::Run;
 use sim::Time;
 #[cfg(target_arch = "wasm32")]
-use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
+use wasm_bindgen_test::{Criterion, console_log as println, wasm_bindgen_bench, wasm_bindgen_test_configure};
 use wasm_tests::speed::{a_lab, busy, crowd, first_frame, gossip, in_frames, played, shards, steady, year};
 
 #[cfg(target_arch = "wasm32")]
@@ -50,7 +50,7 @@ fn simulate(c: &mut Criterion) {
     }
 }
 
-/// Each at two sizes, of which the larger should cost at most twelve times the smaller; fifteen times for gossip.
+/// Each at two sizes, of which the larger should cost at most twelve times the smaller; for gossip, see [`gossip_growth`].
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_bench)]
 fn scale(c: &mut Criterion) {
     brief(c);
@@ -69,6 +69,21 @@ fn scale(c: &mut Criterion) {
         let name = format!("{machines} shards, {requests} requests, 60 frames, 1 s, {events} events");
         c.bench_function(&name, |b| b.iter(|| in_frames(&scenario).simulated_until()));
     }
+}
+
+/// Prints how much more 100 gossiping nodes cost than 10. A shared machine changes its speed between two of Criterion's
+/// measurements, so this is the median of pairs that are timed in turn.
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_bench)]
+fn gossip_growth(_: &mut Criterion) {
+    let (small, large) = (gossip(10), gossip(100));
+    let cost = |scenario, repeats: u32| {
+        let began = now();
+        (0..repeats).for_each(|_| drop(played(scenario)));
+        (now() - began) as f64 / f64::from(repeats)
+    };
+    let mut ratios: Vec<f64> = (0..31).map(|_| cost(&large, 3) / cost(&small, 40)).collect();
+    ratios.sort_by(f64::total_cmp);
+    println!("gossip growth: {:.1}", ratios[ratios.len() / 2]);
 }
 
 /// Seeking: the slowest moment of ten minutes, found by trying two hundred.
@@ -126,7 +141,7 @@ fn now() -> u64 {
 criterion_group! {
     name = benches;
     config = Criterion::default().sample_size(20);
-    targets = simulate, scale, travel, open
+    targets = simulate, scale, gossip_growth, travel, open
 }
 #[cfg(not(target_arch = "wasm32"))]
 criterion_main!(benches);

@@ -22,27 +22,27 @@ const GOSSIP_GROWTH: f64 = 15.0;
 /// Measures, and prints the table. Returns the goals that are missed.
 pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, Problem> {
     println!("Measuring natively, about three minutes");
-    let native = read(&shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?);
+    let native_output = shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?;
     let peer = options.beside.as_deref().map(|command| beside(project, command)).transpose()?;
     println!("Measuring in WASM, built as for the page, in Chromium");
     tools::rustup::ready_target(project, tools::WASM)?;
     tools::WASM_BINDGEN.ready(project)?;
     browser::ready(project)?;
     let driver = project.find("chromedriver").unwrap_or_default();
-    let wasm = read(&shell::hear(
+    let wasm_output = shell::hear(
         bench(project, "wasm-release")
             .args(["--target", tools::WASM])
             .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
             .env("WASM_BINDGEN_TEST_TIMEOUT", "600")
             .env("CHROMEDRIVER", driver),
-    )?);
+    )?;
+    let (native, wasm) = (read(&native_output), read(&wasm_output));
     print!("{}", table(&native, &wasm));
     let mut missed = misses([&native, &wasm])?;
-    for (all, place) in [(&native, "natively"), (&wasm, "in WASM")] {
-        let ns = |name| all.iter().find(|measured| measured.name.starts_with(name)).map_or(f64::NAN, |it| it.ns);
-        let growth = ns("100 gossiping") / ns("10 gossiping");
+    for (output, place) in [(&native_output, "natively"), (&wasm_output, "in WASM")] {
+        let growth = gossip_growth(output).ok_or_else(|| Problem::new(format!("gossip wasn't measured {place}")))?;
         println!("Ten times the gossiping nodes, {place}: {growth:.1} times the cost");
-        if growth.is_nan() || growth > GOSSIP_GROWTH {
+        if growth > GOSSIP_GROWTH {
             missed.push(format!("gossip {place}: {growth:.1} times the cost, and the goal is {GOSSIP_GROWTH}"));
         }
     }
@@ -65,6 +65,10 @@ fn beside(project: &Project, command: &str) -> Result<f64, Problem> {
     }
     ratios.sort_by(f64::total_cmp);
     Ok(ratios[ratios.len() / 2])
+}
+
+fn gossip_growth(output: &str) -> Option<f64> {
+    output.lines().find_map(|line| line.split_once("gossip growth: ")?.1.trim().parse().ok())
 }
 
 fn with_goals(all: &[Measured]) -> Result<&Measured, Problem> {
