@@ -504,6 +504,28 @@ fn a_new_voter_doesnt_count_as_ready_until_it_has_caught_up() {
 }
 
 #[test]
+fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
+    let state = membership_lab("remove-first");
+    state.seek(ms(7_000));
+    assert!(state.act(Action::Isolate(ProcessId(0).into())));
+    let said = words(&state, 8_500);
+    assert!(said.contains("|network cut|B|D|A|stop for 0.") && said.contains("|needs a new leader|"), "{said}");
+    assert!(said.contains("|A|cut off|") && !said.contains("loads snapshot"), "{said}");
+}
+
+#[test]
+fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
+    let (state, a, b) = (membership_lab("remove-first"), ProcessId(0), ProcessId(1));
+    state.seek(ms(3_000));
+    assert!(state.act(Action::Isolate(a.into())));
+    let said = words(&state, 3_500);
+    assert!(said.contains("|stop for 0.5 s|1 connected, needs 2|"), "{said}");
+    assert!(state.act(Action::Heal { from: a.into(), to: b.into(), both: true }));
+    let said = words(&state, 4_900);
+    assert!(said.contains("|1 connected, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
+}
+
+#[test]
 fn a_guess_at_the_deadline_is_called_one_even_if_it_does_no_harm() {
     let verdict = |policy| words(&lab("the-deadline", &[("commit.in_doubt", policy)]), 4_000).contains("only by luck");
     assert_eq!(["commit", "abort", "ask"].map(verdict), [true, false, false]);

@@ -5,10 +5,12 @@ mod table;
 
 use core::f32::consts::TAU;
 
+use model::collections::members::Members;
 use model::view::{ElectionState, NodeView, Role, Status};
 use reactive_graph::prelude::*;
 use sim::ProcessId;
 
+use self::steps::is_cut;
 use super::canvas::Canvas;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::name::abbreviate;
@@ -45,8 +47,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let members = snapshot.membership().unwrap_or_default();
     let steps = steps::steps(canvas.state, &snapshot);
     table::draw(canvas, &steps, table_corner);
+    let cut_off = steps.last().map(|step| step.cut_off).unwrap_or_default();
     for server in &snapshot.view.nodes {
-        draw_server(canvas, &snapshot, server, members, ring);
+        draw_server(canvas, &snapshot, server, members, cut_off, ring);
     }
     draw_clients(canvas, &snapshot, client);
     let is_member = |id| members.voters.is_empty() || members.voters.contains(id) || members.learners.contains(id);
@@ -57,13 +60,23 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     }
 }
 
-fn draw_server(canvas: &mut Canvas<'_>, snapshot: &Snapshot, server: &NodeView, members: ElectionState, ring: Ring) {
+fn draw_server(
+    canvas: &mut Canvas<'_>,
+    snapshot: &Snapshot,
+    server: &NodeView,
+    members: ElectionState,
+    cut_off: Members,
+    ring: Ring,
+) {
     let (id, count) = (server.id, snapshot.view.nodes.len());
     let turn = (id.index() as f32 - if count.is_multiple_of(2) { 0.5 } else { 0.0 }) / count as f32 * TAU;
     let (sine, cosine) = turn.sin_cos();
     let at = point(ring.centre.x + ring.radii.x * sine, ring.centre.y - ring.radii.y * cosine);
     let (is_voter, is_learner) = (snapshot.is_voter(id), members.learners.contains(id));
-    let is_behind = snapshot.leader().is_some_and(|leader| server.log.last_index + 1 < leader.log.first_index);
+    let leader = snapshot.leader();
+    let is_behind = leader.is_some_and(|leader| server.log.last_index + 1 < leader.log.first_index);
+    let is_cut_off = cut_off.contains(id)
+        || leader.is_some_and(|leader| is_behind && is_cut(snapshot, leader.id, id, snapshot.view.at));
     let is_absent = snapshot.was_never_up(id, snapshot.view.at);
     let (tone, role) = match server.status {
         _ if !is_voter && !is_learner => ("faint", "not a member"),
@@ -71,6 +84,7 @@ fn draw_server(canvas: &mut Canvas<'_>, snapshot: &Snapshot, server: &NodeView, 
         Status::Down => ("strong is-fault", "down"),
         Status::Paused => ("strong is-fault", "paused"),
         Status::Up if server.role == Role::Leader => ("strong", "leader"),
+        Status::Up if is_cut_off => ("strong is-fault", "cut off"),
         Status::Up if is_behind => ("strong", "loads snapshot"),
         Status::Up if is_learner => ("muted", "learner"),
         Status::Up if server.role == Role::Candidate => ("muted", "candidate"),

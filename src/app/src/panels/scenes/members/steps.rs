@@ -3,7 +3,7 @@
 use model::Op;
 use model::collections::members::Members;
 use model::op::Admin;
-use model::view::{EventKind, LaneView, Status};
+use model::view::{CutSpan, EventKind, Role, Status, TimelineMark};
 use sim::{Action, ProcessId, Span, Time};
 
 use crate::lab::snapshot::Snapshot;
@@ -27,7 +27,10 @@ pub(super) enum Change {
     Becomes(ProcessId, Status),
     CatchesUp(ProcessId),
     Cut,
+    /// The end of a cut.
     Heal,
+    /// The repair of some links, which leaves a cut in force.
+    HealLinks,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -40,6 +43,10 @@ pub(super) struct Step {
     pub learners: Members,
     /// The servers that are neither down nor paused.
     pub running: Members,
+    /// The running servers that the best-connected voter can't reach.
+    pub cut_off: Members,
+    /// Whether a voter that is running and not cut off was the leader.
+    pub has_leader: bool,
     /// The new voter that is running, but that writes have to wait for.
     pub behind: Option<ProcessId>,
     /// How long no leader could commit, from this step until the next that wasn't refused.
@@ -52,7 +59,7 @@ pub(super) struct Step {
 
 impl Step {
     pub(super) fn is_ready(&self, id: ProcessId) -> bool {
-        self.running.contains(id) && self.behind != Some(id)
+        self.running.contains(id) && !self.cut_off.contains(id) && self.behind != Some(id)
     }
 
     pub(super) fn ready_voters(&self) -> u8 {
@@ -66,6 +73,50 @@ impl Step {
     pub(super) fn lacks_majority(&self) -> bool {
         self.ready_voters() < self.majority()
     }
+
+    /// Fills in who was running, who was cut off and whether anybody led at the time of the step.
+    fn with_health(self, snapshot: &Snapshot) -> Self {
+        let (mut running, mut leaders) = (Members::EMPTY, Members::EMPTY);
+        for lane in snapshot.overview.server_lanes.iter().filter(|lane| !snapshot.was_never_up(lane.process, self.at)) {
+            let span = lane.role_spans.iter().rfind(|span| span.from <= self.at);
+            if span.is_none_or(|span| span.status == Status::Up) {
+                running = running.with(lane.process);
+            }
+            if span.is_some_and(|span| span.role == Role::Leader) {
+                leaders = leaders.with(lane.process);
+            }
+        }
+        let voters = self.voters.intersection(running);
+        let cut_from = |id| running.iter().filter(|other| is_cut(snapshot, id, *other, self.at)).collect::<Members>();
+        let isolation = |id| (cut_from(id).intersection(voters).len(), cut_from(id).len(), !leaders.contains(id));
+        let centre = voters.iter().min_by_key(|id| isolation(*id));
+        let cut_off = centre.map(cut_from).unwrap_or_default();
+        let has_leader = leaders.intersection(voters).iter().any(|id| !cut_off.contains(id));
+        Self { running, cut_off, has_leader, ..self }
+    }
+}
+
+/// Whether the link between two servers was cut at a time, in either direction.
+pub(super) fn is_cut(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at: Time) -> bool {
+    let is_latest = !heals(snapshot).any(|healed_at| at < healed_at && healed_at <= snapshot.view.at);
+    let separates = |cut: &CutSpan| match snapshot.view.cuts.iter().find(|now| now.event == cut.event) {
+        // Which links are left of a cut that is partly healed is known only for the present.
+        Some(now) if is_latest => now.links.contains(&(a, b)) || now.links.contains(&(b, a)),
+        _ => {
+            let side = |id| cut.sides.iter().position(|side| side.contains(&id));
+            side(a).zip(side(b)).is_some_and(|(one, other)| one != other)
+        }
+    };
+    snapshot.overview.cuts.iter().filter(|cut| cut.from <= at && cut.to.is_none_or(|to| at < to)).any(separates)
+}
+
+/// Returns the times at which cut links were healed.
+fn heals(snapshot: &Snapshot) -> impl Iterator<Item = Time> {
+    let is_heal = |mark: &&TimelineMark| {
+        let is_in_force = |cut: &CutSpan| cut.from <= mark.event.at && cut.to.is_none_or(|to| mark.event.at <= to);
+        mark.label == "heal" && snapshot.overview.cuts.iter().any(is_in_force)
+    };
+    snapshot.overview.marks.iter().filter(is_heal).map(|mark| mark.event.at)
 }
 
 /// Returns the steps up to the cursor, oldest first.
@@ -75,15 +126,8 @@ pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
         Some((_, voters)) => voters.iter().copied().collect(),
         None => snapshot.membership().unwrap_or_default().voters,
     };
-    let running_at = |at: Time| {
-        let lanes = overview.server_lanes.iter().filter(|lane| !snapshot.was_never_up(lane.process, at));
-        let is_up = |lane: &&LaneView| {
-            lane.role_spans.iter().rfind(|span| span.from <= at).is_none_or(|span| span.status == Status::Up)
-        };
-        lanes.filter(is_up).map(|lane| lane.process).collect()
-    };
     let voters = overview.voters.first().map_or_else(|| voters_at(now), |(since, _)| voters_at(*since));
-    let start = Step { voters, running: running_at(Time::ZERO), ..Step::default() };
+    let start = Step { voters, ..Step::default() }.with_health(snapshot);
     let mut steps = vec![start];
     for (at, change, is_refused) in changes(state, snapshot) {
         let before = steps[steps.len() - 1];
@@ -101,7 +145,7 @@ pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
             Change::Remove(id) => before.learners.iter().filter(|other| *other != id).collect(),
             _ => before.learners.iter().filter(|id| !voters.contains(*id)).collect(),
         };
-        steps.push(Step { at, change, is_refused, voters, learners, running: running_at(at), ..start });
+        steps.push(Step { at, change, is_refused, voters, learners, ..start }.with_health(snapshot));
     }
     let (stalls, mut until) = (commit_stalls(overview, now), now);
     for &stall in &stalls {
@@ -146,10 +190,9 @@ fn changes(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
             }
         }
     }
-    for cut in &overview.cuts {
-        changes.push((cut.from, Change::Cut, false));
-        changes.extend(cut.to.map(|to| (to, Change::Heal, false)));
-    }
+    changes.extend(overview.cuts.iter().map(|cut| (cut.from, Change::Cut, false)));
+    let ends_cut = |at| overview.cuts.iter().any(|cut| cut.to == Some(at));
+    changes.extend(heals(snapshot).map(|at| (at, if ends_cut(at) { Change::Heal } else { Change::HealLinks }, false)));
     let commands: Vec<(Time, Change)> = state.with_script(|script| {
         script.iter().filter(|step| step.at <= now).filter_map(|step| Some((step.at, command(&step.action)?))).collect()
     });

@@ -80,14 +80,29 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
         return canvas.label("strong is-fault", point(columns.voters, y), columns.right - columns.voters, wordings);
     }
     draw_seats(canvas, columns, step, y);
-    let ready = if step.behind.is_some() { "ready" } else { "up" };
-    let reason = format!("{} {ready}, needs {}", step.ready_voters(), step.majority());
+    let is_split = !step.cut_off.intersection(step.voters).is_empty();
+    let ready = match step.behind {
+        Some(_) => "ready",
+        None if is_split => "linked",
+        None => "up",
+    };
+    let awaits_election = is_stalled && !step.lacks_majority() && !step.has_leader;
+    let reasons = if awaits_election {
+        ["needs a new leader".to_owned(), "no leader".to_owned()]
+    } else {
+        let count = step.ready_voters();
+        [if is_split { "connected" } else { ready }, ready].map(|it| format!("{count} {it}, needs {}", step.majority()))
+    };
     let (class, width) = (if is_stalled { "strong is-fault" } else { "strong" }, columns.right - columns.writes);
     if has_two_lines {
         canvas.label(class, point(columns.writes, y - 6.5), width, &[verdict]);
-        canvas.label("muted", point(columns.writes, y + 6.0), width, &[reason]);
+        canvas.label("muted", point(columns.writes, y + 6.0), width, &reasons);
     } else {
-        let share = format!("{verdict}: {} of {} {ready}", step.ready_voters(), step.voters.len());
+        let share = if awaits_election {
+            format!("{verdict}: no leader")
+        } else {
+            format!("{verdict}: {} of {} {ready}", step.ready_voters(), step.voters.len())
+        };
         canvas.label(class, point(columns.writes, y), width, &[share, verdict]);
     }
 }
@@ -115,6 +130,7 @@ fn describe(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
         Change::Reconfigure => return (vec!["change voters".to_owned(), "change".to_owned()], None),
         Change::Cut => return (vec!["network cut".to_owned()], None),
         Change::Heal => return (vec!["cut healed".to_owned()], None),
+        Change::HealLinks => return (vec!["link healed".to_owned()], None),
         Change::AddVoter(id) | Change::AddLearner(id) => ("add ", id, ""),
         Change::Promote(id) => ("promote ", id, ""),
         Change::Remove(id) => ("remove ", id, ""),
@@ -168,6 +184,7 @@ fn draw_seats(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32) {
 fn draw_seat(canvas: &mut Canvas<'_>, step: &Step, id: ProcessId, at: Point, radius: f32) {
     let (shape, text, meaning) = match (step.voters.contains(id), step.running.contains(id)) {
         (false, _) => ("tinted t3", "strong", "learner: no vote"),
+        (true, true) if step.cut_off.contains(id) => ("hollow is-fault", "strong is-fault", "cut off"),
         (true, true) if step.behind == Some(id) => ("hollow t3", "strong", "catching up"),
         (true, true) => ("solid t3", "on-solid t3", "voter, up"),
         (true, false) => ("hollow absent is-fault", "strong is-fault", "voter, down"),
