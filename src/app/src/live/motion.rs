@@ -205,7 +205,7 @@ impl StageElements {
     /// Moves the animated elements to their positions at `now`.
     fn update_positions(&mut self, now: Time, still: bool) {
         let (scene, view) = (&self.picture.scene, &self.picture.snapshot.view);
-        for (mark, m) in self.messages.in_use.iter().zip(&view.messages) {
+        for (mark, m) in self.messages.in_use.iter().zip(self.picture.messages()) {
             let at = scene.message_position(m, now, still);
             let _ = mark.transform.set_translate(at.x, at.y);
         }
@@ -322,12 +322,11 @@ struct MessageElement {
 impl MessageElements {
     /// Gives each message an element: its current one, a spare one with the same fingerprint, or a new one.
     fn update(&mut self, picture: &Picture) {
-        let messages = &picture.snapshot.view.messages;
         let mut old = core::mem::take(&mut self.in_use).into_iter().peekable();
         let mut live: Vec<Option<MessageElement>> = Vec::new();
         let mut wanted: Vec<u64> = Vec::new();
         let mut ended = Vec::new();
-        for m in messages {
+        for m in picture.messages() {
             let looks = message::fingerprint_of(m, &picture.scene, picture.is_selected(m));
             // Both are in the order of sending.
             while let Some(gone) = old.next_if(|mark| mark.id < m.id) {
@@ -350,7 +349,7 @@ impl MessageElements {
         self.spare.append(&mut ended);
         let mut visible = shown;
         let mut html = String::new();
-        for ((slot, m), &looks) in live.iter_mut().zip(messages).zip(&wanted) {
+        for ((slot, m), &looks) in live.iter_mut().zip(picture.messages()).zip(&wanted) {
             if slot.is_some() {
                 continue;
             }
@@ -386,7 +385,7 @@ impl MessageElements {
             }
         }
         let mut fresh = if html.is_empty() { Vec::new() } else { append(&self.place, &html) }.into_iter();
-        for ((slot, m), looks) in live.iter_mut().zip(messages).zip(wanted) {
+        for ((slot, m), looks) in live.iter_mut().zip(picture.messages()).zip(wanted) {
             if slot.is_none()
                 && let Some(el) = fresh.next()
             {

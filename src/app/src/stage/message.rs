@@ -27,7 +27,7 @@ pub(crate) fn message(view: &MessageView, scene: &Scene, at: Point, picked: bool
     let is_bare = !scene.has_ring();
     let reach = half_length(&view.shape, heading).min(if is_bare { 8.5 } else { f32::MAX });
     html! {
-        g.msg.(hue_class(view.epoch)).is-beat[view.shape == MessageShape::Heartbeat].is-hidden[!scene.shows_message(view)] data-msg=(view.kind) data-message=(view.id.0) transform=(place) {
+        g.msg.(hue_class(view.epoch)).is-beat[view.shape == MessageShape::Heartbeat] data-msg=(view.kind) data-message=(view.id.0) transform=(place) {
             circle.hit r="12" {}
             @if !tag && !is_bare {
                 path.msg-trail d={ "M" (Coord(-reach - 20.0)) " 0H" (Coord(-reach - 2.0)) } transform={ "rotate(" (Coord(heading)) ")" } {}
@@ -63,9 +63,7 @@ pub(crate) fn fingerprint_of(view: &MessageView, scene: &Scene, picked: bool) ->
         MessageShape::Reply => 108,
         MessageShape::Rejection => 109,
     };
-    let turn = u64::from(direction_degrees(view, scene).to_bits()) << 2
-        | u64::from(scene.shows_message(view)) << 1
-        | u64::from(picked);
+    let turn = u64::from(direction_degrees(view, scene).to_bits()) << 1 | u64::from(picked);
     fingerprint(&[epochs, view.epoch, turn, u64::from(view.label.is_empty()), view.kind.as_ptr() as u64])
 }
 
@@ -164,7 +162,7 @@ pub(crate) fn draw_lost(view: &LostMessageView, scene: &Scene) -> Markup {
         return html! { path.lost-x transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } d="M-3-3 3 3M3-3-3 3" {} };
     }
     html! {
-        g.msg.is-lost.(hue_class(view.message.epoch)).is-beat[view.message.shape == MessageShape::Heartbeat].is-hidden[!scene.shows_message(&view.message)] data-message=(view.message.id.0) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
+        g.msg.is-lost.(hue_class(view.message.epoch)).is-beat[view.message.shape == MessageShape::Heartbeat] data-message=(view.message.id.0) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
             circle.hit r="12" {}
             @if !scene.has_ring() {
                 path.lost-x d=(CROSS) {}

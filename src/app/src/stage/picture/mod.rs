@@ -185,6 +185,11 @@ impl Picture {
             .filter(|node| !self.scene.is_crowd() && (!self.scene.viewport.is_bare() || !node.caption.is_empty()))
     }
 
+    /// Returns the messages in flight that the illustration doesn't omit.
+    pub(crate) fn messages(&self) -> impl Iterator<Item = &model::view::MessageView> {
+        self.snapshot.view.messages.iter().filter(|message| self.scene.shows_message(message))
+    }
+
     /// Returns the lost messages to draw. Streams show their own losses.
     fn lost_messages(&self) -> impl Iterator<Item = &model::view::LostMessageView> {
         let has_streams = self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams);
@@ -221,7 +226,7 @@ impl Picture {
                             @if self.scene.is_crowd() {
                                 (message::draw_crowd(&view.messages, &self.scene, self.selection, view.at, false))
                             } @else {
-                                @for m in &view.messages {
+                                @for m in self.messages() {
                                     (message::message(m, &self.scene, self.scene.message_position(m, view.at, false), self.is_selected(m)))
                                 }
                             }
