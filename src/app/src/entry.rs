@@ -16,7 +16,7 @@ use crate::components::presenter::remote::{self, RemoteChunk};
 use crate::components::{details, file_viewer, history_editor, menus, playground, presenter, repair};
 use crate::dom::events::with_figure;
 use crate::lab::sheet::Sheet;
-use crate::live::chunks::{self, ControlsChunk, DetailsChunk, OpenMenu};
+use crate::live::chunks::{self, ControlsChunk, DetailsChunk, INSPECTOR_CHUNK, OpenMenu};
 use crate::live::mount::{mounted_state, mounted_states};
 use crate::live::{controls, frame};
 use crate::panels::{curves, drawings, scenes};
@@ -87,7 +87,8 @@ pub fn on_chunk_loaded(name: &str) {
     }
     chunks::LOADED.with_borrow_mut(|loaded| loaded.push(name.to_owned()));
     for state in mounted_states() {
-        if Sheet::VARIANTS.iter().any(|sheet| sheet.chunk() == name && state.shows_sheet(*sheet)) {
+        let needs_it = |sheet: Sheet| sheet.chunk() == name || (sheet == Sheet::Machines && name == INSPECTOR_CHUNK);
+        if Sheet::VARIANTS.iter().any(|&sheet| needs_it(sheet) && state.shows_sheet(sheet)) {
             state.refresh();
         }
     }

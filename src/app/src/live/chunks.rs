@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 
 use crate::dom::events::Listener;
 use crate::dom::page::document;
-use crate::lab::sheet::Sheet;
+use crate::lab::sheet::{Sheet, Tab};
 use crate::lab::state::{ControlHooks, LabState, Selection};
 use crate::stage::command::{Command, DetailsCommand, ToolCommand};
 use crate::stage::handle::LabHandle;
@@ -40,6 +40,9 @@ pub(crate) struct DetailsChunk {
     pub(crate) attack: fn(&LabHandle, String),
     pub(crate) on_frame: fn(&LabHandle),
 }
+
+/// The chunk with what the sheet of the machines says of a selection, and with its key.
+pub(crate) const INSPECTOR_CHUNK: &str = "tab_inspector";
 
 /// The entry point of the chunk with the menus.
 pub(crate) type OpenMenu = fn(&LabHandle, Selection, Option<(f64, f64)>);
@@ -85,7 +88,10 @@ pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
 
 /// Returns the names of the chunks that a command needs, separated by spaces, unless it can run now.
 pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<String> {
-    let tab = |sheet: Sheet| ["details", sheet.tab().main_sheet().chunk(), sheet.chunk()];
+    let tab = |sheet: Sheet| {
+        let inspects = sheet.tab() == Tab::Machines && state.selection.get_untracked() != Selection::Nothing;
+        ["details", sheet.tab().main_sheet().chunk(), sheet.chunk(), if inspects { INSPECTOR_CHUNK } else { "details" }]
+    };
     let needed: &[&str] = match command {
         Command::Core(_) => return None,
         Command::Tool(_) => &[],

@@ -149,7 +149,7 @@ describe('labs', () => {
       await plate.open('machines');
       await plate.shut();
     }
-    const tabs = ['results', 'messages', 'machines', 'logs', 'settings', 'text', 'export'].map((tab) => `app-tab_${tab}`);
+    const tabs = ['results', 'messages', 'machines', 'inspector', 'logs', 'settings', 'text', 'export'].map((tab) => `app-tab_${tab}`);
     assert.deepEqual(fetched(), await modules('app-wasm', 'app-controls', 'app-details', ...tabs), 'and what unfolds once it is reached for');
     const starts = [await us(one), await us(two)];
     await one.press('play');

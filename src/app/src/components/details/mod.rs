@@ -154,11 +154,15 @@ fn SheetContent(sheet: Sheet) -> impl IntoView {
     let lab = use_lab();
     let is_open = move || lab.with(|state| state.shows_sheet(sheet));
     let is_loaded = move || lab.with(|_| chunks::is_loaded(sheet.chunk()));
-    let loading = move || {
-        chunks::fetch(sheet.chunk());
-        view! { <p class="quiet">"Loading…"</p> }
-    };
+    let loading = move || view! { <Loading chunk=sheet.chunk()/> };
     view! { <Show when=is_open><Show when=is_loaded fallback=loading>{sheet_view(sheet)}</Show></Show> }
+}
+
+/// Stands in for the views of a chunk, and fetches it.
+#[component]
+fn Loading(chunk: &'static str) -> impl IntoView {
+    chunks::fetch(chunk);
+    view! { <p class="quiet">"Loading…"</p> }
 }
 
 #[component]

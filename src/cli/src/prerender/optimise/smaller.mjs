@@ -1,7 +1,7 @@
 // Makes WASM smaller, each file in its place: node -e "this text" <Binaryen's index.js> <files>.
 //
-// It calls Binaryen's library and not its program, `wasm-opt`: most of our modules have a few hundred bytes, and the program
-// takes a second to start for each.
+// It calls Binaryen's library and not its program, `wasm-opt`, which takes a second to start for each of the many
+// files.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

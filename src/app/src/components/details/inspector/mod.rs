@@ -8,10 +8,12 @@ use model::view::{CauseStep, EventKind};
 use model::words::describe_cause_link;
 use sim::{EventId, ProcessId, Time};
 
+use super::Loading;
 use crate::components::context::use_lab;
 use crate::components::widgets::{Picture, SeekButton, narration, narration_markup, styled_markup};
 use crate::dom::number::ms;
 use crate::lab::state::{LabState, Selection};
+use crate::live::chunks::{self, INSPECTOR_CHUNK};
 use crate::panels::legend;
 use crate::stage::command::ToolCommand;
 use crate::stage::key;
@@ -21,27 +23,57 @@ use crate::stage::words;
 /// How many of the nearest causes are shown. Those between them and the root cause are folded.
 const NEAREST_CAUSES: usize = 2;
 
+/// The parts that aren't in sight when the details open with nothing selected. They are in [`INSPECTOR_CHUNK`].
+struct LazyViews {
+    selection: fn(&LabState) -> AnyView,
+    causes: fn(&LabState) -> Option<AnyView>,
+    key: fn() -> AnyView,
+}
+
+fn lazy_views() -> Option<&'static LazyViews> {
+    #[cfg_attr(split, wasm_split_helpers::wasm_split(tab_inspector))]
+    fn split_point() -> &'static LazyViews {
+        &LazyViews { selection: selection_details, causes: cause_chain_view, key: || view! { <Key/> }.into_any() }
+    }
+    chunks::is_loaded(INSPECTOR_CHUNK).then(|| registry::chunks::poll_loaded(split_point())).flatten()
+}
+
 #[component]
 pub(super) fn Inspector() -> impl IntoView {
     let lab = use_lab();
     let selection = lab.view(|state| match state.selection.get() {
         Selection::Nothing => process::server_table(state),
-        Selection::Process(id) => process::process_details(state, id),
-        Selection::Link(a, b) => network::link_details(state, a, b),
-        Selection::Message(id) => network::message_details(state, id),
-        Selection::Event(id) => event_details(state, id),
+        _ => lazy_views().map_or_else(|| ().into_any(), |views| (views.selection)(state)),
     });
+    let is_loading = move || lab.with(|state| state.selection.get() != Selection::Nothing && lazy_views().is_none());
+    let shows_key = move || lab.with(|state| state.selection.get() == Selection::Nothing && lazy_views().is_some());
     view! {
         <div class="inspector">
             <div data-part="inspector">
                 {selection}
-                <Show when=move || lab.with(|state| state.selection.get() == Selection::Nothing)>
-                    <Picture part="legend" class="inspector-key" draw=|state| legend::legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
-                    <Picture part="whole-key" class="whole-key" draw=key::whole_legend/>
-                </Show>
+                <Show when=is_loading><Loading chunk=INSPECTOR_CHUNK/></Show>
+                <Show when=shows_key>{lazy_views().map(|views| (views.key)())}</Show>
             </div>
-            <div data-part="why">{lab.view(cause_chain_view)}</div>
+            <div data-part="why">{lab.view(|state| (lazy_views()?.causes)(state))}</div>
         </div>
+    }
+}
+
+#[component]
+fn Key() -> impl IntoView {
+    view! {
+        <Picture part="legend" class="inspector-key" draw=|state| legend::legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
+        <Picture part="whole-key" class="whole-key" draw=key::whole_legend/>
+    }
+}
+
+fn selection_details(state: &LabState) -> AnyView {
+    match state.selection.get() {
+        Selection::Nothing => ().into_any(),
+        Selection::Process(id) => process::process_details(state, id),
+        Selection::Link(a, b) => network::link_details(state, a, b),
+        Selection::Message(id) => network::message_details(state, id),
+        Selection::Event(id) => event_details(state, id),
     }
 }
 
