@@ -14,7 +14,7 @@ use web_sys::{File, HtmlElement};
 use crate::components::presenter::RoomClient;
 use crate::components::presenter::remote::{self, RemoteChunk};
 use crate::components::{details, file_viewer, history_editor, menus, playground, presenter, repair};
-use crate::dom::events::with_figure;
+use crate::dom::events::with_current_figure;
 use crate::lab::sheet::Sheet;
 use crate::live::chunks::{self, ControlsChunk, DetailsChunk, INSPECTOR_CHUNK, OpenMenu};
 use crate::live::mount::{mounted_state, mounted_states};
@@ -41,16 +41,16 @@ macro_rules! split_points {
 }
 
 split_points! {
-    controls: &'static ControlsChunk = controls::chunk();
+    controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
-        &[("drawing", drawings::picture), ("strip", drawings::strip_below_picture), ("curves", curves::curves), ("work", queues::request_queues)];
+        &[("drawing", drawings::render_stage_replacement), ("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", queues::draw_request_queues)];
     scenes: &'static (Illustrate, &'static [Part]) =
-        &(scenes::illustrate, &[("scene-key", scenes::legend), ("figures", scenes::run_statistics)]);
+        &(scenes::draw_scene, &[("scene-key", scenes::render_scene_legend), ("figures", scenes::render_scene_statistics)]);
     details: &'static DetailsChunk = &details::CHUNK;
     menus: OpenMenu = menus::open;
     history: fn(&HtmlElement) -> Result<(), JsValue> = history_editor::mount;
-    playground: fn(Function) -> Promise = playground::open;
-    files: fn(File) = file_viewer::open;
+    playground: fn(Function) -> Promise = playground::open_run_from_url;
+    files: fn(File) = file_viewer::open_file;
     presenter: fn(RoomClient) = presenter::mount;
     remote: &'static RemoteChunk = &remote::CHUNK;
     repair: fn() = repair::mount;
@@ -87,7 +87,8 @@ pub fn on_chunk_loaded(name: &str) {
     }
     chunks::LOADED.with_borrow_mut(|loaded| loaded.push(name.to_owned()));
     for state in mounted_states() {
-        let needs_it = |sheet: Sheet| sheet.chunk() == name || (sheet == Sheet::Machines && name == INSPECTOR_CHUNK);
+        let needs_it =
+            |sheet: Sheet| sheet.chunk_name() == name || (sheet == Sheet::Machines && name == INSPECTOR_CHUNK);
         if Sheet::VARIANTS.iter().any(|&sheet| needs_it(sheet) && state.shows_sheet(sheet)) {
             state.refresh();
         }
@@ -119,7 +120,7 @@ pub fn run_job(chunks: &str, job: &str, post: &Function) {
 #[wasm_bindgen]
 pub fn on_chunk_failed() {
     for state in mounted_states() {
-        chunks::drop_pending(&state);
+        chunks::clear_pending_commands(&state);
         state.notice.set(
             "A part of this lab could not be fetched. Check the connection, or allow this site in your ad blocker, and try \
              again: the rest works."
@@ -134,21 +135,25 @@ pub fn on_chunk_failed() {
 #[must_use]
 pub fn warm_up(figure: &HtmlElement, nth: usize) -> bool {
     let loaded = mounted_state(figure).zip(poll_loaded(split::controls()));
-    loaded.is_some_and(|(state, controls)| with_figure(figure, || (controls.warm_up)(&state, nth)))
+    loaded.is_some_and(|(state, controls)| with_current_figure(figure, || (controls.warm_up)(&state, nth)))
 }
 
 /// Returns a link to a lab's current run, or an empty string before `controls` is attached.
 #[wasm_bindgen]
 #[must_use]
 pub fn run_link(figure: &HtmlElement) -> String {
-    mounted_state(figure).and_then(|state| Some((chunks::controls(&state)?.share_link)(&state))).unwrap_or_default()
+    mounted_state(figure)
+        .and_then(|state| Some((chunks::attached_controls(&state)?.share_link)(&state)))
+        .unwrap_or_default()
 }
 
 /// Returns a text that changes with a run's settings and actions, but not with its moment. It is empty for the lesson's run.
 #[wasm_bindgen]
 #[must_use]
 pub fn run_changes(figure: &HtmlElement) -> String {
-    mounted_state(figure).and_then(|state| Some((chunks::controls(&state)?.run_changes)(&state))).unwrap_or_default()
+    mounted_state(figure)
+        .and_then(|state| Some((chunks::attached_controls(&state)?.run_changes)(&state)))
+        .unwrap_or_default()
 }
 
 /// Mounts the history editor in a figure with `data-board`.

@@ -34,10 +34,10 @@ pub use {
 };
 #[cfg(feature = "ssr")]
 pub use {
-    dom::icon::sprite,
+    dom::icon::draw_sprite,
     panels::drawings::has_drawings,
-    panels::history::{history_challenge, history_figure},
-    playground::poster::{ProtocolPreset, playground_caption, playground_poster},
-    ssr::poster::{poster, stage_figure},
-    ssr::skeleton::{LessonMarkup, templates},
+    panels::history::{render_history_challenge, render_history_figure},
+    playground::poster::{ProtocolPreset, playground_caption, render_playground_poster},
+    ssr::poster::{render_poster, stage_svg_and_description},
+    ssr::skeleton::{LessonMarkup, render_shared_templates},
 };

@@ -11,15 +11,15 @@ type Job = fn(&str, &mut dyn FnMut(Report)) -> Result<(), String>;
 
 pub(crate) fn attack_lab(job: &str, post: &Function) {
     registry::chunks::install_event_text();
-    run(attack::run_job, job, post);
+    run_and_post_reports(attack::run_job, job, post);
 }
 
 /// Has a chunk of its own, so that an attack on a lab doesn't fetch the interpreter.
 pub(crate) fn attack_script(job: &str, post: &Function) {
-    run(attack::repair::run_job, job, post);
+    run_and_post_reports(attack::repair::run_job, job, post);
 }
 
-fn run(work: Job, job: &str, post: &Function) {
+fn run_and_post_reports(work: Job, job: &str, post: &Function) {
     let (mut batch, mut posted_at) = (Vec::new(), Date::now());
     let mut report = |report: Report| {
         let is_urgent = matches!(report, Report::Finished);

@@ -7,7 +7,7 @@ use leptos::reactive::effect::ImmediateEffect;
 use send_wrapper::SendWrapper;
 
 use super::mounting::after_render;
-use crate::dom::events::with_figure;
+use crate::dom::events::with_current_figure;
 use crate::dom::page::{document, focus_without_scrolling};
 use crate::lab::state::LabState;
 use crate::live::scheduler::{self, RenderTask};
@@ -76,7 +76,7 @@ impl LabContext {
 
     pub(super) fn with_untracked<T>(self, read: impl FnOnce(&LabState) -> T) -> T {
         let handle = self.handle();
-        with_figure(&handle.figure, || read(&handle.state))
+        with_current_figure(&handle.figure, || read(&handle.state))
     }
 
     /// Changes the lab's state. Like a command, it clears the last notice first.
@@ -90,14 +90,17 @@ impl LabContext {
     /// Sends a command that a key or a prerendered button could send too.
     pub(super) fn send(self, command: impl Into<Command>) {
         let handle = self.handle();
-        with_figure(&handle.figure, || handle.send(command));
+        with_current_figure(&handle.figure, || handle.send(command));
     }
 
     /// Returns a view that is rendered from the lab's state, and updated in place when that changes.
     ///
     /// Create signals outside of `render`, or they are reset with each change. As in [`with`](Self::with), `render`
     /// isn't tracked: use them in closures within the view that it returns.
-    pub(super) fn view<V: IntoView + 'static>(self, render: impl Fn(&LabState) -> V + Send + 'static) -> AnyView {
+    pub(super) fn reactive_view<V: IntoView + 'static>(
+        self,
+        render: impl Fn(&LabState) -> V + Send + 'static,
+    ) -> AnyView {
         (move || self.with(|state| render(state).into_any())).into_any()
     }
 }

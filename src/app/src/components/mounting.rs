@@ -42,7 +42,7 @@ pub(super) fn mount<V: IntoView + 'static>(
 ) -> Mounted {
     let owner = root_owner();
     let mut view = owner.with(|| untrack(|| view().into_any().build()));
-    super::translation::watch(parent);
+    super::translation::watch_for_translation(parent);
     view.mount(parent, before);
     Mounted { view, _owner: owner }
 }

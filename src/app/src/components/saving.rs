@@ -12,7 +12,7 @@ use crate::dom::page::{field_value, focus};
 /// Copies a text, and returns whether it could. It starts at once, because Safari allows it only during the click.
 ///
 /// Plain HTTP has no clipboard API, so the text is then selected in `field` and copied from there.
-pub(super) fn copy(text: String, field: Option<Element>) -> impl Future<Output = bool> {
+pub(super) fn copy_to_clipboard(text: String, field: Option<Element>) -> impl Future<Output = bool> {
     let clipboard = window().navigator().clipboard();
     let writing = (!clipboard.is_undefined()).then(|| JsFuture::from(clipboard.write_text(&text)));
     async move {

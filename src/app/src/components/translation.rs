@@ -9,16 +9,18 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, MutationObserver, MutationObserverInit, MutationRecord, Text};
 
 /// Watches the components within an element, for as long as it exists.
-pub(super) fn watch(parent: &Element) {
+pub(super) fn watch_for_translation(parent: &Element) {
     let options = MutationObserverInit::new();
     options.set_child_list(true);
     options.set_subtree(true);
-    if let Some(observer) = observer(|records, _| records.iter().for_each(|record| _ = put_text_back(record))) {
+    if let Some(observer) =
+        new_mutation_observer(|records, _| records.iter().for_each(|record| _ = restore_replaced_text_node(record)))
+    {
         let _ = observer.observe_with_options(parent, &options);
     }
 }
 
-fn put_text_back(record: &MutationRecord) -> Option<()> {
+fn restore_replaced_text_node(record: &MutationRecord) -> Option<()> {
     let translation: Element = record.added_nodes().get(0).filter(|node| node.node_name() == "FONT")?.unchecked_into();
     let text: Text = record.removed_nodes().get(0)?.dyn_into().ok().filter(|text: &Text| !text.is_connected())?;
     let parent = translation.parent_element()?;
@@ -32,7 +34,7 @@ fn put_text_back(record: &MutationRecord) -> Option<()> {
     translation.before_with_node_1(&text).ok()?;
 
     let watched = text.clone();
-    let observer = observer(move |records, observer| {
+    let observer = new_mutation_observer(move |records, observer| {
         if !text.is_connected() || records.iter().any(|record| record.type_() == "characterData") {
             observer.disconnect();
             translation.remove();
@@ -48,7 +50,9 @@ fn put_text_back(record: &MutationRecord) -> Option<()> {
     observer.observe_with_options(&watched, &options).and(observer.observe_with_options(&parent, &options)).ok()
 }
 
-fn observer(on_change: impl Fn(&[MutationRecord], &MutationObserver) + 'static) -> Option<MutationObserver> {
+fn new_mutation_observer(
+    on_change: impl Fn(&[MutationRecord], &MutationObserver) + 'static,
+) -> Option<MutationObserver> {
     let callback = Closure::<dyn Fn(Array, MutationObserver)>::new(move |records: Array, observer| {
         on_change(&records.iter().map(JsCast::unchecked_into).collect::<Vec<_>>(), &observer);
     });

@@ -74,22 +74,22 @@ pub(super) fn ScriptConsent(source: String, answer: impl Fn(bool) + Clone + 'sta
 }
 
 /// Returns text as the label of an [`EventButton`].
-pub(super) fn plain_label(text: &str) -> Markup {
+pub(super) fn render_plain_label(text: &str) -> Markup {
     maud::html! { (text) }
 }
 
 /// Renders escaped markup from [`words`], in which the names of machines are set as in the picture.
-pub(super) fn styled_markup(text: Markup) -> AnyView {
+pub(super) fn markup_view(text: Markup) -> AnyView {
     view! { <span inner_html=text.0></span> }.into_any()
 }
 
 /// Renders a sentence of the run, with the lesson's names for its clients.
-pub(super) fn narration(state: &LabState, text: &str) -> AnyView {
-    styled_markup(narration_markup(state, text))
+pub(super) fn narration_view(state: &LabState, text: &str) -> AnyView {
+    markup_view(render_narration(state, text))
 }
 
-pub(super) fn narration_markup(state: &LabState, text: &str) -> Markup {
-    words::narration_markup(state, text, &words::process_names(&state.snapshot.get().view))
+pub(super) fn render_narration(state: &LabState, text: &str) -> Markup {
+    words::render_narration(state, text, &words::process_names(&state.snapshot.get().view))
 }
 
 /// Returns the value of an ARIA state.

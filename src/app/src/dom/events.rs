@@ -17,10 +17,10 @@ pub(crate) struct Listener {
 impl Listener {
     /// Calls `handle` for each event of a kind.
     pub(crate) fn new(target: &EventTarget, kind: &'static str, handle: impl Fn(Event) + 'static) -> Self {
-        Self::boxed(target, kind, Box::new(handle))
+        Self::from_boxed_handler(target, kind, Box::new(handle))
     }
 
-    fn boxed(target: &EventTarget, kind: &'static str, handle: Box<dyn Fn(Event)>) -> Self {
+    fn from_boxed_handler(target: &EventTarget, kind: &'static str, handle: Box<dyn Fn(Event)>) -> Self {
         let closure = Closure::wrap(handle);
         let _ = target.add_event_listener_with_callback(kind, closure.as_ref().unchecked_ref());
         Self { target: target.clone(), kind, closure }
@@ -45,7 +45,7 @@ thread_local! {
 }
 
 /// Runs `work` for a figure, without tracking signals. After a panic, [`take_failed_figure`] returns that figure.
-pub(crate) fn with_figure<T>(figure: &HtmlElement, work: impl FnOnce() -> T) -> T {
+pub(crate) fn with_current_figure<T>(figure: &HtmlElement, work: impl FnOnce() -> T) -> T {
     let outer = CURRENT.replace(Some(figure.clone()));
     // An effect that panicked stays the current observer, and would track whatever other labs read afterwards.
     #[cfg(feature = "csr")]
@@ -55,7 +55,7 @@ pub(crate) fn with_figure<T>(figure: &HtmlElement, work: impl FnOnce() -> T) -> 
     done
 }
 
-/// Returns the figure whose `with_figure` call never returned, if any.
+/// Returns the figure whose `with_current_figure` call never returned, if any.
 pub(crate) fn take_failed_figure() -> Option<HtmlElement> {
     CURRENT.take()
 }

@@ -52,7 +52,7 @@ const ICONS: &[(&str, &str)] = &[
 /// Returns the `<symbol>`s of all icons, for the start of a page's body.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn sprite() -> Markup {
+pub fn draw_sprite() -> Markup {
     html! { @for (name, strokes) in ICONS { symbol id={ "i-" (name) } viewBox="0 0 16 16" { (PreEscaped(strokes)) } } }
 }
 
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn every_icon_that_is_used_is_drawn() {
-        let (drawn, mut met) = (super::sprite().into_string(), 0);
+        let (drawn, mut met) = (super::draw_sprite().into_string(), 0);
         for file in sources(Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src"))) {
             let code = std::fs::read_to_string(file).unwrap();
             let uses = [" icon(\"", "(icon(\"", "::icon(\"", "<Icon name=\""].map(|start| code.split(start).skip(1));

@@ -47,7 +47,7 @@ impl MarkupTree {
             } else {
                 let tag = &markup[from..to];
                 let is_text = !tag.starts_with('<');
-                if !is_text && !tag.ends_with("/>") && !VOID.contains(&name(tag)) {
+                if !is_text && !tag.ends_with("/>") && !VOID.contains(&parse_tag_name(tag)) {
                     open.push(pieces.len());
                 }
                 pieces.push(NodeBounds {
@@ -69,10 +69,10 @@ impl MarkupTree {
 
     /// Returns the top-level nodes.
     pub(crate) fn children(&self) -> Vec<MarkupNode<'_>> {
-        self.nodes_between(0, self.nodes.len())
+        self.siblings_between(0, self.nodes.len())
     }
 
-    fn nodes_between(&self, mut nth: usize, end: usize) -> Vec<MarkupNode<'_>> {
+    fn siblings_between(&self, mut nth: usize, end: usize) -> Vec<MarkupNode<'_>> {
         let mut found = Vec::new();
         while nth < end {
             found.push(MarkupNode { tree: self, index: nth });
@@ -92,7 +92,7 @@ fn tag_length(text: &str) -> usize {
     end.map_or(text.len(), |end| end + 1)
 }
 
-fn name(tag: &str) -> &str {
+fn parse_tag_name(tag: &str) -> &str {
     let inner = tag.strip_prefix('<').unwrap_or_default();
     inner.split([' ', '>', '/']).next().unwrap_or_default()
 }
@@ -118,8 +118,8 @@ impl<'t> MarkupNode<'t> {
     }
 
     /// Whether both are elements of the same name.
-    fn is_like(&self, other: &Self) -> bool {
-        !self.is_text() && self.name() == other.name()
+    fn has_same_tag(&self, other: &Self) -> bool {
+        !self.is_text() && self.tag_name() == other.tag_name()
     }
 
     /// Returns the opening tag; empty for a text node.
@@ -128,13 +128,13 @@ impl<'t> MarkupNode<'t> {
     }
 
     /// Returns the tag name; empty for a text node.
-    pub(crate) fn name(&self) -> &'t str {
-        name(self.opening_tag())
+    pub(crate) fn tag_name(&self) -> &'t str {
+        parse_tag_name(self.opening_tag())
     }
 
     /// Returns the attributes' names and values, still escaped.
     pub(crate) fn attributes(&self) -> Vec<(&'t str, &'t str)> {
-        let mut rest = self.opening_tag().get(1 + self.name().len()..).unwrap_or_default();
+        let mut rest = self.opening_tag().get(1 + self.tag_name().len()..).unwrap_or_default();
         let mut found = Vec::new();
         loop {
             rest = rest.trim_start();
@@ -151,15 +151,15 @@ impl<'t> MarkupNode<'t> {
 
     /// Returns the child nodes.
     pub(crate) fn children(&self) -> Vec<MarkupNode<'t>> {
-        self.tree.nodes_between(self.index + 1, self.bounds().next_sibling)
+        self.tree.siblings_between(self.index + 1, self.bounds().next_sibling)
     }
 }
 
 /// Counts the children removed from the front of a scrolling list. A sentence doesn't count as a list, because its
 /// remaining words would jump.
-pub(crate) fn removed_at_start(known: &[MarkupNode<'_>], wanted: &[MarkupNode<'_>]) -> usize {
+pub(crate) fn count_removed_at_start(known: &[MarkupNode<'_>], wanted: &[MarkupNode<'_>]) -> usize {
     let [first, second, ..] = wanted else { return 0 };
-    if !first.is_like(second) {
+    if !first.has_same_tag(second) {
         return 0;
     }
     let goes_on = |pair: &[MarkupNode<'_>]| pair[0].markup() == first.markup() && pair[1].markup() == second.markup();
@@ -167,10 +167,10 @@ pub(crate) fn removed_at_start(known: &[MarkupNode<'_>], wanted: &[MarkupNode<'_
 }
 
 /// Counts the elements inserted at the front of a list whose old items all stay.
-pub(crate) fn inserted_at_start(known: &[MarkupNode<'_>], wanted: &[MarkupNode<'_>]) -> usize {
+pub(crate) fn count_inserted_at_start(known: &[MarkupNode<'_>], wanted: &[MarkupNode<'_>]) -> usize {
     let more = wanted.len().saturating_sub(known.len());
     let is_next = more > 0 && known[0].markup() == wanted[more].markup();
-    if is_next && wanted[..more].iter().all(|piece| piece.is_like(&known[0])) { more } else { 0 }
+    if is_next && wanted[..more].iter().all(|piece| piece.has_same_tag(&known[0])) { more } else { 0 }
 }
 
 /// Decodes the HTML entities in a text or an attribute value.
@@ -196,7 +196,7 @@ mod tests {
     fn markup_comes_apart_into_elements_and_texts() {
         let markup = html! { "a " b.x { "c" i {} } input value="1"; "d" path d="M0 0" {} }.into_string();
         let tree = MarkupTree::parse(markup);
-        let names: Vec<_> = tree.children().iter().map(|piece| (piece.name(), piece.markup())).collect();
+        let names: Vec<_> = tree.children().iter().map(|piece| (piece.tag_name(), piece.markup())).collect();
         assert_eq!(
             names,
             [
@@ -227,7 +227,7 @@ mod tests {
     #[test]
     fn an_element_may_close_itself() {
         let tree = MarkupTree::parse("<svg><path d=\"M0\"/></svg><i></i>".to_owned());
-        assert_eq!(tree.children().iter().map(MarkupNode::name).collect::<Vec<_>>(), ["svg", "i"]);
+        assert_eq!(tree.children().iter().map(MarkupNode::tag_name).collect::<Vec<_>>(), ["svg", "i"]);
         assert_eq!(tree.children()[0].children().len(), 1);
     }
 
@@ -241,8 +241,8 @@ mod tests {
         let differ = |known: &str, wanted: &str| {
             let (known, wanted) = (list(known), list(wanted));
             (
-                removed_at_start(&known.children(), &wanted.children()),
-                inserted_at_start(&known.children(), &wanted.children()),
+                count_removed_at_start(&known.children(), &wanted.children()),
+                count_inserted_at_start(&known.children(), &wanted.children()),
             )
         };
         assert_eq!(differ("abcdef", "cdefgh"), (2, 0));
@@ -252,9 +252,9 @@ mod tests {
         assert_eq!(differ("ab", "b"), (0, 0), "too little to tell");
         let (was, is) =
             (MarkupTree::parse("a<b>1</b>c<b>2</b>".to_owned()), MarkupTree::parse("c<b>2</b>d".to_owned()));
-        assert_eq!(removed_at_start(&was.children(), &is.children()), 0, "a sentence");
+        assert_eq!(count_removed_at_start(&was.children(), &is.children()), 0, "a sentence");
         let (was, is) = (MarkupTree::parse("<b>1</b>c".to_owned()), MarkupTree::parse("<b>2</b>d<b>1</b>c".to_owned()));
-        assert_eq!(inserted_at_start(&was.children(), &is.children()), 0, "a sentence");
+        assert_eq!(count_inserted_at_start(&was.children(), &is.children()), 0, "a sentence");
     }
 
     #[test]

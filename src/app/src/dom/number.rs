@@ -74,7 +74,7 @@ fn sin(radians: f32) -> f32 {
 
 /// Converts a time to whole milliseconds.
 #[must_use]
-pub(crate) const fn ms(at: Time) -> u64 {
+pub(crate) const fn whole_ms(at: Time) -> u64 {
     at.0 / 1_000
 }
 

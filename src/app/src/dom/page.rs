@@ -56,7 +56,7 @@ pub(crate) fn decode_base64url(code: &str) -> Result<Vec<u8>, JsValue> {
 
 /// Returns the elements that refer to a lab: the lesson's controls, in the text or the lab's row, and questions with
 /// their evidence buttons.
-pub(crate) fn controls_in_text(lab: &str) -> Vec<HtmlElement> {
+pub(crate) fn find_lab_references(lab: &str) -> Vec<HtmlElement> {
     let mut found = Vec::new();
     if let Some(page) = document().document_element() {
         let selector = ["[data-evidence=\"", lab, "\"]"].concat();
@@ -114,7 +114,7 @@ pub(crate) fn attribute(el: &Element, name: &str) -> String {
 }
 
 /// Adds or removes a boolean attribute.
-pub(crate) fn set_flag(el: &Element, name: &str, on: bool) {
+pub(crate) fn set_boolean_attribute(el: &Element, name: &str, on: bool) {
     let _ = el.toggle_attribute_with_force(name, on);
 }
 

@@ -6,7 +6,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 
-use crate::dom::markup::{MarkupNode, MarkupTree, inserted_at_start, removed_at_start, unescape};
+use crate::dom::markup::{MarkupNode, MarkupTree, count_inserted_at_start, count_removed_at_start, unescape};
 
 /// Patches the content of `place` to match `html`.
 pub(crate) fn patch(place: &Element, html: String) {
@@ -32,7 +32,7 @@ impl PatchedElement {
     }
 
     /// Patches the content to match `html`.
-    pub(crate) fn draw(&mut self, html: String) {
+    pub(crate) fn patch_content(&mut self, html: String) {
         let wanted = MarkupTree::parse(html);
         patch_from(&self.container, &self.last_markup, &wanted);
         self.last_markup = wanted;
@@ -61,14 +61,14 @@ fn patch_children(place: &Element, mut known: &[MarkupNode<'_>], mut wanted: &[M
             for _ in 0..core::mem::take(&mut passed) {
                 there = there.and_then(|node| node.next_sibling());
             }
-            let gone = removed_at_start(known, wanted);
+            let gone = count_removed_at_start(known, wanted);
             for _ in 0..gone {
                 let next = there.as_ref().and_then(Node::next_sibling);
                 if let Some(node) = core::mem::replace(&mut there, next) {
                     let _ = place.remove_child(&node);
                 }
             }
-            let come = if gone == 0 { inserted_at_start(known, wanted) } else { 0 };
+            let come = if gone == 0 { count_inserted_at_start(known, wanted) } else { 0 };
             if come > 0
                 && let Some(before) = there.as_ref().and_then(|node| node.dyn_ref::<Element>())
             {
@@ -97,7 +97,7 @@ fn patch_children(place: &Element, mut known: &[MarkupNode<'_>], mut wanted: &[M
 
 /// Patches one child from `known` to `wanted`. Returns the new node if it had to be replaced.
 fn patch_node(parent: &Element, there: &Node, known: MarkupNode<'_>, wanted: MarkupNode<'_>) -> Option<Node> {
-    if known.name() != wanted.name() {
+    if known.tag_name() != wanted.tag_name() {
         let fresh = parse_node(parent, wanted.markup())?;
         let _ = parent.replace_child(&fresh, there);
         return Some(fresh);
@@ -216,7 +216,7 @@ impl KeyedItem {
 }
 
 /// Appends markup to `place`. Returns the new elements.
-pub(crate) fn append(place: &Element, html: &str) -> Vec<Element> {
+pub(crate) fn append_html(place: &Element, html: &str) -> Vec<Element> {
     let last = place.last_element_child();
     let _ = place.insert_adjacent_html("beforeend", html);
     let mut next = match last {

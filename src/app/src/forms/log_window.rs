@@ -30,14 +30,14 @@ impl Default for LogWindow {
 }
 
 /// Returns the first and last index to render, of a table that ends at `last`.
-pub(crate) fn rendered_columns(window: &LogWindow, last: u64) -> (u64, u64) {
+pub(crate) fn rendered_column_range(window: &LogWindow, last: u64) -> (u64, u64) {
     let first = window.first_visible.unwrap_or(u64::MAX).min((last + 1).saturating_sub(window.visible_columns).max(1));
     let from = (first - 1).saturating_sub(MARGIN / 2) / MARGIN * MARGIN + 1;
     (from, (first + window.visible_columns + MARGIN).min(last))
 }
 
 /// Returns the servers whose logs are shown, grouped by partition. Leaders and the selected server always are.
-pub(crate) fn rendered_rows(view: &View, selected: Option<ProcessId>) -> Vec<Vec<&NodeView>> {
+pub(crate) fn shown_servers_by_partition(view: &View, selected: Option<ProcessId>) -> Vec<Vec<&NodeView>> {
     let keeps_log = |id: &ProcessId| view.nodes.get(id.index()).filter(|node| node.keeps_log);
     let in_part = |part: &Vec<ProcessId>| part.iter().filter_map(keeps_log).collect();
     let mut parts: Vec<Vec<&NodeView>> = connected_components(view).iter().map(in_part).collect();
@@ -68,13 +68,16 @@ mod tests {
     #[test]
     #[cfg(feature = "ssr")]
     fn of_many_logs_the_leaders_and_the_selected_one_are_shown_with_the_first_of_each_part() {
-        let mut lab = crate::lab::fixture::lab(lesson::Size::Full);
+        let mut lab = crate::lab::fixture::two_leaders_lab(lesson::Size::Full);
         lab.scenario.nodes = (1..=40).map(|n| format!("n{n}")).collect();
         lab.scenario.clients.clear();
         lab.scenario.script.clear();
         let mut view = lab.scenario.start().unwrap().view();
         let ids = |view: &View, selected| -> Vec<Vec<u8>> {
-            rendered_rows(view, selected).iter().map(|part| part.iter().map(|node| node.id.0).collect()).collect()
+            shown_servers_by_partition(view, selected)
+                .iter()
+                .map(|part| part.iter().map(|node| node.id.0).collect())
+                .collect()
         };
         view.nodes.iter_mut().for_each(|node| node.role = Role::Follower);
         view.nodes[30].role = Role::Leader;
@@ -91,21 +94,21 @@ mod tests {
 
     #[test]
     fn a_short_log_is_drawn_whole() {
-        assert_eq!(rendered_columns(&window(None, 16), 8), (1, 8));
-        assert_eq!(rendered_columns(&window(Some(1), 16), 12), (1, 12));
+        assert_eq!(rendered_column_range(&window(None, 16), 8), (1, 8));
+        assert_eq!(rendered_column_range(&window(Some(1), 16), 12), (1, 12));
     }
 
     #[test]
     fn of_a_long_log_only_what_is_in_sight_is_drawn_with_a_margin() {
-        let (from, to) = rendered_columns(&window(None, 10), 5_000);
+        let (from, to) = rendered_column_range(&window(None, 10), 5_000);
         assert!(from <= 4_991 && from > 4_970 && to == 5_000, "{from} to {to}");
-        let (from, to) = rendered_columns(&window(Some(2_000), 10), 5_000);
+        let (from, to) = rendered_column_range(&window(Some(2_000), 10), 5_000);
         assert!(from <= 1_996 && from > 1_980 && (2_010..2_030).contains(&to), "{from} to {to}");
         assert_eq!(from % MARGIN, 1, "a little scrolling draws nothing anew");
     }
 
     #[test]
     fn a_place_past_the_end_is_the_end() {
-        assert_eq!(rendered_columns(&window(Some(90), 10), 40), rendered_columns(&window(None, 10), 40));
+        assert_eq!(rendered_column_range(&window(Some(90), 10), 40), rendered_column_range(&window(None, 10), 40));
     }
 }

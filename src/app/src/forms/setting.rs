@@ -14,17 +14,17 @@ pub(crate) const fn default_unit(dial: &Dial) -> &'static str {
 }
 
 /// A span in milliseconds, exactly.
-fn ms(span: Span) -> String {
+fn ms_text(span: Span) -> String {
     let text = span.to_string();
     text.strip_suffix(" ms").map_or_else(String::new, str::to_owned)
 }
 
 /// Returns a setting's value in words.
-pub(crate) fn describe(dial: &Dial) -> String {
+pub(crate) fn value_text(dial: &Dial) -> String {
     match dial {
         Dial::Toggle(on) => if *on { "on" } else { "off" }.to_owned(),
         Dial::Duration { value, .. } => value.map_or_else(|| "never".to_owned(), |span| span.to_string()),
-        Dial::DurationRange { low, high, .. } => [&ms(*low), " to ", &ms(*high), " ms"].concat(),
+        Dial::DurationRange { low, high, .. } => [&ms_text(*low), " to ", &ms_text(*high), " ms"].concat(),
         Dial::Percentage(share) => [&format_percent_number(*share), " %"].concat(),
         Dial::Number { value, .. } => value.map_or_else(|| "never".to_owned(), |number| number.to_string()),
         Dial::Choice { selected_index: value, options: of } => {
@@ -35,7 +35,7 @@ pub(crate) fn describe(dial: &Dial) -> String {
 
 /// Turns typed text into the syntax of lab files: `30`, `30 ms` and `0.03 s` are the same, and so are `150 to 300 ms`, `150-300` and
 /// `150ms..300ms`.
-pub(crate) fn normalize(text: &str, unit: &str) -> String {
+pub(crate) fn normalize_typed_value(text: &str, unit: &str) -> String {
     let text = text.trim().to_ascii_lowercase().replace(',', ".").replace('–', "-");
     if matches!(text.as_str(), "" | "never" | "none" | "off") {
         return "never".to_owned();
@@ -64,22 +64,25 @@ mod tests {
     fn values_are_described_exactly() {
         let (min, max) = (Span(1), Span::from_secs(1));
         let range = Dial::DurationRange { low: Span::from_millis(150), high: Span::from_millis(300), min, max };
-        assert_eq!(describe(&range), "150 to 300 ms");
-        assert_eq!(describe(&Dial::Duration { value: Some(Span(12_500)), min, max }), "12.5 ms");
-        assert_eq!(describe(&Dial::Duration { value: None, min, max }), "never");
+        assert_eq!(value_text(&range), "150 to 300 ms");
+        assert_eq!(value_text(&Dial::Duration { value: Some(Span(12_500)), min, max }), "12.5 ms");
+        assert_eq!(value_text(&Dial::Duration { value: None, min, max }), "never");
         for (ppm, text) in [(0, "0 %"), (20_000, "2 %"), (501, "0.0501 %"), (1_000_000, "100 %")] {
-            assert_eq!(describe(&Dial::Percentage(Share(ppm))), text);
+            assert_eq!(value_text(&Dial::Percentage(Share(ppm))), text);
         }
     }
 
     #[test]
     fn what_is_typed_is_understood() {
         for text in ["30", "30 ms", " 30ms ", "30 MS"] {
-            assert_eq!(normalize(text, "ms"), "30ms", "{text}");
+            assert_eq!(normalize_typed_value(text, "ms"), "30ms", "{text}");
         }
         for text in ["150 to 300", "150-300 ms", "150ms..300ms", "150 – 300"] {
-            assert_eq!(normalize(text, "ms"), "150ms..300ms", "{text}");
+            assert_eq!(normalize_typed_value(text, "ms"), "150ms..300ms", "{text}");
         }
-        assert_eq!([normalize("2,5", "%"), normalize("", "ms"), normalize("5", "")], ["2.5%", "never", "5"]);
+        assert_eq!(
+            [normalize_typed_value("2,5", "%"), normalize_typed_value("", "ms"), normalize_typed_value("5", "")],
+            ["2.5%", "never", "5"]
+        );
     }
 }

@@ -12,11 +12,11 @@ const SHARES: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 
 
 /// The values in order, as settings take them, and the place of the present one. None where nothing can be more or less.
 #[must_use]
-pub(crate) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
+pub(crate) fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
     let (mut values, at) = match dial {
         Dial::Duration { value, min, max } => {
             let around = value.map_or(400_000, |span| span.0);
-            let (found, at) = around_value(around, min.0, max.0);
+            let (found, at) = round_stops_around(around, min.0, max.0);
             let at = value.map(|_| at);
             (found.into_iter().map(|us| Span(us).to_string()).collect::<Vec<_>>(), at)
         }
@@ -35,7 +35,7 @@ pub(crate) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
             )
         }
         Dial::Number { value, min, max } => {
-            let (found, at) = around_value(value.unwrap_or(10), *min, *max);
+            let (found, at) = round_stops_around(value.unwrap_or(10), *min, *max);
             (found.iter().map(ToString::to_string).collect(), value.map(|_| at))
         }
         Dial::Percentage(Share(now)) => {
@@ -57,7 +57,7 @@ pub(crate) fn stops(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
 }
 
 /// 1, 2, 5, 10 and so on within reach of a value and within its bounds, with the value itself among them.
-fn around_value(value: u64, least: u64, most: u64) -> (Vec<u64>, usize) {
+fn round_stops_around(value: u64, least: u64, most: u64) -> (Vec<u64>, usize) {
     let within = |n: &u64| *n >= least.max(value / REACH) && *n <= most.min(value.max(1).saturating_mul(REACH));
     let round = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     let mut found: Vec<u64> = round.filter(within).collect();
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     fn written(dial: &Dial, never: bool) -> (String, usize) {
-        let (values, at) = stops(dial, never).unwrap();
+        let (values, at) = stops_and_current_index(dial, never).unwrap();
         (values.join(" | "), at)
     }
 
@@ -104,6 +104,6 @@ mod tests {
     fn shares_and_counts_have_theirs() {
         assert_eq!(written(&Dial::Percentage(Share(30_000)), false).1, 3);
         assert_eq!(written(&Dial::Number { value: Some(3), min: 1, max: 9 }, false), ("1 | 2 | 3 | 5".to_owned(), 2));
-        assert!(stops(&Dial::Toggle(true), false).is_none());
+        assert!(stops_and_current_index(&Dial::Toggle(true), false).is_none());
     }
 }

@@ -77,7 +77,7 @@ impl ChallengeAttempt {
     }
 
     /// Whether enough time has passed since the last check.
-    pub(super) fn is_due(&self, now: Time) -> bool {
+    pub(super) fn is_judging_due(&self, now: Time) -> bool {
         self.is_judged() && now.0.abs_diff(self.judged_at.0) >= JUDGED_EVERY_US
     }
 
@@ -89,7 +89,7 @@ impl ChallengeAttempt {
             self.progress = Some(Progress::new(goals(challenge)));
         }
         self.judged_at = run.cursor_time();
-        self.faults_used = count_faults(run);
+        self.faults_used = count_reader_faults(run);
         self.is_over = run.cursor_time() >= run.end_time();
         if let Some(progress) = &mut self.progress {
             progress.update(goals(challenge), run);
@@ -108,7 +108,7 @@ impl ChallengeAttempt {
 
     /// Returns the indices of the goals that a finished run failed or never reached. Empty while it can still pass.
     #[must_use]
-    pub(crate) fn missed_goals(&self) -> Vec<usize> {
+    pub(crate) fn missed_goal_indices(&self) -> Vec<usize> {
         let Some(progress) = self.progress.as_ref().filter(|progress| self.is_over && !progress.passed()) else {
             return Vec::new();
         };
@@ -133,7 +133,7 @@ impl ChallengeAttempt {
         if self.shows_solution {
             return Some("The solution is playing. Start again to take over.".to_owned());
         }
-        (action.does_harm() && count_faults(run) >= budget).then(|| match budget {
+        (action.does_harm() && count_reader_faults(run) >= budget).then(|| match budget {
             0 => "This challenge is to be passed with nothing broken.".to_owned(),
             1 => "The one fault that you may use is used. Go back in time, or start again.".to_owned(),
             n => format!("All {n} faults that you may use are used. Go back in time, or start again."),
@@ -142,7 +142,7 @@ impl ChallengeAttempt {
 }
 
 /// Counts the reader's faults up to the cursor.
-pub(super) fn count_faults(run: &Run) -> u32 {
+pub(super) fn count_reader_faults(run: &Run) -> u32 {
     let now = run.cursor_time();
     let mine =
         run.scenario().script.iter().filter(|s| s.by == By::Reader && s.at <= now && s.action.does_harm()).count();

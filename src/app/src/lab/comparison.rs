@@ -90,7 +90,7 @@ pub(crate) struct Comparison {
 
 impl Comparison {
     /// Saves the outgoing scenario for later comparison.
-    pub(crate) fn remember_previous(&self, scenario: Scenario) {
+    pub(crate) fn remember_previous_scenario(&self, scenario: Scenario) {
         *self.previous_scenario.borrow_mut() = Some(scenario);
     }
 
@@ -151,14 +151,14 @@ impl Comparison {
             let until = (from + WINDOW).min(to);
             // The previous window already covered `from`, unless this is the first window.
             let from = if from == Time::ZERO { from } else { from + Span(1) };
-            *parted = first_apart(&a.events(from, until), &b.events(from, until));
+            *parted = first_divergence(&a.events(from, until), &b.events(from, until));
             self.identical_until.set(until);
         }
     }
 }
 
 /// Returns the first difference between two event lists.
-fn first_apart(a: &[EventView], b: &[EventView]) -> Option<Divergence> {
+fn first_divergence(a: &[EventView], b: &[EventView]) -> Option<Divergence> {
     let same = |a: &EventView, b: &EventView| a.at == b.at && a.text == b.text;
     let mut nth = 0;
     while let (Some(x), Some(y)) = (a.get(nth), b.get(nth))
@@ -177,7 +177,7 @@ impl RunSummary {
     fn of(run: &Run, view: &View) -> Self {
         let now = run.cursor_time();
         if let Some(measures) = run.metrics() {
-            return Self::request_outcomes(measures.windows_between(now - Span::from_secs(1), now));
+            return Self::from_request_windows(measures.windows_between(now - Span::from_secs(1), now));
         }
         let mut acknowledged = 0_usize;
         for record in run.op_history() {
@@ -192,7 +192,7 @@ impl RunSummary {
     }
 
     /// Sums the request outcomes in these windows.
-    fn request_outcomes(windows: &[WindowCounts]) -> Self {
+    fn from_request_windows(windows: &[WindowCounts]) -> Self {
         let sum = |of: fn(&WindowCounts) -> u32| windows.iter().map(of).sum::<u32>();
         Self::RequestOutcomes {
             offered: sum(|window| window.requests_started),
@@ -232,9 +232,9 @@ mod tests {
         let fares = |slowest| RunSummary::RequestOutcomes { offered: 40, in_time: 14, slowest };
         let slowest = LatencyHistogram::from_windows(core::slice::from_ref(&window)).percentile(99);
         assert!(slowest.is_some_and(|span| (150_000..160_000).contains(&span.0)), "{slowest:?}");
-        assert_eq!(RunSummary::request_outcomes(&[window.clone(), window]), fares(slowest));
+        assert_eq!(RunSummary::from_request_windows(&[window.clone(), window]), fares(slowest));
         assert_eq!(
-            RunSummary::request_outcomes(&[]),
+            RunSummary::from_request_windows(&[]),
             RunSummary::RequestOutcomes { offered: 0, in_time: 0, slowest: None }
         );
     }
@@ -242,14 +242,14 @@ mod tests {
     #[test]
     fn two_runs_part_at_the_first_event_that_only_one_has() {
         let a = events(&[(1, "A starts"), (5, "A asks"), (9, "B votes")]);
-        assert_eq!(first_apart(&a, &a), None);
+        assert_eq!(first_divergence(&a, &a), None);
         let b = events(&[(1, "A starts"), (5, "A asks"), (7, "C votes")]);
-        let parted = first_apart(&a, &b).unwrap();
+        let parted = first_divergence(&a, &b).unwrap();
         assert_eq!((parted.at, parted.texts), (Time(7), [None, Some("C votes".to_owned())]));
-        let parted = first_apart(&a, &b[..2]).unwrap();
+        let parted = first_divergence(&a, &b[..2]).unwrap();
         assert_eq!((parted.at, parted.texts), (Time(9), [Some("B votes".to_owned()), None]));
         let c = events(&[(1, "A starts"), (5, "B asks")]);
-        let parted = first_apart(&a, &c).unwrap();
+        let parted = first_divergence(&a, &c).unwrap();
         assert_eq!(parted.texts, [Some("A asks".to_owned()), Some("B asks".to_owned())]);
     }
 }

@@ -60,7 +60,7 @@ impl LabState {
     /// Returns all runs that this one can be compared with.
     pub(crate) fn comparison_candidates(&self) -> Vec<ComparisonCandidate> {
         let scenario = self.scenario.scenario();
-        let mut all = self.other_branches();
+        let mut all = self.other_branch_candidates();
         let seeded = |text: &str, seed: u64| [text, "seed ", &seed.to_string()].concat();
         if let Some(before) = &*self.comparison.previous_scenario.borrow() {
             let name = if before.seed == scenario.seed {
@@ -79,11 +79,11 @@ impl LabState {
             name: seeded("The same with ", scenario.seed.wrapping_add(1)),
             target: ComparisonTarget::Seed,
         });
-        all.extend(with_changed_setting(&scenario));
+        all.extend(changed_setting_candidates(&scenario));
         all
     }
 
-    fn other_branches(&self) -> Vec<ComparisonCandidate> {
+    fn other_branch_candidates(&self) -> Vec<ComparisonCandidate> {
         let (current, branches) = self.snapshot.with_untracked(|s| (s.branch, s.branches.clone()));
         let others = branches.iter().enumerate().filter(|(nth, _)| *nth != current);
         let candidate = |(nth, branch): (usize, &model::view::BranchView)| {
@@ -142,7 +142,7 @@ impl LabState {
 }
 
 /// Returns a candidate for each other value of each toggle and choice.
-fn with_changed_setting(scenario: &Scenario) -> Vec<ComparisonCandidate> {
+fn changed_setting_candidates(scenario: &Scenario) -> Vec<ComparisonCandidate> {
     let mut all = Vec::new();
     for setting in dials::offered(scenario) {
         let to = |value: &str, name: &str| ComparisonCandidate {

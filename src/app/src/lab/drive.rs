@@ -68,7 +68,7 @@ impl LabState {
         if happened || outdated {
             self.update_snapshot(true, true);
         }
-        self.stop_if_over();
+        self.pause_if_run_ended();
     }
 
     /// Records the new scenario after the run was changed or replaced.
@@ -81,7 +81,7 @@ impl LabState {
         self.scenario_changed.notify();
     }
 
-    fn stop_if_over(&self) {
+    fn pause_if_run_ended(&self) {
         if self.with_run(|run| run.cursor_time() >= run.end_time()) {
             self.playing.set(false);
             if let Some(rest) = self.hooks.get() {
@@ -109,9 +109,9 @@ impl LabState {
         // Playback stops at the event that violates an invariant, unless it is heading for a question's answer.
         if self.playing.get_untracked()
             && snapshot.view.at > old.view.at
-            && !self.expects_answer()
+            && !self.has_answer_ahead()
             && self.play_until.get().is_none()
-            && let Some(at) = first_breach_since(&old, &snapshot)
+            && let Some(at) = first_new_violation_time(&old, &snapshot)
         {
             self.playing.set(false);
             snapshot = self.with_run(|run| {
@@ -142,13 +142,13 @@ impl LabState {
     /// Pauses, and steps one event forward.
     pub(crate) fn step_forward(&self) {
         self.playing.set(false);
-        if !self.next_event() {
+        if !self.seek_to_next_event() {
             self.notice.set("Nothing more happens in this run.".to_owned());
         }
     }
 
     /// Seeks to the next event. Returns whether there was one.
-    pub(crate) fn next_event(&self) -> bool {
+    pub(crate) fn seek_to_next_event(&self) -> bool {
         let next = self.with_run(|run| run.next_event_time().inspect(|next| run.seek(*next)));
         self.refresh();
         next.is_some()
@@ -179,7 +179,7 @@ impl LabState {
 
     /// Starts playback. `stop` is a time to stop at and a slowdown until then, but a speed that the reader chose wins.
     pub(crate) fn play_to(&self, stop: Option<(Time, u32)>) {
-        self.forget_stop();
+        self.clear_scheduled_stop();
         if let Some((at, slowed)) = stop {
             let before = self.slowdown.get_untracked();
             self.play_until.set(Some((at.min(self.with_run(|run| run.end_time())), before)));
@@ -191,9 +191,9 @@ impl LabState {
     }
 
     /// Pauses once playback reaches `play_until`.
-    pub(crate) fn stop_if_due(&self) {
+    pub(crate) fn pause_if_stop_reached(&self) {
         let Some((at, _)) = self.play_until.get().filter(|(at, _)| self.now() >= *at) else { return };
-        self.forget_stop();
+        self.clear_scheduled_stop();
         if self.playing.get_untracked() {
             self.pause_at(at);
         }
@@ -205,11 +205,11 @@ impl LabState {
     }
 
     /// Skips the rest of the span being played, if any, plus `span`.
-    pub(crate) fn skip(&self, span: Span) {
+    pub(crate) fn skip_ahead(&self, span: Span) {
         let from = self.play_until.get().filter(|_| self.playing.get_untracked()).map_or(self.now(), |(at, _)| at);
-        self.forget_stop();
+        self.clear_scheduled_stop();
         self.playing.set(false);
-        self.judge_on_the_way(from + span);
+        self.judge_at_intervals_until(from + span);
         self.pause_at(from + span);
     }
 
@@ -219,14 +219,14 @@ impl LabState {
         self.slowdown.set(slowed);
     }
 
-    fn forget_stop(&self) {
+    fn clear_scheduled_stop(&self) {
         if let Some((_, slowed)) = self.play_until.take() {
             self.slowdown.set(slowed);
         }
     }
 
     /// Applies a reader's action now. Returns whether it was accepted.
-    pub(crate) fn act(&self, action: Action<Op>) -> bool {
+    pub(crate) fn apply_action(&self, action: Action<Op>) -> bool {
         let spent = self.with_run(|run| self.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
         if let Some(why) = spent {
             self.notice.set(why);
@@ -251,25 +251,25 @@ impl LabState {
 
     /// Restarts the lab's original run at the poster's time.
     pub(crate) fn reset(&self) {
-        self.reset_to(self.lab().poster);
+        self.reset_and_seek(self.lab().poster);
     }
 
-    fn reset_to(&self, at: Time) {
-        self.forget_stop();
+    fn reset_and_seek(&self, at: Time) {
+        self.clear_scheduled_stop();
         self.playing.set(false);
         self.attempt.set(ChallengeAttempt::new(self.challenge()));
-        self.restart_with(self.lab().start(), at);
+        self.swap_in_run(self.lab().start(), at);
     }
 
     /// Seeks in the lesson's original run, which the text describes. Saves the reader's run for comparison.
     pub(crate) fn seek_in_lesson_run(&self, at: Time) {
         if !self.is_lesson_run.get() {
             let readers = self.scenario.scenario();
-            self.reset_to(at);
-            self.comparison.remember_previous(readers);
+            self.reset_and_seek(at);
+            self.comparison.remember_previous_scenario(readers);
             self.notice.set("Back to the lesson’s original run, without your changes.".to_owned());
         }
-        self.forget_stop();
+        self.clear_scheduled_stop();
         self.pause_at(at);
     }
 
@@ -288,7 +288,7 @@ impl LabState {
     /// Replaces the run and its branches with a run of this scenario, and seeks to `at`.
     pub(crate) fn restart_scenario_at(&self, scenario: &Scenario, at: Time) {
         match scenario.start() {
-            Ok(run) => _ = self.restart_with(run, at),
+            Ok(run) => _ = self.swap_in_run(run, at),
             Err(problem) => self.notice.set(problem.to_string()),
         }
     }
@@ -297,7 +297,7 @@ impl LabState {
     pub(crate) fn replay_with(&self, scenario: &Scenario) {
         let (at, old) = (self.now(), self.scenario.scenario());
         self.restart_scenario_at(scenario, at);
-        self.comparison.remember_previous(old);
+        self.comparison.remember_previous_scenario(old);
         if at > Time::ZERO && !self.playing.get_untracked() {
             self.notice.set(REPLAYED_NOTICE.to_owned());
         }
@@ -325,7 +325,7 @@ impl LabState {
     }
 
     /// Removes the lesson's scripted actions at `at`, and replays.
-    pub(crate) fn remove_scripted_at(&self, at: Time) {
+    pub(crate) fn remove_scripted_actions_at(&self, at: Time) {
         let mut scenario = self.scenario.scenario();
         scenario.script.retain(|act| act.by != By::Lesson || act.at != at);
         self.replay_with(&scenario);
@@ -333,11 +333,11 @@ impl LabState {
 
     /// Shows a run that the reader didn't make, paused at `at`. It passes no challenge. Returns what it replaces.
     pub(crate) fn show_other_run(&self, run: Run, at: Time) -> SetAsideRun {
-        self.forget_stop();
+        self.clear_scheduled_stop();
         self.playing.set(false);
         let attempt = self.attempt.get_untracked();
         self.attempt.set(attempt.clone().without_judging());
-        SetAsideRun { run: self.restart_with(run, at), attempt }
+        SetAsideRun { run: self.swap_in_run(run, at), attempt }
     }
 
     /// Brings back what [`show_other_run`](Self::show_other_run) replaced, with its branches.
@@ -348,7 +348,7 @@ impl LabState {
     }
 
     /// Returns the old run.
-    fn restart_with(&self, mut run: Run, at: Time) -> Run {
+    fn swap_in_run(&self, mut run: Run, at: Time) -> Run {
         run.seek(at);
         self.picked_sides.set(None);
         self.zoomed_span.set(None);
@@ -368,7 +368,7 @@ impl LabState {
     }
 
     /// Seeks to just before the reader's last action.
-    pub(crate) fn undo(&self) {
+    pub(crate) fn seek_before_last_action(&self) {
         let last = self.with_run(|run| {
             let now = run.cursor_time();
             let script = run.scenario().script;
@@ -401,41 +401,45 @@ impl LabState {
         snapshot.node(id).map(|node| node.id)
     }
 
-    fn status(&self, id: ProcessId) -> Option<Status> {
+    fn server_status(&self, id: ProcessId) -> Option<Status> {
         self.snapshot.with_untracked(|snapshot| snapshot.node(id).map(|node| node.status))
     }
 
     /// Whether the selected server is paused.
     #[must_use]
-    pub(crate) fn is_selection_paused(&self) -> bool {
-        self.selected_server().and_then(|id| self.status(id)) == Some(Status::Paused)
+    pub(crate) fn is_selected_server_paused(&self) -> bool {
+        self.selected_server().and_then(|id| self.server_status(id)) == Some(Status::Paused)
     }
 
     /// Crashes a server, or restarts it if it is down.
     pub(crate) fn crash_or_restart(&self, id: ProcessId) {
-        let down = self.status(id) == Some(Status::Down);
-        self.act(if down { Action::Restart(id.into()) } else { Action::Crash(id.into()) });
+        let down = self.server_status(id) == Some(Status::Down);
+        self.apply_action(if down { Action::Restart(id.into()) } else { Action::Crash(id.into()) });
     }
 
     /// Cuts a link, or heals it if it is cut.
     pub(crate) fn toggle_link(&self, a: ProcessId, b: ProcessId) {
         let cut = self.snapshot.with_untracked(|s| s.view.links.iter().any(|l| l.a == a && l.b == b && l.is_cut()));
         let (from, to) = (a.into(), b.into());
-        self.act(if cut { Action::Heal { from, to, both: true } } else { Action::Cut { from, to, both: true } });
+        self.apply_action(if cut {
+            Action::Heal { from, to, both: true }
+        } else {
+            Action::Cut { from, to, both: true }
+        });
     }
 
     /// Heals the links of the last cut.
-    pub(crate) fn heal_last(&self) {
+    pub(crate) fn heal_last_cut(&self) {
         let last: Option<CutView> = self.snapshot.with_untracked(|s| s.view.cuts.last().cloned());
         for (from, to) in last.into_iter().flat_map(|c| c.links) {
-            self.act(Action::Heal { from: from.into(), to: to.into(), both: false });
+            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both: false });
         }
     }
 
     /// Cuts off the leader of the latest epoch.
     pub(crate) fn isolate_leader(&self) {
         match self.snapshot.with_untracked(|snapshot| snapshot.leader().map(|node| node.id)) {
-            Some(id) => _ = self.act(Action::Isolate(id.into())),
+            Some(id) => _ = self.apply_action(Action::Isolate(id.into())),
             None => self.notice.set("No node leads right now. Wait for the election.".to_owned()),
         }
     }
@@ -455,7 +459,7 @@ impl LabState {
     }
 
     /// Sends the next write through the first client.
-    pub(crate) fn write(&self) {
+    pub(crate) fn send_write_request(&self) {
         let asked = self.with_run(|run| {
             run.op_history().iter().filter(|r| matches!(&r.op, Op::Put { key, .. } if key == "x")).count()
         });
@@ -463,14 +467,14 @@ impl LabState {
     }
 
     /// Sends a read through the first client.
-    pub(crate) fn read(&self) {
+    pub(crate) fn send_read_request(&self) {
         self.send_client_request(Op::Get { key: "x".to_owned() });
     }
 
     /// Sends a request from the [active client](Self::active_client).
     pub(crate) fn send_client_request(&self, op: Op) {
         if let Some(client) = self.active_client() {
-            self.act(Action::Request { to: client.into(), op });
+            self.apply_action(Action::Request { to: client.into(), op });
         }
     }
 
@@ -478,9 +482,9 @@ impl LabState {
     pub(crate) fn perform_move(&self, it: &Move) {
         const SETTLING: Span = Span::from_millis(50);
         let is_instant = self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_some());
-        let is_done = self.act(Action::Request { to: it.client.into(), op: it.op.clone() });
+        let is_done = self.apply_action(Action::Request { to: it.client.into(), op: it.op.clone() });
         if is_done && !is_instant && !self.playing.get_untracked() {
-            self.skip(SETTLING);
+            self.skip_ahead(SETTLING);
         }
     }
 
@@ -500,7 +504,7 @@ impl LabState {
 }
 
 /// Returns the time of the first invariant violation that is in `new` but not in `old`.
-fn first_breach_since(old: &Snapshot, new: &Snapshot) -> Option<Time> {
+fn first_new_violation_time(old: &Snapshot, new: &Snapshot) -> Option<Time> {
     let held = |name: &str| old.view.invariants.iter().any(|p| p.name == name && p.violation.is_none());
     let broken = new.view.invariants.iter().filter_map(|p| p.violation.as_ref().map(|breach| (p.name, breach.at)));
     broken.filter(|(name, _)| held(name)).map(|(_, at)| at).min()

@@ -23,7 +23,7 @@ pub(crate) fn course_labs() -> impl Iterator<Item = &'static LabBlock> {
 }
 
 /// Starts a lab of the course, with some settings changed.
-pub(crate) fn opened(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
+pub(crate) fn start_lab_with_settings(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
     let mut lab = block.lab.clone();
     for (key, value) in settings {
         dials::set(&mut lab.scenario, key, value).unwrap();
@@ -36,18 +36,18 @@ pub(crate) fn opened(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
 
 /// Starts the first lab of the course that has this id.
 pub(crate) fn course_lab(id: &str) -> LabState {
-    opened(course_labs().find(|block| block.lab.id == id).unwrap(), &[])
+    start_lab_with_settings(course_labs().find(|block| block.lab.id == id).unwrap(), &[])
 }
 
 /// Starts a challenge of the course, with its solution in the script.
-pub(crate) fn solved(id: &str) -> LabState {
+pub(crate) fn solved_challenge_lab(id: &str) -> LabState {
     let mut block = course_labs().find(|block| block.lab.id == id).unwrap().clone();
     block.lab.scenario = block.lab.solved().unwrap();
-    opened(&block, &[])
+    start_lab_with_settings(&block, &[])
 }
 
 /// Returns the lab in this size, with panels and controls.
-pub(crate) fn lab(size: Size) -> Lab {
+pub(crate) fn two_leaders_lab(size: Size) -> Lab {
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect::<Vec<_>>();
     let client = |(name, near): (&str, &[u8])| ClientConfig {
         linked_servers: near.iter().copied().map(ProcessId).collect(),
@@ -95,14 +95,14 @@ pub(crate) fn unscripted_lab(mut lab: Lab) -> LabState {
 
 /// Returns five servers, of which *A* is elected and then cut off with the client.
 pub(crate) fn deposed_leader_lab() -> LabState {
-    let state = unscripted_lab(lab(Size::Small));
-    assert!(state.act(Action::Expire { who: ProcessId(0).into(), timer: "election".into() }));
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
+    assert!(state.apply_action(Action::Expire { who: ProcessId(0).into(), timer: "election".into() }));
     state.seek(ms(500));
-    state.write();
+    state.send_write_request();
     state.seek(ms(1_000));
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect();
-    assert!(state.act(Action::Partition { groups: vec![side(&[0, 5]), side(&[1, 2, 3, 4])] }));
-    state.write();
+    assert!(state.apply_action(Action::Partition { groups: vec![side(&[0, 5]), side(&[1, 2, 3, 4])] }));
+    state.send_write_request();
     state.seek(ms(3_000));
     state
 }

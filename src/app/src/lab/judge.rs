@@ -7,7 +7,7 @@ use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, By, Span, Time};
 
-use super::attempt::{ChallengeAttempt, PASSED_NOTICE, ReaderSolution, count_faults};
+use super::attempt::{ChallengeAttempt, PASSED_NOTICE, ReaderSolution, count_reader_faults};
 use super::minimize::SolutionMinimizer;
 use super::state::LabState;
 
@@ -26,7 +26,7 @@ impl LabState {
 
     /// Returns the text of the goal that was reached last.
     #[must_use]
-    pub(crate) fn last_reached_goal(&self) -> Option<&str> {
+    pub(crate) fn last_reached_goal_text(&self) -> Option<&str> {
         let nth = self.attempt.with_untracked(|trial| {
             let marks = trial.progress.as_ref()?.goals().iter().enumerate();
             marks
@@ -38,10 +38,10 @@ impl LabState {
 
     /// Returns the texts of the goals that a finished run missed.
     #[must_use]
-    pub(crate) fn missed_goals(&self) -> Vec<&str> {
+    pub(crate) fn missed_goal_texts(&self) -> Vec<&str> {
         let goals = self.challenge().map_or(&[][..], |challenge| &challenge.goals);
         self.attempt
-            .with(ChallengeAttempt::missed_goals)
+            .with(ChallengeAttempt::missed_goal_indices)
             .into_iter()
             .filter_map(|nth| Some(&*goals.get(nth)?.text))
             .collect()
@@ -51,11 +51,11 @@ impl LabState {
     /// backdated to that moment, and the run is replayed.
     pub(crate) fn apply_switch(&self, action: Action<Op>) -> bool {
         let solution = self.challenge().map_or(&[][..], |challenge| &challenge.solution);
-        let Some(start) = solution.first().map(|act| act.at) else { return self.act(action) };
+        let Some(start) = solution.first().map(|act| act.at) else { return self.apply_action(action) };
         let is_design = solution.iter().all(|act| act.at == start && written_key(&act.action).is_some());
         let is_tried = self.attempt.with_untracked(|trial| trial.is_judged() && !trial.shows_solution);
         let Some(key) = written_key(&action).filter(|_| is_design && is_tried && self.now() > start) else {
-            return self.act(action);
+            return self.apply_action(action);
         };
         let mut scenario = self.scenario.scenario();
         scenario.script.retain(|act| act.by != By::Reader || written_key(&act.action) != Some(key));
@@ -72,7 +72,7 @@ impl LabState {
         let left = self
             .challenge()
             .filter(|_| self.attempt.with_untracked(ChallengeAttempt::is_judged))
-            .map_or(0, |challenge| self.with_run(|run| challenge.fault_budget.saturating_sub(count_faults(run))))
+            .map_or(0, |challenge| self.with_run(|run| challenge.fault_budget.saturating_sub(count_reader_faults(run))))
             as usize;
         left > 0 && (links > left || (left == 1 && met > 1))
     }
@@ -80,13 +80,13 @@ impl LabState {
     /// Checks the goals at intervals during playback, even if nothing happens.
     pub(crate) fn judge_if_due(&self) {
         let now = self.now();
-        if self.attempt.with_untracked(|t| t.is_due(now)) {
+        if self.attempt.with_untracked(|t| t.is_judging_due(now)) {
             self.judge_challenge();
         }
     }
 
     /// Checks the goals at a few moments between the cursor and `to`, since a goal may hold only for a while.
-    pub(super) fn judge_on_the_way(&self, to: Time) {
+    pub(super) fn judge_at_intervals_until(&self, to: Time) {
         const STOPS: u64 = 8;
         let (from, is_open) = (self.now(), |trial: &ChallengeAttempt| trial.is_judged() && trial.solution.is_none());
         for nth in 1..STOPS {

@@ -79,7 +79,7 @@ impl SolutionMinimizer {
 
     fn advance_trial(&mut self, challenge: &Challenge, is_over: &impl Fn() -> bool) -> SliceResult {
         if self.trial.is_none() {
-            let Ok(run) = self.scenario().start() else { return SliceResult::Failed };
+            let Ok(run) = self.trial_scenario().start() else { return SliceResult::Failed };
             self.trial = Some((run, Progress::new(goals(challenge))));
         }
         let Some((run, progress)) = &mut self.trial else { return SliceResult::Failed };
@@ -99,7 +99,7 @@ impl SolutionMinimizer {
     }
 
     /// Returns the trial's scenario, with all sufficient actions except the omitted one.
-    fn scenario(&self) -> Scenario {
+    fn trial_scenario(&self) -> Scenario {
         let mut scenario = self.base_scenario.clone();
         for (i, act) in self.sufficient_actions.iter().enumerate() {
             if self.omitted_action != Some(i) {

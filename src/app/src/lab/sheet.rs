@@ -73,7 +73,7 @@ impl Sheet {
 
     /// Returns its WASM chunk, as `components::details` names it. A tab's sheets share one, except that the logs have
     /// their own, because most labs open on their tab.
-    pub(crate) const fn chunk(self) -> &'static str {
+    pub(crate) const fn chunk_name(self) -> &'static str {
         match self.tab() {
             _ if matches!(self, Self::Logs) => "tab_logs",
             Tab::Results => "tab_results",

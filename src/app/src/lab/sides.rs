@@ -8,7 +8,7 @@ use sim::{Action, ProcessId, Target};
 use super::state::{CutDirection, LabState, Selection};
 
 /// Returns the picked sides, then one side with all other nodes. Drops empty sides.
-pub(crate) fn complete_sides(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<ProcessId>> {
+pub(crate) fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<ProcessId>> {
     let mut all = sides.to_vec();
     let rest = nodes.iter().map(|n| n.id).filter(|id| !sides.iter().any(|side| side.contains(id)));
     all.push(rest.collect());
@@ -17,7 +17,7 @@ pub(crate) fn complete_sides(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Ve
 }
 
 /// Counts the servers that clients have links to, which excludes monitors.
-pub(crate) fn client_facing_servers(view: &View) -> usize {
+pub(crate) fn count_client_facing_servers(view: &View) -> usize {
     let servers = view.nodes.len();
     let is_asked = |id: ProcessId| view.links.iter().any(|l| l.a == id && l.b.index() >= servers);
     view.nodes.iter().filter(|node| is_asked(node.id)).count()
@@ -75,7 +75,7 @@ impl LabState {
     }
 
     /// Partitions the picked sides and closes the picker. On failure, the picker stays open.
-    pub(crate) fn cut_sides(&self, mut all: Vec<Vec<ProcessId>>) {
+    pub(crate) fn apply_picked_partition(&self, mut all: Vec<Vec<ProcessId>>) {
         if all.len() < 2 {
             self.notice.set("Put at least one node on each side, then cut.".to_owned());
             return;
@@ -87,14 +87,14 @@ impl LabState {
         let groups = side_targets(&all);
         let action =
             if way == CutDirection::Both { Action::Partition { groups } } else { Action::PartitionOneWay { groups } };
-        if self.act(action) {
+        if self.apply_action(action) {
             self.picked_sides.set(None);
         }
     }
 
     /// Partitions the network into these sides.
     pub(crate) fn partition(&self, sides: &[Vec<ProcessId>]) {
-        self.act(Action::Partition { groups: side_targets(sides) });
+        self.apply_action(Action::Partition { groups: side_targets(sides) });
     }
 }
 

@@ -22,7 +22,7 @@ pub(crate) struct Snapshot {
     pub view: View,
     /// The differences between the logs, if a few servers replicate one.
     pub replication: Option<Arc<ReplicationView>>,
-    /// The servers' values, computed on the first call of [`super::state::LabState::values`].
+    /// The servers' values, computed on the first call of [`super::state::LabState::replicated_values`].
     pub(super) values: OnceLock<Option<Arc<ValuesView>>>,
     /// The whole run so far.
     pub overview: Arc<RunOverview>,
@@ -113,7 +113,7 @@ impl Snapshot {
         };
         let (near, answer) = wanted.compute_details.map(|look| look(run, &view, wanted, known)).unwrap_or_default();
         let recent = recent_events(run, wanted.event_count, known);
-        let next = imminent_event(run);
+        let next = next_simulated_event(run);
         let replication = run.replication(&view).map(Arc::new);
         Self {
             view,
@@ -172,21 +172,21 @@ impl Snapshot {
     }
 
     /// Returns what a server knows of the members, unless it is down or nobody votes.
-    fn membership_at(&self, id: ProcessId) -> Option<ElectionState> {
+    fn membership_known_to(&self, id: ProcessId) -> Option<ElectionState> {
         Some(self.replication.as_ref()?.replicas.get(id.index())?.election).filter(|it| !it.voters.is_empty())
     }
 
     /// Returns the members as the leader knows them or, without a leader, the running server with the longest log.
     #[must_use]
     pub(crate) fn membership(&self) -> Option<ElectionState> {
-        let informed = self.view.nodes.iter().filter(|node| self.membership_at(node.id).is_some());
-        self.membership_at(self.leader().or_else(|| informed.max_by_key(|node| node.log.last_index))?.id)
+        let informed = self.view.nodes.iter().filter(|node| self.membership_known_to(node.id).is_some());
+        self.membership_known_to(self.leader().or_else(|| informed.max_by_key(|node| node.log.last_index))?.id)
     }
 
     /// Whether a server is a voter in the leader's configuration or, without a leader, in its own if it has one.
     #[must_use]
     pub(crate) fn is_voter(&self, id: ProcessId) -> bool {
-        let own = self.membership_at(id).filter(|_| self.leader().is_none());
+        let own = self.membership_known_to(id).filter(|_| self.leader().is_none());
         own.or_else(|| self.membership()).is_none_or(|members| members.voters.contains(id))
     }
 
@@ -231,7 +231,7 @@ impl SnapshotRequest {
 /// Returns the default zoomed span around `now`, most of it in the past. It advances in steps, so that it holds still
 /// under the playhead for a while.
 #[must_use]
-pub(crate) fn span_around(now: Time, end: Time) -> (Time, Time) {
+pub(crate) fn default_zoom_span(now: Time, end: Time) -> (Time, Time) {
     const PAGE: u64 = DEFAULT_ZOOM_SPAN.0 / 4;
     let from = now.0.saturating_sub(DEFAULT_ZOOM_SPAN.0 * 13 / 20) / PAGE * PAGE;
     let from = Time(from.min(end.0.saturating_sub(DEFAULT_ZOOM_SPAN.0)));
@@ -253,7 +253,7 @@ fn zoomed_span_for(run: &Run, wanted: SnapshotRequest, known: Option<&Snapshot>)
         return Arc::default();
     }
     let (branch, frontier) = (run.current_branch(), run.simulated_until());
-    let (from, to) = wanted.zoomed_span.unwrap_or_else(|| span_around(run.cursor_time(), run.end_time()));
+    let (from, to) = wanted.zoomed_span.unwrap_or_else(|| default_zoom_span(run.cursor_time(), run.end_time()));
     match known.map(|old| &old.zoomed_span) {
         Some(old)
             if (old.from, old.to, old.branch) == (from, to, branch)
@@ -290,7 +290,7 @@ fn recent_events(run: &Run, wanted: usize, known: Option<&Snapshot>) -> Vec<Even
     found
 }
 
-fn imminent_event(run: &Run) -> Option<EventView> {
+fn next_simulated_event(run: &Run) -> Option<EventView> {
     let (now, frontier) = (run.cursor_time(), run.simulated_until());
     if frontier <= now {
         return None;
@@ -308,7 +308,7 @@ fn explain_selection(run: &Run, view: &View, wanted: SnapshotRequest, known: Opt
         _ => {
             let about = asked.and_then(|(picked, _)| match picked {
                 Selection::Event(id) => Some(id),
-                _ => last_change(run, node?),
+                _ => last_role_change_event(run, node?),
             });
             let (steps, past) = about.map(|id| (run.cause_chain(id), run.causal_past(id))).unwrap_or_default();
             Arc::new(Explanation { subject: asked, event: about, branch, steps, causal_past: past })
@@ -317,7 +317,7 @@ fn explain_selection(run: &Run, view: &View, wanted: SnapshotRequest, known: Opt
 }
 
 /// Returns the event that gave a server its current role.
-fn last_change(run: &Run, node: &NodeView) -> Option<EventId> {
+fn last_role_change_event(run: &Run, node: &NodeView) -> Option<EventId> {
     let changes = run.events(node.role_since, node.role_since);
     let wanted = if node.status.is_up_or_paused() { EventKind::RoleChange } else { EventKind::Fault };
     let last = changes.iter().rev().find(|e| e.kind == wanted && e.process == Some(node.id));

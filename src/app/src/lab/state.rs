@@ -246,7 +246,7 @@ impl LabState {
     }
 
     /// Returns each server's values in the current snapshot, if the protocol replicates values.
-    pub(crate) fn values(&self) -> Option<Arc<model::view::ValuesView>> {
+    pub(crate) fn replicated_values(&self) -> Option<Arc<model::view::ValuesView>> {
         let find = || self.with_run(|run| run.replicated_values(self.lesson_text.stake.copies())).map(Arc::new);
         self.snapshot.get().values.get_or_init(find).clone()
     }

@@ -28,20 +28,20 @@ impl LabState {
         const LETTERS: [&str; 3] = ["x", "y", "z"];
         let requests = self.past_and_scripted_ops();
         let used = || requests.iter().filter_map(Op::key);
-        suggestion_list(&mut used().filter(|key| key.len() > 1).chain(LETTERS).chain(used()), &LETTERS)
+        merge_suggestions(&mut used().filter(|key| key.len() > 1).chain(LETTERS).chain(used()), &LETTERS)
     }
 
     /// Returns the values to offer: an unused number, the run's values, then the digits.
     pub(crate) fn suggested_values(&self) -> Vec<String> {
         let requests = self.past_and_scripted_ops();
-        let written = || requests.iter().filter_map(op_value);
+        let written = || requests.iter().filter_map(written_value);
         let highest = written().filter_map(|value| value.parse::<u32>().ok()).max().unwrap_or(0);
         let fresh = (u64::from(highest) + 1).to_string();
-        suggestion_list(&mut [&*fresh].into_iter().chain(written()), &["1", "2", "3", "4", "5", "6", "7", "8", "9"])
+        merge_suggestions(&mut [&*fresh].into_iter().chain(written()), &["1", "2", "3", "4", "5", "6", "7", "8", "9"])
     }
 }
 
-fn op_value(op: &Op) -> Option<&str> {
+fn written_value(op: &Op) -> Option<&str> {
     match op {
         Op::Put { value, .. } | Op::Append { value, .. } | Op::Cas { value, .. } => Some(value),
         Op::Get { .. } | Op::Read { .. } | Op::Delete { .. } | Op::Take { .. } | Op::Admin(_) => None,
@@ -49,7 +49,7 @@ fn op_value(op: &Op) -> Option<&str> {
 }
 
 /// Returns the first few `used` words, then the `usual` ones, without duplicates.
-fn suggestion_list<'a>(used: &mut dyn Iterator<Item = &'a str>, usual: &[&'a str]) -> Vec<String> {
+fn merge_suggestions<'a>(used: &mut dyn Iterator<Item = &'a str>, usual: &[&'a str]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     for (word, most) in used.map(|word| (word, RECENT)).chain(usual.iter().map(|word| (*word, usize::MAX))) {
         if all.len() < most && !all.iter().any(|known| known == word) {

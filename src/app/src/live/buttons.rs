@@ -37,7 +37,8 @@ pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [Immedia
         let does = attribute(&el, "data-do");
         Button { command_name: does, last_state: Cell::new(None), el }
     };
-    let buttons: Vec<_> = buttons_in(root, "[data-do], select[data-on]").into_iter().map(button).collect();
+    let buttons: Vec<_> =
+        find_prerendered_buttons(root, "[data-do], select[data-on]").into_iter().map(button).collect();
     let held = SendWrapper::new((buttons, Rc::new(RenderTask::default()), Rc::clone(state)));
     let standings = ImmediateEffect::new(move || {
         let (buttons, turn, state) = &*held;
@@ -48,7 +49,7 @@ pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [Immedia
             let standing = button_state(state, button);
             // Most buttons haven't changed, and reading that from the DOM would be slower.
             if button.last_state.replace(Some(standing)) != Some(standing) {
-                apply_state(&button.el, standing);
+                apply_button_state(&button.el, standing);
             }
         }
         // `playing` may have changed, so wake the animation loop.
@@ -65,7 +66,7 @@ pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [Immedia
     [standings, speed]
 }
 
-fn buttons_in(root: &HtmlElement, selector: &str) -> Vec<Element> {
+fn find_prerendered_buttons(root: &HtmlElement, selector: &str) -> Vec<Element> {
     let mut found = Vec::new();
     for_each_match(root, selector, |element| {
         if element.closest("[data-part], [data-component]").ok().flatten().is_none() {
@@ -75,14 +76,14 @@ fn buttons_in(root: &HtmlElement, selector: &str) -> Vec<Element> {
     found
 }
 
-fn set(element: &Element, name: &str, on: bool) {
+fn set_boolean_attribute(element: &Element, name: &str, on: bool) {
     if element.has_attribute(name) != on {
         let _ = element.toggle_attribute_with_force(name, on);
     }
 }
 
-fn apply_state(button: &Element, standing: ButtonState) {
-    set(button, "disabled", !standing.is_enabled);
+fn apply_button_state(button: &Element, standing: ButtonState) {
+    set_boolean_attribute(button, "disabled", !standing.is_enabled);
     if let Some(pressed) = standing.is_pressed {
         let _ = button.class_list().toggle_with_force("is-on", pressed);
         // A button with two labels names its next action; any other uses `aria-pressed`.

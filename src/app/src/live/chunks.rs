@@ -70,7 +70,7 @@ thread_local! {
 }
 
 /// Returns the chunk `controls`, if it is attached to this lab.
-pub(crate) fn controls(state: &LabState) -> Option<&'static ControlsChunk> {
+pub(crate) fn attached_controls(state: &LabState) -> Option<&'static ControlsChunk> {
     CONTROLS.get().filter(|_| state.hooks.get().is_some())
 }
 
@@ -81,7 +81,7 @@ pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
     let subscriptions = (controls.attach)(handle);
     state.hooks.set(Some(&controls.hooks));
     state.rebuild_snapshot();
-    run_pending(handle);
+    run_pending_commands(handle);
     let _ = handle.figure.set_attribute("data-complete", "");
     Some(subscriptions)
 }
@@ -90,7 +90,12 @@ pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
 pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<String> {
     let tab = |sheet: Sheet| {
         let inspects = sheet.tab() == Tab::Machines && state.selection.get_untracked() != Selection::Nothing;
-        ["details", sheet.tab().main_sheet().chunk(), sheet.chunk(), if inspects { INSPECTOR_CHUNK } else { "details" }]
+        [
+            "details",
+            sheet.tab().main_sheet().chunk_name(),
+            sheet.chunk_name(),
+            if inspects { INSPECTOR_CHUNK } else { "details" },
+        ]
     };
     let needed: &[&str] = match command {
         Command::Core(_) => return None,
@@ -101,7 +106,7 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         Command::Details(DetailsCommand::Toggle) => &tab(state.default_sheet.get()),
         Command::Details(_) => &["details"],
     };
-    (!needed.iter().all(|name| is_loaded(name)) || controls(state).is_none()).then(|| needed.join(" "))
+    (!needed.iter().all(|name| is_loaded(name)) || attached_controls(state).is_none()).then(|| needed.join(" "))
 }
 
 pub(crate) fn is_loaded(chunk: &str) -> bool {
@@ -114,7 +119,7 @@ pub(crate) fn fetch(chunks: &str) {
 }
 
 /// Fetches `controls` and these other chunks, and keeps a command until they have loaded.
-pub(crate) fn defer(state: &LabState, command: Command, chunks: &str) {
+pub(crate) fn defer_command(state: &LabState, command: Command, chunks: &str) {
     let pending = state.extensions.get_or_default::<PendingCommands>();
     let mut pending = pending.0.borrow_mut();
     // A reader who presses again while waiting doesn't mean to close what hasn't opened yet.
@@ -125,7 +130,7 @@ pub(crate) fn defer(state: &LabState, command: Command, chunks: &str) {
 }
 
 /// Runs the pending commands, in order, as far as their chunks have loaded.
-pub(crate) fn run_pending(handle: &LabHandle) {
+pub(crate) fn run_pending_commands(handle: &LabHandle) {
     let pending = handle.state.extensions.get_or_default::<PendingCommands>();
     for command in pending.0.take() {
         if missing_chunks(&handle.state, &command).is_some() {
@@ -136,11 +141,12 @@ pub(crate) fn run_pending(handle: &LabHandle) {
     }
 }
 
-pub(crate) fn drop_pending(state: &LabState) {
+pub(crate) fn clear_pending_commands(state: &LabState) {
     state.extensions.get_or_default::<PendingCommands>().0.take();
 }
 
 /// Returns a link to the run as it was last drawn, or the page's address while links can't be made yet.
-pub(crate) fn last_link(state: &LabState) -> String {
-    controls(state).map_or_else(|| document().url().unwrap_or_default(), |controls| (controls.share_link)(state))
+pub(crate) fn share_link_or_url(state: &LabState) -> String {
+    attached_controls(state)
+        .map_or_else(|| document().url().unwrap_or_default(), |controls| (controls.share_link)(state))
 }

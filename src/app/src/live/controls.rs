@@ -5,11 +5,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement};
 
 use crate::dom::events::closest;
-use crate::dom::page::{find_in_page, for_each_match, now_ms, set_flag};
+use crate::dom::page::{find_in_page, for_each_match, now_ms, set_boolean_attribute};
 use crate::lab::state::{ControlHooks, LabState, Selection};
 use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
-use crate::live::parts::keep_drawn;
+use crate::live::parts::keep_parts_drawn;
 use crate::live::{buttons, input, motion, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
 use crate::stage::command::{Command, DetailsCommand};
@@ -19,30 +19,30 @@ use crate::stage::timeline::line;
 use crate::stage::{stakes, transport};
 
 const PARTS: &[Part] = &[
-    ("trial", challenge::progress_line),
-    ("sides", sides::side_picker),
-    ("chosen", menu::selection_toolbar),
-    ("stakes", stakes::business_impact),
-    ("acts", line::scripted_actions),
-    ("why-short", why::short_answer),
-    ("words", text_view::describe_state),
-    ("log", text_view::event_log),
+    ("trial", challenge::render_progress_line),
+    ("sides", sides::render_side_picker),
+    ("chosen", menu::render_selection_toolbar),
+    ("stakes", stakes::render_business_impact),
+    ("acts", line::draw_actions_layer),
+    ("why-short", why::render_short_answer),
+    ("words", text_view::render_state_description),
+    ("log", text_view::render_event_log),
 ];
 
 static CHUNK: ControlsChunk = ControlsChunk {
     attach,
-    warm_up,
+    warm_up: precompile_step,
     run: tools::run_command,
     on_frame,
-    hooks: ControlHooks::with_announcer(LabState::announce),
-    draw_lasso: lasso::draw,
-    close_lasso: lasso::close,
-    share_link: share_link::share_link,
-    run_changes: share_link::run_changes,
+    hooks: ControlHooks::with_announcer(LabState::announce_new_events),
+    draw_lasso: lasso::update_path,
+    close_lasso: lasso::pick_enclosed_processes,
+    share_link: share_link::current_moment_url,
+    run_changes: share_link::changed_run_link,
 };
 
 /// Returns the chunk's table, and installs the sentences about events, which belong in the same chunk.
-pub(crate) fn chunk() -> &'static ControlsChunk {
+pub(crate) fn install_chunk() -> &'static ControlsChunk {
     registry::chunks::install_event_text();
     &CHUNK
 }
@@ -51,13 +51,13 @@ pub(crate) fn chunk() -> &'static ControlsChunk {
 const SEARCH_MS: f64 = 6.0;
 
 /// Runs the nth query or draws the nth part, only to make the browser compile it.
-fn warm_up(state: &LabState, nth: usize) -> bool {
+fn precompile_step(state: &LabState, nth: usize) -> bool {
     const ASKED: [fn(&LabState); 6] = [
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
         |state| drop(state.with_run(|run| run.headline_at(run.cursor_time()))),
         |state| drop(state.full_snapshot()),
         |state| drop(state.encoded_challenge.as_ref().map(lesson::Sealed::open)),
-        |state| drop(transport::status_line(state)),
+        |state| drop(transport::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];
     match nth.checked_sub(ASKED.len()) {
@@ -74,10 +74,10 @@ fn warm_up(state: &LabState, nth: usize) -> bool {
 
 fn attach(handle: &LabHandle) -> Subscriptions {
     let (figure, state) = (&handle.figure, &handle.state);
-    hide_details(handle);
-    let mut all = Subscriptions { effects: keep_drawn(figure, state, PARTS), listeners: Vec::new() };
-    all.effects.extend(keep_drawn(figure, state, DRAWING_PARTS.get()));
-    all.effects.extend(keep_drawn(figure, state, SCENE_PARTS.get()));
+    reset_details_markup(handle);
+    let mut all = Subscriptions { effects: keep_parts_drawn(figure, state, PARTS), listeners: Vec::new() };
+    all.effects.extend(keep_parts_drawn(figure, state, DRAWING_PARTS.get()));
+    all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
     motion::redraw_with_illustration(state);
     // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
     state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.open().unwrap_or_default()));
@@ -85,18 +85,19 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     let (prose, heard) = prose::sync_text_controls(handle);
     all.effects.extend(prose);
     all.listeners.extend(heard);
-    all.listeners.extend(input::spans::listen(handle));
-    all.listeners.extend(moves::listen(handle));
-    all.listeners.extend(text_view::listen(handle));
-    all.listeners.push(handle.on(figure, "keydown", input::keys::on_key_down));
-    all.listeners.extend(["click", "keydown"].map(|kind| handle.on(figure, kind, buttons::move_focus_off_disabled)));
-    all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.on(figure, kind, prefetch_components)));
+    all.listeners.extend(input::spans::listen_for_zoom_gestures(handle));
+    all.listeners.extend(moves::listen_for_scene_drags(handle));
+    all.listeners.extend(text_view::add_visibility_listeners(handle));
+    all.listeners.push(handle.add_listener(figure, "keydown", input::keys::on_key_down));
+    all.listeners
+        .extend(["click", "keydown"].map(|kind| handle.add_listener(figure, kind, buttons::move_focus_off_disabled)));
+    all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.add_listener(figure, kind, prefetch_components)));
     let challenge = find_in_page(&["[data-challenge=\"", &state.lab().id, "\"]"].concat());
     if let Some(section) = challenge.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {
-        all.effects.extend(keep_drawn(&section, state, &challenge::PARTS));
+        all.effects.extend(keep_parts_drawn(&section, state, &challenge::PARTS));
         all.effects.extend(buttons::sync_buttons(&section, state));
         all.listeners.push(input::listen_to_buttons(&section, handle));
-        all.listeners.push(handle.on(&section, "click", buttons::move_focus_off_disabled));
+        all.listeners.push(handle.add_listener(&section, "click", buttons::move_focus_off_disabled));
     }
     all
 }
@@ -116,12 +117,12 @@ fn prefetch_components(handle: &LabHandle, event: &Event) {
 }
 
 /// Hides the no-WASM text view, and removes dead components from a figure that was cloned after a crash.
-fn hide_details(handle: &LabHandle) {
+fn reset_details_markup(handle: &LabHandle) {
     let figure = &handle.figure;
     for_each_match(figure, ":is(.closer, .menu-place) [data-component]", web_sys::Element::remove);
     for_each_match(figure, ".to-closer", |button| drop(button.set_attribute("aria-expanded", "false")));
-    for_each_match(figure, ".closer, .closer [data-sheet]", |sheet| set_flag(sheet, "hidden", true));
-    set_flag(figure, "data-closer", false);
+    for_each_match(figure, ".closer, .closer [data-sheet]", |sheet| set_boolean_attribute(sheet, "hidden", true));
+    set_boolean_attribute(figure, "data-closer", false);
 }
 
 fn on_frame(handle: &LabHandle, awake: bool) -> bool {

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement, ResizeObserver};
 
-use crate::dom::events::{Listener, with_figure};
+use crate::dom::events::{Listener, with_current_figure};
 use crate::dom::page::{document, matches_media, window};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{ChartWidth, Layout, Viewport};
@@ -32,7 +32,7 @@ const SCENE_NARROW_MIN: (f32, f32) = (340.0, 255.0);
 const RESIZE_DEBOUNCE_MS: u32 = 100;
 
 /// Listens for changes in the window's size and the tab's visibility.
-pub(super) fn follow_window(handle: &LabHandle) -> [Listener; 2] {
+pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 2] {
     // A phone may have been rotated while the lab was opening.
     if handle.state.chart_width.get_untracked() != measure_chart_width() {
         fit_to_window(&handle.figure, &handle.state);
@@ -40,14 +40,14 @@ pub(super) fn follow_window(handle: &LabHandle) -> [Listener; 2] {
     // Debounce, so that resizing the window redraws only once.
     let settled = RefCell::new(None);
     [
-        handle.on(&window(), "resize", move |handle, _| {
+        handle.add_listener(&window(), "resize", move |handle, _| {
             let handle = handle.clone();
             let rests = Timeout::new(RESIZE_DEBOUNCE_MS, move || {
-                with_figure(&handle.figure, || fit_to_window(&handle.figure, &handle.state));
+                with_current_figure(&handle.figure, || fit_to_window(&handle.figure, &handle.state));
             });
             settled.replace(Some(rests));
         }),
-        handle.on(&document(), "visibilitychange", |_, _| frame::request_frame()),
+        handle.add_listener(&document(), "visibilitychange", |_, _| frame::request_frame()),
     ]
 }
 
@@ -71,7 +71,7 @@ pub(super) fn fit_to_window(figure: &HtmlElement, state: &LabState) {
 
 fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
     let frame = if matches_media("(max-width: 40rem)") { narrow_viewport(state) } else { wide_viewport(state) };
-    let Some(room) = picture_room(figure) else { return frame };
+    let Some(room) = find_stage_container(figure) else { return frame };
     let (width, height) = (room.client_width() as f32, room.client_height() as f32);
     if width < 1.0 || height < 1.0 || (frame == Viewport::HERO && matches_media("(min-width: 75rem)")) {
         return frame;
@@ -84,7 +84,7 @@ fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
         (Layout::Illustrated, true) => SCENE_NARROW_MIN,
         (Layout::Illustrated, false) => SCENE_WIDE_MIN,
         (_, is_narrow) => {
-            (if is_narrow { 330.0 } else { 400.0 }, RowLayout::least_height(state.lab().scenario.nodes.len()))
+            (if is_narrow { 330.0 } else { 400.0 }, RowLayout::min_picture_height(state.lab().scenario.nodes.len()))
         }
     };
     let fills_room = matches!(frame.layout, Layout::Rows | Layout::Illustrated);
@@ -99,7 +99,7 @@ fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
     frame.with_layout(frame.layout, (width / scale) as u16, height as u16)
 }
 
-fn picture_room(figure: &HtmlElement) -> Option<Element> {
+fn find_stage_container(figure: &HtmlElement) -> Option<Element> {
     figure.query_selector(".stage-stack").ok().flatten()
 }
 
@@ -111,10 +111,10 @@ pub(super) struct StageSizeObserver {
 
 impl StageSizeObserver {
     pub(super) fn new(handle: &LabHandle) -> Option<Self> {
-        let room = picture_room(&handle.figure)?;
+        let room = find_stage_container(&handle.figure)?;
         let handle = handle.clone();
         let callback = Closure::<dyn Fn()>::new(move || {
-            with_figure(&handle.figure, || fit_to_window(&handle.figure, &handle.state));
+            with_current_figure(&handle.figure, || fit_to_window(&handle.figure, &handle.state));
         });
         let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
         observer.observe(&room);

@@ -10,7 +10,7 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlElement;
 
-use crate::dom::events::with_figure;
+use crate::dom::events::with_current_figure;
 use crate::dom::page::{is_tab_hidden, now_ms, window};
 use crate::lab::state::LabState;
 use crate::live::chunks::{self, Subscriptions};
@@ -54,7 +54,7 @@ thread_local! {
 }
 
 /// Adds a lab to the loop.
-pub(crate) fn register(handle: LabHandle, visible: Rc<Cell<bool>>) {
+pub(crate) fn register_lab(handle: LabHandle, visible: Rc<Cell<bool>>) {
     let state = &handle.state;
     let complete = chunks::attach_controls(&handle);
     let drawn = AnimatedElements::of(state, &handle.figure);
@@ -72,13 +72,13 @@ pub(crate) fn register(handle: LabHandle, visible: Rc<Cell<bool>>) {
 }
 
 /// Removes a lab from the loop.
-pub(crate) fn unregister(figure: &HtmlElement) {
+pub(crate) fn unregister_lab(figure: &HtmlElement) {
     LOOP.with_borrow_mut(|l| l.labs.retain(|place| &place.handle.figure != figure));
 }
 
 /// Removes a lab that panicked, in a frame or outside one, and restarts the loop. Leaks whatever the interrupted frame
 /// may still hold.
-pub(crate) fn abandon(figure: &HtmlElement) {
+pub(crate) fn abandon_crashed_lab(figure: &HtmlElement) {
     LOOP.with_borrow_mut(|l| {
         let (gone, others) = l.labs.drain(..).partition(|place| &place.handle.figure == figure);
         l.labs = others;
@@ -95,13 +95,13 @@ pub(crate) fn request_frame() {
         if l.is_frame_requested {
             return;
         }
-        let tick = l.tick.get_or_insert_with(|| Closure::new(run_all_labs));
+        let tick = l.tick.get_or_insert_with(|| Closure::new(on_animation_frame));
         l.is_frame_requested = window().request_animation_frame(tick.as_ref().unchecked_ref()).is_ok();
     });
 }
 
 /// Runs one frame of every lab. `LOOP` isn't borrowed meanwhile, so a panic in one lab can't break the others.
-fn run_all_labs(at: f64) {
+fn on_animation_frame(at: f64) {
     let (places, last) = LOOP.with_borrow_mut(|l| {
         l.is_frame_requested = false;
         (l.labs.clone(), l.last_timestamp.replace(at))
@@ -110,7 +110,7 @@ fn run_all_labs(at: f64) {
     let hidden = is_tab_hidden();
     let mut again = false;
     for place in places {
-        again |= with_figure(&place.handle.figure, || place.run_frame(step, hidden));
+        again |= with_current_figure(&place.handle.figure, || place.run_frame(step, hidden));
     }
     if again {
         request_frame();
@@ -128,23 +128,23 @@ impl AnimatedLab {
         if seat.subscriptions.is_none() {
             seat.subscriptions = chunks::attach_controls(&self.handle);
         }
-        chunks::run_pending(&self.handle);
+        chunks::run_pending_commands(&self.handle);
         let (before, from) = (state.snapshot.get_untracked(), seat.last_frame_time);
-        seat.animated_elements.find(figure);
+        seat.animated_elements.find_playhead_if_stale(figure);
         let awake = seat.visible.get() && !hidden;
         if awake && state.playing.get_untracked() {
             seat.advance_playback(state, step_ms);
         }
-        state.stop_if_due();
-        state.answer_passed_questions(from, state.now());
+        state.pause_if_stop_reached();
+        state.mark_passed_questions(from, state.now());
         let now = state.now();
         seat.last_frame_time = now;
         seat.animated_elements.update_positions(now, state.reduced_motion.get());
-        let waiting = awake && scheduler::run_next(state, begun);
+        let waiting = awake && scheduler::run_next_render_task(state, begun);
         if let Some(details) = chunks::DETAILS.get() {
             (details.on_frame)(&self.handle);
         }
-        let more = chunks::controls(state).is_some_and(|controls| (controls.on_frame)(&self.handle, awake));
+        let more = chunks::attached_controls(state).is_some_and(|controls| (controls.on_frame)(&self.handle, awake));
         let changed = !Arc::ptr_eq(&before, &state.snapshot.get_untracked());
         changed || waiting || more || (awake && state.playing.get_untracked())
     }
@@ -161,7 +161,7 @@ impl Playback {
                 self.owed_us = 0.0;
                 // Where events are dense, take several at once to keep up the lesson's speed.
                 let due = state.now() + Span((each / slowed) as u64);
-                state.next_event();
+                state.seek_to_next_event();
                 if state.playing.get_untracked()
                     && (state.slowdown.get_untracked() == state.lab().slowed || state.play_until.get().is_some())
                     && state.now() < due
@@ -174,7 +174,7 @@ impl Playback {
             }
             return;
         }
-        self.owed_us += step_ms * 1_000.0 / slowed * self.quiet_speedup(state, step_ms, slowed);
+        self.owed_us += step_ms * 1_000.0 / slowed * self.idle_speedup_factor(state, step_ms, slowed);
         let whole = self.owed_us.floor();
         self.owed_us -= whole;
         if whole >= 1.0 {
@@ -184,7 +184,7 @@ impl Playback {
 
     /// Returns the speedup for a quiet stretch, which lasts until the next event or shortly before a scripted action.
     /// There is none if the reader chose a speed, or if the lab plays in real time.
-    fn quiet_speedup(&mut self, state: &LabState, step_ms: f64, slowed: f64) -> f64 {
+    fn idle_speedup_factor(&mut self, state: &LabState, step_ms: f64, slowed: f64) -> f64 {
         const QUIET_MS: f64 = 1_800.0;
         const LEAD_MS: f64 = 500.0;
         const HASTE: f64 = 4.0;

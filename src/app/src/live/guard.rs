@@ -17,7 +17,7 @@ use crate::live::mount;
 #[must_use]
 pub fn on_page_error() -> bool {
     let Some(figure) = take_failed_figure() else { return false };
-    let link = mount::abandon(&figure).unwrap_or_default();
+    let link = mount::abandon_crashed_lab(&figure).unwrap_or_default();
     show_crash_note(&figure, &link);
     true
 }

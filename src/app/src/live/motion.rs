@@ -11,13 +11,13 @@ use send_wrapper::SendWrapper;
 use sim::{MsgId, Time};
 use web_sys::{Element, HtmlElement, SvgTransform};
 
-use crate::dom::patch::{KeyedList, PatchedElement, append, patch};
+use crate::dom::patch::{KeyedList, PatchedElement, append_html, patch};
 use crate::lab::state::LabState;
-use crate::live::playhead::{Playhead, translation};
+use crate::live::playhead::{Playhead, first_svg_transform};
 use crate::live::scheduler::{self, RenderTask};
 use crate::stage::fingerprint::hash_text;
 use crate::stage::node::{
-    heartbeat_ticks, ticks_elapsed, timer_arc, timer_dashes, timer_fraction_left, timer_start_mark,
+    elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
 };
 use crate::stage::picture::{CLIENTS_LAYER, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
 use crate::stage::scene::{Point, line_path};
@@ -58,12 +58,12 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
         if illustration::is_loading(state) {
             return;
         }
-        let stage = stage_element(state);
+        let stage = cached_stage_elements(state);
         let mut stage = stage.borrow_mut();
         let picture = Picture::of(state, frame, stage.as_ref().map(|stage| &stage.picture));
         match stage.as_mut() {
-            Some(there) if there.has_same_layout(&picture) => there.draw(picture),
-            _ => *stage = StageElements::adopt(place, picture),
+            Some(there) if there.has_same_layout(&picture) => there.patch_to_picture(picture),
+            _ => *stage = StageElements::adopt_markup(place, picture),
         }
         wake();
     });
@@ -73,8 +73,8 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
         let (turn, state) = &*held;
         if !scheduler::defer_if_playing(state, turn) {
             state.snapshot.with(|_| {});
-            if let Some(stage) = stage_element(state).borrow_mut().as_mut() {
-                stage.name();
+            if let Some(stage) = cached_stage_elements(state).borrow_mut().as_mut() {
+                stage.update_aria_labels();
             }
         }
     });
@@ -89,15 +89,15 @@ pub(crate) fn redraw_with_illustration(state: &LabState) {
 }
 
 /// Redraws the stage with fresh positions, after a process was moved.
-pub(crate) fn rearrange(state: &LabState) {
+pub(crate) fn redraw_with_new_positions(state: &LabState) {
     let picture = Picture::of(state, state.viewport.get_untracked(), None);
-    if let Some(stage) = stage_element(state).borrow_mut().as_mut() {
-        stage.draw(picture);
+    if let Some(stage) = cached_stage_elements(state).borrow_mut().as_mut() {
+        stage.patch_to_picture(picture);
     }
 }
 
 /// Returns a lab's stage, which is `None` until it is drawn.
-fn stage_element(state: &LabState) -> Rc<RefCell<Option<StageElements>>> {
+fn cached_stage_elements(state: &LabState) -> Rc<RefCell<Option<StageElements>>> {
     state.extensions.get_or_default()
 }
 
@@ -107,14 +107,14 @@ fn find_inside(el: &Element, selector: &str) -> Option<Element> {
 
 impl StageElements {
     /// Patches the whole stage into the existing markup, and looks up its elements.
-    fn adopt(place: &Element, picture: Picture) -> Option<Self> {
+    fn adopt_markup(place: &Element, picture: Picture) -> Option<Self> {
         // A poster has a drawing for each width. Keep the visible one: it nearly matches, which saves a layout.
         if let Some(other) =
             find_inside(place, if picture.scene.viewport.is_narrow() { ".only-wide" } else { ".only-narrow" })
         {
             other.remove();
         }
-        patch(place, picture.svg("is-live").into_string());
+        patch(place, picture.draw_svg("is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
         for layer in &LAYERS {
@@ -148,7 +148,7 @@ impl StageElements {
         old.viewport == new.viewport && old.is_crowd() == new.is_crowd()
     }
 
-    fn draw(&mut self, picture: Picture) {
+    fn patch_to_picture(&mut self, picture: Picture) {
         let old = core::mem::replace(&mut self.picture, picture);
         let new = &self.picture;
         for (layer, row) in LAYERS.iter().zip(&mut self.layers) {
@@ -161,15 +161,15 @@ impl StageElements {
     }
 
     /// Updates the ARIA labels of the stage and its servers.
-    fn name(&mut self) {
+    fn update_aria_labels(&mut self) {
         let view = &self.picture.snapshot.view;
-        let _ = self.svg.set_attribute("aria-label", &words::stage_name(view));
+        let _ = self.svg.set_attribute("aria-label", &words::stage_accessible_name(view));
         for ((hand, node), i) in self.timers.iter_mut().zip(&view.nodes).zip(0..) {
-            if hand.log != log_extent(node)
+            if hand.log != last_and_commit_index(node)
                 && let Some((_, el)) = self.layers[NODES_LAYER].item_at(i)
             {
-                hand.log = log_extent(node);
-                let _ = el.set_attribute("aria-label", &words::node_name(node, view.epoch_word));
+                hand.log = last_and_commit_index(node);
+                let _ = el.set_attribute("aria-label", &words::node_accessible_name(node, view.epoch_word));
             }
         }
     }
@@ -183,7 +183,7 @@ impl StageElements {
             match self.timers.get_mut(i) {
                 Some(hand) if hand.fingerprint == looks => {}
                 Some(hand) => *hand = TimerElements::of(el, looks, hand.log),
-                None => self.timers.push(TimerElements::of(el, looks, log_extent(node))),
+                None => self.timers.push(TimerElements::of(el, looks, last_and_commit_index(node))),
             }
         }
         let rows = (0..view.nodes.len()).filter(|_| picture.scene.rows.is_some() && view.clients.is_empty());
@@ -205,12 +205,14 @@ impl StageElements {
     /// Moves the animated elements to their positions at `now`.
     fn update_positions(&mut self, now: Time, still: bool) {
         let (scene, view) = (&self.picture.scene, &self.picture.snapshot.view);
-        for (mark, m) in self.messages.in_use.iter().zip(self.picture.messages()) {
+        for (mark, m) in self.messages.in_use.iter().zip(self.picture.visible_messages()) {
             let at = scene.message_position(m, now, still);
             let _ = mark.transform.set_translate(at.x, at.y);
         }
         if let Some(crowd) = &mut self.message_batch {
-            crowd.draw(message::draw_crowd(&view.messages, scene, self.picture.selection, now, still).into_string());
+            crowd.patch_content(
+                message::draw_batched_messages(&view.messages, scene, self.picture.selection, now, still).into_string(),
+            );
         }
         if !view.message_streams.is_empty() && !still && self.streams.at != now {
             self.streams = StreamElement { at: now, steps: (self.streams.steps + 1) % stream::DASH_PERIOD };
@@ -223,7 +225,7 @@ impl StageElements {
         }
         for (bar, node) in self.timer_bars.iter().zip(&view.nodes) {
             if let (Some(bar), Some(timer)) = (bar, node.election_timer) {
-                let _ = bar.set_attribute("stroke-dasharray", &timer_dashes(timer, now));
+                let _ = bar.set_attribute("stroke-dasharray", &timer_dash_array(timer, now));
             }
         }
         for (wait, client) in self.wait_labels.iter_mut().zip(&view.clients) {
@@ -253,7 +255,7 @@ impl WaitLabel {
 }
 
 /// Returns a server's last log index and its commit index.
-fn log_extent(node: &NodeView) -> (u64, u64) {
+fn last_and_commit_index(node: &NodeView) -> (u64, u64) {
     (node.log.last_index, node.log.commit_index)
 }
 
@@ -279,10 +281,10 @@ impl TimerElements {
 
     fn update_positions(&mut self, node: &NodeView, now: Time, radius: f32) {
         if let (Some(beat), Some((gone, left))) = (node.heartbeat_timer, &self.ticks) {
-            let come = ticks_elapsed(beat, now);
+            let come = elapsed_tick_count(beat, now);
             if come != self.shown {
                 self.shown = come;
-                let (gone_d, left_d) = heartbeat_ticks(beat, now);
+                let (gone_d, left_d) = heartbeat_tick_paths(beat, now);
                 let _ = gone.set_attribute("d", gone_d);
                 let _ = left.set_attribute("d", left_d);
             }
@@ -291,12 +293,12 @@ impl TimerElements {
             let come = (timer_fraction_left(timer, now) * radius * 16.0) as usize;
             if come != self.shown {
                 self.shown = come;
-                let _ = path.set_attribute("d", &timer_arc(timer, now, radius));
+                let _ = path.set_attribute("d", &timer_arc_path(timer, now, radius));
             }
             if self.set != Some(timer.set_at) {
                 self.set = Some(timer.set_at);
                 if let Some(start) = &self.start {
-                    let _ = start.set_attribute("d", &timer_start_mark(timer));
+                    let _ = start.set_attribute("d", &timer_start_path(timer));
                 }
             }
         }
@@ -326,8 +328,8 @@ impl MessageElements {
         let mut live: Vec<Option<MessageElement>> = Vec::new();
         let mut wanted: Vec<u64> = Vec::new();
         let mut ended = Vec::new();
-        for m in picture.messages() {
-            let looks = message::fingerprint_of(m, &picture.scene, picture.is_selected(m));
+        for m in picture.visible_messages() {
+            let looks = message::fingerprint_of(m, &picture.scene, picture.is_message_selected(m));
             // Both are in the order of sending.
             while let Some(gone) = old.next_if(|mark| mark.id < m.id) {
                 ended.push(gone);
@@ -349,7 +351,7 @@ impl MessageElements {
         self.spare.append(&mut ended);
         let mut visible = shown;
         let mut html = String::new();
-        for ((slot, m), &looks) in live.iter_mut().zip(picture.messages()).zip(&wanted) {
+        for ((slot, m), &looks) in live.iter_mut().zip(picture.visible_messages()).zip(&wanted) {
             if slot.is_some() {
                 continue;
             }
@@ -372,7 +374,8 @@ impl MessageElements {
                 *slot = Some(mark);
             } else {
                 html.push_str(
-                    &message::message(m, &picture.scene, Point::default(), picture.is_selected(m)).into_string(),
+                    &message::draw_message(m, &picture.scene, Point::default(), picture.is_message_selected(m))
+                        .into_string(),
                 );
             }
         }
@@ -384,12 +387,12 @@ impl MessageElements {
                 surplus.el.remove();
             }
         }
-        let mut fresh = if html.is_empty() { Vec::new() } else { append(&self.place, &html) }.into_iter();
-        for ((slot, m), looks) in live.iter_mut().zip(picture.messages()).zip(wanted) {
+        let mut fresh = if html.is_empty() { Vec::new() } else { append_html(&self.place, &html) }.into_iter();
+        for ((slot, m), looks) in live.iter_mut().zip(picture.visible_messages()).zip(wanted) {
             if slot.is_none()
                 && let Some(el) = fresh.next()
             {
-                *slot = translation(&el).map(|mover| MessageElement {
+                *slot = first_svg_transform(&el).map(|mover| MessageElement {
                     id: m.id,
                     fingerprint: looks,
                     label: hash_text(&m.label),
@@ -407,7 +410,7 @@ const NEAR: f32 = 7.0;
 
 /// Returns the message at a point in a crowded scene, where messages have no elements to hit-test.
 pub(crate) fn crowd_message_at(state: &LabState, at: Point) -> Option<MsgId> {
-    let stage = stage_element(state);
+    let stage = cached_stage_elements(state);
     let stage = stage.borrow();
     let Picture { scene, snapshot, .. } = &stage.as_ref()?.picture;
     let (now, still) = (state.now(), state.reduced_motion.get());
@@ -428,12 +431,12 @@ impl AnimatedElements {
     /// Looks up a lab's clock and stage.
     pub(crate) fn of(state: &Rc<LabState>, figure: &HtmlElement) -> Self {
         let clock = find_inside(figure, "[data-clock]");
-        Self { flag: None, clock, stage: stage_element(state), state: Rc::clone(state) }
+        Self { flag: None, clock, stage: cached_stage_elements(state), state: Rc::clone(state) }
     }
 
     /// Looks up the playhead again if it was redrawn.
-    pub(crate) fn find(&mut self, figure: &HtmlElement) {
-        Playhead::find(&mut self.flag, &self.state, figure);
+    pub(crate) fn find_playhead_if_stale(&mut self, figure: &HtmlElement) {
+        Playhead::find_if_stale(&mut self.flag, &self.state, figure);
     }
 
     /// Moves the animated elements to their positions at `now`.

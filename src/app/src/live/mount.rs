@@ -13,11 +13,11 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlElement, IntersectionObserver, IntersectionObserverEntry};
 
-use crate::dom::events::{Listener, with_figure};
-use crate::dom::page::controls_in_text;
+use crate::dom::events::{Listener, with_current_figure};
+use crate::dom::page::find_lab_references;
 use crate::lab::state::LabState;
-use crate::live::fitting::{StageSizeObserver, follow_window};
-use crate::live::parts::keep_drawn;
+use crate::live::fitting::{StageSizeObserver, listen_to_window};
+use crate::live::parts::keep_parts_drawn;
 use crate::live::{buttons, chunks, frame, input, opening};
 use crate::stage::handle::LabHandle;
 use crate::stage::parts::STATUS_PARTS;
@@ -49,11 +49,11 @@ thread_local! {
 #[wasm_bindgen]
 pub fn mount_lab(figure: &HtmlElement) -> Result<(), JsValue> {
     unmount_lab(figure);
-    with_figure(figure, || {
+    with_current_figure(figure, || {
         let mounted = mount(figure)?;
         let (handle, visible) = (mounted.handle.clone(), Rc::clone(&mounted.visibility_observer.visible));
         MOUNTED.with_borrow_mut(|all| all.push(mounted));
-        frame::register(handle, visible);
+        frame::register_lab(handle, visible);
         Ok(())
     })
 }
@@ -61,7 +61,7 @@ pub fn mount_lab(figure: &HtmlElement) -> Result<(), JsValue> {
 /// Unmounts a lab and frees its memory. The figure keeps its last picture.
 #[wasm_bindgen]
 pub fn unmount_lab(figure: &HtmlElement) {
-    frame::unregister(figure);
+    frame::unregister_lab(figure);
     if let Some(mounted) = remove_mounted(figure) {
         mounted.handle.state.extensions.clear();
     }
@@ -69,10 +69,10 @@ pub fn unmount_lab(figure: &HtmlElement) {
 }
 
 /// Abandons a lab that panicked. None of its code runs again, not even destructors. Returns a link to its run.
-pub(crate) fn abandon(figure: &HtmlElement) -> Option<String> {
-    frame::abandon(figure);
+pub(crate) fn abandon_crashed_lab(figure: &HtmlElement) -> Option<String> {
+    frame::abandon_crashed_lab(figure);
     let mounted = remove_mounted(figure)?;
-    let link = chunks::last_link(&mounted.handle.state);
+    let link = chunks::share_link_or_url(&mounted.handle.state);
     // The crash note resizes the picture, which would trigger the observer.
     mounted.size_observer.iter().for_each(StageSizeObserver::disconnect);
     core::mem::forget(mounted);
@@ -101,17 +101,17 @@ fn remove_mounted(figure: &HtmlElement) -> Option<MountedLab> {
 }
 
 fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
-    let (state, mut effects) = opening::finish(figure)?;
+    let (state, mut effects) = opening::run_remaining_steps(figure)?;
     let handle = LabHandle { state: Rc::clone(&state), figure: figure.clone(), dispatch: input::command::dispatch };
-    effects.extend(keep_drawn(figure, &state, STATUS_PARTS));
+    effects.extend(keep_parts_drawn(figure, &state, STATUS_PARTS));
     effects.extend(buttons::sync_buttons(figure, &state));
     let mut listeners = input::listen(&handle);
-    let beside = controls_in_text(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
+    let beside = find_lab_references(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
     state.register_questions(&beside);
     state.playing.set(state.lab().size == Size::Hero && !state.reduced_motion.get());
-    listeners.extend(follow_window(&handle));
+    listeners.extend(listen_to_window(&handle));
     // A click anywhere in the figure focuses it, which enables its shortcuts.
     figure.set_tab_index(-1);
     let _ = figure.set_attribute("data-mounted", "");

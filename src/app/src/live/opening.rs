@@ -15,12 +15,12 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlElement;
 
-use crate::dom::events::with_figure;
+use crate::dom::events::with_current_figure;
 use crate::dom::markup::MarkupTree;
 use crate::dom::page::{decode_base64url, matches_media};
 use crate::lab::state::LabState;
 use crate::live::fitting::fit_to_window;
-use crate::live::parts::keep_drawn;
+use crate::live::parts::keep_parts_drawn;
 use crate::live::{frame, motion};
 use crate::stage::parts::{STATUS_PARTS, TIMELINE_PARTS};
 use crate::stage::picture::{LAYERS, Picture};
@@ -42,8 +42,8 @@ thread_local! {
 #[wasm_bindgen]
 #[must_use]
 pub fn open_lab(figure: &HtmlElement) -> bool {
-    let mut opening = taken(figure);
-    let opened = with_figure(figure, || next(&mut opening));
+    let mut opening = take_or_start_opening(figure);
+    let opened = with_current_figure(figure, || run_next_step(&mut opening));
     let more = opened.is_none();
     if let Some(opened) = opened {
         opening = Box::pin(core::future::ready(opened));
@@ -53,21 +53,21 @@ pub fn open_lab(figure: &HtmlElement) -> bool {
 }
 
 /// Runs all remaining steps.
-pub(super) fn finish(figure: &HtmlElement) -> OpenedLab {
-    let mut opening = taken(figure);
+pub(super) fn run_remaining_steps(figure: &HtmlElement) -> OpenedLab {
+    let mut opening = take_or_start_opening(figure);
     loop {
-        if let Some(opened) = next(&mut opening) {
+        if let Some(opened) = run_next_step(&mut opening) {
             return opened;
         }
     }
 }
 
-fn taken(figure: &HtmlElement) -> IncrementalMount {
+fn take_or_start_opening(figure: &HtmlElement) -> IncrementalMount {
     let begun = BEGUN.with_borrow_mut(|all| Some(all.swap_remove(all.iter().position(|(of, _)| of == figure)?).1));
-    begun.unwrap_or_else(|| Box::pin(open(figure.clone())))
+    begun.unwrap_or_else(|| Box::pin(open_in_steps(figure.clone())))
 }
 
-fn next(opening: &mut IncrementalMount) -> Option<OpenedLab> {
+fn run_next_step(opening: &mut IncrementalMount) -> Option<OpenedLab> {
     match opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(opened) => Some(opened),
         Poll::Pending => None,
@@ -80,7 +80,7 @@ fn yield_now() -> impl Future<Output = ()> {
     core::future::poll_fn(move |_| if core::mem::replace(&mut paused, true) { Poll::Ready(()) } else { Poll::Pending })
 }
 
-async fn open(figure: HtmlElement) -> OpenedLab {
+async fn open_in_steps(figure: HtmlElement) -> OpenedLab {
     let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
     let (mut lab, sealed) = lesson::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
     let caption = figure.query_selector("[data-caption]").ok().flatten();
@@ -115,12 +115,12 @@ async fn open(figure: HtmlElement) -> OpenedLab {
         }
     }
     yield_now().await;
-    drop(MarkupTree::parse(picture.svg("").into_string()).children());
+    drop(MarkupTree::parse(picture.draw_svg("").into_string()).children());
     yield_now().await;
     let mut effects = motion::keep_stage_drawn(&figure, &state, frame::request_frame);
     for part in TIMELINE_PARTS.chunks(1) {
         yield_now().await;
-        effects.extend(keep_drawn(&figure, &state, part));
+        effects.extend(keep_parts_drawn(&figure, &state, part));
     }
     for (_, draw) in STATUS_PARTS {
         yield_now().await;

@@ -17,7 +17,11 @@ use crate::live::scheduler::{self, RenderTask};
 use crate::stage::parts::Part;
 
 /// Calls [`keep_part_drawn`] for each of these parts that `root` has a place for.
-pub(crate) fn keep_drawn(root: &HtmlElement, state: &Rc<LabState>, parts: &'static [Part]) -> Vec<ImmediateEffect> {
+pub(crate) fn keep_parts_drawn(
+    root: &HtmlElement,
+    state: &Rc<LabState>,
+    parts: &'static [Part],
+) -> Vec<ImmediateEffect> {
     let place_of = |name: &str| find(root, &format!("[data-part=\"{name}\"]"));
     parts.iter().filter_map(|&part| Some(keep_part_drawn(place_of(part.0)?, state, part))).collect()
 }

@@ -9,7 +9,7 @@ use web_sys::{Element, HtmlElement, Node, SvgGraphicsElement, SvgTransform};
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::timeline::RULER_Y;
-use crate::stage::timeline::line::playhead_offset;
+use crate::stage::timeline::line::playhead_flag_offset;
 
 /// The playhead's elements. They are valid until it is redrawn.
 pub(crate) struct Playhead {
@@ -42,7 +42,7 @@ impl ElementCache {
 
 impl Playhead {
     /// Looks up the elements again if the playhead was redrawn.
-    pub(crate) fn find(known: &mut Option<Self>, state: &LabState, figure: &HtmlElement) {
+    pub(crate) fn find_if_stale(known: &mut Option<Self>, state: &LabState, figure: &HtmlElement) {
         if state.extensions.get_or_default::<ElementCache>().playhead.replace(true) {
             return;
         }
@@ -51,7 +51,7 @@ impl Playhead {
             scale: state.timeline_scale.get(),
             head_element: find("[data-now]"),
             future_overlay: find("[data-veil]"),
-            handle: find("[data-now] .cursor-tag").and_then(|el| translation(&el)),
+            handle: find("[data-now] .cursor-tag").and_then(|el| first_svg_transform(&el)),
             text: text_node(figure, "[data-playhead] .cursor-n"),
         });
     }
@@ -60,11 +60,11 @@ impl Playhead {
     pub(crate) fn update_position(&self, now: Time) {
         // The timeline may not have grown this far yet.
         let at = now.min(self.scale.end);
-        let place = self.scale.x_of(at).text();
+        let place = self.scale.x_percent(at).text();
         for el in [&self.head_element, &self.future_overlay].into_iter().flatten() {
             let _ = el.set_attribute("x", &place);
         }
-        set_translation(self.handle.as_ref(), playhead_offset(self.scale, at), RULER_Y);
+        set_translation(self.handle.as_ref(), playhead_flag_offset(self.scale, at), RULER_Y);
         set_text(self.text.as_ref(), &self.scale.format_time(now));
     }
 }
@@ -89,7 +89,7 @@ pub(super) fn text_node(figure: &HtmlElement, selector: &str) -> Option<Node> {
 }
 
 /// Returns the element's first transform, which is a translation for every element used here.
-pub(super) fn translation(el: &Element) -> Option<SvgTransform> {
+pub(super) fn first_svg_transform(el: &Element) -> Option<SvgTransform> {
     let list = el.dyn_ref::<SvgGraphicsElement>()?.transform().base_val();
     (list.number_of_items() > 0).then(|| list.get_item(0).ok()).flatten()
 }

@@ -16,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
 use crate::dom::events::{Listener, closest};
-use crate::dom::page::{attribute, controls_in_text, for_each_match, set_flag};
+use crate::dom::page::{attribute, find_lab_references, for_each_match, set_boolean_attribute};
 use crate::lab::state::LabState;
 use crate::live::input;
 use crate::live::scheduler::{self, RenderTask};
@@ -24,31 +24,31 @@ use crate::stage::handle::LabHandle;
 
 /// Keeps the controls in sync with the run, and listens to sliders. `mount` listens to the buttons.
 pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, Vec<Listener>) {
-    let all = controls_in_text(&handle.state.lab().id);
-    let mut listeners: Vec<_> = all.iter().flat_map(|place| mark_targets(handle, place)).collect();
+    let all = find_lab_references(&handle.state.lab().id);
+    let mut listeners: Vec<_> = all.iter().flat_map(|place| highlight_targets_on_hover(handle, place)).collect();
     let (turned, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|place| place.has_attribute("data-key"));
     let beside = turned.iter().filter(|place| !handle.figure.contains(Some(place)));
-    listeners.extend(beside.map(|el| handle.on(el, "input", input::command::on_input)));
+    listeners.extend(beside.map(|el| handle.add_listener(el, "input", input::command::on_input)));
     let switches: Vec<_> =
         others.iter().filter(|place| place.has_attribute("data-switch")).map(ProseSwitch::of).collect();
-    (vec![settings_shown(handle, turned), sync_pressed_switches(handle, switches)], listeners)
+    (vec![sync_setting_controls(handle, turned), sync_pressed_switches(handle, switches)], listeners)
 }
 
 /// While the pointer or the focus is on a control's button, marks the machines and links that it would act on.
-fn mark_targets(handle: &LabHandle, control: &HtmlElement) -> [Listener; 5] {
+fn highlight_targets_on_hover(handle: &LabHandle, control: &HtmlElement) -> [Listener; 5] {
     ["pointerover", "focusin", "pointerout", "focusout", "click"].map(|kind| {
-        handle.on(control, kind, move |handle, event| {
+        handle.add_listener(control, kind, move |handle, event| {
             let button = closest(event, "[data-aims]").filter(|_| matches!(kind, "pointerover" | "focusin"));
             let targets = button.map(|button| attribute(&button, "data-aims")).unwrap_or_default();
             for_each_match(&handle.figure, "[data-node], [data-link]", |mark| {
                 let name = mark.get_attribute("data-node").unwrap_or_else(|| attribute(mark, "data-link"));
-                set_flag(mark, "data-aimed", targets.split(' ').any(|target| target == name));
+                set_boolean_attribute(mark, "data-aimed", targets.split(' ').any(|target| target == name));
             });
         })
     })
 }
 
-fn settings_shown(handle: &LabHandle, places: Vec<HtmlElement>) -> ImmediateEffect {
+fn sync_setting_controls(handle: &LabHandle, places: Vec<HtmlElement>) -> ImmediateEffect {
     let held = SendWrapper::new((places, Rc::clone(&handle.state), RefCell::new(None)));
     ImmediateEffect::new(move || {
         let (places, state, last) = &*held;
@@ -61,11 +61,11 @@ fn settings_shown(handle: &LabHandle, places: Vec<HtmlElement>) -> ImmediateEffe
         }
         let now = state.scenario.with(|scenario| {
             let known = last.borrow();
-            let same = known.as_ref().is_some_and(|known| same_settings(known, scenario));
+            let same = known.as_ref().is_some_and(|known| has_same_settings(known, scenario));
             (!same).then(|| Scenario { script: scripted_actions(scenario).cloned().collect(), ..scenario.clone() })
         });
         if let Some(now) = now {
-            places.iter().for_each(|place| show_setting(place, &now));
+            places.iter().for_each(|place| update_setting_control(place, &now));
             last.replace(Some(now));
         }
     })
@@ -107,7 +107,7 @@ fn sync_pressed_switches(handle: &LabHandle, switches: Vec<ProseSwitch>) -> Imme
     })
 }
 
-fn same_settings(one: &Scenario, other: &Scenario) -> bool {
+fn has_same_settings(one: &Scenario, other: &Scenario) -> bool {
     one.protocol == other.protocol
         && one.nodes == other.nodes
         && one.network == other.network
@@ -122,7 +122,7 @@ fn scripted_actions(scenario: &Scenario) -> impl Iterator<Item = &Scheduled> {
 }
 
 /// Updates a control to show its setting's current value.
-fn show_setting(place: &Element, now: &Scenario) {
+fn update_setting_control(place: &Element, now: &Scenario) {
     let key = place.get_attribute("data-key").unwrap_or_default();
     let holds = |value: &str| {
         let mut turned = now.clone();
@@ -166,9 +166,9 @@ fn run_step(state: &LabState, code: &str) -> bool {
             state.notice.set(refusal.clone().unwrap_or_default());
             return refusal.is_none();
         }
-        ("+", Some(span)) => state.skip(span),
+        ("+", Some(span)) => state.skip_ahead(span),
         ("!", span) => state.play_to(span.map(|span| (state.now() + span, state.lab().slowed.min(pace(span))))),
-        _ => return lesson::decode_act(code).is_ok_and(|action| state.act(action)),
+        _ => return lesson::decode_act(code).is_ok_and(|action| state.apply_action(action)),
     }
     true
 }

@@ -83,7 +83,7 @@ impl FrameTimes {
 }
 
 /// Draws one queued part, unless the frame that began at `since` is already busy. Returns whether any are still queued.
-pub(crate) fn run_next(state: &LabState, since: f64) -> bool {
+pub(crate) fn run_next_render_task(state: &LabState, since: f64) -> bool {
     let (begun, queue) = (now_ms(), state.extensions.get_or_default::<RenderQueue>());
     let next = if queue.frame_times.should_defer(begun - since) {
         None

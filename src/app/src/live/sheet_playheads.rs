@@ -9,7 +9,7 @@ use web_sys::{HtmlElement, Node, SvgTransform};
 
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::live::playhead::{ElementCache, set_text, set_translation, text_node, translation};
+use crate::live::playhead::{ElementCache, first_svg_transform, set_text, set_translation, text_node};
 use crate::panels::diagram::DiagramLayout;
 use crate::stage::handle::LabHandle;
 use crate::stage::timeline::Axis;
@@ -37,7 +37,7 @@ struct DiagramPlayhead {
 }
 
 /// Moves the playheads to the current time.
-pub(crate) fn update(handle: &LabHandle) {
+pub(crate) fn move_to_current_time(handle: &LabHandle) {
     let state = &handle.state;
     let heads = state.extensions.get_or_default::<RefCell<SheetPlayheads>>();
     let mut heads = heads.borrow_mut();
@@ -50,7 +50,8 @@ pub(crate) fn update(handle: &LabHandle) {
 impl SheetPlayheads {
     /// Looks up the playheads in a lab that shows this snapshot.
     fn find(state: &LabState, figure: &HtmlElement, snapshot: &Snapshot) -> Self {
-        let moved = |selector: &str| figure.query_selector(selector).ok().flatten().and_then(|el| translation(&el));
+        let moved =
+            |selector: &str| figure.query_selector(selector).ok().flatten().and_then(|el| first_svg_transform(&el));
         let width = state.chart_width.get_untracked();
         let lanes = LanesPlayhead {
             axis: width.axis(snapshot.overview.simulated_until, snapshot.end),
@@ -75,9 +76,9 @@ impl SheetPlayheads {
         }
         if let Some(head) = &self.diagram {
             let at = if head.follows_cursor { now.clamp(head.layout.from, head.layout.to) } else { now };
-            let (x, y) = head.layout.playhead_at(at);
+            let (x, y) = head.layout.playhead_offset_at(at);
             set_translation(head.line.as_ref(), x, y);
-            let (x, y) = head.layout.future_overlay_at(now);
+            let (x, y) = head.layout.future_overlay_offset_at(now);
             set_translation(head.future_overlay.as_ref(), x, y);
             set_text(head.text.as_ref(), &[&(now.0 / 1_000).to_string(), " ms"].concat());
         }

@@ -15,11 +15,11 @@ use crate::stage::transport;
 pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
     let state = &handle.state;
     match command {
-        ToolCommand::Undo => state.undo(),
+        ToolCommand::Undo => state.seek_before_last_action(),
         ToolCommand::Slower => transport::shift_speed(state, -1),
         ToolCommand::Faster => transport::shift_speed(state, 1),
         ToolCommand::OnSelected(action) => match state.selected_server() {
-            Some(id) => _ = state.act(action.on(id)),
+            Some(id) => _ = state.apply_action(action.to_sim_action(id)),
             None => state.notice.set("Click a machine first.".to_owned()),
         },
         ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
@@ -31,21 +31,23 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
                 state.perform_move(chosen);
             }
         }
-        ToolCommand::Write if state.clients_target_one_server() && !state.keys_are_words() => state.write(),
+        ToolCommand::Write if state.clients_target_one_server() && !state.keys_are_words() => {
+            state.send_write_request();
+        }
         // Such a client has settings, or needs a key chosen. Its menu has both.
         ToolCommand::Write => {
             if let Some(client) = state.active_client() {
                 handle.send(Command::OpenMenu(Selection::Process(client), None));
             }
         }
-        ToolCommand::Read => state.read(),
-        ToolCommand::RemoveScripted(at) => state.remove_scripted_at(at),
+        ToolCommand::Read => state.send_read_request(),
+        ToolCommand::RemoveScripted(at) => state.remove_scripted_actions_at(at),
         ToolCommand::ToggleSidePicker { by_key } => sides::toggle_picker(handle, by_key),
         ToolCommand::ToggleSide(id) => state.toggle_side(id),
         ToolCommand::AddSide => state.add_side(),
         ToolCommand::SetCutDirection(direction) => state.cut_direction.set(direction),
         ToolCommand::CutSides => sides::cut_picked_sides(state),
-        ToolCommand::AskWhy(event) => why::toggle(handle, event),
+        ToolCommand::AskWhy(event) => why::toggle_short_answer(handle, event),
         ToolCommand::CloseWhy => state.why_event.set(None),
         ToolCommand::GoToCause(at, event) => {
             state.selection.set(Selection::Event(event));
@@ -81,14 +83,14 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::ToggleMenu if menu::is_open(state) => menu::close(handle),
         ToolCommand::ToggleMenu => handle.send(Command::OpenMenu(menu_target(state), None)),
         ToolCommand::ToggleFullScreen => toggle_full_screen(handle),
-        ToolCommand::ToggleNetwork => _ = toggle_network(handle),
+        ToolCommand::ToggleNetwork => _ = toggle_network_visibility(handle),
         ToolCommand::DismissLinkError => drop(handle.find(".link-note").inspect(web_sys::Element::remove)),
         ToolCommand::Escape => on_escape(handle),
     }
 }
 
 impl ServerAction {
-    pub(crate) fn on(self, server: ProcessId) -> Action<model::Op> {
+    pub(crate) fn to_sim_action(self, server: ProcessId) -> Action<model::Op> {
         let target = server.into();
         match self {
             Self::Crash => Action::Crash(target),
@@ -112,7 +114,7 @@ fn menu_target(state: &LabState) -> Selection {
 fn on_escape(handle: &LabHandle) {
     let state = &handle.state;
     // Whatever is still loading must not open afterwards.
-    chunks::drop_pending(state);
+    chunks::clear_pending_commands(state);
     let has_sheet = state.open_sheet.get_untracked().is_some();
     if menu::is_open(state) {
         menu::close(handle);
@@ -136,7 +138,7 @@ fn toggle_full_screen(handle: &LabHandle) {
     }
 }
 
-fn toggle_network(handle: &LabHandle) -> Option<()> {
+fn toggle_network_visibility(handle: &LabHandle) -> Option<()> {
     let is_hidden = handle.find(".stage")?.class_list().toggle("is-drawn").ok()?;
     handle.find("[data-do=network]")?.set_attribute("aria-pressed", if is_hidden { "false" } else { "true" }).ok()
 }

@@ -11,12 +11,12 @@ use crate::dom::icon;
 use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::stage::parts::Part;
-use crate::stage::transport::failure_verdict;
+use crate::stage::transport::render_failure_verdict;
 use crate::stage::words;
 
 /// Draws the line above the picture: the first goal that isn't met, how many faults are left, and what has to be kept
 /// meanwhile.
-pub(crate) fn progress_line(state: &LabState) -> Markup {
+pub(crate) fn render_progress_line(state: &LabState) -> Markup {
     let (trial, Some(challenge)) = (state.attempt.get(), state.challenge()) else { return html! {} };
     let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
     let all = || challenge.goals.iter().zip(standing);
@@ -27,10 +27,10 @@ pub(crate) fn progress_line(state: &LabState) -> Markup {
     let left = challenge.fault_budget.saturating_sub(trial.faults_used);
     html! {
         @if let Some((goal, _)) = lost {
-            b { "Rule" } " " (words::caption(&goal.text)) " " span.trial-note.is-broken { "broken in this run" }
+            b { "Rule" } " " (words::render_caption(&goal.text)) " " span.trial-note.is-broken { "broken in this run" }
         } @else if let Some((nth, (goal, (_, finding)))) = open {
-            b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::caption(&goal.text))
-            " " span.trial-note { @if let Some(finding) = finding { (open_note(state, finding)) } }
+            b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::render_caption(&goal.text))
+            " " span.trial-note { @if let Some(finding) = finding { (goal_progress_text(state, finding)) } }
         } @else if standing.is_empty() {
             b { "Your own setup. Start again to try the challenge." }
         } @else {
@@ -38,38 +38,38 @@ pub(crate) fn progress_line(state: &LabState) -> Markup {
         }
         @if challenge.fault_budget > 0 && trial.is_judged() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
         @if lost.is_none() && open.is_none() {
-            span.trial-kept.is-reached { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::caption(&goal.text)) } }
+            span.trial-kept.is-reached { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::render_caption(&goal.text)) } }
         }
         @if lost.is_none() && open.is_some() && !kept.is_empty() {
-            span.trial-kept { b { @if kept.len() > 1 { "Rules" } @else { "Rule" } } @for (nth, text) in kept.iter().enumerate() { (if nth > 0 { " · " } else { " " }) (words::caption(text)) } }
+            span.trial-kept { b { @if kept.len() > 1 { "Rules" } @else { "Rule" } } @for (nth, text) in kept.iter().enumerate() { (if nth > 0 { " · " } else { " " }) (words::render_caption(text)) } }
         }
     }
 }
 
 /// The dynamic parts of the challenge's section.
 pub(crate) const PARTS: [Part; 5] = [
-    ("goals", goal_list),
-    ("verdict", verdict),
-    ("trace", solution_summary),
-    ("budget", fault_budget),
-    ("hints", open_hints),
+    ("goals", render_goal_list),
+    ("verdict", render_verdict),
+    ("trace", render_solution_summary),
+    ("budget", render_fault_budget),
+    ("hints", render_revealed_hints),
 ];
 
-fn goal_list(state: &LabState) -> Markup {
+fn render_goal_list(state: &LabState) -> Markup {
     let trial = state.attempt.get();
     let goals = state.challenge().map_or(&[][..], |c| &c.goals);
     let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
     html! {
         @for (nth, goal) in goals.iter().enumerate() {
             @match standing.get(nth) {
-                Some((mark, finding)) => (one_goal(state, &goal.text, *mark, finding.as_ref())),
-                None => (one_goal(state, &goal.text, Mark::Open, None)),
+                Some((mark, finding)) => (render_goal(state, &goal.text, *mark, finding.as_ref())),
+                None => (render_goal(state, &goal.text, Mark::Open, None)),
             }
         }
     }
 }
 
-fn verdict(state: &LabState) -> Markup {
+fn render_verdict(state: &LabState) -> Markup {
     let trial = state.attempt.get();
     let passed = trial.progress.as_ref().is_some_and(Progress::passed);
     let lost = trial.progress.as_ref().is_some_and(Progress::lost);
@@ -77,13 +77,13 @@ fn verdict(state: &LabState) -> Markup {
         @if trial.progress.is_none() { "You’ve changed the lab’s setup. Start again to attempt the challenge." }
         @else if passed && trial.shows_solution { "The solution has reached every goal." }
         @else if passed { span data-passed=(trial.faults_used) { "Challenge passed." } }
-        @else if let Some(verdict) = failure_verdict(state) { (verdict) " Change something, or start again." }
+        @else if let Some(verdict) = render_failure_verdict(state) { (verdict) " Change something, or start again." }
         @else if lost { "A goal is lost in this run. Rewind to before that, or start again." }
     }
 }
 
 /// Compares the reader's actions, minimized, with the lesson's solution.
-fn solution_summary(state: &LabState) -> Markup {
+fn render_solution_summary(state: &LabState) -> Markup {
     let trial = state.attempt.get();
     let Some(trace) = &trial.solution else { return html! {} };
     let Some(challenge) = state.challenge() else { return html! {} };
@@ -105,27 +105,27 @@ fn solution_summary(state: &LabState) -> Markup {
                     @else if enough.len() == 1 { "; this 1 is enough:" }
                     @else { "; these " (enough.len()) " are enough:" }
                 }
-                (action_list(state, enough, &names))
+                (render_action_list(state, enough, &names))
                 p { "The lesson’s own solution takes " (acts(challenge.solution.len())) ":" }
-                (action_list(state, &challenge.solution, &names))
+                (render_action_list(state, &challenge.solution, &names))
             }
         }
     }
 }
 
 /// Lists actions with their times.
-fn action_list(state: &LabState, acts: &[Scheduled], names: &[String]) -> Markup {
+fn render_action_list(state: &LabState, acts: &[Scheduled], names: &[String]) -> Markup {
     let spoken = Names::new(names.to_vec());
     html! {
         ol.deeds {
             @for act in acts {
-                li { span.at { (state.format_time(act.at)) } " " span { (words::narration_markup(state, &describe_action(&spoken, &act.action), names)) } }
+                li { span.at { (state.format_time(act.at)) } " " span { (words::render_narration(state, &describe_action(&spoken, &act.action), names)) } }
             }
         }
     }
 }
 
-fn fault_budget(state: &LabState) -> Markup {
+fn render_fault_budget(state: &LabState) -> Markup {
     let total = state.challenge().map_or(0, |c| c.fault_budget);
     let used = state.attempt.get().faults_used;
     html! {
@@ -136,19 +136,19 @@ fn fault_budget(state: &LabState) -> Markup {
     }
 }
 
-fn open_hints(state: &LabState) -> Markup {
+fn render_revealed_hints(state: &LabState) -> Markup {
     let open = state.attempt.get().hints_shown;
     let hints = state.challenge().map_or(&[][..], |c| &c.hints);
     html! {
         @for (i, hint) in hints.iter().take(open).enumerate() {
-            div.hint { p { b { "Hint " (i + 1) " of " (hints.len()) } br; (words::caption(hint)) } }
+            div.hint { p { b { "Hint " (i + 1) " of " (hints.len()) } br; (words::render_caption(hint)) } }
         }
     }
 }
 
-fn one_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>) -> Markup {
+fn render_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>) -> Markup {
     let (class, icon_name, note) = match mark {
-        Mark::Open => ("", "", finding.map(|finding| open_note(state, finding)).unwrap_or_default()),
+        Mark::Open => ("", "", finding.map(|finding| goal_progress_text(state, finding)).unwrap_or_default()),
         Mark::Reached(at) => ("is-reached", "ok", ["reached at ", &state.format_time(at)].concat()),
         Mark::Kept if state.attempt.with(|trial| trial.progress.as_ref().is_some_and(Progress::passed)) => {
             ("is-kept", "ok", "kept".to_owned())
@@ -160,7 +160,7 @@ fn one_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>)
     html! {
         li class=(class) {
             @if icon_name.is_empty() { span.todo {} } @else { (icon::icon(icon_name)) }
-            span { (words::caption(text)) }
+            span { (words::render_caption(text)) }
             output { (note) }
             @if let Some(Meter { got, wanted, .. }) = meter {
                 svg.meter viewBox="0 0 100 4" preserveAspectRatio="none" aria-hidden="true" {
@@ -172,7 +172,7 @@ fn one_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>)
     }
 }
 
-fn open_note(state: &LabState, finding: &Finding) -> String {
+fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
     let found = match finding.progress {
         Some(Meter { got, wanted, unit: Unit::Micros }) if wanted < 1_000_000 => {
             format!("{} of {} ms", got / 1_000, wanted / 1_000)
@@ -187,7 +187,7 @@ fn open_note(state: &LabState, finding: &Finding) -> String {
     };
     let when = if !finding.known && finding.progress.is_none() {
         "Not known yet: "
-    } else if !state.missed_goals().is_empty() {
+    } else if !state.missed_goal_texts().is_empty() {
         "In the end: "
     } else if found.contains(':') {
         // It has a label of its own.

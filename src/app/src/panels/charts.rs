@@ -12,7 +12,7 @@ use sim::Time;
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::timeline::lanes::ruler;
+use crate::stage::timeline::lanes::draw_ruler;
 use crate::stage::timeline::path::Path;
 use crate::stage::timeline::{Axis, chart_widths};
 
@@ -31,7 +31,7 @@ const ROWS: i64 = 8;
 
 /// Draws all charts that have data.
 #[must_use]
-pub(crate) fn charts(state: &LabState) -> Markup {
+pub(crate) fn render_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     state.with_charts(|charts| {
         html! {
@@ -39,10 +39,10 @@ pub(crate) fn charts(state: &LabState) -> Markup {
                 div.chart role="group" aria-label=(chart.title) {
                     div.chart-head {
                         p.panel-title { (chart.title) " " span { (chart.unit) } }
-                        (legend(chart, snapshot.view.at))
+                        (render_legend(chart, snapshot.view.at))
                     }
-                    @for &(width, class) in chart_widths(state) { (svg(chart, &snapshot, width.axis(snapshot.overview.simulated_until, snapshot.end), width.px(), class)) }
-                    (data_table(chart))
+                    @for &(width, class) in chart_widths(state) { (draw_chart(chart, &snapshot, width.axis(snapshot.overview.simulated_until, snapshot.end), width.px(), class)) }
+                    (render_data_table(chart))
                 }
             }
             @if charts.is_empty() { p.quiet { "Nothing is measured in this system." } }
@@ -56,14 +56,14 @@ pub(super) fn value_at(series: &Series, at: Time) -> Option<i64> {
     series.points[..measured].last().map(|(_, value)| *value)
 }
 
-fn value_or_dash(value: Option<i64>, decimals: u8) -> String {
+fn format_value_or_dash(value: Option<i64>, decimals: u8) -> String {
     value.map_or_else(|| "–".to_owned(), |value| format_value(value, decimals))
 }
 
 /// Draws a table for screen readers, with each series' value at a few round times.
-fn data_table(chart: &Chart) -> Markup {
+fn render_data_table(chart: &Chart) -> Markup {
     let whole = i64::try_from(chart.to.0 / 1_000).unwrap_or(i64::MAX);
-    let step = round_up(whole / ROWS);
+    let step = round_up_to_nice(whole / ROWS);
     let moments = (1..=whole / step).filter_map(|nth| u64::try_from(nth * step).ok());
     html! {
         div.vh {
@@ -74,7 +74,7 @@ fn data_table(chart: &Chart) -> Markup {
                     @for ms in moments {
                         tr {
                             th scope="row" { (ms) }
-                            @for series in &chart.series { td { (value_or_dash(value_at(series, Time(ms * 1_000 - 1)), chart.decimal_places)) } }
+                            @for series in &chart.series { td { (format_value_or_dash(value_at(series, Time(ms * 1_000 - 1)), chart.decimal_places)) } }
                         }
                     }
                 }
@@ -84,7 +84,7 @@ fn data_table(chart: &Chart) -> Markup {
 }
 
 /// Draws each series' line style, name and value at `now`; only the largest if there are many.
-fn legend(chart: &Chart, now: Time) -> Markup {
+fn render_legend(chart: &Chart, now: Time) -> Markup {
     let mut told: Vec<(usize, &Series, Option<i64>)> =
         chart.series.iter().enumerate().map(|(nth, series)| (nth, series, value_at(series, now))).collect();
     let bundle = told.len() > TOLD_APART;
@@ -98,7 +98,7 @@ fn legend(chart: &Chart, now: Time) -> Markup {
                 li {
                     svg viewBox="0 0 22 8" aria-hidden="true" { path class={ "chart-line " (stroke_class(nth, bundle)) } d="M0 4H22" {} }
                     (series.name) " "
-                    b { (value_or_dash(value, chart.decimal_places)) }
+                    b { (format_value_or_dash(value, chart.decimal_places)) }
                 }
             }
             @if bundle { li.quiet { "of " (chart.series.len()) } }
@@ -111,29 +111,30 @@ fn stroke_class(nth: usize, bundle: bool) -> &'static str {
     if bundle { "is-many" } else { LOOKS[nth % TOLD_APART] }
 }
 
-fn svg(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &str) -> Markup {
+fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &str) -> Markup {
     let foot = TOP + FIELD;
-    let most =
-        round_up(chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0));
+    let most = round_up_to_nice(
+        chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0),
+    );
     let field = PlotArea { axis, max_value: most, bottom: foot };
     let bundle = chart.series.len() > TOLD_APART;
     let now = axis.x(snapshot.view.at);
     html! {
         svg class={ "overview-svg chart-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
-            path.chart-grid d=(grid_lines(&field).d()) {}
-            path.chart-faults d=(fault_lines(snapshot, &field).d()) {}
+            path.chart-grid d=(grid_lines_path(&field).d_attribute()) {}
+            path.chart-faults d=(fault_lines_path(snapshot, &field).d_attribute()) {}
             @for (nth, series) in chart.series.iter().enumerate() {
                 @let after = chart.series.get(nth + 1);
-                @if let Some(area) = area(series, after, &field) { path class={ "chart-area " (stroke_class(nth, bundle)) } d=(area.d()) {} }
-                path class={ "chart-line " (stroke_class(nth, bundle)) } d=(line(&field.series_points(series)).d()) {}
+                @if let Some(area) = area_path(series, after, &field) { path class={ "chart-area " (stroke_class(nth, bundle)) } d=(area.d_attribute()) {} }
+                path class={ "chart-line " (stroke_class(nth, bundle)) } d=(polyline_path(&field.series_points(series)).d_attribute()) {}
             }
             @for limit in chart.reference_lines.iter().filter(|limit| limit.value <= most) {
-                path.chart-limit d={ "M" (Coord(axis.left)) " " (Coord(field.y(limit.value))) "H" (Coord(axis.right)) } {}
-                text.chart-n x=(Coord(axis.right)) y=(Coord(field.y(limit.value) - 4.0)) text-anchor="end" { (limit.label) }
+                path.chart-limit d={ "M" (Coord(axis.left)) " " (Coord(field.y_of_value(limit.value))) "H" (Coord(axis.right)) } {}
+                text.chart-n x=(Coord(axis.right)) y=(Coord(field.y_of_value(limit.value) - 4.0)) text-anchor="end" { (limit.label) }
             }
             rect.veil x=(Coord(now)) y="0" width=(Coord((axis.right + 4.0 - now).max(0.0))) height=(Coord(foot - 1.0)) {}
             text.chart-n x=(Coord(axis.left + 3.0)) y=(Coord(TOP + 11.0)) { (format_value(most, chart.decimal_places)) }
-            (ruler(axis, Time::ZERO, foot, 74.0))
+            (draw_ruler(axis, Time::ZERO, foot, 74.0))
             path.cursor-line d={ "M" (Coord(now)) " 0V" (Coord(foot)) } {}
         }
     }
@@ -148,7 +149,7 @@ struct PlotArea {
 }
 
 impl PlotArea {
-    fn y(&self, value: i64) -> f32 {
+    fn y_of_value(&self, value: i64) -> f32 {
         self.bottom - FIELD * (value.clamp(0, self.max_value) as f32 / self.max_value as f32)
     }
 
@@ -158,7 +159,7 @@ impl PlotArea {
         let mut met = 1.0;
         let mut began = f32::MIN;
         for &(at, value) in &series.points {
-            let (x, y) = (self.axis.x(at), self.y(value));
+            let (x, y) = (self.axis.x(at), self.y_of_value(value));
             match places.last_mut().filter(|_| x - began < APART) {
                 Some(place) => {
                     met += 1.0;
@@ -175,7 +176,7 @@ impl PlotArea {
 }
 
 /// Returns lines at the maximum and at half of it.
-fn grid_lines(field: &PlotArea) -> Path {
+fn grid_lines_path(field: &PlotArea) -> Path {
     let mut path = Path::default();
     for y in [TOP, TOP + FIELD / 2.0] {
         path.move_to(field.axis.left, y).horizontal_to(field.axis.right);
@@ -184,7 +185,7 @@ fn grid_lines(field: &PlotArea) -> Path {
 }
 
 /// Returns a vertical line at each fault.
-fn fault_lines(snapshot: &Snapshot, field: &PlotArea) -> Path {
+fn fault_lines_path(snapshot: &Snapshot, field: &PlotArea) -> Path {
     let mut path = Path::default();
     for mark in snapshot.overview.marks.iter().filter(|mark| mark.event.kind == EventKind::Fault) {
         path.move_to(field.axis.x(mark.event.at), TOP).vertical_to(field.bottom);
@@ -192,7 +193,7 @@ fn fault_lines(snapshot: &Snapshot, field: &PlotArea) -> Path {
     path
 }
 
-fn line(places: &[(f32, f32)]) -> Path {
+fn polyline_path(places: &[(f32, f32)]) -> Path {
     let mut path = Path::default();
     for (nth, &(x, y)) in places.iter().enumerate() {
         if nth == 0 {
@@ -205,10 +206,10 @@ fn line(places: &[(f32, f32)]) -> Path {
 }
 
 /// Returns the area under a series, or between it and the next series.
-fn area(series: &Series, after: Option<&Series>, field: &PlotArea) -> Option<Path> {
+fn area_path(series: &Series, after: Option<&Series>, field: &PlotArea) -> Option<Path> {
     let places = field.series_points(series);
     let (&(first, _), &(last, _)) = (places.first()?, places.last()?);
-    let mut path = line(&places);
+    let mut path = polyline_path(&places);
     match (series.kind, after) {
         (SeriesKind::Line, _) => return None,
         (SeriesKind::BandToNextSeries, Some(after)) => {
@@ -225,7 +226,7 @@ fn area(series: &Series, after: Option<&Series>, field: &PlotArea) -> Option<Pat
 }
 
 /// Rounds up to 1, 2 or 5 times a power of ten.
-pub(super) fn round_up(value: i64) -> i64 {
+pub(super) fn round_up_to_nice(value: i64) -> i64 {
     let mut ten: i64 = 1;
     loop {
         for step in [1, 2, 5] {
@@ -256,7 +257,7 @@ mod tests {
     #[test]
     fn a_field_ends_at_a_round_number() {
         for (value, round) in [(0, 1), (1, 1), (3, 5), (6, 10), (1_001, 2_000), (2_001, 5_000), (i64::MAX, i64::MAX)] {
-            assert_eq!(round_up(value), round);
+            assert_eq!(round_up_to_nice(value), round);
         }
     }
 

@@ -14,7 +14,7 @@ use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::lanes::ruler;
+use crate::stage::timeline::lanes::draw_ruler;
 use crate::stage::timeline::path::PathsByStyle;
 use crate::stage::timeline::{Axis, chart_widths};
 use crate::stage::words::split_name;
@@ -28,37 +28,43 @@ const LETTER: f32 = 7.0;
 
 /// Draws a lane for each client, and the availability strip.
 #[must_use]
-pub(crate) fn client_lanes(state: &LabState) -> Markup {
+pub(crate) fn draw_client_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let judged = verdict::verdict_so_far(state, &snapshot);
-    html! { @for &(width, class) in chart_widths(state) { (svg(&snapshot, &state.lesson_text.stake.people, &judged, width, class)) } }
+    html! { @for &(width, class) in chart_widths(state) { (draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &judged, width, class)) } }
 }
 
-fn svg(snapshot: &Snapshot, people: &People, judged: &ConsistencyVerdict, width: ChartWidth, class: &str) -> Markup {
+fn draw_lanes_at_width(
+    snapshot: &Snapshot,
+    people: &People,
+    judged: &ConsistencyVerdict,
+    width: ChartWidth,
+    class: &str,
+) -> Markup {
     let story = &snapshot.overview;
     let axis = width.axis(story.simulated_until, snapshot.end);
     let strip = FIRST + LANE * story.client_lanes.len() as f32 + 10.0;
-    let foot = strip + availability::height(story);
+    let foot = strip + availability::strip_height(story);
     html! {
         svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
             role="img" aria-label="What the clients asked, and what came of it: told in words below" {
             (judged.draw_conflict_window(axis, strip - 4.0))
-            @for (i, client) in story.client_lanes.iter().enumerate() { (client_lane(client, people, FIRST + LANE * i as f32, axis, story.simulated_until)) }
+            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(client, people, FIRST + LANE * i as f32, axis, story.simulated_until)) }
             (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
-            (availability::availability_strip(story, axis, strip))
-            (future_overlay(axis, snapshot.view.at, foot))
-            (ruler(axis, Time::ZERO, foot, 74.0))
+            (availability::draw_availability_strip(story, axis, strip))
+            (draw_future_overlay(axis, snapshot.view.at, foot))
+            (draw_ruler(axis, Time::ZERO, foot, 74.0))
             path.cursor-line d={ "M" (Coord(axis.x(snapshot.view.at))) " 0V" (Coord(foot)) } {}
         }
     }
 }
 
-fn future_overlay(axis: Axis, now: Time, foot: f32) -> Markup {
+fn draw_future_overlay(axis: Axis, now: Time, foot: f32) -> Markup {
     let x = axis.x(now);
     html! { rect.veil x=(Coord(x)) y="0" width=(Coord((axis.right + 4.0 - x).max(0.0))) height=(Coord(foot - 1.0)) {} }
 }
 
-fn client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier: Time) -> Markup {
+fn draw_client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier: Time) -> Markup {
     let (letter, index) = split_name(&view.name);
     let mut narrow = PathsByStyle::default();
     let mut wide = Vec::new();
@@ -69,7 +75,7 @@ fn client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier:
             wide.push(op);
         } else if x - last >= 1.2 {
             last = x;
-            operation_tick(&mut narrow, op, x, y);
+            draw_operation_tick(&mut narrow, op, x, y);
         }
     }
     html! {
@@ -77,12 +83,12 @@ fn client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier:
         @else { text.pt.is-lane x="14" y=(Coord(y + 5.0)) { (letter) tspan.sub dy="3" { (index) } } }
         path.lane-client d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.x(frontier))) } {}
         (narrow.draw())
-        @for op in wide { (operation_bar(op, y, axis, frontier)) }
+        @for op in wide { (draw_operation_bar(op, y, axis, frontier)) }
     }
 }
 
 /// Draws an operation that is too short for a bar.
-fn operation_tick(to: &mut PathsByStyle, op: &OpSpan, x: f32, y: f32) {
+fn draw_operation_tick(to: &mut PathsByStyle, op: &OpSpan, x: f32, y: f32) {
     match op.completion.as_ref().map(|e| e.verdict) {
         Some(Verdict::Ok) => to.path_for("op-ok", "").move_to(x, y - 6.0).push_relative("v12"),
         Some(Verdict::Failed) => to.path_for("op-failed", "").move_to(x, y - 6.0).push_relative("v12m-3-3l6-6"),
@@ -91,7 +97,7 @@ fn operation_tick(to: &mut PathsByStyle, op: &OpSpan, x: f32, y: f32) {
 }
 
 /// Draws a bar from invocation to response: solid if OK, struck if failed, hollow and open-ended if unknown.
-fn operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup {
+fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup {
     let end = op.completion.as_ref();
     let (x, to) = (axis.x(op.from), axis.x(end.map_or(frontier, |e| e.at)));
     let (class, open) = match end.map(|e| e.verdict) {

@@ -6,7 +6,7 @@ use model::chart::{Chart, METRICS_WINDOW, Series, SeriesKind};
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use super::charts::{format_value, round_up, value_at};
+use super::charts::{format_value, round_up_to_nice, value_at};
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::timeline::path::Path;
@@ -27,17 +27,19 @@ const WIDE: f32 = 1_000.0;
 const HIGH: f32 = 40.0;
 
 #[must_use]
-pub(crate) fn curves(state: &LabState) -> Markup {
+pub(crate) fn render_small_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (span, now) = (TimelineScale::of(state, &snapshot).end, snapshot.view.at);
-    state.with_charts(|charts| html! { @for chart in charts.iter().take(SHOWN) { (curve(chart, span, now)) } })
+    state.with_charts(
+        |charts| html! { @for chart in charts.iter().take(SHOWN) { (render_small_chart(chart, span, now)) } },
+    )
 }
 
-fn curve(chart: &Chart, span: Time, now: Time) -> Markup {
+fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
     let most = chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0);
     let has_points = most > 0;
     let limit = chart.reference_lines.first();
-    let most = round_up(most.max(limit.map_or(0, |limit| limit.value)));
+    let most = round_up_to_nice(most.max(limit.map_or(0, |limit| limit.value)));
     let place = |at: Time, value: i64| {
         (at.0 as f32 / span.0.max(1) as f32 * WIDE, HIGH - HIGH * (value as f32 / most.max(1) as f32))
     };
@@ -93,5 +95,5 @@ fn draw_series(series: &Series, nth: usize, place: &dyn Fn(Time, i64) -> (f32, f
     if filled {
         path.line_to(last, HIGH).line_to(0.0, HIGH).push_relative("z");
     }
-    html! { path.curve-line.is-second[nth > 0].is-filled[filled] d=(path.d()) {} }
+    html! { path.curve-line.is-second[nth > 0].is-filled[filled] d=(path.d_attribute()) {} }
 }

@@ -15,7 +15,7 @@ use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use crate::dom::number::{Coord, ms};
+use crate::dom::number::{Coord, whole_ms};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::ChartWidth;
@@ -56,16 +56,16 @@ impl DetailLevel {
 }
 
 #[must_use]
-pub(crate) fn diagram(state: &LabState) -> Markup {
+pub(crate) fn draw_diagram(state: &LabState) -> Markup {
     let (snapshot, picked) = (state.snapshot.get(), state.selection.get());
     html! {
         @for &(width, class) in chart_widths(state) {
-            @if let Some(field) = DiagramLayout::new(&snapshot, width) { (svg(&snapshot, &state.lesson_text.stake.people, picked, &field, width, class)) }
+            @if let Some(field) = DiagramLayout::new(&snapshot, width) { (draw_diagram_at_width(&snapshot, &state.lesson_text.stake.people, picked, &field, width, class)) }
         }
     }
 }
 
-fn svg(
+fn draw_diagram_at_width(
     snapshot: &Snapshot,
     people: &People,
     picked: crate::lab::state::Selection,
@@ -78,38 +78,38 @@ fn svg(
         DetailLevel::for_scale(near.diagram.arrows.len(), near.diagram.is_truncated, field.units_per_us() * 1_000.0);
     let lit = !snapshot.explanation.causal_past.is_empty();
     let mut words = arrows::LabelPlacer::default();
-    let arrows = arrows::message_arrows(snapshot, field, detail, &mut words);
+    let arrows = arrows::draw_message_arrows(snapshot, field, detail, &mut words);
     let stamps = if detail == DetailLevel::Marks {
-        stamps::timestamps(snapshot, field, &mut words)
+        stamps::draw_timestamps(snapshot, field, &mut words)
     } else {
         html! {}
     };
     html! {
         svg class={ "spacetime-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(field.height)) } role="application" tabindex="0"
-            aria-label={ "Space-time diagram, " (ms(near.from)) " to " (ms(near.to)) " milliseconds. Left and Right go from event to event, Enter goes to its moment." }
+            aria-label={ "Space-time diagram, " (whole_ms(near.from)) " to " (whole_ms(near.to)) " milliseconds. Left and Right go from event to event, Enter goes to its moment." }
             data-diagram data-from-us=(near.from.0) data-to-us=(near.to.0) data-arrows=(near.diagram.arrows.len()) {
             g aria-hidden="true" {
                 rect.time-ground x="0" y="0" width=(Coord(width.px())) height=(Coord(field.height)) {}
-                (lanes::cut_lines(snapshot, field))
-                (lanes::role_bands(snapshot, field))
-                (clipped_content(field, &html! {
+                (lanes::draw_cut_lines(snapshot, field))
+                (lanes::draw_lane_lines(snapshot, field))
+                (draw_clipped_to_plot(field, &html! {
                     g.arrows.has-past[lit].is-thin[detail == DetailLevel::Lines] { (arrows) }
                 }))
-                (lanes::local_events(snapshot, field, detail == DetailLevel::Marks))
+                (lanes::draw_local_events(snapshot, field, detail == DetailLevel::Marks))
                 (stamps)
-                (future_overlay(field, snapshot.view.at))
-                (lanes::lane_labels(snapshot, people, field))
-                (field.ruler())
-                (notes::annotations(snapshot, picked, field))
-                @if detail == DetailLevel::None { (notes::too_many(field)) }
-                (playhead(field, snapshot.view.at))
+                (draw_future_overlay(field, snapshot.view.at))
+                (lanes::draw_lane_labels(snapshot, people, field))
+                (field.draw_time_axis())
+                (notes::draw_annotations(snapshot, picked, field))
+                @if detail == DetailLevel::None { (notes::draw_zoom_in_hint(field)) }
+                (draw_playhead(field, snapshot.view.at))
             }
         }
     }
 }
 
 /// Clips `content` to the plot area.
-fn clipped_content(field: &DiagramLayout, content: &Markup) -> Markup {
+fn draw_clipped_to_plot(field: &DiagramLayout, content: &Markup) -> Markup {
     let (x, y, width, height) = field.plot_bounds();
     html! {
         svg.veil-box x=(Coord(x)) y=(Coord(y)) width=(Coord(width)) height=(Coord(height)) viewBox={ (Coord(x)) " " (Coord(y)) " " (Coord(width)) " " (Coord(height)) } { (content) }
@@ -117,10 +117,10 @@ fn clipped_content(field: &DiagramLayout, content: &Markup) -> Markup {
 }
 
 /// Dims everything after the playhead to 42 %.
-fn future_overlay(field: &DiagramLayout, now: Time) -> Markup {
+fn draw_future_overlay(field: &DiagramLayout, now: Time) -> Markup {
     let (.., width, height) = field.plot_bounds();
-    let (x, y) = field.future_overlay_at(now);
-    clipped_content(
+    let (x, y) = field.future_overlay_offset_at(now);
+    draw_clipped_to_plot(
         field,
         &html! {
             rect.veil data-near-veil x="0" y="0" width=(Coord(width)) height=(Coord(height)) transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {}
@@ -128,19 +128,19 @@ fn future_overlay(field: &DiagramLayout, now: Time) -> Markup {
     )
 }
 
-fn playhead(field: &DiagramLayout, now: Time) -> Markup {
-    let (x, y) = field.playhead_at(now);
+fn draw_playhead(field: &DiagramLayout, now: Time) -> Markup {
+    let (x, y) = field.playhead_offset_at(now);
     let (x0, y0, width, height) = field.plot_bounds();
     html! {
         g data-near-now transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {
             @if field.is_vertical {
                 path.cursor-line d={ "M" (Coord(x0 - 6.0)) " 0H" (Coord(x0 + width)) } {}
                 rect.cursor-flag x="0" y="-9.5" width="54" height="19" {}
-                text.cursor-n x="27" y="4" text-anchor="middle" { (ms(now)) " ms" }
+                text.cursor-n x="27" y="4" text-anchor="middle" { (whole_ms(now)) " ms" }
             } @else {
                 path.cursor-line d={ "M0 18V" (Coord(y0 + height)) } {}
                 rect.cursor-flag x="-33" y="0" width="66" height="19" {}
-                text.cursor-n x="0" y="13.5" text-anchor="middle" { (ms(now)) " ms" }
+                text.cursor-n x="0" y="13.5" text-anchor="middle" { (whole_ms(now)) " ms" }
             }
         }
     }

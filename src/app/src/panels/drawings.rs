@@ -7,10 +7,10 @@ use maud::{Markup, html};
 use model::view::NodeView;
 
 use crate::lab::state::LabState;
-use crate::panels::figures::run_statistics;
+use crate::panels::figures::render_run_statistics;
 use crate::stage::illustration;
 use crate::stage::node::{epoch_class, role_class};
-use crate::stage::picture::{has_rows, rows_without_network};
+use crate::stage::picture::{draw_rows_without_network, has_rows};
 
 mod copies;
 mod latencies;
@@ -31,33 +31,33 @@ pub fn has_drawings(lab: &lesson::Lab, telling: &lesson::lab::Telling) -> bool {
 
 /// Draws the picture that replaces the stage.
 #[must_use]
-pub(crate) fn picture(state: &LabState) -> Markup {
+pub(crate) fn render_stage_replacement(state: &LabState) -> Markup {
     match state.lesson_text.stake.picture {
-        Some(Drawing::Load) => load::load_picture(state),
-        Some(Drawing::Traffic) => traffic::traffic(state),
+        Some(Drawing::Load) => load::render_load_picture(state),
+        Some(Drawing::Traffic) => traffic::render_traffic_bars(state),
         _ => html! {},
     }
 }
 
 #[must_use]
-pub(crate) fn strip_below_picture(state: &LabState) -> Markup {
+pub(crate) fn render_strip_below_picture(state: &LabState) -> Markup {
     let stake = &state.lesson_text.stake;
     html! {
         @match &stake.holdings {
             Some(Holdings::Copies(_)) if has_rows(state.lab()) => {},
-            Some(Holdings::Rows) => (rows_without_network(state)),
-            Some(Holdings::Copies(key)) => (copies::replica_values(state, key)),
-            Some(Holdings::Figures) => (run_statistics(state)),
-            Some(Holdings::Scene(_)) => { (illustration::draw_beside_map(state)) (run_statistics(state)) },
-            Some(Holdings::Latencies) => (latencies::latencies(state)),
+            Some(Holdings::Rows) => (draw_rows_without_network(state)),
+            Some(Holdings::Copies(key)) => (copies::render_replica_values(state, key)),
+            Some(Holdings::Figures) => (render_run_statistics(state)),
+            Some(Holdings::Scene(_)) => { (illustration::draw_beside_map(state)) (render_run_statistics(state)) },
+            Some(Holdings::Latencies) => (latencies::render_latency_bars(state)),
             None => {},
         }
-        @if let Some(words) = &stake.standstill { (standstill::standstill(state, words)) }
+        @if let Some(words) = &stake.standstill { (standstill::render_total_stall_time(state, words)) }
     }
 }
 
 /// Draws a machine as a button with its ring from the stage. Pressing it selects the machine.
-fn machine(state: &LabState, node: &NodeView) -> Markup {
+fn render_machine_button(state: &LabState, node: &NodeView) -> Markup {
     let is_selected = if state.selected_process() == Some(node.id) { "true" } else { "false" };
     html! {
         button.machine.(role_class(node.status, node.role)).(epoch_class(node.epoch)) type="button" translate="no" data-do="choose"

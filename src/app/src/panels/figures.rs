@@ -8,26 +8,26 @@ use reactive_graph::prelude::*;
 use crate::lab::state::LabState;
 use crate::stage::words::process_names;
 
-pub(crate) fn run_statistics(state: &LabState) -> Markup {
+pub(crate) fn render_run_statistics(state: &LabState) -> Markup {
     let names = process_names(&state.snapshot.get().view);
     let summary = state.with_run(|run| run.summary());
     html! {
         p.scene-figures {
             @for figure in &summary.figures {
                 @let name = state.in_lesson_terms(figure.label.unwrap_or(&figure.name), &names);
-                @let (unit, name) = split_unit(&name);
+                @let (unit, name) = split_currency_sign(&name);
                 @let (percent, name) = name.strip_prefix("% ").map_or(("", name), |rest| ("%", rest));
                 span.is-wrong[figure.indicates_error] data-figure=(figure.name) {
                     strong { @if figure.value < 0 { "−" } (unit) (with_commas(figure.value.unsigned_abs())) (percent) }
-                    " " span { (after_number(name, figure.value)) } " "
+                    " " span { (inflect_name_after_number(name, figure.value)) } " "
                 }
             }
         }
-        ul.vh { @for one in &summary.items { (statistic(one, &|text| state.in_lesson_terms(text, &names))) } }
+        ul.vh { @for one in &summary.items { (render_summary_item(one, &|text| state.in_lesson_terms(text, &names))) } }
     }
 }
 
-fn statistic(item: &SummaryItem, retold: &dyn Fn(&str) -> String) -> Markup {
+fn render_summary_item(item: &SummaryItem, retold: &dyn Fn(&str) -> String) -> Markup {
     html! {
         li data-summary=(item.title) {
             (retold(&item.title)) " " (item.fault_label) " " b { (item.summary) } " " (retold(&item.remark))
@@ -45,13 +45,13 @@ fn statistic(item: &SummaryItem, retold: &dyn Fn(&str) -> String) -> Markup {
 }
 
 /// Splits a statistic's name into its leading currency sign, if any, and the rest.
-pub(crate) fn split_unit(name: &str) -> (&'static str, &str) {
+pub(crate) fn split_currency_sign(name: &str) -> (&'static str, &str) {
     name.strip_prefix("€ ").map_or(("", name), |rest| ("€", rest))
 }
 
 /// Adapts a name to follow its number: in lower case unless it begins with an abbreviation, and in the
 /// singular after 1.
-pub(crate) fn after_number(name: &str, value: i64) -> String {
+pub(crate) fn inflect_name_after_number(name: &str, value: i64) -> String {
     let mut name = name.to_owned();
     if name.chars().nth(1).is_some_and(char::is_lowercase) {
         name.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);

@@ -10,4 +10,4 @@ mod pins;
 pub(crate) mod verdicts;
 
 #[cfg(feature = "ssr")]
-pub use figure::{challenge as history_challenge, history_figure};
+pub use figure::{render_challenge as render_history_challenge, render_history_figure};

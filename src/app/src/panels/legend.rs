@@ -55,7 +55,7 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
 ];
 
 /// Returns a mark as the scene of rows draws it, if that differs.
-fn row_variant(means: &SymbolMeaning) -> Option<&'static str> {
+fn symbol_for_row_layout(means: &SymbolMeaning) -> Option<&'static str> {
     match means {
         SymbolMeaning::Its(NodeMark::HeavyRing) => Some("<circle class='is-solid' r='12'/>"),
         SymbolMeaning::Always(CUT_LINK) => {
@@ -66,7 +66,7 @@ fn row_variant(means: &SymbolMeaning) -> Option<&'static str> {
 }
 
 /// Draws the legend of a protocol's marks.
-pub(crate) fn legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
+pub(crate) fn render_legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
     let its = |mark: NodeMark| protocol.legend().iter().find(|(other, _)| *other == mark).map(|(_, means)| *means);
     let said = |means: &SymbolMeaning| match means {
         SymbolMeaning::Its(NodeMark::CountdownTicks) if has_rows => None,
@@ -76,7 +76,7 @@ pub(crate) fn legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
     html! {
         h3 { "What the marks mean" }
         ul {
-            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((row_variant(means).filter(|_| has_rows).unwrap_or(mark), said(means)?))) {
+            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((symbol_for_row_layout(means).filter(|_| has_rows).unwrap_or(mark), said(means)?))) {
                 li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (PreEscaped(mark)) } span { (means) } }
             }
         }
@@ -93,9 +93,9 @@ mod tests {
 
     #[test]
     fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {
-        let raft = legend(&ProtocolConfig::Raft(RaftConfig::default()), false).into_string();
+        let raft = render_legend(&ProtocolConfig::Raft(RaftConfig::default()), false).into_string();
         let others = [ProtocolConfig::Load(LoadConfig::default()), ProtocolConfig::App(AppConfig::default())]
-            .map(|of| legend(&of, false));
+            .map(|of| render_legend(&of, false));
         for words in ["asks to lead", "election timer", "heartbeat", "the term"] {
             assert!(raft.contains(words), "{words}");
             assert!(others.iter().all(|key| !key.0.contains(words)), "{words}");

@@ -36,13 +36,13 @@ pub(crate) fn is_open(state: &LabState) -> bool {
 /// Closes the menu, and returns the focus to where it was.
 pub(crate) fn close(handle: &LabHandle) {
     let previous = handle.state.extensions.get_or_default::<MenuState>().previous_focus.take();
-    if dismiss(&handle.state) {
+    if close_without_refocusing(&handle.state) {
         handle.restore_focus(previous);
     }
 }
 
 /// Closes the menu without moving the focus. Returns whether it was open.
-pub(crate) fn dismiss(state: &LabState) -> bool {
+pub(crate) fn close_without_refocusing(state: &LabState) -> bool {
     let was_open = is_open(state);
     if was_open {
         state.extensions.get_or_default::<MenuState>().target.set(None);
@@ -51,7 +51,7 @@ pub(crate) fn dismiss(state: &LabState) -> bool {
 }
 
 /// Returns the process, link or message that an element of the stage draws.
-pub(crate) fn target_of(el: &Element) -> Option<Selection> {
+pub(crate) fn target_of_element(el: &Element) -> Option<Selection> {
     if let (Some(a), Some(b)) = (process_id_attribute(el, "data-a"), process_id_attribute(el, "data-b")) {
         return Some(Selection::Link(a, b));
     }
@@ -64,7 +64,7 @@ pub(crate) fn target_of(el: &Element) -> Option<Selection> {
 }
 
 /// Draws the buttons for the selection, so that nobody has to know about right clicks and long presses.
-pub(crate) fn selection_toolbar(state: &LabState) -> Markup {
+pub(crate) fn render_selection_toolbar(state: &LabState) -> Markup {
     let is_free = state.open_sheet.get().is_none() && state.picked_sides.with(Option::is_none);
     let name = match state.selection.get() {
         Selection::Process(id) if is_free => {

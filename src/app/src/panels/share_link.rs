@@ -15,7 +15,7 @@ use crate::stage::handle::LabHandle;
 /// Returns the page's one template for a link that can't be opened.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub(crate) fn templates() -> maud::Markup {
+pub(crate) fn render_link_error_template() -> maud::Markup {
     maud::html! {
         template data-for-labs="bad-link" {
             div.plate-note.link-note role="alert" {
@@ -98,14 +98,14 @@ fn show_link_error(figure: &HtmlElement, why: &str) {
 }
 
 /// Returns a link to the start of this run, or nothing if it is the lesson's.
-pub(crate) fn run_changes(state: &LabState) -> String {
+pub(crate) fn changed_run_link(state: &LabState) -> String {
     let lab = state.lab();
     let link = |scenario: &_| (*scenario != lab.scenario).then(|| link::to("", &lab.id, scenario, Time::ZERO));
     state.scenario.try_with(link).flatten().unwrap_or_default()
 }
 
 /// Returns a link to this run and moment.
-pub(crate) fn share_link(state: &LabState) -> String {
+pub(crate) fn current_moment_url(state: &LabState) -> String {
     let at = state.snapshot.with_untracked(|s| s.view.at);
     let page = document().url().unwrap_or_default();
     state.scenario.try_with(|scenario| link::to(&page, &state.lab().id, scenario, at)).unwrap_or_default()

@@ -10,12 +10,12 @@ use web_sys::KeyboardEvent;
 use crate::dom::events::closest;
 use crate::dom::icon::icon;
 use crate::dom::page::focus;
-use crate::lab::sides::complete_sides;
+use crate::lab::sides::sides_with_remaining_nodes;
 use crate::lab::state::{CutDirection, LabState};
 use crate::panels::menu;
 use crate::stage::handle::LabHandle;
 use crate::stage::node::epoch_class;
-use crate::stage::sides::with_clients;
+use crate::stage::sides::assign_clients_to_sides;
 use crate::stage::words;
 
 /// The most processes that fit in a row of toggles on a phone. With more, clients are chosen in the picture.
@@ -25,11 +25,11 @@ const NAMED_MAX: usize = 4;
 
 /// Draws a toggle for each node, the current sides, and the cut's direction.
 #[must_use]
-pub(crate) fn side_picker(state: &LabState) -> Markup {
+pub(crate) fn render_side_picker(state: &LabState) -> Markup {
     let Some(sides) = state.picked_sides.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let (view, nodes) = (&snapshot.view, &snapshot.view.nodes);
-    let all = with_clients(view, state.viewport.get(), &complete_sides(&sides, nodes));
+    let all = assign_clients_to_sides(view, state.viewport.get(), &sides_with_remaining_nodes(&sides, nodes));
     let names = words::process_names(view);
     let chosen = sides.iter().filter(|side| !side.is_empty()).count();
     let ready = all.len() > 1;
@@ -49,17 +49,17 @@ pub(crate) fn side_picker(state: &LabState) -> Markup {
                     @let on = current.contains(&client.id);
                     button.btn.is-on[on] type="button" data-do="side" data-process=(client.id.0)
                         aria-pressed=(if on { "true" } else { "false" }) aria-label={ "Client " (state.in_lesson_terms(&client.name, &names)) " on this side" } {
-                        span { (words::narration_markup(state, &client.name, &names)) }
+                        span { (words::render_narration(state, &client.name, &names)) }
                     }
                 }
             }
             ol.sides-list aria-label="Sides" aria-live="polite" {
                 @for (i, side) in all.iter().enumerate() {
-                    li { span { @if i < chosen { "Side " (i + 1) } @else { "The rest" } } " " (member_labels(state, view, side)) }
+                    li { span { @if i < chosen { "Side " (i + 1) } @else { "The rest" } } " " (render_member_labels(state, view, side)) }
                 }
             }
             button.btn type="button" data-do="another-side" disabled[current.is_empty()] { "Another side" }
-            @if ready { (cut_direction_buttons(state, view, &all)) }
+            @if ready { (render_cut_direction_buttons(state, view, &all)) }
             span.sides-do {
                 button.btn.is-main type="button" data-do="cut-sides" { (icon("cut")) "Cut them off" }
                 button.btn.is-quiet type="button" data-do="escape" { "Cancel" }
@@ -69,13 +69,13 @@ pub(crate) fn side_picker(state: &LabState) -> Markup {
 }
 
 /// Draws the choice of a two-way or one-way cut. A one-way button lists the sides in the blocked direction.
-fn cut_direction_buttons(state: &LabState, view: &View, all: &[Vec<ProcessId>]) -> Markup {
+fn render_cut_direction_buttons(state: &LabState, view: &View, all: &[Vec<ProcessId>]) -> Markup {
     let way = state.cut_direction.get();
     let back: Vec<Vec<ProcessId>> = all.iter().rev().cloned().collect();
     // To save room, list clients only if a side has no server.
     let short = |side: &[ProcessId]| {
         let servers: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < view.nodes.len()).collect();
-        member_labels(state, view, if servers.is_empty() { side } else { &servers })
+        render_member_labels(state, view, if servers.is_empty() { side } else { &servers })
     };
     let chain = |all: &[Vec<ProcessId>]| {
         html! { @for (i, side) in all.iter().enumerate() { @if i > 0 { (icon("right")) span.vh { " to " } } (short(side)) } }
@@ -94,13 +94,13 @@ fn cut_direction_buttons(state: &LabState, view: &View, all: &[Vec<ProcessId>]) 
     }
 }
 
-fn member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Markup {
+fn render_member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Markup {
     let clients: Vec<_> = view.clients.iter().filter(|client| side.contains(&client.id)).collect();
     html! {
         span.sides-who {
             @for n in view.nodes.iter().filter(|n| side.contains(&n.id)) { span.nd { (n.name) } " " }
             @if clients.len() > NAMED_MAX { (clients.len()) " clients" }
-            @else { @for client in clients { (words::narration_markup(state, &client.name, &words::process_names(view))) " " } }
+            @else { @for client in clients { (words::render_narration(state, &client.name, &words::process_names(view))) " " } }
         }
     }
 }
@@ -125,15 +125,15 @@ pub(crate) fn toggle_picker(handle: &LabHandle, by_key: bool) {
 /// Cuts the chosen sides apart.
 pub(crate) fn cut_picked_sides(state: &LabState) {
     let (Some(sides), snapshot) = (state.picked_sides.get_untracked(), state.snapshot.get_untracked()) else { return };
-    state.cut_sides(with_clients(
+    state.apply_picked_partition(assign_clients_to_sides(
         &snapshot.view,
         state.viewport.get_untracked(),
-        &complete_sides(&sides, &snapshot.view.nodes),
+        &sides_with_remaining_nodes(&sides, &snapshot.view.nodes),
     ));
 }
 
 /// Cuts on Enter, unless the focus is in the picker, a menu, a sheet, the text view or a field.
-pub(crate) fn on_key(handle: &LabHandle, e: &KeyboardEvent) -> bool {
+pub(crate) fn cut_on_enter(handle: &LabHandle, e: &KeyboardEvent) -> bool {
     let chosen = handle.state.picked_sides.with_untracked(|sides| sides.iter().flatten().any(|side| !side.is_empty()));
     let cuts = e.key() == "Enter" && chosen && closest(e, ".sides, .menu, .sheet, .alt, input, select").is_none();
     if cuts {

@@ -32,18 +32,18 @@ const TOLD_AT_ONCE: usize = 6;
 
 /// Describes the current state in sentences. A live lab does so only while the text view is open.
 #[must_use]
-pub(crate) fn describe_state(state: &LabState) -> Markup {
+pub(crate) fn render_state_description(state: &LabState) -> Markup {
     if state.is_live() && state.log_line_count.get() == 0 {
         return html! {};
     }
     let snapshot = state.snapshot.get();
     let names = words::process_names(&snapshot.view);
-    html! { @for sentence in words::describe_view(&snapshot.view).into_iter().chain(queues::describe_queues(state)) { li { (words::with_styled_names(&sentence, &names)) } } }
+    html! { @for sentence in words::describe_view(&snapshot.view).into_iter().chain(queues::describe_queues(state)) { li { (words::render_with_styled_names(&sentence, &names)) } } }
 }
 
 /// Lists the latest events, as buttons that go to their moments.
 #[must_use]
-pub(crate) fn event_log(state: &LabState) -> Markup {
+pub(crate) fn render_event_log(state: &LabState) -> Markup {
     let wanted = state.log_line_count.get();
     if wanted == 0 {
         return html! {};
@@ -58,7 +58,7 @@ pub(crate) fn event_log(state: &LabState) -> Markup {
         @for (i, e) in lines.iter().enumerate() {
             li.is-fault[matches!(e.kind, EventKind::Violation)] aria-current=[(here == Some(i)).then_some("time")] {
                 button.moment type="button" data-do="to-line" data-line=(e.id.0) data-at-us=(e.at.0) {
-                    span.at { (state.format_time(e.at)) } " " span { (words::narration_markup(state, &e.text, &names)) }
+                    span.at { (state.format_time(e.at)) } " " span { (words::render_narration(state, &e.text, &names)) }
                 }
             }
         }
@@ -94,7 +94,7 @@ fn event_log_lines(run: &Run, wanted: usize) -> (Vec<EventView>, bool, Time) {
 impl LabState {
     /// Announces the events between two snapshots: all when stepping, and during playback the most important ones, as
     /// fast as they can be spoken ([`SpeechQueue`]). An invariant violation is announced immediately, and only once.
-    pub(crate) fn announce(&self, old: &Snapshot, new: &Snapshot) {
+    pub(crate) fn announce_new_events(&self, old: &Snapshot, new: &Snapshot) {
         let told = self.extensions.get_or_default::<Announcer>();
         let last = new.recent_events.last();
         let noted = last.map(|e| (e.id, new.branch));
@@ -120,9 +120,13 @@ impl LabState {
             return;
         }
         let line = if playing {
-            told.speech_queue.borrow_mut().announce(&new.view, most_important_event(old, new), is >= new.end)
+            told.speech_queue.borrow_mut().enqueue_and_take_due(
+                &new.view,
+                most_important_event(old, new),
+                is >= new.end,
+            )
         } else {
-            let happened = self.with_run(|run| happened_at(run, is));
+            let happened = self.with_run(|run| describe_events_at(run, is));
             match (held, happened) {
                 (Some((_, held, _)), Some(happened)) => Some([&held, "; ", &happened].concat()),
                 (_, happened) => happened,
@@ -210,13 +214,18 @@ struct SpeechQueue {
 
 impl SpeechQueue {
     /// Queues `news`, and returns the line that is due now, if any. At the run's end, it is due at once.
-    fn announce(&mut self, view: &View, news: Option<(Priority, &EventView)>, ends: bool) -> Option<String> {
+    fn enqueue_and_take_due(
+        &mut self,
+        view: &View,
+        news: Option<(Priority, &EventView)>,
+        ends: bool,
+    ) -> Option<String> {
         let now = now_ms();
         if let Some((weight, event)) = news
             && self.pending_line.as_ref().is_none_or(|next| next.0 <= weight)
         {
             let since = self.pending_line.take().map_or(now, |next| next.2);
-            self.pending_line = Some((weight, words::event_line(view, event), since));
+            self.pending_line = Some((weight, words::timed_event_text(view, event), since));
         }
         let &(weight, _, since) = self.pending_line.as_ref()?;
         let spoken = self.last_spoken.is_none_or(|(begun, takes)| {
@@ -235,13 +244,13 @@ impl SpeechQueue {
 
 /// Describes a moment's events in one line. If there are many, keeps the first (the causes) and the last (the
 /// reader's actions).
-fn happened_at(run: &Run, at: Time) -> Option<String> {
+fn describe_events_at(run: &Run, at: Time) -> Option<String> {
     let events = run.events(at, at);
     let mut line = String::new();
     let is_told = |nth: usize| nth < TOLD_AT_ONCE / 2 || nth + TOLD_AT_ONCE / 2 >= events.len();
     for (_, event) in events.iter().enumerate().filter(|(nth, _)| is_told(*nth)) {
         if line.is_empty() {
-            line = words::event_line(&run.brief_view(), event);
+            line = words::timed_event_text(&run.brief_view(), event);
         } else {
             line.push_str("; ");
             line.push_str(&event.text);
@@ -251,17 +260,17 @@ fn happened_at(run: &Run, at: Time) -> Option<String> {
 }
 
 /// Renders the text view while it is open, however it was opened, and during printing, which shows it expanded.
-pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
+pub(crate) fn add_visibility_listeners(handle: &LabHandle) -> Vec<Listener> {
     let Ok(Some(words)) = handle.figure.query_selector("details.alt") else { return Vec::new() };
-    render_if_open(handle, false);
+    sync_log_visibility(handle, false);
     vec![
-        handle.on(&words, "toggle", |handle, _| render_if_open(handle, false)),
-        handle.on(&window(), "beforeprint", |handle, _| render_if_open(handle, true)),
-        handle.on(&window(), "afterprint", |handle, _| render_if_open(handle, false)),
+        handle.add_listener(&words, "toggle", |handle, _| sync_log_visibility(handle, false)),
+        handle.add_listener(&window(), "beforeprint", |handle, _| sync_log_visibility(handle, true)),
+        handle.add_listener(&window(), "afterprint", |handle, _| sync_log_visibility(handle, false)),
     ]
 }
 
-fn render_if_open(handle: &LabHandle, printed: bool) {
+fn sync_log_visibility(handle: &LabHandle, printed: bool) {
     let read = printed || handle.figure.query_selector("details.alt[open]").is_ok_and(|words| words.is_some());
     if read != (handle.state.log_line_count.get_untracked() > 0) {
         handle.state.log_line_count.set(if read { LINES } else { 0 });

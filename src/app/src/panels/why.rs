@@ -9,11 +9,11 @@ use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
 use crate::stage::words;
 
-fn cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
+fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
     let e = &step.event;
     let fault = matches!(e.kind, EventKind::Fault | EventKind::Violation);
     let said = state.in_lesson_terms(&e.text, names);
-    let text = words::with_styled_names(&said, names);
+    let text = words::render_with_styled_names(&said, names);
     html! {
         li.is-fault[fault] {
             span { @if fault { b { (text) } } @else { (text) } }
@@ -26,7 +26,7 @@ fn cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
 
 /// Draws a few causes under the sentence that they explain.
 #[must_use]
-pub(crate) fn short_answer(state: &LabState) -> Markup {
+pub(crate) fn render_short_answer(state: &LabState) -> Markup {
     let Some(id) = state.why_event.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let names = &words::process_names(&snapshot.view);
@@ -37,8 +37,8 @@ pub(crate) fn short_answer(state: &LabState) -> Markup {
         div.why.why-note role="group" aria-label="Why" tabindex="-1" {
             ol {
                 @for step in steps.iter().rev() {
-                    @if is_measured { li { span { (words::with_styled_names(&state.in_lesson_terms(&step.event.text, names), names)) } } }
-                    @else { (cause_item(state, step, names)) }
+                    @if is_measured { li { span { (words::render_with_styled_names(&state.in_lesson_terms(&step.event.text, names), names)) } } }
+                    @else { (render_cause_item(state, step, names)) }
                 }
             }
             @if steps.is_empty() { p { "That was not caused by anything else in this run." } }
@@ -51,7 +51,7 @@ pub(crate) fn short_answer(state: &LabState) -> Markup {
 }
 
 /// Shows the short answer about an event, or hides it if it is shown.
-pub(crate) fn toggle(handle: &LabHandle, event: EventId) {
+pub(crate) fn toggle_short_answer(handle: &LabHandle, event: EventId) {
     let state = &handle.state;
     let opens = state.why_event.get_untracked() != Some(event);
     state.playing.set(false);

@@ -32,7 +32,7 @@ thread_local! {
 
 /// Makes labs use the playground's layout: this map, or with `None` the same as in a lesson.
 pub(crate) fn set_current(map: Option<Map>) {
-    MAP_ARRANGEMENT.set(Some(arrange));
+    MAP_ARRANGEMENT.set(Some(place_processes_and_labels));
     SHOWN.set(map);
 }
 
@@ -40,7 +40,7 @@ pub(crate) fn current() -> Option<Map> {
     SHOWN.with_borrow(Clone::clone)
 }
 
-fn arrange(frame: Viewport, at: &mut [Point], beside: &mut [LabelSide]) {
+fn place_processes_and_labels(frame: Viewport, at: &mut [Point], beside: &mut [LabelSide]) {
     let Some(map) = current().filter(|map| frame.layout == Layout::Map && map.node_count == beside.len()) else {
         return;
     };
@@ -48,7 +48,7 @@ fn arrange(frame: Viewport, at: &mut [Point], beside: &mut [LabelSide]) {
     for (at, spot) in at.iter_mut().zip(&map.places.points) {
         *at = fit.to_frame(*spot);
     }
-    let around = |(nth, at): (usize, &Point)| Rect::around(*at, map.radius(nth));
+    let around = |(nth, at): (usize, &Point)| Rect::around(*at, map.process_radius(nth));
     let mut taken: Vec<Rect> = at.iter().enumerate().map(around).collect();
     for (beside, at) in beside.iter_mut().zip(at) {
         *beside = clearest_label_side(frame, *at, &taken);
@@ -151,7 +151,7 @@ impl Map {
         let (plain, spots) = (MapTransform::unscaled(frame), &self.places.points);
         let is_within = |(nth, spot): (usize, &GridPoint)| {
             let at = plain.to_frame(*spot);
-            clamp_to_frame(frame, at, self.radius(nth)).distance(at) < 2.0
+            clamp_to_frame(frame, at, self.process_radius(nth)).distance(at) < 2.0
         };
         if !frame.is_narrow() && spots.iter().enumerate().all(is_within) {
             return plain;
@@ -166,15 +166,15 @@ impl Map {
         MapTransform { frame, centre: low.lerp(high, 0.5), zoom: zoom.min(plain.zoom) }
     }
 
-    const fn radius(&self, nth: usize) -> f32 {
+    const fn process_radius(&self, nth: usize) -> f32 {
         if nth < self.node_count { LINK_END_RADIUS } else { CLIENT }
     }
 
     /// Moves a process to a viewport point, or as near as the others allow, and freezes the transform.
-    pub(crate) fn drag(&mut self, id: ProcessId, frame: Viewport, to: Point) {
+    pub(crate) fn drag_process(&mut self, id: ProcessId, frame: Viewport, to: Point) {
         let fit = *self.frozen_transform.insert(self.transform_to_fit(frame));
         // On a phone the map fills the viewport, and zooms out when a node is dropped at the edge.
-        let edge = if frame.is_narrow() { CLIENT } else { self.radius(id.index()) };
+        let edge = if frame.is_narrow() { CLIENT } else { self.process_radius(id.index()) };
         let mut to = clamp_to_frame(frame, to, edge);
         for (other, spot) in self.places.points.iter().enumerate().filter(|(other, _)| *other != id.index()) {
             let (there, least) = (fit.to_frame(*spot), self.min_distance(id, other) * fit.zoom + 2.0);
@@ -182,23 +182,23 @@ impl Map {
                 to = there.lerp(to, least / there.distance(to).max(1.0));
             }
         }
-        self.try_place(id, fit.to_map_point(clamp_to_frame(frame, to, edge)));
+        self.try_move_process(id, fit.to_map_point(clamp_to_frame(frame, to, edge)));
     }
 
     /// Moves a process by `steps`, right and down on the screen. Returns whether there was room.
-    pub(crate) fn nudge(&mut self, id: ProcessId, frame: Viewport, steps: Point) -> bool {
+    pub(crate) fn nudge_process(&mut self, id: ProcessId, frame: Viewport, steps: Point) -> bool {
         let Some(from) = self.places.points.get(id.index()).map(|spot| spot.point()) else { return false };
         let ((x, y), step) = (MapTransform::unscaled(frame).to_map_offset(steps), f32::from(STEP));
-        self.try_place(id, GridPoint::nearest(point(from.x + x * step, from.y + y * step)))
+        self.try_move_process(id, GridPoint::nearest(point(from.x + x * step, from.y + y * step)))
     }
 
     /// Returns the closest allowed distance, in map units.
     fn min_distance(&self, id: ProcessId, other: usize) -> f32 {
-        self.radius(id.index()) + self.radius(other) + 10.0
+        self.process_radius(id.index()) + self.process_radius(other) + 10.0
     }
 
     /// Moves a process unless it would get too close to another. Returns whether it moved.
-    fn try_place(&mut self, id: ProcessId, to: GridPoint) -> bool {
+    fn try_move_process(&mut self, id: ProcessId, to: GridPoint) -> bool {
         let Some(&from) = self.places.points.get(id.index()) else { return false };
         let has_room = |(other, spot): (usize, &GridPoint)| {
             let away = |one: GridPoint| one.point().distance(spot.point());
@@ -219,13 +219,13 @@ fn clamp_to_frame(frame: Viewport, at: Point, edge: f32) -> Point {
 }
 
 /// Returns the delay to each linked process: from the map during a drag, or else from the scenario.
-pub(crate) fn delay_labels(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId, Span)> {
+pub(crate) fn link_delays_from(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId, Span)> {
     let held = current().filter(|map| map.frozen_transform.is_some());
     let others = places::linked_pairs(scenario).into_iter().filter(|(a, b)| *a == from || *b == from);
     let others = others.map(|(a, b)| if a == from { b } else { a });
     let delay = |to| {
-        let by_map = held.as_ref().and_then(|map| map.places.delay(from, to));
-        (to, by_map.unwrap_or_else(|| places::typical_delay(places::latency(scenario, from, to))))
+        let by_map = held.as_ref().and_then(|map| map.places.delay_between(from, to));
+        (to, by_map.unwrap_or_else(|| places::typical_delay(places::initial_link_latency(scenario, from, to))))
     };
     others.filter(|to| to.index() < places::placed_count(scenario)).map(delay).collect()
 }
@@ -234,23 +234,23 @@ pub(crate) fn delay_labels(scenario: &Scenario, from: ProcessId) -> Vec<(Process
 pub(crate) fn draw_overlay(scenario: &Scenario, scene: &Scene, about: Option<ProcessId>, which: &str) -> Markup {
     let map = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario));
     let inside = html! {
-        @if let Some(map) = map { (scale_bar(&map, scene)) }
+        @if let Some(map) = map { (draw_scale_bar(&map, scene)) }
         @if let Some(from) = about.filter(|from| from.index() < places::placed_count(scenario)) {
-            @for (to, delay) in delay_labels(scenario, from) {
+            @for (to, delay) in link_delays_from(scenario, from) {
                 // The stage draws only a client's link to the node that it is using.
                 @if from.max(to).index() >= scenario.nodes.len() {
                     path.map-guide d=(line_path(scene.point_on_link(from, to, 0.0), scene.point_on_link(from, to, 1.0))) {}
                 }
-                @let at = spot_of_delay(scene, from, to);
+                @let at = delay_label_position(scene, from, to);
                 text.map-delay x=(Coord(at.x)) y=(Coord(at.y + 4.0)) data-delay=(to.0) { (delay) }
             }
         }
     };
-    overlay_svg(scene.viewport, which, &inside)
+    draw_overlay_svg(scene.viewport, which, &inside)
 }
 
 /// Positions a link's delay label near its far end, but not on a node that the link passes behind.
-fn spot_of_delay(scene: &Scene, from: ProcessId, to: ProcessId) -> Point {
+fn delay_label_position(scene: &Scene, from: ProcessId, to: ProcessId) -> Point {
     let spots = [0.68, 0.85, 0.5, 0.3].map(|part| scene.point_on_link(from, to, part));
     let is_free = |spot: &Point| {
         scene.positions[..scene.label_sides.len()].iter().all(|node| node.distance(*spot) > scene.link_end_radius())
@@ -259,13 +259,13 @@ fn spot_of_delay(scene: &Scene, from: ProcessId, to: ProcessId) -> Point {
 }
 
 /// Returns an SVG that exactly covers the stage.
-pub(crate) fn overlay_svg(frame: Viewport, which: &str, inside: &Markup) -> Markup {
+pub(crate) fn draw_overlay_svg(frame: Viewport, which: &str, inside: &Markup) -> Markup {
     let (width, height) = frame.size();
     html! { svg.map-svg.(which) viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } aria-hidden="true" translate="no" { (inside) } }
 }
 
 /// Draws the scale at the emptiest edge. The corners are kept for a partition's node counts.
-fn scale_bar(map: &Map, scene: &Scene) -> Markup {
+fn draw_scale_bar(map: &Map, scene: &Scene) -> Markup {
     const UNITS: u16 = 10 * STEP;
     let ((width, height), length) =
         (scene.viewport.size(), f32::from(UNITS) * map.transform_to_fit(scene.viewport).zoom);

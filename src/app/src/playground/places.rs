@@ -104,16 +104,16 @@ impl Places {
     }
 
     /// Returns the delay between two processes, if both are on the map.
-    pub(crate) fn delay(&self, a: ProcessId, b: ProcessId) -> Option<Span> {
+    pub(crate) fn delay_between(&self, a: ProcessId, b: ProcessId) -> Option<Span> {
         let (units, step) = (self.points.get(a.index())?.distance(*self.points.get(b.index())?), u64::from(STEP));
         Some(self.delay_for_units(((units + step / 2) / step).max(1) * step))
     }
 
     /// Returns the latency of each direction of each link on the map: its delay ± 5 %.
-    fn latencies(&self, scenario: &Scenario) -> Vec<(ProcessId, ProcessId, Latency)> {
+    fn link_latencies(&self, scenario: &Scenario) -> Vec<(ProcessId, ProcessId, Latency)> {
         let mut all = Vec::new();
         for (a, b) in linked_pairs(scenario) {
-            let Some(Span(us)) = self.delay(a, b) else { continue };
+            let Some(Span(us)) = self.delay_between(a, b) else { continue };
             let latency = Latency::Uniform(Span(us - us / 20), Span(us + us / 20));
             all.extend([(a, b, latency), (b, a, latency)]);
         }
@@ -123,18 +123,18 @@ impl Places {
     /// Sets a valid scenario's link latencies from these places, and keeps other link settings.
     pub(crate) fn apply_delays(&self, scenario: &mut Scenario) {
         let with =
-            |(from, to, latency)| (from, to, Change { latency: Some(latency), ..link_change(scenario, from, to) });
-        let mut links: Vec<_> = self.latencies(scenario).into_iter().map(with).collect();
-        links.extend(scenario.network.links.iter().filter(|(from, to, _)| self.delay(*from, *to).is_none()));
+            |(from, to, latency)| (from, to, Change { latency: Some(latency), ..link_overrides(scenario, from, to) });
+        let mut links: Vec<_> = self.link_latencies(scenario).into_iter().map(with).collect();
+        links.extend(scenario.network.links.iter().filter(|(from, to, _)| self.delay_between(*from, *to).is_none()));
         scenario.network.links = links;
     }
 
     /// Returns whether a valid scenario's links have the delays of these places.
     pub(crate) fn matches_delays(&self, scenario: &Scenario) -> bool {
-        let all = self.latencies(scenario);
+        let all = self.link_latencies(scenario);
         self.points.len() == placed_count(scenario)
             && !all.is_empty()
-            && all.into_iter().all(|(from, to, latency)| link_change(scenario, from, to).latency == Some(latency))
+            && all.into_iter().all(|(from, to, latency)| link_overrides(scenario, from, to).latency == Some(latency))
     }
 
     /// Returns the places for a resized scenario. `was` maps new ids to old; a new process gets a free point.
@@ -184,7 +184,7 @@ pub(crate) fn linked_pairs(scenario: &Scenario) -> Vec<(ProcessId, ProcessId)> {
     all.flat_map(|b| ids().take(b.index()).map(move |a| (a, b))).filter(|&(a, b)| linked(a, b)).collect()
 }
 
-fn link_change(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Change {
+fn link_overrides(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Change {
     scenario
         .network
         .links
@@ -194,8 +194,8 @@ fn link_change(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Change {
 }
 
 /// Returns the initial latency of one direction of a link.
-pub(crate) fn latency(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Latency {
-    scenario.network.quality.with(link_change(scenario, from, to)).latency
+pub(crate) fn initial_link_latency(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Latency {
+    scenario.network.quality.with(link_overrides(scenario, from, to)).latency
 }
 
 /// Returns a message's typical transit time.

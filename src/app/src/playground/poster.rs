@@ -15,7 +15,7 @@ use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::ssr::poster::POSTER_HOOKS;
-use crate::ssr::rows::{OVER_STAGE, rows};
+use crate::ssr::rows::{OVER_STAGE, render_figure_body};
 use crate::ssr::skeleton;
 use crate::stage::picture::viewports;
 use crate::stage::scene::{MAP_ARRANGEMENT, Scene};
@@ -51,9 +51,9 @@ pub fn playground_caption(start: &ProtocolPreset, scenario: &Scenario) -> String
 
 /// Renders the whole figure for a valid scenario at a moment. Returns `None` if its protocol has no preset.
 #[must_use]
-pub fn playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, at: Time) -> Option<Markup> {
+pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, at: Time) -> Option<Markup> {
     let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name())?;
-    let lab = presentation::lab(&start.lab, scenario.clone(), at);
+    let lab = presentation::build_lab(&start.lab, scenario.clone(), at);
     let mut run = lab.start();
     let telling = presentation::drawings_for(&lab, &run);
     run.seek(at);
@@ -61,34 +61,34 @@ pub fn playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, at: Tim
     let mut state = LabState::new(lab, run);
     state.lesson_text = telling;
     state.hooks.set(Some(&POSTER_HOOKS));
-    crate::stage::illustration::ILLUSTRATE.set(Some(crate::panels::scenes::illustrate));
+    crate::stage::illustration::ILLUSTRATE.set(Some(crate::panels::scenes::draw_scene));
     let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));
     map::set_current(ring.map(|ring| Map::of(ring, scenario)));
-    let rows = rows(&state, draw_poster_part, "", "");
+    let rows = render_figure_body(&state, render_poster_part, "", "");
     MAP_ARRANGEMENT.set(None);
     Some(html! {
         figure.plate.playground id=(ID) data-plate=(ID) aria-labelledby={ (ID) "-title" } data-code=(scenario.protocol.name())
             data-opener data-telling=(lesson::encode_telling(&state.lesson_text)) data-lab=(code) {
-            (heading_placeholder(&Sentence::of(scenario, &start.lab), starts))
-            (toolbar_placeholder())
+            (render_heading_placeholder(&Sentence::of(scenario, &start.lab), starts))
+            (render_toolbar_placeholder())
             (rows)
         }
     })
 }
 
-fn draw_poster_part(state: &LabState, part: &str) -> Markup {
+fn render_poster_part(state: &LabState, part: &str) -> Markup {
     if part != OVER_STAGE {
-        return skeleton::draw_part(state, part);
+        return skeleton::render_part(state, part);
     }
     let (snapshot, scenario) = (state.snapshot.get(), &state.lab().scenario);
     html! {
         div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(scenario, &Scene::of(&snapshot.view, frame), None, which)) } }
-        @if map::current().is_some() { div.map-over.needs-script data-hints { (usage_hints(&Scene::of(&snapshot.view, Viewport::MAP))) } }
+        @if map::current().is_some() { div.map-over.needs-script data-hints { (draw_usage_hints(&Scene::of(&snapshot.view, Viewport::MAP))) } }
     }
 }
 
 /// Draws hints for first-time readers, each with a line to where it can be tried.
-fn usage_hints(scene: &Scene) -> Markup {
+fn draw_usage_hints(scene: &Scene) -> Markup {
     let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return html! {} };
     let link = first.lerp(fifth, 0.5);
     let inside = html! {
@@ -97,14 +97,14 @@ fn usage_hints(scene: &Scene) -> Markup {
         text.map-hint x=(Coord(fourth.x + 66.0)) y=(Coord(fourth.y - 92.0)) { "drag a node:" tspan x=(Coord(fourth.x + 66.0)) dy="18" { "the farther, the slower" } }
         path.map-hint-line d={ "M" (Coord(fourth.x + 58.0)) " " (Coord(fourth.y - 86.0)) "q-28 8-36 38" } {}
     };
-    map::overlay_svg(Viewport::MAP, "only-wide", &inside)
+    map::draw_overlay_svg(Viewport::MAP, "only-wide", &inside)
 }
 
 /// Renders the sentence, the hidden presets, and the playground's buttons.
-fn heading_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
+fn render_heading_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
     html! {
         div.says data-own {
-            h1 id={ (ID) "-title" } data-sentence { (sentence.markup()) }
+            h1 id={ (ID) "-title" } data-sentence { (sentence.render_placeholder()) }
             @for ProtocolPreset { lab, places } in starts {
                 data hidden value=(lab.scenario.protocol.name()) title=(lab.title) data-start-places=(places)
                     data-start=(lesson::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
@@ -120,7 +120,7 @@ fn heading_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup
 }
 
 /// The placeholder for the toolbar of `components::playground`.
-fn toolbar_placeholder() -> Markup {
+fn render_toolbar_placeholder() -> Markup {
     html! {
         div.says-note.needs-script data-own {
             p data-note role="status" {}

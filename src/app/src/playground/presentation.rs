@@ -14,7 +14,7 @@ use crate::stage::picture::fits_rows;
 pub(crate) const ID: &str = "playground";
 
 /// Builds the lab for a valid scenario.
-pub(crate) fn lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
+pub(crate) fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
     Lab {
         id: ID.to_owned(),
         title: "From the playground".to_owned(),
@@ -43,13 +43,13 @@ pub(crate) fn drawings_for(lab: &Lab, run: &Run) -> Telling {
     } else if fits_rows(lab) {
         stake.holdings = Some(Holdings::Rows);
     } else {
-        stake.holdings = only_key(scenario).map(Holdings::Copies);
+        stake.holdings = sole_requested_key(scenario).map(Holdings::Copies);
     }
     Telling { says: Vec::new(), stake }
 }
 
 /// Returns the key that all the lesson's scripted requests use, if there is one and clients send no others.
-fn only_key(scenario: &Scenario) -> Option<String> {
+fn sole_requested_key(scenario: &Scenario) -> Option<String> {
     let mut keys = scenario.script.iter().filter(|act| act.by == By::Lesson).filter_map(|act| match &act.action {
         Action::Request { op, .. } => op.key(),
         _ => None,

@@ -20,23 +20,23 @@ pub(crate) struct ResizedScenario {
 }
 
 /// Resizes a scenario to `count` nodes, or returns why it can't.
-pub(crate) fn with_nodes(scenario: &Scenario, count: usize) -> Result<ResizedScenario, String> {
-    let (group, mut next) = (same_name_count(&scenario.nodes), scenario.clone());
+pub(crate) fn with_node_count(scenario: &Scenario, count: usize) -> Result<ResizedScenario, String> {
+    let (group, mut next) = (first_node_group_size(&scenario.nodes), scenario.clone());
     let others = scenario.nodes.len() - group;
     if count <= others || count > NODES_MAX {
         return Err(format!("Choose from {} to {NODES_MAX} nodes.", others + 1));
     }
     let wanted = count - others;
-    let fresh = (0..).map(|nth| nth_name(&scenario.nodes[0], nth)).filter(|name| !is_taken(scenario, name));
+    let fresh = (0..).map(|nth| nth_name(&scenario.nodes[0], nth)).filter(|name| !is_name_taken(scenario, name));
     next.nodes.splice(wanted.min(group)..group, fresh.take(wanted.saturating_sub(group)));
     let own = (0..wanted).map(|nth| (nth < group).then_some(nth));
     let was = own.chain((group..scenario.nodes.len() + scenario.clients.len()).map(Some)).collect();
-    remap_scenario(next, was, group - 1)
+    remap_process_ids(next, was, group - 1)
 }
 
 /// Adds a node that stays outside the cluster until a leader adds it. Also returns its id.
 pub(crate) fn with_spare_server(scenario: &Scenario) -> Result<(ResizedScenario, ProcessId), String> {
-    let mut recast = with_nodes(scenario, scenario.nodes.len() + 1)?;
+    let mut recast = with_node_count(scenario, scenario.nodes.len() + 1)?;
     let ids = (0..=u8::MAX).map(ProcessId).take(recast.scenario.nodes.len());
     let (spares, old): (Vec<_>, Vec<_>) = ids.partition(|id| recast.old_ids[id.index()].is_none());
     let voters =
@@ -53,7 +53,7 @@ pub(crate) fn with_spare_server(scenario: &Scenario) -> Result<(ResizedScenario,
 }
 
 /// Resizes a scenario to `count` clients, or returns why it can't. New ones copy the last, or else `usual`.
-pub(crate) fn with_clients(
+pub(crate) fn with_client_count(
     scenario: &Scenario,
     count: usize,
     usual: Option<&ClientConfig>,
@@ -70,14 +70,14 @@ pub(crate) fn with_clients(
     let (mut next, model) = (scenario.clone(), scenario.clients.last().unwrap_or(&plain));
     next.clients.truncate(count);
     let kept = next.nodes.len() + next.clients.len();
-    let fresh = (next.clients.len() + 1..).map(|nth| format!("c{nth}")).filter(|name| !is_taken(scenario, name));
+    let fresh = (next.clients.len() + 1..).map(|nth| format!("c{nth}")).filter(|name| !is_name_taken(scenario, name));
     let fresh = fresh.take(count - next.clients.len()).map(|name| ClientConfig { name, ..model.clone() });
     next.clients.extend(fresh);
     let was = (0..next.nodes.len() + count).map(|nth| (nth < kept).then_some(nth)).collect();
-    remap_scenario(next, was, 0)
+    remap_process_ids(next, was, 0)
 }
 
-fn is_taken(scenario: &Scenario, name: &str) -> bool {
+fn is_name_taken(scenario: &Scenario, name: &str) -> bool {
     scenario.nodes.iter().chain(scenario.clients.iter().map(|client| &client.name)).any(|taken| taken == name)
 }
 
@@ -94,7 +94,7 @@ fn nth_name(first: &str, nth: usize) -> String {
 }
 
 /// Counts the leading nodes with similar names.
-fn same_name_count(nodes: &[String]) -> usize {
+fn first_node_group_size(nodes: &[String]) -> usize {
     let mut group = 0;
     for name in (0..2 * NODES_MAX).map(|nth| nth_name(&nodes[0], nth)) {
         if nodes.get(group) == Some(&name) {
@@ -116,7 +116,7 @@ struct IdMap<'a> {
 }
 
 /// Rewrites every process id in a scenario, and validates it.
-fn remap_scenario(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize) -> Result<ResizedScenario, String> {
+fn remap_process_ids(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize) -> Result<ResizedScenario, String> {
     let fresh = (0..=u8::MAX).zip(&was).take(scenario.nodes.len()).filter(|(_, was)| was.is_none());
     let ids = IdMap { new_nodes: fresh.map(|(id, _)| ProcessId(id)).collect(), old_ids: &was, template_node: model };
     if scenario.protocol.settings().is_some_and(|table| ids.remap_settings(table).is_none()) {
@@ -124,31 +124,31 @@ fn remap_scenario(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize)
     }
     for client in &mut scenario.clients {
         let had_links = !client.linked_servers.is_empty();
-        client.linked_servers.retain_mut(|id| ids.map_process(id).is_some());
+        client.linked_servers.retain_mut(|id| ids.remap_process(id).is_some());
         if had_links && client.linked_servers.is_empty() {
             client.linked_servers.push(ProcessId(0));
         }
     }
-    scenario.network.links.retain_mut(|(from, to, _)| ids.map_process(from).and(ids.map_process(to)).is_some());
+    scenario.network.links.retain_mut(|(from, to, _)| ids.remap_process(from).and(ids.remap_process(to)).is_some());
     let acts = scenario.script.len();
-    scenario.script.retain_mut(|act| ids.map_action(&mut act.action).is_some());
+    scenario.script.retain_mut(|act| ids.remap_action(&mut act.action).is_some());
     scenario.validate().map_err(|invalid| ["This system can’t run that way: ", &invalid.problem, "."].concat())?;
     Ok(ResizedScenario { dropped_actions: acts - scenario.script.len(), scenario, old_ids: was })
 }
 
 /// Each method rewrites ids in place, and returns `None` if the value depends on a removed process.
 impl IdMap<'_> {
-    fn map_process(&self, id: &mut ProcessId) -> Option<()> {
+    fn remap_process(&self, id: &mut ProcessId) -> Option<()> {
         *id = ProcessId(u8::try_from(self.old_ids.iter().position(|was| *was == Some(id.index()))?).ok()?);
         Some(())
     }
 
     fn remap_settings(&self, table: &mut dyn Table) -> Option<()> {
         table.fields().into_iter().try_for_each(|place| match place {
-            FieldRef::Node(id) | FieldRef::OptionalNode(Some(id)) => self.map_process(id),
+            FieldRef::Node(id) | FieldRef::OptionalNode(Some(id)) => self.remap_process(id),
             FieldRef::Nodes(ids) => {
                 let has_model = ids.iter().any(|id| id.index() == self.template_node);
-                ids.retain_mut(|id| self.map_process(id).is_some());
+                ids.retain_mut(|id| self.remap_process(id).is_some());
                 ids.extend(self.new_nodes.iter().filter(|_| has_model));
                 Some(())
             }
@@ -158,42 +158,42 @@ impl IdMap<'_> {
         })
     }
 
-    fn map_target(&self, target: &mut Target) -> Option<()> {
+    fn remap_target(&self, target: &mut Target) -> Option<()> {
         match target {
-            Target::Process(id) => self.map_process(id),
+            Target::Process(id) => self.remap_process(id),
             Target::Role { .. } => Some(()),
         }
     }
 
-    fn map_link_ends(&self, from: &mut Option<Target>, to: &mut Option<Target>) -> Option<()> {
-        from.iter_mut().chain(to).try_for_each(|end| self.map_target(end))
+    fn remap_link_ends(&self, from: &mut Option<Target>, to: &mut Option<Target>) -> Option<()> {
+        from.iter_mut().chain(to).try_for_each(|end| self.remap_target(end))
     }
 
-    fn map_action(&self, action: &mut Action<Op>) -> Option<()> {
+    fn remap_action(&self, action: &mut Action<Op>) -> Option<()> {
         match action {
             Action::Partition { groups } | Action::PartitionOneWay { groups } => {
                 for side in groups.iter_mut() {
                     let has_model =
                         side.iter().any(|one| matches!(one, Target::Process(id) if id.index() == self.template_node));
-                    side.retain_mut(|one| self.map_target(one).is_some());
+                    side.retain_mut(|one| self.remap_target(one).is_some());
                     side.extend(self.new_nodes.iter().filter(|_| has_model).map(|id| Target::from(*id)));
                 }
                 groups.retain(|side| !side.is_empty());
                 (groups.len() > 1).then_some(())
             }
             Action::Cut { from, to, .. } | Action::Heal { from, to, .. } => {
-                self.map_target(from).and(self.map_target(to))
+                self.remap_target(from).and(self.remap_target(to))
             }
             Action::HealAll => Some(()),
-            Action::Shape { from, to, .. } => self.map_link_ends(from, to),
+            Action::Shape { from, to, .. } => self.remap_link_ends(from, to),
             Action::DropMessage(pick) | Action::DuplicateMessage(pick) | Action::DelayMessage { pick, .. } => {
                 match pick {
                     // Message ids change when the processes do.
                     Pick::Id(_) => None,
-                    Pick::Fitting { from, to, .. } => self.map_link_ends(from, to),
+                    Pick::Fitting { from, to, .. } => self.remap_link_ends(from, to),
                 }
             }
-            Action::Request { to, op: Op::Admin(admin) } => self.map_target(to).and(self.map_admin_op(admin)),
+            Action::Request { to, op: Op::Admin(admin) } => self.remap_target(to).and(self.remap_admin_op(admin)),
             Action::Isolate(who)
             | Action::Crash(who)
             | Action::Restart(who)
@@ -205,17 +205,17 @@ impl IdMap<'_> {
             | Action::SetFsync { who, .. }
             | Action::Slow { who, .. }
             | Action::SetClock { who, .. }
-            | Action::Expire { who, .. } => self.map_target(who),
+            | Action::Expire { who, .. } => self.remap_target(who),
         }
     }
 
-    fn map_admin_op(&self, admin: &mut Admin) -> Option<()> {
+    fn remap_admin_op(&self, admin: &mut Admin) -> Option<()> {
         match admin {
             Admin::TransferLeader(id) | Admin::AddLearner(id) | Admin::AddVoter(id) | Admin::Remove(id) => {
-                self.map_process(id)
+                self.remap_process(id)
             }
-            Admin::Reconfigure(ids) => ids.iter_mut().try_for_each(|id| self.map_process(id)),
-            Admin::TargetedByRole(_, whom) => whom.iter_mut().try_for_each(|one| self.map_target(one)),
+            Admin::Reconfigure(ids) => ids.iter_mut().try_for_each(|id| self.remap_process(id)),
+            Admin::TargetedByRole(_, whom) => whom.iter_mut().try_for_each(|one| self.remap_target(one)),
             Admin::CompactLog => Some(()),
         }
     }

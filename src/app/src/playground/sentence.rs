@@ -12,8 +12,8 @@ use registry::Scenario;
 use sim::{Action, Latency, ProcessId, Span};
 
 use super::places::{self, Places};
-use super::resize::with_nodes;
-use crate::forms::setting::describe;
+use super::resize::with_node_count;
+use crate::forms::setting::value_text;
 use crate::stage::scene::DETAILED_NODES_MAX;
 
 /// The most settings that are named. Any others are counted.
@@ -74,20 +74,20 @@ impl Sentence {
     pub(crate) fn of(scenario: &Scenario, start: &Lab) -> Self {
         let (mut all, nodes) = (Self::default(), scenario.nodes.len());
         let dials = dials::list(scenario);
-        all.word(EditableWord::Nodes, capitalize(&pluralize(nodes, "node")));
-        all.text(if nodes == 1 { " runs " } else { " run " });
-        all.word(EditableWord::Protocol, start.title.clone());
-        all.text(" with ");
+        all.push_editable_word(EditableWord::Nodes, capitalize(&spell_count_with_noun(nodes, "node")));
+        all.push_text(if nodes == 1 { " runs " } else { " run " });
+        all.push_editable_word(EditableWord::Protocol, start.title.clone());
+        all.push_text(" with ");
         all.push_settings(scenario, &dials, &start.scenario);
         all.push_delays(scenario, &start.scenario);
-        all.text(".");
+        all.push_text(".");
         all.parts.push(SentencePart::Break);
         all.push_clients(scenario, &dials);
-        all.text(".");
+        all.push_text(".");
         all
     }
 
-    fn text(&mut self, mut text: &str) {
+    fn push_text(&mut self, mut text: &str) {
         if let Some(SentencePart::Word { punctuation, .. }) =
             self.parts.last_mut().filter(|_| text.starts_with(['.', ',', ';']))
         {
@@ -97,16 +97,16 @@ impl Sentence {
         self.parts.push(SentencePart::Text(text.to_owned()));
     }
 
-    fn word(&mut self, word: EditableWord, text: String) {
+    fn push_editable_word(&mut self, word: EditableWord, text: String) {
         self.parts.push(SentencePart::Word { word, text, punctuation: String::new() });
     }
 
     /// Appends parts, joined by commas and "and".
-    fn join_with_and(&mut self, pieces: Vec<SentencePart>) {
+    fn push_joined_with_and(&mut self, pieces: Vec<SentencePart>) {
         let last = pieces.len().saturating_sub(1);
         for (nth, piece) in pieces.into_iter().enumerate() {
             if nth > 0 {
-                self.text(if nth == last { " and " } else { ", " });
+                self.push_text(if nth == last { " and " } else { ", " });
             }
             self.parts.push(piece);
         }
@@ -117,7 +117,7 @@ impl Sentence {
         let differs = |one: &&Setting| usual.iter().all(|other| other.key != one.key || other.dial != one.dial);
         let (known, unknown): (Vec<&Setting>, Vec<&Setting>) = dials
             .iter()
-            .filter(|one| !is_told_elsewhere(one))
+            .filter(|one| !is_described_elsewhere(one))
             .filter(differs)
             .partition(|one| usual.iter().any(|other| other.key == one.key));
         // Name broken rules first, then toggles and choices, then numbers, which say least.
@@ -133,12 +133,12 @@ impl Sentence {
             words.pop();
         }
         match (words.len(), known.len() + unknown.len() - words.len()) {
-            (0, 0) if is_alike(scenario, dials, start) => words.push("the usual settings".to_owned()),
+            (0, 0) if matches_preset(scenario, dials, start) => words.push("the usual settings".to_owned()),
             (0, _) => words.push("custom settings".to_owned()),
             (_, 0) => {}
-            (_, more) => words.push(pluralize(more, "other setting")),
+            (_, more) => words.push(spell_count_with_noun(more, "other setting")),
         }
-        self.join_with_and(
+        self.push_joined_with_and(
             words
                 .into_iter()
                 .map(|text| SentencePart::Word { word: EditableWord::Settings, text, punctuation: String::new() })
@@ -154,13 +154,13 @@ impl Sentence {
         if is_usual && own.quality.latency == usual.quality.latency {
             return;
         }
-        if let Some((far, away)) = far_nodes(scenario) {
-            self.text("; ");
+        if let Some((far, away)) = distant_node_group(scenario) {
+            self.push_text("; ");
             let verb = if far.len() == 1 { " is about " } else { " are about " };
-            self.join_with_and(
+            self.push_joined_with_and(
                 far.into_iter().map(|id| SentencePart::Name(scenario.nodes[id.index()].clone())).collect(),
             );
-            return self.text(&[verb, &rounded_duration(away).to_string(), " away"].concat());
+            return self.push_text(&[verb, &rounded_duration(away).to_string(), " away"].concat());
         }
         let level = is_level(scenario);
         let ends = |latency| match latency {
@@ -169,56 +169,57 @@ impl Sentence {
             other => [places::typical_delay(other); 2],
         };
         let pairs = places::linked_pairs(scenario).into_iter().flat_map(|(a, b)| [(a, b), (b, a)]);
-        let all: Vec<Span> = pairs.flat_map(|(from, to)| ends(places::latency(scenario, from, to))).collect();
+        let all: Vec<Span> =
+            pairs.flat_map(|(from, to)| ends(places::initial_link_latency(scenario, from, to))).collect();
         let (Some(&low), Some(&high)) = (all.iter().min(), all.iter().max()) else { return };
         let range = if low == high {
             low.to_string()
         } else {
-            describe(&Dial::DurationRange { low, high, min: low, max: high })
+            value_text(&Dial::DurationRange { low, high, min: low, max: high })
         };
-        self.text(&["; messages take ", if level { "" } else { "about " }, &range].concat());
+        self.push_text(&["; messages take ", if level { "" } else { "about " }, &range].concat());
     }
 
     fn push_clients(&mut self, scenario: &Scenario, dials: &[Setting]) {
         let clients = &scenario.clients;
         let Some(first) = clients.first() else {
-            self.text("There are ");
-            return self.word(EditableWord::Clients, "no clients".to_owned());
+            self.push_text("There are ");
+            return self.push_editable_word(EditableWord::Clients, "no clients".to_owned());
         };
-        self.word(EditableWord::Clients, capitalize(&pluralize(clients.len(), "client")));
+        self.push_editable_word(EditableWord::Clients, capitalize(&spell_count_with_noun(clients.len(), "client")));
         let verb = |one: &str, many: &str| [" ", if clients.len() == 1 { one } else { many }, " "].concat();
-        if let Some((dial, value)) = load_setting(dials) {
+        if let Some((dial, value)) = client_load_setting(dials) {
             let is_rate = dial.key.ends_with(".rate");
-            let what = pluralize(value as usize, if is_rate { "request" } else { "user" });
-            self.text(&if is_rate { verb("sends", "each send") } else { verb("stands for", "each stand for") });
-            self.word(EditableWord::Rate, if is_rate { what + " a second" } else { what });
+            let what = spell_count_with_noun(value as usize, if is_rate { "request" } else { "user" });
+            self.push_text(&if is_rate { verb("sends", "each send") } else { verb("stands for", "each stand for") });
+            self.push_editable_word(EditableWord::Rate, if is_rate { what + " a second" } else { what });
             let turned = scenario.script.iter().any(|act| matches!(act.action, Action::Request { .. }));
-            if turned || scenario.protocol.clone().settings().is_some_and(|table| has_steps(table)) {
-                self.text(" at first");
+            if turned || scenario.protocol.clone().settings().is_some_and(|table| has_scheduled_load_changes(table)) {
+                self.push_text(" at first");
             }
         } else if !scenario.protocol.has_kv_clients() {
-            self.text(&(verb("acts", "act") + "only when asked"));
+            self.push_text(&(verb("acts", "act") + "only when asked"));
         } else if clients.iter().any(|client| client.op_interval != first.op_interval) {
-            self.text(" send requests ");
-            self.word(EditableWord::Rate, "at different rates".to_owned());
+            self.push_text(" send requests ");
+            self.push_editable_word(EditableWord::Rate, "at different rates".to_owned());
         } else if let Some(every) = first.op_interval {
             let reads = clients.iter().filter(|client| client.op_kinds.contains(&OpKind::Get)).count();
             let only_reads = |does: &[OpKind]| !does.is_empty() && does.iter().all(|kind| *kind == OpKind::Get);
-            self.text(&match clients.iter().filter(|client| only_reads(&client.op_kinds)).count() {
+            self.push_text(&match clients.iter().filter(|client| only_reads(&client.op_kinds)).count() {
                 _ if reads == 0 => verb("writes", "each write"),
                 all if all == clients.len() => verb("reads", "each read"),
                 _ => verb("reads or writes", "each read or write"),
             });
-            self.word(EditableWord::Rate, describe_rate(Some(every)));
+            self.push_editable_word(EditableWord::Rate, describe_rate(Some(every)));
         } else {
-            self.text(&verb("sends requests", "send requests"));
-            self.word(EditableWord::Rate, describe_rate(None));
+            self.push_text(&verb("sends requests", "send requests"));
+            self.push_editable_word(EditableWord::Rate, describe_rate(None));
         }
     }
 
     /// Draws the placeholder for the page's heading, whose words can't be pressed yet.
     #[cfg(feature = "ssr")]
-    pub(crate) fn markup(&self) -> maud::Markup {
+    pub(crate) fn render_placeholder(&self) -> maud::Markup {
         maud::html! {
             @for piece in &self.parts {
                 @match piece {
@@ -247,9 +248,11 @@ impl Sentence {
 }
 
 /// Returns whether a scenario matches the preset even where there is no dial, such as programs or lossy links.
-fn is_alike(scenario: &Scenario, dials: &[Setting], start: &Scenario) -> bool {
-    let Ok(mut usual) = with_nodes(start, scenario.nodes.len()).map(|recast| recast.scenario) else { return false };
-    if let Some((dial, value)) = load_setting(dials) {
+fn matches_preset(scenario: &Scenario, dials: &[Setting], start: &Scenario) -> bool {
+    let Ok(mut usual) = with_node_count(start, scenario.nodes.len()).map(|recast| recast.scenario) else {
+        return false;
+    };
+    if let Some((dial, value)) = client_load_setting(dials) {
         // If this fails, they compare as different.
         let _ = dials::set(&mut usual, &dial.key, &value.to_string());
     }
@@ -260,30 +263,30 @@ fn is_alike(scenario: &Scenario, dials: &[Setting], start: &Scenario) -> bool {
 }
 
 /// Returns whether a setting is covered elsewhere in the sentence, or doesn't describe the system.
-fn is_told_elsewhere(setting: &Setting) -> bool {
+fn is_described_elsewhere(setting: &Setting) -> bool {
     let key = setting.key.as_str();
     matches!(key, "seed" | "network.latency")
         || key.starts_with("clients.")
-        || is_load(setting)
+        || is_load_setting(setting)
         || setting.label == "Machines"
 }
 
-fn is_load(setting: &Setting) -> bool {
+fn is_load_setting(setting: &Setting) -> bool {
     setting.key.ends_with(".client.rate") || setting.key.ends_with(".client.users")
 }
 
 /// Returns the setting for each client's load, and its value.
-pub(crate) fn load_setting(dials: &[Setting]) -> Option<(&Setting, u64)> {
-    dials.iter().filter(|one| is_load(one)).find_map(|one| match one.dial {
+pub(crate) fn client_load_setting(dials: &[Setting]) -> Option<(&Setting, u64)> {
+    dials.iter().filter(|one| is_load_setting(one)).find_map(|one| match one.dial {
         Dial::Number { value: Some(value), .. } => Some((one, value)),
         _ => None,
     })
 }
 
 /// Returns whether the load has scheduled changes.
-fn has_steps(table: &mut dyn Table) -> bool {
+fn has_scheduled_load_changes(table: &mut dyn Table) -> bool {
     entries(table).any(|(row, place)| match place {
-        FieldRef::Table(table) => has_steps(table),
+        FieldRef::Table(table) => has_scheduled_load_changes(table),
         FieldRef::List(list, _) => row.key == "step" && !list.items().is_empty(),
         _ => false,
     })
@@ -294,16 +297,16 @@ fn setting_phrase(setting: &Setting) -> String {
     let label = &setting.label;
     match &setting.dial {
         Dial::Toggle(true) if !label.contains(' ') => label.clone(),
-        Dial::Toggle(_) => ["“", label, "” ", &describe(&setting.dial)].concat(),
+        Dial::Toggle(_) => ["“", label, "” ", &value_text(&setting.dial)].concat(),
         Dial::DurationRange { low, high, .. } if low == high => format!("“{label}” set to {low}"),
-        dial => ["“", label, "” set to ", &describe(dial)].concat(),
+        dial => ["“", label, "” set to ", &value_text(dial)].concat(),
     }
 }
 
 /// Finds two groups of nodes with much longer delays between than within them. Returns the smaller, and the mean delay.
-fn far_nodes(scenario: &Scenario) -> Option<(Vec<ProcessId>, Span)> {
+fn distant_node_group(scenario: &Scenario) -> Option<(Vec<ProcessId>, Span)> {
     let nodes = Some(scenario.nodes.len()).filter(|nodes| (3..=DETAILED_NODES_MAX).contains(nodes))?;
-    let delay = |from, to| places::typical_delay(places::latency(scenario, from, to)).0;
+    let delay = |from, to| places::typical_delay(places::initial_link_latency(scenario, from, to)).0;
     let between = places::linked_pairs(scenario).into_iter().filter(|(_, b)| b.index() < nodes);
     let links: Vec<_> = between.map(|(a, b)| (a, b, delay(a, b), delay(b, a))).collect();
     // Each number is a group, as a bitmask of its nodes.
@@ -342,7 +345,7 @@ pub(crate) fn spell_number(number: u64) -> String {
 }
 
 /// `one node`, `five nodes`, `25 nodes`.
-pub(crate) fn pluralize(count: usize, noun: &str) -> String {
+pub(crate) fn spell_count_with_noun(count: usize, noun: &str) -> String {
     [&*spell_number(count as u64), " ", noun, if count == 1 { "" } else { "s" }].concat()
 }
 

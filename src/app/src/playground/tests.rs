@@ -9,7 +9,7 @@ use sim::{Action, By, Change, Latency, ProcessId, Share, Span, Target, Time};
 
 use super::map::{self, Map};
 use super::places::{self, Places};
-use super::resize::{with_clients, with_nodes, with_spare_server};
+use super::resize::{with_client_count, with_node_count, with_spare_server};
 use super::sentence::Sentence;
 use crate::lab::fixture;
 use crate::lab::snapshot::{Snapshot, SnapshotRequest};
@@ -22,7 +22,7 @@ const D: ProcessId = ProcessId(3);
 
 /// Five nodes on a ring at 10 units a millisecond, one client, and no acts.
 fn start() -> Lab {
-    let mut lab = Lab { title: "Raft".to_owned(), ..fixture::lab(Size::Small) };
+    let mut lab = Lab { title: "Raft".to_owned(), ..fixture::two_leaders_lab(Size::Small) };
     let scenario = &mut lab.scenario;
     scenario.script.clear();
     scenario.clients.truncate(1);
@@ -47,8 +47,11 @@ fn far() -> (Scenario, Places) {
 fn places_in_a_link_mean_what_they_always_meant() {
     let (scenario, places) = far();
     assert_eq!(places.to_string(), FAR);
-    assert_eq!([places.delay(A, B), places.delay(A, D)], [20, 71].map(|ms| Some(Span::from_millis(ms))));
-    assert_eq!(places::latency(&scenario, D, A), Latency::Uniform(Span(67_450), Span(74_550)));
+    assert_eq!(
+        [places.delay_between(A, B), places.delay_between(A, D)],
+        [20, 71].map(|ms| Some(Span::from_millis(ms)))
+    );
+    assert_eq!(places::initial_link_latency(&scenario, D, A), Latency::Uniform(Span(67_450), Span(74_550)));
     assert!(places.matches_delays(&scenario) && !places.matches_delays(&start().scenario));
 }
 
@@ -113,7 +116,7 @@ fn on_every_screen_distance_is_delay_and_all_of_the_map_is_in_sight() {
     {
         let (at, (width, height)) = (drawn(&Map::of(places.clone(), &scenario), &scenario, frame), frame.size());
         let pace = |(a, b): (ProcessId, ProcessId)| {
-            places.delay(a, b).unwrap().0 as f32 / at[a.index()].distance(at[b.index()])
+            places.delay_between(a, b).unwrap().0 as f32 / at[a.index()].distance(at[b.index()])
         };
         for pair in places::linked_pairs(&scenario) {
             assert!((pace(pair) / pace((A, D)) - 1.0).abs() < 0.05, "{frame:?}, {pair:?}");
@@ -129,18 +132,18 @@ fn a_node_follows_the_hand_and_keeps_off_the_others() {
         let mut map = Map::of(Places::on_ring(&scenario).unwrap(), &scenario);
         let before = drawn(&map, &scenario, frame);
         let to = point(before[3].x + 60.0, before[3].y - 5.0);
-        map.drag(D, frame, to);
+        map.drag_process(D, frame, to);
         let after = drawn(&map, &scenario, frame);
         assert!(after[3].distance(to) < 2.0, "{frame:?}: {:?} is not at {to:?}", after[3]);
         assert_eq!(after[..3], before[..3]);
-        map.drag(D, frame, point(before[0].x + 3.0, before[0].y));
+        map.drag_process(D, frame, point(before[0].x + 3.0, before[0].y));
         assert!(drawn(&map, &scenario, frame)[3].distance(before[0]) > 2.0 * RING_RADIUS - 4.0, "{frame:?}");
     }
 }
 
 #[test]
 fn a_lab_becomes_a_map_without_anything_moving() {
-    let scenario = fixture::lab(Size::Small).scenario;
+    let scenario = fixture::two_leaders_lab(Size::Small).scenario;
     for frame in [Viewport::MAP, Viewport::MAP_NARROW] {
         map::set_current(None);
         let scene = Scene::of(&scenario.start().unwrap().brief_view(), frame);
@@ -156,10 +159,10 @@ fn acts_follow_the_processes_that_they_name() {
     let acts =
         [Action::Crash(ProcessId(4).into()), Action::Partition { groups: vec![ids(&[0, 5]), ids(&[1, 2, 3, 4])] }];
     scenario.script = acts.map(|action| Scheduled { at: Time(1), by: By::Reader, action }).into();
-    let more = with_nodes(&scenario, 6).unwrap();
+    let more = with_node_count(&scenario, 6).unwrap();
     assert_eq!(more.scenario.nodes, ["A", "B", "C", "D", "E", "F"]);
     assert_eq!(more.scenario.script[1].action, Action::Partition { groups: vec![ids(&[0, 6]), ids(&[1, 2, 3, 4, 5])] });
-    let fewer = with_nodes(&scenario, 3).unwrap();
+    let fewer = with_node_count(&scenario, 3).unwrap();
     assert_eq!((more.dropped_actions, fewer.dropped_actions), (0, 1));
     assert_eq!(fewer.scenario.script[0].action, Action::Partition { groups: vec![ids(&[0, 3]), ids(&[1, 2])] });
 }
@@ -169,11 +172,11 @@ fn a_monitor_stays_the_last_node_however_many_come_and_go() {
     let mut scenario = start().scenario;
     scenario.nodes[4] = "M".to_owned();
     for count in [40, 3, 100, 5] {
-        scenario = with_nodes(&scenario, count).unwrap().scenario;
+        scenario = with_node_count(&scenario, count).unwrap().scenario;
         assert_eq!((scenario.nodes.len(), scenario.nodes.last().unwrap().as_str()), (count, "M"));
     }
     assert_eq!(scenario.nodes, ["A", "B", "C", "D", "M"]);
-    assert_eq!(with_nodes(&scenario, 1).err().unwrap(), "Choose from 2 to 100 nodes.");
+    assert_eq!(with_node_count(&scenario, 1).err().unwrap(), "Choose from 2 to 100 nodes.");
 }
 
 #[test]
@@ -181,9 +184,9 @@ fn any_cast_of_any_protocol_runs_or_is_refused_with_a_reason() {
     for (name, seed) in ProtocolConfig::NAMES.iter().flat_map(|name| (0..4).map(move |seed| (name, seed))) {
         let scenario = random::scenario(name, seed);
         for count in [0, 1, 2, 4, 9, 12, 101] {
-            let nodes = with_nodes(&scenario, count).inspect(|new| assert_eq!(new.scenario.nodes.len(), count));
+            let nodes = with_node_count(&scenario, count).inspect(|new| assert_eq!(new.scenario.nodes.len(), count));
             let clients =
-                with_clients(&scenario, count, None).inspect(|new| assert_eq!(new.scenario.clients.len(), count));
+                with_client_count(&scenario, count, None).inspect(|new| assert_eq!(new.scenario.clients.len(), count));
             for recast in [nodes, clients] {
                 match recast {
                     Ok(new) => new.scenario.start().unwrap().seek(Time(300_000)),
@@ -197,7 +200,7 @@ fn any_cast_of_any_protocol_runs_or_is_refused_with_a_reason() {
 #[test]
 fn a_new_node_gets_a_free_spot_and_the_others_keep_theirs() {
     let (scenario, places) = far();
-    let more = with_nodes(&scenario, 9).unwrap();
+    let more = with_node_count(&scenario, 9).unwrap();
     let after = places.resized(&more.scenario, |nth| more.old_ids[nth]).unwrap();
     assert_eq!((&after.points[..5], after.points[9]), (&places.points[..5], places.points[5]));
     for new in &after.points[5..9] {
@@ -234,7 +237,7 @@ fn the_sentence_names_what_differs_from_the_start() {
             "with “Forget votes” on, “No-op at the start of a term” off and two other settings.",
         ),
         (|all| all.network.quality.duplication = Share(10_000), "Raft with custom settings. One"),
-        (|all| *all = with_nodes(all, 1).unwrap().scenario, "One node runs Raft with the usual settings"),
+        (|all| *all = with_node_count(all, 1).unwrap().scenario, "One node runs Raft with the usual settings"),
         (places::reset_link_latencies, "usual settings; messages take 20 to 30 ms. One"),
         (|all| all.clients[0].op_interval = Some(Span::from_secs(2)), "One client writes every 2 s."),
         (
@@ -242,7 +245,7 @@ fn the_sentence_names_what_differs_from_the_start() {
             "One client reads or writes five times a second.",
         ),
         (|all| all.clients[0].op_interval = None, "One client sends requests only when asked."),
-        (|all| *all = with_clients(all, 0, None).unwrap().scenario, "There are no clients."),
+        (|all| *all = with_client_count(all, 0, None).unwrap().scenario, "There are no clients."),
     ];
     for (change, said) in cases {
         let mut scenario = start().scenario;
@@ -256,7 +259,7 @@ fn the_sentence_names_what_differs_from_the_start() {
 fn a_name_from_a_link_stays_text() {
     let (mut scenario, _) = far();
     scenario.nodes[3] = "<img/src=x>".to_owned();
-    assert!(Sentence::of(&scenario, &start()).markup().into_string().contains("&lt;img/src=x&gt;"));
+    assert!(Sentence::of(&scenario, &start()).render_placeholder().into_string().contains("&lt;img/src=x&gt;"));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use registry::Run;
 use crate::lab::state::{ControlHooks, LabState};
 use crate::lab::viewport::Viewport;
 use crate::panels::scenes;
-use crate::ssr::skeleton::{LessonMarkup, figure_class, figure_content};
+use crate::ssr::skeleton::{LessonMarkup, figure_class, render_figure_content};
 use crate::stage::{illustration, picture as stage, queues, words};
 
 /// A poster's hooks, which announce nothing.
@@ -18,14 +18,14 @@ pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, 
 ///
 /// For mounting, `data-lab` holds the encoded lab without its caption, which is already in the figure. `data-code`
 /// names its protocol's chunk, and `data-telling` holds the lesson's text.
-pub fn poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup<'_>) -> String {
+pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup<'_>) -> String {
     let mut own = run.scenario().start_unchecked();
     own.seek(lab.poster);
     let mut state = LabState::new(lab.clone(), own);
     state.lesson_text = telling.clone();
     state.hooks.set(Some(&POSTER_HOOKS));
-    illustration::ILLUSTRATE.set(Some(scenes::illustrate));
-    let inside = figure_content(&state, inserts).into_string();
+    illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
+    let inside = render_figure_content(&state, inserts).into_string();
     let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
     let telling = lesson::encode_telling(telling);
     let (class, id) =
@@ -38,17 +38,20 @@ pub fn poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup
 
 /// Renders only the stage at the poster's time, and seeks `run` there. Returns the stacked SVGs, which use the page's
 /// CSS classes, and a text description.
-pub fn stage_figure(lab: &Lab, run: &mut Run) -> (String, String) {
+pub fn stage_svg_and_description(lab: &Lab, run: &mut Run) -> (String, String) {
     run.seek(lab.poster);
     let view = run.view();
     let work = queues::draw_overlay(&run.server_requests(), &view, Viewport::WIDE, "is-still");
-    (stage::static_svg(&view, Viewport::WIDE).into_string() + &work.into_string(), words::stage_name(&view))
+    (
+        stage::draw_static_stage(&view, Viewport::WIDE).into_string() + &work.into_string(),
+        words::stage_accessible_name(&view),
+    )
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::fixture::lab;
+    use crate::lab::fixture::two_leaders_lab;
     use lesson::Size;
 
     const SIZES: [Size; 2] = [Size::Small, Size::Hero];
@@ -62,8 +65,9 @@ mod tests {
     #[test]
     fn a_poster_is_the_whole_plate_shows_the_cut_and_holds_the_lab() {
         for size in SIZES {
-            let lab = lab(size);
-            let html = poster(&lab, &Telling::default(), &mut lab.scenario.start().unwrap(), LessonMarkup::default());
+            let lab = two_leaders_lab(size);
+            let html =
+                render_poster(&lab, &Telling::default(), &mut lab.scenario.start().unwrap(), LessonMarkup::default());
             keep(&format!("{size:?}"), &html);
             assert!(!html.contains("style="), "the page's policy forbids inline styles");
             assert!(html.contains("This lab in words"));

@@ -18,28 +18,28 @@ pub(crate) type DrawPart = fn(&LabState, &str) -> Markup;
 pub(crate) const OVER_STAGE: &str = "over";
 
 /// Renders all rows. `row` (the lesson's controls) and `leaves_out` (the model's limits) are trusted HTML or empty.
-pub(crate) fn rows(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str) -> Markup {
+pub(crate) fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str) -> Markup {
     let now = html! { p.now-line data-part="now" { (draw(state, "now")) } div.why-place data-part="why-short" {} };
     html! {
         @if state.lesson_text.stake.picture == Some(Drawing::Load) {
             // A chart sits right on the timeline, so the sentence goes above it as a headline.
             div.now.is-headline { (now) }
-            (stage(state, draw))
+            (render_stage(state, draw))
         } @else {
-            (stage(state, draw))
+            (render_stage(state, draw))
             div.now { (now) }
             @if !state.lesson_text.stake.has_scene() && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
         }
-        (playback_row(state, draw))
-        div.row role="group" aria-label="Controls" { @if row.is_empty() { (controls(state.lab())) } @else { (PreEscaped(row)) } }
-        (footer(state))
-        (details_placeholder(state, draw, leaves_out))
-        (live_regions(state, draw))
+        (render_playback_row(state, draw))
+        div.row role="group" aria-label="Controls" { @if row.is_empty() { (render_default_controls(state.lab())) } @else { (PreEscaped(row)) } }
+        (render_footer(state))
+        (render_details_placeholder(state, draw, leaves_out))
+        (render_live_regions(state, draw))
     }
 }
 
 /// Renders the picture, with its legend and business figures.
-pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
+pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
     let works = !stake.has_scene() && !state.server_requests().is_empty();
     html! {
@@ -50,7 +50,7 @@ pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
                 @if works { div.work-over data-part="work" { (draw(state, "work")) } }
                 (draw(state, OVER_STAGE))
             }
-            (legend(state, draw))
+            (render_legend(state, draw))
             div.chosen-place data-part="chosen" {}
             @if stake.has_scene() { div data-part="figures" { (draw(state, "figures")) } }
             @if has_strip(state.lab(), stake) { div data-part="strip" { (draw(state, "strip")) } }
@@ -62,7 +62,7 @@ pub(super) fn stage(state: &LabState, draw: DrawPart) -> Markup {
 }
 
 /// Renders the legend of the marks that have appeared.
-fn legend(state: &LabState, draw: DrawPart) -> Markup {
+fn render_legend(state: &LabState, draw: DrawPart) -> Markup {
     let part = if state.lesson_text.stake.has_scene() { "scene-key" } else { "key" };
     html! {
         p.stage-key.is-marks {
@@ -72,7 +72,7 @@ fn legend(state: &LabState, draw: DrawPart) -> Markup {
     }
 }
 
-pub(super) fn playback_row(state: &LabState, draw: DrawPart) -> Markup {
+pub(super) fn render_playback_row(state: &LabState, draw: DrawPart) -> Markup {
     html! {
         div.play {
             button.btn.is-play type="button" data-do="play" aria-label="Play" data-name-on="Pause" data-name-off="Play" disabled {
@@ -88,7 +88,7 @@ pub(super) fn playback_row(state: &LabState, draw: DrawPart) -> Markup {
 }
 
 /// Renders the default controls, for when the lesson has written none.
-pub(super) fn controls(lab: &Lab) -> Markup {
+pub(super) fn render_default_controls(lab: &Lab) -> Markup {
     let has = |control| lab.controls.contains(&control);
     let button = |name: &str, symbol: &str, label: &str| {
         html! { button.btn type="button" data-do=(name) disabled { (icon(symbol)) (label) } }
@@ -123,7 +123,7 @@ pub(super) fn controls(lab: &Lab) -> Markup {
 }
 
 /// Renders the *Details and settings* button, the speed selector and *Attack it*.
-fn footer(state: &LabState) -> Markup {
+fn render_footer(state: &LabState) -> Markup {
     html! {
         div.plate-foot {
             button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
@@ -132,7 +132,7 @@ fn footer(state: &LabState) -> Markup {
             } @else if state.allows_cuts() {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
             }
-            (transport::speed_select(state))
+            (transport::render_speed_select(state))
             @if !state.snapshot.get().view.invariants.is_empty() && state.lab().size != Size::Hero {
                 button.btn.to-attack type="button" data-do="attack" disabled { "Attack it" }
             }
@@ -142,12 +142,12 @@ fn footer(state: &LabState) -> Markup {
 
 /// Renders the container for *Details and settings*, which `components::details` fills. Only the text view is
 /// prerendered, for print and for readers without WASM.
-pub(super) fn details_placeholder(state: &LabState, draw: DrawPart, leaves_out: &str) -> Markup {
+pub(super) fn render_details_placeholder(state: &LabState, draw: DrawPart, leaves_out: &str) -> Markup {
     let lab = state.lab();
     html! {
         div.closer {
             div.sheet.words-sheet data-sheet="words" tabindex="-1" role="group" aria-label="In words" {
-                p.caption data-caption=(lab.caption) { (words::caption(&lab.caption)) }
+                p.caption data-caption=(lab.caption) { (words::render_caption(&lab.caption)) }
                 @if !leaves_out.is_empty() { p.leaves-out { b { "Left out of this model." } " " (PreEscaped(leaves_out)) } }
                 details.alt {
                     summary { "This lab in words" }
@@ -166,7 +166,7 @@ pub(super) fn details_placeholder(state: &LabState, draw: DrawPart, leaves_out: 
 }
 
 /// Renders the ARIA live regions, for screen readers only.
-pub(super) fn live_regions(state: &LabState, draw: DrawPart) -> Markup {
+pub(super) fn render_live_regions(state: &LabState, draw: DrawPart) -> Markup {
     html! {
         div.vh data-part="heard" role="log" aria-live="polite" aria-label="Events" { (draw(state, "heard")) }
         div.vh data-part="alarm" role="alert" {}

@@ -8,8 +8,11 @@ use maud::{Markup, PreEscaped, html};
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
 use crate::panels::{curves, drawings, scenes, share_link, text_view};
-use crate::ssr::rows::{controls, details_placeholder, live_regions, playback_row, rows, stage};
-use crate::stage::parts::live_region;
+use crate::ssr::rows::{
+    render_default_controls, render_details_placeholder, render_figure_body, render_live_regions, render_playback_row,
+    render_stage,
+};
+use crate::stage::parts::render_live_region;
 use crate::stage::{key, picture, queues, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
@@ -20,46 +23,46 @@ pub(crate) const fn figure_class(size: Size) -> &'static str {
 
 /// Renders the figure's content.
 #[must_use]
-pub(crate) fn figure_content(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
+pub(crate) fn render_figure_content(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
     let lab = state.lab();
     if lab.size == Size::Hero {
-        return home_page_lab(state, inserts);
+        return render_home_page_lab(state, inserts);
     }
     html! {
-        (header(lab))
-        @if let Some(challenge) = &lab.challenge { p.trial data-part="trial" { (words::caption(&challenge.goal)) } }
-        (rows(state, draw_part, inserts.control_row, inserts.model_limitations))
+        (render_header(lab))
+        @if let Some(challenge) = &lab.challenge { p.trial data-part="trial" { (words::render_caption(&challenge.goal)) } }
+        (render_figure_body(state, render_part, inserts.control_row, inserts.model_limitations))
     }
 }
 
 /// Draws a part of a lab, by its name.
-pub(crate) fn draw_part(state: &LabState, part: &str) -> Markup {
+pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
     match part {
-        "now" => transport::status_line(state),
-        "curves" => curves::curves(state),
-        "drawing" => drawings::picture(state),
-        "stage" => picture::stage(state),
-        "key" => key::legend(state),
-        "scene-key" => scenes::legend(state),
-        "figures" => scenes::run_statistics(state),
-        "work" => queues::request_queues(state),
-        "strip" => drawings::strip_below_picture(state),
-        "stakes" => stakes::business_impact(state),
-        "line" => timeline::line::timeline(state),
-        "acts" => timeline::line::scripted_actions(state),
-        "playhead" => timeline::line::playhead(state),
-        "words" => text_view::describe_state(state),
-        "heard" => live_region(state),
+        "now" => transport::render_status_line(state),
+        "curves" => curves::render_small_charts(state),
+        "drawing" => drawings::render_stage_replacement(state),
+        "stage" => picture::draw_stage(state),
+        "key" => key::render_legend(state),
+        "scene-key" => scenes::render_scene_legend(state),
+        "figures" => scenes::render_scene_statistics(state),
+        "work" => queues::draw_request_queues(state),
+        "strip" => drawings::render_strip_below_picture(state),
+        "stakes" => stakes::render_business_impact(state),
+        "line" => timeline::line::draw_static_timeline(state),
+        "acts" => timeline::line::draw_actions_layer(state),
+        "playhead" => timeline::line::draw_playhead(state),
+        "words" => text_view::render_state_description(state),
+        "heard" => render_live_region(state),
         _ => html! {},
     }
 }
 
 /// Renders the number, the title, and the reset and full-screen buttons.
-fn header(lab: &Lab) -> Markup {
+fn render_header(lab: &Lab) -> Markup {
     html! {
         div.plate-head {
             span.plate-no { "Lab " (lab.number.replace('-', "·")) }
-            p.plate-title id={ (lab.id) "-title" } { (words::self_link(&lab.id, &lab.title)) }
+            p.plate-title id={ (lab.id) "-title" } { (words::render_self_link(&lab.id, &lab.title)) }
             div.plate-acts {
                 button.btn.is-quiet type="button" data-do="reset" disabled { (icon("reset")) "Start again" }
                 button.btn.is-quiet.is-icon type="button" data-do="full-screen" aria-label="Full screen" title="Full screen" disabled { (icon("full")) }
@@ -68,16 +71,16 @@ fn header(lab: &Lab) -> Markup {
     }
 }
 
-fn home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
+fn render_home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
     let lab = state.lab();
     html! {
         div.hero-text {
-            @if inserts.course_title.is_empty() { (title(lab)) } @else { p.own-title aria-hidden="true" { (inserts.course_title) } }
+            @if inserts.course_title.is_empty() { (draw_course_title(lab)) } @else { p.own-title aria-hidden="true" { (inserts.course_title) } }
             p.promise id={ (lab.id) "-title" } { (inserts.promise) }
         }
         div.hero-stage {
-            (stage(state, draw_part))
-            div.now { p.now-line data-part="now" { (transport::status_line(state)) } div.why-place data-part="why-short" {} }
+            (render_stage(state, render_part))
+            div.now { p.now-line data-part="now" { (transport::render_status_line(state)) } div.why-place data-part="why-short" {} }
             @if state.allows_cuts() {
                 div.hero-act.needs-script {
                     button.btn type="button" data-do="heal" disabled { (icon("heal")) "Heal the cut" }
@@ -90,20 +93,20 @@ fn home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
             p.hero-do { "These machines are live. Heal the cut, then make your own: drag across the links, sideways on a phone. What if you cut off the leader?" }
         }
         div.hero-time {
-            (playback_row(state, draw_part))
+            (render_playback_row(state, render_part))
             div.row role="group" aria-label="Controls" {
-                (controls(lab))
+                (render_default_controls(lab))
                 button.btn.is-quiet type="button" data-do="reset" disabled { (icon("reset")) "Start again" }
                 button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
             }
         }
-        (details_placeholder(state, draw_part, inserts.model_limitations))
-        (live_regions(state, draw_part))
+        (render_details_placeholder(state, render_part, inserts.model_limitations))
+        (render_live_regions(state, render_part))
     }
 }
 
 /// Renders the course's name with a cut through it.
-fn title(lab: &Lab) -> Markup {
+fn draw_course_title(lab: &Lab) -> Markup {
     let half = |side: &str, edge: &str| {
         let id = [&lab.id, "-", side].concat();
         html! {
@@ -122,14 +125,14 @@ fn title(lab: &Lab) -> Markup {
 
 /// Renders the templates that a page's labs share: the notes about a crashed lab and a bad link.
 #[must_use]
-pub fn templates() -> Markup {
+pub fn render_shared_templates() -> Markup {
     html! {
-        template data-for-labs="stopped" { (crash_note_template()) }
-        (share_link::templates())
+        template data-for-labs="stopped" { (render_crash_note()) }
+        (share_link::render_link_error_template())
     }
 }
 
-fn crash_note_template() -> Markup {
+fn render_crash_note() -> Markup {
     html! {
         div.plate-note role="alert" {
             p { "This lab has stopped because of a bug in it. The rest of the page still works." }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::{Element, Event, EventTarget, HtmlElement};
 
 use super::command::Command;
-use crate::dom::events::{Listener, with_figure};
+use crate::dom::events::{Listener, with_current_figure};
 use crate::dom::page::{find, focus, focus_without_scrolling};
 use crate::lab::state::LabState;
 
@@ -25,14 +25,14 @@ impl LabHandle {
     }
 
     /// Adds an event listener. If the handler panics, only this lab stops.
-    pub(crate) fn on(
+    pub(crate) fn add_listener(
         &self,
         target: &EventTarget,
         kind: &'static str,
         handler: impl Fn(&Self, &Event) + 'static,
     ) -> Listener {
         let handle = self.clone();
-        Listener::new(target, kind, move |e| with_figure(&handle.figure, || handler(&handle, &e)))
+        Listener::new(target, kind, move |e| with_current_figure(&handle.figure, || handler(&handle, &e)))
     }
 
     /// Returns the first element in the figure that matches.

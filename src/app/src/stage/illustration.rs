@@ -33,7 +33,7 @@ pub(crate) struct Overlay {
 }
 
 pub(crate) static OVERLAY: Overlay =
-    Overlay { arrange: Scene::from_arrangement, server: server_button, client: client_button };
+    Overlay { arrange: Scene::from_arrangement, server: draw_server_button, client: draw_client_button };
 
 /// Draws a lab's scene at its cursor.
 pub(crate) type Illustrate = fn(&LabState, Viewport) -> Option<Illustration>;
@@ -54,7 +54,7 @@ pub(crate) fn is_loading(state: &LabState) -> bool {
 }
 
 /// Wraps a mark of an illustration for its legend.
-pub(crate) fn legend_symbol(symbol: &Markup) -> Markup {
+pub(crate) fn draw_legend_symbol(symbol: &Markup) -> Markup {
     html! { svg.illustration.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { (symbol) } }
 }
 
@@ -74,33 +74,33 @@ pub(crate) fn draw_beside_map(state: &LabState) -> Markup {
 }
 
 /// Draws the button that covers a server.
-fn server_button(view: &NodeView, scene: &Scene, body: ProcessArea, epoch_word: &str, shown: NodeFlags) -> Markup {
+fn draw_server_button(view: &NodeView, scene: &Scene, body: ProcessArea, epoch_word: &str, shown: NodeFlags) -> Markup {
     let can_move = scene.moves_of(view.id).next().is_some();
     html! {
         g.node.can-move[can_move].is-selected[shown.selected].is-on-side[shown.on_side]
             data-node=(view.name) data-role=(node::role_attribute(view)) data-term=(view.epoch) data-process=(view.id.0)
             role="button" tabindex=(if shown.tab_stop { "0" } else { "-1" })
-            aria-label=(words::node_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
+            aria-label=(words::node_accessible_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
             transform={ "translate(" (Coord(body.at.x)) " " (Coord(body.at.y)) ")" } {
-            (hit_area(body, shown.selected))
+            (draw_hit_area(body, shown.selected))
         }
     }
 }
 
 /// Draws the button that covers a client.
-fn client_button(view: &ClientView, body: ProcessArea, selected: bool) -> Markup {
+fn draw_client_button(view: &ClientView, body: ProcessArea, selected: bool) -> Markup {
     let live = cfg!(feature = "csr");
     html! {
         g.client data-client=(view.name) data-process=(view.id.0)
-            role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| node::client_name(view))]
+            role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| node::client_aria_label(view))]
             aria-pressed=[live.then_some(if selected { "true" } else { "false" })]
             transform={ "translate(" (Coord(body.at.x)) " " (Coord(body.at.y)) ")" } {
-            (hit_area(body, selected))
+            (draw_hit_area(body, selected))
         }
     }
 }
 
-fn hit_area(body: ProcessArea, selected: bool) -> Markup {
+fn draw_hit_area(body: ProcessArea, selected: bool) -> Markup {
     let (x, y) = (body.half_size.x + 2.0, body.half_size.y + 2.0);
     html! {
         rect.hit.focus-ring x=(Coord(-x)) y=(Coord(-y)) width=(Coord(2.0 * x)) height=(Coord(2.0 * y)) rx="8" {}

@@ -10,12 +10,12 @@ use sim::Time;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::illustration;
-use crate::stage::message::{CROSS, message_shape};
-use crate::stage::node::{epoch_class, outcome_class, person_icon};
+use crate::stage::message::{CROSS, draw_message_shape};
+use crate::stage::node::{draw_person_icon, epoch_class, outcome_class};
 use crate::stage::picture::has_rows;
 use crate::stage::replicas::{
-    ARROWHEAD, Relation, VoteStatus, client_colour, is_harmful_removal, is_known_committed, is_only_election,
-    late_votes, settled_index, vote_segments, vote_status,
+    ARROWHEAD, Relation, VoteStatus, client_colour_number, is_harmful_removal, is_known_committed, is_only_election,
+    late_votes, settled_index, vote_segments_path, vote_status,
 };
 use crate::stage::scene::{connected_components, linked_majority};
 
@@ -72,7 +72,7 @@ enum LegendSymbol {
 #[derive(Default)]
 struct LegendEntries(RefCell<[Vec<LegendSymbol>; 2]>);
 
-pub(crate) fn legend(state: &LabState) -> Markup {
+pub(crate) fn render_legend(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let visible = visible_symbols(state, &snapshot);
     // One or two lines of five, or two lines of three.
@@ -93,19 +93,19 @@ pub(crate) fn legend(state: &LabState) -> Markup {
     html! {
         @for (slot, mark) in first.iter().chain(second.iter()).enumerate() {
             // `data-slot` keeps the patcher from moving an element to another slot.
-            span.is-extra[slot >= slots] data-slot=(slot) { (mark.draw(state, &snapshot)) }
+            span.is-extra[slot >= slots] data-slot=(slot) { (mark.render_entry(state, &snapshot)) }
         }
     }
 }
 
 /// Draws every mark that is in the picture, including those that the legend under it has no room for.
-pub(crate) fn whole_legend(state: &LabState) -> Markup {
+pub(crate) fn render_whole_legend(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let marks = html! {
         @if let Some(illustration) = illustration::of(state, state.viewport.get()) {
-            @for (symbol, words) in &illustration.legend_entries { li { (illustration::legend_symbol(symbol)) (words) } }
+            @for (symbol, words) in &illustration.legend_entries { li { (illustration::draw_legend_symbol(symbol)) (words) } }
         } @else if !state.lesson_text.stake.hides_stage() {
-            @for mark in visible_symbols(state, &snapshot) { li { (mark.draw(state, &snapshot)) } }
+            @for mark in visible_symbols(state, &snapshot) { li { (mark.render_entry(state, &snapshot)) } }
         }
     };
     html! { @if !marks.0.is_empty() { h3 { "In the picture now" } ul.is-marks { (marks) } } }
@@ -220,12 +220,12 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
         has_rows && is_partly_cut && between_servers.filter(|link| link.is_cut()).count() > 1,
         LegendSymbol::WorkingLink,
     );
-    if let Some(values) = state.values().filter(|_| has_rows) {
+    if let Some(values) = state.replicated_values().filter(|_| has_rows) {
         add(values.quorum_ops.iter().flat_map(|op| &op.responses).any(|one| one.is_overlap), LegendSymbol::Overlap);
         add(values.replicas.iter().any(|one| one.has_unapplied_write.contains(&true)), LegendSymbol::Unapplied);
         for writer in values.replicas.iter().flat_map(|one| &one.versions).flatten().flat_map(|one| &one.writers) {
-            add(client_colour(view, writer.client) == 1, LegendSymbol::FirstWriter);
-            add(client_colour(view, writer.client) == 2, LegendSymbol::SecondWriter);
+            add(client_colour_number(view, writer.client) == 1, LegendSymbol::FirstWriter);
+            add(client_colour_number(view, writer.client) == 2, LegendSymbol::SecondWriter);
         }
     }
     add(
@@ -252,16 +252,16 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
 
 impl LegendSymbol {
     /// Draws the symbol and its label.
-    fn draw(self, state: &LabState, snapshot: &Snapshot) -> Markup {
-        let (symbol, words) = self.symbol_description(snapshot, has_rows(state.lab()));
+    fn render_entry(self, state: &LabState, snapshot: &Snapshot) -> Markup {
+        let (symbol, words) = self.symbol_and_label(snapshot, has_rows(state.lab()));
         html! {
-            svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.symbol_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
-            (self.symbol_owner_name(state, &snapshot.view)) (words)
+            svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.colour_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
+            (self.writer_name(state, &snapshot.view)) (words)
         }
     }
 
     /// Returns the epoch or region that colours this symbol, taken from an instance in the picture.
-    fn symbol_epoch(self, state: &LabState, snapshot: &Snapshot) -> Option<u64> {
+    fn colour_epoch(self, state: &LabState, snapshot: &Snapshot) -> Option<u64> {
         let replicas = snapshot.replication.iter().flat_map(|logs| &logs.replicas);
         let cells = replicas.zip(&snapshot.view.nodes).flat_map(|(one, node)| {
             let status =
@@ -294,19 +294,19 @@ impl LegendSymbol {
     }
 
     /// Returns the client's name that starts this symbol's label, or "" if it has none.
-    fn symbol_owner_name<'a>(self, state: &'a LabState, view: &'a View) -> &'a str {
+    fn writer_name<'a>(self, state: &'a LabState, view: &'a View) -> &'a str {
         let nth = [Self::FirstWriter, Self::SecondWriter].iter().position(|mark| *mark == self);
         let client = nth.and_then(|nth| view.clients.get(nth));
         client.map_or("", |client| state.lesson_text.stake.people.name_of(client.id).unwrap_or(&client.name))
     }
 
-    fn symbol_description(self, snapshot: &Snapshot, has_rows: bool) -> (Markup, &'static str) {
+    fn symbol_and_label(self, snapshot: &Snapshot, has_rows: bool) -> (Markup, &'static str) {
         let view = &snapshot.view;
         let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD) {} } };
-        let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (person_icon()) } };
+        let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (draw_person_icon()) } };
         let voting = |vote: &'static str, other: &'static str| if view.elects_by_vote { vote } else { other };
         let cell = |class: &str| html! { g class=(class) { rect x="-9" y="-7" width="18" height="14" {} } };
-        let message = |kind: MessageShape| message_shape(&kind, 0.0, true);
+        let message = |kind: MessageShape| draw_message_shape(&kind, 0.0, true);
         match self {
             Self::Served => (someone(Some(Verdict::Ok)), "served"),
             Self::Waiting => (someone(None), "waiting"),
@@ -365,7 +365,7 @@ impl LegendSymbol {
             Self::Votes => {
                 let is_real = view.nodes.iter().any(|node| node.role_name == "Candidate");
                 (
-                    html! { circle.timer-track r="7" {} path.votes-won d=(vote_segments(2, 5, 7.0)) {} },
+                    html! { circle.timer-track r="7" {} path.votes-won d=(vote_segments_path(2, 5, 7.0)) {} },
                     if is_real { "votes won" } else { "pre-votes won" },
                 )
             }

@@ -7,7 +7,7 @@ use sim::Time;
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::Selection;
 use crate::stage::fingerprint::fingerprint;
-use crate::stage::node::{epoch_class, selection_brackets};
+use crate::stage::node::{epoch_class, selection_brackets_path};
 use crate::stage::scene::{Point, Scene};
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
@@ -19,10 +19,10 @@ const CELLS: usize = 4;
 
 /// Draws a message in flight at `at`. Its direction never changes, so a frame only has to move it.
 #[must_use]
-pub(crate) fn message(view: &MessageView, scene: &Scene, at: Point, picked: bool) -> Markup {
+pub(crate) fn draw_message(view: &MessageView, scene: &Scene, at: Point, picked: bool) -> Markup {
     let heading = direction_degrees(view, scene);
     let place = format!("translate({} {})", Coord(at.x), Coord(at.y));
-    let tag = is_tag(&view.shape);
+    let tag = is_drawn_as_tag(&view.shape);
     // Rows leave no room for labels, but the client shows its request and the logs show the entries.
     let is_bare = !scene.has_ring();
     let reach = half_length(&view.shape, heading).min(if is_bare { 8.5 } else { f32::MAX });
@@ -32,7 +32,7 @@ pub(crate) fn message(view: &MessageView, scene: &Scene, at: Point, picked: bool
             @if !tag && !is_bare {
                 path.msg-trail d={ "M" (Coord(-reach - 20.0)) " 0H" (Coord(-reach - 2.0)) } transform={ "rotate(" (Coord(heading)) ")" } {}
             }
-            (message_shape(&view.shape, heading, is_bare))
+            (draw_message_shape(&view.shape, heading, is_bare))
             @if !tag {
                 path.msg-head d=(ARROWHEAD) transform={ "rotate(" (Coord(heading)) ") translate(" (Coord(reach + 5.0)) " 0)" } {}
             } @else if !view.label.is_empty() && !is_bare {
@@ -41,7 +41,7 @@ pub(crate) fn message(view: &MessageView, scene: &Scene, at: Point, picked: bool
                 @let is_steep = sin.abs() > 0.6 && cos.abs() > 0.05;
                 text.op-label.is-left[is_steep && cos < 0.0].is-right[is_steep && cos > 0.0] y=(if sin > 0.05 { "21" } else { "-12" }) { (view.label) }
             }
-            @if picked { path.select d=(selection_brackets((reach + 6.0).clamp(15.0, 34.0), 6.0)) {} }
+            @if picked { path.select d=(selection_brackets_path((reach + 6.0).clamp(15.0, 34.0), 6.0)) {} }
         }
     }
 }
@@ -71,19 +71,25 @@ fn direction_degrees(view: &MessageView, scene: &Scene) -> f32 {
     scene.position(view.from).direction_degrees(scene.position(view.to))
 }
 
-const fn is_tag(shape: &MessageShape) -> bool {
+const fn is_drawn_as_tag(shape: &MessageShape) -> bool {
     matches!(shape, MessageShape::Request | MessageShape::Reply | MessageShape::Rejection)
 }
 
 /// Draws a crowd's messages as one path per style, so hundreds cost no more per frame than a few. The selected one gets
 /// brackets.
 #[must_use]
-pub(crate) fn draw_crowd(all: &[MessageView], scene: &Scene, picked: Selection, now: Time, still: bool) -> Markup {
+pub(crate) fn draw_batched_messages(
+    all: &[MessageView],
+    scene: &Scene,
+    picked: Selection,
+    now: Time,
+    still: bool,
+) -> Markup {
     let mut marks = PathsByStyle::default();
     let mut chosen = None;
     for m in all {
         let at = scene.message_position(m, now, still);
-        draw_small(&mut marks, &m.shape, m.epoch, at, (scene.position(m.from), scene.position(m.to)));
+        draw_small_message(&mut marks, &m.shape, m.epoch, at, (scene.position(m.from), scene.position(m.to)));
         if picked == Selection::Message(m.id) {
             chosen = Some((m.id, at));
         }
@@ -91,13 +97,19 @@ pub(crate) fn draw_crowd(all: &[MessageView], scene: &Scene, picked: Selection, 
     html! {
         (marks.draw())
         @if let Some((id, at)) = chosen {
-            path.select data-message=(id.0) d=(selection_brackets(10.0, 4.0)) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {}
+            path.select data-message=(id.0) d=(selection_brackets_path(10.0, 4.0)) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {}
         }
     }
 }
 
 /// Appends a small message mark to the path for its style. `way` is the sender's and the receiver's position.
-pub(crate) fn draw_small(to: &mut PathsByStyle, shape: &MessageShape, epoch: u64, at: Point, way: (Point, Point)) {
+pub(crate) fn draw_small_message(
+    to: &mut PathsByStyle,
+    shape: &MessageShape,
+    epoch: u64,
+    at: Point,
+    way: (Point, Point),
+) {
     let (tint, Point { x, y }) = (hue_class(epoch), at);
     match shape {
         MessageShape::VoteRequest => {
@@ -119,14 +131,16 @@ pub(crate) fn draw_small(to: &mut PathsByStyle, shape: &MessageShape, epoch: u64
         MessageShape::LogMismatch => {
             to.path_for("msg-no", tint).circle(x, y, 3.4).move_to(x - 4.5, y - 4.5).push_relative("l9 9")
         }
-        MessageShape::Entries(epochs) => small_cells(to, epochs, at),
-        MessageShape::Request => small_tag(to, "msg-op", at, way),
-        MessageShape::Reply => small_tag(to, "msg-op is-reply", at, way),
-        MessageShape::Rejection => small_tag(to, "msg-op", at, way).move_to(x - 6.0, y + 6.0).push_relative("l12-12"),
+        MessageShape::Entries(epochs) => draw_small_cells(to, epochs, at),
+        MessageShape::Request => draw_small_tag(to, "msg-op", at, way),
+        MessageShape::Reply => draw_small_tag(to, "msg-op is-reply", at, way),
+        MessageShape::Rejection => {
+            draw_small_tag(to, "msg-op", at, way).move_to(x - 6.0, y + 6.0).push_relative("l12-12")
+        }
     };
 }
 
-fn small_cells<'s>(to: &'s mut PathsByStyle, epochs: &[u64], at: Point) -> &'s mut Path {
+fn draw_small_cells<'s>(to: &'s mut PathsByStyle, epochs: &[u64], at: Point) -> &'s mut Path {
     let shown = &epochs[epochs.len().saturating_sub(3)..];
     let left = at.x - 5.0 * shown.len() as f32 + 1.0;
     for (i, epoch) in shown.iter().enumerate() {
@@ -137,7 +151,7 @@ fn small_cells<'s>(to: &'s mut PathsByStyle, epochs: &[u64], at: Point) -> &'s m
     to.path_for("msg-cell", hue_class(shown.last().copied().unwrap_or_default()))
 }
 
-fn small_tag<'s>(
+fn draw_small_tag<'s>(
     to: &'s mut PathsByStyle,
     class: &'static str,
     at: Point,
@@ -167,7 +181,7 @@ pub(crate) fn draw_lost(view: &LostMessageView, scene: &Scene) -> Markup {
             @if !scene.has_ring() {
                 path.lost-x d=(CROSS) {}
             } @else {
-                (message_shape(&view.message.shape, heading, false))
+                (draw_message_shape(&view.message.shape, heading, false))
                 path.lost-x d=(CROSS) transform={ "translate(" (Coord(15.5 * cos)) " " (Coord(15.5 * sin)) ")" } {}
             }
         }
@@ -194,7 +208,7 @@ fn half_length(shape: &MessageShape, heading: f32) -> f32 {
 }
 
 /// Draws the mark for a kind of message. If `is_bare`, entries are one unnumbered cell.
-pub(crate) fn message_shape(shape: &MessageShape, heading: f32, is_bare: bool) -> Markup {
+pub(crate) fn draw_message_shape(shape: &MessageShape, heading: f32, is_bare: bool) -> Markup {
     match shape {
         MessageShape::VoteRequest => html! { path.msg-ask d="M0-8.5 8.5 0 0 8.5-8.5 0Z" {} },
         MessageShape::VoteGranted => html! { path.msg-yes d="M0-8 8 0 0 8-8 0Z" {} },
@@ -204,19 +218,19 @@ pub(crate) fn message_shape(shape: &MessageShape, heading: f32, is_bare: bool) -
         }
         MessageShape::Ack => html! { circle.msg-yes r="4.6" {} },
         MessageShape::LogMismatch => html! { circle.msg-no r="5" {} path.msg-no d="M-6-6 6 6" {} },
-        MessageShape::Entries(epochs) => entry_cells(epochs, is_bare),
-        MessageShape::Request => pentagon_tag("msg-op", heading),
-        MessageShape::Reply => pentagon_tag("msg-op is-reply", heading),
-        MessageShape::Rejection => html! { (pentagon_tag("msg-op", heading)) path.msg-strike d="M-8 8 8-8" {} },
+        MessageShape::Entries(epochs) => draw_entry_cells(epochs, is_bare),
+        MessageShape::Request => draw_pentagon_tag("msg-op", heading),
+        MessageShape::Reply => draw_pentagon_tag("msg-op is-reply", heading),
+        MessageShape::Rejection => html! { (draw_pentagon_tag("msg-op", heading)) path.msg-strike d="M-8 8 8-8" {} },
     }
 }
 
 /// Draws a tag that points towards the receiver.
-fn pentagon_tag(class: &'static str, heading: f32) -> Markup {
+fn draw_pentagon_tag(class: &'static str, heading: f32) -> Markup {
     html! { path class=(class) d=(TAG) transform={ "rotate(" (Coord(heading)) ")" } {} }
 }
 
-fn entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
+fn draw_entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
     let surplus = epochs.len().saturating_sub(if is_bare { 1 } else { CELLS });
     let shown = &epochs[surplus..];
     html! {
@@ -226,42 +240,6 @@ fn entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
                 rect x=(Coord(x)) y="-6.5" width="13" height="13" {}
                 @if !is_bare { text x=(Coord(x + 6.5)) y="3.6" { @if i == 0 && surplus > 0 { "+" (surplus) } @else if *epoch > 0 { (epoch) } } }
             }
-        }
-    }
-}
-
-/// Draws the legend of a protocol's message marks, as list items.
-#[must_use]
-#[cfg(feature = "ssr")]
-pub(crate) fn message_legend(protocol: &registry::ProtocolConfig, view: &model::View) -> Markup {
-    let (epoch, carries) = if view.epoch_word.is_empty() { (0, "carries writes") } else { (3, "carries entries") };
-    // In protocols without key-value clients, servers also send each other requests.
-    let asks = if protocol.has_kv_clients() { "client" } else { "call" };
-    let lines: [(MessageShape, u64, &str); 7] = [
-        (MessageShape::VoteRequest, epoch, "asks"),
-        (MessageShape::VoteGranted, epoch, "agrees"),
-        (MessageShape::VoteRefused, epoch, "refuses"),
-        (MessageShape::Entries(vec![epoch; 2]), epoch, carries),
-        (MessageShape::Heartbeat, epoch, "heartbeat"),
-        (MessageShape::Ack, epoch, "acknowledges"),
-        (MessageShape::Request, 0, asks),
-    ];
-    html! {
-        @for (shown, epoch, word) in lines.iter().filter(|(shown, ..)| protocol.draws_messages_as(shown)) {
-            @let half = match shown {
-                MessageShape::Entries(_) => 15,
-                MessageShape::Request => 11,
-                MessageShape::Heartbeat | MessageShape::Ack => 7,
-                _ => 10,
-            };
-            li.(epoch_class(*epoch)) {
-                svg width=(2 * half) height="18" viewBox={ "-" (half) " -9 " (2 * half) " 18" } aria-hidden="true" { (message_shape(shown, 0.0, false)) }
-                (word)
-            }
-        }
-        li {
-            svg width="14" height="18" viewBox="-7 -9 14 18" aria-hidden="true" { path.lost-x d=(CROSS) {} }
-            "lost"
         }
     }
 }

@@ -23,7 +23,7 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
     if name.chars().count() <= letters {
         return name.to_owned();
     }
-    let number = final_number(name);
+    let number = trailing_digits(name);
     let number = if number.len() < letters { number } else { "" };
     // In a very short name, an ellipsis would take too much of the room.
     let ellipsis = if letters - number.len() > 4 { "…" } else { "" };
@@ -33,27 +33,27 @@ pub(crate) fn shorten(name: &str, letters: usize) -> String {
 
 /// Shortens a name to fit a dot: to its final number if only it of `all` has that, and else to its first letters.
 pub(crate) fn initials<'a>(name: &str, letters: usize, all: impl Iterator<Item = &'a str>) -> String {
-    let number = final_number(name);
-    let is_shared = || all.filter(|other| final_number(other) == number).count() > 1;
+    let number = trailing_digits(name);
+    let is_shared = || all.filter(|other| trailing_digits(other) == number).count() > 1;
     if name.chars().count() > letters && !number.is_empty() && !is_shared() { number } else { name }
         .chars()
         .take(letters)
         .collect()
 }
 
-fn final_number(name: &str) -> &str {
+fn trailing_digits(name: &str) -> &str {
     &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..]
 }
 
 /// Returns the part of a long name that tells it from the others: `replica`, of `postgres-replica` beside
 /// `postgres-primary`. Every mark shortens this same part, whatever its size.
-fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
+fn distinctive_part<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
     if name.chars().count() <= SENTENCE_LETTERS {
         return name;
     }
     let common =
         |other: &str| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
-    let stem = name.len() - final_number(name).len();
+    let stem = name.len() - trailing_digits(name).len();
     // Names that differ only in their final number are told apart by that.
     let common: usize = all.map(common).filter(|common| *common < stem).max().unwrap_or(0);
     let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
@@ -63,7 +63,7 @@ fn distinctive<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
 /// Returns a name whole if it has at most `letters` letters, and else what fits of the part that tells it from the others.
 pub(crate) fn abbreviate(name: &str, letters: usize, servers: &[NodeView]) -> String {
     let fits = name.chars().count() <= letters;
-    shorten(if fits { name } else { distinctive(name, names(servers)) }, letters)
+    shorten(if fits { name } else { distinctive_part(name, server_names(servers)) }, letters)
 }
 
 /// Returns what the rings of some servers show of their names, or nothing if each name is short enough for a sentence.
@@ -71,26 +71,26 @@ pub(crate) fn abbreviations(servers: &[NodeView], radius: f32) -> Vec<String> {
     if servers.iter().all(|server| server.name.chars().count() <= SENTENCE_LETTERS) {
         return Vec::new();
     }
-    let letters = if radius == 0.0 { SENTENCE_LETTERS } else { letters_in_ring(radius) };
-    servers.iter().map(|server| shorten(distinctive(&server.name, names(servers)), letters)).collect()
+    let letters = if radius == 0.0 { SENTENCE_LETTERS } else { max_letters_in_ring(radius) };
+    servers.iter().map(|server| shorten(distinctive_part(&server.name, server_names(servers)), letters)).collect()
 }
 
-pub(crate) fn names(servers: &[NodeView]) -> impl Iterator<Item = &str> {
+pub(crate) fn server_names(servers: &[NodeView]) -> impl Iterator<Item = &str> {
     servers.iter().map(|server| &*server.name)
 }
 
 /// Returns the width that a ring has for a name.
-fn width_in_ring(radius: f32) -> f32 {
+fn max_width_in_ring(radius: f32) -> f32 {
     (radius * 1.7).max(CONDENSED_LETTER)
 }
 
-pub(crate) fn letters_in_ring(radius: f32) -> usize {
-    (width_in_ring(radius) / CONDENSED_LETTER) as usize
+pub(crate) fn max_letters_in_ring(radius: f32) -> usize {
+    (max_width_in_ring(radius) / CONDENSED_LETTER) as usize
 }
 
 /// Whether a ring shows only part of a name, so that it has to be written beside the ring.
 pub(crate) fn is_too_long_for_ring(name: &str, radius: f32) -> bool {
-    name.chars().count() > letters_in_ring(radius)
+    name.chars().count() > max_letters_in_ring(radius)
 }
 
 /// The same, of a client's square.
@@ -99,17 +99,17 @@ pub(crate) fn is_too_long_for_square(name: &str) -> bool {
 }
 
 /// Draws a name in narrow letters, if letters of the usual width would not fit in its ring.
-pub(crate) fn condensed(name: &str, radius: f32, usual_letter: f32, y: f32) -> Option<Markup> {
-    let width = width_in_ring(radius);
+pub(crate) fn draw_condensed_name(name: &str, radius: f32, usual_letter: f32, y: f32) -> Option<Markup> {
+    let width = max_width_in_ring(radius);
     (name.chars().count() as f32 * usual_letter > width).then(|| {
-        let name = shorten(name, letters_in_ring(radius));
+        let name = shorten(name, max_letters_in_ring(radius));
         let width = width.min(name.chars().count() as f32 * LETTER);
         html! { text.pt.is-condensed y=(Coord(y)) textLength=(Coord(width)) lengthAdjust="spacingAndGlyphs" { (name) } }
     })
 }
 
 /// Writes a client's name below its square, within the picture and clear of the names beside it.
-pub(crate) fn below_square(name: &str, client: ProcessId, scene: &Scene) -> Markup {
+pub(crate) fn draw_client_name(name: &str, client: ProcessId, scene: &Scene) -> Markup {
     let (at, width) = (scene.position(client), scene.viewport.size().0);
     let beside = scene.positions.iter().filter(|other| other.x != at.x && (other.y - at.y).abs() < 20.0);
     let room = beside.map(|other| (other.x - at.x).abs()).fold(width, f32::min);
@@ -155,15 +155,15 @@ mod tests {
         ];
         for all in cases {
             for (name, part) in all {
-                assert_eq!(distinctive(name, all.iter().map(|(name, _)| *name)), *part);
+                assert_eq!(distinctive_part(name, all.iter().map(|(name, _)| *name)), *part);
             }
         }
     }
 
     #[test]
     fn only_a_name_that_would_overflow_is_condensed_to_its_ring() {
-        assert!(condensed("Kafka", 33.0, 8.0, 0.0).is_none());
-        let drawn = condensed("Warehouse", 30.0, 8.0, 0.0).unwrap().0;
+        assert!(draw_condensed_name("Kafka", 33.0, 8.0, 0.0).is_none());
+        let drawn = draw_condensed_name("Warehouse", 30.0, 8.0, 0.0).unwrap().0;
         assert!(drawn.contains(">Warehouse<") && drawn.contains(r#"textLength="51""#), "{drawn}");
         assert!(!is_too_long_for_ring("Warehouse", 30.0) && is_too_long_for_ring("postgres-primary", 30.0));
     }

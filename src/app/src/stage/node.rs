@@ -80,7 +80,13 @@ pub(crate) fn fingerprint_of(view: &NodeView, scene: &Scene, shown: NodeFlags) -
 /// Draws a server as a button. The stage has one tab stop, and the arrow keys move between servers. A scene may supply
 /// its own `ring`.
 #[must_use]
-pub(crate) fn node(view: &NodeView, scene: &Scene, all: &View, shown: NodeFlags, ring: Option<Markup>) -> Markup {
+pub(crate) fn draw_server(
+    view: &NodeView,
+    scene: &Scene,
+    all: &View,
+    shown: NodeFlags,
+    ring: Option<Markup>,
+) -> Markup {
     let (now, epoch_word) = (all.at, all.epoch_word);
     let up = view.status.is_up_or_paused();
     let term = if up { epoch_class(view.epoch) } else { "t0" };
@@ -89,18 +95,18 @@ pub(crate) fn node(view: &NodeView, scene: &Scene, all: &View, shown: NodeFlags,
         g.node.(role_class(view.status, view.role)).(term).is-selected[shown.selected].is-on-side[shown.on_side].is-paused[view.status == Status::Paused]
             data-node=(view.name) data-role=(role_attribute(view)) data-term=(view.epoch) data-process=(view.id.0)
             role="button" tabindex=(if shown.tab_stop { "0" } else { "-1" })
-            aria-label=(words::node_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
+            aria-label=(words::node_accessible_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
             transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
             circle.node-ground r=(Coord(scene.link_end_radius())) {}
-            @if let Some(ring) = ring { (ring) } @else if scene.is_crowd() { (compact_ring(view, scene, now)) } @else { (detailed_ring(view, scene, all)) }
+            @if let Some(ring) = ring { (ring) } @else if scene.is_crowd() { (draw_compact_ring(view, scene, now)) } @else { (draw_detailed_ring(view, scene, all)) }
             @if shown.on_side { path.side-mark d=(format!("M-{r} {y}H{r}", r = Coord(scene.ring_radius * 0.4), y = Coord(scene.ring_radius * 0.75))) {} }
-            @if shown.selected { path.select d=(selection_brackets(scene.link_end_radius() + 5.0, 9.0)) {} }
+            @if shown.selected { path.select d=(selection_brackets_path(scene.link_end_radius() + 5.0, 9.0)) {} }
         }
     }
 }
 
 /// Returns the path of four corner brackets around the origin.
-pub(crate) fn selection_brackets(r: f32, arm: f32) -> String {
+pub(crate) fn selection_brackets_path(r: f32, arm: f32) -> String {
     let (r, s) = (Coord(r), Coord(r - arm));
     format!("M-{r}-{s}V-{r}H-{s}M{s}-{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}")
 }
@@ -109,11 +115,11 @@ pub(crate) fn selection_brackets(r: f32, arm: f32) -> String {
 const STAMP_MAX: usize = 8;
 
 /// Draws a ring with its name, epoch and timers.
-fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
+fn draw_detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
     let (now, epoch_word) = (all.at, all.epoch_word);
-    let shown = name::abbreviate(&view.name, name::letters_in_ring(scene.ring_radius), &all.nodes);
+    let shown = name::abbreviate(&view.name, name::max_letters_in_ring(scene.ring_radius), &all.nodes);
     let up = view.status.is_up_or_paused();
-    let (gone, left) = view.heartbeat_timer.filter(|_| up).map(|t| heartbeat_ticks(t, now)).unwrap_or_default();
+    let (gone, left) = view.heartbeat_timer.filter(|_| up).map(|t| heartbeat_tick_paths(t, now)).unwrap_or_default();
     let timer = view.election_timer.filter(|_| up && view.heartbeat_timer.is_none());
     // These paths assume a full-size ring.
     let is_compact = scene.ring_radius < RING_RADIUS;
@@ -121,8 +127,8 @@ fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
     html! {
         @if let Some(timer) = timer {
             circle.timer-track r=(Coord(scene.timer_radius())) {}
-            path.timer d=(timer_arc(timer, now, scene.timer_radius())) {}
-            path.timer-start transform=[shrunk] d=(timer_start_mark(timer)) {}
+            path.timer d=(timer_arc_path(timer, now, scene.timer_radius())) {}
+            path.timer-start transform=[shrunk] d=(timer_start_path(timer)) {}
         }
         @if view.heartbeat_timer.is_some() && up {
             path.beat.is-gone transform=[shrunk] d=(gone) {}
@@ -131,7 +137,7 @@ fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
         circle.focus-ring r=(Coord(scene.link_end_radius() + 7.0)) {}
         circle.ring r=(Coord(scene.ring_radius)) {}
         @if view.status == Status::Paused { path.bars transform=[shrunk] d="M-12-30.7V30.7M12-30.7V30.7" {} }
-        @if let Some(name) = name::condensed(&shown, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
+        @if let Some(name) = name::draw_condensed_name(&shown, scene.ring_radius, if is_compact { 6.6 } else { 8.0 }, 0.0) { (name) } @else {
             text.pt.is-long[shown.len() > 2].is-compact[is_compact] y=(if is_compact { "0" } else { "2" }) { (shown) }
         }
         " "
@@ -143,7 +149,7 @@ fn detailed_ring(view: &NodeView, scene: &Scene, all: &View) -> Markup {
 }
 
 /// Draws a small ring for a crowd.
-fn compact_ring(view: &NodeView, scene: &Scene, now: Time) -> Markup {
+fn draw_compact_ring(view: &NodeView, scene: &Scene, now: Time) -> Markup {
     let up = view.status.is_up_or_paused();
     let r = scene.ring_radius;
     let timer = view.election_timer.filter(|_| up && view.heartbeat_timer.is_none());
@@ -151,7 +157,7 @@ fn compact_ring(view: &NodeView, scene: &Scene, now: Time) -> Markup {
     let size = (r * 1.05).min(r * 3.1 / view.name.len() as f32).min(21.0);
     let (a, b) = (Coord(r * 0.62), Coord(r * 0.36));
     html! {
-        @if let Some(timer) = timer { path.timer d=(timer_arc(timer, now, scene.timer_radius())) {} }
+        @if let Some(timer) = timer { path.timer d=(timer_arc_path(timer, now, scene.timer_radius())) {} }
         circle.focus-ring r=(Coord(r + 8.0)) {}
         circle.ring r=(Coord(r)) {}
         @if view.status == Status::Paused { path.bars d=(format!("M-{b}-{h}V{h}M{b}-{h}V{h}", h = Coord(r * 0.93))) {} }
@@ -162,7 +168,7 @@ fn compact_ring(view: &NodeView, scene: &Scene, now: Time) -> Markup {
 }
 
 /// Describes a machine's faults briefly: `20 ms a step`, `disk lies`.
-pub(crate) fn fault_note(view: &NodeView) -> String {
+pub(crate) fn describe_faults(view: &NodeView) -> String {
     let MachineView {
         slowdown_factor: slowdown,
         fsync_lies,
@@ -196,21 +202,21 @@ pub(crate) fn fault_note(view: &NodeView) -> String {
     out
 }
 
-fn ring_point(part: f32) -> (f32, f32) {
+fn sin_cos_of_turn(part: f32) -> (f32, f32) {
     sin_cos(part * TAU)
 }
 
 /// Returns the arc for a timer's remaining time, clockwise from 12 o'clock.
 #[must_use]
-pub(crate) fn timer_arc(timer: TimerView, now: Time, radius: f32) -> String {
+pub(crate) fn timer_arc_path(timer: TimerView, now: Time, radius: f32) -> String {
     let left = timer_fraction_left(timer, now);
-    let (sin, cos) = ring_point(left);
+    let (sin, cos) = sin_cos_of_turn(left);
     let long = u8::from(left > 0.5);
     format!("M0-{r}A{r} {r} 0 {long} 1 {} {}", Coord(radius * sin), Coord(-radius * cos), r = Coord(radius))
 }
 
 /// Returns the dash array for a timer's remaining time, on a bar of length 100.
-pub(crate) fn timer_dashes(timer: TimerView, now: Time) -> String {
+pub(crate) fn timer_dash_array(timer: TimerView, now: Time) -> String {
     format!("{} 100", Coord(timer_fraction_left(timer, now) * 100.0))
 }
 
@@ -220,17 +226,17 @@ pub(crate) fn timer_fraction_left(timer: TimerView, now: Time) -> f32 {
 }
 
 /// Returns the tick that marks where the current countdown started.
-pub(crate) fn timer_start_mark(timer: TimerView) -> String {
+pub(crate) fn timer_start_path(timer: TimerView) -> String {
     let (sin, cos) =
-        ring_point((timer.fires_at.since(timer.set_at).0 as f32 / timer.max_duration.0.max(1) as f32).min(1.0));
+        sin_cos_of_turn((timer.fires_at.since(timer.set_at).0 as f32 / timer.max_duration.0.max(1) as f32).min(1.0));
     let (a, b) = (TIMER_RADIUS - 3.0, TIMER_RADIUS + 4.0);
     format!("M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos))
 }
 
 /// Returns the paths of a leader's heartbeat ticks: elapsed, then remaining.
 #[must_use]
-pub(crate) fn heartbeat_ticks(timer: TimerView, now: Time) -> (&'static str, &'static str) {
-    let from = BEATS.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(ticks_elapsed(timer, now));
+pub(crate) fn heartbeat_tick_paths(timer: TimerView, now: Time) -> (&'static str, &'static str) {
+    let from = BEATS.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
     BEATS.split_at(from.map_or(BEATS.len(), |(at, _)| at))
 }
 
@@ -238,7 +244,7 @@ pub(crate) fn heartbeat_ticks(timer: TimerView, now: Time) -> (&'static str, &'s
 static BEATS: LazyLock<String> = LazyLock::new(|| {
     let mut path = String::new();
     for i in 0..TICKS {
-        let (sin, cos) = ring_point(i as f32 / TICKS as f32);
+        let (sin, cos) = sin_cos_of_turn(i as f32 / TICKS as f32);
         let (a, b) = (TIMER_RADIUS, TIMER_RADIUS + 4.0);
         let _ = write!(path, "M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos));
     }
@@ -247,7 +253,7 @@ static BEATS: LazyLock<String> = LazyLock::new(|| {
 
 const TICKS: usize = 20;
 
-pub(crate) fn ticks_elapsed(timer: TimerView, now: Time) -> usize {
+pub(crate) fn elapsed_tick_count(timer: TimerView, now: Time) -> usize {
     let full = timer.fires_at.since(timer.set_at).0.max(1) as f32;
     (now.since(timer.set_at).0 as f32 / full * TICKS as f32) as usize
 }
@@ -258,7 +264,7 @@ pub(crate) fn log_fingerprint(view: &NodeView, scene: &Scene, cells: usize) -> u
     let hidden = view.log.cells.len().saturating_sub(cells);
     let cells = view.log.cells[hidden..].iter();
     let cells = cells.fold(hidden as u64, |all, c| fingerprint(&[all, c.index, c.epoch, u64::from(c.committed)]));
-    let said = hash_text(&status_label(view, scene));
+    let said = hash_text(&status_text(view, scene));
     fingerprint(&[
         cells,
         view.log.commit_index,
@@ -269,7 +275,7 @@ pub(crate) fn log_fingerprint(view: &NodeView, scene: &Scene, cells: usize) -> u
 }
 
 /// Returns the label beside a node: its role and any faults.
-fn status_label(view: &NodeView, scene: &Scene) -> String {
+fn status_text(view: &NodeView, scene: &Scene) -> String {
     let role = match view.status {
         // The caption wins, because the ring shows the rest.
         _ if !view.caption.is_empty() => &view.caption,
@@ -284,7 +290,7 @@ fn status_label(view: &NodeView, scene: &Scene) -> String {
         return role.to_owned();
     }
     // A phone omits the role, which the ring also shows.
-    if scene.viewport.is_narrow() { fault_note(view) } else { format!("{role}, {}", fault_note(view)) }
+    if scene.viewport.is_narrow() { describe_faults(view) } else { format!("{role}, {}", describe_faults(view)) }
 }
 
 /// Returns the positions of a node's log and label, and the label's `text-anchor`.
@@ -314,26 +320,26 @@ const fn cell_size(frame: Viewport) -> f32 {
 
 /// Draws a node's label and the last `cells` cells of its log.
 #[must_use]
-pub(crate) fn draw_log_beside(view: &NodeView, scene: &Scene, cells: usize) -> Markup {
+pub(crate) fn draw_label_and_log(view: &NodeView, scene: &Scene, cells: usize) -> Markup {
     let size = cell_size(scene.viewport);
     let hidden = view.log.cells.len().saturating_sub(cells);
     let cells = &view.log.cells[hidden..];
     let (log, words, anchor) =
         log_and_label_placement(scene.position(view.id), scene.label_sides[view.id.index()], cells.len(), scene);
-    let bar = commit_index_bar(cells, view.log.commit_index, size);
+    let bar = commit_bar_path(cells, view.log.commit_index, size);
     html! {
         g.strip {
             g transform={ "translate(" (Coord(log.x)) " " (Coord(log.y)) ")" } {
             @if !cells.is_empty() && (hidden > 0 || cells.first().is_some_and(|c| c.index > 1)) { path.more d="M-13 8.5h2m2 0h2m2 0h2" {} }
-            @for (i, c) in cells.iter().enumerate() { (log_cell(c, i as f32 * (size + 2.0), size)) }
+            @for (i, c) in cells.iter().enumerate() { (draw_log_cell(c, i as f32 * (size + 2.0), size)) }
             @if !bar.is_empty() { path.commit-bar d=(bar) {} }
             }
-            text.role x=(Coord(words.x)) y=(Coord(words.y)) text-anchor=(anchor) { (status_label(view, scene)) }
+            text.role x=(Coord(words.x)) y=(Coord(words.y)) text-anchor=(anchor) { (status_text(view, scene)) }
         }
     }
 }
 
-fn log_cell(cell: &LogCell, x: f32, size: f32) -> Markup {
+fn draw_log_cell(cell: &LogCell, x: f32, size: f32) -> Markup {
     let known = if cell.committed { "is-known" } else { "is-held" };
     html! {
         g.cell.(known).(epoch_class(cell.epoch)) {
@@ -348,7 +354,7 @@ fn log_cell(cell: &LogCell, x: f32, size: f32) -> Markup {
 }
 
 /// Returns the bar after the last cell that the node knows is committed.
-fn commit_index_bar(cells: &[LogCell], settled: u64, size: f32) -> String {
+fn commit_bar_path(cells: &[LogCell], settled: u64, size: f32) -> String {
     let known = cells.iter().filter(|c| c.index <= settled).count();
     if known == 0 {
         return String::new();
@@ -358,19 +364,25 @@ fn commit_index_bar(cells: &[LogCell], settled: u64, size: f32) -> String {
 }
 
 /// Returns a client's accessible name.
-pub(super) fn client_name(view: &ClientView) -> String {
+pub(super) fn client_aria_label(view: &ClientView) -> String {
     let waits = view.pending_op.as_ref().map_or_else(String::new, |(op, _)| [", waits for ", op].concat());
     ["Client ", &view.name, &waits].concat()
 }
 
 /// Draws a client as a square, with the scene's `note`, or else with its pending operation if that fits.
 #[must_use]
-pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool, note: Option<Markup>) -> Markup {
+pub(crate) fn draw_client_square(
+    view: &ClientView,
+    scene: &Scene,
+    now: Time,
+    selected: bool,
+    note: Option<Markup>,
+) -> Markup {
     let (at, half) = (scene.position(view.id), scene.client_half_size);
     let (width, _) = scene.viewport.size();
     let (x, anchor) = if at.x < width / 2.0 { (at.x - 17.0, "start") } else { (at.x + 17.0, "end") };
     let small = scene.viewport.is_narrow();
-    let room = half > 12.0 && !small && scene.is_free_above(view.id);
+    let room = half > 12.0 && !small && scene.has_room_above(view.id);
     let is_long = name::is_too_long_for_square(&view.name);
     let short_name = if is_long { name::shorten(&view.name, 2) } else { view.name.clone() };
     let (letter, index) = split_name(&short_name);
@@ -379,7 +391,7 @@ pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool
         g {
             // The pending operation's text changes constantly, so it is outside the button, whose name has it too.
             g.client data-client=(view.name) data-process=(view.id.0)
-                role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| client_name(view))]
+                role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| client_aria_label(view))]
                 aria-pressed=[live.then_some(if selected { "true" } else { "false" })] transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
                 @if live && half > 12.0 { circle.hit r="20" {} }
                 rect x=(Coord(-half)) y=(Coord(-half)) width=(Coord(2.0 * half)) height=(Coord(2.0 * half)) {}
@@ -388,9 +400,9 @@ pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool
                 } @else if half > 9.0 {
                     text.pt-term y="3.8" { (index) }
                 }
-                @if selected { path.select d=(selection_brackets(half + 4.0, half * 0.45)) {} }
+                @if selected { path.select d=(selection_brackets_path(half + 4.0, half * 0.45)) {} }
             }
-            @if is_long && half > 12.0 && note.is_none() { (name::below_square(&view.name, view.id, scene)) }
+            @if is_long && half > 12.0 && note.is_none() { (name::draw_client_name(&view.name, view.id, scene)) }
             // A live lab hides these elements instead of removing them, because it needs them often.
             @if let Some(note) = note {
                 (note)
@@ -408,7 +420,7 @@ pub(crate) fn client(view: &ClientView, scene: &Scene, now: Time, selected: bool
 
 /// Draws a person, centred on the origin.
 #[must_use]
-pub(crate) fn person_icon() -> Markup {
+pub(crate) fn draw_person_icon() -> Markup {
     html! {
         path.person d="M-13 17L-7.5-2.5H7.5L13 17Z" {}
         circle.person cy="-10.5" r="7.2" {}
@@ -431,7 +443,7 @@ pub(crate) const fn outcome_class(ended: Option<Verdict>) -> &'static str {
 
 /// Returns how long a client must wait before its last outcome gives way to "waiting", so that quick requests don't
 /// flicker. The delay is constant in real time, at any playback speed.
-pub(crate) const fn flicker_delay(slowed: u32) -> Span {
+pub(crate) const fn anti_flicker_delay(slowed: u32) -> Span {
     const REAL: Span = Span::from_millis(150);
     if slowed == 0 { Span(REAL.0 * 5) } else { Span(REAL.0 / slowed as u64) }
 }
@@ -481,7 +493,7 @@ fn client_spacing(scene: &Scene, client: ProcessId) -> f32 {
 
 /// Draws a named client as a person: icon, name and, if there is room, status.
 #[must_use]
-pub(crate) fn draw_client_figure(
+pub(crate) fn draw_client_as_person(
     view: &ClientView,
     who: NamedClient<'_>,
     scene: &Scene,
@@ -500,7 +512,9 @@ pub(crate) fn draw_client_figure(
     let (named, close) = (half > 12.0, note.is_some() || client_spacing(scene, view.id) < 66.0);
     // When clients are close together, the name goes beside the icon and nothing else fits.
     let name_at = match (left, close) {
-        (_, false) if at.y + 38.0 > height || left && scene.viewport.is_bare() && at.y < 90.0 => point(x, at.y - 22.0),
+        (_, false) if at.y + 38.0 > height || left && scene.viewport.fits_only_rings() && at.y < 90.0 => {
+            point(x, at.y - 22.0)
+        }
         (_, false) => point(x, at.y + 36.0),
         (true, true) => point(at.x + 19.0, at.y + 9.0),
         (false, true) => point(at.x - 19.0, at.y + 9.0),
@@ -524,8 +538,8 @@ pub(crate) fn draw_client_figure(
                 aria-pressed=[live.then_some(if selected { "true" } else { "false" })]
                 transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" (scale) } {
                 @if live && named { circle.hit r="20" {} }
-                (person_icon())
-                @if selected { path.select d=(selection_brackets(half + 6.0, half * 0.45)) {} }
+                (draw_person_icon())
+                @if selected { path.select d=(selection_brackets_path(half + 6.0, half * 0.45)) {} }
             }
             @if let Some(note) = note {
                 (note)
@@ -591,11 +605,11 @@ mod tests {
 
     /// The words and the full log of each server, and what is said of each side.
     fn taken(scene: &Scene) -> Vec<Taken> {
-        let (frame, cells) = (scene.viewport, scene.viewport.visible_log_cells());
+        let (frame, cells) = (scene.viewport, scene.viewport.visible_log_cell_count());
         let mut taken = Vec::new();
         // Where there is room for rings alone, nothing stands beside them.
         // FIXME: the words of the sides do all the same, over a client and a ring.
-        if frame.is_bare() {
+        if frame.fits_only_rings() {
             return taken;
         }
         for (i, (at, side)) in scene.positions.iter().zip(&scene.label_sides).enumerate() {
@@ -664,7 +678,7 @@ mod tests {
                 inspector_groups: groups,
                 latest_timestamp: stamp,
             };
-            NamedClient::of(&view, &people, Time(1_000_000), flicker_delay(slowed))
+            NamedClient::of(&view, &people, Time(1_000_000), anti_flicker_delay(slowed))
                 .map(|who| (who.last_outcome, who.outcome_text.to_owned()))
         };
         let (open, solid) = (Some((None, String::new())), Some((Some(Verdict::Ok), "has paid".to_owned())));
@@ -682,14 +696,18 @@ mod tests {
     fn an_arc_is_as_long_as_what_is_left_of_the_timer() {
         let timer =
             TimerView { name: "election", set_at: Time(0), fires_at: Time(200_000), max_duration: Span(400_000) };
-        assert_eq!(timer_arc(timer, Time(100_000), TIMER_RADIUS), "M0-42A42 42 0 0 1 42 0", "a quarter of the ring");
-        assert_eq!(timer_arc(timer, Time(200_000), TIMER_RADIUS), "M0-42A42 42 0 0 1 0 -42", "nothing");
+        assert_eq!(
+            timer_arc_path(timer, Time(100_000), TIMER_RADIUS),
+            "M0-42A42 42 0 0 1 42 0",
+            "a quarter of the ring"
+        );
+        assert_eq!(timer_arc_path(timer, Time(200_000), TIMER_RADIUS), "M0-42A42 42 0 0 1 0 -42", "nothing");
     }
 
     #[test]
     fn ticks_go_pale_as_the_heartbeat_comes_near() {
         let timer = TimerView { name: "election", set_at: Time(0), fires_at: Time(50_000), max_duration: Span(50_000) };
-        let (gone, left) = heartbeat_ticks(timer, Time(25_000));
+        let (gone, left) = heartbeat_tick_paths(timer, Time(25_000));
         assert_eq!((gone.matches('M').count(), left.matches('M').count()), (10, 10));
     }
 }

@@ -14,19 +14,23 @@ use crate::stage::{key, transport};
 pub(crate) type Part = (&'static str, fn(&LabState) -> Markup);
 
 /// The parts of a figure that are drawn while its lab opens.
-pub(crate) const TIMELINE_PARTS: &[Part] = &[("line", line::timeline), ("playhead", line::playhead)];
+pub(crate) const TIMELINE_PARTS: &[Part] = &[("line", line::draw_static_timeline), ("playhead", line::draw_playhead)];
 
 /// The parts that are drawn on mount, because the page writes to some of them until then. All other parts are in
 /// [`crate::live::chunks`].
-pub(crate) const STATUS_PARTS: &[Part] =
-    &[("now", transport::status_line), ("heard", live_region), ("alarm", violation_alert), ("key", key::legend)];
+pub(crate) const STATUS_PARTS: &[Part] = &[
+    ("now", transport::render_status_line),
+    ("heard", render_live_region),
+    ("alarm", render_violation_alert),
+    ("key", key::render_legend),
+];
 
 /// Draws the screen reader's live region: the run's announcement and the latest notice.
-pub(crate) fn live_region(state: &LabState) -> Markup {
+pub(crate) fn render_live_region(state: &LabState) -> Markup {
     html! { p { (state.announcement.get()) } p { (state.notice.get()) } }
 }
 
 /// Draws the invariant violation that a screen reader announces at once.
-fn violation_alert(state: &LabState) -> Markup {
+fn render_violation_alert(state: &LabState) -> Markup {
     html! { (state.alert.get()) }
 }

@@ -29,7 +29,7 @@ const ROWS: [u32; 5] = [1, 2, 5, 10, 20];
 
 /// Draws the overlay for each viewport.
 #[must_use]
-pub(crate) fn request_queues(state: &LabState) -> Markup {
+pub(crate) fn draw_request_queues(state: &LabState) -> Markup {
     let (snapshot, all) = (state.snapshot.get(), state.server_requests());
     html! { @for (frame, which) in stage::viewports(state) { (draw_overlay(&all, &snapshot.view, frame, which)) } }
 }
@@ -43,7 +43,7 @@ pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport,
     let (width, height) = frame.size();
     html! {
         svg.stage-svg.(which).is-crowd[scene.is_crowd()] viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height)) aria-hidden="true" {
-            @for one in all { (server_queue_markup(one, &scene)) }
+            @for one in all { (draw_server_requests(one, &scene)) }
         }
     }
 }
@@ -72,16 +72,16 @@ pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
     lists.into_iter().flatten().collect()
 }
 
-fn server_queue_markup(one: &ServerRequests, scene: &Scene) -> Markup {
+fn draw_server_requests(one: &ServerRequests, scene: &Scene) -> Markup {
     let at = scene.position(one.server);
     html! {
-        g.work transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } { (worker_arcs(one.active, scene)) }
-        @if let Some(place) = QueueArea::of(one, scene) { (queue_dots(one.queued, &place)) }
+        g.work transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } { (draw_worker_arcs(one.active, scene)) }
+        @if let Some(place) = QueueArea::of(one, scene) { (draw_queue_dots(one.queued, &place)) }
     }
 }
 
 /// Draws an arc for each worker slot or, if concurrency is unlimited, for each active request.
-fn worker_arcs(at_work: RequestCounts, scene: &Scene) -> Markup {
+fn draw_worker_arcs(at_work: RequestCounts, scene: &Scene) -> Markup {
     let room = at_work.capacity.unwrap_or_else(|| at_work.count.max(ARCS_ANY)).max(at_work.count);
     let arcs = room.min(ARCS_MAX);
     if arcs == 0 {
@@ -142,7 +142,7 @@ impl QueueArea {
             return None;
         }
         if scene.is_crowd() {
-            let (rows, pitch) = best_row_count(room, 2.0 * scene.ring_radius, 9.0);
+            let (rows, pitch) = best_rows_and_spacing(room, 2.0 * scene.ring_radius, 9.0);
             let half = pitch * (room.div_ceil(rows) - 1) as f32 / 2.0;
             return Some(Self {
                 first_slot: point(at.x - half, at.y + scene.link_end_radius() + 4.0),
@@ -156,7 +156,7 @@ impl QueueArea {
             // A lone server has all the space below it.
             let top = at.y + scene.link_end_radius() + 18.0;
             let lines = if scene.viewport.is_narrow() { 2 } else { 1 };
-            let (rows, pitch) = best_row_count(room, width - 28.0, height - top - 18.0 * lines as f32);
+            let (rows, pitch) = best_rows_and_spacing(room, width - 28.0, height - top - 18.0 * lines as f32);
             let foot = top + pitch * rows as f32 + 12.0;
             let head = point(width - 14.0, top);
             return Some(Self {
@@ -167,7 +167,7 @@ impl QueueArea {
                 label_area: Some((point(width - 12.0, foot), lines)),
             });
         }
-        let (rows, pitch) = best_row_count(room, if scene.viewport.is_narrow() { 58.0 } else { 92.0 }, 17.0);
+        let (rows, pitch) = best_rows_and_spacing(room, if scene.viewport.is_narrow() { 58.0 } else { 92.0 }, 17.0);
         let (long, ground) = (pitch * (room.div_ceil(rows) - 1) as f32, scene.link_end_radius());
         let head = match scene.label_sides[one.server.index()] {
             LabelSide::Above => point(at.x - long / 2.0, at.y - ground - 25.0 - pitch * rows as f32),
@@ -206,14 +206,14 @@ impl QueueArea {
 
 /// Returns the row count that spreads `room` dots widest in an area, and their spacing. The spacing is rounded down to
 /// tenths, like every coordinate.
-fn best_row_count(room: u32, width: f32, height: f32) -> (u32, f32) {
+fn best_rows_and_spacing(room: u32, width: f32, height: f32) -> (u32, f32) {
     let pitch = |rows: u32| (width / room.div_ceil(rows) as f32).min(height / rows as f32).min(PITCH_MAX);
     let rows = ROWS.into_iter().fold(1, |best, rows| if pitch(rows) > pitch(best) { rows } else { best });
     (rows, (pitch(rows) * 10.0).floor() / 10.0)
 }
 
 /// Draws a dot for each queued request, and a faint one for each free slot.
-fn queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
+fn draw_queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
     let room = queue.capacity.unwrap_or(0).max(queue.count);
     let dot = |part: f32| Coord(part * place.dot_spacing.min(DOT_MAX / 0.76));
     html! {
@@ -223,7 +223,7 @@ fn queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
             @if queue.abandoned_by_caller > 0 { path.queue-hole stroke-width=(dot(0.4)) d=(place.dot_path(0, queue.abandoned_by_caller)) {} }
         }
         @if let Some((at, lines)) = place.label_area {
-            @let (waits, vain) = queue_label(queue);
+            @let (waits, vain) = queue_label_lines(queue);
             text.role x=(Coord(at.x)) y=(Coord(at.y)) text-anchor="end" {
                 (waits)
                 @if lines > 1 { tspan x=(Coord(at.x)) dy="16" { (vain) } } @else { " " (vain) }
@@ -232,7 +232,7 @@ fn queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
     }
 }
 
-fn queue_label(queue: RequestCounts) -> (String, String) {
+fn queue_label_lines(queue: RequestCounts) -> (String, String) {
     let vain = match queue.abandoned_by_caller {
         0 => String::new(),
         n => format!("{n} already timed out."),
@@ -246,17 +246,17 @@ mod tests {
 
     #[test]
     fn dots_stand_as_far_apart_as_there_is_room() {
-        assert_eq!(best_row_count(20, 560.0, 80.0), (1, 28.0), "in a line, if they can");
-        assert_eq!(best_row_count(50, 560.0, 80.0), (2, 22.4));
-        assert_eq!(best_row_count(1_000, 560.0, 80.0), (10, 5.6));
-        let (rows, pitch) = best_row_count(100, 92.0, 17.0);
+        assert_eq!(best_rows_and_spacing(20, 560.0, 80.0), (1, 28.0), "in a line, if they can");
+        assert_eq!(best_rows_and_spacing(50, 560.0, 80.0), (2, 22.4));
+        assert_eq!(best_rows_and_spacing(1_000, 560.0, 80.0), (10, 5.6));
+        let (rows, pitch) = best_rows_and_spacing(100, 92.0, 17.0);
         assert!(pitch * rows as f32 <= 17.0 && pitch * (100 / rows) as f32 <= 92.0);
     }
 
     #[test]
     fn no_queue_stands_on_another_server() {
         for count in 2..=9_u8 {
-            let mut scenario = crate::lab::fixture::lab(lesson::Size::Full).scenario;
+            let mut scenario = crate::lab::fixture::two_leaders_lab(lesson::Size::Full).scenario;
             scenario.nodes = (0..count).map(|i| char::from(b'A' + i).to_string()).collect();
             (scenario.clients, scenario.script) = (Vec::new(), Vec::new());
             let scene = Scene::of(&scenario.start().unwrap().view(), Viewport::WIDE);

@@ -14,11 +14,11 @@ use sim::Time;
 use crate::dom::number::{Coord, Percent};
 use crate::lab::state::LabState;
 use crate::stage::timeline::line::format_time;
-use crate::stage::words::{caption, process_names};
+use crate::stage::words::{process_names, render_caption};
 
 /// Draws the strip, or nothing if the lesson has no tallies, shelf or ledger.
 #[must_use]
-pub(crate) fn business_impact(state: &LabState) -> Markup {
+pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     let (stake, snapshot) = (&state.lesson_text.stake, state.snapshot.get());
     if stake.tallies.is_empty() && stake.shelf.is_none() && stake.ledger.is_none() {
         return html! {};
@@ -28,12 +28,12 @@ pub(crate) fn business_impact(state: &LabState) -> Markup {
         now.outcome_counts.iter().map(|one| one.succeeded.max(one.refused_or_failed + one.timed_out)),
     );
     html! {
-        div.stakes role="img" aria-label=(ledger_description(stake, &now, &names)) {
+        div.stakes role="img" aria-label=(business_impact_text(stake, &now, &names)) {
             @let counted = stake.tallies.iter().zip(&now.outcome_counts);
             @if stake.tallies.len() > TALLIES_MAX {
-                div.outcomes { @for (words, one) in counted { (outcome_bar(words, *one)) } }
+                div.outcomes { @for (words, one) in counted { (render_outcome_bar(words, *one)) } }
             } @else {
-                @for (words, one) in counted { (tally(words, *one, worth)) }
+                @for (words, one) in counted { (render_tally(words, *one, worth)) }
             }
             @let is_scaled = worth > 1 && stake.tallies.len() <= TALLIES_MAX;
             @let period = state.judged_period().filter(|_| !stake.tallies.is_empty());
@@ -44,8 +44,8 @@ pub(crate) fn business_impact(state: &LabState) -> Markup {
                     @if is_scaled { "Each stroke stands for " (worth) "." }
                 }
             }
-            @if let Some(words) = &stake.shelf { (stock_per_side(words, &now, &names)) }
-            @if let Some(words) = &stake.ledger { (ledger(words, &now.ledger, &stake.people, snapshot.end)) }
+            @if let Some(words) = &stake.shelf { (render_stock_per_side(words, &now, &names)) }
+            @if let Some(words) = &stake.ledger { (render_ledger(words, &now.ledger, &stake.people, snapshot.end)) }
         }
     }
 }
@@ -74,49 +74,49 @@ fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
 }
 
 /// Draws two rows: accepted requests, and the rest. Timed-out requests are dashed.
-fn tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
+fn render_tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
     let (yes, no) = (one.succeeded.div_ceil(worth), one.refused_or_failed.div_ceil(worth));
     let all = no + one.timed_out.div_ceil(worth);
     html! {
         div.tally {
-            b { (caption(&words.accepted)) }
-            (tally_area(&html! { path.is-yes d=(tally_marks(0, yes, 0.0)) {} }))
+            b { (render_caption(&words.accepted)) }
+            (draw_tally_area(&html! { path.is-yes d=(tally_marks_path(0, yes, 0.0)) {} }))
             b { (one.succeeded) }
-            span { (caption(&words.refused)) }
-            (tally_area(&html! { path.is-no d=(tally_marks(0, no, LEANS)) {} path.is-untold d=(tally_marks(no, all, 0.0)) {} }))
+            span { (render_caption(&words.refused)) }
+            (draw_tally_area(&html! { path.is-no d=(tally_marks_path(0, no, LEANS)) {} path.is-untold d=(tally_marks_path(no, all, 0.0)) {} }))
             span { (one.refused_or_failed + one.timed_out) }
         }
     }
 }
 
 /// Draws one bar, split into accepted requests and the rest.
-fn outcome_bar(words: &Tally, one: OutcomeCounts) -> Markup {
+fn render_outcome_bar(words: &Tally, one: OutcomeCounts) -> Markup {
     let (yes, no) = (one.succeeded, one.refused_or_failed + one.timed_out);
     let share = |count: u32| Percent(count as f32 / (yes + no).max(1) as f32);
     html! {
         div {
-            p { b { (caption(&words.accepted)) } " " b { (yes) } }
+            p { b { (render_caption(&words.accepted)) } " " b { (yes) } }
             svg { rect width=(share(yes)) height="100%" {} rect.is-no x=(share(yes)) width=(share(no)) height="100%" {} }
-            p.is-no[no > 0] { span { (caption(&words.refused)) } " " span { (no) } }
+            p.is-no[no > 0] { span { (render_caption(&words.refused)) } " " span { (no) } }
         }
     }
 }
 
 /// Wraps tally marks in an SVG that stretches to the available width.
-fn tally_area(strokes: &Markup) -> Markup {
-    html! { svg.strokes viewBox={ "0 0 " (Coord(tally_mark_position(ROOM))) " " (Coord(HIGH)) } preserveAspectRatio="none" { (strokes) } }
+fn draw_tally_area(strokes: &Markup) -> Markup {
+    html! { svg.strokes viewBox={ "0 0 " (Coord(tally_mark_x(ROOM))) " " (Coord(HIGH)) } preserveAspectRatio="none" { (strokes) } }
 }
 
 /// Returns the x of the nth mark.
-fn tally_mark_position(nth: u32) -> f32 {
+fn tally_mark_x(nth: u32) -> f32 {
     nth as f32 * PITCH + (nth / 5) as f32 * GROUP + 1.0
 }
 
 /// Returns the path of marks `from..to`, in groups of five, slanted by `leans`.
-fn tally_marks(from: u32, to: u32, leans: f32) -> String {
+fn tally_marks_path(from: u32, to: u32, leans: f32) -> String {
     let mut path = String::new();
     for nth in from..to {
-        let _ = write!(path, "M{} {}l{} -{}", Coord(tally_mark_position(nth)), Coord(HIGH), Coord(leans), Coord(HIGH));
+        let _ = write!(path, "M{} {}l{} -{}", Coord(tally_mark_x(nth)), Coord(HIGH), Coord(leans), Coord(HIGH));
     }
     path
 }
@@ -130,19 +130,19 @@ pub(crate) const ITEM_WIDTH: f32 = 34.0;
 pub(crate) const ITEM_HEIGHT: f32 = 42.0;
 
 /// Draws a shelf for each side of a partition.
-fn stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) -> Markup {
+fn render_stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) -> Markup {
     let sides = &now.stock_per_partition;
     html! {
         div.shelves {
             @for (nth, side) in sides.iter().enumerate() {
                 div.shelf {
-                    p.shelf-head { b { (side_label(words, side, sides.len(), names).replace(" sees", ":").replace(" see", ":")) } " " span { (caption(&words.things)) } }
+                    p.shelf-head { b { (shelf_heading_text(words, side, sides.len(), names).replace(" sees", ":").replace(" see", ":")) } " " span { (render_caption(&words.things)) } }
                     strong { (format_signed(side.net_stock())) }
-                    (stock_icons(words.thing, side))
+                    (draw_stock_icons(words.thing, side))
                     p.shelf-note {
                         @if side.sold > 0 { span { (side.sold) " sold" } }
                         @if side.oversold > 0 { " " span.is-owed { (side.oversold) " sold, but never existed" } }
-                        @if let Some(excess) = unnoticed_oversale(now).filter(|_| nth + 1 == sides.len()) {
+                        @if let Some(excess) = unnoticed_oversold_count(now).filter(|_| nth + 1 == sides.len()) {
                             " " span.is-owed { (now.items_sold) " in all, " (excess) " too many" }
                         }
                     }
@@ -153,7 +153,7 @@ fn stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) -> Mark
 }
 
 /// Returns how many items too many the sides of a partition have sold together, while none of them can tell.
-fn unnoticed_oversale(now: &BusinessImpact) -> Option<u32> {
+fn unnoticed_oversold_count(now: &BusinessImpact) -> Option<u32> {
     let sides = &now.stock_per_partition;
     let existed = sides.iter().map(|side| side.in_stock + side.sold).max()?;
     let is_unnoticed = sides.len() > 1 && sides.iter().all(|side| side.oversold == 0);
@@ -161,7 +161,7 @@ fn unnoticed_oversale(now: &BusinessImpact) -> Option<u32> {
 }
 
 /// Returns a shelf's heading: `The west sees`, `Both sides see`, `A sees`.
-fn side_label(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> String {
+fn shelf_heading_text(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> String {
     if let Some((name, _)) = words.sides.iter().find(|(_, members)| *members == side.partition_servers) {
         return [name, " sees"].concat();
     }
@@ -184,7 +184,7 @@ fn format_signed(number: i64) -> String {
 }
 
 /// Draws items in stock solid, sold ones pale and oversold ones dashed. Large counts become tally marks.
-fn stock_icons(thing: Thing, side: &StockView) -> Markup {
+fn draw_stock_icons(thing: Thing, side: &StockView) -> Markup {
     let groups = [("is-there", side.in_stock), ("is-gone", side.sold), ("is-owed", side.oversold)];
     let all: u32 = groups.iter().map(|(_, count)| count).sum();
     if all > THINGS_MAX {
@@ -195,8 +195,8 @@ fn stock_icons(thing: Thing, side: &StockView) -> Markup {
             Some((from, *end))
         });
         let ends: Vec<(u32, u32)> = ends.collect();
-        return tally_area(&html! {
-            @for ((class, _), (from, to)) in groups.iter().zip(ends) { path.(class) d=(tally_marks(from, to, 0.0)) {} }
+        return draw_tally_area(&html! {
+            @for ((class, _), (from, to)) in groups.iter().zip(ends) { path.(class) d=(tally_marks_path(from, to, 0.0)) {} }
         });
     }
     let each = groups.iter().flat_map(|(class, count)| (0..*count).map(move |_| *class));
@@ -204,14 +204,14 @@ fn stock_icons(thing: Thing, side: &StockView) -> Markup {
     html! {
         svg.things viewBox={ "0 0 " (width) " " (Coord(ITEM_HEIGHT)) } width=(width) height=(Coord(ITEM_HEIGHT)) {
             @for (nth, class) in each.enumerate() {
-                path.(class) transform={ "translate(" (Coord(ITEM_WIDTH * (nth as f32 + 0.5))) " " (ground) ")" } d=(item_icon(thing)) {}
+                path.(class) transform={ "translate(" (Coord(ITEM_WIDTH * (nth as f32 + 0.5))) " " (ground) ")" } d=(item_icon_path(thing)) {}
             }
         }
     }
 }
 
 /// Returns an item's path, with the origin at its bottom centre.
-pub(crate) const fn item_icon(thing: Thing) -> &'static str {
+pub(crate) const fn item_icon_path(thing: Thing) -> &'static str {
     match thing {
         Thing::Lamp => "M-7.5-40H7.5L14-20H-14ZM-1.1-20H1.1V-4.5H-1.1ZM-8.5-4.5H8.5V-1H-8.5Z",
         Thing::Parcel => "M-14-26H-2V-1H-14ZM2-26H14V-1H2ZM-2-26H2V-1H-2Z",
@@ -227,13 +227,13 @@ pub(crate) const fn item_icon(thing: Thing) -> &'static str {
 const ROWS: usize = 3;
 
 /// Draws the amounts reported to clients beside those that the servers recorded.
-fn ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time) -> Markup {
+fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time) -> Markup {
     html! {
         div.ledger {
             @for (title, rows) in [(&words.told, &ledger.reported_to_clients), (&words.recorded, &ledger.recorded_by_servers)] {
                 div {
-                    b { (caption(title)) }
-                    (amount_cells(rows, people, end))
+                    b { (render_caption(title)) }
+                    (render_ledger_rows(rows, people, end))
                     p.sum { span { "Total" } " " strong { (format_signed(amounts_total(words, rows))) } }
                 }
             }
@@ -247,7 +247,7 @@ fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
     if words.counted { i64::try_from(done()).unwrap_or(i64::MAX) } else { LedgerRow::sum_successful(rows) }
 }
 
-fn amount_cells(rows: &[LedgerRow], people: &People, end: Time) -> Markup {
+fn render_ledger_rows(rows: &[LedgerRow], people: &People, end: Time) -> Markup {
     // With several people, a row shows the name. With one, it shows the time.
     let whose = |row: &LedgerRow| people.name_of(row.client).filter(|_| people.named.len() > 1);
     let shown = if rows.len() > ROWS { ROWS - 1 } else { rows.len() };
@@ -276,7 +276,7 @@ const fn discrepancy_suffix(row: &LedgerRow) -> &'static str {
 
 // The strip as text.
 
-fn ledger_description(stake: &Stake, now: &BusinessImpact, names: &[String]) -> String {
+fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -> String {
     let mut said: Vec<String> = Vec::new();
     for (words, one) in stake.tallies.iter().zip(&now.outcome_counts) {
         let (yes, no) = (one.succeeded, one.refused_or_failed + one.timed_out);
@@ -284,14 +284,14 @@ fn ledger_description(stake: &Stake, now: &BusinessImpact, names: &[String]) -> 
     }
     if let Some(words) = &stake.shelf {
         for side in &now.stock_per_partition {
-            let who = side_label(words, side, now.stock_per_partition.len(), names);
+            let who = shelf_heading_text(words, side, now.stock_per_partition.len(), names);
             let owed =
                 if side.oversold > 0 { format!(", and {} that never existed", side.oversold) } else { String::new() };
             let there = format_signed(side.net_stock());
             said.push(format!("{who} {there} {}, {} sold{owed}.", words.things, side.sold).trim_start().to_owned());
         }
         said.extend(
-            unnoticed_oversale(now).map(|excess| format!("{} sold in all, {excess} too many.", now.items_sold)),
+            unnoticed_oversold_count(now).map(|excess| format!("{} sold in all, {excess} too many.", now.items_sold)),
         );
     }
     if let Some(words) = &stake.ledger {
@@ -312,7 +312,7 @@ mod tests {
 
     #[test]
     fn strokes_stand_in_fives_and_stand_for_more_when_there_is_no_room() {
-        assert_eq!(tally_marks(3, 6, LEANS), "M14.8 14l3 -14M19.4 14l3 -14M27 14l3 -14");
+        assert_eq!(tally_marks_path(3, 6, LEANS), "M14.8 14l3 -14M19.4 14l3 -14M27 14l3 -14");
         assert_eq!([0, 100, 101, 1_001].map(|most| units_per_tally_mark([7, most].into_iter())), [1, 1, 10, 100]);
     }
 
@@ -323,7 +323,7 @@ mod tests {
         let words = Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides };
         let names = ["A", "B", "C"].map(str::to_owned);
         let seen = |members: &[u8], sides| {
-            side_label(
+            shelf_heading_text(
                 &words,
                 &StockView { partition_servers: ids(members), in_stock: 0, sold: 0, oversold: 0 },
                 sides,
@@ -340,7 +340,7 @@ mod tests {
         let side = StockView { partition_servers: Vec::new(), in_stock: 0, sold: 2, oversold: 0 };
         let excess = |items_sold| {
             let stock_per_partition = vec![side.clone(), side.clone()];
-            unnoticed_oversale(&BusinessImpact { stock_per_partition, items_sold, ..BusinessImpact::default() })
+            unnoticed_oversold_count(&BusinessImpact { stock_per_partition, items_sold, ..BusinessImpact::default() })
         };
         assert_eq!([excess(2), excess(4)], [None, Some(2)], "the first two were sold before the cut");
     }
@@ -357,7 +357,7 @@ mod tests {
             ..BusinessImpact::default()
         };
         assert_eq!(
-            ledger_description(&stake, &now, &[]),
+            business_impact_text(&stake, &now, &[]),
             "S accepted: 4. Turned away: 2. −2 lamps in stock, 2 sold, and 2 that never existed."
         );
     }

@@ -21,7 +21,7 @@ pub(crate) fn stream_key(stream: &StreamView) -> u32 {
 /// Hashes a stream's appearance.
 pub(crate) fn fingerprint_of(stream: &StreamView, scene: &Scene) -> u64 {
     let (from, to) = stream_ends(stream, scene);
-    fingerprint(&[hash_point(from), hash_point(to), width(stream.messages_per_second).to_bits().into()])
+    fingerprint(&[hash_point(from), hash_point(to), stroke_width_for_rate(stream.messages_per_second).to_bits().into()])
 }
 
 pub(crate) fn draw(stream: &StreamView, scene: &Scene) -> Markup {
@@ -29,7 +29,7 @@ pub(crate) fn draw(stream: &StreamView, scene: &Scene) -> Markup {
     let turn = from.direction_degrees(to);
     html! {
         g.stream.(stream_class(&stream.shape)) data-stream=(stream.kind) {
-            path.stream-line d=(line_path(from, to)) stroke-width=(Coord(width(stream.messages_per_second))) {}
+            path.stream-line d=(line_path(from, to)) stroke-width=(Coord(stroke_width_for_rate(stream.messages_per_second))) {}
             path.stream-head d="M-7-4 0 0-7 4Z" transform={ "translate(" (Coord(to.x)) " " (Coord(to.y)) ") rotate(" (Coord(turn)) ")" } {}
         }
     }
@@ -53,7 +53,7 @@ fn stream_ends(stream: &StreamView, scene: &Scene) -> (Point, Point) {
 }
 
 /// Returns a stroke width that grows by one for each doubling of the rate, from about 25 a second.
-fn width(rate: u32) -> f32 {
+fn stroke_width_for_rate(rate: u32) -> f32 {
     let doublings = rate.max(1).ilog2();
     let rest = rate as f32 / (1_u32 << doublings) as f32 - 1.0;
     // Round to halves, so that a stream is redrawn less often.
@@ -66,7 +66,10 @@ mod tests {
 
     #[test]
     fn a_stream_is_a_unit_wider_for_each_doubling() {
-        assert_eq!([0, 1, 64, 128, 1_024, 2_048, 1 << 20].map(width), [1.0, 1.0, 2.0, 3.0, 6.0, 7.0, 9.0]);
-        assert_eq!(width(96), 2.5);
+        assert_eq!(
+            [0, 1, 64, 128, 1_024, 2_048, 1 << 20].map(stroke_width_for_rate),
+            [1.0, 1.0, 2.0, 3.0, 6.0, 7.0, 9.0]
+        );
+        assert_eq!(stroke_width_for_rate(96), 2.5);
     }
 }

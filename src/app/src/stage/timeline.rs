@@ -67,7 +67,7 @@ fn rounded_end_time(frontier: Time, end: Time) -> Time {
 }
 
 /// Returns a span that the lesson's story nearly fills. A run that continues past it gets a round span.
-fn span_around(story: Time, frontier: Time, end: Time) -> Time {
+fn end_time_for_story(story: Time, frontier: Time, end: Time) -> Time {
     let wanted = (story.0 + story.0 / 6).max(1);
     let step = 10_u64.pow(wanted.ilog10()).div_ceil(4);
     let span = wanted.div_ceil(step) * step;
@@ -133,7 +133,7 @@ impl LanesLayout {
 
 /// Draws the part of the lanes that doesn't depend on the cursor.
 #[must_use]
-pub(crate) fn lanes(state: &LabState) -> Markup {
+pub(crate) fn draw_static_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let plan = LanesLayout::of(&snapshot);
     html! {
@@ -148,16 +148,16 @@ pub(crate) fn lanes(state: &LabState) -> Markup {
 
 /// Draws the cursor-dependent layer over the lanes: terms, branches and the cursor line.
 #[must_use]
-pub(crate) fn lanes_overlay(state: &LabState) -> Markup {
+pub(crate) fn draw_lanes_overlay(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (plan, now) = (LanesLayout::of(&snapshot), snapshot.view.at);
     html! {
         @for &(width, class) in chart_widths(state) {
             @let axis = width.axis(snapshot.overview.simulated_until, snapshot.end);
             svg class={ "overview-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(plan.height)) } aria-hidden="true" {
-                (future_overlay(axis, &plan, now))
-                (marks::epoch_labels(&snapshot.overview, axis, &plan, snapshot.view.epoch_word, now))
-                (runs::branch_lines(&snapshot, axis, &plan))
+                (draw_future_overlay(axis, &plan, now))
+                (marks::draw_epoch_labels(&snapshot.overview, axis, &plan, snapshot.view.epoch_word, now))
+                (runs::draw_branch_tree(&snapshot, axis, &plan))
                 path.cursor-line data-lanes-now d={ "M0 18V" (Coord(plan.ruler_y)) } transform={ "translate(" (Coord(axis.x(now))) " 0)" } {}
             }
         }
@@ -165,7 +165,7 @@ pub(crate) fn lanes_overlay(state: &LabState) -> Markup {
 }
 
 /// Draws the veil that fades everything after the cursor to 42 %. It moves in every frame.
-fn future_overlay(axis: Axis, plan: &LanesLayout, now: Time) -> Markup {
+fn draw_future_overlay(axis: Axis, plan: &LanesLayout, now: Time) -> Markup {
     let (top, width) = (plan.lane_y(0) - LANE / 2.0, axis.right - axis.left + 4.0);
     let height = plan.ruler_y - top - 1.0;
     html! {
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn a_story_fills_its_axis_until_the_run_goes_on_past_it() {
-        let span = |story, frontier| span_around(Time(story), Time(frontier), Time(60_000_000)).0 / 1_000;
+        let span = |story, frontier| end_time_for_story(Time(story), Time(frontier), Time(60_000_000)).0 / 1_000;
         assert_eq!([0, 5_157_000, 6_400_000].map(|frontier| span(5_157_000, frontier)), [6_250, 6_250, 10_000]);
         assert_eq!([span(137_000, 0), span(59_000_000, 0)], [175, 60_000]);
     }

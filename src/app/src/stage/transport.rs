@@ -26,7 +26,7 @@ pub(crate) fn effective_slowdown(state: &LabState) -> f64 {
 }
 
 /// Draws the speed selector.
-pub(crate) fn speed_select(state: &LabState) -> Markup {
+pub(crate) fn render_speed_select(state: &LabState) -> Markup {
     let slowed = state.slowdown.get();
     // With a calendar, a year passes in seconds, so "real time" would be wrong.
     let is_compressed = state.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_some());
@@ -40,7 +40,7 @@ pub(crate) fn speed_select(state: &LabState) -> Markup {
 /// Draws the latest notice, or else the latest event, in the lesson's narration or in generic wording. It is empty
 /// while the code that describes events is loading.
 #[must_use]
-pub(crate) fn status_line(state: &LabState) -> Markup {
+pub(crate) fn render_status_line(state: &LabState) -> Markup {
     let said = state.notice.get();
     let snapshot = state.snapshot.get();
     let names = words::process_names(&snapshot.view);
@@ -48,7 +48,7 @@ pub(crate) fn status_line(state: &LabState) -> Markup {
         return html! { (state.in_lesson_terms(&said, &names)) };
     }
     if !state.playing.get()
-        && let Some(verdict) = failure_verdict(state)
+        && let Some(verdict) = render_failure_verdict(state)
     {
         return verdict;
     }
@@ -59,21 +59,22 @@ pub(crate) fn status_line(state: &LabState) -> Markup {
         .lesson_sentence_at(snapshot.view.at)
         .filter(|told| broken.is_none() || headline.as_ref().is_some_and(|headline| headline.at <= told.at));
     let lessons = outcome.as_ref().or(told);
-    let reached = state.last_reached_goal().filter(|_| said == PASSED_NOTICE && broken.is_none() && outcome.is_none());
+    let reached =
+        state.last_reached_goal_text().filter(|_| said == PASSED_NOTICE && broken.is_none() && outcome.is_none());
     let asks = state
         .event_to_explain(lessons.filter(|said| broken.is_none() || !said.why.is_empty()))
         .filter(|_| reached.is_none());
     let waits = outcome.is_none()
         && !state.playing.get()
         && state.with_script(|script| script.iter().any(|act| act.by == By::Reader && act.at == snapshot.view.at));
-    let say = |text: &str| words::narration_markup(state, text, &names);
+    let say = |text: &str| words::render_narration(state, text, &names);
     let last = snapshot.recent_events.last();
     html! {
         @if let Some(promise) = broken.filter(|_| said != PASSED_NOTICE) { span.broken { "Broken promise: " (state.in_lesson_terms(promise, &names)) "." } " " } @else if !said.is_empty() { b { (said) } " " }
         @if let Some(goal) = reached {
-            "Goal reached: " (words::caption(goal)) "."
+            "Goal reached: " (words::render_caption(goal)) "."
         } @else if let Some(told) = lessons {
-            (words::caption(&told.text))
+            (words::render_caption(&told.text))
         } @else if let Some(headline) = &headline {
             (say(&headline.text))
         } @else if last.is_some_and(|last| last.text.is_empty()) {
@@ -98,10 +99,10 @@ fn is_startup(event: &EventView) -> bool {
 
 /// Lists the missed goals, if a challenge's run has ended without passing.
 #[must_use]
-pub(crate) fn failure_verdict(state: &LabState) -> Option<Markup> {
-    let missed = state.missed_goals();
+pub(crate) fn render_failure_verdict(state: &LabState) -> Option<Markup> {
+    let missed = state.missed_goal_texts();
     (!missed.is_empty()).then(|| {
-        html! { b { "Not passed." } " Not achieved:" @for goal in missed { " “" (words::caption(goal)) "”." } }
+        html! { b { "Not passed." } " Not achieved:" @for goal in missed { " “" (words::render_caption(goal)) "”." } }
     })
 }
 

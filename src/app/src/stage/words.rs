@@ -6,7 +6,7 @@ use model::view::{MessageShape, NodeView, Role, Status, StreamView};
 use model::words::{epoch_ring_label, join_with_and};
 use sim::{By, ProcessId};
 
-use crate::dom::number::ms;
+use crate::dom::number::whole_ms;
 use crate::lab::state::LabState;
 use crate::stage::scene::connected_components;
 
@@ -19,13 +19,13 @@ pub(crate) fn process_names(view: &View) -> Vec<String> {
 /// Returns a node's accessible name: `Node D, term 3: leader. 7 log entries, 4 known committed.` It contains the
 /// visible text verbatim, so that voice control users can say what they see.
 #[must_use]
-pub(crate) fn node_name(node: &NodeView, epoch_word: &str) -> String {
+pub(crate) fn node_accessible_name(node: &NodeView, epoch_word: &str) -> String {
     if node.status == Status::Down {
-        return format!("Node {}, down: crashed.{}", node.name, log_words(node));
+        return format!("Node {}, down: crashed.{}", node.name, log_summary_text(node));
     }
     let paused = if node.status == Status::Paused { ", paused" } else { "" };
     let role = node.role_name.to_ascii_lowercase();
-    format!("Node {}{}: {role}{paused}.{}", node.name, epoch_suffix(node, epoch_word), log_words(node))
+    format!("Node {}{}: {role}{paused}.{}", node.name, epoch_suffix(node, epoch_word), log_summary_text(node))
 }
 
 /// Returns `, term 3` if the protocol has epochs, or else the node's timestamp, if any.
@@ -38,7 +38,7 @@ fn epoch_suffix(node: &NodeView, epoch_word: &str) -> String {
     }
 }
 
-fn log_words(node: &NodeView) -> String {
+fn log_summary_text(node: &NodeView) -> String {
     match usize::try_from(node.log.len()).unwrap_or(usize::MAX) {
         _ if !node.keeps_log => String::new(),
         0 => " Empty log.".to_owned(),
@@ -69,7 +69,7 @@ fn member_names(names: &[String], ids: &[ProcessId]) -> String {
 
 /// Returns the stage's accessible name: node count, time and leaders.
 #[must_use]
-pub(crate) fn stage_name(view: &View) -> String {
+pub(crate) fn stage_accessible_name(view: &View) -> String {
     [&pluralize(visible_servers(view).len(), "node", "nodes"), " at ", &view.moment(view.at), ". ", &leaders_text(view)]
         .concat()
         .trim_end()
@@ -100,7 +100,7 @@ pub(crate) fn leaders_text(view: &View) -> String {
 
 /// Names the leaders as briefly as possible.
 #[must_use]
-pub(crate) fn leaders_short(view: &View) -> String {
+pub(crate) fn short_leaders_text(view: &View) -> String {
     let each: Vec<String> =
         leading_nodes(view).map(|n| format!("{} leads in {} {}", n.name, view.epoch_word, n.epoch)).collect();
     if each.is_empty() { "No node leads.".to_owned() } else { format!("{}.", join_with_and(&each)) }
@@ -124,7 +124,7 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
         let sides: Vec<String> = c.sides.iter().map(|s| member_names(&names, s)).collect();
         said.push(format!(
             "At {} ms {by} {}. {} in one direction each are still severed.",
-            ms(c.since),
+            whole_ms(c.since),
             sides.join(" from "),
             pluralize(c.links.len(), "link", "links")
         ));
@@ -137,19 +137,19 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
     said.extend(view.nodes.iter().filter(|n| !n.hidden).map(|n| {
         let timer = n.election_timer.filter(|_| n.heartbeat_timer.is_none() && n.status == Status::Up);
         let waits = timer.map(|t| format!(" Its timer runs out in {} ms.", t.fires_at.since(view.at).0 / 1_000));
-        format!("{}{}", node_name(n, view.epoch_word), waits.unwrap_or_default())
+        format!("{}{}", node_accessible_name(n, view.epoch_word), waits.unwrap_or_default())
     }));
     for c in view.clients.iter().filter(|c| c.pending_op.is_some()) {
         if let Some((op, since)) = &c.pending_op {
             said.push(format!("Client {} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
         }
     }
-    said.push(if view.message_streams.is_empty() { on_the_way(view) } else { streams_text(view, &names) });
+    said.push(if view.message_streams.is_empty() { messages_in_flight_text(view) } else { streams_text(view, &names) });
     let broken: Vec<String> = view
         .invariants
         .iter()
         .filter_map(|p| {
-            p.violation.as_ref().map(|b| format!("{} broke at {} ms: {}.", p.name, ms(b.at), b.description))
+            p.violation.as_ref().map(|b| format!("{} broke at {} ms: {}.", p.name, whole_ms(b.at), b.description))
         })
         .collect();
     match (broken.is_empty(), view.invariants.is_empty()) {
@@ -168,7 +168,7 @@ fn streams_text(view: &View, names: &[String]) -> String {
     format!("Messages a second: {}.", join_with_and(&each))
 }
 
-fn on_the_way(view: &View) -> String {
+fn messages_in_flight_text(view: &View) -> String {
     let mut kinds: Vec<(&str, usize)> = Vec::new();
     for m in &view.messages {
         let kind = if matches!(m.shape, MessageShape::Heartbeat) { "heartbeat" } else { m.kind };
@@ -187,27 +187,27 @@ fn on_the_way(view: &View) -> String {
 
 /// Formats an event with its time, for a screen reader's log.
 #[must_use]
-pub(crate) fn event_line(view: &View, event: &model::view::EventView) -> String {
+pub(crate) fn timed_event_text(view: &View, event: &model::view::EventView) -> String {
     [&view.moment(event.at), ": ", &event.text].concat()
 }
 
 /// Draws a title as a link to its own anchor.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub(crate) fn self_link(id: &str, title: &str) -> Markup {
+pub(crate) fn render_self_link(id: &str, title: &str) -> Markup {
     html! { a href={ "#" (id) } { (title) } }
 }
 
 /// Styles the process names in a text as in the picture.
 #[must_use]
-pub(crate) fn with_styled_names(text: &str, names: &[String]) -> Markup {
+pub(crate) fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
     let mut out = String::new();
     let mut rest = text;
     while !rest.is_empty() {
         let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
         let (word, tail) = rest.split_at(end);
         if names.iter().any(|n| n == word) {
-            styled_name(word).render_to(&mut out);
+            render_process_name(word).render_to(&mut out);
         } else {
             word.render_to(&mut out);
         }
@@ -220,8 +220,8 @@ pub(crate) fn with_styled_names(text: &str, names: &[String]) -> Markup {
 
 /// Renders a sentence about the run, with the lesson's names for its people.
 #[must_use]
-pub(crate) fn narration_markup(state: &LabState, text: &str, names: &[String]) -> Markup {
-    with_styled_names(&state.in_lesson_terms(text, names), names)
+pub(crate) fn render_narration(state: &LabState, text: &str, names: &[String]) -> Markup {
+    render_with_styled_names(&state.in_lesson_terms(text, names), names)
 }
 
 /// Whether a character can be part of a name. Unicode's tables would add too much to the WASM.
@@ -231,14 +231,14 @@ const fn is_name_char(c: char) -> bool {
 
 /// Renders a caption, in which `*A*` marks a node's name and backticks mark code.
 #[must_use]
-pub(crate) fn caption(text: &str) -> Markup {
+pub(crate) fn render_caption(text: &str) -> Markup {
     html! {
         @for (i, part) in text.split('`').enumerate() {
             @if i % 2 == 1 {
                 code { (part) }
             } @else {
                 @for (i, part) in part.split('*').enumerate() {
-                    @if i % 2 == 1 { span.nd { (part) } } @else { (with_subscript_elements(part)) }
+                    @if i % 2 == 1 { span.nd { (part) } } @else { (render_with_subscripts(part)) }
                 }
             }
         }
@@ -246,7 +246,7 @@ pub(crate) fn caption(text: &str) -> Markup {
 }
 
 /// Turns subscript digits into `<sub>` elements, because the fonts' Latin subsets lack them.
-fn with_subscript_elements(text: &str) -> Markup {
+fn render_with_subscripts(text: &str) -> Markup {
     html! {
         @for c in text.chars() {
             @if ('₀'..='₉').contains(&c) { sub { (u32::from(c) - u32::from('₀')) } } @else { (c) }
@@ -263,7 +263,7 @@ pub(crate) fn split_name(name: &str) -> (&str, &str) {
 
 /// Styles a process's name as in the picture. In a live lab it is marked as not to be translated.
 #[must_use]
-pub(crate) fn styled_name(name: &str) -> Markup {
+pub(crate) fn render_process_name(name: &str) -> Markup {
     let (letter, index) = split_name(name);
     let translate = cfg!(feature = "csr").then_some("no");
     html! { span.nd translate=[translate] { (letter) } @if !index.is_empty() { sub { (index) } } }
@@ -283,7 +283,7 @@ mod tests {
 
     #[test]
     fn a_caption_sets_names_and_their_figures() {
-        let set = caption("*c*₁ reads `x` < *A*").into_string();
+        let set = render_caption("*c*₁ reads `x` < *A*").into_string();
         assert_eq!(set, r#"<span class="nd">c</span><sub>1</sub> reads <code>x</code> &lt; <span class="nd">A</span>"#);
     }
 }

@@ -204,8 +204,8 @@ fn document(context: &Context, title: &str, parts: &BTreeSet<&str>, preview: &Ma
                 (chrome::code(context, parts))
             }
             body.frame {
-                svg.vh width="0" height="0" aria-hidden="true" { (app::sprite()) }
-                (app::templates())
+                svg.vh width="0" height="0" aria-hidden="true" { (app::draw_sprite()) }
+                (app::render_shared_templates())
                 (body)
             }
         }

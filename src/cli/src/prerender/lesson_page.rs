@@ -253,7 +253,7 @@ fn blocks(context: &Context, lesson: &Lesson) -> Result<(Markup, Markup), Proble
             }
             Block::Board(block) => {
                 if let Some(aim) = &block.board.aim {
-                    text(PreEscaped(app::history_challenge(&block.board, aim, &numbered())));
+                    text(PreEscaped(app::render_history_challenge(&block.board, aim, &numbered())));
                     challenged = Some(&*block.board.id);
                 }
                 let question = asked.iter().find(|predict| predict.plate == block.board.id);

@@ -75,7 +75,7 @@ impl Memo {
             return Ok(poster.html.clone());
         }
         let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
-        let html = app::poster(lab, telling, &mut run, inserts);
+        let html = app::render_poster(lab, telling, &mut run, inserts);
         posters().insert(key, Poster { inputs, html: html.clone() });
         Ok(html)
     }

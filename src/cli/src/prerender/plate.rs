@@ -37,7 +37,7 @@ fn place(context: &Context, lab: &Lab, block: &LabBlock, home: app::LessonMarkup
 
 /// A history as it stands in the page before any script runs. If a question asks about it first, its verdicts are shut.
 pub(super) fn board(board: &Board, question: Option<&str>) -> Markup {
-    html! { div.place { (PreEscaped(app::history_figure(board, question))) } }
+    html! { div.place { (PreEscaped(app::render_history_figure(board, question))) } }
 }
 
 /// A question with its answers to choose from. Without a script it is a list with letters. What is chosen stands on the

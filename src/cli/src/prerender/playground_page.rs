@@ -54,7 +54,7 @@ pub(super) fn files(context: &Context) -> Markup {
 pub(super) fn plate() -> Result<Markup, Problem> {
     let starts = starts()?;
     let first = &starts[0].lab;
-    Ok(app::playground_poster(&starts, &first.scenario, first.poster).expect("it is one of the starts"))
+    Ok(app::render_playground_poster(&starts, &first.scenario, first.poster).expect("it is one of the starts"))
 }
 
 /// What the playground offers of each protocol at first.
@@ -127,7 +127,7 @@ mod tests {
             assert_eq!((number(nodes), number(clients)), (scenario.nodes.len(), scenario.clients.len()), "{caption}");
 
             let at = sim::Time(poster.0.min(2_000_000));
-            let html = app::playground_poster(&starts, scenario, at).unwrap().into_string();
+            let html = app::render_playground_poster(&starts, scenario, at).unwrap().into_string();
             let drawn = match stake.picture {
                 _ if stake.scene().is_some() => "class=\"illustration\"",
                 Some(Drawing::Load) => "load-figures",

@@ -254,7 +254,7 @@ describe('the logs', () => {
       assert.equal(await plate.closer().isVisible(), false);
       assert.equal(await plate.root.locator('.logs-scroll').isVisible(), false);
       const sheets = await plate.sheets();
-      assert.deepEqual(sheets.slice(0, 5), ['safety', 'diagram', 'machines', 'logs', 'dials'], 'there are no clients, and nothing is measured');
+      assert.deepEqual(sheets.slice(0, sheets.indexOf('dials') + 1), ['safety', 'diagram', 'machines', 'logs', 'dials'], 'there are no clients, and nothing is measured');
       await plate.open('logs');
       assert.ok(await plate.root.locator('.logs-scroll').isVisible());
       await context.close();

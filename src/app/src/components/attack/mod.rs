@@ -33,7 +33,7 @@ impl Progress {
     }
 
     /// Takes in a report. Those about a script are ignored.
-    pub(super) fn add(&mut self, report: Report) {
+    pub(super) fn add_report(&mut self, report: Report) {
         match report {
             Report::Run(run) => self.runs.push(run),
             Report::Smaller { marks, code } => self.smaller.push((marks, code)),
@@ -48,13 +48,13 @@ impl Progress {
         (self.smaller, self.found, self.failure) = (Vec::new(), None, None);
     }
 
-    pub(super) fn count(&self, outcome: &Outcome) -> usize {
+    pub(super) fn outcome_count(&self, outcome: &Outcome) -> usize {
         self.runs.iter().filter(|run| run.outcome == *outcome).count()
     }
 
     /// Whether every run that was asked for has survived.
     pub(super) fn has_survived(&self) -> bool {
-        self.total > 0 && self.count(&Outcome::Survived) == self.total as usize
+        self.total > 0 && self.outcome_count(&Outcome::Survived) == self.total as usize
     }
 
     pub(super) fn fault_count(&self, group: FaultGroup) -> usize {
@@ -68,22 +68,22 @@ impl Progress {
             Outcome::Survived | Outcome::Broken => None,
         });
         let (why, count) = (reasons.next()?, reasons.count() + 1);
-        Some(format!("{} undecided, which doesn’t count as surviving: {why}.", counted(count, "run")))
+        Some(format!("{} undecided, which doesn’t count as surviving: {why}.", count_with_noun(count, "run")))
     }
 }
 
 /// Formats a count with its noun: `1 run`, `2,000 runs`.
-pub(super) fn counted(count: usize, noun: &str) -> String {
+pub(super) fn count_with_noun(count: usize, noun: &str) -> String {
     format!("{} {noun}{}", with_commas(count as u64), if count == 1 { "" } else { "s" })
 }
 
 /// Returns the number of faults among some marks, which leaves out the requests.
-pub(super) fn faults_in(marks: &[Mark]) -> usize {
+pub(super) fn count_faults(marks: &[Mark]) -> usize {
     marks.iter().filter(|mark| mark.group.is_some()).count()
 }
 
 /// Renders text in which backticks hold code.
-pub(super) fn with_code(text: &str) -> AnyView {
+pub(super) fn inline_code_view(text: &str) -> AnyView {
     let piece = |(nth, piece): (usize, &str)| {
         let piece = piece.to_owned();
         if nth % 2 == 1 { view! { <code>{piece}</code> }.into_any() } else { piece.replace('\'', "’").into_any() }

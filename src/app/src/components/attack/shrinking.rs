@@ -3,13 +3,13 @@
 use leptos::prelude::*;
 use lesson::attack::{FaultGroup, Mark};
 
-use super::{Progress, counted, faults_in};
+use super::{Progress, count_faults, count_with_noun};
 
 const ROWS_MAX: usize = 6;
 /// A few faults stay close together.
 const COLUMNS_MIN: usize = 14;
 
-const fn icon_of(group: FaultGroup) -> &'static str {
+const fn fault_icon_name(group: FaultGroup) -> &'static str {
     match group {
         FaultGroup::Crashes => "crash",
         FaultGroup::Cuts => "cut",
@@ -24,15 +24,15 @@ const fn icon_of(group: FaultGroup) -> &'static str {
 /// The mark of a kind of fault.
 #[component]
 pub(crate) fn MarkIcon(group: FaultGroup) -> impl IntoView {
-    view! { <crate::components::widgets::Icon name=icon_of(group)/> }
+    view! { <crate::components::widgets::Icon name=fault_icon_name(group)/> }
 }
 
 /// Returns the versions to show: the first, the last, and a few between them with fewer faults each.
 fn shown_versions(progress: &Progress) -> Vec<(Vec<Mark>, String)> {
     let mut all = progress.smaller.clone();
-    all.dedup_by_key(|(marks, _)| faults_in(marks));
+    all.dedup_by_key(|(marks, _)| count_faults(marks));
     if let Some(found) = &progress.found {
-        all.retain(|(marks, _)| faults_in(marks) > faults_in(&found.marks));
+        all.retain(|(marks, _)| count_faults(marks) > count_faults(&found.marks));
         all.push((found.marks.clone(), found.code.clone()));
     }
     if all.len() <= ROWS_MAX {
@@ -43,7 +43,7 @@ fn shown_versions(progress: &Progress) -> Vec<(Vec<Mark>, String)> {
 
 /// Returns the column of each fault of a version: that of the fault in the previous version which it most likely is.
 /// Shrinking moves faults, and can turn a partition into a cut.
-fn columns(previous: &[(usize, Mark)], version: &[Mark]) -> Vec<(usize, Mark)> {
+fn assign_fault_columns(previous: &[(usize, Mark)], version: &[Mark]) -> Vec<(usize, Mark)> {
     let mut free = previous.to_vec();
     let place = |mark: &Mark| {
         let distance = |other: &Mark| (other.group != mark.group, other.at.0.abs_diff(mark.at.0));
@@ -63,20 +63,20 @@ pub(crate) fn ShrinkRows(
     move || {
         let (versions, is_done) = rows.get();
         let first = &versions.first().filter(|_| versions.len() > 1)?.0;
-        let (count, mut needed) = (faults_in(first).max(COLUMNS_MIN), Vec::new());
+        let (count, mut needed) = (count_faults(first).max(COLUMNS_MIN), Vec::new());
         needed.extend(first.iter().copied().filter(|mark| mark.group.is_some()).enumerate());
         let mut placed = Vec::new();
         for (marks, code) in versions {
-            needed = columns(&needed, &marks);
+            needed = assign_fault_columns(&needed, &marks);
             placed.push((needed.clone(), code));
         }
         let row = |(marks, code): (Vec<(usize, Mark)>, String)| {
-            let faults = counted(marks.len(), "fault");
+            let faults = count_with_noun(marks.len(), "fault");
             let label = faults.clone();
             let drawn = marks.iter().filter_map(|(column, mark)| Some((*column, mark.group?))).map(|(column, group)| {
                 let is_needed = is_done && needed.iter().any(|(other, _)| *other == column);
                 let (x, width) = (format!("{}%", column as f32 * 100.0 / count as f32), format!("{}%", 92.0 / count as f32));
-                view! { <use class:is-needed=is_needed href=format!("#i-{}", icon_of(group)) x=x y="5" width=width height="14"/> }
+                view! { <use class:is-needed=is_needed href=format!("#i-{}", fault_icon_name(group)) x=x y="5" width=width height="14"/> }
             });
             view! {
                 <li><button type="button" title="Open this run" on:click=move |_| open(code.clone(), &faults)>

@@ -7,7 +7,7 @@ use lesson::attack::{Outcome, RunReport};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 
-use super::{Progress, counted, faults_in};
+use super::{Progress, count_faults, count_with_noun};
 
 /// The distance between tiles, and their size, in the drawing's units.
 const PITCH: u32 = 20;
@@ -24,29 +24,29 @@ struct Grid {
 }
 
 impl Grid {
-    fn rows(self) -> u32 {
+    fn row_count(self) -> u32 {
         self.count.div_ceil(self.columns).max(1)
     }
 
-    fn corner(self, number: u32) -> (u32, u32) {
+    fn tile_top_left(self, number: u32) -> (u32, u32) {
         let nth = number.saturating_sub(self.first);
         (nth % self.columns * PITCH + 2, nth / self.columns * PITCH + 2)
     }
 
-    fn path(self, numbers: impl Iterator<Item = u32>, shape: &str) -> String {
-        numbers.map(|number| self.corner(number)).fold(String::new(), |mut path, (x, y)| {
+    fn tiles_path(self, numbers: impl Iterator<Item = u32>, shape: &str) -> String {
+        numbers.map(|number| self.tile_top_left(number)).fold(String::new(), |mut path, (x, y)| {
             let _ = write!(path, "M{x} {y}{shape}");
             path
         })
     }
 
     /// Draws each fault as a speck, placed by its time and its process.
-    fn specks(self, runs: &[RunReport]) -> String {
+    fn fault_dots_path(self, runs: &[RunReport]) -> String {
         let shown = runs.iter().filter(|run| run.number >= self.first && run.outcome == Outcome::Survived);
         let mut path = String::new();
         for run in shown.filter(|_| self.count <= DETAILED_MAX) {
             let faults = || run.marks.iter().filter(|mark| mark.group.is_some());
-            let ((x, y), end) = (self.corner(run.number), faults().next_back().map_or(1, |mark| mark.at.0 + 1));
+            let ((x, y), end) = (self.tile_top_left(run.number), faults().next_back().map_or(1, |mark| mark.at.0 + 1));
             for mark in faults() {
                 let lane = mark.process.map_or(2, |process| u32::from(process.0) % 5);
                 let _ = write!(path, "M{} {}v2", x + 2 + (mark.at.0 * 14 / end) as u32, y + 2 + lane * 11 / 4);
@@ -77,7 +77,7 @@ pub(crate) fn Tiles(
         move || {
             let progress = progress.read();
             let runs = progress.runs.iter().filter(|run| run.number >= first && is_shown(&run.outcome));
-            grid.get().path(runs.map(|run| run.number), &shape)
+            grid.get().tiles_path(runs.map(|run| run.number), &shape)
         }
     };
     let is_undecided = |outcome: &Outcome| matches!(outcome, Outcome::Undecided(_));
@@ -89,7 +89,7 @@ pub(crate) fn Tiles(
             Outcome::Broken => "broken",
             Outcome::Undecided(_) => "undecided",
         };
-        format!("Run {}, {}: {outcome}", run.number, counted(faults_in(&run.marks), "fault"))
+        format!("Run {}, {}: {outcome}", run.number, count_with_noun(count_faults(&run.marks), "fault"))
     };
     let number_at = move |event: &MouseEvent| {
         let area = event.current_target()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();
@@ -127,14 +127,14 @@ pub(crate) fn Tiles(
         <div class="tiles" role="slider" tabindex="0" aria-label="The runs. Enter opens one" aria-valuemin=first aria-valuemax=move || judged().max(first)
             aria-valuenow=cursor aria-valuetext=description title=description on:keydown=on_key on:click=on_click
             on:mousemove=move |event| _ = number_at(&event).map(|number| cursor.set(number))>
-            <svg viewBox=move || format!("0 0 {} {}", grid.get().columns * PITCH + 1, grid.get().rows() * PITCH + 1) aria-hidden="true">
-                <path class="tile-empty" d=move || grid.with(|grid| grid.path(first..first + grid.count, &square()))/>
+            <svg viewBox=move || format!("0 0 {} {}", grid.get().columns * PITCH + 1, grid.get().row_count() * PITCH + 1) aria-hidden="true">
+                <path class="tile-empty" d=move || grid.with(|grid| grid.tiles_path(first..first + grid.count, &square()))/>
                 <path class="tile-survived" d=path_of(square(), |outcome| *outcome == Outcome::Survived)/>
-                <path class="tile-specks" d=move || grid.get().specks(&progress.read().runs)/>
+                <path class="tile-specks" d=move || grid.get().fault_dots_path(&progress.read().runs)/>
                 <path class="tile-undecided" d=path_of(square() + "m0 9l9-9m-9 17l17-17m-9 17l9-9", is_undecided)/>
                 <path class="tile-broken" d=path_of(square(), |outcome| *outcome == Outcome::Broken)/>
                 <path class="tile-cross" d=path_of("m5 5l7 7m0-7l-7 7".to_owned(), |outcome| *outcome == Outcome::Broken)/>
-                <path class="tile-cursor" d=move || grid.get().path([cursor.get()].into_iter(), &square())/>
+                <path class="tile-cursor" d=move || grid.get().tiles_path([cursor.get()].into_iter(), &square())/>
             </svg>
         </div>
     }

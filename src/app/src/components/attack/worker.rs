@@ -42,28 +42,29 @@ impl AttackWorker {
     }
 
     /// Starts a job, in place of any that is still running.
-    pub(crate) fn run(&mut self, job: &str) {
-        self.stop();
-        self.connection = self.connection.take().or_else(|| self.connect());
+    pub(crate) fn start_job(&mut self, job: &str) {
+        self.stop_job();
+        self.connection = self.connection.take().or_else(|| self.spawn_worker());
         let posted = self.connection.as_ref().and_then(|connection| {
             connection.is_idle.set(false);
-            let modules: Array = self.chunks.split(' ').flat_map(|chunk| addresses(&format!("app-{chunk}"))).collect();
-            let app = ["app-js", "app-wasm"].into_iter().flat_map(addresses);
+            let modules: Array =
+                self.chunks.split(' ').flat_map(|chunk| urls_from_meta_tag(&format!("app-{chunk}"))).collect();
+            let app = ["app-js", "app-wasm"].into_iter().flat_map(urls_from_meta_tag);
             let request: Array = app.chain([modules.into(), (&self.chunks).into(), job.into()]).collect();
             connection.worker.post_message(&request).ok()
         });
         if posted.is_none() {
-            fail(&*self.on_report, NOT_LOADED.to_owned());
+            report_failure(&*self.on_report, NOT_LOADED.to_owned());
         }
     }
 
     /// Ends the running job, if there is one.
-    pub(crate) fn stop(&mut self) {
+    pub(crate) fn stop_job(&mut self) {
         self.connection.take_if(|connection| !connection.is_idle.get());
     }
 
-    fn connect(&self) -> Option<Connection> {
-        let worker = Worker::new(&addresses("attack-worker").pop()?.as_string()?).ok()?;
+    fn spawn_worker(&self) -> Option<Connection> {
+        let worker = Worker::new(&urls_from_meta_tag("attack-worker").pop()?.as_string()?).ok()?;
         let is_idle = Rc::new(Cell::new(true));
         let (on_error, on_report, has_finished) =
             (Rc::clone(&self.on_report), Rc::clone(&self.on_report), Rc::clone(&is_idle));
@@ -71,26 +72,26 @@ impl AttackWorker {
             let data = event.unchecked_into::<MessageEvent>().data();
             let Some(reports) = data.as_string().and_then(|text| from_text::<Vec<Report>>(&text)) else {
                 let why = Reflect::get(&data, &"why".into()).ok().and_then(|why| why.as_string());
-                return fail(&*on_report, why.unwrap_or_else(|| NOT_LOADED.to_owned()));
+                return report_failure(&*on_report, why.unwrap_or_else(|| NOT_LOADED.to_owned()));
             };
             has_finished.set(matches!(reports.last(), Some(Report::Finished)));
             reports.into_iter().for_each(&*on_report);
         };
         let listeners = [
-            Listener::new(&worker, "error", move |_| fail(&*on_error, NOT_LOADED.to_owned())),
+            Listener::new(&worker, "error", move |_| report_failure(&*on_error, NOT_LOADED.to_owned())),
             Listener::new(&worker, "message", on_message),
         ];
         Some(Connection { worker, is_idle, _listeners: listeners })
     }
 }
 
-fn fail(on_report: &dyn Fn(Report), why: String) {
+fn report_failure(on_report: &dyn Fn(Report), why: String) {
     on_report(Report::Failed(why));
     on_report(Report::Finished);
 }
 
 /// Returns the addresses in a `<meta>`, made absolute: the worker would resolve them against its own.
-fn addresses(name: &str) -> Vec<JsValue> {
+fn urls_from_meta_tag(name: &str) -> Vec<JsValue> {
     let content = find_in_page(&format!("meta[name=\"{name}\"]")).and_then(|meta| meta.get_attribute("content"));
     let page = document().url().unwrap_or_default();
     let absolute = |address| Some(Url::new_with_base(address, &page).ok()?.href().into());

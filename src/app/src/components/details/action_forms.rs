@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use sim::{ProcessId, Time};
 
 use crate::components::context::use_lab;
-use crate::components::widgets::{styled_markup, target_value};
+use crate::components::widgets::{markup_view, target_value};
 use crate::lab::state::Selection;
 use crate::stage::command::{CoreCommand, ServerAction, ToolCommand};
-use crate::stage::sides::with_clients;
+use crate::stage::sides::assign_clients_to_sides;
 use crate::stage::words;
 
 #[component]
@@ -26,7 +26,7 @@ pub(super) fn ActionForms() -> impl IntoView {
         (ServerAction::Isolate, "isolate", "Isolate"),
     ];
     let server_buttons = server_actions.into_iter().map(move |(action, id, label)| {
-        let act = move |_| _ = lab.update(|state| state.act(action.on(server.get())));
+        let act = move |_| _ = lab.update(|state| state.apply_action(action.to_sim_action(server.get())));
         view! { <button class="btn" type="button" data-act=id on:click=act>{label}</button> }
     });
     let request = move |command: ToolCommand| {
@@ -72,13 +72,13 @@ fn CutForm(servers: Vec<String>) -> impl IntoView {
             if sides.iter().any(Vec::is_empty) {
                 state.notice.set("Choose some of the nodes, not none and not all.".to_owned());
             } else {
-                state.partition(&with_clients(&state.snapshot.get().view, state.viewport.get(), &sides));
+                state.partition(&assign_clients_to_sides(&state.snapshot.get().view, state.viewport.get(), &sides));
             }
         });
     };
     let boxes = servers.into_iter().enumerate().map(|(id, name)| {
         let toggle = move |event| is_cut_off.write()[id] = event_target_checked(&event);
-        view! { <label class="check"><input type="checkbox" name="off" value=id on:change=toggle/>{styled_markup(words::styled_name(&name))}</label> }
+        view! { <label class="check"><input type="checkbox" name="off" value=id on:change=toggle/>{markup_view(words::render_process_name(&name))}</label> }
     });
     view! {
         <form on:submit=cut>

@@ -4,20 +4,20 @@ use leptos::prelude::*;
 
 use crate::components::context::{LabContext, use_lab};
 use crate::components::mounting::after_render;
-use crate::components::widgets::{Picture, SeekButton, styled_markup};
-use crate::dom::number::ms;
+use crate::components::widgets::{Picture, SeekButton, markup_view};
+use crate::dom::number::whole_ms;
 use crate::dom::page::focus;
 use crate::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
 use crate::lab::sheet::Sheet;
 use crate::lab::state::LabState;
-use crate::panels::compare::both_runs;
+use crate::panels::compare::render_both_runs;
 use crate::stage::command::DetailsCommand;
 use crate::stage::words;
 
 #[component]
 pub(super) fn CompareSheet() -> impl IntoView {
     let lab = use_lab();
-    let candidates = lab.view(move |state| {
+    let candidates = lab.reactive_view(move |state| {
         let (variants, runs): (Vec<_>, Vec<_>) = state.comparison_candidates().into_iter().partition(|run| run.target.changes_a_setting());
         let button = move |ComparisonCandidate { name, target: what }| {
             view! { <li><button class="btn" type="button" data-do="beside" on:click=move |_| compare_with(lab, &what)>{name}</button></li> }
@@ -31,10 +31,10 @@ pub(super) fn CompareSheet() -> impl IntoView {
             <div class="compare" role="group" aria-label="Two runs side by side" tabindex="-1">
                 <div class="compare-head">
                     <h3>"Side by side"</h3>
-                    {lab.view(first_difference)}
+                    {lab.reactive_view(first_difference_view)}
                     <button class="btn is-quiet" type="button" data-do="compare" on:click=move |_| lab.update(LabState::end_comparison)>"End the comparison"</button>
                 </div>
-                <Picture part="compare" draw=both_runs class="compare-pair"/>
+                <Picture part="compare" draw=render_both_runs class="compare-pair"/>
             </div>
         </Show>
         <p class="compare-or">"A second run plays beside this one, on the same clock. Compare with:"</p>
@@ -56,23 +56,23 @@ pub(super) fn compare_with(lab: LabContext, other: &ComparisonTarget) {
     });
 }
 
-fn first_difference(state: &LabState) -> Option<AnyView> {
+fn first_difference_view(state: &LabState) -> Option<AnyView> {
     let pair = state.comparison.runs.get()?;
     let Some(divergence) = &pair.divergence else {
-        let alike = format!("They are alike up to {} ms, as far as both have run.", ms(pair.compared_until));
+        let alike = format!("They are alike up to {} ms, as far as both have run.", whole_ms(pair.compared_until));
         return Some(view! { <p class="compare-first">{alike}</p> }.into_any());
     };
     let (at, names) = (divergence.at, words::process_names(&pair.runs[0].view));
     let events = pair.runs.iter().zip(&divergence.texts).map(|(run, event)| {
         let event =
-            styled_markup(words::with_styled_names(event.as_deref().unwrap_or("nothing happens there"), &names));
+            markup_view(words::render_with_styled_names(event.as_deref().unwrap_or("nothing happens there"), &names));
         view! { <li><span class="compare-whose">{run.name.clone()}</span>{event}</li> }
     });
     let view = view! {
         <div class="compare-first">
-            <p>{format!("They first differ at {} ms: ", ms(at))}</p>
+            <p>{format!("They first differ at {} ms: ", whole_ms(at))}</p>
             <ol>{events.collect_view()}</ol>
-            <SeekButton at class="btn" label=format!("Go to {} ms", ms(at))/>
+            <SeekButton at class="btn" label=format!("Go to {} ms", whole_ms(at))/>
         </div>
     };
     Some(view.into_any())

@@ -6,12 +6,12 @@ use sim::Time;
 
 use super::inspector::cause_chain_view;
 use crate::components::context::use_lab;
-use crate::components::widgets::{EventButton, Icon, SeekButton, narration, plain_label};
+use crate::components::widgets::{EventButton, Icon, SeekButton, narration_view, render_plain_label};
 use crate::lab::state::{LabState, Selection};
 
 #[component]
 pub(super) fn InvariantsSheet() -> impl IntoView {
-    use_lab().view(|state| {
+    use_lab().reactive_view(|state| {
         let view = &state.snapshot.get().view;
         // Nothing can be violated before the run begins. Where there are leaders, it begins with the first term.
         let is_untested =
@@ -24,16 +24,16 @@ pub(super) fn InvariantsSheet() -> impl IntoView {
         view! {
             <div data-part="safety">
                 <ul class="safety" aria-label=label>
-                    {view.invariants.iter().map(|invariant| invariant_status(state, invariant, is_untested)).collect_view()}
+                    {view.invariants.iter().map(|invariant| invariant_status_view(state, invariant, is_untested)).collect_view()}
                     {is_untested.then(|| view! { <li class="is-untried">"not yet known"</li> })}
                 </ul>
-                {view.invariants.iter().filter_map(|invariant| violation_details(state, invariant)).collect_view()}
+                {view.invariants.iter().filter_map(|invariant| violation_details_view(state, invariant)).collect_view()}
             </div>
         }
     })
 }
 
-fn invariant_status(state: &LabState, invariant: &InvariantView, is_untested: bool) -> AnyView {
+fn invariant_status_view(state: &LabState, invariant: &InvariantView, is_untested: bool) -> AnyView {
     let (status, class, mark, note) = match invariant.violation {
         Some(_) => {
             ("broken", "is-broken", view! { <Icon name="crash"/><span class="vh">"broken: "</span> }.into_any(), "")
@@ -51,14 +51,14 @@ fn invariant_status(state: &LabState, invariant: &InvariantView, is_untested: bo
     .into_any()
 }
 
-fn violation_details(state: &LabState, invariant: &InvariantView) -> Option<AnyView> {
+fn violation_details_view(state: &LabState, invariant: &InvariantView) -> Option<AnyView> {
     let violation = invariant.violation.as_ref()?;
     let (at, event) = (violation.at, violation.event);
     let view = view! {
         <div class="breach">
-            <p><b>{invariant.name}</b>{format!(" broke at {}: ", state.format_time(at))}{narration(state, &violation.description)}"."</p>
+            <p><b>{invariant.name}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
-            <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=plain_label("Why?")/></p>
+            <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=render_plain_label("Why?")/></p>
             {(state.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
         </div>
     };

@@ -1,7 +1,6 @@
 //! *Details and settings*: the tabs and sheets that open beside a lab.
 //!
-//! To add a sheet, add a variant to [`Sheet`] and a component in a file here. The compiler then asks for its tab, its
-//! title and its line in `lazy_sheets!`. [`applies_to`] can leave it out of labs that have nothing to show in it.
+//! `src/app/README.md` has the steps for adding a sheet.
 
 mod action_forms;
 mod attack;
@@ -24,7 +23,7 @@ use web_sys::Element;
 use super::context::{provide_lab, use_lab};
 use super::mounting::{Mounted, after_render, mount};
 use super::widgets::{Icon, Picture, aria_bool};
-use crate::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_flag};
+use crate::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
 use crate::lab::sheet::{Sheet, Tab};
 use crate::lab::snapshot::compute_details;
 use crate::lab::state::LabState;
@@ -35,7 +34,7 @@ use crate::stage::command::DetailsCommand;
 use crate::stage::handle::LabHandle;
 use crate::stage::timeline::{jumps, runs};
 
-pub(crate) static CHUNK: DetailsChunk = DetailsChunk { run: run_command, attack, on_frame };
+pub(crate) static CHUNK: DetailsChunk = DetailsChunk { run: run_command, attack: request_attack, on_frame };
 
 /// What a lab keeps about its details.
 #[derive(Default)]
@@ -46,14 +45,14 @@ struct DetailsState {
     requested_attack: ArcRwSignal<Option<String>>,
 }
 
-/// Defines `sheet_view`, which returns the view of a sheet. Each view goes into the chunk that [`Sheet::chunk`] names.
+/// Defines `sheet_view`, which returns the view of a sheet. Each view goes into the chunk that [`Sheet::chunk_name`] names.
 macro_rules! lazy_sheets {
     ($($chunk:ident { $($sheet:ident => $view:expr,)* })*) => {
         #[allow(non_snake_case, reason = "the split points are named after their sheets")]
         fn sheet_view(sheet: Sheet) -> Option<AnyView> {
             match sheet {
                 $($(Sheet::$sheet => {
-                    const { assert!(Sheet::$sheet.chunk().eq_ignore_ascii_case(stringify!($chunk)), "`Sheet::chunk` names another chunk") };
+                    const { assert!(Sheet::$sheet.chunk_name().eq_ignore_ascii_case(stringify!($chunk)), "`Sheet::chunk_name` names another chunk") };
                     #[cfg_attr(split, wasm_split_helpers::wasm_split($chunk))]
                     fn $sheet() -> AnyView {
                         $view.into_any()
@@ -67,7 +66,7 @@ macro_rules! lazy_sheets {
 
 lazy_sheets! {
     tab_results {
-        Charts => view! { <Picture part="charts" draw=panels::charts::charts/> },
+        Charts => view! { <Picture part="charts" draw=panels::charts::render_charts/> },
         Requests => view! { <requests::RequestsSheet/> },
         Invariants => view! { <invariants::InvariantsSheet/> },
     }
@@ -97,7 +96,7 @@ lazy_sheets! {
 }
 
 /// Returns whether a lab has a sheet. It is asked once, so it must not depend on the moment.
-fn applies_to(state: &LabState, sheet: Sheet) -> bool {
+fn has_sheet(state: &LabState, sheet: Sheet) -> bool {
     let (view, has_metrics) = (&state.snapshot.get().view, state.with_run(|run| run.metrics().is_some()));
     match sheet {
         Sheet::Charts => has_metrics,
@@ -112,7 +111,7 @@ fn applies_to(state: &LabState, sheet: Sheet) -> bool {
 fn DetailsPanel() -> impl IntoView {
     let lab = use_lab();
     let mut sheets = Sheet::VARIANTS.to_vec();
-    sheets.retain(|sheet| lab.with_untracked(|state| applies_to(state, *sheet)));
+    sheets.retain(|sheet| lab.with_untracked(|state| has_sheet(state, *sheet)));
     let is_listed =
         |tab: &&Tab| ![Tab::Share, Tab::Attack].contains(tab) && sheets.iter().any(|sheet| sheet.tab() == **tab);
     let tabs = Tab::VARIANTS
@@ -153,8 +152,8 @@ fn TabButton(tab: Tab, class: &'static str, children: Children) -> impl IntoView
 fn SheetContent(sheet: Sheet) -> impl IntoView {
     let lab = use_lab();
     let is_open = move || lab.with(|state| state.shows_sheet(sheet));
-    let is_loaded = move || lab.with(|_| chunks::is_loaded(sheet.chunk()));
-    let loading = move || view! { <Loading chunk=sheet.chunk()/> };
+    let is_loaded = move || lab.with(|_| chunks::is_loaded(sheet.chunk_name()));
+    let loading = move || view! { <Loading chunk=sheet.chunk_name()/> };
     view! { <Show when=is_open><Show when=is_loaded fallback=loading>{sheet_view(sheet)}</Show></Show> }
 }
 
@@ -185,24 +184,27 @@ fn run_command(handle: &LabHandle, command: DetailsCommand) {
     let open = state.open_sheet.get_untracked();
     match command {
         DetailsCommand::Toggle if open.is_none_or(|open| open == Sheet::Attack) => {
-            show(handle, state.default_sheet.get());
+            show_sheet(handle, state.default_sheet.get());
         }
-        DetailsCommand::ToggleSheet(sheet) if open != Some(sheet) => show(handle, sheet),
-        DetailsCommand::ShowSheet(sheet) => show(handle, sheet),
-        DetailsCommand::Toggle | DetailsCommand::ToggleSheet(_) | DetailsCommand::Close => close(handle),
-        DetailsCommand::JumpToNext(landmark) => jumps::jump(state, landmark, true),
-        DetailsCommand::JumpToPrevious(landmark) => jumps::jump(state, landmark, false),
-        DetailsCommand::ZoomIn => state.zoom(None, 50),
-        DetailsCommand::ZoomOut => state.zoom(None, 200),
-        DetailsCommand::ShowBranch(branch) => runs::show_branch(state, branch),
+        DetailsCommand::ToggleSheet(sheet) if open != Some(sheet) => show_sheet(handle, sheet),
+        DetailsCommand::ShowSheet(sheet) => show_sheet(handle, sheet),
+        DetailsCommand::Toggle | DetailsCommand::ToggleSheet(_) | DetailsCommand::Close => close_panel(handle),
+        DetailsCommand::JumpToNext(landmark) => jumps::jump_to_landmark(state, landmark, true),
+        DetailsCommand::JumpToPrevious(landmark) => jumps::jump_to_landmark(state, landmark, false),
+        DetailsCommand::ZoomIn => state.scale_zoomed_span(None, 50),
+        DetailsCommand::ZoomOut => state.scale_zoomed_span(None, 200),
+        DetailsCommand::ShowBranch(branch) => runs::switch_to_branch(state, branch),
         DetailsCommand::ShowNextBranch => {
-            runs::show_branch(state, state.with_run(|run| (run.current_branch() + 1) % run.branches().len().max(1)));
+            runs::switch_to_branch(
+                state,
+                state.with_run(|run| (run.current_branch() + 1) % run.branches().len().max(1)),
+            );
         }
-        DetailsCommand::PrepareBranch => runs::prepare_branch(state),
+        DetailsCommand::PrepareBranch => runs::seek_to_branch_point(state),
     }
 }
 
-fn attack(handle: &LabHandle, preset: String) {
+fn request_attack(handle: &LabHandle, preset: String) {
     run_command(handle, DetailsCommand::ShowSheet(Sheet::Attack));
     handle.state.extensions.get_or_default::<DetailsState>().requested_attack.set(Some(preset));
 }
@@ -226,12 +228,12 @@ fn mount_panel(handle: &LabHandle) -> Vec<Mounted> {
 
 fn on_frame(handle: &LabHandle) {
     if handle.state.open_sheet.get_untracked().is_some() {
-        sheet_playheads::update(handle);
+        sheet_playheads::move_to_current_time(handle);
         panels::compare::animate_messages(&handle.state, &handle.figure);
     }
 }
 
-fn show(handle: &LabHandle, sheet: Sheet) {
+fn show_sheet(handle: &LabHandle, sheet: Sheet) {
     let (state, details) = (&handle.state, handle.state.extensions.get_or_default::<DetailsState>());
     if sheet != Sheet::Attack {
         state.default_sheet.set(sheet);
@@ -242,15 +244,15 @@ fn show(handle: &LabHandle, sheet: Sheet) {
     if sheet == Sheet::Share {
         state.playing.set(false);
     }
-    set_open(handle, Some(sheet));
+    set_open_sheet(handle, Some(sheet));
     if let Some(panel) = handle.find(".closer") {
         after_render(move || _ = scroll_to_sheet(&panel, sheet));
     }
 }
 
-fn close(handle: &LabHandle) {
+fn close_panel(handle: &LabHandle) {
     let had_focus = handle.find(".closer:focus-within").is_some();
-    set_open(handle, None);
+    set_open_sheet(handle, None);
     match handle.state.extensions.get_or_default::<DetailsState>().previous_focus.take() {
         _ if !had_focus => {}
         // A control in the lesson's text, outside the figure.
@@ -260,18 +262,18 @@ fn close(handle: &LabHandle) {
 }
 
 /// Sets the open sheet, and updates the prerendered elements around the panel.
-fn set_open(handle: &LabHandle, sheet: Option<Sheet>) {
+fn set_open_sheet(handle: &LabHandle, sheet: Option<Sheet>) {
     let shows_text = sheet == Some(Sheet::TextView);
     handle.state.open_sheet.set(sheet);
-    set_flag(&handle.figure, "data-closer", sheet.is_some());
+    set_boolean_attribute(&handle.figure, "data-closer", sheet.is_some());
     if let Some(panel) = handle.find(".closer") {
-        set_flag(&panel, "hidden", sheet.is_none());
+        set_boolean_attribute(&panel, "hidden", sheet.is_none());
     }
     if let Some(text) = handle.find(".words-sheet") {
-        set_flag(&text, "hidden", !shows_text);
+        set_boolean_attribute(&text, "hidden", !shows_text);
     }
     if let Some(text) = handle.find("details.alt").filter(|_| shows_text) {
-        set_flag(&text, "open", true);
+        set_boolean_attribute(&text, "open", true);
     }
     handle.find(".to-closer").map(|button| button.set_attribute("aria-expanded", aria_bool(sheet.is_some())));
     handle.state.refresh();

@@ -7,12 +7,12 @@ use model::view::{OpSpan, PartitionAvailability, Verdict};
 use sim::{ProcessId, Time};
 
 use crate::components::context::use_lab;
-use crate::components::widgets::{EventButton, Picture, SeekButton, narration, plain_label};
-use crate::dom::number::ms;
+use crate::components::widgets::{EventButton, Picture, SeekButton, narration_view, render_plain_label};
+use crate::dom::number::whole_ms;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::panels::clients::availability::{can_commit, can_read, outages};
-use crate::panels::clients::{client_lanes, verdict};
+use crate::panels::clients::availability::{can_commit, can_read, outage_spans};
+use crate::panels::clients::{draw_client_lanes, verdict};
 use crate::stage::picture::describe_availability;
 
 /// How many recent operations are listed. As many older ones follow if they have no response.
@@ -25,21 +25,21 @@ pub(super) fn RequestsSheet() -> impl IntoView {
     let lab = use_lab();
     view! {
         <div data-part="clients">
-            <Picture part="client-lanes" draw=client_lanes/>
-            {lab.view(consistency_verdict)}
-            <div class="clients-told">{lab.view(recent_operations)}{lab.view(availability_text)}</div>
+            <Picture part="client-lanes" draw=draw_client_lanes/>
+            {lab.reactive_view(consistency_verdict_view)}
+            <div class="clients-told">{lab.reactive_view(recent_operations_view)}{lab.reactive_view(availability_view)}</div>
         </div>
     }
 }
 
-fn consistency_verdict(state: &LabState) -> Option<AnyView> {
+fn consistency_verdict_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.snapshot.get();
     (snapshot.view.is_plain_store && !snapshot.overview.client_lanes.is_empty()).then(|| {
         let verdict = verdict::verdict_so_far(state, &snapshot);
         view! {
             <div class="clients-verdict" data-verdict=verdict.strongest_model>
                 <p class="panel-title">"What they were told"</p>
-                <p><b>{verdict.headline.clone()}</b>" "{narration(state, &verdict.explanation.join(" "))}</p>
+                <p><b>{verdict.headline.clone()}</b>" "{narration_view(state, &verdict.explanation.join(" "))}</p>
                 {verdict.conflict_span.map(|(_, at)| view! { <SeekButton at label="Show me that moment"/> })}
             </div>
         }
@@ -47,7 +47,7 @@ fn consistency_verdict(state: &LabState) -> Option<AnyView> {
     })
 }
 
-fn recent_operations(state: &LabState) -> AnyView {
+fn recent_operations_view(state: &LabState) -> AnyView {
     let snapshot = state.snapshot.get();
     let now = snapshot.view.at;
     let is_open =
@@ -68,15 +68,15 @@ fn recent_operations(state: &LabState) -> AnyView {
         <div>
             <p class="panel-title">"The latest operations"</p>
             {ops.is_empty().then(|| view! { <p class="quiet">"No client has asked for anything up to now."</p> })}
-            <ol class="ops">{listed.map(|(_, (client, op))| operation_item(state, client, op, now)).collect_view()}</ol>
+            <ol class="ops">{listed.map(|(_, (client, op))| operation_list_item(state, client, op, now)).collect_view()}</ol>
         </div>
     }
     .into_any()
 }
 
-fn operation_item(state: &LabState, client: &str, op: &OpSpan, now: Time) -> AnyView {
+fn operation_list_item(state: &LabState, client: &str, op: &OpSpan, now: Time) -> AnyView {
     let end = op.completion.as_ref().filter(|end| end.at <= now);
-    let took = ms(Time(end.map_or(now, |end| end.at).since(op.from).0));
+    let took = whole_ms(Time(end.map_or(now, |end| end.at).since(op.from).0));
     let outcome = match end.map(|end| (end.verdict, end.result_label.clone())) {
         None => format!("waits, for {took} ms so far").into_any(),
         Some((Verdict::Ok, result)) if result.is_empty() => format!("done after {took} ms").into_any(),
@@ -92,16 +92,16 @@ fn operation_item(state: &LabState, client: &str, op: &OpSpan, now: Time) -> Any
     let event = end.map_or(op.invoke_event, |end| end.event);
     view! {
         <li>
-            <time>{ms(op.from).to_string()}</time>
-            <span>{narration(state, client)}" "<code>{label}</code>": "{outcome}</span>
-            <EventButton event class="moment" label=plain_label("Why?")/>
+            <time>{whole_ms(op.from).to_string()}</time>
+            <span>{narration_view(state, client)}" "<code>{label}</code>": "{outcome}</span>
+            <EventButton event class="moment" label=render_plain_label("Why?")/>
         </li>
     }
     .into_any()
 }
 
 /// The availability strip in words.
-fn availability_text(state: &LabState) -> Option<AnyView> {
+fn availability_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.snapshot.get();
     let (run, now) = (&snapshot.overview, snapshot.view.at);
     run.availability.first()?;
@@ -112,29 +112,29 @@ fn availability_text(state: &LabState) -> Option<AnyView> {
     } else {
         "Dotted: it can't. The links don't tell who can read here."
     };
-    let total = |outages: &[(Time, Time)]| ms(Time(outages.iter().map(|(from, to)| to.since(*from).0).sum()));
-    let (mut outages, read_outages) = (outages(run, now, can_commit), outages(run, now, can_read));
+    let total = |outages: &[(Time, Time)]| whole_ms(Time(outages.iter().map(|(from, to)| to.since(*from).0).sum()));
+    let (mut outages, read_outages) = (outage_spans(run, now, can_commit), outage_spans(run, now, can_read));
     let nor_read =
         (knows_reads && !read_outages.is_empty()).then(|| format!(", nor read for {}", total(&read_outages)));
     let sides = run.availability.iter().rev().find(|span| span.from <= now).into_iter().flat_map(|span| &span.sides);
     outages.sort_by_key(|(from, to)| Reverse(to.since(*from)));
     let longest = outages.iter().take(LONGEST_OUTAGES).map(|&(at, to)| {
-        let outage = format!("Nobody could {verb} for {} ms", ms(Time(to.since(at).0)));
-        view! { <li><time>{ms(at).to_string()}</time><span>{outage}</span><SeekButton at label="Show me"/></li> }
+        let outage = format!("Nobody could {verb} for {} ms", whole_ms(Time(to.since(at).0)));
+        view! { <li><time>{whole_ms(at).to_string()}</time><span>{outage}</span><SeekButton at label="Show me"/></li> }
     });
     let view = view! {
         <div data-gaps=outages.len()>
             <p class="panel-title">"Who could be served"</p>
             <p class="quiet">{format!("Heavy: its side can {verb}. {key}")}</p>
-            <p>{sides.map(|side| describe_side(&snapshot, side)).collect::<String>()}</p>
-            <p>{format!("Up to now nobody could {verb} for ")}<b>{format!("{} ms", total(&outages))}</b>{format!(" of {}", ms(now))}{nor_read}" ms."</p>
+            <p>{sides.map(|side| describe_side_availability(&snapshot, side)).collect::<String>()}</p>
+            <p>{format!("Up to now nobody could {verb} for ")}<b>{format!("{} ms", total(&outages))}</b>{format!(" of {}", whole_ms(now))}{nor_read}" ms."</p>
             <ol class="ops">{longest.collect_view()}</ol>
         </div>
     };
     Some(view.into_any())
 }
 
-fn describe_side(snapshot: &Snapshot, side: &PartitionAvailability) -> String {
+fn describe_side_availability(snapshot: &Snapshot, side: &PartitionAvailability) -> String {
     let name = |id: &ProcessId| snapshot.node(*id).map_or("?", |node| node.name.as_str());
     let members = side.members.iter().map(name).collect::<Vec<_>>().join(", ");
     if snapshot.view.epoch_word.is_empty() {

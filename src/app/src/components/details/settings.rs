@@ -11,9 +11,9 @@ use sim::Action;
 
 use super::compare::compare_with;
 use crate::components::context::{LabContext, use_lab};
-use crate::components::widgets::{Icon, aria_bool, styled_markup, target_value};
-use crate::forms::setting::{default_unit, describe, normalize};
-use crate::forms::slider::stops;
+use crate::components::widgets::{Icon, aria_bool, markup_view, target_value};
+use crate::forms::setting::{default_unit, normalize_typed_value, value_text};
+use crate::forms::slider::stops_and_current_index;
 use crate::lab::comparison_targets::ComparisonTarget;
 use crate::lab::state::LabState;
 use crate::stage::words;
@@ -36,11 +36,11 @@ impl SettingsForm {
         self.scenario.get()
     }
 
-    fn set(self, key: &str, value: &str) {
+    fn set_setting(self, key: &str, value: &str) {
         self.error.set(self.lab.update(|state| state.set_setting(key, value)).err().unwrap_or_default());
     }
 
-    fn replay(self, scenario: &Scenario) {
+    fn replay_scenario(self, scenario: &Scenario) {
         self.lab.update(|state| state.replay_with(scenario));
         self.error.set(String::new());
     }
@@ -58,7 +58,7 @@ pub(super) fn SettingsSheet() -> impl IntoView {
         original_label: if is_in_lesson { "In the lesson" } else { "At first" },
     };
     let (originals, original_seed) = (dials::list(&original), original.seed);
-    let reset = move |_| form.replay(&Scenario { script: form.scenario.get().script, ..original.clone() });
+    let reset = move |_| form.replay_scenario(&Scenario { script: form.scenario.get().script, ..original.clone() });
     let warning = |text| view! { <p><Icon name="warn"/><span>{text}</span></p> };
     let is_playground = lab.handle().figure.has_attribute("data-opener");
     view! {
@@ -71,23 +71,23 @@ pub(super) fn SettingsSheet() -> impl IntoView {
         <p class="sheet-said" role="status" data-said>{form.error}</p>
         <div class="dial-list">
             <div class="dial-warnings" role="status">{move || dials::warnings(&form.scenario.get()).into_iter().map(warning).collect_view()}</div>
-            {move || setting_groups(form, &originals)}
+            {move || setting_groups_view(form, &originals)}
         </div>
         <h3>"Chance"</h3>
-        {lab.view(move |state| election_controls(lab, state))}
+        {lab.reactive_view(move |state| election_controls(lab, state))}
         <SeedRow form original_seed/>
     }
 }
 
 /// Lists the settings under their headings. Those that every lab has come last.
-fn setting_groups(form: SettingsForm, originals: &[Setting]) -> AnyView {
+fn setting_groups_view(form: SettingsForm, originals: &[Setting]) -> AnyView {
     let settings = dials::offered(&form.scenario());
     let groups = settings.chunk_by(|one, next| one.heading == next.heading);
     let (common, own): (Vec<_>, Vec<_>) =
         groups.partition(|group| matches!(group[0].heading, "Network" | "Clients" | "Chance"));
     let row = |setting: &Setting| {
         let original = originals.iter().find(|original| original.key == setting.key && original.dial != setting.dial);
-        view! { <SettingRow form setting=setting.clone() changed_from=original.map(|original| describe(&original.dial))/> }
+        view! { <SettingRow form setting=setting.clone() changed_from=original.map(|original| value_text(&original.dial))/> }
     };
     let group = |group: &[Setting]| {
         view! { <fieldset class="dial-group"><legend>{group[0].heading}</legend>{group.iter().map(row).collect_view()}</fieldset> }
@@ -99,7 +99,7 @@ fn setting_groups(form: SettingsForm, originals: &[Setting]) -> AnyView {
 fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>) -> impl IntoView {
     let Setting { key, label, help, dial, .. } = setting;
     let stored_key = StoredValue::new(key.clone());
-    let set = move |value: &str| form.set(&stored_key.get_value(), value);
+    let set = move |value: &str| form.set_setting(&stored_key.get_value(), value);
     let field = match dial {
         Dial::Toggle(is_on) => view! {
             <button class="btn dial-switch" class:is-on=is_on type="button" role="switch" aria-label=label.clone() aria-checked=aria_bool(is_on)
@@ -114,7 +114,7 @@ fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>
             view! { <span class="group" role="group" aria-label=label.clone()>{buttons.collect_view()}</span> }.into_any()
         }
         dial => {
-            let (stops, position) = stops(&dial, key.ends_with(".write_every")).unwrap_or_default();
+            let (stops, position) = stops_and_current_index(&dial, key.ends_with(".write_every")).unwrap_or_default();
             let (last, unit) = (stops.len().saturating_sub(1), default_unit(&dial));
             let slide = move |event| {
                 let nth = target_value(&event).parse::<usize>().ok();
@@ -123,9 +123,9 @@ fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>
                 }
             };
             view! {
-                <input type="range" max=last prop:value=position.to_string() aria-label=label.clone() aria-valuetext=describe(&dial) on:change=slide/>
-                <input class="dial-field" type="text" autocomplete="off" aria-label=format!("{label}, typed") prop:value=describe(&dial)
-                    on:change=move |event| set(&normalize(&target_value(&event), unit))/>
+                <input type="range" max=last prop:value=position.to_string() aria-label=label.clone() aria-valuetext=value_text(&dial) on:change=slide/>
+                <input class="dial-field" type="text" autocomplete="off" aria-label=format!("{label}, typed") prop:value=value_text(&dial)
+                    on:change=move |event| set(&normalize_typed_value(&target_value(&event), unit))/>
             }
             .into_any()
         }
@@ -145,7 +145,7 @@ fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>
 #[component]
 fn SeedRow(form: SettingsForm, original_seed: u64) -> impl IntoView {
     let seed = move || form.scenario().seed;
-    let reseed = move |seed| form.replay(&Scenario { seed, ..form.scenario.get() });
+    let reseed = move |seed| form.replay_scenario(&Scenario { seed, ..form.scenario.get() });
     let on_change = move |event| match target_value(&event).trim().parse() {
         Ok(seed) => reseed(seed),
         Err(_) => form.error.set("A seed is a whole number.".to_owned()),
@@ -178,8 +178,10 @@ fn election_controls(lab: LabContext, state: &LabState) -> Option<AnyView> {
         Some(_) => "Its timer runs out now, so that it asks at once. The others answer by the rules.",
         None => "Select a server first: press its number, or click it.",
     };
-    let name = server
-        .map_or_else(|| "the selected server".into_any(), |server| styled_markup(words::styled_name(&server.name)));
+    let name = server.map_or_else(
+        || "the selected server".into_any(),
+        |server| markup_view(words::render_process_name(&server.name)),
+    );
     let waiting = servers.iter().filter(|server| awaits_leader(server)).count();
     let view = view! {
         <div class="luck-row">
@@ -187,7 +189,7 @@ fn election_controls(lab: LabContext, state: &LabState) -> Option<AnyView> {
             <span>{hint}</span>
         </div>
         <div class="luck-row">
-            <button class="btn" type="button" data-do="split-vote" on:click=move |_| lab.update(split_vote)>"Split the vote"</button>
+            <button class="btn" type="button" data-do="split-vote" on:click=move |_| lab.update(force_split_vote)>"Split the vote"</button>
             <span>{format!("The timers of all who wait for a leader run out at once: {waiting} of {} servers.", servers.len())}</span>
         </div>
     };
@@ -216,7 +218,7 @@ fn force_election(state: &LabState) {
     }
 }
 
-fn split_vote(state: &LabState) {
+fn force_split_vote(state: &LabState) {
     let snapshot = state.snapshot.get();
     let waiting: Vec<_> = snapshot.view.nodes.iter().filter(|server| awaits_leader(server)).collect();
     if waiting.len() < 2 {
@@ -229,7 +231,7 @@ fn split_vote(state: &LabState) {
 /// Stops at the first refusal, which the lab then shows in place of the `confirmation`.
 fn fire_election_timers(state: &LabState, servers: &[&NodeView], confirmation: &str) {
     let mut timers = servers.iter().filter_map(|server| Some((server.id, server.election_timer?.name)));
-    if timers.all(|(id, timer)| state.act(Action::Expire { who: id.into(), timer: timer.to_owned() })) {
+    if timers.all(|(id, timer)| state.apply_action(Action::Expire { who: id.into(), timer: timer.to_owned() })) {
         state.notice.set(confirmation.to_owned());
     }
 }

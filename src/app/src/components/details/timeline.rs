@@ -5,12 +5,12 @@ use model::view::BranchView;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{Icon, Picture, aria_bool, target_value};
-use crate::dom::number::ms;
+use crate::dom::number::whole_ms;
 use crate::lab::state::{LabState, branch_letter};
-use crate::panels::diagram::diagram;
+use crate::panels::diagram::draw_diagram;
 use crate::stage::command::{DetailsCommand, Landmark};
 use crate::stage::timeline::runs::edit_branches;
-use crate::stage::timeline::{lanes, lanes_overlay};
+use crate::stage::timeline::{draw_lanes_overlay, draw_static_lanes};
 
 #[component]
 pub(super) fn MessagesSheet() -> impl IntoView {
@@ -23,14 +23,14 @@ pub(super) fn MessagesSheet() -> impl IntoView {
             </p>
             <div class="time-zoom">
                 <button class="btn" class:is-on=follows type="button" data-do="follow" aria-pressed=move || aria_bool(follows())
-                    on:click=move |_| lab.update(LabState::toggle_following)>"Follow"</button>
+                    on:click=move |_| lab.update(LabState::toggle_zoom_follows_playhead)>"Follow"</button>
                 <div class="group" role="group" aria-label="Zoom">
                     <IconButton icon="zoom-out" label="Wider span" command=DetailsCommand::ZoomOut attr:data-do="zoom-out"/>
                     <IconButton icon="zoom-in" label="Narrower span" command=DetailsCommand::ZoomIn attr:data-do="zoom-in"/>
                 </div>
             </div>
         </div>
-        <Picture part="diagram" draw=diagram/>
+        <Picture part="diagram" draw=draw_diagram/>
     }
 }
 
@@ -72,7 +72,7 @@ pub(super) fn RunOverview() -> impl IntoView {
             </span>
         }
     });
-    let branches = lab.view(|state| {
+    let branches = lab.reactive_view(|state| {
         let snapshot = state.snapshot.get();
         let row = |(index, branch)| view! { <BranchRow index branch is_shown=index == snapshot.branch/> };
         let rows = snapshot.branches.iter().cloned().enumerate().map(row).collect_view();
@@ -82,8 +82,8 @@ pub(super) fn RunOverview() -> impl IntoView {
         <div class="jumps" role="group" aria-label="Go to what happened">{jumps.collect_view()}</div>
         {branches}
         <div class="time-stack" data-timeline="lanes">
-            <Picture part="lanes" draw=lanes/>
-            <Picture part="over-lanes" draw=lanes_overlay class="time-over"/>
+            <Picture part="lanes" draw=draw_static_lanes/>
+            <Picture part="over-lanes" draw=draw_lanes_overlay class="time-over"/>
         </div>
     }
 }
@@ -96,7 +96,7 @@ fn BranchRow(index: usize, branch: BranchView, is_shown: bool) -> impl IntoView 
         lab.update(|state| edit_branches(state, |run| run.name_branch(index, typed)));
     };
     let delete = move |_| lab.update(|state| edit_branches(state, |run| run.delete_branch(index)));
-    let origin = format!("leaves run {} at {} ms", branch_letter(branch.parent), ms(branch.forked_at));
+    let origin = format!("leaves run {} at {} ms", branch_letter(branch.parent), whole_ms(branch.forked_at));
     view! {
         <li>
             <button class="btn" class:is-on=is_shown type="button" data-do="look" data-run=index aria-pressed=aria_bool(is_shown)

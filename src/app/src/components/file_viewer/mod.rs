@@ -11,13 +11,13 @@ use leptos::prelude::*;
 use lesson::file_report::{FileReport, Level, Verdict};
 use web_sys::{Element, File, ScrollBehavior, ScrollToOptions};
 
-use self::verdict::{JudgedHistory, headline, styled_sentence};
+use self::verdict::{JudgedHistory, heading_and_summary, styled_sentence_view};
 use self::worker::{CheckOptions, WorkerJob};
 use super::dropped_scenario::{DROPPED, DroppedScenario};
 use super::mounting::{after_render, listen, mount};
 use super::widgets::Icon;
-use crate::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_flag};
-use crate::panels::history::file_picture::truncate;
+use crate::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
+use crate::panels::history::file_picture::truncate_with_ellipsis;
 
 /// Work that is done sooner shows no progress.
 const PROGRESS_DELAY: Duration = Duration::from_millis(250);
@@ -47,11 +47,11 @@ struct Viewer {
 }
 
 /// Runs a scenario in the playground, or judges a history.
-pub(crate) fn open(file: File) {
+pub(crate) fn open_file(file: File) {
     thread_local! {
         static VIEWER: Option<Viewer> = find_in_page("[data-dropped]").and_then(|root| mount_viewer(&root));
     }
-    VIEWER.with(|viewer| viewer.map(|viewer| viewer.read(file, CheckOptions::default())));
+    VIEWER.with(|viewer| viewer.map(|viewer| viewer.read_file(file, CheckOptions::default())));
 }
 
 fn mount_viewer(root: &Element) -> Option<Viewer> {
@@ -78,13 +78,13 @@ fn mount_viewer(root: &Element) -> Option<Viewer> {
 }
 
 impl Viewer {
-    fn read(self, file: File, options: CheckOptions) {
-        self.stop();
+    fn read_file(self, file: File, options: CheckOptions) {
+        self.stop_reading();
         self.progress.set(("Loading the code that reads files".to_owned(), None));
         let (name, request) = (file.name(), (file.clone(), options.clone()));
         let on_report =
             move |report| self.on_report(OpenedFile { file: request.0.clone(), options: request.1.clone(), report });
-        match worker::read(&file, &options, on_report) {
+        match worker::start_reading_file(&file, &options, on_report) {
             Ok(reading) => {
                 let show_progress = move || {
                     self.opening_file_name.set(Some(name));
@@ -113,8 +113,8 @@ impl Viewer {
                 }
                 DROPPED.with(|dropped| dropped.set(Some(DroppedScenario { name: opened.file.name(), code, places })));
             }
-            FileReport::Judged(judged) if self.is_partial() => self.complete_levels(Ok(judged.levels)),
-            _ if self.is_partial() => self.complete_levels(Err("the check ran out of memory")),
+            FileReport::Judged(judged) if self.has_partial_verdict() => self.add_weaker_levels(Ok(judged.levels)),
+            _ if self.has_partial_verdict() => self.add_weaker_levels(Err("the check ran out of memory")),
             _ => {
                 self.reading.read_value().iter().for_each(|(_, timer)| timer.clear());
                 if matches!(opened.report, FileReport::Partly(_)) {
@@ -131,13 +131,13 @@ impl Viewer {
     }
 
     /// Returns whether a verdict is shown that still lacks its weaker levels.
-    fn is_partial(self) -> bool {
+    fn has_partial_verdict(self) -> bool {
         self.all_levels.read().is_none()
             && matches!(&*self.opened.read(), Some(OpenedFile { report: FileReport::Partly(_), .. }))
     }
 
     /// Adds the weaker levels to a partial verdict, or a row that says why they are missing.
-    fn complete_levels(self, levels: Result<Vec<Level>, &str>) {
+    fn add_weaker_levels(self, levels: Result<Vec<Level>, &str>) {
         let Some(OpenedFile { report: FileReport::Partly(known), .. }) = self.opened.get() else { return };
         announce(if levels.is_ok() { "All levels are checked." } else { "The weaker levels were not checked." });
         let missing =
@@ -150,16 +150,16 @@ impl Viewer {
         }
     }
 
-    fn stop(self) {
+    fn stop_reading(self) {
         self.reading.read_value().iter().for_each(|(_, timer)| timer.clear());
         self.reading.set_value(None);
-        if self.is_partial() {
-            self.complete_levels(Err("you cancelled the check"));
+        if self.has_partial_verdict() {
+            self.add_weaker_levels(Err("you cancelled the check"));
         }
     }
 
     fn cancel(self) {
-        self.stop();
+        self.stop_reading();
         if self.opening_file_name.get().is_some() {
             self.opening_file_name.set(None);
             if self.opened.read().is_some() { self.show_viewer() } else { self.close() }
@@ -173,7 +173,7 @@ impl Viewer {
             .write_value()
             .get_or_insert_with(|| (document().title(), document().active_element()))
             .clone();
-        show_playground(false);
+        set_playground_visible(false);
         after_render(move || {
             let Some(heading) = find_in_page("[data-judged] h1") else { return };
             document().set_title(&format!("{} · {page_title}", heading.text_content().unwrap_or_default()));
@@ -187,11 +187,11 @@ impl Viewer {
 
     /// Goes back to the playground, which is as it was left.
     fn close(self) {
-        self.stop();
+        self.stop_reading();
         self.opened.set(None);
         self.opening_file_name.set(None);
         let Some((title, focused)) = self.saved_page_state.write_value().take() else { return };
-        show_playground(true);
+        set_playground_visible(true);
         document().set_title(&title);
         scroll_to_top();
         if let Some(el) =
@@ -210,7 +210,7 @@ impl Viewer {
             .map(|opened| &opened.report)
             .filter(|_| self.opening_file_name.read().is_none())
         {
-            Some(FileReport::Partly(_)) if self.is_partial() => "partly",
+            Some(FileReport::Partly(_)) if self.has_partial_verdict() => "partly",
             Some(FileReport::Partly(_) | FileReport::Judged(_)) => "judged",
             Some(FileReport::Unreadable { .. }) => "unreadable",
             Some(FileReport::TooLong { .. }) => "too-long",
@@ -220,10 +220,10 @@ impl Viewer {
     }
 }
 
-fn show_playground(is_shown: bool) {
+fn set_playground_visible(is_shown: bool) {
     for part in ["[data-playground]", "[data-offer]"] {
         if let Some(part) = find_in_page(part) {
-            set_flag(&part, "hidden", !is_shown);
+            set_boolean_attribute(&part, "hidden", !is_shown);
         }
     }
 }
@@ -251,10 +251,10 @@ fn listed_problems(problems: &[String]) -> Vec<String> {
 fn FileViewer(viewer: Viewer) -> impl IntoView {
     let shown = move || viewer.opened.get().filter(|_| viewer.opening_file_name.read().is_none());
     let heading = move || match viewer.opening_file_name.get() {
-        Some(name) => (format!("Opening {}", truncate(&name, 80)).into_any(), String::new()),
+        Some(name) => (format!("Opening {}", truncate_with_ellipsis(&name, 80)).into_any(), String::new()),
         None => shown().map_or_else(
             || (().into_any(), String::new()),
-            |opened| headline(&truncate(&opened.file.name(), 80), opened.report),
+            |opened| heading_and_summary(&truncate_with_ellipsis(&opened.file.name(), 80), opened.report),
         ),
     };
     let findings = move || match shown()?.report {
@@ -262,8 +262,9 @@ fn FileViewer(viewer: Viewer) -> impl IntoView {
             Some(view! { <JudgedHistory judged=*judged all_levels=viewer.all_levels/> }.into_any())
         }
         FileReport::Unreadable { problems } => {
-            let problems =
-                listed_problems(&problems).into_iter().map(|problem| view! { <li>{truncate(&problem, 2_000)}</li> });
+            let problems = listed_problems(&problems)
+                .into_iter()
+                .map(|problem| view! { <li>{truncate_with_ellipsis(&problem, 2_000)}</li> });
             Some(view! { <ul class="judged-problems">{problems.collect_view()}</ul> }.into_any())
         }
         _ => None,
@@ -277,7 +278,7 @@ fn FileViewer(viewer: Viewer) -> impl IntoView {
                 <button class="btn" type="button" data-open-file>"Open another file"</button>
             </div>
             <h1 tabindex="-1">{move || heading().0}</h1>
-            <p class="deck" data-deck>{move || styled_sentence(&heading().1)}</p>
+            <p class="deck" data-deck>{move || styled_sentence_view(&heading().1)}</p>
             <div class="judged-work" data-work>
                 <progress aria-label="Progress" value=move || viewer.progress.read().1.map(|share| ((share * 100.0) as u64).to_string()) max="100"></progress>
                 <span data-doing>{move || format!("{}…", viewer.progress.read().0)}</span>

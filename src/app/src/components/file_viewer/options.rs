@@ -19,7 +19,8 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
     };
     let is_open = given != CheckOptions::default()
         || ["`--initial", "`--model", "`--pairs"].iter().any(|flag| advice.concat().contains(flag));
-    let initial = [given.initial_value.clone()].into_iter().chain(advice.iter().find_map(|line| advised_initial(line)));
+    let initial =
+        [given.initial_value.clone()].into_iter().chain(advice.iter().find_map(|line| suggested_initial_value(line)));
     let options = RwSignal::new(CheckOptions {
         initial_value: initial.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n"),
         ..given
@@ -28,7 +29,7 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
     let check_again = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(opened) = viewer.opened.get() {
-            viewer.read(opened.file, options.get());
+            viewer.read_file(opened.file, options.get());
         }
     };
     view! {
@@ -63,7 +64,7 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
 }
 
 /// Returns the value of a note that ends in `` `--initial VALUE`. ``, without its quotes for a shell.
-fn advised_initial(note: &str) -> Option<String> {
+fn suggested_initial_value(note: &str) -> Option<String> {
     let value = note.lines().find_map(|line| line.split_once("`--initial ")?.1.strip_suffix("`."))?;
     let unquoted = value.replace("='", "=").replace("'=", "=");
     let unquoted = unquoted.strip_prefix('\'').unwrap_or(&unquoted);

@@ -10,13 +10,13 @@ use web_sys::{Element, Event, EventInit, ResizeObserver};
 use crate::components::mounting::after_render;
 use crate::components::widgets::Icon;
 use crate::dom::page::{clone_template, find, focus_without_scrolling};
-use crate::panels::history::file_picture::{client_number, file_picture, truncate};
+use crate::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
 use crate::playground::sentence::{capitalize, spell_number};
 
 /// Returns the title of a result, and the sentence under it.
-pub(super) fn headline(name: &str, report: FileReport) -> (AnyView, String) {
+pub(super) fn heading_and_summary(name: &str, report: FileReport) -> (AnyView, String) {
     let too_long =
-        |why: &str| (styled_sentence("Too long to judge here. `cutset check` can."), format!("{name}: {why}"));
+        |why: &str| (styled_sentence_view("Too long to judge here. `cutset check` can."), format!("{name}: {why}"));
     let (predicate, sentence) = match report {
         FileReport::Partly(judged) | FileReport::Judged(judged) => {
             // Strict serializability is worth a headline only where serializability holds.
@@ -54,8 +54,8 @@ pub(super) fn headline(name: &str, report: FileReport) -> (AnyView, String) {
 }
 
 /// Renders a sentence of `cutset check` with `code` and clients' names set as in the lessons. Quoted values stay as they are.
-pub(super) fn styled_sentence(sentence: &str) -> AnyView {
-    let (sentence, mut pieces) = (truncate(sentence, 2_000), Vec::new());
+pub(super) fn styled_sentence_view(sentence: &str) -> AnyView {
+    let (sentence, mut pieces) = (truncate_with_ellipsis(sentence, 2_000), Vec::new());
     let (mut rest, mut text) = (&*sentence, String::new());
     while let Some(first) = rest.chars().next() {
         let word = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
@@ -113,15 +113,15 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
     let anomalies = anomalies.into_iter().map(|anomaly| {
         view! {
             <h2>{anomaly.name}</h2>
-            <ul class="judged-transactions">{anomaly.transactions.iter().map(|line| view! { <li>{truncate(line, 2_000)}</li> }).collect_view()}</ul>
-            {anomaly.explanation.iter().map(|line| view! { <p class:is-step=line.starts_with(' ')>{styled_sentence(line)}</p> }).collect_view()}
+            <ul class="judged-transactions">{anomaly.transactions.iter().map(|line| view! { <li>{truncate_with_ellipsis(line, 2_000)}</li> }).collect_view()}</ul>
+            {anomaly.explanation.iter().map(|line| view! { <p class:is-step=line.starts_with(' ')>{styled_sentence_view(line)}</p> }).collect_view()}
         }
     });
     let notes = [advice]
         .into_iter()
         .chain(notes)
         .filter(|note| !note.is_empty())
-        .map(|note| view! { <p data-note>{styled_sentence(&note)}</p> });
+        .map(|note| view! { <p data-note>{styled_sentence_view(&note)}</p> });
     view! {
         <div class="place">
             <figure class="plate" aria-label="The history">
@@ -169,7 +169,7 @@ fn HistoryPicture(judged: Judged) -> impl IntoView {
         });
         after_render(move || _ = width.try_set(frame.client_width()));
     };
-    let svg = move || if width.get() > 0 { file_picture(&judged, width.get() as f32).0 } else { String::new() };
+    let svg = move || if width.get() > 0 { draw_file_history(&judged, width.get() as f32).0 } else { String::new() };
     view! { <div class="judged-picture" role="group" aria-label="Picture" tabindex=move || scrolls.get().then_some("0") inner_html=svg use:measured></div> }
 }
 
@@ -194,7 +194,7 @@ fn level_rows(levels: &[Level]) -> Vec<AnyView> {
             <li data-levels=words.join(" ") data-verdict=id>
                 <Icon name=icon/>
                 <b>{if word == "pram" { "PRAM".to_owned() } else { capitalize(&word.replace('-', " ")) }}</b>
-                <span>{answer}{(row.len() > 1).then_some(others)}{(!why.is_empty()).then(|| (": ", styled_sentence(why)))}</span>
+                <span>{answer}{(row.len() > 1).then_some(others)}{(!why.is_empty()).then(|| (": ", styled_sentence_view(why)))}</span>
             </li>
         };
         Some(view.into_any())
@@ -207,9 +207,9 @@ fn cited_lines_table(bars: &[Bar]) -> AnyView {
         view! {
             <tr>
                 <td>{bar.line.to_string()}</td>
-                <td>{styled_sentence(&truncate(&bar.who, 100))}</td>
-                {bar.key.as_ref().map(|key| view! { <td>{truncate(key, 100)}</td> })}
-                <td>{truncate(&bar.what, 300)}{(bar.role == Role::Cause).then_some(" (likely cause)")}</td>
+                <td>{styled_sentence_view(&truncate_with_ellipsis(&bar.who, 100))}</td>
+                {bar.key.as_ref().map(|key| view! { <td>{truncate_with_ellipsis(key, 100)}</td> })}
+                <td>{truncate_with_ellipsis(&bar.what, 300)}{(bar.role == Role::Cause).then_some(" (likely cause)")}</td>
             </tr>
         }
     });
@@ -231,7 +231,7 @@ fn open_editor(place: &Element, board: &Board) -> Option<()> {
             .lanes
             .iter()
             .filter(|(lane, name)| lane != name)
-            .map(|(lane, name)| format!(" {lane} is {}.", truncate(name, 60)));
+            .map(|(lane, name)| format!(" {lane} is {}.", truncate_with_ellipsis(name, 60)));
         let caption: String =
             ["Changes here don’t affect your file or its verdict.".to_owned()].into_iter().chain(renamed).collect();
         find(&figure, "figcaption")?.set_text_content(Some(&caption));

@@ -31,7 +31,7 @@ impl Drop for WorkerJob {
 }
 
 /// Starts reading, and calls `on_report` with the progress and the result. An error is the result at once.
-pub(super) fn read(
+pub(super) fn start_reading_file(
     file: &File,
     options: &CheckOptions,
     on_report: impl Fn(FileReport) + Clone + 'static,

@@ -17,7 +17,7 @@ pub(super) fn Tools(editor: Editor) -> impl IntoView {
             process.set(op.by);
         }
     });
-    let add = move |writes| match history.try_update(|history| history.add(process.get(), writes)) {
+    let add = move |writes| match history.try_update(|history| history.add_operation(process.get(), writes)) {
         Some(Err(why)) => editor.error.set(why),
         _ => {
             editor.error.set("");
@@ -50,9 +50,9 @@ fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoVi
     let history = editor.history;
     let shown = move |read: fn(Act) -> String| move || selected.get().map(read).unwrap_or_default();
     let edit = move |change: &dyn Fn(&mut HistoryEditor, usize)| {
-        editor.edit(|history| {
+        editor.edit_history(|history| {
             if let Some(index) = history.selected {
-                history.undoable(|history| change(history, index));
+                history.apply_undoable_change(|history| change(history, index));
             }
         });
     };
@@ -76,7 +76,7 @@ fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoVi
         let on_change = move |event| {
             edit(&|history, index| {
                 if let Ok(at) = target_value(&event).parse() {
-                    history.drag(index, grip, at);
+                    history.drag_operation(index, grip, at);
                 }
             });
         };
@@ -97,7 +97,7 @@ fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoVi
                     on:change=move |event| edit(&|history, index| history.set_answered(index, event_target_checked(&event)))/>
                 "Gets a response"
             </label>
-            <button class="btn" type="button" data-do="board-remove" on:click=move |_| editor.remove_selection()>"Delete"</button>
+            <button class="btn" type="button" data-do="board-remove" on:click=move |_| editor.remove_selected_operation()>"Delete"</button>
         </fieldset>
     }
 }

@@ -24,8 +24,8 @@ pub(super) struct Drag {
 pub(super) fn add_listeners(editor: Editor) {
     let figure = editor.figure.get_value();
     listen(&figure, ev::focusin, move |event| {
-        if let Some(index) = operation_at(&event) {
-            editor.select(Some(index));
+        if let Some(index) = target_operation_index(&event) {
+            editor.select_operation(Some(index));
         }
     });
     listen(&figure, ev::keydown, move |event| {
@@ -39,7 +39,7 @@ pub(super) fn add_listeners(editor: Editor) {
     listen(&figure, ev::pointercancel, move |_| end_drag(editor, |history, before| history.operations = before));
 }
 
-fn operation_at(event: &Event) -> Option<usize> {
+fn target_operation_index(event: &Event) -> Option<usize> {
     number_attribute(&closest(event, "[data-act]")?, "data-act")?.try_into().ok()
 }
 
@@ -47,30 +47,31 @@ fn operation_at(event: &Event) -> Option<usize> {
 fn on_key(editor: Editor, event: &KeyboardEvent) -> Option<()> {
     let has_ctrl = event.ctrl_key() || event.meta_key();
     if has_ctrl && event.key() == "z" && closest(event, "input, select").is_none() {
-        editor.edit(HistoryEditor::undo);
+        editor.edit_history(HistoryEditor::undo);
         return Some(());
     }
-    let index = operation_at(event).filter(|_| !has_ctrl && !event.alt_key())?;
+    let index = target_operation_index(event).filter(|_| !has_ctrl && !event.alt_key())?;
     let grip = if event.shift_key() { DragHandle::To } else { DragHandle::Whole };
     match &*event.key() {
-        "ArrowLeft" => editor.edit(|history| history.nudge(index, grip, -1)),
-        "ArrowRight" => editor.edit(|history| history.nudge(index, grip, 1)),
-        "Delete" | "Backspace" => editor.remove_selection(),
-        "Enter" => focus(&editor.find("[data-field=value]")?),
+        "ArrowLeft" => editor.edit_history(|history| history.nudge_operation(index, grip, -1)),
+        "ArrowRight" => editor.edit_history(|history| history.nudge_operation(index, grip, 1)),
+        "Delete" | "Backspace" => editor.remove_selected_operation(),
+        "Enter" => focus(&editor.find_element("[data-field=value]")?),
         _ => return None,
     }
     Some(())
 }
 
-fn time_at(editor: Editor, event: &PointerEvent) -> Option<i64> {
-    let (bounds, width) = (editor.find(".board-svg")?.get_bounding_client_rect(), editor.width.get());
+fn time_at_pointer(editor: Editor, event: &PointerEvent) -> Option<i64> {
+    let (bounds, width) = (editor.find_element(".board-svg")?.get_bounding_client_rect(), editor.width.get());
     let x = (f64::from(event.client_x()) - bounds.left()) * f64::from(width.px()) / bounds.width().max(1.0);
-    Some(width.time_at(editor.history.read().board.until, x as f32).into())
+    Some(width.time_at_x(editor.history.read().board.until, x as f32).into())
 }
 
 fn start_drag(editor: Editor, event: &PointerEvent) -> Option<()> {
-    let (index, pointer) = (operation_at(event).filter(|_| event.button() == 0)?, time_at(editor, event)?);
-    editor.select(Some(index));
+    let (index, pointer) =
+        (target_operation_index(event).filter(|_| event.button() == 0)?, time_at_pointer(editor, event)?);
+    editor.select_operation(Some(index));
     let HistoryEditor { operations: acts, board, .. } = &*editor.history.read();
     let (grip, held) = match closest(event, "[data-grip]").and_then(|end| end.get_attribute("data-grip")).as_deref() {
         Some("to") => (DragHandle::To, acts[index].to.unwrap_or(board.until)),
@@ -83,14 +84,14 @@ fn start_drag(editor: Editor, event: &PointerEvent) -> Option<()> {
 
 fn continue_drag(editor: Editor, event: &PointerEvent) -> Option<()> {
     let Drag { index, grip, offset, .. } = editor.drag.get()?;
-    let to = u32::try_from(time_at(editor, event)? - offset).unwrap_or(0);
-    editor.history.try_update(|history| history.drag(index, grip, to))
+    let to = u32::try_from(time_at_pointer(editor, event)? - offset).unwrap_or(0);
+    editor.history.try_update(|history| history.drag_operation(index, grip, to))
 }
 
 fn end_drag(editor: Editor, finish: fn(&mut HistoryEditor, Vec<Act>)) {
     if let Some(drag) = editor.drag.get() {
         editor.drag.set(None);
-        editor.edit(|history| finish(history, drag.history_before_drag));
+        editor.edit_history(|history| finish(history, drag.history_before_drag));
         editor.focus_selection();
     }
 }

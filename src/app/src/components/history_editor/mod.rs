@@ -13,12 +13,13 @@ use web_sys::{Element, HtmlElement};
 use super::mounting::{after_render, listen, replace_placeholder, root_owner};
 use super::widgets::Icon;
 use crate::dom::page::{
-    attribute, controls_in_text, decode_base64url, find, find_all, find_in_page, focus, matches_media, set_flag,
+    attribute, decode_base64url, find, find_all, find_in_page, find_lab_references, focus, matches_media,
+    set_boolean_attribute,
 };
 use crate::dom::patch::patch;
 use crate::panels::history::draw::{HistoryPicture, PictureWidth};
 use crate::panels::history::editor::HistoryEditor;
-use crate::panels::history::verdicts::{Verdicts, goals, verdict_list};
+use crate::panels::history::verdicts::{Verdicts, render_goals, render_verdict_list};
 
 #[derive(Clone, Copy)]
 struct Editor {
@@ -34,16 +35,16 @@ struct Editor {
 }
 
 impl Editor {
-    fn find(self, selector: &str) -> Option<Element> {
+    fn find_element(self, selector: &str) -> Option<Element> {
         find(&self.figure.get_value(), selector)
     }
 
-    fn edit(self, change: impl FnOnce(&mut HistoryEditor)) {
+    fn edit_history(self, change: impl FnOnce(&mut HistoryEditor)) {
         self.error.set("");
         self.history.update(change);
     }
 
-    fn select(self, index: Option<usize>) {
+    fn select_operation(self, index: Option<usize>) {
         if self.history.read_untracked().selected != index {
             self.history.write().selected = index;
         }
@@ -52,16 +53,19 @@ impl Editor {
     /// Focuses the selected operation once it is drawn, or the figure if there is none.
     fn focus_selection(self) {
         after_render(move || {
-            let bar =
-                self.history.read_untracked().selected.and_then(|index| self.find(&format!("[data-act=\"{index}\"]")));
+            let bar = self
+                .history
+                .read_untracked()
+                .selected
+                .and_then(|index| self.find_element(&format!("[data-act=\"{index}\"]")));
             focus(&bar.unwrap_or_else(|| self.figure.get_value().into()));
         });
     }
 
-    fn remove_selection(self) {
-        self.edit(|history| {
+    fn remove_selected_operation(self) {
+        self.edit_history(|history| {
             if let Some(index) = history.selected {
-                history.remove(index);
+                history.remove_operation(index);
                 history.selected = history.operations.len().checked_sub(1).map(|last| index.min(last));
             }
         });
@@ -90,28 +94,28 @@ pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
             history,
             verdicts: Memo::new(move |_| history.with(|history| Verdicts::judge(&history.board, &history.operations))),
             hides_verdicts: RwSignal::new(find(figure, ".board-judge:not([open])").is_some()),
-            width: RwSignal::new(current_width()),
+            width: RwSignal::new(current_picture_width()),
             drag: RwSignal::default(),
             error: RwSignal::default(),
         };
-        if let Some(element) = editor.find("[data-do=board-undo]") {
+        if let Some(element) = editor.find_element("[data-do=board-undo]") {
             element.remove();
         }
-        replace_placeholder(editor.find("[data-do=board-reset]"), || view! { <UndoButtons editor/> });
-        replace_placeholder(editor.find(".board-tools"), || view! { <form::Tools editor/> });
-        draw_figure(editor);
+        replace_placeholder(editor.find_element("[data-do=board-reset]"), || view! { <UndoButtons editor/> });
+        replace_placeholder(editor.find_element(".board-tools"), || view! { <form::Tools editor/> });
+        keep_figure_updated(editor);
         if let Some(section) = challenge {
-            draw_challenge(editor, &section);
+            keep_challenge_updated(editor, &section);
         }
         gestures::add_listeners(editor);
         listen_to_page(editor);
     });
     core::mem::forget(owner);
-    set_flag(figure, "data-mounted", true);
+    set_boolean_attribute(figure, "data-mounted", true);
     Ok(())
 }
 
-fn current_width() -> PictureWidth {
+fn current_picture_width() -> PictureWidth {
     if matches_media("(max-width: 40rem)") { PictureWidth::Narrow } else { PictureWidth::Column }
 }
 
@@ -119,7 +123,7 @@ fn current_width() -> PictureWidth {
 fn UndoButtons(editor: Editor) -> impl IntoView {
     let button = move |id, label: AnyView, is_enabled: fn(&HistoryEditor) -> bool, change: fn(&mut HistoryEditor)| {
         let press = move |_| {
-            editor.edit(change);
+            editor.edit_history(change);
             // A disabled button can't keep the focus.
             if !editor.history.with(is_enabled) {
                 editor.focus_selection();
@@ -134,15 +138,15 @@ fn UndoButtons(editor: Editor) -> impl IntoView {
 }
 
 /// Keeps a prerendered part drawn by the function that prerendered it.
-fn keep_drawn(root: &Element, part: &str, draw: impl Fn() -> Markup + 'static) {
+fn keep_part_updated(root: &Element, part: &str, draw: impl Fn() -> Markup + 'static) {
     if let Some(place) = find(root, &format!("[data-part={part}]")) {
         StoredValue::new_local(RenderEffect::new(move |_| patch(&place, draw().into_string())));
     }
 }
 
-fn draw_figure(editor: Editor) {
+fn keep_figure_updated(editor: Editor) {
     let (figure, history) = (editor.figure.get_value(), editor.history);
-    keep_drawn(&figure, "board-picture", move || {
+    keep_part_updated(&figure, "board-picture", move || {
         let verdicts = if editor.hides_verdicts.get() {
             editor.verdicts.get().without_highlights()
         } else {
@@ -152,17 +156,17 @@ fn draw_figure(editor: Editor) {
         HistoryPicture { board, operations: acts, verdicts: &verdicts, selected: *picked, is_editable: true }
             .draw(editor.width.get(), "is-live")
     });
-    keep_drawn(&figure, "board-verdicts", move || {
-        verdict_list(&editor.verdicts.get(), &history.read().board.processes)
+    keep_part_updated(&figure, "board-verdicts", move || {
+        render_verdict_list(&editor.verdicts.get(), &history.read().board.processes)
     });
-    keep_drawn(&figure, "board-passed", move || html! { @if editor.is_solved() { "Solved." } });
+    keep_part_updated(&figure, "board-passed", move || html! { @if editor.is_solved() { "Solved." } });
     // A screen reader hears the verdict when an edit has changed it, and not in the middle of a drag.
     Effect::new(move |last: Option<String>| {
-        let verdict = editor.verdicts.read().announcement();
+        let verdict = editor.verdicts.read().screen_reader_text();
         let (Some(last), false) = (last.clone(), editor.drag.read().is_some()) else { return last.unwrap_or(verdict) };
         if last != verdict
             && !editor.hides_verdicts.get_untracked()
-            && let Some(region) = editor.find("[data-part=board-heard]")
+            && let Some(region) = editor.find_element("[data-part=board-heard]")
         {
             region.set_text_content(Some(&verdict));
         }
@@ -170,18 +174,20 @@ fn draw_figure(editor: Editor) {
     });
 }
 
-fn draw_challenge(editor: Editor, section: &Element) {
+fn keep_challenge_updated(editor: Editor, section: &Element) {
     let history = editor.history;
-    keep_drawn(section, "goals", move || history.with(|history| goals(&history.board, &history.operations)));
-    keep_drawn(section, "verdict", move || match (editor.is_solved(), history.read().shows_solution) {
+    keep_part_updated(section, "goals", move || {
+        history.with(|history| render_goals(&history.board, &history.operations))
+    });
+    keep_part_updated(section, "verdict", move || match (editor.is_solved(), history.read().shows_solution) {
         (true, true) => html! { "The solution reaches every goal. Start again to try for yourself." },
         (true, false) => html! { span data-passed { "Challenge passed." } },
         (false, _) => html! {},
     });
     if let Some(button) = find(section, "[data-do=board-solution]") {
-        set_flag(&button, "disabled", false);
+        set_boolean_attribute(&button, "disabled", false);
         listen(&button, ev::click, move |_| {
-            editor.edit(HistoryEditor::show_solution);
+            editor.edit_history(HistoryEditor::show_solution);
             editor.figure.get_value().scroll_into_view();
         });
     }
@@ -189,16 +195,18 @@ fn draw_challenge(editor: Editor, section: &Element) {
 
 fn listen_to_page(editor: Editor) {
     // Controls in the lesson's text each hold a history to show.
-    for button in controls_in_text(&editor.figure.get_value().id())
+    for button in find_lab_references(&editor.figure.get_value().id())
         .iter()
         .flat_map(|control| find_all(control, "[data-do=board-set]"))
     {
         if let Some(board) = decode_history(&attribute(&button, "data-value")) {
-            listen(&button, ev::click, move |_| editor.edit(|history| history.replace(board.acts.clone())));
+            listen(&button, ev::click, move |_| {
+                editor.edit_history(|history| history.replace_operations(board.acts.clone()));
+            });
         }
     }
-    if let Some(verdicts) = editor.find(".board-judge") {
+    if let Some(verdicts) = editor.find_element(".board-judge") {
         listen(&verdicts.clone(), ev::toggle, move |_| editor.hides_verdicts.set(!verdicts.has_attribute("open")));
     }
-    listen(&window(), ev::resize, move |_| editor.width.set(current_width()));
+    listen(&window(), ev::resize, move |_| editor.width.set(current_picture_width()));
 }

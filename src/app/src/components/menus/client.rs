@@ -6,9 +6,9 @@ use model::op::ReadMode;
 use model::settings::LiveSetting;
 use sim::{Action, ProcessId};
 
-use super::entries::{Entry, EntryResult, Field, GONE, Reason, Row, Select, options};
+use super::entries::{Entry, EntryResult, Field, GONE, Reason, Row, Select, owned_select_options};
 use crate::components::context::use_lab;
-use crate::components::widgets::styled_markup;
+use crate::components::widgets::markup_view;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::words;
 
@@ -87,11 +87,13 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
         Some(&(mode, ..)) => send(Op::Read { key: required_text(read_key)?, mode }),
         None => send(Op::Get { key: required_text(read_key)? }),
     };
-    let mut modes = options(&[("", "as the lab says")]);
-    modes.extend(options(&READ_MODES.map(|(_, name, label)| (name, label))));
+    let mut modes = owned_select_options(&[("", "as the lab says")]);
+    modes.extend(owned_select_options(&READ_MODES.map(|(_, name, label)| (name, label))));
     let name = move || {
         let names = lab.with(|state| words::process_names(&state.snapshot.get().view));
-        client.get().map_or_else(|| "a client".into_any(), |id| styled_markup(words::styled_name(&names[id.index()])))
+        client
+            .get()
+            .map_or_else(|| "a client".into_any(), |id| markup_view(words::render_process_name(&names[id.index()])))
     };
     let through = move || is_for_server.then(|| view! { " through "{name}<Reason/> });
     let disabled = Signal::derive(move || client.get().is_none().then_some("No client has a link to it."));
@@ -126,7 +128,7 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
 }
 
 /// Returns the client for a request to a server: one with a link to it, preferably an uncut one, and its target.
-pub(super) fn nearest_client(snapshot: &Snapshot, server: ProcessId) -> Option<ProcessId> {
+pub(super) fn client_for_server(snapshot: &Snapshot, server: ProcessId) -> Option<ProcessId> {
     let ranked = snapshot.view.clients.iter().rev().filter_map(|client| {
         let link = snapshot.view.links.iter().find(|link| (link.a, link.b) == (server, client.id))?;
         Some(((!link.is_cut(), client.target_server == Some(server)), client.id))

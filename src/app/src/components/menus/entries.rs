@@ -65,7 +65,8 @@ pub(super) fn Entry(
     let (lab, MenuError(error), DisabledReason(reason)) = (use_lab(), expect_context(), expect_context());
     let perform = move |event: leptos::ev::MouseEvent| {
         event.prevent_default();
-        let act = |action| lab.update(|state| if state.act(action) { Ok(()) } else { Err(state.notice.get()) });
+        let act =
+            |action| lab.update(|state| if state.apply_action(action) { Ok(()) } else { Err(state.notice.get()) });
         match action.run(()).map_err(str::to_owned).and_then(act) {
             Ok(()) => menu::close(&lab.handle()),
             Err(why) => error.set(why),
@@ -107,18 +108,18 @@ impl Field {
     }
 
     /// Parses a number with so many decimal places as a whole number: 1.5 with 3 places is 1500.
-    pub(super) fn number<T: TryFrom<i64>>(self, places: u32) -> Result<T, &'static str> {
+    pub(super) fn parse_fixed_point<T: TryFrom<i64>>(self, places: u32) -> Result<T, &'static str> {
         quantity::parse(&self.text(), places).and_then(|number| number.try_into().ok()).ok_or(NOT_A_NUMBER)
     }
 
     /// Parses milliseconds. An empty field is `None`.
-    pub(super) fn duration(self) -> Result<Option<Span>, &'static str> {
-        (!self.text().is_empty()).then(|| self.number(3).map(Span)).transpose()
+    pub(super) fn parse_duration_ms(self) -> Result<Option<Span>, &'static str> {
+        (!self.text().is_empty()).then(|| self.parse_fixed_point(3).map(Span)).transpose()
     }
 
     /// Parses a percentage. An empty field is `None`.
-    pub(super) fn percentage(self) -> Result<Option<Share>, &'static str> {
-        (!self.text().is_empty()).then(|| self.number(4).map(Share)).transpose()
+    pub(super) fn parse_percentage(self) -> Result<Option<Share>, &'static str> {
+        (!self.text().is_empty()).then(|| self.parse_fixed_point(4).map(Share)).transpose()
     }
 }
 
@@ -150,6 +151,6 @@ pub(super) fn Select(
 }
 
 /// Converts literal options for a [`Select`].
-pub(super) fn options(all: &[(&str, &str)]) -> Vec<(String, String)> {
+pub(super) fn owned_select_options(all: &[(&str, &str)]) -> Vec<(String, String)> {
     all.iter().map(|&(value, label)| (value.to_owned(), label.to_owned())).collect()
 }

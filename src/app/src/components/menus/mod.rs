@@ -17,7 +17,7 @@ use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 use self::entries::MenuError;
 use super::context::{provide_lab, use_lab};
 use super::mounting::{Mounted, after_render, mount};
-use super::widgets::{focusable_controls, move_focus, styled_markup};
+use super::widgets::{focusable_controls, markup_view, move_focus};
 use crate::dom::events::closest;
 use crate::dom::page::focus;
 use crate::lab::state::{LabState, Selection};
@@ -59,8 +59,8 @@ pub(crate) fn open(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>
     let handle = handle.clone();
     after_render(move || {
         if let Some(menu) = handle.find(".menu") {
-            place_menu(&handle, target, at, menu.unchecked_ref());
-            focus_first(&handle.state, &menu);
+            position_menu(&handle, target, at, menu.unchecked_ref());
+            focus_first_entry(&handle.state, &menu);
         }
     });
 }
@@ -83,7 +83,7 @@ fn Menu(target: Selection) -> impl IntoView {
         Selection::Message(id) => {
             let message = snapshot.view.messages.iter().find(|message| message.id == id);
             (
-                message.map_or_else(|| "Message".to_owned(), |message| network::describe(message, &names)),
+                message.map_or_else(|| "Message".to_owned(), |message| network::describe_message(message, &names)),
                 view! { <network::MessageMenu id/> }.into_any(),
             )
         }
@@ -94,7 +94,7 @@ fn Menu(target: Selection) -> impl IntoView {
     view! {
         <div class="menu" role="dialog" tabindex="-1" aria-label=title.clone() data-component on:keydown=move |event| on_key(&lab.handle(), &event)>
             <div class="menu-head">
-                <p class="menu-title">{styled_markup(words::with_styled_names(&title, &names))}</p>
+                <p class="menu-title">{markup_view(words::render_with_styled_names(&title, &names))}</p>
                 <button class="btn is-quiet" type="button" data-do="menu-network" hidden=target == Selection::Nothing
                     on:click=move |_| lab.send(Command::OpenMenu(Selection::Nothing, None))>"The network"</button>
                 <button class="btn is-quiet" type="button" data-do="menu-close" on:click=move |_| menu::close(&lab.handle())>"Close"</button>
@@ -123,7 +123,7 @@ fn on_key(handle: &LabHandle, event: &KeyboardEvent) {
 }
 
 /// Focuses the first entry. On a phone it skips text fields, whose keyboard would cover the menu.
-fn focus_first(state: &LabState, menu: &Element) {
+fn focus_first_entry(state: &LabState, menu: &Element) {
     let skipped = if state.viewport.get_untracked().is_narrow() { ".menu-head *, input" } else { ".menu-head *" };
     let first = focusable_controls(menu).into_iter().find(|control| control.matches(skipped) == Ok(false));
     focus(first.as_ref().unwrap_or(menu));
@@ -132,7 +132,7 @@ fn focus_first(state: &LabState, menu: &Element) {
 
 /// Puts a menu beside its target, within the stage's width and the window's height. On a phone it is a bottom sheet, and
 /// the page scrolls until the target is above it.
-fn place_menu(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>, menu: &HtmlElement) {
+fn position_menu(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>, menu: &HtmlElement) {
     let Some(stage) = handle.find(".stage").map(|stage| stage.get_bounding_client_rect()) else { return };
     let centre = target_element(handle, target)
         .map(|el| el.get_bounding_client_rect())

@@ -4,15 +4,17 @@ use leptos::prelude::*;
 use model::view::{LinkView, MessageView};
 use sim::{Action, Change, Latency, MsgId, Pick, ProcessId, Share, Span, Target};
 
-use super::entries::{Entry, EntryResult, Field, GONE, NumberField, OpenButton, Reason, Row, Select, options};
+use super::entries::{
+    Entry, EntryResult, Field, GONE, NumberField, OpenButton, Reason, Row, Select, owned_select_options,
+};
 use crate::components::context::use_lab;
-use crate::components::widgets::styled_markup;
+use crate::components::widgets::markup_view;
 use crate::forms::quantity;
 use crate::lab::state::Selection;
 use crate::stage::command::ToolCommand;
 use crate::stage::words;
 
-pub(super) fn describe(message: &MessageView, names: &[String]) -> String {
+pub(super) fn describe_message(message: &MessageView, names: &[String]) -> String {
     format!("{} from {} to {}", message.kind, names[message.from.index()], names[message.to.index()])
 }
 
@@ -31,7 +33,7 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
                (from, to, both): (ProcessId, ProcessId, bool),
                can_cut,
                can_heal| {
-        let label = styled_markup(words::with_styled_names(label, &names));
+        let label = markup_view(words::render_with_styled_names(label, &names));
         view! {
             <Row>
                 {label}
@@ -52,7 +54,7 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
     } else {
         "ba"
     });
-    let directions = options(&[("", "both ways"), ("ab", &only(a, b)), ("ba", &only(b, a))]);
+    let directions = owned_select_options(&[("", "both ways"), ("ab", &only(a, b)), ("ba", &only(b, a))]);
     let apply = move |change| {
         let (from, to) = if direction.text() == "ba" { (b, a) } else { (a, b) };
         Action::Shape { from: Some(Target::from(from)), to: Some(to.into()), both: direction.text().is_empty(), change }
@@ -89,15 +91,15 @@ fn LinkQualityRow(
         [current.loss, current.duplication].map(|share| number(share.map(|Share(ppm)| ppm.into()), 4));
     let spread = Field::new(if is_long_tail { "tail" } else { "" });
     let change = move || -> EntryResult {
-        let latency = match (low.duration()?, high.duration()?) {
+        let latency = match (low.parse_duration_ms()?, high.parse_duration_ms()?) {
             (Some(usual), Some(most)) if spread.text() == "tail" => Some(Latency::LongTail { usual, most }),
             (Some(low), Some(high)) if low != high => Some(Latency::Uniform(low, high)),
             (low, high) => low.or(high).map(Latency::Fixed),
         };
         let change = Change {
             latency,
-            loss: loss.percentage()?,
-            duplication: duplication.percentage()?,
+            loss: loss.parse_percentage()?,
+            duplication: duplication.parse_percentage()?,
             reordering: current.reordering,
         };
         if change == Change::default() {
@@ -116,7 +118,7 @@ fn LinkQualityRow(
             </label>
             <label>
                 <span>"Spread"</span>
-                <Select field=spread name="spread" label="How latencies spread" options=options(&[("", "evenly"), ("tail", "with a long tail")])/>
+                <Select field=spread name="spread" label="How latencies spread" options=owned_select_options(&[("", "evenly"), ("tail", "with a long tail")])/>
             </label>
             <span class="menu-shares">{percent(loss, "loss", "Lost")}{percent(duplication, "duplication", "Duplicated")}</span>
             <span><Entry id="shape" label="Change" submit=true action=change/><Entry id="as-first" label="Reset" action=move || Ok(apply(None))/></span>
@@ -140,7 +142,7 @@ pub(super) fn MessageMenu(id: MsgId) -> impl IntoView {
         </Row>
         <Row disabled>
             <label>"Later by "<NumberField field=delay name="ms" label="How much later, in ms"/>" ms"<Reason/></label>
-            <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: Pick::Id(id), by: Span(delay.number(3)?) })/>
+            <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: Pick::Id(id), by: Span(delay.parse_fixed_point(3)?) })/>
         </Row>
     }
 }
@@ -151,7 +153,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
     let snapshot = lab.with_untracked(|state| state.snapshot.get());
     let (view, names) = (&snapshot.view, words::process_names(&snapshot.view));
     let messages: Vec<_> =
-        view.messages.iter().map(|message| (message.id.0.to_string(), describe(message, &names))).collect();
+        view.messages.iter().map(|message| (message.id.0.to_string(), describe_message(message, &names))).collect();
     let clients: Vec<_> = view.clients.iter().map(|client| (client.id.0.to_string(), client.name.clone())).collect();
     let (message, client, delay) = (Field::new(""), Field::new(""), Field::new("50"));
     let message_id = move || message.text().parse().ok().map(MsgId);
@@ -172,7 +174,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
             <span>
                 <Entry id="drop" label="Drop" action=move || Ok(Action::DropMessage(pick()?))/>
                 <Entry id="double" label="Duplicate" action=move || Ok(Action::DuplicateMessage(pick()?))/>
-                <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: pick()?, by: Span(delay.number(3)?) })/>
+                <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: pick()?, by: Span(delay.parse_fixed_point(3)?) })/>
             </span>
         </Row>
         <Row when=!clients.is_empty()>

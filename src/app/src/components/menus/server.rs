@@ -7,7 +7,7 @@ use model::op::Admin;
 use model::view::{NodeView, Status};
 use sim::{Action, ClockChange, ProcessId};
 
-use super::client::{RequestRows, nearest_client};
+use super::client::{RequestRows, client_for_server};
 use super::entries::{Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select};
 use crate::components::context::{LabContext, use_lab};
 use crate::lab::state::Selection;
@@ -21,21 +21,21 @@ struct ServerState {
 }
 
 impl ServerState {
-    fn get<T: Default>(self, read: impl Fn(&NodeView) -> T) -> T {
+    fn with_node<T: Default>(self, read: impl Fn(&NodeView) -> T) -> T {
         self.lab.with(|state| state.snapshot.get().node(self.id).map(read).unwrap_or_default())
     }
 
-    fn is(self, condition: fn(&NodeView) -> bool) -> Signal<bool> {
-        Signal::derive(move || self.get(condition))
+    fn condition_signal(self, condition: fn(&NodeView) -> bool) -> Signal<bool> {
+        Signal::derive(move || self.with_node(condition))
     }
 
     /// Returns the `disabled` of a row that needs a condition.
-    fn disabled_unless(
+    fn disabled_reason_unless(
         self,
         condition: fn(&NodeView) -> bool,
         otherwise: &'static str,
     ) -> Signal<Option<&'static str>> {
-        Signal::derive(move || (!self.get(condition)).then_some(otherwise))
+        Signal::derive(move || (!self.with_node(condition)).then_some(otherwise))
     }
 }
 
@@ -57,26 +57,26 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
     view! {
         <Row class="menu-acts">
             <span class="needs">
-                <Entry id="crash" label="Crash" when=server.is(|node| node.status != Status::Down) action=move || Ok(Action::Crash(id.into()))/>
-                <Entry id="restart" label="Restart" when=server.is(|node| node.status == Status::Down) action=move || Ok(Action::Restart(id.into()))/>
+                <Entry id="crash" label="Crash" when=server.condition_signal(|node| node.status != Status::Down) action=move || Ok(Action::Crash(id.into()))/>
+                <Entry id="restart" label="Restart" when=server.condition_signal(|node| node.status == Status::Down) action=move || Ok(Action::Restart(id.into()))/>
             </span>
             <span class="needs">
-                <Entry id="stall" label="Pause" when=server.is(|node| node.status == Status::Up) action=move || Ok(Action::Pause(id.into()))/>
-                <Entry id="go-on" label="Resume" when=server.is(|node| node.status == Status::Paused) action=move || Ok(Action::Resume(id.into()))/>
+                <Entry id="stall" label="Pause" when=server.condition_signal(|node| node.status == Status::Up) action=move || Ok(Action::Pause(id.into()))/>
+                <Entry id="go-on" label="Resume" when=server.condition_signal(|node| node.status == Status::Paused) action=move || Ok(Action::Resume(id.into()))/>
             </span>
             <span class="needs"><Entry id="isolate" label="Cut off" action=move || Ok(Action::Isolate(id.into()))/></span>
         </Row>
         <Row>
             <label>"Takes "<NumberField field=delay name="times" label="Time to handle each message, in ms"/>" ms per message"</label>
             <span>
-                <Entry id="slow" label="Slow down" submit=true action=move || Ok(Action::Slow { who: id.into(), times: delay.number(0)? })/>
-                <Entry id="quick" label="Full speed" when=server.is(|node| node.machine.slowdown_factor > 0) action=move || Ok(Action::Slow { who: id.into(), times: 0 })/>
+                <Entry id="slow" label="Slow down" submit=true action=move || Ok(Action::Slow { who: id.into(), times: delay.parse_fixed_point(0)? })/>
+                <Entry id="quick" label="Full speed" when=server.condition_signal(|node| node.machine.slowdown_factor > 0) action=move || Ok(Action::Slow { who: id.into(), times: 0 })/>
             </span>
         </Row>
         <ClockRows server/>
         <DiskRows server/>
         <OperatorRows server/>
-        <RequestRows client=Signal::derive(move || lab.with(|state| nearest_client(&state.snapshot.get(), id))) is_for_server=true/>
+        <RequestRows client=Signal::derive(move || lab.with(|state| client_for_server(&state.snapshot.get(), id))) is_for_server=true/>
         <Row when=!peers.is_empty()>
             <label>"Its link to "<Select field=peer name="peer" label="The other end of the link" options=peers/></label>
             <OpenButton target=link submit=true/>
@@ -88,8 +88,8 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
 fn ClockRows(server: ServerState) -> impl IntoView {
     let ServerState { lab, id } = server;
     let (jump, drift) = (Field::new("500"), Field::new("100"));
-    let election_timer = move || server.get(|node| node.election_timer.map(|timer| timer.name));
-    let heartbeat_timer = move || server.get(|node| node.heartbeat_timer.map(|timer| timer.name));
+    let election_timer = move || server.with_node(|node| node.election_timer.map(|timer| timer.name));
+    let heartbeat_timer = move || server.with_node(|node| node.heartbeat_timer.map(|timer| timer.name));
     let has_elections =
         move || lab.with(|state| state.snapshot.get().view.nodes.iter().any(|node| node.election_timer.is_some()));
     let has_heartbeat =
@@ -97,7 +97,7 @@ fn ClockRows(server: ServerState) -> impl IntoView {
     let fire = move |timer: Option<&str>| Ok(Action::Expire { who: id.into(), timer: timer.ok_or(GONE)?.to_owned() });
     let set_clock = move |change| Ok(Action::SetClock { who: id.into(), change });
     view! {
-        <Row when=has_elections disabled=server.disabled_unless(|node| node.election_timer.is_some(), "It isn’t running.")>
+        <Row when=has_elections disabled=server.disabled_reason_unless(|node| node.election_timer.is_some(), "It isn’t running.")>
             <span>"Its "{election_timer}" timer"<Reason/></span>
             <Entry id="expire" label="Fire now" action=move || fire(election_timer())/>
         </Row>
@@ -107,13 +107,13 @@ fn ClockRows(server: ServerState) -> impl IntoView {
         </Row>
         <Row>
             <label>"Its clock jumps by "<NumberField field=jump name="ms" label="How far its clock jumps, in ms"/>" ms"</label>
-            <Entry id="step" label="Jump" submit=true action=move || set_clock(ClockChange::Step(jump.number(3)?))/>
+            <Entry id="step" label="Jump" submit=true action=move || set_clock(ClockChange::Step(jump.parse_fixed_point(3)?))/>
         </Row>
         <Row>
             <label>"Its clock gains "<NumberField field=drift name="ms" label="What its clock gains, in ms a second"/>" ms a second"</label>
             <span>
-                <Entry id="drift" label="Drift" submit=true action=move || set_clock(ClockChange::Drift(drift.number(3)?))/>
-                <Entry id="true-time" label="Stop drifting" when=server.is(|node| node.machine.clock_drift_ppm != 0) action=move || set_clock(ClockChange::Drift(0))/>
+                <Entry id="drift" label="Drift" submit=true action=move || set_clock(ClockChange::Drift(drift.parse_fixed_point(3)?))/>
+                <Entry id="true-time" label="Stop drifting" when=server.condition_signal(|node| node.machine.clock_drift_ppm != 0) action=move || set_clock(ClockChange::Drift(0))/>
             </span>
         </Row>
     }
@@ -122,14 +122,14 @@ fn ClockRows(server: ServerState) -> impl IntoView {
 #[component]
 fn DiskRows(server: ServerState) -> impl IntoView {
     let (id, kept) = (server.id, Field::new("1"));
-    let fakes_fsync = server.is(|node| node.machine.fsync_lies);
+    let fakes_fsync = server.condition_signal(|node| node.machine.fsync_lies);
     view! {
-        <Row when=server.is(|node| node.status != Status::Down && node.machine.unsynced_writes > 0)>
+        <Row when=server.condition_signal(|node| node.status != Status::Down && node.machine.unsynced_writes > 0)>
             <label>
                 "Power fails mid-write: "<NumberField field=kept name="kept" label="How many unsynced writes reach the disk"/>
-                {move || format!(" of {} writes reach the disk", server.get(|node| node.machine.unsynced_writes))}
+                {move || format!(" of {} writes reach the disk", server.with_node(|node| node.machine.unsynced_writes))}
             </label>
-            <Entry id="torn" label="Crash" submit=true action=move || Ok(Action::CrashTorn { who: id.into(), kept: kept.number(0)? })/>
+            <Entry id="torn" label="Crash" submit=true action=move || Ok(Action::CrashTorn { who: id.into(), kept: kept.parse_fixed_point(0)? })/>
         </Row>
         <Row>
             <span>{move || if fakes_fsync.get() { "Its disk only pretends to sync" } else { "Its disk works" }}</span>
@@ -138,7 +138,7 @@ fn DiskRows(server: ServerState) -> impl IntoView {
                 <Entry id="sync" label="Repair" when=fakes_fsync action=move || Ok(Action::SetFsync { who: id.into(), lies: false })/>
             </span>
         </Row>
-        <Row disabled=server.disabled_unless(|node| node.status == Status::Down, "Crash it first.")>
+        <Row disabled=server.disabled_reason_unless(|node| node.status == Status::Down, "Crash it first.")>
             <span>"Erase its disk"<Reason/></span>
             <Entry id="wipe" label="Erase" action=move || Ok(Action::Wipe(id.into()))/>
         </Row>
@@ -154,7 +154,7 @@ fn OperatorRows(server: ServerState) -> impl IntoView {
     let request =
         |to: Option<ProcessId>, command| Ok(Action::Request { to: to.ok_or(GONE)?.into(), op: Op::Admin(command) });
     view! {
-        <Row when=supports(Admin::CompactLog) disabled=server.disabled_unless(|node| node.status != Status::Down, "It’s down.")>
+        <Row when=supports(Admin::CompactLog) disabled=server.disabled_reason_unless(|node| node.status != Status::Down, "It’s down.")>
             <span>"Compact its log"<Reason/></span>
             <Entry id="compact" label="Take a snapshot" action=move || request(Some(id), Admin::CompactLog)/>
         </Row>

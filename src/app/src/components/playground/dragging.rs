@@ -41,11 +41,13 @@ pub(super) fn add_listeners(playground: Playground) {
     let dragging = Dragging { playground, drag: StoredValue::new(None), swallows_click: StoredValue::new(false) };
     listen(&root, ev::pointerdown, move |event| _ = dragging.on_pointer_down(&event));
     listen(&root, ev::pointermove, move |event| _ = dragging.on_pointer_move(&event));
-    listen(&root, ev::pointerup, move |_| dragging.on_pointer_up(Playground::drop_process));
+    listen(&root, ev::pointerup, move |_| dragging.on_pointer_up(Playground::finish_drag));
     listen(&root, ev::pointercancel, move |_| dragging.on_pointer_up(Playground::cancel_drag));
     // A finger on a node moves the node, not the page. A crowd can't be moved, so it scrolls.
     listen(&root, ev::touchmove, move |event| {
-        if dragging.drag.get_value().is_some() && event.cancelable() && playground.find(".stage-svg.is-crowd").is_none()
+        if dragging.drag.get_value().is_some()
+            && event.cancelable()
+            && playground.find_element(".stage-svg.is-crowd").is_none()
         {
             event.prevent_default();
         }
@@ -84,8 +86,8 @@ impl Dragging {
             }
             // A long press may have opened a menu, or sides are being chosen.
             let is_moving = event.buttons() != 0
-                && playground.find(".menu, .sides").is_none()
-                && playground.edit_or_say(|it| it.start_drag(drag.process));
+                && playground.find_element(".menu, .sides").is_none()
+                && playground.edit_or_show_error(|it| it.start_drag(drag.process));
             self.drag.set_value(is_moving.then_some(Drag { is_moving, ..drag }));
             self.swallows_click.set_value(is_moving);
             playground
@@ -95,7 +97,7 @@ impl Dragging {
                 .toggle_with_force("is-moving", is_moving)
                 .ok()
                 .filter(|_| is_moving)?;
-            playground.find(".stage-svg")?.set_pointer_capture(event.pointer_id()).ok();
+            playground.find_element(".stage-svg")?.set_pointer_capture(event.pointer_id()).ok();
         }
         let at = stage_position(&playground.lab().ok()?, event)?;
         playground.edit(|it| it.drag_to(point((at.x - drag.offset.x).round(), (at.y - drag.offset.y).round()))).ok()
@@ -106,7 +108,7 @@ impl Dragging {
         self.drag.set_value(None);
         if was_moving {
             let _ = self.playground.root.get_value().class_list().toggle_with_force("is-moving", false);
-            self.playground.edit_or_say(finish);
+            self.playground.edit_or_show_error(finish);
         }
     }
 
@@ -130,8 +132,10 @@ impl Dragging {
         if is_meant && (focused.is_some() || playground.selection.read_untracked().is_movable) {
             event.prevent_default();
             let steps = if event.shift_key() { 5.0 } else { 1.0 };
-            playground.edit_or_say(|it| {
-                focused.map_or(Ok(()), |id| it.select(Some(id))).and_then(|()| it.nudge(x * steps, y * steps))
+            playground.edit_or_show_error(|it| {
+                focused
+                    .map_or(Ok(()), |id| it.select_process(Some(id)))
+                    .and_then(|()| it.nudge_selected_process(x * steps, y * steps))
             });
         }
     }

@@ -22,7 +22,7 @@ use crate::stage::command::DetailsCommand;
 pub(super) fn ListContent(popover: Popover, word: EditableWord) -> impl IntoView {
     let Some(scenario) = popover.playground.scenario_untracked() else { return ().into_any() };
     let choose = move |edit: fn(Playground, u64) -> EditResult| {
-        Callback::new(move |number| popover.finish(popover.playground.edit(|it| edit(it, number))))
+        Callback::new(move |number| popover.close_or_show_error(popover.playground.edit(|it| edit(it, number))))
     };
     let counts = |presets, current: usize, range, edit| {
         view! { <Presets presets current=current as u64 choose=choose(edit)/><NumberForm label="Or any number" range choose=choose(edit)/> }.into_any()
@@ -42,16 +42,16 @@ pub(super) fn ListContent(popover: Popover, word: EditableWord) -> impl IntoView
         ),
         EditableWord::Protocol => view! { <Protocols popover current=scenario.protocol.name()/> }.into_any(),
         EditableWord::Settings => view! { <Settings popover/> }.into_any(),
-        EditableWord::Rate => match sentence::load_setting(&dials::list(&scenario)) {
+        EditableWord::Rate => match sentence::client_load_setting(&dials::list(&scenario)) {
             Some((Setting { key, dial: Dial::Number { min, max, .. }, .. }, current)) => {
                 let key = key.clone();
                 let choose = Callback::new(move |load: u64| {
-                    popover.finish(popover.playground.edit(|it| it.set_setting(&key, &load.to_string())));
+                    popover.close_or_show_error(popover.playground.edit(|it| it.set_setting(&key, &load.to_string())));
                 });
                 let (presets, range) = (&[10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000], (*min, *max));
                 view! { <Presets presets current choose/><NumberForm label="Or any number" range choose/> }.into_any()
             }
-            _ => view! { <Rates scenario choose=choose(Playground::set_rate)/> }.into_any(),
+            _ => view! { <Rates scenario choose=choose(Playground::set_request_rate)/> }.into_any(),
         },
     }
 }
@@ -104,17 +104,17 @@ fn Protocols(popover: Popover, current: &'static str) -> impl IntoView {
         let is_current = protocol.get_value() == current;
         let choose = move |_| {
             if is_current {
-                return popover.finish(Ok(()));
+                return popover.close_or_show_error(Ok(()));
             }
             is_loading.set(true);
             let protocol = protocol.get_value();
             spawn_local(async move {
                 let started = playground
-                    .start_protocol(&protocol)
+                    .start_default_run(&protocol)
                     .await
                     .inspect(|()| playground.set_status("Started a new run."));
                 is_loading.try_set(false);
-                popover.finish(started.map_err(|why| format!("That can’t be started: {why}.")));
+                popover.close_or_show_error(started.map_err(|why| format!("That can’t be started: {why}.")));
             });
         };
         view! {

@@ -24,15 +24,15 @@ use crate::dom::events::closest;
 use crate::dom::page::{focus_without_scrolling, matches_media};
 
 /// Opens the run in the address. `boot.js` calls it when the page loads, and when its address changes.
-pub(crate) fn open(load_chunks: Function) -> Promise {
+pub(crate) fn open_run_from_url(load_chunks: Function) -> Promise {
     thread_local! {
         static MOUNTED: OnceCell<Playground> = const { OnceCell::new() };
     }
     let owner = root_owner();
     future_to_promise(async move {
         if let Some(playground) = MOUNTED.with(|mounted| mounted.get().copied()) {
-            if let Some(run) = SavedRun::from_address() {
-                let opened = playground.open_linked(&run).await;
+            if let Some(run) = SavedRun::from_page_url() {
+                let opened = playground.open_linked_run(&run).await;
                 let success = if playground.linked_script.read_untracked().is_some() { "" } else { LINK_OPENED };
                 playground.report_open_result(opened, success, LINK_FAILED);
             }
@@ -52,13 +52,13 @@ const LINK_FAILED: &str = "This link’s run can’t be opened";
 
 /// Opens the run from before a reload, or the one in the address, or else plays the prerendered one.
 async fn open_first_run(playground: Playground) -> Result<(), String> {
-    let opened = match (playground.restore_session(), SavedRun::from_address()) {
-        (Some(run), _) => Some(playground.open_saved(&run).await),
-        (None, Some(run)) => Some(playground.open_linked(&run).await),
+    let opened = match (playground.restore_session(), SavedRun::from_page_url()) {
+        (Some(run), _) => Some(playground.open_saved_run(&run).await),
+        (None, Some(run)) => Some(playground.open_linked_run(&run).await),
         (None, None) => None,
     };
     if playground.lab().is_err() {
-        playground.edit(Playground::mount_poster)?;
+        playground.edit(Playground::mount_prerendered_lab)?;
     }
     match opened {
         Some(result) => playground.report_open_result(result, "", LINK_FAILED),
@@ -70,11 +70,11 @@ async fn open_first_run(playground: Playground) -> Result<(), String> {
 /// Replaces the placeholders with components, and follows whatever changes the lab.
 fn mount_components(playground: Playground) {
     let root = playground.root.get_value();
-    replace_placeholder(playground.find("[data-sentence]"), || view! { <sentence::SentenceForm playground/> });
-    replace_placeholder(playground.find("[data-again]"), || view! { <RestartButton playground/> });
-    replace_placeholder(playground.find(".says-note"), || view! { <Toolbar playground/> });
+    replace_placeholder(playground.find_element("[data-sentence]"), || view! { <sentence::SentenceForm playground/> });
+    replace_placeholder(playground.find_element("[data-again]"), || view! { <RestartButton playground/> });
+    replace_placeholder(playground.find_element(".says-note"), || view! { <Toolbar playground/> });
     dragging::add_listeners(playground);
-    playground.keep_saved();
+    playground.install_autosave();
     Effect::new(move || {
         playground.remounted.track();
         let Ok(lab) = playground.lab() else { return };
@@ -103,7 +103,7 @@ fn mount_components(playground: Playground) {
         let Some(file) = DROPPED.with(|dropped| dropped.get()) else { return };
         spawn_local(async move {
             let opened = playground
-                .open_saved(&SavedRun { code: file.code, places: file.places })
+                .open_saved_run(&SavedRun { code: file.code, places: file.places })
                 .await
                 .map(|()| playground.play_intro());
             playground.report_open_result(
@@ -131,9 +131,9 @@ fn RestartButton(playground: Playground) -> impl IntoView {
     let restart = move |_| {
         spawn_local(async move {
             // In a frame, the start is what the embedding page asked for.
-            let opened = match SavedRun::from_address().filter(|_| is_embedded()) {
-                Some(run) => playground.open_linked(&run).await,
-                None => playground.start_protocol(registry::ProtocolConfig::NAMES[0]).await,
+            let opened = match SavedRun::from_page_url().filter(|_| is_embedded()) {
+                Some(run) => playground.open_linked_run(&run).await,
+                None => playground.start_default_run(registry::ProtocolConfig::NAMES[0]).await,
             };
             playground.report_open_result(opened, "Back at the start.", "That can’t be started");
         });
@@ -148,7 +148,7 @@ fn Toolbar(playground: Playground) -> impl IntoView {
     // These buttons can disappear when pressed, so the figure takes the focus.
     let press = move |edit: fn(Playground) -> Result<(), String>| {
         move |_| {
-            playground.edit_or_say(edit);
+            playground.edit_or_show_error(edit);
             if let Some(figure) = playground.figure() {
                 focus_without_scrolling(&figure);
             }
@@ -165,10 +165,10 @@ fn Toolbar(playground: Playground) -> impl IntoView {
     let arrows = [("left", -5.0, 0.0), ("up", 0.0, -5.0), ("down", 0.0, 5.0), ("right", 5.0, 0.0)].map(|(direction, x, y)| {
         view! {
             <button class=format!("btn is-icon is-{direction}") type="button" aria-label=format!("Move {direction}")
-                title=format!("Move {direction} (Alt and an arrow key)") on:click=move |_| _ = playground.edit_or_say(|it| it.nudge(x, y))><Icon name="right"/></button>
+                title=format!("Move {direction} (Alt and an arrow key)") on:click=move |_| _ = playground.edit_or_show_error(|it| it.nudge_selected_process(x, y))><Icon name="right"/></button>
         }
     });
-    let add_server = move |_| _ = playground.edit_or_say(Playground::add_server);
+    let add_server = move |_| _ = playground.edit_or_show_error(Playground::add_server);
     view! {
         <div class="says-note needs-script" data-own data-component>
             <p data-note role="status">{playground.status_text}</p>
@@ -177,7 +177,7 @@ fn Toolbar(playground: Playground) -> impl IntoView {
                     let run = run.clone();
                     playground.linked_script.set(None);
                     if agrees {
-                        spawn_local(async move { playground.report_open_result(playground.open_saved(&run).await, LINK_OPENED, LINK_FAILED) });
+                        spawn_local(async move { playground.report_open_result(playground.open_saved_run(&run).await, LINK_OPENED, LINK_FAILED) });
                     }
                 };
                 view! { <ScriptConsent source answer/> }
@@ -192,7 +192,7 @@ fn Toolbar(playground: Playground) -> impl IntoView {
                 <b class="nd" id="chosen-name" data-chosen-name translate="no">{move || selection.read().name.clone()}</b>
                 <button class="btn" type="button" hidden=move || !selection.read().is_removable on:click=press(Playground::remove_server)>"Remove"</button>
                 <span class="group" data-movable hidden=move || !selection.read().is_movable><span class="group-label">"Move"</span>{arrows.into_iter().collect_view()}</span>
-                <button class="btn is-quiet is-icon" type="button" aria-label="Done" title="Done" on:click=press(|it| it.select(None))><Icon name="ok"/></button>
+                <button class="btn is-quiet is-icon" type="button" aria-label="Done" title="Done" on:click=press(|it| it.select_process(None))><Icon name="ok"/></button>
             </div>
         </div>
     }

@@ -24,7 +24,7 @@ pub(super) struct Popover {
 
 impl Popover {
     /// Closes the list after a choice, or says in it why the choice was refused.
-    pub(super) fn finish(self, result: EditResult) {
+    pub(super) fn close_or_show_error(self, result: EditResult) {
         match result {
             Ok(()) => self.close(),
             Err(why) => self.error.set(why),
@@ -36,7 +36,7 @@ impl Popover {
         let (playground, Some(word)) = (self.playground, self.word.get_untracked()) else { return };
         self.word.set(None);
         after_render(move || {
-            let button = playground.find(&format!("[data-word={}]", word.id()));
+            let button = playground.find_element(&format!("[data-word={}]", word.id()));
             if let Some(next) = button.or(playground.figure().map(Element::from)) {
                 focus_without_scrolling(&next);
             }
@@ -46,10 +46,10 @@ impl Popover {
     pub(super) fn toggle(self, word: EditableWord, button: Option<Element>) {
         self.error.set(String::new());
         self.word.update(|open| *open = (*open != Some(word)).then_some(word));
-        after_render(move || _ = button.and_then(|button| self.place_under(&button)));
+        after_render(move || _ = button.and_then(|button| self.position_under_button(&button)));
     }
 
-    fn place_under(self, button: &Element) -> Option<()> {
+    fn position_under_button(self, button: &Element) -> Option<()> {
         let list: HtmlElement =
             self.element.get_untracked().filter(|_| self.word.get_untracked().is_some())?.unchecked_into();
         let (word, head) = (button.get_bounding_client_rect(), list.parent_element()?.get_bounding_client_rect());
@@ -60,14 +60,14 @@ impl Popover {
         list.set_scroll_top(0);
         focus(
             &find(&list, "[aria-pressed=true]")
-                .or_else(|| self.choices().into_iter().next())
+                .or_else(|| self.choice_elements().into_iter().next())
                 .unwrap_or_else(|| list.into()),
         );
         Some(())
     }
 
-    pub(super) fn choices(self) -> Vec<Element> {
-        self.playground.find("[data-list-of]").map(|content| focusable_controls(&content)).unwrap_or_default()
+    pub(super) fn choice_elements(self) -> Vec<Element> {
+        self.playground.find_element("[data-list-of]").map(|content| focusable_controls(&content)).unwrap_or_default()
     }
 
     /// In a list, keys belong to the list and not to the lab.
@@ -80,12 +80,12 @@ impl Popover {
         } else if key.starts_with("Arrow") && !event.alt_key() && closest(event, "select, input[type=number]").is_none()
         {
             event.prevent_default();
-            move_focus(&self.choices(), matches!(&*key, "ArrowDown" | "ArrowRight"));
+            move_focus(&self.choice_elements(), matches!(&*key, "ArrowDown" | "ArrowRight"));
         }
         event.stop_propagation();
     }
 
-    pub(super) fn dismiss_outside(self, event: &Event) {
+    pub(super) fn close_if_outside(self, event: &Event) {
         if self.word.get_untracked().is_some() && closest(event, "[data-list], [data-word]").is_none() {
             self.word.set(None);
         }

@@ -11,7 +11,7 @@ use wasm_bindgen_futures::JsFuture;
 use super::session::{EditResult, Playground, SavedRun};
 use crate::components::mounting::listen;
 use crate::components::widgets::is_embedded;
-use crate::dom::number::ms;
+use crate::dom::number::whole_ms;
 use crate::dom::page::decode_base64url;
 use crate::playground::places::Places;
 
@@ -21,7 +21,7 @@ const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);
 const WITH_SCENES: [&str; 8] = ["load", "fleet", "merge", "coordination", "programs", "commit", "gossip", "consumers"];
 
 impl SavedRun {
-    pub(super) fn from_address() -> Option<Self> {
+    pub(super) fn from_page_url() -> Option<Self> {
         // Chat programs may have percent-encoded the separators.
         let fragment = location().hash().ok()?.replace("%26", "&").replace("%3D", "=").replace("%3d", "=");
         let value = |name: &str| {
@@ -35,7 +35,7 @@ impl SavedRun {
     }
 
     /// Returns its protocol, which is the third byte of its code, without decoding the rest.
-    fn protocol(&self) -> &'static str {
+    fn protocol_name(&self) -> &'static str {
         let index = self.code.get(..4).and_then(|start| decode_base64url(start).ok()?.get(2).copied());
         ProtocolConfig::NAMES.get(index.unwrap_or(0) as usize).unwrap_or(&ProtocolConfig::NAMES[0])
     }
@@ -43,7 +43,7 @@ impl SavedRun {
 
 impl Playground {
     /// Loads a protocol's chunks. Returns `false` if another request was made meanwhile, which then wins.
-    async fn load_protocol(self, protocol: &str) -> Result<bool, String> {
+    async fn load_protocol_chunks(self, protocol: &str) -> Result<bool, String> {
         self.open_request_count.update_value(|count| *count += 1);
         let request = self.open_request_count.get_value();
         let names = format!(
@@ -56,18 +56,22 @@ impl Playground {
         Ok(request == self.open_request_count.get_value())
     }
 
-    pub(super) async fn open_saved(self, run: &SavedRun) -> EditResult {
-        if self.load_protocol(run.protocol()).await? { self.edit(|_| self.decode_and_open(run)) } else { Ok(()) }
+    pub(super) async fn open_saved_run(self, run: &SavedRun) -> EditResult {
+        if self.load_protocol_chunks(run.protocol_name()).await? {
+            self.edit(|_| self.decode_and_open(run))
+        } else {
+            Ok(())
+        }
     }
 
-    /// Like [`open_saved`](Self::open_saved), but a script that somebody else wrote is only offered.
-    pub(super) async fn open_linked(self, run: &SavedRun) -> EditResult {
+    /// Like [`open_saved_run`](Self::open_saved_run), but a script that somebody else wrote is only offered.
+    pub(super) async fn open_linked_run(self, run: &SavedRun) -> EditResult {
         self.linked_script.set(None);
-        if !self.load_protocol(run.protocol()).await? {
+        if !self.load_protocol_chunks(run.protocol_name()).await? {
             return Ok(());
         }
         let (scenario, _) = lesson::decode_run(&run.code).map_err(|bad| bad.to_string())?;
-        let (start, _) = self.default_lab_for(run.protocol())?;
+        let (start, _) = self.default_lab_for(run.protocol_name())?;
         match scenario.protocol.script_source().filter(|it| Some(*it) != start.scenario.protocol.script_source()) {
             Some(source) => self.linked_script.set(Some((run.clone(), source.to_owned()))),
             None => self.edit(|_| self.decode_and_open(run))?,
@@ -77,14 +81,14 @@ impl Playground {
 
     fn decode_and_open(self, run: &SavedRun) -> EditResult {
         let (scenario, at) = lesson::decode_run(&run.code).map_err(|bad| bad.to_string())?;
-        self.open(&scenario, at, Places::decode(&run.places, &scenario))
+        self.open_scenario(&scenario, at, Places::decode(&run.places, &scenario))
     }
 
     /// Opens a protocol's default run, and plays its first seconds.
-    pub(super) async fn start_protocol(self, protocol: &str) -> EditResult {
-        if self.load_protocol(protocol).await? {
+    pub(super) async fn start_default_run(self, protocol: &str) -> EditResult {
+        if self.load_protocol_chunks(protocol).await? {
             let (start, places) = self.default_lab_for(protocol)?;
-            self.edit(|_| self.open(&start.scenario, start.poster, Places::decode(&places, &start.scenario)))?;
+            self.edit(|_| self.open_scenario(&start.scenario, start.poster, Places::decode(&places, &start.scenario)))?;
             self.play_intro();
         }
         Ok(())
@@ -94,7 +98,7 @@ impl Playground {
         let Some(run) = self.undo_stack.read_untracked().last().cloned() else {
             return self.set_status("There is nothing to undo.");
         };
-        let undone = match self.load_protocol(run.protocol()).await {
+        let undone = match self.load_protocol_chunks(run.protocol_name()).await {
             Ok(true) => {
                 // Opening it would push the run that is being left.
                 let mut stack = self.undo_stack.get_untracked();
@@ -116,12 +120,12 @@ impl Playground {
         let code = lab.state.scenario.try_with(|scenario| lesson::encode_run(scenario, at))?;
         Some((
             SavedRun { code, places: lab.figure.get_attribute("data-places").unwrap_or_default() },
-            ms(at).to_string(),
+            whole_ms(at).to_string(),
         ))
     }
 
     /// Writes the run to the address after each change, and to the tab's storage when the page is left. A frame does neither.
-    pub(super) fn keep_saved(self) {
+    pub(super) fn install_autosave(self) {
         if is_embedded() {
             return;
         }
@@ -130,12 +134,12 @@ impl Playground {
             if let Some(write) = pending? {
                 write.clear();
             }
-            set_timeout_with_handle(move || _ = self.write_address(), ADDRESS_DEBOUNCE).ok()
+            set_timeout_with_handle(move || _ = self.write_run_to_url(), ADDRESS_DEBOUNCE).ok()
         });
         listen(&window(), ev::pagehide, move |_| _ = self.save_session());
     }
 
-    fn write_address(self) -> Option<()> {
+    fn write_run_to_url(self) -> Option<()> {
         let (SavedRun { code, places }, ms) = self.current_run()?;
         let address =
             format!("#lab=playground&run={code}{}{places}&ms={ms}", if places.is_empty() { "" } else { "&places=" });

@@ -19,11 +19,11 @@ pub(super) fn SentenceForm(playground: Playground) -> impl IntoView {
     let popover =
         Popover { playground, word: RwSignal::default(), error: RwSignal::default(), element: NodeRef::new() };
     listen_in_capture(&playground.root.get_value(), ev::keydown, move |event| popover.on_key(&event));
-    listen(&document(), ev::pointerdown, move |event| popover.dismiss_outside(&event));
+    listen(&document(), ev::pointerdown, move |event| popover.close_if_outside(&event));
     listen(&document(), ev::focusin, move |event| {
         // Safari gives a pressed button's focus to the figure around it.
         if event.target() != playground.figure().map(Into::into) {
-            popover.dismiss_outside(&event);
+            popover.close_if_outside(&event);
         }
     });
     let piece = move |piece| {

@@ -13,9 +13,9 @@ use sim::{Action, ProcessId, Span, Time};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventInit, HtmlElement};
 
-use crate::dom::events::with_figure;
+use crate::dom::events::with_current_figure;
 use crate::dom::page::{attribute, decode_base64url, find, find_in_page, for_each_match};
-use crate::dom::patch::append;
+use crate::dom::patch::append_html;
 use crate::lab::sheet::Sheet;
 use crate::lab::state::{LabState, Selection};
 use crate::live::mount::{mount_lab, mounted_handle, unmount_lab};
@@ -24,8 +24,8 @@ use crate::playground::map::{self, Map};
 use crate::playground::places::{self, Places};
 use crate::playground::presentation;
 use crate::playground::resize::{self, ResizedScenario};
-use crate::playground::sentence::{Sentence, capitalize, pluralize};
-use crate::ssr::rows::{OVER_STAGE, rows};
+use crate::playground::sentence::{Sentence, capitalize, spell_count_with_noun};
+use crate::ssr::rows::{OVER_STAGE, render_figure_body};
 use crate::stage::command::DetailsCommand;
 use crate::stage::handle::LabHandle;
 use crate::stage::scene::{Point, Scene, point};
@@ -103,12 +103,12 @@ impl Playground {
         })
     }
 
-    pub(super) fn find(self, selector: &str) -> Option<Element> {
+    pub(super) fn find_element(self, selector: &str) -> Option<Element> {
         find(&self.root.get_value(), selector)
     }
 
     pub(super) fn figure(self) -> Option<HtmlElement> {
-        self.find("[data-opener]").map(JsCast::unchecked_into)
+        self.find_element("[data-opener]").map(JsCast::unchecked_into)
     }
 
     pub(super) fn lab(self) -> Result<LabHandle, &'static str> {
@@ -130,7 +130,7 @@ impl Playground {
 
     /// Makes an edit, updates the sentence and the map, and pushes the old run onto the undo stack if it has changed.
     pub(super) fn edit(self, change: impl FnOnce(Self) -> EditResult) -> EditResult {
-        with_figure(&self.figure().ok_or(STOPPED)?, || {
+        with_current_figure(&self.figure().ok_or(STOPPED)?, || {
             let at = self.lab().map_or(Time::ZERO, |lab| lab.state.now());
             change(self)?;
             self.sync_with_run(at)
@@ -138,34 +138,37 @@ impl Playground {
     }
 
     /// Like [`edit`](Self::edit), but shows a refusal as the note. Returns whether the edit was made.
-    pub(super) fn edit_or_say(self, change: impl FnOnce(Self) -> EditResult) -> bool {
+    pub(super) fn edit_or_show_error(self, change: impl FnOnce(Self) -> EditResult) -> bool {
         self.edit(change).map_err(|why| self.status_text.set(why)).is_ok()
     }
 
     pub(super) fn set_node_count(self, count: u64) -> EditResult {
-        self.replay_with_processes(resize::with_nodes(&self.lab()?.state.scenario.scenario(), count as usize)?, true)
+        self.replay_with_processes(
+            resize::with_node_count(&self.lab()?.state.scenario.scenario(), count as usize)?,
+            true,
+        )
     }
 
     pub(super) fn set_client_count(self, count: u64) -> EditResult {
         let scenario = self.lab()?.state.scenario.scenario();
         let (start, _) = self.default_lab_for(scenario.protocol.name())?;
         self.replay_with_processes(
-            resize::with_clients(&scenario, count as usize, start.scenario.clients.first())?,
+            resize::with_client_count(&scenario, count as usize, start.scenario.clients.first())?,
             true,
         )
     }
 
-    pub(super) fn set_rate(self, ops_per_second: u64) -> EditResult {
+    pub(super) fn set_request_rate(self, ops_per_second: u64) -> EditResult {
         let (mut scenario, interval) =
             (self.lab()?.state.scenario.scenario(), 1_000_000_u64.checked_div(ops_per_second).map(Span));
         scenario.clients.iter_mut().for_each(|client| client.op_interval = interval);
-        self.replay(&scenario)
+        self.replay_scenario(&scenario)
     }
 
     pub(super) fn set_setting(self, key: &str, value: &str) -> EditResult {
         let mut scenario = self.lab()?.state.scenario.scenario();
         dials::set(&mut scenario, key, value).map_err(|refusal| refusal.0)?;
-        self.replay(&scenario)
+        self.replay_scenario(&scenario)
     }
 
     /// Replays the run with a spare server, and asks the leader to make it a member.
@@ -174,15 +177,15 @@ impl Playground {
         state.snapshot.get_untracked().leader().ok_or(NO_LEADER)?;
         let (recast, spare) = resize::with_spare_server(&state.scenario.scenario())?;
         self.replay_with_processes(recast, false)?;
-        ask_leader(&self.lab()?.state, Admin::AddVoter(spare))
+        send_admin_to_leader(&self.lab()?.state, Admin::AddVoter(spare))
     }
 
     pub(super) fn remove_server(self) -> EditResult {
         let state = self.lab()?.state;
-        ask_leader(&state, Admin::Remove(state.selected_server().ok_or("Select a server first.")?))
+        send_admin_to_leader(&state, Admin::Remove(state.selected_server().ok_or("Select a server first.")?))
     }
 
-    pub(super) fn select(self, process: Option<ProcessId>) -> EditResult {
+    pub(super) fn select_process(self, process: Option<ProcessId>) -> EditResult {
         self.lab()?.state.select(process.map_or(Selection::Nothing, Selection::Process));
         Ok(())
     }
@@ -193,20 +196,20 @@ impl Playground {
         let mut map = map_for_dragging(&state, process)?;
         map.frozen_transform = Some(map.transform_to_fit(state.viewport.get_untracked()));
         map::set_current(Some(map));
-        self.select(Some(process))
+        self.select_process(Some(process))
     }
 
     pub(super) fn drag_to(self, at: Point) -> EditResult {
         let state = self.lab()?.state;
-        if let (Some(mut map), Some(process)) = (map::current(), selected(&state)) {
-            map.drag(process, state.viewport.get_untracked(), at);
+        if let (Some(mut map), Some(process)) = (map::current(), selected_process_untracked(&state)) {
+            map.drag_process(process, state.viewport.get_untracked(), at);
             show_map(&state, Some(map));
         }
         Ok(())
     }
 
-    pub(super) fn drop_process(self) -> EditResult {
-        map::current().map_or(Ok(()), |map| self.apply_places(map.places))
+    pub(super) fn finish_drag(self) -> EditResult {
+        map::current().map_or(Ok(()), |map| self.apply_map_positions(map.places))
     }
 
     pub(super) fn cancel_drag(self) -> EditResult {
@@ -218,39 +221,40 @@ impl Playground {
     }
 
     /// Moves the selected process by so many steps.
-    pub(super) fn nudge(self, x: f32, y: f32) -> EditResult {
+    pub(super) fn nudge_selected_process(self, x: f32, y: f32) -> EditResult {
         let state = self.lab()?.state;
-        let process = selected(&state).ok_or("Select a node first.")?;
+        let process = selected_process_untracked(&state).ok_or("Select a node first.")?;
         let mut map = map_for_dragging(&state, process)?;
-        map.nudge(process, state.viewport.get_untracked(), point(x, y))
+        map.nudge_process(process, state.viewport.get_untracked(), point(x, y))
             .then_some(())
             .ok_or("There’s no room to move it that way.")?;
-        self.apply_places(map.places)
+        self.apply_map_positions(map.places)
     }
 
     /// Returns a protocol's default lab and its places, from the page.
     pub(super) fn default_lab_for(self, protocol: &str) -> Result<(Lab, String), String> {
-        let start = self.find(&format!("[data-start][value=\"{protocol}\"]")).ok_or("the page has no such protocol")?;
+        let start =
+            self.find_element(&format!("[data-start][value=\"{protocol}\"]")).ok_or("the page has no such protocol")?;
         let (lab, _) = lesson::decode_own(&decode_base64url(&attribute(&start, "data-start")).unwrap_or_default())
             .map_err(|bad| bad.to_string())?;
         Ok((lab, attribute(&start, "data-start-places")))
     }
 
     /// Mounts the prerendered lab as it stands.
-    pub(super) fn mount_poster(self) -> EditResult {
+    pub(super) fn mount_prerendered_lab(self) -> EditResult {
         let (start, _) = self.default_lab_for(registry::ProtocolConfig::NAMES[0])?;
-        self.mount(&start.scenario, None)
+        self.mount_lab_with_map(&start.scenario, None)
     }
 
     /// Puts a new lab into the figure, of a valid scenario at a moment.
-    pub(super) fn open(self, scenario: &Scenario, at: Time, places: Option<Places>) -> EditResult {
+    pub(super) fn open_scenario(self, scenario: &Scenario, at: Time, places: Option<Places>) -> EditResult {
         let (start, _) = self.default_lab_for(scenario.protocol.name())?;
         let old = self
             .lab()
             .ok()
             .map(|old| old.state)
             .filter(|old| old.lab().scenario.protocol.name() == scenario.protocol.name());
-        let lab = presentation::lab(&start, scenario.clone(), at);
+        let lab = presentation::build_lab(&start, scenario.clone(), at);
         let mut run = lab.start();
         let telling = presentation::drawings_for(&lab, &run);
         let code = lesson::encode(&lab);
@@ -260,19 +264,19 @@ impl Playground {
         }
         let mut sketch = LabState::new(lab, run);
         sketch.lesson_text = telling;
-        let rows = rows(&sketch, map_placeholder_part, "", "").into_string();
+        let rows = render_figure_body(&sketch, render_map_placeholder, "", "").into_string();
 
         let figure = &self.figure().ok_or(STOPPED)?;
         unmount_lab(figure);
         for_each_match(figure, ":scope > :not([data-own])", Element::remove);
-        append(figure, &rows);
+        append_html(figure, &rows);
         for gone in ["data-complete", "data-stopped", "data-failed"] {
             let _ = figure.remove_attribute(gone);
         }
         let _ = figure.set_attribute("data-lab", &code);
         let _ = figure.set_attribute("data-code", scenario.protocol.name());
         let _ = figure.set_attribute("data-telling", &lesson::encode_telling(&sketch.lesson_text));
-        self.mount(scenario, places)?;
+        self.mount_lab_with_map(scenario, places)?;
         // The projector's script adds its tools to the new rows.
         let bubbles = EventInit::new();
         bubbles.set_bubbles(true);
@@ -290,7 +294,7 @@ impl Playground {
         Ok(())
     }
 
-    fn mount(self, scenario: &Scenario, places: Option<Places>) -> EditResult {
+    fn mount_lab_with_map(self, scenario: &Scenario, places: Option<Places>) -> EditResult {
         let places = places.or_else(|| Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario)));
         self.first_places.set_value(places.clone());
         map::set_current(places.map(|places| Map::of(places, scenario)));
@@ -299,7 +303,7 @@ impl Playground {
     }
 
     /// Runs a scenario with the same processes, up to the same moment.
-    fn replay(self, scenario: &Scenario) -> EditResult {
+    fn replay_scenario(self, scenario: &Scenario) -> EditResult {
         scenario.validate().map_err(|invalid| capitalize(&invalid.problem) + ".")?;
         let state = self.lab()?.state;
         if state.scenario.with(|kept| kept != scenario) {
@@ -335,32 +339,34 @@ impl Playground {
         if let Some(places) = &places {
             places.apply_delays(&mut scenario);
         }
-        self.reopen(&scenario, places)?;
+        self.reopen_at_current_time(&scenario, places)?;
         self.set_status(&match left_out {
             0 => REPLAYED.to_owned(),
-            acts => [REPLAYED, " ", &capitalize(&pluralize(acts, "action")), " no longer applied."].concat(),
+            acts => {
+                [REPLAYED, " ", &capitalize(&spell_count_with_noun(acts, "action")), " no longer applied."].concat()
+            }
         });
         Ok(())
     }
 
     /// Opens a scenario at the current moment, and keeps playing if the lab was.
-    fn reopen(self, scenario: &Scenario, places: Option<Places>) -> EditResult {
+    fn reopen_at_current_time(self, scenario: &Scenario, places: Option<Places>) -> EditResult {
         let old = self.lab()?.state;
-        self.open(scenario, old.now(), places)?;
+        self.open_scenario(scenario, old.now(), places)?;
         self.lab()?.state.playing.set(old.playing.get_untracked() && old.play_until.get().is_none());
         Ok(())
     }
 
     /// Replays with the delays that follow from these places, and announces those of the selected process.
-    fn apply_places(self, places: Places) -> EditResult {
+    fn apply_map_positions(self, places: Places) -> EditResult {
         let state = self.lab()?.state;
         let mut scenario = state.scenario.scenario();
         places.apply_delays(&mut scenario);
-        self.replay(&scenario).or_else(|why| self.cancel_drag().and(Err(why)))?;
+        self.replay_scenario(&scenario).or_else(|why| self.cancel_drag().and(Err(why)))?;
         show_map(&state, Some(Map::of(places, &scenario)));
-        if let Some(from) = selected(&state) {
+        if let Some(from) = selected_process_untracked(&state) {
             let names = state.snapshot.with_untracked(|snapshot| words::process_names(&snapshot.view));
-            let delays: Vec<_> = map::delay_labels(&scenario, from)
+            let delays: Vec<_> = map::link_delays_from(&scenario, from)
                 .into_iter()
                 .map(|(to, delay)| format!("{delay} to {}", names[to.index()]))
                 .collect();
@@ -382,29 +388,29 @@ impl Playground {
         if !is_dragging && before.as_ref() != Some(&after) {
             let state = self.lab()?.state;
             if let Some(before) = before.as_ref().filter(|_| after.scenario != state.lab().scenario) {
-                self.follow_lab(&state, before, after);
+                self.handle_change_from_lab(&state, before, after);
             } else if !after.places.as_ref().is_some_and(|places| places.matches_delays(&after.scenario)) {
                 show_map(&state, self.first_places.get_value().map(|places| Map::of(places, &after.scenario)));
             }
             self.show_scenario_and_map(current()?)?;
             if let Some(before) = before {
-                if let Some(element) = self.find("[data-hints]") {
+                if let Some(element) = self.find_element("[data-hints]") {
                     element.remove();
                 }
                 let code = lesson::encode_run(&before.scenario, at.min(before.scenario.until));
                 let mut stack = self.undo_stack.write();
-                stack.push(SavedRun { code, places: before.places_in_link().unwrap_or_default() });
+                stack.push(SavedRun { code, places: before.encoded_places_for_link().unwrap_or_default() });
                 if stack.len() > UNDO_MAX {
                     stack.remove(0);
                 }
             }
         }
-        self.show_selection(&self.lab()?.state);
+        self.update_overlay_and_toolbar(&self.lab()?.state);
         Ok(())
     }
 
     /// Follows a change that was made in the lab itself: an action, or a setting in *Details and settings*.
-    fn follow_lab(
+    fn handle_change_from_lab(
         self,
         state: &LabState,
         before: &ScenarioWithMap,
@@ -417,7 +423,7 @@ impl Playground {
         let is_map = places.as_ref().is_some_and(|places| places.matches_delays(&scenario));
         if scenario.nodes != state.lab().scenario.nodes {
             // It was valid, and its protocol's code is at hand.
-            let _ = self.reopen(&scenario, None);
+            let _ = self.reopen_at_current_time(&scenario, None);
         } else if is_map && scenario.network.quality.latency != before.scenario.network.quality.latency {
             // The map's delays would hide the dial's.
             places::reset_link_latencies(&mut scenario);
@@ -434,10 +440,10 @@ impl Playground {
         let (lab, (start, _)) = (self.lab()?, self.default_lab_for(version.scenario.protocol.name())?);
         let sentence = Sentence::of(&version.scenario, &start);
         let caption = sentence.caption();
-        self.set_markup("[data-caption]", &words::caption(&caption));
+        self.set_inner_html_at("[data-caption]", &words::render_caption(&caption));
         lab.find("[data-caption]").map(|place| place.set_attribute("data-caption", &caption));
         lab.state.set_caption(caption);
-        let _ = match version.places_in_link() {
+        let _ = match version.encoded_places_for_link() {
             Some(places) => lab.figure.set_attribute("data-places", &places),
             None => lab.figure.remove_attribute("data-places"),
         };
@@ -449,10 +455,10 @@ impl Playground {
     }
 
     /// Draws the selected process's delays over the map, and updates the toolbar.
-    fn show_selection(self, state: &LabState) {
+    fn update_overlay_and_toolbar(self, state: &LabState) {
         let (snapshot, scenario, process) =
-            (state.snapshot.get_untracked(), state.scenario.scenario(), selected(state));
-        self.set_markup(
+            (state.snapshot.get_untracked(), state.scenario.scenario(), selected_process_untracked(state));
+        self.set_inner_html_at(
             "[data-map]",
             &map::draw_overlay(
                 &scenario,
@@ -473,22 +479,22 @@ impl Playground {
         });
     }
 
-    fn set_markup(self, selector: &str, markup: &Markup) {
-        if let Some(place) = self.find(selector).filter(|place| place.inner_html() != markup.0) {
+    fn set_inner_html_at(self, selector: &str, markup: &Markup) {
+        if let Some(place) = self.find_element(selector).filter(|place| place.inner_html() != markup.0) {
             place.set_inner_html(&markup.0);
         }
     }
 
     pub(super) fn play_intro(self) {
         if let Ok(lab) = self.lab() {
-            with_figure(&lab.figure, || play_intro(&lab.state));
+            with_current_figure(&lab.figure, || play_intro(&lab.state));
         }
     }
 }
 
 impl ScenarioWithMap {
     /// A ring needs no places in a link: it is recognised by its delays.
-    fn places_in_link(&self) -> Option<String> {
+    fn encoded_places_for_link(&self) -> Option<String> {
         let is_ring = |places: &&Places| {
             Places::on_ring(&self.scenario).as_ref() == Some(places) && places.matches_delays(&self.scenario)
         };
@@ -497,15 +503,15 @@ impl ScenarioWithMap {
 }
 
 /// Gives the leader an operator's command, and plays on.
-fn ask_leader(state: &LabState, admin: Admin) -> EditResult {
+fn send_admin_to_leader(state: &LabState, admin: Admin) -> EditResult {
     let to = state.snapshot.get_untracked().leader().ok_or(NO_LEADER)?.id.into();
     state
-        .act(Action::Request { to, op: Op::Admin(admin) })
+        .apply_action(Action::Request { to, op: Op::Admin(admin) })
         .then(|| state.playing.set(true))
         .ok_or_else(|| state.notice.get_untracked())
 }
 
-fn selected(state: &LabState) -> Option<ProcessId> {
+fn selected_process_untracked(state: &LabState) -> Option<ProcessId> {
     match state.selection.get_untracked() {
         Selection::Process(id) if state.picked_sides.with_untracked(Option::is_none) => Some(id),
         _ => None,
@@ -525,14 +531,14 @@ fn map_for_dragging(state: &LabState, id: ProcessId) -> Result<Map, String> {
 /// Draws the stage as this map.
 fn show_map(state: &LabState, map: Option<Map>) {
     map::set_current(map);
-    motion::rearrange(state);
+    motion::redraw_with_new_positions(state);
     // The requests at the servers are drawn by a part of their own.
     state.refresh();
     frame::request_frame();
 }
 
 /// Leaves every part to the live lab.
-fn map_placeholder_part(_: &LabState, part: &str) -> Markup {
+fn render_map_placeholder(_: &LabState, part: &str) -> Markup {
     html! { @if part == OVER_STAGE { div.map-over data-map {} } }
 }
 

@@ -25,7 +25,7 @@ struct Challenge {
 
 impl Challenge {
     /// Returns what a pass did, with the lesson's names for its clients.
-    fn describe(&self, pass: &Pass) -> String {
+    fn describe_pass(&self, pass: &Pass) -> String {
         let is_separator = |c: char| !c.is_ascii_alphanumeric() && c != '_' && c != '-';
         let rename = |piece: &str| {
             let word = piece.trim_end_matches(is_separator);
@@ -55,7 +55,7 @@ pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
     let id = challenge.id.clone();
     let progress = move || {
         let passed = passed_attempts(presenter, &id).len();
-        format!("{passed} of {} have passed", presenter.room.read().attendance().max(passed))
+        format!("{passed} of {} have passed", presenter.room.read().participant_count().max(passed))
     };
     if let Some(head) = find(element, ".poll-head") {
         mounting::mount(&head, None, || view! { <span role="status">{progress}</span> }).forget();
@@ -102,7 +102,7 @@ fn Leaderboard(presenter: Presenter, challenge: Challenge) -> impl IntoView {
     let not_yet = move || {
         row(
             "Not yet".to_owned(),
-            (passes.read().len()..room.read().attendance())
+            (passes.read().len()..room.read().participant_count())
                 .map(|_| view! { <i class="is-not"></i> }.into_any())
                 .collect(),
         )
@@ -112,14 +112,14 @@ fn Leaderboard(presenter: Presenter, challenge: Challenge) -> impl IntoView {
         let author = pass.name.as_ref().map_or_else(|| "No name was given.".to_owned(), |name| format!("By {name}."));
         let solution = counts_faults
             .then(|| format!(" The lesson’s own solution takes {}.", fault_count_text(challenge.solution_faults)));
-        Some(view! { {challenge.describe(&pass)}<small>{author}{solution}</small> })
+        Some(view! { {challenge.describe_pass(&pass)}<small>{author}{solution}</small> })
     };
     let show = move |_| {
         let (Some(pass @ Pass { run: Some(run), .. }), challenge) = (chosen_pass(), challenge.get_value()) else {
             return;
         };
         spawn_local(async move {
-            let code = presenter.send(&Request::FetchRun { run }).await.as_string();
+            let code = presenter.send_request(&Request::FetchRun { run }).await.as_string();
             error.set(match code {
                 _ if !room.get().has_screen => "Open the projector’s window first.",
                 None => "That run could not be fetched. Its author may have taken it back.",
@@ -131,10 +131,10 @@ fn Leaderboard(presenter: Presenter, challenge: Challenge) -> impl IntoView {
                     let by =
                         if counts_faults { format!("{whose}, with {}", fault_count_text(pass.faults)) } else { whose };
                     let (plate, says) =
-                        (challenge.id.split('/').nth(1).unwrap_or_default().to_owned(), challenge.describe(&pass));
+                        (challenge.id.split('/').nth(1).unwrap_or_default().to_owned(), challenge.describe_pass(&pass));
                     presenter.command_projector(
                         ProjectorCommand::Show { page: challenge.page, plate, code, by, says },
-                        Desk::clear,
+                        Desk::clear_shown_content,
                     );
                     ""
                 }

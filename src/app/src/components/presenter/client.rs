@@ -83,18 +83,18 @@ impl RoomState {
         matches!(self.connection, Connection::Open | Connection::Quiet)
     }
 
-    pub(super) fn attendance(&self) -> usize {
+    pub(super) fn participant_count(&self) -> usize {
         self.server.here.iter().sum()
     }
 
     /// Returns the question that the room is being asked, or whose answers are shown.
-    pub(super) fn question(&self) -> Option<&Question> {
+    pub(super) fn current_question(&self) -> Option<&Question> {
         self.desk.ask.as_ref().filter(|_| self.has_room())
     }
 
     /// Whether the room is being asked a question whose answer hasn't been revealed.
     pub(super) fn has_open_question(&self) -> bool {
-        self.question().is_some() && self.desk.said.is_none()
+        self.current_question().is_some() && self.desk.said.is_none()
     }
 }
 
@@ -140,7 +140,7 @@ impl Desk {
     }
 
     /// Takes everything off the projector and off the participants' pages.
-    pub(super) fn clear(&mut self) {
+    pub(super) fn clear_shown_content(&mut self) {
         self.clear_question();
         (self.run, self.invites) = (None, false);
     }

@@ -9,7 +9,7 @@ use super::button::DeskButton;
 use super::client::{Connection, Desk, ProjectorCommand, RoomState, SentRun};
 use super::notes::text_of;
 use super::people::{Attendance, People};
-use super::timer::{Timer, now_ms};
+use super::timer::{Timer, unix_time_ms};
 use super::{Confirmation, NO_TRACK, Presenter};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{aria_bool, target_value};
@@ -50,7 +50,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
         }
         presenter.show_notes(None);
     };
-    let track = Memo::new(move |_| presenter.track());
+    let track = Memo::new(move |_| presenter.chosen_track_id());
     view! {
         <section class="desk needs-script" aria-label="Time and tools">
             <p class="desk-alarm" role="alert" data-trouble>{trouble}</p>
@@ -83,9 +83,9 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
 fn NextSection(presenter: Presenter) -> impl IntoView {
     // The next section's title, the next lab of this lesson, and whether the next section is in another lesson.
     let next = Memo::new(move |_| {
-        let (notes, lesson) = (presenter.notes.read_value(), presenter.lesson());
+        let (notes, lesson) = (presenter.notes.read_value(), presenter.current_lesson_element());
         let upcoming: Vec<_> =
-            presenter.upcoming_sections().into_iter().map(|position| &notes.sections[position]).collect();
+            presenter.upcoming_section_positions().into_iter().map(|position| &notes.sections[position]).collect();
         let is_here = |other: &Element| Some(other) == lesson.as_ref();
         let lab = upcoming
             .iter()
@@ -93,7 +93,7 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
             .find_map(|section| Some(text_of(&section.element, ".show > span")?.replacen("Lab ", "", 1)));
         let pause = lesson
             .as_ref()
-            .and_then(|lesson| notes.slot(&presenter.track(), &lesson.id()))
+            .and_then(|lesson| notes.timetable_slot(&presenter.chosen_track_id(), &lesson.id()))
             .map(|slot| slot.break_minutes)
             .filter(|pause| *pause > 0);
         let title = upcoming.first().and_then(|next| match pause {
@@ -121,7 +121,7 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
 }
 
 /// Returns what covers the lesson on the projector, if anything does.
-fn overlay(room: &RoomState) -> Option<&'static str> {
+fn projector_overlay_name(room: &RoomState) -> Option<&'static str> {
     let question = (room.desk.ask.is_some() && room.desk.said.is_none()).then_some("the question");
     room.desk.invites.then_some("the room’s address").or(question).filter(|_| room.has_room())
 }
@@ -130,7 +130,7 @@ fn overlay(room: &RoomState) -> Option<&'static str> {
 fn Projector(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
     let is = move |condition: fn(&RoomState) -> bool| Signal::derive(move || room.with(condition));
-    let shows_lesson = is(|room| room.has_screen && overlay(room).is_none());
+    let shows_lesson = is(|room| room.has_screen && projector_overlay_name(room).is_none());
     let closed = move || match room.with(|room| (!room.has_screen && room.screen.closed, room.is_remote)) {
         (true, true) => "The projector’s window was closed. Open it again on the laptop.",
         (true, false) => "The projector’s window was closed.",
@@ -140,7 +140,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
         let room = room.read();
         let lab = room.screen.lab.as_ref().map(|lab| format!("{} at {} ms", lab.name, lab.ms));
         let place = room.screen.place.as_ref().map(|place| format!("{} {}", place.number, place.title));
-        match overlay(&room).or(lab.as_deref()).or(place.as_deref()).unwrap_or("no lesson") {
+        match projector_overlay_name(&room).or(lab.as_deref()).or(place.as_deref()).unwrap_or("no lesson") {
             what if room.has_screen => format!("The projector shows {}.", what.trim()),
             _ if room.screen.closed => String::new(),
             _ => "No window is open for the projector.".to_owned(),
@@ -152,14 +152,14 @@ fn Projector(presenter: Presenter) -> impl IntoView {
             return presenter.status.set("No lab is on the projector. Press Show beside one in the notes.".to_owned());
         };
         presenter.update_desk(|desk| {
-            desk.clear();
-            desk.run = Some(SentRun { sent: now_ms(), page: place.page, plate: lab.plate, code: lab.code });
+            desk.clear_shown_content();
+            desk.run = Some(SentRun { sent: unix_time_ms(), page: place.page, plate: lab.plate, code: lab.code });
         });
         presenter.status.set(format!("Sent {} at {} ms. Everyone keeps their own run too.", lab.name, lab.ms));
     };
     let reset = move || {
         presenter.status.set(RESETTING.to_owned());
-        presenter.command_projector(ProjectorCommand::Reset, Desk::clear);
+        presenter.command_projector(ProjectorCommand::Reset, Desk::clear_shown_content);
     };
     let is_reset = is(|room| {
         room.has_screen && room.desk.cue.as_ref().is_some_and(|cue| cue.act == "reset" && cue.id == room.screen.did)

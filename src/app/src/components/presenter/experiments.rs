@@ -14,7 +14,7 @@ pub(super) fn mount(presenter: Presenter, section: &Element, position: usize, pa
 }
 
 /// Follows one field of the lab on the projector. It is empty while the projector shows another section.
-fn lab_field<T>(presenter: Presenter, is_projected: Memo<bool>, field: fn(&ProjectedLab) -> &T) -> Memo<T>
+fn projected_lab_memo<T>(presenter: Presenter, is_projected: Memo<bool>, field: fn(&ProjectedLab) -> &T) -> Memo<T>
 where
     T: Clone + Default + PartialEq + Send + Sync + 'static,
 {
@@ -33,16 +33,16 @@ fn Experiments(presenter: Presenter, position: usize, page: String) -> impl Into
         room.has_screen && is_on_page && presenter.position.get() == Some(position)
     });
     // Apart from each other, so that a press doesn't replace the button that has the focus.
-    let sentences = lab_field(presenter, is_projected, |lab| &lab.controls);
-    let on = lab_field(presenter, is_projected, |lab| &lab.on);
-    let plate = lab_field(presenter, is_projected, |lab| &lab.plate);
-    let name = lab_field(presenter, is_projected, |lab| &lab.name);
+    let sentences = projected_lab_memo(presenter, is_projected, |lab| &lab.controls);
+    let on = projected_lab_memo(presenter, is_projected, |lab| &lab.on);
+    let plate = projected_lab_memo(presenter, is_projected, |lab| &lab.plate);
+    let name = projected_lab_memo(presenter, is_projected, |lab| &lab.name);
     // A press would end a question that has had no answer.
     let is_asking = Memo::new(move |_| presenter.room.read().has_open_question());
     let button = move |Choice { words, nth }| {
         let press = move |_| {
             let (page, plate) = (page.get_value(), plate.get());
-            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear);
+            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear_shown_content);
         };
         let is_on = move || on.read().get(nth).copied().flatten().map(aria_bool);
         view! { <button class="btn" type="button" aria-pressed=is_on disabled=is_asking on:click=press>{words}</button> }

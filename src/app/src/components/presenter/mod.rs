@@ -20,9 +20,9 @@ use web_sys::Element;
 
 pub use self::client::RoomClient;
 use self::client::{Desk, ProjectorCommand, Request, RoomState};
-use self::notes::{Notes, minutes};
+use self::notes::{Notes, duration_minutes};
 use super::mounting::{replace_placeholder, root_owner};
-use crate::dom::page::{attribute, find, find_all, find_in_page, set_flag};
+use crate::dom::page::{attribute, find, find_all, find_in_page, set_boolean_attribute};
 
 /// Stands for the choice of no track.
 const NO_TRACK: &str = "none";
@@ -47,36 +47,36 @@ struct Presenter {
 }
 
 impl Presenter {
-    fn send(self, request: &Request) -> impl Future<Output = JsValue> + use<> {
+    fn send_request(self, request: &Request) -> impl Future<Output = JsValue> + use<> {
         let response =
             JsFuture::from(self.client.read_value().send(&serde_json::to_string(request).unwrap_or_default()));
         async { response.await.unwrap_or_default() }
     }
 
     fn update_desk(self, change: impl FnOnce(&mut Desk)) {
-        self.publish(None, change);
+        self.send_desk_update(None, change);
     }
 
     /// Has the projector's window do something, and changes the desk in the same step.
     fn command_projector(self, order: ProjectorCommand, change: impl FnOnce(&mut Desk)) {
-        self.publish(Some(order), change);
+        self.send_desk_update(Some(order), change);
     }
 
-    fn publish(self, order: Option<ProjectorCommand>, change: impl FnOnce(&mut Desk)) {
+    fn send_desk_update(self, order: Option<ProjectorCommand>, change: impl FnOnce(&mut Desk)) {
         let mut desk = Box::new(self.room.read_untracked().desk.clone());
         change(&mut desk);
-        drop(self.send(&Request::SetDesk { desk, order }));
+        drop(self.send_request(&Request::SetDesk { desk, order }));
     }
 
     /// Returns whether this is the second press in a row.
-    fn is_confirmed(self, press: Confirmation) -> bool {
+    fn confirm_on_second_press(self, press: Confirmation) -> bool {
         let is_second = self.confirming.get_untracked() == Some(press);
         self.confirming.set((!is_second).then_some(press));
         is_second
     }
 
     /// Returns the id of the chosen track. A course's only track is chosen from the start.
-    fn track(self) -> String {
+    fn chosen_track_id(self) -> String {
         match (&*self.room.read().desk.track, &self.notes.read_value().tracks[..]) {
             ("", [only]) => only.id.clone(),
             ("", _) => NO_TRACK.to_owned(),
@@ -85,7 +85,7 @@ impl Presenter {
     }
 
     /// Returns the notes of the lesson that is shown.
-    fn lesson(self) -> Option<Element> {
+    fn current_lesson_element(self) -> Option<Element> {
         self.position.get().map(|position| self.notes.read_value().sections[position].lesson.clone())
     }
 }
@@ -102,7 +102,7 @@ pub(crate) fn mount(client: RoomClient) {
     owner.with(|| {
         let presenter = Presenter {
             client: StoredValue::new_local(client),
-            notes: StoredValue::new_local(Notes::read(&page)),
+            notes: StoredValue::new_local(Notes::read_from_page(&page)),
             room: RwSignal::default(),
             position: RwSignal::default(),
             confirming: RwSignal::default(),
@@ -117,9 +117,9 @@ pub(crate) fn mount(client: RoomClient) {
         presenter.client.read_value().subscribe(Closure::<dyn Fn()>::new(refresh).into_js_value().unchecked_ref());
         let workshops = desk.get_attribute("data-workshops");
         replace_placeholder(Some(desk), || view! { <desk::DeskPanel presenter workshops/> });
-        let track = Memo::new(move |_| presenter.track());
+        let track = Memo::new(move |_| presenter.chosen_track_id());
         Effect::new(move || order_lessons(&page, &presenter.notes.read_value(), &track.read()));
-        Effect::new(move || show_notes(presenter));
+        Effect::new(move || update_notes_elements(presenter));
         navigation::install_navigation(presenter);
     });
     core::mem::forget(owner);
@@ -127,30 +127,37 @@ pub(crate) fn mount(client: RoomClient) {
 
 /// Puts the lessons' notes and their list in a track's order.
 fn order_lessons(page: &Element, notes: &Notes, track: &str) {
-    for lesson in notes.lessons_by_track(track) {
+    for lesson in notes.lessons_in_track_order(track) {
         let _ = page.append_child(&lesson);
         let Some(link) = find(page, &format!(".talks-list a[href=\"#{}\"]", lesson.id())) else { continue };
-        let is_off_track = notes.track(track).is_some() && notes.slot(track, &lesson.id()).is_none();
+        let is_off_track = notes.track(track).is_some() && notes.timetable_slot(track, &lesson.id()).is_none();
         let _ = link.class_list().toggle_with_force("is-off-track", is_off_track);
         let _ = link.parent_node().map(|list| list.append_child(&link));
     }
 }
 
 /// Shows the current lesson, or else those of the track, and mounts their polls, challenges and controls when first shown.
-fn show_notes(presenter: Presenter) {
-    let (notes, room, current, track) =
-        (presenter.notes.read_value(), presenter.room.read(), presenter.lesson(), presenter.track());
-    let asked = room.question().and_then(|question| find_in_page(&format!(".poll[data-ask=\"{}\"]", question.id)));
+fn update_notes_elements(presenter: Presenter) {
+    let (notes, room, current, track) = (
+        presenter.notes.read_value(),
+        presenter.room.read(),
+        presenter.current_lesson_element(),
+        presenter.chosen_track_id(),
+    );
+    let asked =
+        room.current_question().and_then(|question| find_in_page(&format!(".poll[data-ask=\"{}\"]", question.id)));
     document().body().map(|body| body.class_list().toggle_with_force("is-talking", current.is_some()));
     for lesson in &notes.lessons {
-        let (slot, is_current) = (notes.slot(&track, &lesson.id()), current.as_ref() == Some(lesson));
-        set_flag(
+        let (slot, is_current) = (notes.timetable_slot(&track, &lesson.id()), current.as_ref() == Some(lesson));
+        set_boolean_attribute(
             lesson,
             "hidden",
             if current.is_some() { !is_current } else { notes.track(&track).is_some() && slot.is_none() },
         );
-        let length = slot
-            .map_or_else(|| format!("{} min", minutes(lesson)), |slot| format!("{} min on this track", slot.minutes));
+        let length = slot.map_or_else(
+            || format!("{} min", duration_minutes(lesson)),
+            |slot| format!("{} min on this track", slot.minutes),
+        );
         if let Some(shown) = find(lesson, "h2 small").filter(|shown| shown.text_content().as_ref() != Some(&length)) {
             shown.set_text_content(Some(&length));
         }
@@ -158,9 +165,9 @@ fn show_notes(presenter: Presenter) {
             let is_question = poll.has_attribute("data-ask");
             let is_shown =
                 if is_question { is_current || asked.as_ref() == Some(&poll) } else { is_current && room.has_room() };
-            set_flag(&poll, "hidden", !is_shown);
+            set_boolean_attribute(&poll, "hidden", !is_shown);
             if is_shown && !poll.has_attribute("data-component") {
-                set_flag(&poll, "data-component", true);
+                set_boolean_attribute(&poll, "data-component", true);
                 (if is_question { poll::mount } else { challenge::mount })(
                     presenter,
                     &poll,

@@ -17,7 +17,7 @@ const SYNC_DELAY: Duration = Duration::from_millis(200);
 
 impl Presenter {
     /// Returns the sections to come. While the projector shows a lesson's title, its first section is one of them.
-    pub(super) fn upcoming_sections(self) -> Vec<usize> {
+    pub(super) fn upcoming_section_positions(self) -> Vec<usize> {
         let (notes, room, Some(position)) = (self.notes.read_value(), self.room.read(), self.position.get()) else {
             return Vec::new();
         };
@@ -27,7 +27,7 @@ impl Presenter {
         is_at_title
             .then_some(position)
             .into_iter()
-            .chain(notes.neighbouring_sections(&self.track(), position, true))
+            .chain(notes.section_positions_beyond(&self.chosen_track_id(), position, true))
             .collect()
     }
 
@@ -35,20 +35,20 @@ impl Presenter {
     pub(super) fn go_forward(self) {
         let has_open_question = self.room.read().has_open_question();
         if let Some(&next) = self
-            .upcoming_sections()
+            .upcoming_section_positions()
             .first()
-            .filter(|_| !has_open_question || self.is_confirmed(Confirmation::LeaveQuestion))
+            .filter(|_| !has_open_question || self.confirm_on_second_press(Confirmation::LeaveQuestion))
         {
-            self.go_to(next, &self.section_address(next));
+            self.take_room_to_section(next, &self.section_address(next));
         }
     }
 
     pub(super) fn go_back(self) {
         let previous = self.position.get().and_then(|from| {
-            self.notes.read_value().neighbouring_sections(&self.track(), from, false).first().copied()
+            self.notes.read_value().section_positions_beyond(&self.chosen_track_id(), from, false).first().copied()
         });
         if let Some(previous) = previous {
-            self.go_to(previous, &self.section_address(previous));
+            self.take_room_to_section(previous, &self.section_address(previous));
         }
     }
 
@@ -57,20 +57,20 @@ impl Presenter {
     }
 
     /// Takes the room to an address in a section. Without a projector, only the notes and the participants go there.
-    fn go_to(self, position: usize, address: &str) {
+    fn take_room_to_section(self, position: usize, address: &str) {
         let room = self.room.get();
         if room.has_screen {
             return self.command_projector(
                 ProjectorCommand::Open { address: address.trim_start_matches("../").to_owned() },
-                Desk::clear,
+                Desk::clear_shown_content,
             );
         }
         if room.has_room() {
-            self.update_desk(Desk::clear);
+            self.update_desk(Desk::clear_shown_content);
         }
         let section = &self.notes.read_value().sections[position];
         let (lesson, place) = (section.lesson_id.clone(), section.place());
-        drop(self.send(&Request::SetScreen {
+        drop(self.send_request(&Request::SetScreen {
             closed: room.screen.closed,
             lesson,
             section: section.anchor.clone(),
@@ -136,12 +136,12 @@ impl Presenter {
         if !has_projector {
             self.open_projector(Some(attribute(&link, "href")));
         }
-        self.go_to(position, &attribute(&link, "href"));
+        self.take_room_to_section(position, &attribute(&link, "href"));
         Some(())
     }
 
     /// The address can name a track or a lesson.
-    fn follow_address(self) {
+    fn follow_url_hash(self) {
         let (notes, name) = (self.notes.read_value(), location_hash().unwrap_or_default());
         if notes.track(&name).is_some() {
             set_timeout(move || self.update_desk(|desk| desk.track = name), SYNC_DELAY);
@@ -160,9 +160,9 @@ pub(super) fn install_navigation(presenter: Presenter) {
         if let Some(position) = presenter.notes.read_value().section_position(&lesson, &section) {
             presenter.show_notes(Some(position));
         }
-        last.unwrap_or_else(|| presenter.follow_address());
+        last.unwrap_or_else(|| presenter.follow_url_hash());
     });
-    listen(&window(), ev::hashchange, move |_| presenter.follow_address());
+    listen(&window(), ev::hashchange, move |_| presenter.follow_url_hash());
     // Before the pressed control's own handler, which may set both again.
     listen_in_capture(&document(), ev::click, move |event| {
         let confirms = presenter

@@ -40,7 +40,7 @@ pub(super) struct TimetableSlot {
     pub(super) break_minutes: u64,
 }
 
-pub(super) fn minutes(lesson_or_section: &Element) -> u64 {
+pub(super) fn duration_minutes(lesson_or_section: &Element) -> u64 {
     number_attribute(lesson_or_section, "data-minutes").unwrap_or(0)
 }
 
@@ -49,7 +49,7 @@ pub(super) fn text_of(root: &Element, selector: &str) -> Option<String> {
 }
 
 impl Notes {
-    pub(super) fn read(page: &Element) -> Self {
+    pub(super) fn read_from_page(page: &Element) -> Self {
         let lessons = find_all(page, ".talk");
         let sections = lessons.iter().flat_map(|lesson| {
             let section = |element| Section {
@@ -72,19 +72,20 @@ impl Notes {
         self.tracks.iter().find(|track| track.id == id)
     }
 
-    pub(super) fn slot(&self, track: &str, lesson: &str) -> Option<&TimetableSlot> {
+    pub(super) fn timetable_slot(&self, track: &str, lesson: &str) -> Option<&TimetableSlot> {
         self.track(track)?.slots.iter().find(|slot| slot.lesson == lesson)
     }
 
     /// Returns the lessons in a track's order, followed by those that it leaves out.
-    pub(super) fn lessons_by_track(&self, track: &str) -> Vec<Element> {
+    pub(super) fn lessons_in_track_order(&self, track: &str) -> Vec<Element> {
         let mut lessons = self.lessons.clone();
-        lessons.sort_by_key(|lesson| self.slot(track, &lesson.id()).map_or(u64::MAX, |slot| slot.from));
+        lessons.sort_by_key(|lesson| self.timetable_slot(track, &lesson.id()).map_or(u64::MAX, |slot| slot.from));
         lessons
     }
 
     pub(super) fn is_skipped(&self, track: &str, section: &Section) -> bool {
-        self.slot(track, &section.lesson_id).is_some_and(|slot| slot.skipped_anchors.contains(&section.anchor))
+        self.timetable_slot(track, &section.lesson_id)
+            .is_some_and(|slot| slot.skipped_anchors.contains(&section.anchor))
     }
 
     fn sections_of_lesson(&self, lesson: &str) -> Vec<usize> {
@@ -99,9 +100,9 @@ impl Notes {
     }
 
     /// Returns the sections after one, or before it, the nearest first: those of the track, or else of the course.
-    pub(super) fn neighbouring_sections(&self, track: &str, from: usize, forward: bool) -> Vec<usize> {
+    pub(super) fn section_positions_beyond(&self, track: &str, from: usize, forward: bool) -> Vec<usize> {
         let mut order: Vec<usize> =
-            match self.track(track).filter(|_| self.slot(track, &self.sections[from].lesson_id).is_some()) {
+            match self.track(track).filter(|_| self.timetable_slot(track, &self.sections[from].lesson_id).is_some()) {
                 Some(track) => track.slots.iter().flat_map(|slot| self.sections_of_lesson(&slot.lesson)).collect(),
                 None => (0..self.sections.len()).collect(),
             };
@@ -117,13 +118,13 @@ impl Notes {
     }
 
     /// Returns the minutes at which a section is planned to begin and to end.
-    pub(super) fn planned_minutes(&self, track: &str, position: usize) -> (u64, u64) {
+    pub(super) fn planned_minute_range(&self, track: &str, position: usize) -> (u64, u64) {
         let lesson = &self.sections[position].lesson_id;
         let length = |nth: usize| {
-            if self.is_skipped(track, &self.sections[nth]) { 0 } else { minutes(&self.sections[nth].element) }
+            if self.is_skipped(track, &self.sections[nth]) { 0 } else { duration_minutes(&self.sections[nth].element) }
         };
         let before: u64 = self.sections_of_lesson(lesson).into_iter().filter(|&nth| nth < position).map(length).sum();
-        let from = self.slot(track, lesson).map_or(0, |slot| slot.from) + before;
+        let from = self.timetable_slot(track, lesson).map_or(0, |slot| slot.from) + before;
         (from, from + length(position))
     }
 }

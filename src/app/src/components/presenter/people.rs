@@ -28,8 +28,8 @@ pub(super) fn Attendance(presenter: Presenter) -> impl IntoView {
     };
     view! {
         <p class="desk-attendance" hidden=move || !room.read().has_room()>
-            <strong data-here>{move || format!("{} here.", pluralize(room.read().attendance(), "is", "are"))}</strong>
-            <span data-who hidden=move || room.read().attendance() == 0>{who}</span>
+            <strong data-here>{move || format!("{} here.", pluralize(room.read().participant_count(), "is", "are"))}</strong>
+            <span data-who hidden=move || room.read().participant_count() == 0>{who}</span>
         </p>
     }
 }
@@ -47,7 +47,7 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
             .collect_view()
     };
     let ask_server = move |request, if_unanswered: &'static str| {
-        let answered = presenter.send(&request);
+        let answered = presenter.send_request(&request);
         spawn_local(async move {
             if answered.await.is_falsy() {
                 presenter.status.set(if_unanswered.to_owned());
@@ -61,13 +61,13 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
         );
     };
     let close = move |_| {
-        if presenter.is_confirmed(Confirmation::CloseRoom) {
+        if presenter.confirm_on_second_press(Confirmation::CloseRoom) {
             ask_server(Request::CloseRoom, "The server didn’t answer, so the room is still open.");
         }
     };
     let invite = move || {
         presenter.update_desk(|desk| desk.invites = !desk.invites);
-        drop(presenter.send(&Request::FindAddresses));
+        drop(presenter.send_request(&Request::FindAddresses));
         if room.with(|room| room.desk.invites && !room.has_screen && !room.is_remote) {
             presenter.open_projector(None);
         }
@@ -83,7 +83,7 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
                     <span>
                         "More than four pages come from "{crowded}", and only four count. A router can hide a whole room behind one address."
                     </span>
-                    " "<DeskButton id="count" on_press=move || drop(presenter.send(&Request::CountAll))>"Count them all"</DeskButton>
+                    " "<DeskButton id="count" on_press=move || drop(presenter.send_request(&Request::CountAll))>"Count them all"</DeskButton>
                 </p>
                 <div class="desk-do">
                     <DeskButton id="invite" on_press=invite>{move || if room.read().desk.invites { "Hide the address" } else { "Show the address" }}</DeskButton>
@@ -120,7 +120,7 @@ fn JoinInstructions(presenter: Presenter) -> impl IntoView {
             .collect_view()
     };
     view! {
-        <details on:toggle=|event: Event| _ = scroll_to_open(&event)>
+        <details on:toggle=|event: Event| _ = scroll_to_opened_details(&event)>
             <summary>"Wi-Fi name and password"</summary>
             <p class="desk-small">"The projector shows them with the address."</p>
             {field("Wi-Fi name", "wifi", |desk| &mut desk.wifi)}
@@ -131,7 +131,7 @@ fn JoinInstructions(presenter: Presenter) -> impl IntoView {
                     on:change=move |event| presenter.update_desk(|desk| desk.way = target_value(&event))>{options}</select>
             </label>
         </details>
-        <details data-remote hidden=move || address.read().is_none() on:toggle=move |event: Event| shows_code.set(scroll_to_open(&event))>
+        <details data-remote hidden=move || address.read().is_none() on:toggle=move |event: Event| shows_code.set(scroll_to_opened_details(&event))>
             <summary>"Use your phone as a remote"</summary>
             <p class="desk-small">"Scan this on the room’s Wi-Fi. Whoever scans it leads the room, so keep it off the projector."</p>
             <div data-remote-code>{move || address.get().filter(|_| shows_code.get()).map(|address| view! { <QrCode rows=address.lead/> })}</div>
@@ -140,7 +140,7 @@ fn JoinInstructions(presenter: Presenter) -> impl IntoView {
 }
 
 /// Scrolls a `<details>` into view if it has just opened, and returns whether it has.
-fn scroll_to_open(toggle: &Event) -> bool {
+fn scroll_to_opened_details(toggle: &Event) -> bool {
     let Some(details) = closest(toggle, "details[open]") else { return false };
     request_animation_frame(move || {
         let options = ScrollIntoViewOptions::new();

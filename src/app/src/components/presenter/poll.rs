@@ -8,7 +8,7 @@ use web_sys::{Element, Node};
 
 use super::Presenter;
 use super::client::{Desk, PollResult, ProjectorCommand, Question, RichText, SentRun};
-use super::timer::now_ms;
+use super::timer::unix_time_ms;
 use crate::components::mounting::{self, after_render, replace_placeholder};
 use crate::dom::events::number_attribute;
 use crate::dom::page::{attribute, find, find_all, focus_without_scrolling};
@@ -24,8 +24,8 @@ struct Poll {
 }
 
 pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
-    let options: Vec<_> = find_all(element, "ol li").iter().map(|option| rich_text(option)).collect();
-    let text = |selector| rich_text_of(element, selector);
+    let options: Vec<_> = find_all(element, "ol li").iter().map(|option| read_rich_text(option)).collect();
+    let text = |selector| find_rich_text(element, selector);
     let (id, setting, question) = (attribute(element, "data-ask"), text("[data-setting]"), text("[data-question]"));
     replace_placeholder(find(element, "ol"), || {
         let poll = Poll {
@@ -50,35 +50,37 @@ pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
     });
 }
 
-fn rich_text_of(root: &Element, selector: &str) -> Vec<RichText> {
-    find(root, selector).map(|part| rich_text(&part)).unwrap_or_default()
+fn find_rich_text(root: &Element, selector: &str) -> Vec<RichText> {
+    find(root, selector).map(|part| read_rich_text(&part)).unwrap_or_default()
 }
 
-fn rich_text(parent: &Node) -> Vec<RichText> {
+fn read_rich_text(parent: &Node) -> Vec<RichText> {
     let piece = |child: Node| match child.dyn_ref::<Element>() {
         Some(element) => RichText::Element {
             tag: if element.class_list().contains("nd") { "nd".to_owned() } else { element.local_name() },
-            words: rich_text(&child),
+            words: read_rich_text(&child),
         },
         None => RichText::Text(child.text_content().unwrap_or_default()),
     };
     successors(parent.first_child(), Node::next_sibling).map(piece).collect()
 }
 
-fn render(text: &[RichText]) -> Vec<AnyView> {
+fn rich_text_view(text: &[RichText]) -> Vec<AnyView> {
     let piece = |piece: &RichText| match piece {
         RichText::Text(text) => text.clone().into_any(),
         RichText::Element { tag, words } if ["em", "code", "sub", "strong"].contains(&&**tag) => {
-            leptos::html::custom(tag.clone()).child(render(words)).into_any()
+            leptos::html::custom(tag.clone()).child(rich_text_view(words)).into_any()
         }
-        RichText::Element { tag, words } => view! { <span class:nd=tag == "nd">{render(words)}</span> }.into_any(),
+        RichText::Element { tag, words } => {
+            view! { <span class:nd=tag == "nd">{rich_text_view(words)}</span> }.into_any()
+        }
     };
     text.iter().map(piece).collect()
 }
 
 impl Poll {
     fn is_asked(self) -> bool {
-        self.presenter.room.read().question().is_some_and(|asked| asked.id == self.question.read_value().id)
+        self.presenter.room.read().current_question().is_some_and(|asked| asked.id == self.question.read_value().id)
     }
 
     /// Returns the counts that were frozen for the reveal.
@@ -86,7 +88,7 @@ impl Poll {
         self.presenter.room.read().desk.said.clone().filter(|_| self.is_asked())
     }
 
-    fn is_playing(self) -> bool {
+    fn is_reveal_playing(self) -> bool {
         self.frozen_result().is_some_and(|result| result.answer.is_none())
     }
 
@@ -105,14 +107,14 @@ impl Poll {
         match self.frozen_result() {
             Some(result) => result.answer.is_none().then(|| "The run is playing".to_owned()),
             None => self.is_asked().then(|| {
-                format!("{answered} of {} have answered", self.presenter.room.read().attendance().max(answered))
+                format!("{answered} of {} have answered", self.presenter.room.read().participant_count().max(answered))
             }),
         }
     }
 
     fn ask(self) {
         self.presenter.update_desk(|desk| {
-            desk.clear();
+            desk.clear_shown_content();
             desk.ask = Some(Question { round: (desk.n / 1_000 + 1) % 1_000_000_000, ..self.question.get_value() });
         });
     }
@@ -124,7 +126,7 @@ impl Poll {
         });
     }
 
-    fn reveal(self) {
+    fn start_reveal(self) {
         let id = self.question.get_value().id;
         let order = ProjectorCommand::Reveal {
             page: self.lesson_address.get_value(),
@@ -151,13 +153,13 @@ impl Poll {
         let element = self.element.get_value();
         self.presenter.update_desk(|desk| {
             let (sent, page, plate) = (
-                desk.cue.as_ref().map_or_else(now_ms, |cue| cue.id),
+                desk.cue.as_ref().map_or_else(unix_time_ms, |cue| cue.id),
                 self.lesson_address.get_value(),
                 attribute(&element, "data-plate"),
             );
             if let Some(result) = &mut desk.said {
                 result.answer = Some(self.answer);
-                result.because = rich_text_of(&element, "[data-because]");
+                result.because = find_rich_text(&element, "[data-because]");
             }
             desk.run = element.get_attribute("data-run").map(|code| SentRun { sent, page, plate, code });
         });
@@ -170,7 +172,7 @@ fn PollControls(poll: Poll) -> impl IntoView {
     Effect::new(move || {
         let element = poll.element.get_value();
         let _ = element.class_list().toggle_with_force("is-open", poll.is_asked());
-        if poll.is_playing()
+        if poll.is_reveal_playing()
             && room
                 .with(|room| room.desk.cue.as_ref().is_some_and(|cue| cue.act == "reveal" && cue.id == room.screen.did))
         {
@@ -213,9 +215,9 @@ fn PollControls(poll: Poll) -> impl IntoView {
         <div>{move || view! { <Tally poll result=tally.get()/> }}</div>
         <div class="poll-do">
             {button("btn", |_| "Ask everyone", |poll| !poll.is_asked() && poll.presenter.room.read().has_room(), Poll::ask)}
-            {button("btn is-main", |_| "Play to reveal the answer", is_open, Poll::reveal)}
+            {button("btn is-main", |_| "Play to reveal the answer", is_open, Poll::start_reveal)}
             {button("btn", |_| "Talk, then ask again", is_open, Poll::ask_again)}
-            {button("btn", |_| "Show the answer now", Poll::is_playing, Poll::show_answer)}
+            {button("btn", |_| "Show the answer now", Poll::is_reveal_playing, Poll::show_answer)}
             {button("btn is-quiet", stop_label, Poll::is_asked, |poll| poll.presenter.update_desk(Desk::clear_question))}
         </div>
     }
@@ -236,7 +238,7 @@ fn Tally(poll: Poll, result: PollResult) -> impl IntoView {
         view! {
             <li class:is-so=answer == Some(nth)>
                 <b>{letter.to_string()}</b>
-                <span class="votes-words">{render(option)}{(nth == poll.answer).then(|| view! { <small>" the run shows this"</small> })}</span>
+                <span class="votes-words">{rich_text_view(option)}{(nth == poll.answer).then(|| view! { <small>" the run shows this"</small> })}</span>
                 <span class="votes-count">{count}<span class="vh">{if count == 1 { " answer" } else { " answers" }}</span></span>
                 <span class="votes-cells" aria-hidden="true">{(0..count).map(|_| view! { <i></i> }).collect_view()}</span>
                 {earlier}

@@ -43,7 +43,7 @@ struct Input {
 }
 
 /// Returns the inputs of a lab's controls and the links to its moments, in the page's order.
-fn inputs(figure: &Element) -> Vec<Input> {
+fn find_lab_controls(figure: &Element) -> Vec<Input> {
     let id = figure.id();
     let selector = format!(".control[data-evidence=\"{id}\"], a[href^=\"#lab={id}&\"]");
     let mut inputs = Vec::new();
@@ -81,14 +81,14 @@ fn inputs(figure: &Element) -> Vec<Input> {
 }
 
 fn describe(figure: &Element) -> String {
-    let inputs = inputs(figure);
+    let inputs = find_lab_controls(figure);
     show_changed_settings(figure, &inputs);
     let (mut blocks, mut sentences) = (Vec::new(), Vec::new());
     for Input { control, .. } in &inputs {
         let block = control.closest(".row-control, p, li, td").ok().flatten().or_else(|| control.parent_element());
         if let Some(block) = block.filter(|block| !blocks.contains(block)) {
             sentences.push(Vec::new());
-            read_children(&block, &inputs, &mut sentences);
+            collect_sentences(&block, &inputs, &mut sentences);
             blocks.push(block);
         }
     }
@@ -106,7 +106,7 @@ fn describe(figure: &Element) -> String {
 }
 
 /// Appends a node's text and controls to the last sentence, and starts new ones.
-fn read_children(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<Piece>>) {
+fn collect_sentences(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<Piece>>) {
     for node in core::iter::successors(parent.first_child(), Node::next_sibling) {
         let own = inputs.iter().enumerate().filter(|(_, input)| *input.control == node);
         let choices: Vec<Choice> = own.map(|(nth, input)| Choice { words: input.words.clone(), nth }).collect();
@@ -122,7 +122,7 @@ fn read_children(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<Piece>
             sentence.extend(pieces.next());
             sentences.extend(pieces.map(|piece| vec![piece]));
         } else if node.dyn_ref::<Element>().is_some_and(|element| element.matches(ASIDES) == Ok(false)) {
-            read_children(&node, inputs, sentences);
+            collect_sentences(&node, inputs, sentences);
         }
     }
 }
@@ -142,7 +142,9 @@ fn split_sentences(text: &str) -> Vec<&str> {
 }
 
 fn press(figure: &Element, nth: usize) {
-    let Some(Input { control, element, slider_value, .. }) = inputs(figure).into_iter().nth(nth) else { return };
+    let Some(Input { control, element, slider_value, .. }) = find_lab_controls(figure).into_iter().nth(nth) else {
+        return;
+    };
     if let Some(key) = control.get_attribute("data-key") {
         let earlier = attribute(figure, CHANGED_KEYS);
         let keys = [&*key].into_iter().chain(earlier.split_whitespace().filter(|other| *other != key));

@@ -7,12 +7,12 @@ use leptos::prelude::*;
 use super::Presenter;
 use super::button::DeskButton;
 use super::client::Stopwatch;
-use super::notes::minutes;
+use super::notes::duration_minutes;
 
 const TICK: Duration = Duration::from_millis(500);
 
 /// Returns the time since 1970, which the laptop and the phone share.
-pub(super) fn now_ms() -> u64 {
+pub(super) fn unix_time_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
@@ -40,17 +40,18 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
     set_interval(move || tick.notify(), TICK);
     let seconds = Memo::new(move |_| {
         tick.track();
-        stopwatch().elapsed_ms(now_ms()) / 1_000
+        stopwatch().elapsed_ms(unix_time_ms()) / 1_000
     });
     // The current section's plan in words, and its minutes unless it is off the track.
     let plan = Memo::new(move |_| {
-        let (notes, track, position) = (presenter.notes.read_value(), presenter.track(), presenter.position.get()?);
-        let (section, (from, to)) = (&notes.sections[position], notes.planned_minutes(&track, position));
-        let text = match notes.slot(&track, &section.lesson_id) {
+        let (notes, track, position) =
+            (presenter.notes.read_value(), presenter.chosen_track_id(), presenter.position.get()?);
+        let (section, (from, to)) = (&notes.sections[position], notes.planned_minute_range(&track, position));
+        let text = match notes.timetable_slot(&track, &section.lesson_id) {
             None if notes.track(&track).is_some() => {
                 return Some(("This lesson is not on your track.".to_owned(), None));
             }
-            None => format!("{to} of {} min planned by the end of this section", minutes(&section.lesson)),
+            None => format!("{to} of {} min planned by the end of this section", duration_minutes(&section.lesson)),
             Some(_) if notes.is_skipped(&track, section) => "Your track skips this section.".to_owned(),
             Some(_) => {
                 format!(
@@ -69,7 +70,7 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
         _ => Some("On time".to_owned()),
     };
     let set = move |spent, runs| {
-        presenter.update_desk(|desk| desk.time = Stopwatch { spent, since: if runs { now_ms() } else { 0 } });
+        presenter.update_desk(|desk| desk.time = Stopwatch { spent, since: if runs { unix_time_ms() } else { 0 } });
     };
     let reset = move || {
         set(0, stopwatch().is_running());
@@ -81,7 +82,7 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
             <p class="desk-small" data-plan>{move || plan.get().map(|(text, _)| text)}</p>
             <div class="desk-do">
                 <div class="group">
-                    <DeskButton id="time" on_press=move || set(stopwatch().elapsed_ms(now_ms()), !stopwatch().is_running())>
+                    <DeskButton id="time" on_press=move || set(stopwatch().elapsed_ms(unix_time_ms()), !stopwatch().is_running())>
                         {move || if stopwatch().is_running() { "Pause timer" } else { "Start timer" }}
                     </DeskButton>
                     <DeskButton id="zero" on_press=reset>"Reset timer"</DeskButton>

@@ -5,7 +5,7 @@ use lesson::attack::{Outcome, RUN_COUNTS};
 use registry::scripts::NO_ERRORS;
 
 use super::workbench::Workbench;
-use crate::components::attack::{Tiles, counted};
+use crate::components::attack::{Tiles, count_with_noun};
 use crate::components::widgets::Icon;
 
 #[component]
@@ -13,7 +13,7 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
     let (progress, titles) = (bench.progress, bench.exercise.get_value().trap_titles);
     let trap_count = titles.len();
     let is_running = move || progress.read().is_running;
-    let press = move |_| if untrack(is_running) { bench.stop() } else { bench.attack(RUN_COUNTS[0]) };
+    let press = move |_| if untrack(is_running) { bench.stop_worker() } else { bench.start_attack(RUN_COUNTS[0]) };
     let trap = move |(number, title): (u32, String)| {
         let outcome = Memo::new(move |_| progress.read().runs.get(number as usize - 1).map(|run| run.outcome.clone()));
         let state = move || match outcome.get() {
@@ -24,14 +24,14 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
         };
         let label = Signal::derive(move || format!("{title}: {}", state().1));
         view! {
-            <button type="button" data-outcome=move || state().0 title=label aria-label=label on:click=move |_| bench.open_run(number)>
+            <button type="button" data-outcome=move || state().0 title=label aria-label=label on:click=move |_| bench.open_numbered_run(number)>
                 {move || state().2.map(|name| view! { <Icon name/> })}
             </button>
         }
     };
-    let verdict = Memo::new(move |_| verdict(bench));
+    let verdict = Memo::new(move |_| verdict_sentence(bench));
     view! {
-        <section class="repair-attack" class:is-stale=move || bench.is_stale() data-running=is_running aria-label="The attack">
+        <section class="repair-attack" class:is-stale=move || bench.is_attack_stale() data-running=is_running aria-label="The attack">
             <p class="attack-verdict" class:is-solved=move || bench.is_solved() role="status">
                 {move || verdict.get().0.then(|| view! { <b class="verdict-badge">"Broken"</b>" " })}{move || verdict.get().1}
             </p>
@@ -39,21 +39,21 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
                 {move || if is_running() { "Stop" } else { "Attack it" }}
             </button>
             <div class="repair-traps" role="group" aria-label="Known traps" hidden=trap_count == 0>
-                <small>{counted(trap_count, "known trap")}</small>
+                <small>{count_with_noun(trap_count, "known trap")}</small>
                 <div>{(1..).zip(titles).map(trap).collect_view()}</div>
             </div>
             <div class="repair-random">
-                <small>{move || counted((progress.read().total as usize).saturating_sub(trap_count), "random run")}</small>
-                <Tiles progress first=trap_count as u32 + 1 columns=28 open=move |number| bench.open_run(number)/>
+                <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "random run")}</small>
+                <Tiles progress first=trap_count as u32 + 1 columns=28 open=move |number| bench.open_numbered_run(number)/>
             </div>
         </section>
     }
 }
 
 /// Returns whether the sentence follows the word “Broken”, and the sentence.
-fn verdict(bench: Workbench) -> (bool, String) {
+fn verdict_sentence(bench: Workbench) -> (bool, String) {
     let progress = bench.progress.read();
-    let (judged, broken) = (counted(progress.runs.len(), "run"), progress.count(&Outcome::Broken));
+    let (judged, broken) = (count_with_noun(progress.runs.len(), "run"), progress.outcome_count(&Outcome::Broken));
     let before = match bench.broken_before.get() {
         Some(before) if before > 0 => format!(" Your last attempt broke in {before}."),
         _ => String::new(),
@@ -63,7 +63,7 @@ fn verdict(bench: Workbench) -> (bool, String) {
         None if progress.is_running => "Attacking…".to_owned(),
         None if bench.syntax_error.read().is_some() => "Fix the syntax error first.".to_owned(),
         None if progress.runs.is_empty() => "Attack the script to see how it fails.".to_owned(),
-        None if bench.is_stale() => "You’ve changed the script. Attack it again.".to_owned(),
+        None if bench.is_attack_stale() => "You’ve changed the script. Attack it again.".to_owned(),
         None if broken > 0 && progress.found.as_ref().is_some_and(|found| found.promise == NO_ERRORS) => {
             return (true, format!("by an error in the script, in run {}.", progress.runs.len()));
         }

@@ -14,12 +14,12 @@ const CHANGES_SHOWN: usize = 2;
 const HUES: u32 = 6;
 
 /// Returns the class of the colour of a step's request.
-pub(super) fn hue(step: &Step) -> String {
+pub(super) fn request_colour_class(step: &Step) -> String {
     step.request.map_or_else(|| "is-plain".to_owned(), |nth| format!("t{}", nth % HUES + 1))
 }
 
 /// Returns the processes that get a lane: the clients that take part, and then all nodes.
-fn lanes(sequence: &Sequence) -> Vec<ProcessId> {
+fn lane_processes(sequence: &Sequence) -> Vec<ProcessId> {
     let takes_part = |id: &ProcessId| {
         sequence
             .steps
@@ -30,8 +30,8 @@ fn lanes(sequence: &Sequence) -> Vec<ProcessId> {
     clients.chain((0..sequence.node_count).map(ProcessId)).collect()
 }
 
-pub(super) fn diagram(bench: Workbench, sequence: &Sequence) -> AnyView {
-    let (cursor, lanes, last) = (bench.cursor, lanes(sequence), sequence.steps.len().saturating_sub(1));
+pub(super) fn sequence_diagram_view(bench: Workbench, sequence: &Sequence) -> AnyView {
+    let (cursor, lanes, last) = (bench.cursor, lane_processes(sequence), sequence.steps.len().saturating_sub(1));
     let head = |id: &ProcessId| {
         let name = sequence.names[id.index()].clone();
         view! { <span class=if id.0 < sequence.node_count { "is-node" } else { "is-client" }>{name}</span> }
@@ -43,7 +43,7 @@ pub(super) fn diagram(bench: Workbench, sequence: &Sequence) -> AnyView {
             StepKind::Local(node) => down.retain(|other| *other != node),
             _ => {}
         }
-        row(cursor, nth, step, &lanes, &down)
+        step_row_view(cursor, nth, step, &lanes, &down)
     });
     let rows = rows.collect_view();
     let on_key = move |event: KeyboardEvent| {
@@ -73,7 +73,13 @@ pub(super) fn diagram(bench: Workbench, sequence: &Sequence) -> AnyView {
     .into_any()
 }
 
-fn row(cursor: RwSignal<Cursor>, nth: usize, step: &Step, lanes: &[ProcessId], down: &[ProcessId]) -> AnyView {
+fn step_row_view(
+    cursor: RwSignal<Cursor>,
+    nth: usize,
+    step: &Step,
+    lanes: &[ProcessId],
+    down: &[ProcessId],
+) -> AnyView {
     let lane = |id: ProcessId| lanes.iter().position(|other| *other == id).unwrap_or(0);
     let (kind, from, to) = match step.kind {
         StepKind::Delivery(from, to) => ("delivery", lane(from), lane(to)),
@@ -83,7 +89,7 @@ fn row(cursor: RwSignal<Cursor>, nth: usize, step: &Step, lanes: &[ProcessId], d
         StepKind::Remark => ("remark", 0, 0),
         StepKind::Omission => ("omission", 0, 0),
     };
-    let class = format!("sequence-row is-{kind} {}", hue(step));
+    let class = format!("sequence-row is-{kind} {}", request_colour_class(step));
     let changed = step.state.iter().flat_map(|state| &state.fields).filter(|field| field.has_changed);
     let outages = down.iter().map(|node| view! { <i class="outage" style=("--left", lane(*node).to_string())></i> });
     let is_selected = move || cursor.get().step == nth;
@@ -96,13 +102,13 @@ fn row(cursor: RwSignal<Cursor>, nth: usize, step: &Step, lanes: &[ProcessId], d
             <div class="sequence-lanes" aria-hidden="true" style=("--left", from.min(to).to_string()) style=("--span", from.abs_diff(to).to_string())>
                 {outages.collect_view()}<i class="stroke"></i><span title=step.label.clone()>{step.label.clone()}</span>
             </div>
-            <div class="sequence-writes" aria-hidden="true">{changed.take(CHANGES_SHOWN).map(write).collect_view()}</div>
+            <div class="sequence-writes" aria-hidden="true">{changed.take(CHANGES_SHOWN).map(written_field_view).collect_view()}</div>
         </div>
     }
     .into_any()
 }
 
-fn write(field: &Field) -> AnyView {
+fn written_field_view(field: &Field) -> AnyView {
     let value = field.after.clone();
     view! {
         <span class:is-memory=!field.is_on_disk class:is-cleared=value.is_none()>

@@ -35,12 +35,12 @@ fn mount_components() -> Option<()> {
     replace_placeholder(place("run"), || view! { <run::RunPanel bench/> });
     replace_placeholder(place("story"), || view! { <story::StoryPanel bench/> });
     script::connect_editor(bench);
-    listen(&window(), ev::hashchange, move |_| _ = bench.read_link());
+    listen(&window(), ev::hashchange, move |_| _ = bench.request_linked_script());
     listen_in_capture(&root, ev::keydown, move |event| {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             event.stop_propagation();
-            bench.attack(lesson::attack::RUN_COUNTS[0]);
+            bench.start_attack(lesson::attack::RUN_COUNTS[0]);
         }
     });
     Effect::new(move || {
@@ -48,10 +48,10 @@ fn mount_components() -> Option<()> {
         let _ = root.toggle_attribute_with_force("data-survived", bench.is_solved());
     });
     let was_solved = find_in_page("[aria-current][data-solved]").is_some();
-    match bench.read_link() {
+    match bench.request_linked_script() {
         true => {}
-        false if was_solved => bench.attack(lesson::attack::RUN_COUNTS[0]),
-        false => bench.replay(),
+        false if was_solved => bench.start_attack(lesson::attack::RUN_COUNTS[0]),
+        false => bench.replay_with_current_script(),
     }
     Some(())
 }

@@ -3,16 +3,16 @@
 use leptos::prelude::*;
 use model::view::sequence::Field;
 
-use super::diagram::{diagram, hue};
+use super::diagram::{request_colour_class, sequence_diagram_view};
 use super::workbench::{Cursor, Origin, Replay, Workbench};
-use crate::components::attack::with_code;
+use crate::components::attack::inline_code_view;
 use crate::components::widgets::Icon;
 
 #[component]
 pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     let (replay, cursor) = (bench.replay, bench.cursor);
     let button = move |label: &'static str, icon, by_line: bool, forward: bool| {
-        let next = move || moved(replay.read().as_ref()?, cursor.get(), by_line, forward);
+        let next = move || stepped_cursor(replay.read().as_ref()?, cursor.get(), by_line, forward);
         view! {
             <button class="btn is-icon" type="button" aria-label=label title=label aria-disabled=move || next().is_none().then_some("true")
                 on:click=move |_| _ = untrack(next).map(|next| cursor.set(next))><Icon name=icon/></button>
@@ -27,18 +27,18 @@ pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     view! {
         <section class="repair-run" class:is-stale=move || bench.syntax_error.read().is_some() aria-labelledby="run-title">
             <header>
-                <h2 id="run-title">{move || replay.read().as_ref().map_or_else(|| "A run of the script".to_owned(), |it| title(bench, it))}</h2>
+                <h2 id="run-title">{move || replay.read().as_ref().map_or_else(|| "A run of the script".to_owned(), |it| replay_title(bench, it))}</h2>
                 <span class="group"><span class="group-label">"Step"</span>{button("Previous step", "left", false, false)}{button("Next step", "right", false, true)}</span>
                 <span class="group"><span class="group-label">"Line"</span>{button("Previous line", "left", true, false)}{button("Next line", "right", true, true)}</span>
             </header>
-            {move || replay.read().as_ref().map(|replay| diagram(bench, &replay.sequence))}
-            <p class="repair-now" role="status">{move || sentence().map(|sentence| with_code(&sentence))}</p>
-            {move || replay.read().as_ref().and_then(|replay| node_state(replay, cursor.get()))}
+            {move || replay.read().as_ref().map(|replay| sequence_diagram_view(bench, &replay.sequence))}
+            <p class="repair-now" role="status">{move || sentence().map(|sentence| inline_code_view(&sentence))}</p>
+            {move || replay.read().as_ref().and_then(|replay| node_state_view(replay, cursor.get()))}
         </section>
     }
 }
 
-fn title(bench: Workbench, replay: &Replay) -> String {
+fn replay_title(bench: Workbench, replay: &Replay) -> String {
     match replay.origin {
         Origin::Example => "A run without faults".to_owned(),
         Origin::SmallestFailure => "The smallest failing run".to_owned(),
@@ -53,9 +53,12 @@ fn title(bench: Workbench, replay: &Replay) -> String {
 }
 
 /// Returns the playhead one step or one line away, unless the run ends there.
-fn moved(replay: &Replay, Cursor { step, line }: Cursor, by_line: bool, forward: bool) -> Option<Cursor> {
+fn stepped_cursor(replay: &Replay, Cursor { step, line }: Cursor, by_line: bool, forward: bool) -> Option<Cursor> {
     let stops_of = |step: usize| {
-        let lines = replay.state(Cursor { step, line: None }).filter(|_| by_line).map_or(0, |state| state.lines.len());
+        let lines = replay
+            .state_change_at(Cursor { step, line: None })
+            .filter(|_| by_line)
+            .map_or(0, |state| state.lines.len());
         let lines = (0..lines).map(Some).chain((!by_line).then_some(None));
         lines.map(move |line| Cursor { step, line })
     };
@@ -70,17 +73,17 @@ fn moved(replay: &Replay, Cursor { step, line }: Cursor, by_line: bool, forward:
 
 fn sentence_at(replay: &Replay, cursor: Cursor) -> Option<String> {
     let Some(nth) = cursor.line else {
-        let silence = replay.silence().filter(|_| cursor.step + 1 == replay.sequence.steps.len());
-        return silence.or_else(|| Some(replay.step(cursor)?.sentence.clone()));
+        let silence = replay.missing_answer_text().filter(|_| cursor.step + 1 == replay.sequence.steps.len());
+        return silence.or_else(|| Some(replay.step_at(cursor)?.sentence.clone()));
     };
-    let state = replay.state(cursor)?;
+    let state = replay.state_change_at(cursor)?;
     let number = state.lines.get(nth)?.line;
     let text = replay.source.lines().nth(number as usize - 1)?.trim().replace('`', "'");
     Some(format!("{} runs line {number}: `{text}`", replay.sequence.names[state.node.index()]))
 }
 
 /// Shows the node of the playhead's step, or else of the last step that has one, as it is afterwards.
-fn node_state(replay: &Replay, cursor: Cursor) -> Option<AnyView> {
+fn node_state_view(replay: &Replay, cursor: Cursor) -> Option<AnyView> {
     let steps = replay.sequence.steps.get(..=cursor.step)?;
     let (nth, state) = steps.iter().enumerate().rev().find_map(|(nth, step)| Some((nth, step.state.as_ref()?)))?;
     let fields = cursor.line.and_then(|line| state.lines.get(line)).map_or(&state.fields, |line| &line.fields);
@@ -104,7 +107,7 @@ fn node_state(replay: &Replay, cursor: Cursor) -> Option<AnyView> {
     };
     let name = &replay.sequence.names[state.node.index()];
     let view = view! {
-        <dl class=format!("repair-state {}", hue(&steps[nth]))>
+        <dl class=format!("repair-state {}", request_colour_class(&steps[nth]))>
             <dt>{format!("On {name}’s disk")}</dt><dd translate="no">{place(true)}</dd>
             <dt>"In its memory"</dt><dd translate="no">{place(false)}</dd>
         </dl>

@@ -8,7 +8,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlInputElement};
 
 use super::workbench::{Origin, Pane, Workbench};
-use crate::components::attack::with_code;
+use crate::components::attack::inline_code_view;
 use crate::components::mounting::listen;
 use crate::components::widgets::ScriptConsent;
 use crate::dom::page::{field_value, find_in_page};
@@ -26,7 +26,7 @@ pub(super) fn connect_editor(bench: Workbench) {
     let pending = StoredValue::new(None::<TimeoutHandle>);
     listen(&bench.field.get_value(), ev::input, move |_| {
         bench.source.set(field_value(&bench.field.read_value()));
-        bench.stop();
+        bench.stop_worker();
         pending.write_value().take().inspect(TimeoutHandle::clear);
         let replay_if_idle = move || {
             let is_current =
@@ -34,7 +34,7 @@ pub(super) fn connect_editor(bench: Workbench) {
             if is_current {
                 bench.syntax_error.set(None);
             } else if !bench.progress.read_untracked().is_running {
-                bench.replay();
+                bench.replay_with_current_script();
             }
         };
         pending.set_value(set_timeout_with_handle(replay_if_idle, TYPING_PAUSE).ok());
@@ -42,7 +42,8 @@ pub(super) fn connect_editor(bench: Workbench) {
     Effect::new(move || {
         let (replay, cursor) = (bench.replay.read(), bench.cursor.get());
         let replay = replay.as_ref().filter(|replay| replay.source == *bench.source.read());
-        let lines = replay.and_then(|replay| replay.state(cursor)).map(|state| &state.lines[..]).unwrap_or_default();
+        let lines =
+            replay.and_then(|replay| replay.state_change_at(cursor)).map(|state| &state.lines[..]).unwrap_or_default();
         let numbers: Vec<String> = lines.iter().map(|step| step.line.to_string()).collect();
         let (error_line, error) = bench.syntax_error.get().or_else(|| replay?.script_error()).unwrap_or_default();
         let marks = [
@@ -57,18 +58,18 @@ pub(super) fn connect_editor(bench: Workbench) {
     });
 }
 
-fn write(field: &Element, text: &str) {
+fn set_field_and_notify(field: &Element, text: &str) {
     field.unchecked_ref::<HtmlInputElement>().set_value(text);
     let _ = Event::new("input").map(|event| field.dispatch_event(&event));
 }
 
-fn earlier_field() -> Option<Element> {
+fn earlier_versions_field() -> Option<Element> {
     find_in_page("textarea[data-earlier]")
 }
 
 /// Returns the versions that have been replaced, the latest first.
 fn earlier_versions() -> Vec<String> {
-    let all = earlier_field().map(|field| field_value(&field)).unwrap_or_default();
+    let all = earlier_versions_field().map(|field| field_value(&field)).unwrap_or_default();
     all.split(SEPARATOR).filter(|version| !version.is_empty()).map(str::to_owned).collect()
 }
 
@@ -84,10 +85,10 @@ fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
             earlier.push(old);
         }
     }
-    if let Some(field) = earlier_field() {
-        write(&field, &earlier.join(SEPARATOR));
+    if let Some(field) = earlier_versions_field() {
+        set_field_and_notify(&field, &earlier.join(SEPARATOR));
     }
-    write(&bench.field.get_value(), new);
+    set_field_and_notify(&bench.field.get_value(), new);
 }
 
 #[component]
@@ -105,20 +106,20 @@ pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
                 .map(|it| it.replace_state_with_url(&JsValue::NULL, "", location().pathname().ok().as_deref()));
             if agrees {
                 replace_script(bench, &script, true);
-                bench.open_code(code.clone(), Origin::Link);
+                bench.open_encoded_run(code.clone(), Origin::Link);
             }
         };
         view! { <ScriptConsent source answer/> }
     };
     let error = move || {
         let (line, message) = bench.syntax_error.get()?;
-        Some(with_code(&if line == 0 { capitalize(&message) + "." } else { format!("Line {line}: {message}.") }))
+        Some(inline_code_view(&if line == 0 { capitalize(&message) + "." } else { format!("Line {line}: {message}.") }))
     };
     view! {
         <div class="repair-consent">{move || bench.linked.get().map(consent)}</div>
         <p class="repair-error" role="status">{error}</p>
         <div class="repair-tools">
-            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.attack(lesson::attack::RUN_COUNTS[0])>"Attack it"</button>
+            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(lesson::attack::RUN_COUNTS[0])>"Attack it"</button>
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
             <button class="btn is-quiet" type="button" hidden=move || earlier.read().is_none() on:click=restore>"Bring my script back"</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>
@@ -130,7 +131,7 @@ pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
 pub(super) fn SolutionButton(bench: Workbench) -> impl IntoView {
     let show = move |_| {
         replace_script(bench, &bench.exercise.get_value().solution, true);
-        bench.show(Pane::Script);
+        bench.show_pane(Pane::Script);
     };
     view! { <button class="btn" type="button" on:click=show>"Show a solution"</button> }
 }

@@ -6,8 +6,8 @@ use lesson::attack::{FaultGroup, RUN_COUNTS};
 use model::words::{join_with_and, with_commas};
 
 use super::workbench::{Cursor, Origin, Pane, Replay, Workbench};
-use crate::components::attack::{ShrinkRows, with_code};
-use crate::components::saving::copy;
+use crate::components::attack::{ShrinkRows, inline_code_view};
+use crate::components::saving::copy_to_clipboard;
 use crate::playground::sentence::capitalize;
 
 /// A longer story may not fit, so its outcome comes first as well.
@@ -25,7 +25,7 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 
 #[component]
 fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
-    let (silence, is_error) = (replay.silence(), replay.script_error().is_some());
+    let (silence, is_error) = (replay.missing_answer_text(), replay.script_error().is_some());
     let Replay { code, origin, sequence, facts, .. } = replay;
     let title = match (&facts, origin) {
         (Some(_), _) => "What went wrong",
@@ -38,11 +38,11 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
         let is_current = move || (step..end).contains(&bench.cursor.get().step);
         let go = move |_| {
             bench.cursor.set(Cursor { step, line: None });
-            bench.show(Pane::Run);
+            bench.show_pane(Pane::Run);
         };
         view! {
             <li class:is-violation=sequence.steps[step].is_violation>
-                <button type="button" aria-current=move || is_current().then_some("step") on:click=go>{with_code(sentence)}</button>
+                <button type="button" aria-current=move || is_current().then_some("step") on:click=go>{inline_code_view(sentence)}</button>
             </li>
         }
     };
@@ -50,7 +50,7 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
     let copy_link = move |_| {
         let address =
             format!("{}#run={code}", document().url().unwrap_or_default().split('#').next().unwrap_or_default());
-        let copied = copy(address.clone(), None);
+        let copied = copy_to_clipboard(address.clone(), None);
         spawn_local(async move {
             if copied.await { _ = note.try_set("Copied, with your script.") } else { _ = link.try_set(Some(address)) }
         });
@@ -62,13 +62,13 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             {move || link.get().map(|link| view! { <input readonly aria-label="The link, to copy" value=link/> })}
             <button class="btn is-quiet" type="button" on:click=copy_link>"Copy link"</button>
         </header>
-        {facts.filter(|_| sequence.story.len() > SHORT_STORY).map(|facts| view! { <p class="repair-outcome">{with_code(&(facts + "."))}</p> })}
+        {facts.filter(|_| sequence.story.len() > SHORT_STORY).map(|facts| view! { <p class="repair-outcome">{inline_code_view(&(facts + "."))}</p> })}
         <div class="repair-story-text">
             <ol class="story">
                 {sequence.story.iter().enumerate().map(line).collect_view()}
-                {silence.map(|facts| view! { <li class="is-violation"><p>{with_code(&facts)}</p></li> })}
+                {silence.map(|facts| view! { <li class="is-violation"><p>{inline_code_view(&facts)}</p></li> })}
             </ol>
-            {has_shrunk.then(|| view! { <ShrinkRows progress=bench.progress open=move |code, _: &str| bench.open_code(code, Origin::Unshrunk)/> })}
+            {has_shrunk.then(|| view! { <ShrinkRows progress=bench.progress open=move |code, _: &str| bench.open_encoded_run(code, Origin::Unshrunk)/> })}
         </div>
     }
 }
@@ -84,13 +84,13 @@ fn Evidence(bench: Workbench) -> impl IntoView {
     let cost = move || {
         let (field, entries) = bench.growth.get()?;
         let sentence = format!("`disk.{field}` never shrank. In the last run it grew to {entries} entries.");
-        Some(view! { <dt>"Cost"</dt><dd>{with_code(&sentence)}</dd> })
+        Some(view! { <dt>"Cost"</dt><dd>{inline_code_view(&sentence)}</dd> })
     };
     let more = RUN_COUNTS[1];
     view! {
         <header>
             <h2>"That’s evidence, not proof"</h2>
-            <button class="btn" type="button" hidden={progress.total >= more} on:click=move |_| bench.attack(more)>{format!("Try {} runs", with_commas(more.into()))}</button>
+            <button class="btn" type="button" hidden={progress.total >= more} on:click=move |_| bench.start_attack(more)>{format!("Try {} runs", with_commas(more.into()))}</button>
         </header>
         <dl class="repair-evidence">
             <dt>"Held"</dt><dd>"Every answer was right, and every request got one."</dd>

@@ -64,12 +64,12 @@ pub(super) struct Cursor {
 }
 
 impl Replay {
-    pub(super) fn step(&self, cursor: Cursor) -> Option<&Step> {
+    pub(super) fn step_at(&self, cursor: Cursor) -> Option<&Step> {
         self.sequence.steps.get(cursor.step)
     }
 
     /// Returns what went wrong, if that is a missing answer, which has no step of its own.
-    pub(super) fn silence(&self) -> Option<String> {
+    pub(super) fn missing_answer_text(&self) -> Option<String> {
         let facts = self.facts.as_ref().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation));
         facts.map(|facts| format!("{facts}."))
     }
@@ -80,8 +80,8 @@ impl Replay {
         Some((line.parse().ok()?, message.to_owned()))
     }
 
-    pub(super) fn state(&self, cursor: Cursor) -> Option<&StateChange> {
-        self.step(cursor)?.state.as_ref()
+    pub(super) fn state_change_at(&self, cursor: Cursor) -> Option<&StateChange> {
+        self.step_at(cursor)?.state.as_ref()
     }
 }
 
@@ -130,97 +130,99 @@ impl Workbench {
             worker: StoredValue::new_local(None),
         };
         let chunks = "repair_worker scripts scripts_queries".to_owned();
-        bench.worker.set_value(Some(AttackWorker::new(chunks, move |report| untrack(|| bench.on_report(report)))));
+        bench
+            .worker
+            .set_value(Some(AttackWorker::new(chunks, move |report| untrack(|| bench.on_worker_report(report)))));
         Some(bench)
     }
 
     /// Whether the script has been edited since it was attacked.
-    pub(super) fn is_stale(self) -> bool {
+    pub(super) fn is_attack_stale(self) -> bool {
         *self.source.read() != *self.attacked_source.read()
     }
 
     pub(super) fn is_solved(self) -> bool {
-        self.progress.with(|it| it.has_survived() && !it.is_running) && !self.is_stale()
+        self.progress.with(|it| it.has_survived() && !it.is_running) && !self.is_attack_stale()
     }
 
     /// Shows a pane. On a wide screen, only the run may be out of sight.
-    pub(super) fn show(self, pane: Pane) {
+    pub(super) fn show_pane(self, pane: Pane) {
         self.pane.set(if matches_media(WIDE) { Pane::Run } else { pane });
     }
 
-    pub(super) fn attack(self, runs: u32) {
+    pub(super) fn start_attack(self, runs: u32) {
         let (source, last) = (self.source.get_untracked(), self.progress.get_untracked());
         if source != self.attacked_source.get_untracked() && last.runs.len() == runs as usize {
-            self.broken_before.set(Some(last.count(&Outcome::Broken)));
+            self.broken_before.set(Some(last.outcome_count(&Outcome::Broken)));
         } else if last.total != runs {
             self.broken_before.set(None);
         }
         self.attacked_source.set(source);
         self.growth.set(None);
-        self.show(Pane::Attack);
-        self.stop();
+        self.show_pane(Pane::Attack);
+        self.stop_worker();
         self.progress.set(Progress::started(runs));
-        self.start(Task::Attack(runs), Origin::SmallestFailure);
+        self.start_worker_task(Task::Attack(runs), Origin::SmallestFailure);
     }
 
-    pub(super) fn stop(self) {
-        self.worker.write_value().iter_mut().for_each(AttackWorker::stop);
+    pub(super) fn stop_worker(self) {
+        self.worker.write_value().iter_mut().for_each(AttackWorker::stop_job);
         self.progress.write().is_running = false;
     }
 
     /// Opens one of the attack's runs, shrunk if it fails.
-    pub(super) fn open_run(self, number: u32) {
-        self.stop();
+    pub(super) fn open_numbered_run(self, number: u32) {
+        self.stop_worker();
         self.progress.write().forget_failure();
-        self.show(Pane::Run);
-        self.start(Task::Open(number), Origin::Numbered(number));
+        self.show_pane(Pane::Run);
+        self.start_worker_task(Task::Open(number), Origin::Numbered(number));
     }
 
-    pub(super) fn open_code(self, code: String, origin: Origin) {
-        self.stop();
-        self.show(Pane::Run);
-        self.start(Task::Replay(code), origin);
+    pub(super) fn open_encoded_run(self, code: String, origin: Origin) {
+        self.stop_worker();
+        self.show_pane(Pane::Run);
+        self.start_worker_task(Task::Replay(code), origin);
     }
 
     /// Plays the run that is shown with the script as it is now. One that only showed an error gives way to the example.
-    pub(super) fn replay(self) {
+    pub(super) fn replay_with_current_script(self) {
         let shown =
             self.replay.get_untracked().filter(|it| it.origin != Origin::Example && it.script_error().is_none());
         let example = || (self.exercise.read_value().schedules.example.clone(), Origin::Example);
         let (code, origin) = shown.map_or_else(example, |replay| (replay.code, Origin::SameFaults));
-        self.stop();
-        self.start(Task::Replay(code), origin);
+        self.stop_worker();
+        self.start_worker_task(Task::Replay(code), origin);
     }
 
     /// Asks for the script in the page's address, without running it. Returns whether there is one.
-    pub(super) fn read_link(self) -> bool {
+    pub(super) fn request_linked_script(self) -> bool {
         let fragment = location().hash().unwrap_or_default().replace("%3D", "=");
         let Some((_, rest)) = fragment.split_once("run=") else { return false };
         let code = rest.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').next().unwrap_or_default();
-        self.stop();
-        self.start(Task::ReadLink(code.to_owned()), Origin::Link);
+        self.stop_worker();
+        self.start_worker_task(Task::ReadLink(code.to_owned()), Origin::Link);
         true
     }
 
-    fn start(self, task: Task, origin: Origin) {
+    fn start_worker_task(self, task: Task, origin: Origin) {
         let source = self.source.get_untracked();
         let job = to_text(&(&self.exercise.read_value().schedules, &source, &task));
         self.job.set_value(Some((source, task, origin)));
         self.progress.write().failure = None;
         // A worker that can't be started reports at once, and a report may start another job.
         let mut worker = self.worker.write_value().take();
-        worker.iter_mut().for_each(|worker| worker.run(&job));
+        worker.iter_mut().for_each(|worker| worker.start_job(&job));
         self.worker.set_value(worker);
     }
 
-    fn on_report(self, report: Report) {
+    fn on_worker_report(self, report: Report) {
         let Some((source, task, origin)) = self.job.get_value() else { return };
         match (report, task) {
             (Report::SyntaxError { line, message, .. }, _) => self.syntax_error.set(Some((line, message))),
             (Report::Growth(field, entries), _) => self.growth.set(Some((field, entries))),
             (Report::LinkedScript(script), Task::ReadLink(code)) => {
                 self.linked.set(Some((code, script)));
-                self.show(Pane::Script);
+                self.show_pane(Pane::Script);
             }
             (Report::Replayed { code, sequence, facts }, _) => {
                 self.syntax_error.set(None);
@@ -231,13 +233,13 @@ impl Workbench {
             }
             (Report::Finished, task) => {
                 self.progress.write().is_running = false;
-                self.on_finished(&task, &source);
+                self.on_task_finished(&task, &source);
             }
-            (report, _) => self.progress.write().add(report),
+            (report, _) => self.progress.write().add_report(report),
         }
     }
 
-    fn on_finished(self, task: &Task, source: &str) {
+    fn on_task_finished(self, task: &Task, source: &str) {
         let has_failed = self.progress.read().failure.is_some();
         let is_outdated = self.replay.read().as_ref().is_none_or(|replay| replay.source != source);
         if matches!(task, Task::Attack(_)) && self.is_solved() {
@@ -248,7 +250,7 @@ impl Workbench {
         }
         let is_compiled = self.syntax_error.read().is_none();
         if is_outdated && is_compiled && !has_failed && matches!(task, Task::Attack(_) | Task::ReadLink(_)) {
-            self.replay();
+            self.replay_with_current_script();
         }
     }
 }

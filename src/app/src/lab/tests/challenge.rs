@@ -7,7 +7,7 @@ use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, By, ProcessId};
 
-use super::{begun, lab, leader, ms, quiet};
+use super::{begun, leader, ms, quiet, two_leaders_lab};
 use crate::lab::state::LabState;
 
 /// Five quiet servers, and this goal.
@@ -46,14 +46,14 @@ fn crash_leader(state: &LabState) -> ProcessId {
 fn a_challenge_is_passed_by_what_the_run_shows_and_its_shortest_trace_is_found() {
     let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(2)));
     state.seek(ms(900));
-    state.read();
+    state.send_read_request();
     let leader = crash_leader(&state);
     assert!(!passed(&state) && state.attempt.get().faults_used == 1);
     assert!(!state.continue_minimizing(|| false), "there is nothing to look for yet");
     state.seek(ms(3_000));
     assert!(passed(&state));
     assert!(state.notice.get().starts_with("Solved."), "{}", state.notice.get());
-    assert_eq!(state.last_reached_goal(), state.challenge().map(|challenge| &*challenge.goals[0].text));
+    assert_eq!(state.last_reached_goal_text(), state.challenge().map(|challenge| &*challenge.goals[0].text));
     let trace = state.attempt.get().solution.expect("what was done is known");
     assert_eq!((trace.actions.len(), trace.minimal_actions), (2, None));
     assert!(state.continue_minimizing(|| true), "no time, no result");
@@ -70,9 +70,9 @@ fn a_challenge_that_is_lost_is_open_again_before_what_lost_it() {
     crash_leader(&state);
     state.seek(ms(3_000));
     assert!(lost());
-    state.undo();
+    state.seek_before_last_action();
     assert!(!lost(), "it has not happened yet");
-    state.read();
+    state.send_read_request();
     state.seek(ms(3_000));
     for (branch, is_lost) in [(0, true), (1, false)] {
         state.with_run(|run| run.switch_branch(branch));
@@ -92,8 +92,8 @@ fn the_budget_of_faults_is_kept() {
     assert_eq!(state.attempt.get().faults_used, 1);
     state.crash_or_restart(leader);
     assert!(state.notice.get().is_empty(), "restarting is free: {}", state.notice.get());
-    state.undo();
-    state.undo();
+    state.seek_before_last_action();
+    state.seek_before_last_action();
     state.crash_or_restart(other);
     assert_eq!(state.attempt.get().faults_used, 1, "what was undone is not used: {}", state.notice.get());
 }
@@ -120,9 +120,9 @@ fn only_the_lessons_run_is_judged_whatever_a_reader_does_in_it() {
     state.refresh();
     assert!(passed(&state));
 
-    let state = asked_of(lab(Size::Small), Goal::Keep(Predicate::ElectionsAtMost(1)));
+    let state = asked_of(two_leaders_lab(Size::Small), Goal::Keep(Predicate::ElectionsAtMost(1)));
     state.seek(ms(4_000));
-    state.remove_scripted_at(ms(3_000));
+    state.remove_scripted_actions_at(ms(3_000));
     assert_eq!(state.attempt.get().progress, None, "what makes it hard was taken out");
     state.reset();
     assert!(state.attempt.get().is_judged());
@@ -134,9 +134,9 @@ fn a_run_that_ends_without_passing_names_what_was_missing() {
     short.scenario.until = ms(4_000);
     let state = asked_of(short, Goal::Reach(Predicate::ElectionsAtLeast(9)));
     state.seek(ms(3_900));
-    assert!(state.missed_goals().is_empty(), "it can still pass");
+    assert!(state.missed_goal_texts().is_empty(), "it can still pass");
     state.seek(ms(4_000));
-    assert_eq!(state.missed_goals(), ["It is done"]);
+    assert_eq!(state.missed_goal_texts(), ["It is done"]);
     state.seek(ms(1_000));
-    assert!(state.missed_goals().is_empty());
+    assert!(state.missed_goal_texts().is_empty());
 }

@@ -6,7 +6,7 @@ use sim::{By, ProcessId, Span};
 
 use super::{begun, leader, ms, parted, quiet, status};
 use crate::lab::comparison_targets::ComparisonTarget;
-use crate::lab::sides::complete_sides;
+use crate::lab::sides::sides_with_remaining_nodes;
 use crate::lab::state::{CutDirection, LabState, Selection};
 
 const A: ProcessId = ProcessId(0);
@@ -47,12 +47,12 @@ fn what_is_done_in_the_past_begins_another_run_and_the_old_one_is_kept() {
 #[test]
 fn undoing_goes_back_to_just_before_the_last_act() {
     let state = parted();
-    state.undo();
+    state.seek_before_last_action();
     assert_eq!(state.notice.get(), "You have done nothing to this run yet.");
     state.seek(ms(1_500));
     state.crash_or_restart(A);
     state.seek(ms(4_000));
-    state.undo();
+    state.seek_before_last_action();
     assert_eq!((state.now(), status(&state, A)), (ms(1_500) - Span(1), Status::Up));
 }
 
@@ -61,7 +61,7 @@ fn what_the_lesson_would_do_can_be_taken_out() {
     let state = parted();
     state.seek(ms(3_600));
     assert_eq!(state.snapshot.get().view.cuts.len(), 1);
-    state.remove_scripted_at(ms(3_000));
+    state.remove_scripted_actions_at(ms(3_000));
     assert_eq!((state.now(), state.snapshot.get().view.cuts.len()), (ms(3_600), 0));
     assert!(state.with_script(<[_]>::is_empty));
     assert!(
@@ -119,8 +119,12 @@ fn steps_lead_from_event_to_event_and_back() {
 fn sides_are_made_up_of_servers_and_clients_and_cut_apart() {
     let state = begun(quiet());
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id)).collect::<Vec<_>>();
-    let cut_sides =
-        || state.cut_sides(complete_sides(&state.picked_sides.get().unwrap(), &state.snapshot.get().view.nodes));
+    let cut_sides = || {
+        state.apply_picked_partition(sides_with_remaining_nodes(
+            &state.picked_sides.get().unwrap(),
+            &state.snapshot.get().view.nodes,
+        ));
+    };
     state.seek(ms(1_000));
     state.picked_sides.set(Some(Vec::new()));
     cut_sides();
@@ -131,7 +135,7 @@ fn sides_are_made_up_of_servers_and_clients_and_cut_apart() {
     cut_sides();
     assert!(state.picked_sides.get().is_none(), "the tool is put away");
     assert_eq!(state.snapshot.get().view.cuts[0].sides, [side(&[1, 0, 5]), side(&[2, 3, 4])]);
-    state.heal_last();
+    state.heal_last_cut();
     assert!(state.snapshot.get().view.cuts.is_empty());
     state.cut_direction.set(CutDirection::Onward);
     state.picked_sides.set(Some(vec![side(&[0])]));
@@ -185,7 +189,7 @@ fn a_span_is_played_at_its_own_speed_and_to_its_very_end() {
     state.play_to(Some((ms(1_000), 1)));
     for (now, plays, slowed) in [(700, true, 1), (1_000, false, 20)] {
         state.advance(Span::from_millis(700));
-        state.stop_if_due();
+        state.pause_if_stop_reached();
         assert_eq!((state.now(), state.playing.get(), state.slowdown.get()), (ms(now), plays, slowed));
     }
     state.set_slowdown(100);
@@ -197,8 +201,8 @@ fn a_span_is_played_at_its_own_speed_and_to_its_very_end() {
 fn time_that_is_skipped_comes_after_the_span_that_plays() {
     let state = begun(quiet());
     state.play_to(Some((ms(500), 1)));
-    state.skip(Span::from_secs(2));
-    state.stop_if_due();
+    state.skip_ahead(Span::from_secs(2));
+    state.pause_if_stop_reached();
     assert_eq!((state.now(), state.playing.get(), state.slowdown.get()), (ms(2_500), false, 20));
 }
 
@@ -212,7 +216,7 @@ fn an_act_of_the_readers_takes_back_what_the_lesson_would_say_of_its_experiment(
     }));
     state.play_to(Some((ms(500), 1)));
     state.advance(Span::from_millis(510));
-    state.stop_if_due();
+    state.pause_if_stop_reached();
     assert_eq!(state.announcement.get(), "So.");
     state.seek(ms(300));
     assert!(state.experiment_outcome.borrow().is_some());

@@ -12,7 +12,7 @@ use model::view::{Role, Status};
 use reactive_graph::prelude::*;
 use sim::{ProcessId, Time};
 
-use super::fixture::lab;
+use super::fixture::two_leaders_lab;
 use super::state::{ControlHooks, LabState};
 
 /// All that a lab does. Nobody listens.
@@ -31,12 +31,12 @@ fn begun(lab: Lab) -> LabState {
 
 /// Five servers that the lesson parts after three seconds.
 fn parted() -> LabState {
-    begun(lab(Size::Small))
+    begun(two_leaders_lab(Size::Small))
 }
 
 /// Five servers that nothing happens to.
 fn quiet() -> Lab {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.script.clear();
     lab
 }

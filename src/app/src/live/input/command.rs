@@ -22,21 +22,21 @@ pub(crate) fn dispatch(handle: &LabHandle, command: Command) {
         state.why_event.set(None);
     }
     if let Some(missing) = chunks::missing_chunks(state, &command) {
-        return chunks::defer(state, command, &missing);
+        return chunks::defer_command(state, command, &missing);
     }
     match command {
         Command::Core(command) => {
-            run_core(state, command);
+            run_core_command(state, command);
             Some(())
         }
-        Command::Tool(command) => chunks::controls(state).map(|controls| (controls.run)(handle, command)),
+        Command::Tool(command) => chunks::attached_controls(state).map(|controls| (controls.run)(handle, command)),
         Command::Details(command) => DETAILS.get().map(|details| (details.run)(handle, command)),
         Command::Attack(preset) => DETAILS.get().map(|details| (details.attack)(handle, preset)),
         Command::OpenMenu(target, at) => MENUS.get().map(|open| open(handle, target, at)),
     };
 }
 
-fn run_core(state: &LabState, command: CoreCommand) {
+fn run_core_command(state: &LabState, command: CoreCommand) {
     match command {
         CoreCommand::TogglePlay => state.toggle_play(),
         CoreCommand::SeekToStart => state.pause_at(Time::ZERO),
@@ -47,13 +47,13 @@ fn run_core(state: &LabState, command: CoreCommand) {
         CoreCommand::SetSlowdown(slowdown) => state.set_slowdown(slowdown),
         CoreCommand::MarkGuess(at, letter) => state.guess.set(Some((at, letter))),
         CoreCommand::PlayToAnswer { at, is_after_lab } => state.play_to_answer(at, is_after_lab),
-        CoreCommand::HealAll => _ = state.act(Action::HealAll),
-        CoreCommand::HealLast => state.heal_last(),
+        CoreCommand::HealAll => _ = state.apply_action(Action::HealAll),
+        CoreCommand::HealLast => state.heal_last_cut(),
         CoreCommand::IsolateLeader => state.isolate_leader(),
     }
 }
 
-fn send_named(handle: &LabHandle, name: &str, control: &Element) {
+fn send_named_command(handle: &LabHandle, name: &str, control: &Element) {
     if let Some(command) = Command::parse(name, control) {
         handle.send(command);
     }
@@ -69,7 +69,7 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
     let value_of = |selector: &str, name: &str| number_attribute(&closest(e, selector)?, name);
     if let Some(button) = closest(e, "[data-do]") {
         if !button.has_attribute("disabled") {
-            send_named(handle, &attribute(&button, "data-do"), &button);
+            send_named_command(handle, &attribute(&button, "data-do"), &button);
         }
     } else if let Some(at) = value_of("[data-lessons-own]", "data-at-us") {
         state.why_event.set(None);
@@ -84,7 +84,7 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
     } else if let Some(id) = closest_process(e, "[data-node], [data-client]") {
         state.on_process_clicked(id);
     } else if closest(e, "[data-heal]").is_some() && state.allows_cuts() {
-        state.heal_last();
+        state.heal_last_cut();
     } else if let Some(link) = closest(e, "[data-link]").filter(|_| state.allows_cuts())
         && let (Some(a), Some(b)) = (process_id_attribute(&link, "data-a"), process_id_attribute(&link, "data-b"))
     {
@@ -98,7 +98,7 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
 pub(crate) fn on_input(handle: &LabHandle, e: &Event) {
     let Some(field) = closest(e, "[data-on]") else { return };
     if field.get_attribute("data-when").is_none_or(|when| when == e.type_()) {
-        send_named(handle, &attribute(&field, "data-on"), &field);
+        send_named_command(handle, &attribute(&field, "data-on"), &field);
         // A list of machines works like a menu, and goes back to its prompt.
         if closest(e, "select.pick").is_some() {
             field.unchecked_ref::<HtmlSelectElement>().set_value("");

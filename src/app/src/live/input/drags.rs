@@ -30,7 +30,7 @@ pub(super) enum PointerPhase {
 pub(super) type PointerHandler = Rc<dyn Fn(&LabHandle, &PointerEvent, PointerPhase)>;
 
 /// Listens for playhead drags.
-pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
+pub(super) fn listen_for_playhead_drags(handle: &LabHandle) -> Vec<Listener> {
     let drag: RefCell<PlayheadDrag> = RefCell::default();
     let hand: PointerHandler = Rc::new(move |handle, e, what| {
         let drag = &mut *drag.borrow_mut();
@@ -55,19 +55,19 @@ pub(super) fn track_pointers(handle: &LabHandle, hand: &PointerHandler) -> Vec<L
     ];
     let listen = |(kind, what)| {
         let (hand, waits) = (Rc::clone(hand), Rc::clone(&waits));
-        handle.on(&handle.figure, kind, move |handle, e| {
+        handle.add_listener(&handle.figure, kind, move |handle, e| {
             let Some(e) = e.dyn_ref::<PointerEvent>() else { return };
             if let Some(first) = waits.take() {
                 if what == PointerPhase::Gone {
                     return;
                 }
-                if what == PointerPhase::On && !is_sideways(client_position(&first), e) {
+                if what == PointerPhase::On && !has_moved_sideways(client_position(&first), e) {
                     waits.replace(Some(first));
                     return;
                 }
                 hand(handle, &first, PointerPhase::Down);
             }
-            if what == PointerPhase::Down && is_finger(e) && e.is_primary() {
+            if what == PointerPhase::Down && is_touch_event(e) && e.is_primary() {
                 waits.replace(Some(e.clone()));
             } else {
                 hand(handle, e, what);
@@ -80,7 +80,7 @@ pub(super) fn track_pointers(handle: &LabHandle, hand: &PointerHandler) -> Vec<L
 /// The distance in px that a finger must move to start a drag.
 pub(super) const TOUCH_SLOP_PX: f32 = 12.0;
 
-pub(super) fn is_finger(e: &PointerEvent) -> bool {
+pub(super) fn is_touch_event(e: &PointerEvent) -> bool {
     e.pointer_type() == "touch"
 }
 
@@ -89,7 +89,7 @@ pub(super) fn client_position(e: &MouseEvent) -> (f64, f64) {
 }
 
 /// Whether a finger has moved sideways from `(x, y)`. Vertical movement scrolls the page.
-pub(super) fn is_sideways((x, y): (f64, f64), e: &MouseEvent) -> bool {
+pub(super) fn has_moved_sideways((x, y): (f64, f64), e: &MouseEvent) -> bool {
     let (to_x, to_y) = client_position(e);
     let aside = (to_x - x).abs();
     aside > f64::from(TOUCH_SLOP_PX) && aside > (to_y - y).abs()
@@ -101,7 +101,7 @@ pub(super) fn is_on_time_axis(e: &Event) -> bool {
 }
 
 /// Returns the timeline under a pointer, if this press can start a drag.
-pub(super) fn timeline_under(e: &PointerEvent) -> Option<Element> {
+pub(super) fn draggable_timeline_at(e: &PointerEvent) -> Option<Element> {
     closest(e, "[data-timeline]")
         .filter(|_| e.button() == 0 && e.is_primary() && closest(e, "[data-at-us], [data-do]").is_none())
 }
@@ -118,7 +118,7 @@ pub(super) fn to_svg_units(handle: &LabHandle, x: f64, y: f64, drawing: &Element
 }
 
 /// Returns the axis of the main timeline or of the lanes, in window px from its left edge.
-pub(super) fn axis(handle: &LabHandle, drawing: &Element) -> Axis {
+pub(super) fn axis_in_window_px(handle: &LabHandle, drawing: &Element) -> Axis {
     let state = &handle.state;
     let px = drawing.get_bounding_client_rect().width() as f32;
     let snapshot = state.snapshot.get_untracked();
@@ -136,12 +136,14 @@ pub(super) fn offset_x(e: &PointerEvent, drawing: &Element) -> f32 {
 }
 
 fn on_pointer_down(handle: &LabHandle, e: &PointerEvent, drag: &mut PlayheadDrag) {
-    let Some(drawing) = timeline_under(e).filter(|_| closest(e, "[data-grip], [data-lens]").is_none()) else { return };
+    let Some(drawing) = draggable_timeline_at(e).filter(|_| closest(e, "[data-grip], [data-lens]").is_none()) else {
+        return;
+    };
     let _ = drawing.set_pointer_capture(e.pointer_id());
     handle.state.playing.set(false);
     // Limit the drag so that the axis doesn't rescale under the pointer.
     let frontier = handle.state.snapshot.with_untracked(|s| s.overview.simulated_until);
-    let axis = axis(handle, &drawing);
+    let axis = axis_in_window_px(handle, &drawing);
     let limit = Time(axis.end_time.0 / 13 * 12).max(frontier);
     *drag = Some((drawing, axis, limit));
     on_pointer_move(handle, e, drag);

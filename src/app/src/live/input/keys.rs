@@ -20,7 +20,7 @@ pub(crate) fn on_key_down(handle: &LabHandle, event: &Event) {
     if e.meta_key() || e.alt_key() || (e.ctrl_key() && e.key() != "z") {
         return;
     }
-    if sides::on_key(handle, e) || spans::on_key(handle, e) {
+    if sides::cut_on_enter(handle, e) || spans::on_key(handle, e) {
         e.prevent_default();
         return;
     }
@@ -43,7 +43,7 @@ pub(crate) fn on_key_down(handle: &LabHandle, event: &Event) {
 fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     let on_stage = closest(e, "[data-node], [data-client]").and_then(|el| process_id_attribute(&el, "data-process"));
     if let Some(id) = on_stage
-        && on_process(handle, id, key)
+        && on_process_key(handle, id, key)
     {
         return true;
     }
@@ -56,13 +56,13 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     if matches!(key, " " | "Enter")
         && !cutting
         && let Some(thing) = closest(e, menu::TARGETS)
-        && on_thing(handle, &thing, key)
+        && on_stage_element_key(handle, &thing, key)
     {
         return true;
     }
     match key {
-        "," | "<" => return seek_by(handle, false),
-        "." | ">" => return seek_by(handle, true),
+        "," | "<" => return seek_one_ms(handle, false),
+        "." | ">" => return seek_one_ms(handle, true),
         "X" => {
             state.notice.set("Which link? Press the number of its other end.".to_owned());
             return handle.figure.dataset().set("sever", "1").is_ok();
@@ -83,7 +83,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
         }
         _ => {}
     }
-    let Some(command) = shortcut(state, key, e.ctrl_key()) else {
+    let Some(command) = command_for_key(state, key, e.ctrl_key()) else {
         return on_digit_key(handle, key, on_stage.is_some());
     };
     let times = if e.shift_key() && key.starts_with("Arrow") { 10 } else { 1 };
@@ -94,7 +94,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
 }
 
 /// Returns the command of a key. `components::details::keyboard` lists them for readers.
-fn shortcut(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
+fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
     use {CoreCommand as Core, DetailsCommand as Details, ToolCommand as Tool};
 
     let is_picking_sides = state.picked_sides.with_untracked(Option::is_some);
@@ -114,7 +114,7 @@ fn shortcut(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
         "n" | "N" if is_picking_sides => Tool::AddSide.into(),
         "k" | "K" => Tool::OnSelected(ServerAction::Crash).into(),
         "r" | "R" => Tool::OnSelected(ServerAction::Restart).into(),
-        "p" | "P" if state.is_selection_paused() => Tool::OnSelected(ServerAction::Resume).into(),
+        "p" | "P" if state.is_selected_server_paused() => Tool::OnSelected(ServerAction::Resume).into(),
         "p" | "P" => Tool::OnSelected(ServerAction::Pause).into(),
         "i" | "I" => Tool::OnSelected(ServerAction::Isolate).into(),
         "w" | "W" => Tool::Write.into(),
@@ -141,7 +141,7 @@ fn shortcut(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
 }
 
 /// Handles a key on a focused node or client.
-fn on_process(handle: &LabHandle, id: ProcessId, key: &str) -> bool {
+fn on_process_key(handle: &LabHandle, id: ProcessId, key: &str) -> bool {
     let cutting = handle.state.picked_sides.with_untracked(Option::is_some);
     let selected = match handle.state.selection.get_untracked() {
         Selection::Process(picked) => picked == id,
@@ -158,8 +158,8 @@ fn on_process(handle: &LabHandle, id: ProcessId, key: &str) -> bool {
 }
 
 /// Handles a key on a focused stage element: Enter opens its menu, and Space selects a link or a message.
-fn on_thing(handle: &LabHandle, thing: &Element, key: &str) -> bool {
-    match menu::target_of(thing) {
+fn on_stage_element_key(handle: &LabHandle, thing: &Element, key: &str) -> bool {
+    match menu::target_of_element(thing) {
         Some(Selection::Process(_)) if key == " " => return false,
         Some(picked) if key == " " => {
             handle.state.playing.set(false);
@@ -172,7 +172,7 @@ fn on_thing(handle: &LabHandle, thing: &Element, key: &str) -> bool {
     true
 }
 
-fn seek_by(handle: &LabHandle, on: bool) -> bool {
+fn seek_one_ms(handle: &LabHandle, on: bool) -> bool {
     handle.state.playing.set(false);
     let (now, ms) = (handle.state.now(), Span::from_millis(1));
     handle.state.seek(if on { now + ms } else { now - ms });
@@ -207,7 +207,7 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     state.select(Selection::Process(id));
     state.notice.set([name, " is selected."].concat());
     if on_stage {
-        focus(handle, id);
+        focus_process(handle, id);
     }
     true
 }
@@ -231,14 +231,14 @@ fn focus_next_process(handle: &LabHandle, here: ProcessId, on: bool) {
     for _ in 0..count {
         there = (there + step) % count;
         let id = ProcessId(there as u8);
-        if focus(handle, id) {
+        if focus_process(handle, id) {
             return handle.state.select(Selection::Process(id));
         }
     }
 }
 
 /// Focuses a node or a client. Returns `false` if it isn't drawn.
-fn focus(handle: &LabHandle, id: ProcessId) -> bool {
+fn focus_process(handle: &LabHandle, id: ProcessId) -> bool {
     let selector = ["[tabindex][data-process=\"", &id.0.to_string(), "\"]"].concat();
     let found = handle.figure.query_selector(&selector).ok().flatten();
     found.and_then(|el| el.dyn_into::<web_sys::SvgElement>().ok()).is_some_and(|el| el.focus().is_ok())

@@ -9,7 +9,7 @@ use crate::stage::picture::scene_of;
 use crate::stage::scene::Point;
 
 /// Draws the line through the pointer's points so far.
-pub(crate) fn draw(handle: &LabHandle, points: &[Point]) {
+pub(crate) fn update_path(handle: &LabHandle, points: &[Point]) {
     let mut path = String::new();
     for (nth, at) in points.iter().enumerate() {
         path.push(if nth == 0 { 'M' } else { 'L' });
@@ -21,13 +21,13 @@ pub(crate) fn draw(handle: &LabHandle, points: &[Point]) {
 }
 
 /// Adds the enclosed processes to the side being picked. Returns `false` if the line isn't a loop.
-pub(crate) fn close(state: &LabState, points: &[Point], to: Point) -> bool {
+pub(crate) fn pick_enclosed_processes(state: &LabState, points: &[Point], to: Point) -> bool {
     let length: f32 = points.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
     if points[0].distance(to) > 0.75 * length {
         return false;
     }
     for (&at, id) in scene_of(state).positions.iter().zip((0..=u8::MAX).map(ProcessId)) {
-        if encloses(points, at) {
+        if polygon_contains(points, at) {
             state.put_on_side(id);
         }
     }
@@ -35,7 +35,7 @@ pub(crate) fn close(state: &LabState, points: &[Point], to: Point) -> bool {
 }
 
 /// Whether a point is inside a polygon, that is, a ray from it crosses an odd number of edges.
-fn encloses(line: &[Point], at: Point) -> bool {
+fn polygon_contains(line: &[Point], at: Point) -> bool {
     let mut within = false;
     for (i, &b) in line.iter().enumerate() {
         let a = line[(i + line.len() - 1) % line.len()];

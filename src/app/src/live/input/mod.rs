@@ -16,13 +16,16 @@ use crate::stage::handle::LabHandle;
 /// Adds a figure's pointer and form listeners.
 pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
     let figure = handle.figure.clone();
-    let mut all = drags::listen(handle);
-    all.extend([handle.on(&figure, "input", command::on_input), handle.on(&figure, "change", command::on_input)]);
+    let mut all = drags::listen_for_playhead_drags(handle);
+    all.extend([
+        handle.add_listener(&figure, "input", command::on_input),
+        handle.add_listener(&figure, "change", command::on_input),
+    ]);
     all.extend(pointer::listen(handle));
     all
 }
 
 /// Listens for clicks on a lab's buttons outside its figure.
 pub(crate) fn listen_to_buttons(section: &HtmlElement, handle: &LabHandle) -> Listener {
-    handle.on(section, "click", command::on_click)
+    handle.add_listener(section, "click", command::on_click)
 }

@@ -20,12 +20,12 @@ use crate::stage::scene::{Point, line_path};
 type DraggedProcess = Cell<Option<(ProcessId, Point)>>;
 
 /// Listens for drags, if the lab's scene has anything to drag.
-pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
+pub(crate) fn listen_for_scene_drags(handle: &LabHandle) -> Vec<Listener> {
     if !matches!(handle.state.lesson_text.stake.scene(), Some(SceneKind::Sites | SceneKind::Merge)) {
         return Vec::new();
     }
     // `touch-action` does nothing within an SVG, so this keeps the page from scrolling under the finger.
-    let mut listeners = vec![handle.on(&handle.figure, "touchmove", |_, e| {
+    let mut listeners = vec![handle.add_listener(&handle.figure, "touchmove", |_, e| {
         if closest(e, ".can-move").is_some() && e.cancelable() {
             e.prevent_default();
         }
@@ -33,7 +33,7 @@ pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
     let held = Rc::new(DraggedProcess::default());
     for kind in ["pointerdown", "pointermove", "pointerup", "pointercancel"] {
         let held = Rc::clone(&held);
-        listeners.push(handle.on(&handle.figure, kind, move |handle, e| {
+        listeners.push(handle.add_listener(&handle.figure, kind, move |handle, e| {
             if let Some(e) = e.dyn_ref::<PointerEvent>().filter(|e| e.is_primary()) {
                 on_pointer_event(handle, &held, kind, e);
             }

@@ -9,9 +9,9 @@ use sim::{Action, ProcessId};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, MouseEvent, PointerEvent};
 
-use super::drags::{TOUCH_SLOP_PX, client_position, is_finger, is_sideways};
+use super::drags::{TOUCH_SLOP_PX, client_position, has_moved_sideways, is_touch_event};
 use super::{command, drags};
-use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_figure};
+use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
 use crate::dom::page::{document, for_each_match};
 use crate::lab::state::{LabState, Selection};
 use crate::live::{chunks, motion};
@@ -19,7 +19,7 @@ use crate::panels::menu;
 use crate::stage::command::Command;
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, Scene, line_path, point, side_of};
+use crate::stage::scene::{Point, Scene, line_path, point, side_of_line};
 
 /// The length of a press that opens a menu.
 const LONG_PRESS_MS: u32 = 500;
@@ -65,7 +65,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
                 handle.state.crash_or_restart(id);
             }
         }),
-        ("contextmenu", asked_for_menu),
+        ("contextmenu", on_context_menu),
         ("pointerdown", on_pointer_down),
         ("pointermove", on_pointer_move),
         ("pointerup", on_pointer_up),
@@ -78,7 +78,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
     let mut listeners = Vec::new();
     for (kind, handler) in handlers {
         let hand = Rc::clone(&hand);
-        listeners.push(handle.on(&handle.figure, kind, move |handle, e| handler(handle, &hand, e)));
+        listeners.push(handle.add_listener(&handle.figure, kind, move |handle, e| handler(handle, &hand, e)));
     }
     listeners
 }
@@ -105,7 +105,7 @@ pub(crate) fn stage_position(handle: &LabHandle, e: &MouseEvent) -> Option<Point
 
 /// Returns the item under the pointer, or `Selection::Nothing` for the background.
 fn target_at(handle: &LabHandle, e: &MouseEvent) -> Selection {
-    message_at_position(handle, e).or_else(|| menu::target_of(&closest(e, menu::TARGETS)?)).unwrap_or_default()
+    message_at_position(handle, e).or_else(|| menu::target_of_element(&closest(e, menu::TARGETS)?)).unwrap_or_default()
 }
 
 /// Returns the message under the pointer in a crowded scene, where messages share elements.
@@ -123,8 +123,8 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
     }
     // A tap on a message selects it, even though the link below it is the larger target.
     let mouse = e.dyn_ref::<MouseEvent>().filter(|_| on_stage);
-    if let Some(Selection::Message(id)) =
-        mouse.and_then(|e| message_at_position(handle, e).or_else(|| element_under(e).filter(|_| hand.is_touch.get())))
+    if let Some(Selection::Message(id)) = mouse
+        .and_then(|e| message_at_position(handle, e).or_else(|| drawn_target_at(e).filter(|_| hand.is_touch.get())))
     {
         handle.state.playing.set(false);
         handle.state.select(Selection::Message(id));
@@ -134,7 +134,7 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
     let pressed =
         pressed.and_then(|link| Some((process_id_attribute(&link, "data-a")?, process_id_attribute(&link, "data-b")?)));
     match pressed.map(|ends| nearest_link(handle, e).unwrap_or(ends)) {
-        Some((a, b)) => link_pressed(handle, hand, e, a, b),
+        Some((a, b)) => on_link_pressed(handle, hand, e, a, b),
         None => command::on_click(handle, e),
     }
 }
@@ -146,15 +146,15 @@ fn nearest_link(handle: &LabHandle, e: &Event) -> Option<(ProcessId, ProcessId)>
 }
 
 /// Returns the item drawn at the pointer's position.
-fn element_under(e: &MouseEvent) -> Option<Selection> {
+fn drawn_target_at(e: &MouseEvent) -> Option<Selection> {
     let (x, y) = client_position(e);
     let there = document().element_from_point(x as f32, y as f32)?;
-    menu::target_of(&there.closest(menu::TARGETS).ok().flatten()?)
+    menu::target_of_element(&there.closest(menu::TARGETS).ok().flatten()?)
 }
 
 /// Handles a press on a link. A mouse cuts or heals it, one way only at an arrowhead. A finger is less precise, so it
 /// opens the menu.
-fn link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: ProcessId, b: ProcessId) {
+fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: ProcessId, b: ProcessId) {
     let state = &handle.state;
     state.notice.set(String::new());
     if hand.is_touch.get() || !state.allows_cuts() {
@@ -168,7 +168,7 @@ fn link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: ProcessId
         s.view.links.iter().any(|l| l.a == a && l.b == b && if from == a { l.a_to_b_cut } else { l.b_to_a_cut })
     });
     let (from, to, both) = (from.into(), to.into(), false);
-    state.act(if cut { Action::Heal { from, to, both } } else { Action::Cut { from, to, both } });
+    state.apply_action(if cut { Action::Heal { from, to, both } } else { Action::Cut { from, to, both } });
 }
 
 /// Cuts or heals a link. A link to a replicated service represents the links to all its servers.
@@ -178,11 +178,11 @@ fn toggle_link(state: &LabState, scene: &Scene, a: ProcessId, b: ProcessId) {
         return state.partition(&[vec![route.caller], route.callees.clone()]);
     }
     for &callee in &route.callees {
-        state.act(Action::Heal { from: route.caller.into(), to: callee.into(), both: true });
+        state.apply_action(Action::Heal { from: route.caller.into(), to: callee.into(), both: true });
     }
 }
 
-fn asked_for_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
+fn on_context_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
     let Some(mouse) = e.dyn_ref::<MouseEvent>().filter(|_| closest(e, ".stage-svg").is_some()) else { return };
     e.prevent_default();
     drop(hand.long_press.take());
@@ -207,11 +207,11 @@ fn on_pointer_down(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
         return;
     }
     hand.ignores_next_click.set(false);
-    hand.is_touch.set(is_finger(e));
+    hand.is_touch.set(is_touch_event(e));
     hand.down_position.set(client_position(e));
     // A touch may be the start of a scroll, so an open menu stays open until the finger lifts.
     if !hand.is_touch.get() {
-        leave_menu(handle, hand, e);
+        dismiss_menu_if_outside(handle, hand, e);
     }
     if e.button() != 0 || drags::is_on_time_axis(e) {
         return;
@@ -219,14 +219,14 @@ fn on_pointer_down(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     let on_stage = closest(e, ".stage-svg").is_some();
     let thing = target_at(handle, e);
     if on_stage && (hand.is_touch.get() || thing != Selection::Nothing) {
-        await_long_press(handle, hand, thing, client_position(e));
+        start_long_press_timer(handle, hand, thing, client_position(e));
     }
     hand.drag.replace(drag_for_target(handle, e, thing).unwrap_or(Drag::None));
 }
 
 /// Closes the open menu on a press outside it. That press does nothing else.
-fn leave_menu(handle: &LabHandle, hand: &PointerState, e: &PointerEvent) {
-    if closest(e, ".menu, [data-do=menu]").is_none() && menu::dismiss(&handle.state) {
+fn dismiss_menu_if_outside(handle: &LabHandle, hand: &PointerState, e: &PointerEvent) {
+    if closest(e, ".menu, [data-do=menu]").is_none() && menu::close_without_refocusing(&handle.state) {
         hand.ignores_next_click.set(closest(e, ".stage-svg").is_some());
     }
 }
@@ -235,7 +235,7 @@ fn leave_menu(handle: &LabHandle, hand: &PointerState, e: &PointerEvent) {
 fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Option<Drag> {
     let state = &handle.state;
     // Touch targets are larger than they look, so a swipe may start on any that isn't draggable.
-    let is_free = (is_finger(e) && closest(e, ".can-move").is_none())
+    let is_free = (is_touch_event(e) && closest(e, ".can-move").is_none())
         || matches!(thing, Selection::Nothing | Selection::Link(..));
     let ground = closest(e, ".stage-svg").is_some() && is_free;
     let at = stage_position(handle, e).filter(|_| ground)?;
@@ -246,10 +246,10 @@ fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Op
     Some(if picking { Drag::Lasso(vec![at]) } else { Drag::Blade(at, false) })
 }
 
-fn await_long_press(handle: &LabHandle, hand: &Rc<PointerState>, thing: Selection, at: (f64, f64)) {
+fn start_long_press_timer(handle: &LabHandle, hand: &Rc<PointerState>, thing: Selection, at: (f64, f64)) {
     let (handle, held) = (handle.clone(), Rc::downgrade(hand));
     let timeout = Timeout::new(LONG_PRESS_MS, move || {
-        with_figure(&handle.figure, || {
+        with_current_figure(&handle.figure, || {
             if let Some(hand) = held.upgrade() {
                 hand.drag.replace(Drag::None);
                 hand.ignores_next_click.set(true);
@@ -267,8 +267,9 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     if gone > f64::from(MOUSE_DRAG_THRESHOLD) {
         drop(hand.long_press.take());
     }
-    let means =
-        |far: f32| if hand.is_touch.get() { is_sideways((from_x, from_y), e) } else { far > MOUSE_DRAG_THRESHOLD };
+    let means = |far: f32| {
+        if hand.is_touch.get() { has_moved_sideways((from_x, from_y), e) } else { far > MOUSE_DRAG_THRESHOLD }
+    };
     match &mut *hand.drag.borrow_mut() {
         Drag::None => {}
         Drag::InVain(from) => {
@@ -278,18 +279,18 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
         }
         Drag::Blade(from, started) => {
             let Some(at) = stage_position(handle, e) else { return };
-            if started_now(handle, started, means(from.distance(at))) {
+            if start_or_continue_stroke(handle, started, means(from.distance(at))) {
                 motion::show_cut_stroke(&handle.figure, *from, at);
-                let StrokeCut { links, scene, .. } = links_cut_by(handle, hand, *from, at);
+                let StrokeCut { links, scene, .. } = plan_stroke_cut(handle, hand, *from, at);
                 preview_cut(handle, &links, *from, at, Some(&scene));
             }
         }
         Drag::Lasso(points) => {
             let Some(at) = stage_position(handle, e) else { return };
             let mut started = points.len() > 1;
-            if started_now(handle, &mut started, means(points[0].distance(at))) && points.len() < 400 {
+            if start_or_continue_stroke(handle, &mut started, means(points[0].distance(at))) && points.len() < 400 {
                 points.push(at);
-                if let Some(controls) = chunks::controls(&handle.state) {
+                if let Some(controls) = chunks::attached_controls(&handle.state) {
                     (controls.draw_lasso)(handle, points);
                 }
             }
@@ -298,7 +299,7 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
 }
 
 /// Whether a stroke is active: it started earlier and wasn't cancelled, or it starts now.
-fn started_now(handle: &LabHandle, started: &mut bool, enough: bool) -> bool {
+fn start_or_continue_stroke(handle: &LabHandle, started: &mut bool, enough: bool) -> bool {
     if *started {
         return handle.figure.has_attribute("data-dragging");
     }
@@ -314,7 +315,7 @@ fn on_pointer_up(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     drop(hand.long_press.take());
     // After a long press the menu has only just been opened.
     if hand.is_touch.get() && !hand.ignores_next_click.get() {
-        leave_menu(handle, hand, e);
+        dismiss_menu_if_outside(handle, hand, e);
     }
     let done = hand.drag.replace(Drag::None);
     let started = matches!(done, Drag::Blade(_, true)) || matches!(&done, Drag::Lasso(points) if points.len() > 1);
@@ -326,7 +327,7 @@ fn on_pointer_up(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     let Some(to) = stage_position(handle, e).filter(|_| going) else { return };
     match done {
         Drag::Blade(from, _) => cut_along_stroke(handle, hand, from, to),
-        Drag::Lasso(points) => close_lasso(handle, hand, &points, to),
+        Drag::Lasso(points) => finish_lasso(handle, hand, &points, to),
         Drag::None | Drag::InVain(_) => {}
     }
 }
@@ -354,14 +355,14 @@ struct StrokeCut {
 /// A stroke shorter than this, in user units, cuts one link unless it makes a partition, even if it crosses more.
 const SHORT: f32 = 90.0;
 
-fn links_cut_by(handle: &LabHandle, pointer: &PointerState, from: Point, to: Point) -> StrokeCut {
+fn plan_stroke_cut(handle: &LabHandle, pointer: &PointerState, from: Point, to: Point) -> StrokeCut {
     let to = stroke_end(pointer, from, to);
     let snapshot = handle.state.snapshot.get_untracked();
     let scene = scene_of(&handle.state);
     let whole = || snapshot.view.links.iter().filter(|l| !l.a_to_b_cut && !l.b_to_a_cut);
     if scene.arrangement.as_ref().is_some_and(|arrangement| arrangement.is_mesh) {
         let servers = snapshot.view.nodes.iter().map(|node| node.id);
-        let sides: (Vec<_>, Vec<_>) = servers.partition(|id| side_of(from, to, scene.position(*id)) > 0.0);
+        let sides: (Vec<_>, Vec<_>) = servers.partition(|id| side_of_line(from, to, scene.position(*id)) > 0.0);
         let splits = from.distance(to) >= SHORT && !sides.0.is_empty() && !sides.1.is_empty();
         return StrokeCut { links: Vec::new(), crossed_count: 0, sides: splits.then(|| sides.into()), scene };
     }
@@ -371,11 +372,11 @@ fn links_cut_by(handle: &LabHandle, pointer: &PointerState, from: Point, to: Poi
     let is_along = crossed.is_empty() && pointer.is_touch.get();
     // Vertical swipes scroll, so a finger can't cross a horizontal link. It swipes along the link instead.
     if is_along {
-        crossed.extend(scene.level_link_along(from, to).map(|link| (0.5, link.a, link.b)));
+        crossed.extend(scene.horizontal_link_along(from, to).map(|link| (0.5, link.a, link.b)));
     }
     crossed.retain(|&(_, a, b)| drawn().any(|l| l.a == a && l.b == b));
     let is_server = |id: ProcessId| id.index() < snapshot.view.nodes.len();
-    let left = |id: ProcessId| side_of(from, to, scene.position(id)) > 0.0;
+    let left = |id: ProcessId| side_of_line(from, to, scene.position(id)) > 0.0;
     // Not all links of a client are drawn. A stroke through those that are cuts it off.
     let is_cut_off = |id: ProcessId| {
         let count = crossed.iter().filter(|link| link.2 == id).count();
@@ -410,7 +411,7 @@ fn links_cut_by(handle: &LabHandle, pointer: &PointerState, from: Point, to: Poi
 /// Cuts the links that a stroke crossed: as one partition if it splits the cluster, or else one by one.
 fn cut_along_stroke(handle: &LabHandle, hand: &PointerState, from: Point, to: Point) {
     let state = &handle.state;
-    let StrokeCut { links, crossed_count: met, sides, scene } = links_cut_by(handle, hand, from, to);
+    let StrokeCut { links, crossed_count: met, sides, scene } = plan_stroke_cut(handle, hand, from, to);
     match sides {
         Some(side_picker) => return state.partition(&side_picker),
         None if scene.arrangement.as_ref().is_some_and(|arrangement| arrangement.is_mesh) => {
@@ -432,9 +433,9 @@ fn cut_along_stroke(handle: &LabHandle, hand: &PointerState, from: Point, to: Po
 }
 
 /// Adds the processes in a lasso to the side being picked. A line that isn't a loop counts as a cut stroke.
-fn close_lasso(handle: &LabHandle, hand: &PointerState, points: &[Point], to: Point) {
-    let is_stroke =
-        chunks::controls(&handle.state).is_some_and(|controls| !(controls.close_lasso)(&handle.state, points, to));
+fn finish_lasso(handle: &LabHandle, hand: &PointerState, points: &[Point], to: Point) {
+    let is_stroke = chunks::attached_controls(&handle.state)
+        .is_some_and(|controls| !(controls.close_lasso)(&handle.state, points, to));
     if is_stroke {
         handle.state.picked_sides.set(None);
         cut_along_stroke(handle, hand, points[0], to);
@@ -464,7 +465,7 @@ fn preview_cut(handle: &LabHandle, links: &[(ProcessId, ProcessId)], from: Point
     for &(a, b) in links {
         let Some(scene) = scene.filter(|scene| scene.arrangement.is_none()) else { break };
         let (one, other) = (scene.position(a), scene.position(b));
-        let (before, after) = (side_of(from, to, one), side_of(from, to, other));
+        let (before, after) = (side_of_line(from, to, one), side_of_line(from, to, other));
         let at = one.lerp(other, if before * after < 0.0 { before / (before - after) } else { 0.5 });
         let gap = 9.5 / one.distance(other).max(1.0);
         for at in [at.lerp(one, gap), at.lerp(other, gap)] {

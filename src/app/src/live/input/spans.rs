@@ -9,7 +9,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, PointerEvent, WheelEvent};
 
 use super::drags::{
-    PointerHandler, PointerPhase, axis, offset_x, svg_position, timeline_under, to_svg_units, track_pointers,
+    PointerHandler, PointerPhase, axis_in_window_px, draggable_timeline_at, offset_x, svg_position, to_svg_units,
+    track_pointers,
 };
 use crate::dom::events::{Listener, closest};
 use crate::panels::diagram::{DiagramLayout, hit};
@@ -41,7 +42,7 @@ struct PointerState {
 }
 
 /// Listens for gestures that pan or zoom the span.
-pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
+pub(crate) fn listen_for_zoom_gestures(handle: &LabHandle) -> Vec<Listener> {
     let hand: RefCell<PointerState> = RefCell::default();
     let follower: PointerHandler = Rc::new(move |handle, e, what| {
         let hand = &mut *hand.borrow_mut();
@@ -53,7 +54,7 @@ pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
         }
     });
     let mut all = track_pointers(handle, &follower);
-    all.push(handle.on(&handle.figure, "wheel", on_wheel));
+    all.push(handle.add_listener(&handle.figure, "wheel", on_wheel));
     all
 }
 
@@ -65,8 +66,8 @@ fn on_pointer_down(handle: &LabHandle, e: &PointerEvent, hand: &mut PointerState
     if e.button() != 0 {
         return;
     }
-    if let Some(drawing) = timeline_under(e) {
-        hand.drag = zoom_handle_at(handle, e, &drawing);
+    if let Some(drawing) = draggable_timeline_at(e) {
+        hand.drag = zoom_drag_at(handle, e, &drawing);
         if hand.drag.is_some() {
             let _ = drawing.set_pointer_capture(e.pointer_id());
             on_pointer_move(handle, e, hand);
@@ -82,8 +83,8 @@ fn on_pointer_down(handle: &LabHandle, e: &PointerEvent, hand: &mut PointerState
 }
 
 /// Returns the drag for the grip or lens under the pointer, if any.
-fn zoom_handle_at(handle: &LabHandle, e: &PointerEvent, drawing: &Element) -> Option<Drag> {
-    let axis = axis(handle, drawing);
+fn zoom_drag_at(handle: &LabHandle, e: &PointerEvent, drawing: &Element) -> Option<Drag> {
+    let axis = axis_in_window_px(handle, drawing);
     let (from, to) = handle.state.zoomed_range();
     match closest(e, "[data-grip]").and_then(|g| g.get_attribute("data-grip")).as_deref() {
         Some("from") => return Some(Drag::Grip(drawing.clone(), axis, to)),
@@ -119,18 +120,18 @@ fn on_pointer_move(handle: &LabHandle, e: &PointerEvent, hand: &mut PointerState
                 let _ = drawing.set_pointer_capture(e.pointer_id());
             }
             *started = true;
-            pan(handle, field, *from, at);
+            pan_diagram(handle, field, *from, at);
         }
         Some(Drag::Pinch(field, apart)) => {
             if let [(_, a), (_, b), ..] = hand.active_pointers.as_slice() {
-                pinch(handle, field, *apart, *a, *b);
+                zoom_by_pinch(handle, field, *apart, *a, *b);
             }
         }
         _ => {}
     }
 }
 
-fn pan(handle: &LabHandle, field: &DiagramLayout, from: Point, to: Point) {
+fn pan_diagram(handle: &LabHandle, field: &DiagramLayout, from: Point, to: Point) {
     // A horizontal swipe also pans a vertical diagram, because vertical swipes scroll the page.
     let by = from.x - to.x + if field.is_vertical { from.y - to.y } else { 0.0 };
     let us = (by / field.units_per_us()).abs() as u64;
@@ -138,7 +139,7 @@ fn pan(handle: &LabHandle, field: &DiagramLayout, from: Point, to: Point) {
     handle.state.set_zoomed_span(Some((start, start + field.to.since(field.from))));
 }
 
-fn pinch(handle: &LabHandle, field: &DiagramLayout, apart: f32, a: Point, b: Point) {
+fn zoom_by_pinch(handle: &LabHandle, field: &DiagramLayout, apart: f32, a: Point, b: Point) {
     let ratio = apart / a.distance(b).max(1.0);
     let len = Span((field.to.since(field.from).0 as f32 * ratio) as u64);
     let middle = if field.is_vertical { f32::midpoint(a.y, b.y) } else { f32::midpoint(a.x, b.x) };
@@ -165,7 +166,7 @@ fn on_wheel(handle: &LabHandle, event: &Event) {
     event.prevent_default();
     let at = to_svg_units(handle, f64::from(e.client_x()), f64::from(e.client_y()), &drawing);
     let around = field.time_at(if field.is_vertical { at.y } else { at.x });
-    handle.state.zoom(Some(around), if e.delta_y() < 0.0 { 80 } else { 125 });
+    handle.state.scale_zoomed_span(Some(around), if e.delta_y() < 0.0 { 80 } else { 125 });
 }
 
 /// Moves a grip, or steps through the diagram's events, with the arrow keys. Returns whether it handled the key.
@@ -174,13 +175,13 @@ pub(crate) fn on_key(handle: &LabHandle, e: &KeyboardEvent) -> bool {
         return false;
     }
     match (closest(e, "[data-grip]"), closest(e, "[data-diagram]")) {
-        (Some(grip), _) => move_grip(handle, &grip, &e.key(), e.shift_key()),
-        (None, Some(_)) => on_diagram(handle, &e.key()),
+        (Some(grip), _) => move_grip_by_key(handle, &grip, &e.key(), e.shift_key()),
+        (None, Some(_)) => on_diagram_key(handle, &e.key()),
         _ => false,
     }
 }
 
-fn move_grip(handle: &LabHandle, grip: &Element, key: &str, far: bool) -> bool {
+fn move_grip_by_key(handle: &LabHandle, grip: &Element, key: &str, far: bool) -> bool {
     let state = &handle.state;
     let (mut from, mut to) = state.zoomed_range();
     let first = grip.get_attribute("data-grip").as_deref() == Some("from");
@@ -199,7 +200,7 @@ fn move_grip(handle: &LabHandle, grip: &Element, key: &str, far: bool) -> bool {
     true
 }
 
-fn on_diagram(handle: &LabHandle, key: &str) -> bool {
+fn on_diagram_key(handle: &LabHandle, key: &str) -> bool {
     let Some(field) = diagram_layout(handle) else { return false };
     let (on, lane) = match key {
         "ArrowRight" => (true, false),
@@ -207,11 +208,11 @@ fn on_diagram(handle: &LabHandle, key: &str) -> bool {
         "ArrowDown" => (true, true),
         "ArrowUp" => (false, true),
         "Enter" => {
-            hit::go_to_selected(&handle.state);
+            hit::seek_to_selected_event(&handle.state);
             return true;
         }
         _ => return false,
     };
-    hit::select_neighbour(&handle.state, &field, on, lane);
+    hit::select_adjacent_event(&handle.state, &field, on, lane);
     true
 }

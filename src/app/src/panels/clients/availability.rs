@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::view::{AvailabilitySpan, RunOverview};
 use sim::{ProcessId, Time};
 
-use crate::dom::number::{Coord, ms};
+use crate::dom::number::{Coord, whole_ms};
 use crate::stage::timeline::Axis;
 use crate::stage::timeline::lanes::lane_order;
 use crate::stage::timeline::path::{Path, PathsByStyle};
@@ -14,14 +14,14 @@ const ROW: f32 = 11.0;
 
 /// Returns the strip's height, or 0 if the run has no availability data.
 #[must_use]
-pub(super) fn height(story: &RunOverview) -> f32 {
+pub(super) fn strip_height(story: &RunOverview) -> f32 {
     if story.availability.is_empty() { 0.0 } else { ROW * story.server_lanes.len() as f32 + 20.0 }
 }
 
 /// Draws a row for each server: thick where its side could commit, thin where it could only read, and otherwise dotted,
 /// even if it is unknown whether the side could read.
 #[must_use]
-pub(super) fn availability_strip(story: &RunOverview, axis: Axis, top: f32) -> Markup {
+pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32) -> Markup {
     if story.availability.is_empty() {
         return html! {};
     }
@@ -36,7 +36,7 @@ pub(super) fn availability_strip(story: &RunOverview, axis: Axis, top: f32) -> M
         drawn_to = end;
         let mut before = None;
         for (row, &i) in order.iter().enumerate() {
-            let side = side_label(span, story.server_lanes[i].process);
+            let side = side_index(span, story.server_lanes[i].process);
             let Some(able) = side.and_then(|s| span.sides.get(s)) else { continue };
             let y = top + 6.0 + ROW * row as f32;
             let class = match (able.server_able_to_commit, able.serves_reads) {
@@ -59,17 +59,17 @@ pub(super) fn availability_strip(story: &RunOverview, axis: Axis, top: f32) -> M
             text.able-k x=(Coord(x)) y=(Coord(top + 9.5 + ROW * row as f32)) text-anchor=(anchor) { (name) }
         }
         (strokes.draw())
-        (gaps_drawn(story, axis, top + ROW * order.len() as f32 + 8.0))
+        (draw_commit_outages(story, axis, top + ROW * order.len() as f32 + 8.0))
     }
 }
 
-fn side_label(span: &AvailabilitySpan, id: ProcessId) -> Option<usize> {
+fn side_index(span: &AvailabilitySpan, id: ProcessId) -> Option<usize> {
     span.sides.iter().position(|s| s.members.contains(&id))
 }
 
 /// Marks each span in which no side could commit with its duration.
-fn gaps_drawn(story: &RunOverview, axis: Axis, y: f32) -> Markup {
-    let all = outages(story, story.simulated_until, can_commit);
+fn draw_commit_outages(story: &RunOverview, axis: Axis, y: f32) -> Markup {
+    let all = outage_spans(story, story.simulated_until, can_commit);
     let (mut line, mut words) = (Path::default(), Vec::new());
     for (i, (from, to)) in all.iter().enumerate() {
         let (x, end) = (axis.x(*from), axis.x(*to));
@@ -78,14 +78,14 @@ fn gaps_drawn(story: &RunOverview, axis: Axis, y: f32) -> Markup {
             .move_to(x, y)
             .horizontal_to(end.max(x + 1.0))
             .push_relative("m0-4v8");
-        let said = [&ms(Time(to.since(*from).0)).to_string(), " ms nobody"].concat();
+        let said = [&whole_ms(Time(to.since(*from).0)).to_string(), " ms nobody"].concat();
         let next = all.get(i + 1).map_or(axis.right, |(next, _)| axis.x(*next));
         if end + 10.0 + said.len() as f32 * 6.2 < next {
             words.push((end + 5.0, said));
         }
     }
     html! {
-        @if !line.is_empty() { path.able-gap d=(line.d()) {} }
+        @if !line.is_empty() { path.able-gap d=(line.d_attribute()) {} }
         @for (x, said) in words { text.able-n x=(Coord(x)) y=(Coord(y + 4.0)) { (said) } }
     }
 }
@@ -99,7 +99,11 @@ pub(crate) fn can_read(span: &AvailabilitySpan) -> bool {
 }
 
 /// Returns the merged spans before `until` in which `could` is false.
-pub(crate) fn outages(story: &RunOverview, until: Time, could: fn(&AvailabilitySpan) -> bool) -> Vec<(Time, Time)> {
+pub(crate) fn outage_spans(
+    story: &RunOverview,
+    until: Time,
+    could: fn(&AvailabilitySpan) -> bool,
+) -> Vec<(Time, Time)> {
     let mut found: Vec<(Time, Time)> = Vec::new();
     for span in story.availability.iter().filter(|s| s.from < until && !could(s)) {
         let to = span.to.min(until);
@@ -126,6 +130,6 @@ mod tests {
         let span = |from, to, can| AvailabilitySpan { from: Time(from), to: Time(to), sides: vec![side(can)] };
         let able = vec![span(0, 10, false), span(10, 20, false), span(20, 30, true), span(30, 50, false)];
         let story = RunOverview { availability: able, ..RunOverview::default() };
-        assert_eq!(outages(&story, Time(40), can_commit), [(Time(0), Time(20)), (Time(30), Time(40))]);
+        assert_eq!(outage_spans(&story, Time(40), can_commit), [(Time(0), Time(20)), (Time(30), Time(40))]);
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn verdict_so_far(state: &LabState, snapshot: &Snapshot) -> Rc<Consis
     if known.cache_key == records && !known.headline.is_empty() {
         return known;
     }
-    let fresh = Rc::new(judge(records, snapshot));
+    let fresh = Rc::new(check_consistency(records, snapshot));
     last.replace(Rc::clone(&fresh));
     fresh
 }
@@ -60,7 +60,7 @@ fn records_until(mut records: Vec<OpRecord>, now: Time) -> Vec<OpRecord> {
     records
 }
 
-fn judge(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdict {
+fn check_consistency(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdict {
     let name = |id: ProcessId| {
         snapshot
             .view

@@ -14,27 +14,27 @@ use crate::stage::{picture, queues, words};
 
 /// Draws each of the two runs, if there are two.
 #[must_use]
-pub(crate) fn both_runs(state: &LabState) -> Markup {
+pub(crate) fn render_both_runs(state: &LabState) -> Markup {
     let frame = if state.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
     let Some(pair) = state.comparison.runs.get() else { return html! {} };
-    html! { @for (nth, side) in pair.runs.iter().enumerate() { (compared_run(&pair, side, nth, frame)) } }
+    html! { @for (nth, side) in pair.runs.iter().enumerate() { (render_compared_run(&pair, side, nth, frame)) } }
 }
 
-fn compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, frame: Viewport) -> Markup {
+fn render_compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, frame: Viewport) -> Markup {
     html! {
         div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
             h4 { (side.name) }
-            p.compare-sum { (words::with_styled_names(&summary_line(side), &words::process_names(&side.view))) }
+            p.compare-sum { (words::render_with_styled_names(&run_summary_text(side), &words::process_names(&side.view))) }
             div.stage-stack {
-                (picture::static_svg(&side.view, frame))
+                (picture::draw_static_stage(&side.view, frame))
                 @if !side.server_requests.is_empty() { div.work-over { (queues::draw_overlay(&side.server_requests, &side.view, frame, "is-still")) } }
             }
-            (comparison_lanes(pair, side))
+            (draw_comparison_lanes(pair, side))
         }
     }
 }
 
-fn summary_line(side: &ComparedRun) -> String {
+fn run_summary_text(side: &ComparedRun) -> String {
     match &side.summary {
         RunSummary::RequestOutcomes { offered, in_time, slowest } => {
             request_outcomes_text(*offered, *in_time, *slowest)
@@ -42,7 +42,7 @@ fn summary_line(side: &ComparedRun) -> String {
         RunSummary::Writes { settled, acknowledged, lost } => {
             let mut text = String::new();
             if side.view.has_leaders {
-                text.push_str(&words::leaders_short(&side.view));
+                text.push_str(&words::short_leaders_text(&side.view));
                 text.push(' ');
             }
             if let Some(settled) = settled {
@@ -81,21 +81,21 @@ const LEFT: f32 = 22.0;
 const LANE: f32 = 15.0;
 
 /// Draws a run's lanes, on the same scale for both runs, with the playhead and their divergence.
-fn comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
+fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
     let span = pair.runs.iter().map(|s| s.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
     let x = |at: Time| LEFT + (WIDTH - LEFT) * (at.0 as f32 / span as f32).min(1.0);
     let height = LANE * side.overview.server_lanes.len() as f32 + 10.0;
     let down = |at: Time| ["M", &Coord(x(at)).to_string(), " 0V", &Coord(height).to_string()].concat();
     html! {
         svg.compare-lanes translate="no" viewBox={ "0 0 " (Coord(WIDTH)) " " (Coord(height)) } aria-hidden="true" {
-            (role_bands(&side.overview, x))
+            (draw_role_bands(&side.overview, x))
             @if let Some(parted) = &pair.divergence { path.compare-parted d=(down(parted.at)) {} }
             path.cursor-line d=(down(side.view.at)) {}
         }
     }
 }
 
-fn role_bands(story: &RunOverview, x: impl Fn(Time) -> f32) -> Markup {
+fn draw_role_bands(story: &RunOverview, x: impl Fn(Time) -> f32) -> Markup {
     html! {
         @for (nth, lane) in story.server_lanes.iter().enumerate() {
             @let y = LANE * (nth as f32 + 0.5) + 5.0;

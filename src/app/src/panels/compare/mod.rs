@@ -3,5 +3,5 @@
 mod draw;
 mod motion;
 
-pub(crate) use draw::both_runs;
+pub(crate) use draw::render_both_runs;
 pub(crate) use motion::animate_messages;

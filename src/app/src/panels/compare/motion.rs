@@ -35,7 +35,7 @@ impl AnimatedComparison {
         for (nth, side) in (0..).zip(&pair.runs) {
             let marks = places.as_ref().and_then(|all| all.item(nth)).and_then(|g| g.dyn_into::<Element>().ok());
             let scene = Scene::of(&side.view, frame);
-            let movers = marks.as_ref().filter(|_| !scene.is_crowd()).map(translations).unwrap_or_default();
+            let movers = marks.as_ref().filter(|_| !scene.is_crowd()).map(child_svg_transforms).unwrap_or_default();
             // Elements match messages by order, so nothing moves while their counts differ.
             let movers = if movers.len() == side.view.messages.len() { movers } else { Vec::new() };
             let crowd = marks.filter(|_| scene.is_crowd()).map(PatchedElement::new);
@@ -53,15 +53,16 @@ impl AnimatedComparison {
                 let _ = mover.set_translate(at.x, at.y);
             }
             if let Some(crowd) = crowd {
-                crowd.draw(
-                    message::draw_crowd(&side.view.messages, scene, Selection::Nothing, now, still).into_string(),
+                crowd.patch_content(
+                    message::draw_batched_messages(&side.view.messages, scene, Selection::Nothing, now, still)
+                        .into_string(),
                 );
             }
         }
     }
 }
 
-fn translations(group: &Element) -> Vec<SvgTransform> {
+fn child_svg_transforms(group: &Element) -> Vec<SvgTransform> {
     let marks = group.children();
     let mut found = Vec::new();
     for i in 0..marks.length() {

@@ -6,7 +6,7 @@ use model::view::{Arrow, ArrowEnd, CutSpan};
 use sim::Time;
 
 use super::DetailLevel;
-use super::lanes::cut_lane_gaps;
+use super::lanes::cut_line_positions;
 use super::layout::DiagramLayout;
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
@@ -46,7 +46,7 @@ pub(super) fn message_line(arrow: &Arrow, snapshot: &Snapshot, field: &DiagramLa
     let (start, stop) = (field.position_of_lane(arrow.from)?, field.position_of_lane(arrow.to)?);
     let (end_at, end_across) = match arrow.delivery {
         ArrowEnd::Arrived(_, at) => (at, stop),
-        ArrowEnd::Lost(_, at) => (at, loss_point(arrow, at, snapshot, field, start, stop)),
+        ArrowEnd::Lost(_, at) => (at, loss_cross_position(arrow, at, snapshot, field, start, stop)),
         ArrowEnd::InFlight(due) => {
             let until = snapshot.zoomed_span.simulated_until.clamp(arrow.sent_at, due);
             let whole = due.since(arrow.sent_at).0.max(1) as f32;
@@ -54,19 +54,26 @@ pub(super) fn message_line(arrow: &Arrow, snapshot: &Snapshot, field: &DiagramLa
         }
     };
     let at = |along: Time, across: f32| {
-        let (x, y) = field.xy(field.position_of_time(along), across);
+        let (x, y) = field.to_xy(field.position_of_time(along), across);
         point(x, y)
     };
     Some(MessageLine { from: at(arrow.sent_at, start), to: at(end_at, end_across) })
 }
 
 /// Returns where a lost message ends: at the first cut that it meets, or else near its sender or receiver.
-fn loss_point(arrow: &Arrow, at: Time, snapshot: &Snapshot, field: &DiagramLayout, start: f32, stop: f32) -> f32 {
+fn loss_cross_position(
+    arrow: &Arrow,
+    at: Time,
+    snapshot: &Snapshot,
+    field: &DiagramLayout,
+    start: f32,
+    stop: f32,
+) -> f32 {
     let in_force = |c: &&CutSpan| c.from <= at && c.to.is_none_or(|to| to >= at);
     let way = if stop > start { 1.0 } else { -1.0 };
     let mut nearest: Option<f32> = None;
     for cut in snapshot.overview.cuts.iter().filter(in_force) {
-        for gap in cut_lane_gaps(cut, field) {
+        for gap in cut_line_positions(cut, field) {
             let ahead = (gap - start) * way;
             let between = ahead > 0.0 && (stop - gap) * way > 0.0;
             if between && nearest.is_none_or(|n| ahead < (n - start) * way) {
@@ -101,7 +108,7 @@ impl LabelPlacer {
 }
 
 #[must_use]
-pub(super) fn message_arrows(
+pub(super) fn draw_message_arrows(
     snapshot: &Snapshot,
     field: &DiagramLayout,
     detail: DetailLevel,
@@ -116,10 +123,10 @@ pub(super) fn message_arrows(
     for arrow in &snapshot.zoomed_span.diagram.arrows {
         let Some(l) = message_line(arrow, snapshot, field) else { continue };
         let in_past = is_cause_of_selection(arrow, snapshot);
-        message_arrow(if in_past { &mut past } else { &mut lines }, arrow, l, in_past, detail);
+        draw_message_arrow(if in_past { &mut past } else { &mut lines }, arrow, l, in_past, detail);
         if detail == DetailLevel::Marks {
             let (at, label) = (l.middle(), arrow.label.as_str());
-            message::draw_small(&mut marks, &arrow.shape, arrow.epoch, at, (l.from, l.to));
+            message::draw_small_message(&mut marks, &arrow.shape, arrow.epoch, at, (l.from, l.to));
             // A label that starts left of the plot area would be clipped.
             let width = LETTER * label.len() as f32;
             let left = point(at.x - width / 2.0, at.y - 9.0);
@@ -144,7 +151,7 @@ pub(super) fn is_cause_of_selection(arrow: &Arrow, snapshot: &Snapshot) -> bool 
     matches!(arrow.delivery, ArrowEnd::Arrived(end, _) if answer.event == Some(end) || answer.causal_past.contains(end))
 }
 
-fn message_arrow(to: &mut PathsByStyle, arrow: &Arrow, l: MessageLine, in_past: bool, detail: DetailLevel) {
+fn draw_message_arrow(to: &mut PathsByStyle, arrow: &Arrow, l: MessageLine, in_past: bool, detail: DetailLevel) {
     let length = l.from.distance(l.to).max(0.1);
     let (ux, uy) = ((l.to.x - l.from.x) / length, (l.to.y - l.from.y) / length);
     let arrived = matches!(arrow.delivery, ArrowEnd::Arrived(..));

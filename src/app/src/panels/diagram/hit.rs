@@ -6,7 +6,7 @@ use sim::{EventId, ProcessId, Span, Time};
 
 use super::DiagramLayout;
 use super::arrows::message_line;
-use crate::dom::number::ms;
+use crate::dom::number::whole_ms;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection};
 use crate::stage::scene::{Point, point};
@@ -57,7 +57,7 @@ pub(crate) fn hit_test(snapshot: &Snapshot, field: &DiagramLayout, place: Point)
     };
     for spot in event_positions(snapshot, field) {
         if let Some(across) = field.position_of_lane(spot.process) {
-            let (x, y) = field.xy(field.position_of_time(spot.at), across);
+            let (x, y) = field.to_xy(field.position_of_time(spot.at), across);
             offer(place.distance(point(x, y)), Selection::Event(spot.event));
         }
     }
@@ -75,7 +75,7 @@ pub(crate) fn hit_test(snapshot: &Snapshot, field: &DiagramLayout, place: Point)
 pub(crate) fn select_at(state: &LabState, field: &DiagramLayout, place: Point) {
     let snapshot = state.snapshot.get_untracked();
     match hit_test(&snapshot, field, place) {
-        Some(Selection::Event(event)) => select(state, event),
+        Some(Selection::Event(event)) => select_event(state, event),
         Some(message) => {
             state.playing.set(false);
             state.select(message);
@@ -85,16 +85,16 @@ pub(crate) fn select_at(state: &LabState, field: &DiagramLayout, place: Point) {
 }
 
 /// Pauses, and selects and announces an event.
-pub(crate) fn select(state: &LabState, event: EventId) {
+pub(crate) fn select_event(state: &LabState, event: EventId) {
     state.playing.set(false);
     state.select(Selection::Event(event));
     if let Some(e) = state.with_run(|run| run.event(event)) {
-        state.announcement.set([e.text.as_str(), ", at ", &ms(e.at).to_string(), " ms."].concat());
+        state.announcement.set([e.text.as_str(), ", at ", &whole_ms(e.at).to_string(), " ms."].concat());
     }
 }
 
 /// Selects the next event if `on`, or else the previous one. With `lane`, stays on the same lane.
-pub(crate) fn select_neighbour(state: &LabState, field: &DiagramLayout, on: bool, lane: bool) {
+pub(crate) fn select_adjacent_event(state: &LabState, field: &DiagramLayout, on: bool, lane: bool) {
     let snapshot = state.snapshot.get_untracked();
     let here = snapshot.explanation.steps.first().map(|s| &s.event);
     let known = here.filter(|e| field.from <= e.at && e.at <= field.to);
@@ -108,14 +108,14 @@ pub(crate) fn select_neighbour(state: &LabState, field: &DiagramLayout, on: bool
         all.iter().rev().filter(fits).find(|s| (s.at, s.event) < start)
     };
     match next {
-        Some(spot) => select(state, spot.event),
+        Some(spot) => select_event(state, spot.event),
         // At the edge, pan the span so that the next key press can continue.
-        None => state.set_zoomed_span(Some(span_around(field, if on { field.to } else { field.from }))),
+        None => state.set_zoomed_span(Some(span_centred_on(field, if on { field.to } else { field.from }))),
     }
 }
 
 /// Pauses at the selected event's time.
-pub(crate) fn go_to_selected(state: &LabState) {
+pub(crate) fn seek_to_selected_event(state: &LabState) {
     let at = state.snapshot.with_untracked(|s| s.explanation.steps.first().map(|step| step.event.at));
     if let Some(at) = at {
         state.pause_at(at);
@@ -123,7 +123,7 @@ pub(crate) fn go_to_selected(state: &LabState) {
 }
 
 /// Returns a span of the same length, centred on `at`.
-fn span_around(field: &DiagramLayout, at: Time) -> (Time, Time) {
+fn span_centred_on(field: &DiagramLayout, at: Time) -> (Time, Time) {
     let len = field.to.since(field.from).0;
     let from = Time(at.0.saturating_sub(len / 2));
     (from, from + Span(len))

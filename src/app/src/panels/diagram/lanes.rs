@@ -9,19 +9,19 @@ use super::layout::{DiagramLayout, Lane};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
-use crate::stage::timeline::lanes::{band_class, side_of};
+use crate::stage::timeline::lanes::{band_class, cut_side_index};
 use crate::stage::timeline::path::{Path, PathsByStyle};
 use crate::stage::words::split_name;
 
 /// Draws each lane's line.
 #[must_use]
-pub(super) fn role_bands(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_lane_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let mut strokes = PathsByStyle::default();
     for lane in &field.lanes {
         match lane.server_index {
-            Some(i) => server_lane(&mut strokes, &snapshot.overview.server_lanes[i], lane.cross_position, field),
+            Some(i) => draw_server_lane(&mut strokes, &snapshot.overview.server_lanes[i], lane.cross_position, field),
             None => {
-                let (x, y) = field.xy(field.position_of_time(field.from), lane.cross_position);
+                let (x, y) = field.to_xy(field.position_of_time(field.from), lane.cross_position);
                 let end = strokes.path_for("lane-client", "").move_to(x, y);
                 let until = field.position_of_time(field.to);
                 if field.is_vertical {
@@ -35,11 +35,11 @@ pub(super) fn role_bands(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     strokes.draw()
 }
 
-fn server_lane(strokes: &mut PathsByStyle, view: &LaneView, place: f32, field: &DiagramLayout) {
+fn draw_server_lane(strokes: &mut PathsByStyle, view: &LaneView, place: f32, field: &DiagramLayout) {
     for b in view.role_spans.iter().filter(|b| b.to > field.from && b.from < field.to) {
         let (start, end) = (field.position_of_time(b.from.max(field.from)), field.position_of_time(b.to.min(field.to)));
         let mut stroke = |class: &'static str, hue: &'static str| {
-            let (x, y) = field.xy(start, place);
+            let (x, y) = field.to_xy(start, place);
             let path = strokes.path_for(class, hue).move_to(x, y);
             if field.is_vertical {
                 path.vertical_to(end)
@@ -56,14 +56,14 @@ fn server_lane(strokes: &mut PathsByStyle, view: &LaneView, place: f32, field: &
 
 /// Draws each cut as a line between the lanes that it separates, with dotted lines at its start and end.
 #[must_use]
-pub(super) fn cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let (mut line, mut when) = (Path::default(), Path::default());
     let until = |cut: &CutSpan| cut.to.unwrap_or(snapshot.overview.simulated_until);
     for cut in snapshot.overview.cuts.iter().filter(|c| c.from < field.to && until(c) > field.from) {
         let (start, end) =
             (field.position_of_time(cut.from.max(field.from)), field.position_of_time(until(cut).min(field.to)));
-        for across in cut_lane_gaps(cut, field) {
-            let (x, y) = field.xy(start, across);
+        for across in cut_line_positions(cut, field) {
+            let (x, y) = field.to_xy(start, across);
             if field.is_vertical {
                 line.move_to(x, y).vertical_to(end)
             } else {
@@ -72,7 +72,7 @@ pub(super) fn cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
         }
         let (low, high) = field.lane_extent();
         for at in [Some(cut.from), cut.to].into_iter().flatten().filter(|t| field.from < *t && *t < field.to) {
-            let (x, y) = field.xy(field.position_of_time(at), low + 6.0);
+            let (x, y) = field.to_xy(field.position_of_time(at), low + 6.0);
             if field.is_vertical {
                 when.move_to(x, y).horizontal_to(high - 6.0)
             } else {
@@ -81,18 +81,18 @@ pub(super) fn cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
         }
     }
     html! {
-        @if !line.is_empty() { path.cut-line d=(line.d()) {} }
-        @if !when.is_empty() { path.cut-when d=(when.d()) {} }
+        @if !line.is_empty() { path.cut-line d=(line.d_attribute()) {} }
+        @if !when.is_empty() { path.cut-when d=(when.d_attribute()) {} }
     }
 }
 
 /// Returns the positions between lanes where a cut runs.
 #[must_use]
-pub(super) fn cut_lane_gaps(cut: &CutSpan, field: &DiagramLayout) -> Vec<f32> {
+pub(super) fn cut_line_positions(cut: &CutSpan, field: &DiagramLayout) -> Vec<f32> {
     let servers: Vec<&Lane> = field.lanes.iter().filter(|l| l.server_index.is_some()).collect();
     let mut found = Vec::new();
     for pair in servers.windows(2) {
-        if let (Some(a), Some(b)) = (side_of(cut, pair[0].process), side_of(cut, pair[1].process))
+        if let (Some(a), Some(b)) = (cut_side_index(cut, pair[0].process), cut_side_index(cut, pair[1].process))
             && a != b
         {
             found.push(f32::midpoint(pair[0].cross_position, pair[1].cross_position));
@@ -103,10 +103,10 @@ pub(super) fn cut_lane_gaps(cut: &CutSpan, field: &DiagramLayout) -> Vec<f32> {
 
 /// Draws the lanes' names, and a badge for the first term and each new one.
 #[must_use]
-pub(super) fn lane_labels(snapshot: &Snapshot, people: &People, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_lane_labels(snapshot: &Snapshot, people: &People, field: &DiagramLayout) -> Markup {
     html! {
         @for lane in &field.lanes {
-            @let name = lane_label(snapshot, lane);
+            @let name = lane_name(snapshot, lane);
             @let (letter, index) = split_name(name);
             @let (x, y) = if field.is_vertical { (lane.cross_position, 15.0) } else { (14.0, lane.cross_position + 5.0) };
             @if let Some(person) = people.name_of(lane.process) {
@@ -114,19 +114,19 @@ pub(super) fn lane_labels(snapshot: &Snapshot, people: &People, field: &DiagramL
             } @else {
                 text.pt.is-lane.is-faint[lane.server_index.is_none()] x=(Coord(x)) y=(Coord(y)) { (letter) @if !index.is_empty() { tspan.sub dy="3" { (index) } } }
             }
-            @if let Some(i) = lane.server_index { (epoch_badges(&snapshot.overview.server_lanes[i], lane.cross_position, field)) }
+            @if let Some(i) = lane.server_index { (draw_epoch_badges(&snapshot.overview.server_lanes[i], lane.cross_position, field)) }
         }
     }
 }
 
-fn lane_label<'s>(snapshot: &'s Snapshot, lane: &Lane) -> &'s str {
+fn lane_name<'s>(snapshot: &'s Snapshot, lane: &Lane) -> &'s str {
     match lane.server_index {
         Some(i) => &snapshot.overview.server_lanes[i].name,
         None => snapshot.view.clients.iter().find(|c| c.id == lane.process).map_or("", |c| &c.name),
     }
 }
 
-fn epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
+fn draw_epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
     let head = if field.is_vertical {
         field.position_of_time(field.from) - 12.0
     } else {
@@ -149,7 +149,7 @@ fn epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
     }
     html! {
         @for (along, epoch) in chips {
-            @let (x, y) = field.xy(along, place);
+            @let (x, y) = field.to_xy(along, place);
             g.cell.is-known.(epoch_class(epoch)) transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {
                 rect x="-7.5" y="-7.5" width="15" height="15" {}
                 text y="4" { (epoch) }
@@ -160,7 +160,7 @@ fn epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
 
 /// Draws events other than messages. Timers, commits and client operations need `all`.
 #[must_use]
-pub(super) fn local_events(snapshot: &Snapshot, field: &DiagramLayout, all: bool) -> Markup {
+pub(super) fn draw_local_events(snapshot: &Snapshot, field: &DiagramLayout, all: bool) -> Markup {
     let mut strokes = PathsByStyle::default();
     let mut last = (f32::MIN, EventKind::OtherProtocolStep);
     for point in &snapshot.zoomed_span.diagram.local_events {
@@ -176,7 +176,7 @@ pub(super) fn local_events(snapshot: &Snapshot, field: &DiagramLayout, all: bool
             continue;
         }
         last = (along, point.kind);
-        let (x, y) = field.xy(along, place);
+        let (x, y) = field.to_xy(along, place);
         match point.kind {
             EventKind::Timer => strokes.path_for("point-timer", "").circle(x, y, 3.2),
             EventKind::Commit if field.is_vertical => {
@@ -199,6 +199,6 @@ pub(super) fn local_events(snapshot: &Snapshot, field: &DiagramLayout, all: bool
 
 /// Returns whether `at` is in the visible span.
 #[must_use]
-pub(super) fn in_view(field: &DiagramLayout, at: Time) -> bool {
+pub(super) fn is_time_visible(field: &DiagramLayout, at: Time) -> bool {
     field.from <= at && at <= field.to
 }

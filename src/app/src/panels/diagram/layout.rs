@@ -8,7 +8,7 @@ use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::viewport::ChartWidth;
 use crate::stage::timeline::Axis;
-use crate::stage::timeline::lanes::{lane_order, ruler, tick_label, tick_step};
+use crate::stage::timeline::lanes::{draw_ruler, lane_order, tick_label, tick_step_us};
 
 /// The first lane's y, below the playhead's label.
 const TOP: f32 = 44.0;
@@ -49,7 +49,7 @@ impl DiagramLayout {
             return None;
         }
         let turned = width == ChartWidth::Narrow;
-        let lanes = lanes(snapshot, turned);
+        let lanes = lay_out_lanes(snapshot, turned);
         let last = lanes.last().map_or(TOP, |l| l.cross_position);
         let (start, end) = match width {
             ChartWidth::Narrow => (TOP, TOP + DOWN),
@@ -87,7 +87,7 @@ impl DiagramLayout {
 
     /// Converts positions along and across the time axis to x and y.
     #[must_use]
-    pub(crate) const fn xy(&self, along: f32, across: f32) -> (f32, f32) {
+    pub(crate) const fn to_xy(&self, along: f32, across: f32) -> (f32, f32) {
         if self.is_vertical { (across, along) } else { (along, across) }
     }
 
@@ -108,14 +108,14 @@ impl DiagramLayout {
 
     /// Returns the playhead's offset, off screen if `now` is outside the span.
     #[must_use]
-    pub(crate) fn playhead_at(&self, now: Time) -> (f32, f32) {
+    pub(crate) fn playhead_offset_at(&self, now: Time) -> (f32, f32) {
         let along = if self.from <= now && now <= self.to { self.position_of_time(now) } else { -9_999.0 };
         if self.is_vertical { (0.0, along) } else { (along, 0.0) }
     }
 
     /// Returns the offset of the overlay that dims the future.
     #[must_use]
-    pub(crate) fn future_overlay_at(&self, now: Time) -> (f32, f32) {
+    pub(crate) fn future_overlay_offset_at(&self, now: Time) -> (f32, f32) {
         let (x, y, ..) = self.plot_bounds();
         let along = self.position_of_time(now.clamp(self.from, self.to + Span(1))).min(self.end + 4.0);
         if self.is_vertical { (x, along) } else { (along, y) }
@@ -123,13 +123,13 @@ impl DiagramLayout {
 
     /// Draws the time axis.
     #[must_use]
-    pub(crate) fn ruler(&self) -> Markup {
+    pub(crate) fn draw_time_axis(&self) -> Markup {
         let span = Time(self.to.since(self.from).0);
         if !self.is_vertical {
             let axis = Axis { left: self.start, right: self.end, end_time: span };
-            return ruler(axis, self.from, self.lane_extent().1 + 10.0, 74.0);
+            return draw_ruler(axis, self.from, self.lane_extent().1 + 10.0, 74.0);
         }
-        let step = tick_step(self.units_per_us(), 54.0);
+        let step = tick_step_us(self.units_per_us(), 54.0);
         let first = self.from.0.div_ceil(step);
         html! {
             g.ruler {
@@ -144,12 +144,12 @@ impl DiagramLayout {
 }
 
 /// Orders the lanes: servers in the middle, each client on the side nearer to its servers.
-fn lanes(snapshot: &Snapshot, turned: bool) -> Vec<Lane> {
+fn lay_out_lanes(snapshot: &Snapshot, turned: bool) -> Vec<Lane> {
     let order = lane_order(&snapshot.overview);
     let (mut above, mut below) = (Vec::new(), Vec::new());
     let middle = order.len().saturating_sub(1);
     for (i, client) in snapshot.view.clients.iter().enumerate() {
-        let high = match mean_place(snapshot, &snapshot.overview, &order, client.id) {
+        let high = match doubled_mean_server_row(snapshot, &snapshot.overview, &order, client.id) {
             Some(twice) if twice != middle => twice < middle,
             _ => i % 2 == 0,
         };
@@ -171,7 +171,12 @@ fn lanes(snapshot: &Snapshot, turned: bool) -> Vec<Lane> {
 }
 
 /// Returns twice the mean row of a client's linked servers.
-fn mean_place(snapshot: &Snapshot, story: &RunOverview, order: &[usize], client: ProcessId) -> Option<usize> {
+fn doubled_mean_server_row(
+    snapshot: &Snapshot,
+    story: &RunOverview,
+    order: &[usize],
+    client: ProcessId,
+) -> Option<usize> {
     let (mut sum, mut count) = (0, 0);
     for link in snapshot.view.links.iter().filter(|l| l.b == client) {
         if let Some(row) = order.iter().position(|&i| story.server_lanes[i].process == link.a) {

@@ -5,9 +5,9 @@ use model::view::{CauseLink, EventView, RoleSpan};
 use sim::{ProcessId, Time};
 
 use super::arrows::message_line;
-use super::lanes::in_view;
+use super::lanes::is_time_visible;
 use super::layout::DiagramLayout;
-use crate::dom::number::{Coord, ms};
+use crate::dom::number::{Coord, whole_ms};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::Selection;
 use crate::stage::scene::{Point, point};
@@ -16,25 +16,25 @@ use crate::stage::timeline::path::Path;
 const BRACKETS: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
 
 #[must_use]
-pub(super) fn annotations(snapshot: &Snapshot, picked: Selection, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_annotations(snapshot: &Snapshot, picked: Selection, field: &DiagramLayout) -> Markup {
     if let Selection::Message(id) = picked {
         let arrow = snapshot.zoomed_span.diagram.arrows.iter().find(|a| a.id == id);
         let place = arrow.and_then(|a| Some((message_line(a, snapshot, field)?.middle(), a)));
-        return html! { @if let Some((at, arrow)) = place { (selection_brackets(at)) (callout(at, field, arrow.message_kind)) } };
+        return html! { @if let Some((at, arrow)) = place { (draw_selection_brackets(at)) (draw_callout(at, field, arrow.message_kind)) } };
     }
     let steps = &snapshot.explanation.steps;
-    let selected = steps.first().map(|s| &s.event).filter(|e| in_view(field, e.at));
+    let selected = steps.first().map(|s| &s.event).filter(|e| is_time_visible(field, e.at));
     html! {
-        (wait_measurements(snapshot, field))
-        (cause_highlights(snapshot, field))
-        @if let Some(e) = selected { (selection_marks(e, field)) }
+        (draw_silence_duration(snapshot, field))
+        (draw_cause_rings(snapshot, field))
+        @if let Some(e) = selected { (draw_selection_marks(e, field)) }
     }
 }
 
 /// Draws a ring around each cause of the selected event.
-fn cause_highlights(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
+fn draw_cause_rings(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let mut rings = Path::default();
-    for step in snapshot.explanation.steps.iter().skip(1).filter(|s| in_view(field, s.event.at)) {
+    for step in snapshot.explanation.steps.iter().skip(1).filter(|s| is_time_visible(field, s.event.at)) {
         // The start of a term already has a badge.
         let lane = snapshot.overview.server_lanes.iter().find(|l| Some(l.process) == step.event.process);
         let chip = |w: &[RoleSpan]| w[1].from == step.event.at && w[0].epoch != w[1].epoch;
@@ -42,24 +42,24 @@ fn cause_highlights(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
             continue;
         }
         if let Some(place) = step.event.process.and_then(|id| field.position_of_lane(id)) {
-            let (x, y) = field.xy(field.position_of_time(step.event.at), place);
+            let (x, y) = field.to_xy(field.position_of_time(step.event.at), place);
             rings.circle(x, y, 5.0);
         }
     }
-    html! { @if !rings.is_empty() { path.step-ring d=(rings.d()) {} } }
+    html! { @if !rings.is_empty() { path.step-ring d=(rings.d_attribute()) {} } }
 }
 
-fn selection_marks(event: &EventView, field: &DiagramLayout) -> Markup {
+fn draw_selection_marks(event: &EventView, field: &DiagramLayout) -> Markup {
     let place = event.process.and_then(|id| field.position_of_lane(id));
-    let (x, y) = field.xy(field.position_of_time(event.at), place.unwrap_or(field.lane_extent().0));
-    let text = [event.text.as_str(), ", ", &ms(event.at).to_string(), " ms"].concat();
+    let (x, y) = field.to_xy(field.position_of_time(event.at), place.unwrap_or(field.lane_extent().0));
+    let text = [event.text.as_str(), ", ", &whole_ms(event.at).to_string(), " ms"].concat();
     html! {
-        @if place.is_some() { (selection_brackets(point(x, y))) }
-        g data-picked-event=(event.id.0) { (callout(point(x, y), field, &text)) }
+        @if place.is_some() { (draw_selection_brackets(point(x, y))) }
+        g data-picked-event=(event.id.0) { (draw_callout(point(x, y), field, &text)) }
     }
 }
 
-fn selection_brackets(at: Point) -> Markup {
+fn draw_selection_brackets(at: Point) -> Markup {
     html! { path.select d=(BRACKETS) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} }
 }
 
@@ -68,7 +68,7 @@ const LETTER: f32 = 6.6;
 const SELECTED: f32 = 60.0;
 
 /// Labels the selection below the diagram, on the side of `at` that has room.
-fn callout(at: Point, field: &DiagramLayout, text: &str) -> Markup {
+fn draw_callout(at: Point, field: &DiagramLayout, text: &str) -> Markup {
     let (x, y, width, height) = field.plot_bounds();
     let edge = x + width;
     if field.is_vertical {
@@ -97,7 +97,7 @@ fn truncate_to_fit(text: &str, room: f32) -> String {
 }
 
 /// Draws a dimension line for the first wait among the causes in which a process heard nothing.
-fn wait_measurements(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
+fn draw_silence_duration(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let silence = snapshot.explanation.steps.iter().find_map(|step| match step.link_to_cause {
         Some(CauseLink::NothingHeardSince(since)) => Some((step.event.process?, since, step.event.at)),
         _ => None,
@@ -107,10 +107,10 @@ fn wait_measurements(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     if until <= field.from || since >= field.to {
         return html! {};
     }
-    dimension_line(snapshot, field, who, place, (since, until))
+    draw_dimension_line(snapshot, field, who, place, (since, until))
 }
 
-fn dimension_line(
+fn draw_dimension_line(
     snapshot: &Snapshot,
     field: &DiagramLayout,
     who: ProcessId,
@@ -120,25 +120,25 @@ fn dimension_line(
     let (start, end) = (field.position_of_time(since.max(field.from)), field.position_of_time(until.min(field.to)));
     let off = place + 22.0;
     let name = snapshot.node(who).map_or("", |n| n.name.as_str());
-    let long = ms(Time(until.since(since).0)).to_string();
+    let long = whole_ms(Time(until.since(since).0)).to_string();
     let (mut path, mut heads) = (Path::default(), Path::default());
-    let ((x0, y0), (x1, y1)) = (field.xy(start, off), field.xy(end, off));
+    let ((x0, y0), (x1, y1)) = (field.to_xy(start, off), field.to_xy(end, off));
     path.move_to(x0, y0).line_to(x1, y1);
     for (at, inside, bold) in [(start, 8.0, since >= field.from), (end, -8.0, until <= field.to)] {
         if !bold {
             continue;
         }
-        let (x, y) = field.xy(at, off);
-        let ((ax, ay), (bx, by)) = (field.xy(at + inside, off - 3.0), field.xy(at + inside, off + 3.0));
+        let (x, y) = field.to_xy(at, off);
+        let ((ax, ay), (bx, by)) = (field.to_xy(at + inside, off - 3.0), field.to_xy(at + inside, off + 3.0));
         heads.move_to(x, y).line_to(ax, ay).line_to(bx, by).push_relative("z");
-        let ((ax, ay), (bx, by)) = (field.xy(at, place + 8.0), field.xy(at, off + 5.0));
+        let ((ax, ay), (bx, by)) = (field.to_xy(at, place + 8.0), field.to_xy(at, off + 5.0));
         path.move_to(ax, ay).line_to(bx, by);
     }
     let middle = f32::midpoint(start, end);
     html! {
         g.dim data-wait-us=(until.since(since).0) {
-            path d=(path.d()) {}
-            path.dim-head d=(heads.d()) {}
+            path d=(path.d_attribute()) {}
+            path.dim-head d=(heads.d_attribute()) {}
             @if field.is_vertical {
                 text x=(Coord(off - 4.0)) y=(Coord(middle)) text-anchor="middle" { (long) " ms" }
                 text x=(Coord(off - 4.0)) y=(Coord(middle + 15.0)) text-anchor="middle" { "of silence" }
@@ -153,7 +153,7 @@ fn dimension_line(
 
 /// Draws the hint that replaces too many messages.
 #[must_use]
-pub(super) fn too_many(field: &DiagramLayout) -> Markup {
+pub(super) fn draw_zoom_in_hint(field: &DiagramLayout) -> Markup {
     let (x, y, width, height) = field.plot_bounds();
     html! {
         text.too-many x=(Coord(x + width / 2.0)) y=(Coord(y + height / 2.0)) text-anchor="middle" { "Zoom in to see messages" }

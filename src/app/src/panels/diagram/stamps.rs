@@ -15,7 +15,7 @@ const LETTER: f32 = 6.4;
 
 /// Draws the zoomed span's timestamps.
 #[must_use]
-pub(super) fn timestamps(snapshot: &Snapshot, field: &DiagramLayout, words: &mut LabelPlacer) -> Markup {
+pub(super) fn draw_timestamps(snapshot: &Snapshot, field: &DiagramLayout, words: &mut LabelPlacer) -> Markup {
     let mut all: Vec<(ProcessId, Time, &str)> = Vec::new();
     for arrow in &snapshot.zoomed_span.diagram.arrows {
         all.push((arrow.from, arrow.sent_at, &arrow.send_stamp));
@@ -37,7 +37,7 @@ pub(super) fn timestamps(snapshot: &Snapshot, field: &DiagramLayout, words: &mut
     let mut shown: Vec<(f32, f32, &str)> = Vec::new();
     for (who, at, stamp) in all {
         let Some(place) = field.position_of_lane(who) else { continue };
-        let (x, y) = field.xy(field.position_of_time(at), place);
+        let (x, y) = field.to_xy(field.position_of_time(at), place);
         let (x, y) = if field.is_vertical { (x + 7.0, y + 4.0) } else { (x, y - 8.0) };
         // If timestamps would overlap, keep the first.
         if words.try_place(point(x, y), wide(stamp)) {

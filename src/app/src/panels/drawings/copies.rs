@@ -5,9 +5,9 @@ use model::view::{ClientLane, NodeView, Verdict};
 
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::words::{process_names, styled_name};
+use crate::stage::words::{process_names, render_process_name};
 
-pub(super) fn replica_values(state: &LabState, key: &str) -> Markup {
+pub(super) fn render_replica_values(state: &LabState, key: &str) -> Markup {
     let snapshot = state.full_snapshot();
     let nodes = &snapshot.view.nodes;
     // If some machines keep logs, one without a log is only a monitor.
@@ -16,35 +16,35 @@ pub(super) fn replica_values(state: &LabState, key: &str) -> Markup {
         div.stakes {
             ul.copies aria-label={ (key) " on each machine" } {
                 @for node in holders {
-                    @let held = stored_value(node, key);
+                    @let held = stored_value_and_note(node, key);
                     @let (value, stamp) = held.clone().unwrap_or_else(|| ("nothing".to_owned(), String::new()));
                     li.is-empty[held.is_none()].is-down[!node.status.is_up_or_paused()] data-copy=(node.name) {
-                        small { (key) " at " (styled_name(&node.name)) } " " b { (value) } " " small { @if node.status.is_up_or_paused() { (state.in_lesson_terms(&stamp, &process_names(&snapshot.view))) } @else { "crashed" } }
+                        small { (key) " at " (render_process_name(&node.name)) } " " b { (value) } " " small { @if node.status.is_up_or_paused() { (state.in_lesson_terms(&stamp, &process_names(&snapshot.view))) } @else { "crashed" } }
                     }
                 }
             }
-            (latest_requests(state, &snapshot))
+            (render_latest_requests(state, &snapshot))
         }
     }
 }
 
 /// Returns a machine's value and a note: its timestamp, or a logged value that it hasn't applied yet. For a crashed
 /// machine, the value comes from its log.
-fn stored_value(node: &NodeView, key: &str) -> Option<(String, String)> {
+fn stored_value_and_note(node: &NodeView, key: &str) -> Option<(String, String)> {
     let logged = node.log.cells.iter().rev().find_map(|cell| cell.label.strip_prefix(key)?.strip_prefix(" = "));
     let applied = node.kv_entries.iter().find(|pair| pair.key == key).and_then(|pair| pair.value.as_deref());
     match logged.filter(|logged| applied != Some(logged)) {
         Some(logged) if node.status.is_up_or_paused() => {
             Some((applied.unwrap_or("nothing").to_owned(), ["log: ", logged].concat()))
         }
-        logged => logged.or(applied).map(split_versions),
+        logged => logged.or(applied).map(split_values_and_stamps),
     }
 }
 
 /// Splits `6 (c1 3) | 7 (c2 1)` into values and timestamps.
-fn split_versions(versions: &str) -> (String, String) {
+fn split_values_and_stamps(versions: &str) -> (String, String) {
     if let Some(hinted) = versions.strip_prefix("hint: ") {
-        return (split_versions(hinted).0, "as a hint".to_owned());
+        return (split_values_and_stamps(hinted).0, "as a hint".to_owned());
     }
     let each = versions
         .split(" | ")
@@ -55,7 +55,7 @@ fn split_versions(versions: &str) -> (String, String) {
 }
 
 /// Lists each client's latest request and its outcome.
-fn latest_requests(state: &LabState, snapshot: &Snapshot) -> Markup {
+fn render_latest_requests(state: &LabState, snapshot: &Snapshot) -> Markup {
     let (now, names) = (snapshot.view.at, process_names(&snapshot.view));
     let line = |lane: &ClientLane| {
         let op = lane.latest_ops(now).next();
@@ -69,7 +69,7 @@ fn latest_requests(state: &LabState, snapshot: &Snapshot) -> Markup {
         html! {
             li data-told=(lane.name) {
                 small {
-                    @if let Some(person) = state.lesson_text.stake.people.name_of(lane.process) { (person) } @else { (styled_name(&lane.name)) }
+                    @if let Some(person) = state.lesson_text.stake.people.name_of(lane.process) { (person) } @else { (render_process_name(&lane.name)) }
                     @if let Some(op) = op { ": " (state.in_lesson_terms(&op.label, &names)) }
                 }
                 " " @if let Some(op) = op {

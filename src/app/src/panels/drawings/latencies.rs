@@ -9,7 +9,7 @@ use sim::{ProcessId, Span};
 
 use crate::dom::number::Percent;
 use crate::lab::state::LabState;
-use crate::stage::replicas::{op_label, writer_hue};
+use crate::stage::replicas::{op_label, writer_colour_class};
 use crate::stage::words::process_names;
 
 const BARS_MAX: usize = 3;
@@ -26,14 +26,14 @@ struct Request<'a> {
 }
 
 /// Returns the response time that the lab's challenge asks for, if it does.
-fn deadline(state: &LabState) -> Option<Span> {
+fn response_time_goal(state: &LabState) -> Option<Span> {
     state.challenge()?.targets().find_map(|target| match target {
         Predicate::Took { at_most, .. } => at_most.map(|limit| limit.0),
         _ => None,
     })
 }
 
-pub(super) fn latencies(state: &LabState) -> Markup {
+pub(super) fn render_latency_bars(state: &LabState) -> Markup {
     let (snapshot, people) = (state.snapshot.get(), &state.lesson_text.stake.people);
     let now = snapshot.view.at;
     let verdict = |op: &OpSpan| op.completion.as_ref().filter(|end| end.at <= now).map(|end| end.verdict);
@@ -58,7 +58,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
     while requests.len() > BARS_MAX {
         requests.remove(requests.iter().position(is_read).unwrap_or(0));
     }
-    let deadline = deadline(state);
+    let deadline = response_time_goal(state);
     let least = SCALE_MIN.max(state.lesson_slowest_response());
     let longest = requests.iter().map(|request| wait(request.op)).chain(deadline).fold(least, Span::max);
     let share = |span: Span| span.0 as f32 / longest.0 as f32;
@@ -74,7 +74,7 @@ pub(super) fn latencies(state: &LabState) -> Markup {
             ul {
                 @for Request { id, client, label, op } in requests {
                     @let ms = wait(op).0 / 1_000;
-                    li.(writer_hue(&snapshot, id).unwrap_or("is-plain")).is-failed[verdict(op).is_some_and(|verdict| verdict != Verdict::Ok)] {
+                    li.(writer_colour_class(&snapshot, id).unwrap_or("is-plain")).is-failed[verdict(op).is_some_and(|verdict| verdict != Verdict::Ok)] {
                         span { i { (client) } " " (label) }
                         svg.bar-svg aria-hidden="true" {
                             rect width=(Percent(share(wait(op)))) height="100%" {}

@@ -7,13 +7,13 @@ use model::view::Status;
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use super::{machine, rate_per_second, with_thousands_separators};
+use super::{rate_per_second, render_machine_button, with_thousands_separators};
 use crate::dom::number::Percent;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::timeline::path::Path;
-use crate::stage::words::styled_name;
+use crate::stage::words::render_process_name;
 
 /// The number of windows in a curve's moving average.
 const CURVE_OVER: usize = 10;
@@ -29,7 +29,7 @@ const ALL: WindowCounter = |window| window.requests_started + window.retries_and
 const FIRST: WindowCounter = |window| window.requests_started;
 const IN_TIME: WindowCounter = |window| window.answered_in_time;
 
-pub(super) fn load_picture(state: &LabState) -> Markup {
+pub(super) fn render_load_picture(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let windows = state.with_run(|run| run.metrics()).unwrap_or_default().windows;
     let figures: [(&str, &str, WindowCounter); 4] = [
@@ -39,18 +39,18 @@ pub(super) fn load_picture(state: &LabState) -> Markup {
         ("is-failed", "failed/s", |window| window.refused_or_failed + window.timed_out),
     ];
     html! {
-        (queue(state))
+        (render_queue_bar(state))
         p.load-figures {
             @for (class, words, count) in figures {
                 span.(class) { strong { (with_thousands_separators(rate_per_second(&windows, MOVING_AVERAGE_WINDOWS, count))) } " " span { (words) } }
             }
         }
-        (chart(state, &snapshot, &windows))
+        (render_load_chart(state, &snapshot, &windows))
     }
 }
 
 /// Draws all queued requests, including those for a paused machine.
-fn queue(state: &LabState) -> Markup {
+fn render_queue_bar(state: &LabState) -> Markup {
     let work = state.server_requests();
     let sum = |of: fn(&model::view::RequestCounts) -> u32| work.iter().map(|one| of(&one.queued)).sum::<u32>();
     let (waiting, in_vain) = (sum(|queue| queue.count), sum(|queue| queue.abandoned_by_caller));
@@ -64,7 +64,7 @@ fn queue(state: &LabState) -> Markup {
                 rect width=(share(waiting)) height="100%" {}
                 rect.is-in-vain width=(share(in_vain)) height="100%" {}
             }
-            span.load-machines { @for node in state.snapshot.get().view.nodes.iter().take(MACHINES) { (machine(state, node)) } }
+            span.load-machines { @for node in state.snapshot.get().view.nodes.iter().take(MACHINES) { (render_machine_button(state, node)) } }
             p {
                 (with_thousands_separators(waiting)) " waiting"
                 @if in_vain > 0 { ", " (with_thousands_separators(in_vain)) " already timed out" } @else { ", room for " (with_thousands_separators(room)) }
@@ -73,7 +73,7 @@ fn queue(state: &LabState) -> Markup {
     }
 }
 
-fn chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Markup {
+fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Markup {
     let (scale, nodes) = (TimelineScale::of(state, snapshot), &snapshot.view.nodes);
     let capacity: u32 =
         state.scenario.with(|run| nodes.iter().filter_map(|node| run.protocol.node_capacity_rps(node.id)).sum());
@@ -92,7 +92,7 @@ fn chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Mar
             if nth == 0 {
                 path.vertical_to(y);
             }
-            path.line_to(scale.x_of(Time(end as u64 * METRICS_WINDOW.0)).0 * SIZE, y);
+            path.line_to(scale.x_percent(Time(end as u64 * METRICS_WINDOW.0)).0 * SIZE, y);
         }
         path.vertical_to(SIZE);
         path
@@ -108,15 +108,15 @@ fn chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Mar
         div.load-chart {
             // The hatched background shows only between first attempts and all attempts.
             svg.load-areas viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true" {
-                path.is-sky d={ (all.d()) "v9H1009V-9H-9V1000z" } {}
-                path.is-first d=(area(FIRST).d()) {}
-                path.is-good d=(area(IN_TIME).d()) {}
-                path.is-all d=(all.d()) {}
+                path.is-sky d={ (all.d_attribute()) "v9H1009V-9H-9V1000z" } {}
+                path.is-first d=(area(FIRST).d_attribute()) {}
+                path.is-good d=(area(IN_TIME).d_attribute()) {}
+                path.is-all d=(all.d_attribute()) {}
             }
             svg.load-over aria-hidden="true" {
                 g {
                     @for stop in stops {
-                        rect x=(scale.x_of(stop.from)) width=(Percent(scale.x_of(stop.to.min(now)).0 - scale.x_of(stop.from).0)) height="100%" {}
+                        rect x=(scale.x_percent(stop.from)) width=(Percent(scale.x_percent(stop.to.min(now)).0 - scale.x_percent(stop.from).0)) height="100%" {}
                     }
                 }
                 @if capacity > 0 {
@@ -126,7 +126,7 @@ fn chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Mar
                 }
                 text x="-6" y="100%" { "0" }
             }
-            p.load-who { @if let [node] = &nodes[..] { "Demand for " (styled_name(&node.name)) } @else { "Demand for " (nodes.len()) " machines" } }
+            p.load-who { @if let [node] = &nodes[..] { "Demand for " (render_process_name(&node.name)) } @else { "Demand for " (nodes.len()) " machines" } }
             @if capacity > 0 { p.vh { "Capacity: " (capacity) " requests a second." } }
         }
     }

@@ -5,16 +5,16 @@ use reactive_graph::prelude::*;
 
 use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
-use crate::stage::words::caption;
+use crate::stage::words::render_caption;
 
-pub(super) fn standstill(state: &LabState, words: &str) -> Markup {
+pub(super) fn render_total_stall_time(state: &LabState, words: &str) -> Markup {
     let snapshot = state.snapshot.get();
     let now = snapshot.view.at;
     let stuck: u64 = commit_stalls(&snapshot.overview, now).iter().map(|(from, to)| to.since(*from).0).sum();
     let seconds = |micros: u64| html! { (micros / 1_000_000) "." (micros / 100_000 % 10) };
     html! {
         div.stakes.standstill.has-stalled[stuck >= 100_000] title="The time in which no leader could commit" {
-            p { b { (caption(words)) } " for" }
+            p { b { (render_caption(words)) } " for" }
             strong { @if (1..100_000).contains(&stuck) { "<0.1" } @else { (seconds(stuck)) } " s" }
             @if stuck > 0 { p { "of " (seconds(now.0)) " s" } }
         }

@@ -11,12 +11,12 @@ use sim::{Action, ProcessId, Span};
 
 use super::*;
 use crate::dom::number::Percent;
-use crate::lab::fixture::{course_lab, deposed_leader_lab, lab, unscripted_lab};
-use crate::stage::timeline::line::scripted_actions;
+use crate::lab::fixture::{course_lab, deposed_leader_lab, two_leaders_lab, unscripted_lab};
+use crate::stage::timeline::line::draw_actions_layer;
 
 /// Two machines that can do 100 requests a second each, and get 150 together.
 fn loaded(drawing: Drawing) -> LabState {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     let call_config = CallConfig { max_retries: 1, ..CallConfig::default() };
     let arrivals = protocol_load::ArrivalProcess::EvenlySpaced;
     let workload = Workload { requests_per_second: 150, arrivals, call_config, ..Workload::default() };
@@ -46,7 +46,7 @@ fn copies_are_what_machines_have_applied_and_clients_were_told_by_then() {
         (3_000, "1", "x = 2 no answer"),
     ] {
         state.seek(ms(at));
-        let said = read(&copies::replica_values(&state, "x"));
+        let said = read(&copies::render_replica_values(&state, "x"));
         assert!(said.starts_with(&format!("x at A {held} ")) && said.contains(told), "{said}");
         assert_eq!(said.contains("log: 2 x at B 1 x"), at > 1_000, "{said}");
     }
@@ -58,30 +58,30 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     state.lesson_text.stake = Stake { standstill: Some("Stuck".into()), ..Stake::default() };
     let tenths = |at| {
         state.seek(ms(at));
-        let said = read(&strip_below_picture(&state));
+        let said = read(&render_strip_below_picture(&state));
         said.split(' ').nth(2).unwrap().replace('.', "").parse::<u32>().unwrap()
     };
     let election = tenths(3_000);
     assert!((1..10).contains(&election));
     assert_eq!(tenths(4_000), election);
-    (1..4).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
+    (1..4).for_each(|id| assert!(state.apply_action(Action::Crash(ProcessId(id).into()))));
     assert_eq!(tenths(6_000), election + 20);
 }
 
 #[test]
 fn load_is_told_against_what_the_machines_can_do() {
     let state = loaded(Drawing::Load);
-    let said = read(&picture(&state));
+    let said = read(&render_stage_replacement(&state));
     assert!(said.contains("150 requests/s 0 retries/s") && said.contains("capacity 200/s"), "{said}");
-    (0..2).for_each(|id| assert!(state.act(Action::Pause(ProcessId(id).into()))));
+    (0..2).for_each(|id| assert!(state.apply_action(Action::Pause(ProcessId(id).into()))));
     state.seek(ms(10_000));
-    let said = read(&picture(&state));
+    let said = read(&render_stage_replacement(&state));
     assert!(said.contains("150 retries/s 0 in time/s") && said.contains("timed out"), "{said}");
 }
 
 #[test]
 fn machines_in_turn_get_equal_shares() {
-    assert!(read(&picture(&loaded(Drawing::Traffic))).ends_with("A 50% 0 waiting B 50% 0 waiting"));
+    assert!(read(&render_stage_replacement(&loaded(Drawing::Traffic))).ends_with("A 50% 0 waiting B 50% 0 waiting"));
     assert_eq!([999, 1_007, 2_000_030].map(with_thousands_separators), ["999", "1,007", "2,000,030"]);
 }
 
@@ -90,7 +90,7 @@ fn a_response_time_is_divided_into_the_messages_that_it_waited_for() {
     let state = deposed_leader_lab();
     let hops = |at| {
         state.seek(ms(at));
-        latencies::latencies(&state).0.matches("in-transit").count()
+        latencies::render_latency_bars(&state).0.matches("in-transit").count()
     };
     assert_eq!([hops(400), hops(900)], [0, 4], "to the leader, to a follower, and both ways back");
 }
@@ -99,7 +99,7 @@ fn a_response_time_is_divided_into_the_messages_that_it_waited_for() {
 fn response_times_are_drawn_against_the_deadline_of_a_challenge() {
     let state = deposed_leader_lab();
     state.seek(ms(900));
-    assert!(!latencies::latencies(&state).0.contains("<line"));
+    assert!(!latencies::render_latency_bars(&state).0.contains("<line"));
     let (since, at_most) = (SpanText(Span::ZERO), Some(SpanText(Span::from_millis(20))));
     let goal = Goal::Reach(Predicate::Took { percent: 50, since, of: None, at_least: None, at_most });
     state.start_challenge(Some(Challenge {
@@ -110,7 +110,7 @@ fn response_times_are_drawn_against_the_deadline_of_a_challenge() {
         solution: Vec::new(),
         settings: Vec::new(),
     }));
-    let drawn = latencies::latencies(&state);
+    let drawn = latencies::render_latency_bars(&state);
     assert!(drawn.0.contains("<line") && read(&drawn).contains("goal: 20 ms"), "{}", drawn.0);
 }
 
@@ -119,6 +119,6 @@ fn response_times_keep_their_scale_when_a_setting_makes_them_shorter() {
     let state = course_lab("wait-for-all");
     state.set_setting("backup.ack", "one").unwrap();
     state.seek(ms(4_170));
-    let drawn = latencies::latencies(&state).0;
+    let drawn = latencies::render_latency_bars(&state).0;
     assert!(drawn.contains(&format!("<rect width=\"{}\"", Percent(40.0 / 280.0).render().0)), "{drawn}");
 }

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::view::Status;
 use reactive_graph::prelude::*;
 
-use super::{machine, rate_per_second, with_thousands_separators};
+use super::{rate_per_second, render_machine_button, with_thousands_separators};
 use crate::dom::number::Percent;
 use crate::lab::state::LabState;
 
@@ -13,7 +13,7 @@ const OVER: usize = 20;
 /// The most machines shown.
 const ROWS: usize = 10;
 
-pub(super) fn traffic(state: &LabState) -> Markup {
+pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (measured, work) = (state.with_run(|run| run.metrics()).unwrap_or_default().nodes, state.server_requests());
     let calls: Vec<u32> =
@@ -21,7 +21,7 @@ pub(super) fn traffic(state: &LabState) -> Markup {
     let can: Vec<Option<u32>> =
         state.scenario.with(|run| measured.iter().map(|node| run.protocol.node_capacity_rps(node.id)).collect());
     let most = calls.iter().chain(can.iter().flatten()).max().copied().unwrap_or(0);
-    let whole = crate::panels::charts::round_up(i64::from(most) + 1) as f32;
+    let whole = crate::panels::charts::round_up_to_nice(i64::from(most) + 1) as f32;
     let peers = |nth: usize| {
         (0..measured.len())
             .filter(|other| measured[*other].peer_group_id == measured[nth].peer_group_id)
@@ -35,7 +35,7 @@ pub(super) fn traffic(state: &LabState) -> Markup {
                 @let all = peers.iter().map(|peer| calls[*peer]).sum::<u32>().max(1);
                 @let queue = work.iter().find(|one| one.server == node.id).map(|one| one.queued).unwrap_or_default();
                 li data-traffic=(node.name) {
-                    (machine(state, node))
+                    (render_machine_button(state, node))
                     svg.bar-svg aria-hidden="true" {
                         rect width=(Percent(calls[nth] as f32 / whole)) height="100%" {}
                         @if let Some(at) = can[nth].map(|can| Percent(can as f32 / whole)) {

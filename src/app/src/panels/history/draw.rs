@@ -36,13 +36,13 @@ impl PictureWidth {
     }
 
     /// Converts a time to an x.
-    fn x(self, until: u32, at: u32) -> f32 {
+    fn x_at_time(self, until: u32, at: u32) -> f32 {
         LEFT + (self.px() - LEFT - RIGHT) * at as f32 / until.max(1) as f32
     }
 
     /// Converts an x to a time.
     #[cfg(any(feature = "csr", test))]
-    pub(crate) fn time_at(self, until: u32, x: f32) -> u32 {
+    pub(crate) fn time_at_x(self, until: u32, x: f32) -> u32 {
         let part = ((x - LEFT) / (self.px() - LEFT - RIGHT)).clamp(0.0, 1.0);
         (part * until as f32).round() as u32
     }
@@ -65,13 +65,13 @@ impl HistoryPicture<'_> {
     pub(crate) fn draw(&self, width: PictureWidth, class: &str) -> Markup {
         let lanes = self.board.processes.len();
         let foot = TOP + LANE * lanes as f32 - LANE / 2.0 + 8.0;
-        let (left, right) = (width.x(1, 0), width.x(1, 1));
-        let label = if self.is_editable { "Operations" } else { &*self.history_text() };
+        let (left, right) = (width.x_at_time(1, 0), width.x_at_time(1, 1));
+        let label = if self.is_editable { "Operations" } else { &*self.history_description() };
         html! {
             svg.board-svg.(class) translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 22.0)) } role=(if self.is_editable { "group" } else { "img" }) aria-label=(label) {
                 g {
                     @if let Some((from, to)) = self.verdicts.conflict_span {
-                        @let (x, end) = (width.x(self.board.until, from), width.x(self.board.until, to));
+                        @let (x, end) = (width.x_at_time(self.board.until, from), width.x_at_time(self.board.until, to));
                         rect.misfit-window x=(Coord(x)) y="2" width=(Coord(end - x)) height=(Coord(foot - 2.0)) {}
                         path.misfit-edge d={ "M" (Coord(x)) " 2V" (Coord(foot)) "M" (Coord(end)) " 2V" (Coord(foot)) } {}
                     }
@@ -84,19 +84,19 @@ impl HistoryPicture<'_> {
                 }
                 path.board-time d={ "M" (Coord(left)) " " (Coord(foot)) "H" (Coord(right)) "m-6-4l6 4l-6 4" } {}
                 text.board-n x=(Coord(right - 2.0)) y=(Coord(foot + 16.0)) text-anchor="end" aria-hidden="true" { "time" }
-                path.board-found d=(self.reads_from_arrows(width).d()) {}
-                path.board-pins d=(self.linearization_pins(width, foot).d()) {}
-                @for place in 0..self.operations.len() { (self.operation_bar(place, width)) }
+                path.board-found d=(self.reads_from_arrows_path(width).d_attribute()) {}
+                path.board-pins d=(self.linearization_pins_path(width, foot).d_attribute()) {}
+                @for place in 0..self.operations.len() { (self.draw_operation_bar(place, width)) }
             }
         }
     }
 
     /// Returns an arrow to each read from the write that it saw, if that is unique and in another lane.
-    fn reads_from_arrows(&self, width: PictureWidth) -> Path {
+    fn reads_from_arrows_path(&self, width: PictureWidth) -> Path {
         let until = self.board.until;
         let spot = |act: &Act, side: f32| {
             (
-                width.x(2 * until, act.from + act.to.unwrap_or(until)),
+                width.x_at_time(2 * until, act.from + act.to.unwrap_or(until)),
                 TOP + LANE * f32::from(act.by) + side * (HALF + 1.0),
             )
         };
@@ -121,13 +121,14 @@ impl HistoryPicture<'_> {
     }
 
     /// Returns a pin at each linearization point, and its tick on the time axis.
-    fn linearization_pins(&self, width: PictureWidth, foot: f32) -> Path {
+    fn linearization_pins_path(&self, width: PictureWidth, foot: f32) -> Path {
         let until = self.board.until;
         let mut path = Path::default();
         for (place, at) in
             if self.verdicts.is_linearizable { linearization_points(self.operations, until) } else { Vec::new() }
         {
-            let (x, y) = (width.x(until * 10, (at * 10.0) as u32), TOP + LANE * f32::from(self.operations[place].by));
+            let (x, y) =
+                (width.x_at_time(until * 10, (at * 10.0) as u32), TOP + LANE * f32::from(self.operations[place].by));
             path.circle(x, y - HALF - 8.0, 3.0)
                 .move_to(x, y - HALF - 5.0)
                 .vertical_to(y + HALF + 7.0)
@@ -137,22 +138,47 @@ impl HistoryPicture<'_> {
         path
     }
 
-    fn operation_bar(&self, place: usize, width: PictureWidth) -> Markup {
+    fn draw_operation_bar(&self, place: usize, width: PictureWidth) -> Markup {
         let act = &self.operations[place];
         let y = TOP + LANE * f32::from(act.by);
-        let (x, end) =
-            (width.x(self.board.until, act.from), width.x(self.board.until, act.to.unwrap_or(self.board.until)));
+        let (x, end) = (
+            width.x_at_time(self.board.until, act.from),
+            width.x_at_time(self.board.until, act.to.unwrap_or(self.board.until)),
+        );
         let several = self.operations.iter().any(|other| other.does.key != self.operations[0].does.key);
         let fits = |text: &str| text.chars().count() as f32 * LETTER + 10.0 <= end - x;
-        let text = ["nothing", "–"].map(|nothing| bar_label(act, several, nothing)).into_iter().find(|text| fits(text));
+        let text =
+            ["nothing", "–"].map(|nothing| bar_label_text(act, several, nothing)).into_iter().find(|text| fits(text));
         // The hollow bar already marks a read.
-        let text = text
-            .or_else(|| Some(bar_label(act, true, "–").replace("read", "").replace(' ', "")).filter(|text| fits(text)));
+        let text = text.or_else(|| {
+            Some(bar_label_text(act, true, "–").replace("read", "").replace(' ', "")).filter(|text| fits(text))
+        });
         let room = text.is_some();
-        let text = text.unwrap_or_else(|| bar_label(act, several, "–"));
+        let text = text.unwrap_or_else(|| bar_label_text(act, several, "–"));
         let edge = match act.to {
-            Some(_) => ["M", &at(x), " ", &at(y - HALF), "H", &at(end), "v30H", &at(x), "z"].concat(),
-            None => ["M", &at(end), " ", &at(y - HALF), "H", &at(x), "v30H", &at(end)].concat(),
+            Some(_) => [
+                "M",
+                &format_coord(x),
+                " ",
+                &format_coord(y - HALF),
+                "H",
+                &format_coord(end),
+                "v30H",
+                &format_coord(x),
+                "z",
+            ]
+            .concat(),
+            None => [
+                "M",
+                &format_coord(end),
+                " ",
+                &format_coord(y - HALF),
+                "H",
+                &format_coord(x),
+                "v30H",
+                &format_coord(end),
+            ]
+            .concat(),
         };
         let core = self.verdicts.conflicting_ops.contains(&place);
         let picked = self.selected == Some(place);
@@ -161,7 +187,7 @@ impl HistoryPicture<'_> {
         html! {
             g.hop.is-write[act.does.writes].is-open[act.to.is_none()].is-picked[picked] data-act=(place) tabindex=[self.is_editable.then_some("0")]
                 role=[self.is_editable.then_some("button")] aria-pressed=[self.is_editable.then_some(if picked { "true" } else { "false" })]
-                aria-label=[self.is_editable.then(|| [self.operation_text(place).as_str(), ": ", &text, if act.to.is_none() { " ?" } else { "" }].concat())] {
+                aria-label=[self.is_editable.then(|| [self.operation_description(place).as_str(), ": ", &text, if act.to.is_none() { " ?" } else { "" }].concat())] {
                 @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - REACH)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * REACH)) {} }
                 path.hop-box d=(edge) {}
                 g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - HALF - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * HALF + 8.0)) {} } }
@@ -170,7 +196,7 @@ impl HistoryPicture<'_> {
                 g { @if act.to.is_none() { text.hop-text.is-asking x=(Coord(end - 12.0)) y=(Coord(y + 4.5)) { "?" } } }
                 @if self.is_editable {
                     rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - HALF - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * HALF + 14.0)) {}
-                    g { @if picked { path.hop-brackets d=(selection_brackets(x - 7.0, y - HALF - 7.0, end + 7.0, y + HALF + 7.0)) {} } }
+                    g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - HALF - 7.0, end + 7.0, y + HALF + 7.0)) {} } }
                     rect.hop-grip data-grip="from" x=(Coord(x - 30.0)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
                     rect.hop-grip data-grip="to" x=(Coord(end - inner)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
                 }
@@ -179,7 +205,7 @@ impl HistoryPicture<'_> {
     }
 
     /// Describes an operation.
-    fn operation_text(&self, place: usize) -> String {
+    fn operation_description(&self, place: usize) -> String {
         let act = &self.operations[place];
         let who = self.board.processes.get(usize::from(act.by)).map_or("", String::as_str);
         let value = if act.does.value.is_empty() { "nothing" } else { &act.does.value };
@@ -198,16 +224,16 @@ impl HistoryPicture<'_> {
     }
 
     /// Describes the whole history.
-    fn history_text(&self) -> String {
+    fn history_description(&self) -> String {
         let mut all: Vec<usize> = (0..self.operations.len()).collect();
         all.sort_by_key(|&place| (self.operations[place].from, place));
-        let each: Vec<String> = all.into_iter().map(|place| self.operation_text(place)).collect();
+        let each: Vec<String> = all.into_iter().map(|place| self.operation_description(place)).collect();
         if each.is_empty() { "No operation yet.".to_owned() } else { [&*each.join(". "), "."].concat() }
     }
 }
 
 /// Returns a bar's label. `nothing` is the text for an empty value.
-fn bar_label(act: &Act, several: bool, nothing: &str) -> String {
+fn bar_label_text(act: &Act, several: bool, nothing: &str) -> String {
     let does = &act.does;
     let value = if does.value.is_empty() { nothing } else { &does.value };
     match (does.writes, act.to, several) {
@@ -220,8 +246,8 @@ fn bar_label(act: &Act, several: bool, nothing: &str) -> String {
 }
 
 /// Returns the path of a selection's corners.
-fn selection_brackets(left: f32, top: f32, right: f32, bottom: f32) -> String {
-    let corner = |x: f32, y: f32, strokes: &str| ["M", &at(x), " ", &at(y), strokes].concat();
+fn selection_brackets_path(left: f32, top: f32, right: f32, bottom: f32) -> String {
+    let corner = |x: f32, y: f32, strokes: &str| ["M", &format_coord(x), " ", &format_coord(y), strokes].concat();
     [
         corner(left, top + 7.0, "v-7h7"),
         corner(right - 7.0, top, "h7v7"),
@@ -231,7 +257,7 @@ fn selection_brackets(left: f32, top: f32, right: f32, bottom: f32) -> String {
     .concat()
 }
 
-fn at(x: f32) -> String {
+fn format_coord(x: f32) -> String {
     Coord(x).to_string()
 }
 
@@ -243,7 +269,7 @@ mod tests {
     fn a_place_is_the_moment_that_stands_there() {
         for width in [PictureWidth::Column, PictureWidth::Narrow] {
             for at in [0, 1, 37, 99, 100] {
-                assert_eq!(width.time_at(100, width.x(100, at)), at);
+                assert_eq!(width.time_at_x(100, width.x_at_time(100, at)), at);
             }
         }
     }

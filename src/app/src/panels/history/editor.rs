@@ -54,7 +54,7 @@ impl HistoryEditor {
     }
 
     /// Makes a change as one undo step.
-    pub(crate) fn undoable(&mut self, how: impl FnOnce(&mut Self)) {
+    pub(crate) fn apply_undoable_change(&mut self, how: impl FnOnce(&mut Self)) {
         let before = self.operations.clone();
         how(self);
         self.push_undo(before);
@@ -69,34 +69,34 @@ impl HistoryEditor {
     }
 
     pub(crate) fn reset(&mut self) {
-        self.undoable(|editor| editor.operations.clone_from(&editor.board.acts));
+        self.apply_undoable_change(|editor| editor.operations.clone_from(&editor.board.acts));
         (self.selected, self.shows_solution) = (None, false);
     }
 
     /// Replaces the operations, and selects the first that differs from the lesson's.
-    pub(crate) fn replace(&mut self, acts: Vec<Act>) {
+    pub(crate) fn replace_operations(&mut self, acts: Vec<Act>) {
         self.selected = acts.iter().zip(&self.board.acts).position(|(new, own)| new != own);
-        self.undoable(|editor| editor.operations = acts);
+        self.apply_undoable_change(|editor| editor.operations = acts);
     }
 
     /// Returns the keys in use, and an unused one.
     pub(crate) fn key_choices(&self) -> Vec<String> {
-        let mut keys = self.used_values(|does| &does.key);
+        let mut keys = self.used_keys_or_values(|does| &does.key);
         keys.extend(["x", "y", "z"].map(str::to_owned).into_iter().find(|key| !keys.contains(key)));
         keys
     }
 
     /// Returns the values in use, an unused one and, for a read, the empty value.
     pub(crate) fn value_choices(&self) -> Vec<String> {
-        let mut values = self.used_values(|does| &does.value);
-        values.extend(Some(self.next_value()).filter(|next| !values.contains(next)));
+        let mut values = self.used_keys_or_values(|does| &does.value);
+        values.extend(Some(self.lowest_unused_value()).filter(|next| !values.contains(next)));
         if self.selected.and_then(|place| self.operations.get(place)).is_none_or(|act| !act.does.writes) {
             values.insert(0, String::new());
         }
         values
     }
 
-    fn used_values(&self, word: fn(&Does) -> &String) -> Vec<String> {
+    fn used_keys_or_values(&self, word: fn(&Does) -> &String) -> Vec<String> {
         let mut words = Vec::new();
         for word in self.board.acts.iter().chain(&self.operations).map(|act| word(&act.does)) {
             if !word.is_empty() && !words.contains(word) {
@@ -110,34 +110,36 @@ impl HistoryEditor {
     pub(crate) fn show_solution(&mut self) {
         if let Some(aim) = &self.board.aim {
             let solution = aim.solution.clone();
-            self.undoable(|editor| editor.operations = solution);
+            self.apply_undoable_change(|editor| editor.operations = solution);
             (self.selected, self.shows_solution) = (None, true);
         }
     }
 
     /// Returns an operation's end time, or `board.until` if it is unanswered.
-    fn operation_end(&self, act: &Act) -> u32 {
+    fn operation_end_time(&self, act: &Act) -> u32 {
         act.to.unwrap_or(self.board.until)
     }
 
     /// Returns the interval between an operation's neighbours in its lane.
-    fn free_interval(&self, place: usize) -> (u32, u32) {
+    fn interval_between_neighbours(&self, place: usize) -> (u32, u32) {
         let act = &self.operations[place];
         let others = || self.operations.iter().enumerate().filter(|(n, other)| *n != place && other.by == act.by);
-        let low =
-            others().filter(|(_, other)| other.from < act.from).map(|(_, other)| self.operation_end(other) + 1).max();
+        let low = others()
+            .filter(|(_, other)| other.from < act.from)
+            .map(|(_, other)| self.operation_end_time(other) + 1)
+            .max();
         let high =
             others().filter(|(_, other)| other.from > act.from).map(|(_, other)| other.from.saturating_sub(1)).min();
         (low.unwrap_or(0), high.unwrap_or(self.board.until))
     }
 
     /// Moves an operation or one of its ends to a time, as far as there is room.
-    pub(crate) fn drag(&mut self, place: usize, grip: DragHandle, to: u32) {
+    pub(crate) fn drag_operation(&mut self, place: usize, grip: DragHandle, to: u32) {
         if place >= self.operations.len() {
             return;
         }
-        let (low, high) = self.free_interval(place);
-        let end = self.operation_end(&self.operations[place]);
+        let (low, high) = self.interval_between_neighbours(place);
+        let end = self.operation_end_time(&self.operations[place]);
         let act = &mut self.operations[place];
         match (grip, act.to) {
             (DragHandle::Whole, Some(_)) => {
@@ -151,17 +153,17 @@ impl HistoryEditor {
     }
 
     /// Moves an operation or one end by `steps` fiftieths of the time axis.
-    pub(crate) fn nudge(&mut self, place: usize, grip: DragHandle, steps: i32) {
+    pub(crate) fn nudge_operation(&mut self, place: usize, grip: DragHandle, steps: i32) {
         let Some(act) = self.operations.get(place) else { return };
-        let now = if grip == DragHandle::To { self.operation_end(act) } else { act.from };
+        let now = if grip == DragHandle::To { self.operation_end_time(act) } else { act.from };
         let step = i32::try_from((self.board.until / 50).max(1)).unwrap_or(1);
         let to = i32::try_from(now).unwrap_or(0) + steps * step;
-        self.undoable(|editor| editor.drag(place, grip, u32::try_from(to).unwrap_or(0)));
+        self.apply_undoable_change(|editor| editor.drag_operation(place, grip, u32::try_from(to).unwrap_or(0)));
     }
 
     /// Sets whether an operation gets a response.
     pub(crate) fn set_answered(&mut self, place: usize, answered: bool) {
-        let (_, high) = self.free_interval(place);
+        let (_, high) = self.interval_between_neighbours(place);
         let until = self.board.until;
         let act = &mut self.operations[place];
         act.to = match answered {
@@ -178,23 +180,27 @@ impl HistoryEditor {
         let (key, value) = (word(&does.key), word(&does.value));
         let key = if key.is_empty() { self.operations[place].does.key.clone() } else { key };
         // A write needs a value.
-        let value = if does.writes && value.is_empty() { self.next_value() } else { value };
+        let value = if does.writes && value.is_empty() { self.lowest_unused_value() } else { value };
         self.operations[place].does = Does { writes: does.writes, key, value };
     }
 
     /// Returns the lowest unused number.
-    fn next_value(&self) -> String {
+    fn lowest_unused_value(&self) -> String {
         let used = |number: u32| self.operations.iter().any(|act| act.does.value == number.to_string());
         (1..).find(|&number| !used(number)).unwrap_or(1).to_string()
     }
 
     /// Adds an operation in a process's widest gap, or returns why it can't.
-    pub(crate) fn add(&mut self, by: u8, writes: bool) -> Result<(), &'static str> {
+    pub(crate) fn add_operation(&mut self, by: u8, writes: bool) -> Result<(), &'static str> {
         if self.operations.len() >= ACTS_MAX {
             return Err("There is no room for more operations.");
         }
-        let mut taken: Vec<(u32, u32)> =
-            self.operations.iter().filter(|act| act.by == by).map(|act| (act.from, self.operation_end(act))).collect();
+        let mut taken: Vec<(u32, u32)> = self
+            .operations
+            .iter()
+            .filter(|act| act.by == by)
+            .map(|act| (act.from, self.operation_end_time(act)))
+            .collect();
         taken.push((self.board.until + 1, self.board.until + 1));
         taken.sort_unstable();
         let mut widest = (0, 0);
@@ -212,16 +218,16 @@ impl HistoryEditor {
         let length = FRESH.min(room);
         let from = widest.0 + (room - length) / 2;
         let key = self.operations.last().map_or_else(|| "x".to_owned(), |act| act.does.key.clone());
-        let value = if writes { self.next_value() } else { String::new() };
+        let value = if writes { self.lowest_unused_value() } else { String::new() };
         let act = Act { by, does: Does { writes, key, value }, from, to: Some(from + length) };
-        self.undoable(|editor| editor.operations.push(act));
+        self.apply_undoable_change(|editor| editor.operations.push(act));
         self.selected = Some(self.operations.len() - 1);
         Ok(())
     }
 
-    pub(crate) fn remove(&mut self, place: usize) {
+    pub(crate) fn remove_operation(&mut self, place: usize) {
         if place < self.operations.len() {
-            self.undoable(|editor| drop(editor.operations.remove(place)));
+            self.apply_undoable_change(|editor| drop(editor.operations.remove(place)));
             self.selected = None;
         }
     }
@@ -269,7 +275,7 @@ mod tests {
         ];
         for (place, grip, to, expected) in cases {
             let mut editor = editor();
-            editor.drag(place, grip, to);
+            editor.drag_operation(place, grip, to);
             assert_eq!(span(&editor, place), expected, "{place} {grip:?} to {to}");
         }
     }
@@ -277,16 +283,16 @@ mod tests {
     #[test]
     fn changes_are_taken_back_one_by_one() {
         let mut editor = editor();
-        editor.nudge(0, DragHandle::Whole, 1);
-        editor.nudge(0, DragHandle::To, -1);
+        editor.nudge_operation(0, DragHandle::Whole, 1);
+        editor.nudge_operation(0, DragHandle::To, -1);
         assert_eq!(span(&editor, 0), (12, Some(30)));
         editor.undo();
         assert_eq!(span(&editor, 0), (12, Some(32)));
         editor.undo();
         assert!(editor.is_unchanged() && !editor.can_undo());
-        editor.nudge(0, DragHandle::Whole, -5);
+        editor.nudge_operation(0, DragHandle::Whole, -5);
         assert_eq!(span(&editor, 0), (0, Some(20)));
-        editor.nudge(0, DragHandle::Whole, -5);
+        editor.nudge_operation(0, DragHandle::Whole, -5);
         editor.reset();
         editor.undo();
         assert_eq!(span(&editor, 0), (0, Some(20)), "what changed nothing is not kept");
@@ -299,21 +305,21 @@ mod tests {
         assert_eq!(span(&editor, 0).1, Some(30), "it goes on");
         editor.set_answered(1, false);
         assert_eq!(span(&editor, 1), (50, None));
-        editor.drag(1, DragHandle::Whole, 90);
+        editor.drag_operation(1, DragHandle::Whole, 90);
         assert_eq!(span(&editor, 1), (90, None));
-        editor.drag(1, DragHandle::To, 95);
+        editor.drag_operation(1, DragHandle::To, 95);
         assert_eq!(span(&editor, 1), (90, Some(95)), "to drag its end is to answer it");
     }
 
     #[test]
     fn a_new_operation_goes_where_there_is_most_room() {
         let mut editor = editor();
-        editor.add(1, true).unwrap();
+        editor.add_operation(1, true).unwrap();
         assert_eq!((span(&editor, 3), editor.operations[3].does.value.as_str()), ((60, Some(80)), "2"));
         assert_eq!(editor.selected, Some(3));
-        editor.remove(3);
+        editor.remove_operation(3);
         assert_eq!((editor.operations.len(), editor.selected), (3, None));
-        while editor.add(1, false).is_ok() {}
+        while editor.add_operation(1, false).is_ok() {}
         let mut spans: Vec<_> =
             editor.operations.iter().filter(|act| act.by == 1).map(|act| (act.from, act.to)).collect();
         spans.sort_unstable();

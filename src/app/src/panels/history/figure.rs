@@ -4,16 +4,16 @@ use lesson::board::{self, Aim, Board};
 use maud::{Markup, html};
 
 use super::draw::{HistoryPicture, PictureWidth};
-use super::verdicts::{Verdicts, goals, verdict_list};
+use super::verdicts::{Verdicts, render_goals, render_verdict_list};
 use crate::dom::icon::icon;
 use crate::stage::words;
 
 /// Renders the figure, with the history encoded in `data-board` for the script that mounts it. If it answers a
 /// `question`, the verdicts are collapsed and the picture doesn't give them away.
 #[must_use]
-pub fn history_figure(board: &Board, question: Option<&str>) -> String {
+pub fn render_history_figure(board: &Board, question: Option<&str>) -> String {
     let verdicts = Verdicts::judge(board, &board.acts);
-    let told = verdict_list(&verdicts, &board.processes);
+    let told = render_verdict_list(&verdicts, &board.processes);
     let verdicts = if question.is_some() { verdicts.without_highlights() } else { verdicts };
     let picture =
         HistoryPicture { board, operations: &board.acts, verdicts: &verdicts, selected: None, is_editable: false };
@@ -24,13 +24,13 @@ pub fn history_figure(board: &Board, question: Option<&str>) -> String {
             div.plate-head {
                 // A history from a reader's file has no number, and no address to link to.
                 @if !board.number.is_empty() { span.plate-no { "Lab " (board.number.replace('-', "·")) } }
-                p.plate-title id={ (id) "-title" } { @if board.number.is_empty() { (board.title) } @else { (words::self_link(id, &board.title)) } }
+                p.plate-title id={ (id) "-title" } { @if board.number.is_empty() { (board.title) } @else { (words::render_self_link(id, &board.title)) } }
                 div.plate-acts.needs-script {
                     button.btn.is-quiet type="button" data-do="board-undo" disabled { "Undo" }
                     button.btn.is-quiet type="button" data-do="board-reset" disabled { (icon("reset")) "Start again" }
                 }
             }
-            @if let Some(aim) = &board.aim { p.trial { (words::caption(&aim.goal)) " " b data-part="board-passed" {} } }
+            @if let Some(aim) = &board.aim { p.trial { (words::render_caption(&aim.goal)) " " b data-part="board-passed" {} } }
             div.board-picture data-part="board-picture" {
                 (picture.draw(PictureWidth::Column, "only-wide"))
                 (picture.draw(PictureWidth::Narrow, "only-narrow"))
@@ -41,16 +41,16 @@ pub fn history_figure(board: &Board, question: Option<&str>) -> String {
                 Some(question) => details.board-judge data-asked=(question) { summary { "The verdicts" } (verdicts) },
                 None => (verdicts),
             }
-            (form_placeholder(board))
+            (render_form_placeholder(board))
             p.vh role="status" aria-live="polite" data-part="board-heard" {}
-            figcaption { "At the start: " (words::caption(&board.caption)) }
+            figcaption { "At the start: " (words::render_caption(&board.caption)) }
         }
     };
     figure.into_string()
 }
 
 /// The disabled form, which holds the place of the one in `components::history_editor` so that the page doesn't shift.
-fn form_placeholder(board: &Board) -> Markup {
+fn render_form_placeholder(board: &Board) -> Markup {
     let id = &board.id;
     html! {
         div.board-tools.needs-script {
@@ -79,15 +79,15 @@ fn form_placeholder(board: &Board) -> Markup {
 
 /// Renders the challenge's goals and hints.
 #[must_use]
-pub fn challenge(board: &Board, aim: &Aim, number: &str) -> String {
+pub fn render_challenge(board: &Board, aim: &Aim, number: &str) -> String {
     let title = [&*board.id, "-challenge"].concat();
     let operations = if aim.operations == 1 { "operation" } else { "operations" };
     let section = html! {
         section.challenge aria-labelledby=(title) data-challenge=(board.id) {
             p.challenge-k { "Challenge " (number) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
             div {
-                h3 id=(title) { a href={ "#" (title) } { (words::caption(&aim.goal)) } }
-                ul.goals data-part="goals" { (goals(board, &board.acts)) }
+                h3 id=(title) { a href={ "#" (title) } { (words::render_caption(&aim.goal)) } }
+                ul.goals data-part="goals" { (render_goals(board, &board.acts)) }
                 p.challenge-verdict data-part="verdict" role="status" {}
                 div.challenge-do.needs-script {
                     a.btn.is-main href={ "#" (board.id) } { "To the lab" }
@@ -97,7 +97,7 @@ pub fn challenge(board: &Board, aim: &Aim, number: &str) -> String {
             div.side {
                 p { "Use at most " (aim.operations) " " (operations) "." }
                 @for (i, hint) in aim.hints.iter().enumerate() {
-                    div.hint { details { summary { "Hint " (i + 1) " of " (aim.hints.len()) } p { (words::caption(hint)) } } }
+                    div.hint { details { summary { "Hint " (i + 1) " of " (aim.hints.len()) } p { (words::render_caption(hint)) } } }
                 }
             }
         }
@@ -129,15 +129,15 @@ mod tests {
     fn the_answer_to_a_question_is_shut_and_not_given_away() {
         let mut board = board();
         board.acts[1].to = Some(70);
-        assert!(history_figure(&board, None).contains("misfit-op"));
-        let html = history_figure(&board, Some("which-model"));
+        assert!(render_history_figure(&board, None).contains("misfit-op"));
+        let html = render_history_figure(&board, Some("which-model"));
         assert!(html.contains("<details class=\"board-judge\" data-asked=\"which-model\"><summary>"));
         assert!(!html.contains("misfit") && !html.contains("can’t be ordered"), "{html}");
     }
 
     #[test]
     fn a_plate_reads_without_a_script_and_holds_its_history() {
-        let html = history_figure(&board(), None);
+        let html = render_history_figure(&board(), None);
         if let Ok(dir) = std::env::var("POSTERS") {
             std::fs::write(format!("{dir}/history.html"), &html).unwrap();
         }

@@ -30,12 +30,12 @@ struct PlacedBar<'a> {
 }
 
 /// Shortens a text to `max` characters, with an ellipsis.
-pub(crate) fn truncate(text: &str, max: usize) -> String {
+pub(crate) fn truncate_with_ellipsis(text: &str, max: usize) -> String {
     if text.chars().nth(max).is_some() { text.chars().take(max - 1).chain(['…']).collect() } else { text.to_owned() }
 }
 
 /// Places bars in the order of their events, each as wide as its label. Returns them, and their total width.
-fn pack(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>, f32) {
+fn pack_bars(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>, f32) {
     let mut events: Vec<_> =
         bars.iter().enumerate().flat_map(|(nth, bar)| [(bar.from, nth, false), (bar.to, nth, true)]).collect();
     events.sort_unstable();
@@ -54,7 +54,7 @@ fn pack(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>, f32)
 }
 
 /// Places the required bars, and as much context as fits. Only required bars can make it wider than `room`.
-fn lay_out<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -> (Vec<PlacedBar<'a>>, f32) {
+fn lay_out_bars<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -> (Vec<PlacedBar<'a>>, f32) {
     let mut bars: Vec<&Bar> = all.iter().filter(|bar| bar.role != Role::Near).collect();
     for bar in &all[bars.len()..] {
         let lanes = lane_names(bars.iter().copied());
@@ -62,12 +62,12 @@ fn lay_out<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -> (Ve
             continue;
         }
         bars.push(bar);
-        if bars.len() > 1 && pack(&bars, label).1 > FILL * room {
+        if bars.len() > 1 && pack_bars(&bars, label).1 > FILL * room {
             bars.pop();
             break;
         }
     }
-    let (spans, width) = pack(&bars, label);
+    let (spans, width) = pack_bars(&bars, label);
     let stretch = (room / width).max(1.0);
     let placed = bars.into_iter().zip(spans).map(|(bar, (from, to))| PlacedBar {
         bar,
@@ -92,7 +92,7 @@ pub(crate) fn client_number(name: &str) -> Option<&str> {
 }
 
 /// Draws a history for a width of `room` px.
-pub(crate) fn file_picture(Judged { strip, bars, size, core, .. }: &Judged, room: f32) -> Markup {
+pub(crate) fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: f32) -> Markup {
     let (has_keys, is_narrow) = (bars.iter().any(|bar| bar.key != bars[0].key), room < 600.0);
     let label = |bar: &Bar| {
         // Solid and hollow bars already show the type.
@@ -102,12 +102,16 @@ pub(crate) fn file_picture(Judged { strip, bars, size, core, .. }: &Judged, room
             .or(bar.what.strip_prefix("write "))
             .filter(|_| is_narrow)
             .unwrap_or(&bar.what);
-        let key = if has_keys { truncate(bar.key.as_deref().unwrap_or_default(), 12) + ": " } else { String::new() };
-        truncate(&(key + what), if is_narrow { 18 } else { 44 })
+        let key = if has_keys {
+            truncate_with_ellipsis(bar.key.as_deref().unwrap_or_default(), 12) + ": "
+        } else {
+            String::new()
+        };
+        truncate_with_ellipsis(&(key + what), if is_narrow { 18 } else { 44 })
     };
     let left = 18.0 + 8.0 * bars.iter().map(|bar| bar.who.chars().count().min(NAME_MAX)).max().unwrap_or(0) as f32;
     let strip_width = room - left - RIGHT;
-    let (placed, width) = lay_out(bars, &label, strip_width);
+    let (placed, width) = lay_out_bars(bars, &label, strip_width);
     let names = lane_names(placed.iter().map(|one| one.bar));
     let (right, foot) = (left + width, STRIP_LANE * (strip.lanes.len() + 1) as f32 + 2.0);
     let (top, bottom) = (foot + GAP, foot + GAP + 4.0 + LANE * names.len() as f32);
@@ -134,7 +138,7 @@ pub(crate) fn file_picture(Judged { strip, bars, size, core, .. }: &Judged, room
                 path.misfit-edge d={ @for x in [from, to] { "M" (Coord(x)) " " (Coord(top)) "V" (Coord(bottom)) } } {}
             }
             @for who in &names {
-                @let name = truncate(who, NAME_MAX);
+                @let name = truncate_with_ellipsis(who, NAME_MAX);
                 text.judged-name x="1" y=(Coord(lane_y(who) + 5.0)) { @match client_number(&name) { Some(number) => { "C" tspan dy="3" { (number) } }, None => (name) } }
                 path.board-lane d={ "M" (Coord(left)) " " (Coord(lane_y(who))) "H" (Coord(right)) } {}
             }
@@ -158,7 +162,7 @@ fn draw_bar(
     };
     html! {
         g.hop.is-write[bar.writes].is-open[bar.open].is-aside[has_conflict && bar.role == Role::Near] data-role=(role) {
-            title { (truncate(&format!("Line {}: {} {}", bar.line, bar.who, bar.what), 300)) }
+            title { (truncate_with_ellipsis(&format!("Line {}: {} {}", bar.line, bar.who, bar.what), 300)) }
             @if bar.open { path.judged-open d={ "M" (Coord(x + width)) " " (Coord(y)) "H" (Coord(right)) } {} }
             rect.hop-box x=(Coord(x)) y=(Coord(y - HALF_BAR)) width=(Coord(width)) height=(Coord(2.0 * HALF_BAR)) {}
             @if bar.role == Role::Core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - HALF_BAR - 4.0)) width=(Coord(width + 8.0)) height=(Coord(2.0 * HALF_BAR + 8.0)) {} }
@@ -179,12 +183,12 @@ mod tests {
     fn bars_keep_the_order_of_their_events_and_context_is_left_out_first() {
         let bars = [bar("C10", 0, 2, Role::Core), bar("C2", 1, 3, Role::Core), bar("C2", 4, 5, Role::Near)];
         let label = |bar: &Bar| bar.what.clone();
-        let (wide, width) = lay_out(&bars, &label, 600.0);
+        let (wide, width) = lay_out_bars(&bars, &label, 600.0);
         assert!(
             [wide[0].from, wide[1].from, wide[0].to, wide[1].to, wide[2].from, wide[2].to].is_sorted_by(|a, b| a < b)
         );
         assert!((width - 600.0).abs() < 0.01);
-        let (narrow, width) = lay_out(&bars, &label, 40.0);
+        let (narrow, width) = lay_out_bars(&bars, &label, 40.0);
         assert!(narrow.len() == 2 && width > 40.0, "what can't be ordered is always drawn");
         assert_eq!(lane_names(bars.iter()), ["C2", "C10"]);
     }

@@ -10,7 +10,7 @@ const TRIES: u32 = 20_000;
 /// An unanswered operation may be left out.
 pub(super) fn linearization_points(acts: &[Act], until: u32) -> Vec<(usize, f32)> {
     let (mut order, mut tries) = (Vec::new(), TRIES);
-    if !complete_order(acts, &mut order, &mut tries) {
+    if !try_complete_order(acts, &mut order, &mut tries) {
         return Vec::new();
     }
     let end = |place: &usize| acts[*place].to.unwrap_or(until) as f32;
@@ -27,7 +27,7 @@ pub(super) fn linearization_points(acts: &[Act], until: u32) -> Vec<(usize, f32)
 }
 
 /// Extends `order` by backtracking. Returns whether all answered operations fit.
-fn complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> bool {
+fn try_complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> bool {
     let left: Vec<usize> = (0..acts.len()).filter(|place| !order.contains(place)).collect();
     let Some(first_end) = left.iter().filter_map(|&place| acts[place].to).min() else { return true };
     for place in left {
@@ -37,7 +37,7 @@ fn complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> bool
         if fits && *from <= first_end && *tries > 0 {
             *tries -= 1;
             order.push(place);
-            if complete_order(acts, order, tries) {
+            if try_complete_order(acts, order, tries) {
                 return true;
             }
             order.pop();

@@ -22,7 +22,7 @@ pub(crate) struct Verdicts {
 }
 
 /// Returns a model's name.
-pub(crate) const fn title(level: Level) -> &'static str {
+pub(crate) const fn consistency_model_name(level: Level) -> &'static str {
     match level {
         Level::Linearizable => "Linearizable",
         Level::Sequential => "Sequential",
@@ -73,10 +73,10 @@ impl Verdicts {
     }
 
     /// Says which models hold and which don't, for screen readers.
-    pub(crate) fn announcement(&self) -> String {
+    pub(crate) fn screen_reader_text(&self) -> String {
         let named = |wanted: bool| {
             let rows = self.rows.iter().filter(|(_, holds, _)| *holds == Some(wanted));
-            rows.map(|(level, ..)| title(*level).to_lowercase()).collect::<Vec<_>>()
+            rows.map(|(level, ..)| consistency_model_name(*level).to_lowercase()).collect::<Vec<_>>()
         };
         let (yes, no) = (named(true), named(false));
         let said = |what: &str, models: &[String]| match models {
@@ -87,7 +87,7 @@ impl Verdicts {
     }
 }
 
-pub(crate) fn verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
+pub(crate) fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
     let strongest = verdicts.rows.iter().position(|(level, holds, _)| *holds == Some(true) && *level <= Level::Pram);
     // Explain the weakest failing model, because its violation breaks the stronger ones too.
     let telling = verdicts.rows.iter().take_while(|row| row.1 != Some(true)).count().checked_sub(1);
@@ -98,11 +98,11 @@ pub(crate) fn verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
                     Some(true) => (icon::icon("ok")),
                     _ => span.is-not aria-hidden="true" {},
                 }
-                b { (title(*level)) }
+                b { (consistency_model_name(*level)) }
                 span.board-says.vh {
                     @match holds {
                         Some(true) => "yes",
-                        Some(false) => { "no. " (words::with_styled_names(why, names)) }
+                        Some(false) => { "no. " (words::render_with_styled_names(why, names)) }
                         None => (why),
                     }
                 }
@@ -110,7 +110,7 @@ pub(crate) fn verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
         }
         li.board-why aria-hidden="true" {
             @if let Some((level, _, why)) = telling.map(|nth| &verdicts.rows[nth]) {
-                b { (title(*level)) " fails:" } " " (words::with_styled_names(why, names))
+                b { (consistency_model_name(*level)) " fails:" } " " (words::render_with_styled_names(why, names))
             } @else if verdicts.is_linearizable {
                 "The pins fit: from left to right, each read finds the latest write."
             }
@@ -119,7 +119,7 @@ pub(crate) fn verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
 }
 
 /// Lists the challenge's goals, and marks the reached ones.
-pub(crate) fn goals(board: &Board, acts: &[Act]) -> Markup {
+pub(crate) fn render_goals(board: &Board, acts: &[Act]) -> Markup {
     html! {
         @for goal in board.aim.iter().flat_map(|aim| aim.reached(&board.processes, acts)) {
             li.is-reached[goal.holds] {
@@ -152,12 +152,12 @@ mod tests {
         let verdicts = Verdicts::judge(&board, &board.acts);
         assert_eq!((verdicts.conflicting_ops.as_slice(), verdicts.conflict_span), ([0, 1].as_slice(), Some((0, 30))));
         assert_eq!(verdicts.rows[0].2, "B read nothing after A's write of 1 had returned.");
-        assert_eq!(verdicts.announcement(), "Holds: sequential. Does not hold: linearizable.");
-        let html = verdict_list(&verdicts, &board.processes).into_string();
+        assert_eq!(verdicts.screen_reader_text(), "Holds: sequential. Does not hold: linearizable.");
+        let html = render_verdict_list(&verdicts, &board.processes).into_string();
         assert!(html.contains("data-level=\"sequential\" data-holds=\"yes\""), "{html}");
         let fine = Verdicts::judge(&board, &board.acts[..1]);
         assert_eq!(
-            (fine.conflicting_ops.len(), fine.conflict_span, fine.announcement().as_str()),
+            (fine.conflicting_ops.len(), fine.conflict_span, fine.screen_reader_text().as_str()),
             (0, None, "Holds: linearizable and sequential.")
         );
     }

@@ -39,7 +39,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
     for (attempts, nth) in view.requests.iter().zip(0_u8..) {
         let y = top + pitch * (f32::from(nth) + 0.5);
         for attempt in attempts {
-            let (from, to) = (axis.x(attempt.from), axis.x(attempt.end.map_or(canvas.view.at, |(at, _)| at)));
+            let (from, to) =
+                (axis.x_at_time(attempt.from), axis.x_at_time(attempt.end.map_or(canvas.view.at, |(at, _)| at)));
             let path = match attempt.end {
                 Some((_, true)) => &mut succeeded,
                 Some((_, false)) => &mut aborted,
@@ -53,7 +54,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
         }
     }
     for (hue, d) in [("is-fault", aborted), ("t1", succeeded), ("t0", running)] {
-        canvas.add(&html! { path.attempts.(hue) d=(d) stroke-width=(Coord((pitch * 0.55).min(4.0))) {} });
+        canvas.add_markup(&html! { path.attempts.(hue) d=(d) stroke-width=(Coord((pitch * 0.55).min(4.0))) {} });
     }
     let half = view.requests.len() / 2;
     if let Some(end) = view.requests[..half]
@@ -62,12 +63,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
         .filter(|_| half >= 10 && last_commit.is_some_and(|(.., nth)| usize::from(nth) + 1 == view.requests.len()))
     {
         let (corner, tries) = (
-            point(axis.x(end.0), top + pitch * half as f32),
+            point(axis.x_at_time(end.0), top + pitch * half as f32),
             view.requests[..half].iter().map(Vec::len).sum::<usize>(),
         );
         canvas.line(
             "strand is-plain",
-            point(axis.x(view.requests[0][0].from) - 4.0, corner.y),
+            point(axis.x_at_time(view.requests[0][0].from) - 4.0, corner.y),
             point(corner.x + 16.0, corner.y),
         );
         let wordings = [
@@ -80,7 +81,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
     let first = view.requests.first().and_then(|attempts| attempts.last()?.end).map_or(Time::ZERO, |(at, _)| at);
     if let Some((at, tries, nth)) = last_commit {
         let tries = count_with_noun(tries as u64, "attempt");
-        let x = at.x.max(axis.x(canvas.view.at).min(at.x + 12.0)) + 10.0;
+        let x = at.x.max(axis.x_at_time(canvas.view.at).min(at.x + 12.0)) + 10.0;
         canvas.label(
             "strong",
             point(x, at.y.min(bottom - 7.0)),
@@ -88,7 +89,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &AttemptsView) {
             &[format!("request {}: {tries}", nth + 1), tries],
         );
         if at.y > top + 24.0 {
-            let x = axis.x(first) + (at.x - axis.x(first)) * 14.0 / (at.y - top) + 22.0;
+            let x = axis.x_at_time(first) + (at.x - axis.x_at_time(first)) * 14.0 / (at.y - top) + 22.0;
             let tries = count_with_noun(view.requests[0].len() as u64, "attempt");
             canvas.label("strong", point(x, top + 5.0), width - x, &[format!("request 1: {tries}")]);
         }

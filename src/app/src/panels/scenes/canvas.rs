@@ -65,19 +65,19 @@ impl<'a> Canvas<'a> {
         }
     }
 
-    pub(super) fn finish(self) -> Illustration {
+    pub(super) fn into_illustration(self) -> Illustration {
         let markup =
             ["<g class=\"illustration\"><g>", &self.shape_markup, "</g><g>", &self.text_markup, "</g></g>"].concat();
         Illustration { arrangement: self.arrangement, markup, legend_entries: self.legend_entries, overlay: &OVERLAY }
     }
 
     /// Returns the first value on a desk, and the second on a phone.
-    pub(super) const fn desk_or_phone(&self, desk: f32, phone: f32) -> f32 {
+    pub(super) const fn desktop_or_phone(&self, desk: f32, phone: f32) -> f32 {
         if self.is_narrow { phone } else { desk }
     }
 
     /// Returns a process's name, which for a person is the lesson's.
-    pub(super) fn name(&self, id: ProcessId) -> String {
+    pub(super) fn process_name(&self, id: ProcessId) -> String {
         self.state.lesson_text.stake.people.name_of(id).unwrap_or(&self.names[id.index()]).to_owned()
     }
 
@@ -86,12 +86,12 @@ impl<'a> Canvas<'a> {
         self.state.in_lesson_terms(text, &self.names)
     }
 
-    pub(super) fn add(&mut self, markup: &Markup) {
+    pub(super) fn add_markup(&mut self, markup: &Markup) {
         self.shape_markup.push_str(&markup.0);
     }
 
     pub(super) fn path(&mut self, class: &str, d: &str) {
-        self.add(&html! { path class=(class) d=(d) {} });
+        self.add_markup(&html! { path class=(class) d=(d) {} });
     }
 
     pub(super) fn line(&mut self, class: &str, from: Point, to: Point) {
@@ -101,16 +101,18 @@ impl<'a> Canvas<'a> {
     /// Draws a rectangle between two corners.
     pub(super) fn rect(&mut self, class: &str, from: Point, to: Point) {
         let (width, height) = ((to.x - from.x).max(0.0), (to.y - from.y).max(0.0));
-        self.add(&html! { rect class=(class) x=(Coord(from.x)) y=(Coord(from.y)) width=(Coord(width)) height=(Coord(height)) {} });
+        self.add_markup(&html! { rect class=(class) x=(Coord(from.x)) y=(Coord(from.y)) width=(Coord(width)) height=(Coord(height)) {} });
     }
 
     /// Draws a path that is written around the origin.
     pub(super) fn symbol(&mut self, class: &str, at: Point, d: &str) {
-        self.add(&html! { path class=(class) d=(d) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} });
+        self.add_markup(
+            &html! { path class=(class) d=(d) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} },
+        );
     }
 
     pub(super) fn dot(&mut self, class: &str, at: Point, radius: f32) {
-        self.add(&html! { circle class=(class) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius)) {} });
+        self.add_markup(&html! { circle class=(class) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius)) {} });
     }
 
     pub(super) fn cross(&mut self, at: Point) {
@@ -120,18 +122,18 @@ impl<'a> Canvas<'a> {
     /// Draws an arrow whose tip is at `to`.
     pub(super) fn arrow(&mut self, hue: &str, from: Point, to: Point) {
         self.line(&["strand ", hue].concat(), from, to.lerp(from, 6.0 / from.distance(to).max(6.0)));
-        self.arrowhead(hue, from, to);
+        self.draw_arrowhead(hue, from, to);
     }
 
     /// Draws the tip of an arrow that comes from the direction of `from`.
-    pub(super) fn arrowhead(&mut self, hue: &str, from: Point, to: Point) {
-        self.add(&html! {
+    pub(super) fn draw_arrowhead(&mut self, hue: &str, from: Point, to: Point) {
+        self.add_markup(&html! {
             path.solid.(hue) d="M0 0-8-3.8V3.8Z" transform={ "translate(" (Coord(to.x)) " " (Coord(to.y)) ") rotate(" (Coord(from.direction_degrees(to))) ")" } {}
         });
     }
 
     /// Draws a number in a disc.
-    pub(super) fn number_badge(&mut self, class: &str, at: Point, number: usize) {
+    pub(super) fn draw_number_badge(&mut self, class: &str, at: Point, number: usize) {
         self.dot(&["solid ", class].concat(), at, 7.5);
         self.text(&["mid on-solid ", class].concat(), at, &number.to_string());
     }
@@ -143,18 +145,18 @@ impl<'a> Canvas<'a> {
 
     /// Writes the first wording that fits a width, or else the last one, shortened.
     pub(super) fn label(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
-        let text = self.longest_fitting(class, width, wordings);
+        let text = self.longest_fitting_text(class, width, wordings);
         self.text(class, at, &text);
     }
 
     /// Writes the first wording that fits a width, or nothing.
-    pub(super) fn optional_label(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
+    pub(super) fn draw_label_if_fits(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
         if let Some(text) = wordings.iter().map(AsRef::as_ref).find(|text| self.text_width(class, text) <= width) {
             self.text(class, at, text);
         }
     }
 
-    pub(super) fn longest_fitting(&self, class: &str, width: f32, wordings: &[impl AsRef<str>]) -> String {
+    pub(super) fn longest_fitting_text(&self, class: &str, width: f32, wordings: &[impl AsRef<str>]) -> String {
         let letters = (width / self.letter_width(class)).max(2.0) as usize;
         let mut all = wordings.iter().map(AsRef::as_ref);
         all.clone().find(|text| text.chars().count() <= letters).map_or_else(
@@ -169,7 +171,7 @@ impl<'a> Canvas<'a> {
 
     fn letter_width(&self, class: &str) -> f32 {
         let share = if ["sql", "name", "is-large"].iter().any(|wide| class.contains(wide)) { 0.6 } else { 0.53 };
-        share * self.desk_or_phone(12.0, 11.0)
+        share * self.desktop_or_phone(12.0, 11.0)
     }
 
     /// Draws a cell with a value, around `at`.
@@ -189,21 +191,21 @@ impl<'a> Canvas<'a> {
     }
 
     /// Draws the red outline around a cell that has done harm.
-    pub(super) fn harm_badge(&mut self, at: Point, width: f32) {
+    pub(super) fn draw_harm_outline(&mut self, at: Point, width: f32) {
         let half = point(width / 2.0 + 3.0, CELL / 2.0 + 3.0);
         self.rect("harm", point(at.x - half.x, at.y - half.y), point(at.x + half.x, at.y + half.y));
     }
 
     /// Draws a parcel.
-    pub(super) fn message_marker(&mut self, class: &str, at: Point, scale: f32) {
-        self.add(&html! {
+    pub(super) fn draw_parcel(&mut self, class: &str, at: Point, scale: f32) {
+        self.add_markup(&html! {
             path.parcel.(class) d="M0-11 10-6V6L0 11-10 6V-6ZM-10-6 0-1 10-6M0-1V11M-5-8.5 5-3.5V1"
                 transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") scale(" (Coord(scale)) ")" } {}
         });
     }
 
     /// Draws an envelope: a state that one replica sends to another.
-    pub(super) fn envelope(&mut self, hue: &str, at: Point) {
+    pub(super) fn draw_envelope(&mut self, hue: &str, at: Point) {
         self.symbol(&["envelope ", hue].concat(), at, ENVELOPE);
     }
 
@@ -212,31 +214,33 @@ impl<'a> Canvas<'a> {
     }
 
     /// Routes the link between two processes.
-    pub(super) fn route(&mut self, caller: ProcessId, callee: ProcessId, from: Point, to: Point, bend: Point) {
+    pub(super) fn route_link(&mut self, caller: ProcessId, callee: ProcessId, from: Point, to: Point, bend: Point) {
         self.arrangement.routes.push(Route { caller, callees: vec![callee], from, to, bend });
     }
 
     /// Routes a link that leaves upright and arrives level, or the other way round, by the corner between its ends.
     pub(super) fn route_with_bend(&mut self, caller: ProcessId, callee: ProcessId, [from, corner, to]: [Point; 3]) {
         let middle = from.lerp(to, 0.5);
-        self.route(caller, callee, from, to, point((corner.x - middle.x) / 2.0, (corner.y - middle.y) / 2.0));
+        self.route_link(caller, callee, from, to, point((corner.x - middle.x) / 2.0, (corner.y - middle.y) / 2.0));
     }
 
     /// Routes a straight link between two processes that have been placed. Returns its ends.
     pub(super) fn route_straight(&mut self, caller: ProcessId, callee: ProcessId) -> (Point, Point) {
-        let (from, to) =
-            (self.edge_facing(caller, self.body(callee).at), self.edge_facing(callee, self.body(caller).at));
-        self.route(caller, callee, from, to, Point::default());
+        let (from, to) = (
+            self.edge_point_facing(caller, self.process_area(callee).at),
+            self.edge_point_facing(callee, self.process_area(caller).at),
+        );
+        self.route_link(caller, callee, from, to, Point::default());
         (from, to)
     }
 
-    pub(super) fn body(&self, id: ProcessId) -> ProcessArea {
+    pub(super) fn process_area(&self, id: ProcessId) -> ProcessArea {
         self.arrangement.bodies[id.index()]
     }
 
     /// Returns the point just outside a body that faces another point.
-    pub(super) fn edge_facing(&self, id: ProcessId, toward: Point) -> Point {
-        let ProcessArea { at, half_size: half } = self.body(id);
+    pub(super) fn edge_point_facing(&self, id: ProcessId, toward: Point) -> Point {
+        let ProcessArea { at, half_size: half } = self.process_area(id);
         let scaled = point((toward.x - at.x) / (half.x + 3.0), (toward.y - at.y) / (half.y + 3.0));
         at.lerp(toward, 1.0 / scaled.distance(Point::default()).max(1.0))
     }
@@ -263,7 +267,7 @@ pub(super) struct TimeAxis {
 }
 
 impl TimeAxis {
-    pub(super) fn x(self, at: Time) -> f32 {
+    pub(super) fn x_at_time(self, at: Time) -> f32 {
         self.left + (self.right - self.left) * (at.0 as f32 / self.span.0.max(1) as f32).min(1.0)
     }
 }

@@ -33,14 +33,14 @@ pub(super) struct DesignComparison {
 
 impl DesignComparison {
     /// Returns as many of the latest designs as fit a height as bars.
-    pub(super) fn record_current(canvas: &Canvas<'_>, designs: &Designs, height: f32) -> Self {
-        let latest = Self::of_latest(canvas, designs, ((height - HEADER) / ROW) as usize);
+    pub(super) fn record_and_fit_height(canvas: &Canvas<'_>, designs: &Designs, height: f32) -> Self {
+        let latest = Self::record_and_take_latest(canvas, designs, ((height - HEADER) / ROW) as usize);
         Self { row_height: ((height - HEADER) / latest.designs.len() as f32).clamp(ROW, ROW_MAX), ..latest }
     }
 
     /// Remembers the design in force, and returns it with the latest others, up to `count` in all. A run that the reader
     /// has disturbed says nothing about its design, so it is not remembered.
-    pub(super) fn of_latest(canvas: &Canvas<'_>, designs: &Designs, count: usize) -> Self {
+    pub(super) fn record_and_take_latest(canvas: &Canvas<'_>, designs: &Designs, count: usize) -> Self {
         let (seed, is_disturbed) = canvas.state.scenario.with(|scenario| {
             let mut readers = scenario.script.iter().filter(|step| step.by == By::Reader);
             (scenario.seed, readers.any(|step| !matches!(step.action, Action::Request { .. })))
@@ -59,7 +59,7 @@ impl DesignComparison {
         }
         let mut all = kept.clone();
         if let Some(price) = designs.downtime_price {
-            all.iter_mut().for_each(|design| reprice(design, price));
+            all.iter_mut().for_each(|design| reprice_downtime(design, price));
         }
         for design in &designs.all {
             all.retain(|other| other.settings != design.settings);
@@ -86,7 +86,7 @@ impl DesignComparison {
     }
 
     /// Whether there is anything to compare.
-    pub(super) const fn has_several(&self) -> bool {
+    pub(super) const fn has_several_designs(&self) -> bool {
         self.designs.len() > 1
     }
 
@@ -95,7 +95,7 @@ impl DesignComparison {
     }
 
     /// Names a design by the settings in which the designs differ.
-    pub(super) fn name(&self, design: &Design) -> String {
+    pub(super) fn design_name(&self, design: &Design) -> String {
         let differs = |nth: usize| self.designs.iter().any(|other| other.settings.get(nth) != design.settings.get(nth));
         let is_told = |nth: usize| nth == 0 || differs(nth);
         let told = design.settings.iter().enumerate().filter(|(nth, words)| is_told(*nth) && !words.is_empty());
@@ -107,7 +107,7 @@ impl DesignComparison {
 
     /// Adds its length to each result that covers much less time than another. Unless its run is still going, it loses
     /// its bar, which couldn't be compared with the others.
-    pub(super) fn with_durations(mut self) -> Self {
+    pub(super) fn with_short_runs_marked(mut self) -> Self {
         let longest = self.designs.iter().map(|design| design.duration.0).max().unwrap_or(0);
         let is_short = |design: &Design| design.is_conclusive && design.duration.0 < longest * 3 / 4;
         for (nth, design) in self.designs.iter_mut().enumerate().filter(|(_, design)| is_short(design)) {
@@ -121,29 +121,29 @@ impl DesignComparison {
     }
 
     /// Says that a design's run is unfinished, if another's isn't.
-    fn caveat(&self, design: &Design) -> &'static str {
+    fn unfinished_run_suffix(&self, design: &Design) -> &'static str {
         if !design.is_conclusive && self.designs.iter().any(|other| other.is_conclusive) { " so far" } else { "" }
     }
 
     /// Words a result in hours with what it measures, such as `84 h down`.
-    pub(super) fn result_in_full(&self, design: &Design) -> String {
-        [&design.result, self.metric.trim_start_matches("hours"), self.caveat(design)].concat()
+    pub(super) fn full_result_text(&self, design: &Design) -> String {
+        [&design.result, self.metric.trim_start_matches("hours"), self.unfinished_run_suffix(design)].concat()
     }
 
     /// Draws the bars from a corner on. `parts` names the parts of a result that has several.
     pub(super) fn draw(&self, canvas: &mut Canvas<'_>, from: Point, right: f32, parts: &[&str]) {
-        let names: Vec<String> = self.designs.iter().map(|design| self.name(design)).collect();
+        let names: Vec<String> = self.designs.iter().map(|design| self.design_name(design)).collect();
         let widest = |texts: &mut dyn Iterator<Item = &String>| {
             texts.map(|text| canvas.text_width("", text) + 8.0).fold(0.0, f32::max)
         };
-        let result = |design: &Design| [&design.result, self.caveat(design)].concat();
+        let result = |design: &Design| [&design.result, self.unfinished_run_suffix(design)].concat();
         let results: Vec<String> = self.designs.iter().map(result).collect();
         let result_width = widest(&mut results.iter()) + 8.0;
         let left = from.x + (widest(&mut names.iter()) + 4.0).min(right - from.x - result_width - 24.0);
         let totals = || self.designs.iter().map(Design::total);
         let (most, least) = (totals().max().unwrap_or(0).max(1), totals().min().unwrap_or(0));
         let unit = (right - result_width - left) / most as f32;
-        self.header(canvas, point(from.x, from.y + 7.0), left, right, parts);
+        self.draw_header(canvas, point(from.x, from.y + 7.0), left, right, parts);
         let mut is_labelled = [false; HUES.len()];
         for (nth, (design, name)) in self.designs.iter().zip(&names).enumerate() {
             let (mut x, y) = (left, from.y + HEADER + self.row_height * (nth as f32 + 0.5));
@@ -165,10 +165,10 @@ impl DesignComparison {
                 x = end;
             }
             canvas.text(if is_current { "strong" } else { "muted" }, point(x + 6.0, y), &results[nth]);
-            let is_best = self.has_several() && design.total() == least && least < most && design.is_conclusive;
+            let is_best = self.has_several_designs() && design.total() == least && least < most && design.is_conclusive;
             let after = x + 14.0 + canvas.text_width("", &design.result);
             if is_best && !parts.is_empty() {
-                canvas.optional_label("strong", point(after, y), right - after, &["cheapest so far", "cheapest"]);
+                canvas.draw_label_if_fits("strong", point(after, y), right - after, &["cheapest so far", "cheapest"]);
             }
         }
         for (index, (part, hue)) in parts.iter().zip(HUES).enumerate() {
@@ -179,7 +179,7 @@ impl DesignComparison {
         }
     }
 
-    fn header(&self, canvas: &mut Canvas<'_>, at: Point, bars_left: f32, right: f32, parts: &[&str]) {
+    fn draw_header(&self, canvas: &mut Canvas<'_>, at: Point, bars_left: f32, right: f32, parts: &[&str]) {
         let x = bars_left.min(right - canvas.text_width("", &self.metric)).max(at.x);
         canvas.label(
             if parts.is_empty() { "muted" } else { "strong" },
@@ -191,7 +191,7 @@ impl DesignComparison {
 }
 
 /// Marks the room for designs that haven't been tried with an empty row for each that fits.
-pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
+pub(super) fn draw_untried_design_slots(canvas: &mut Canvas<'_>, from: Point, to: Point) {
     const GAP: f32 = 14.0;
     if to.y - from.y < 24.0 {
         return;
@@ -216,7 +216,7 @@ pub(super) fn draw_free_slot(canvas: &mut Canvas<'_>, from: Point, to: Point) {
 }
 
 /// Works out a design's bill at a price for each hour of downtime.
-fn reprice(design: &mut Design, price: u32) {
+fn reprice_downtime(design: &mut Design, price: u32) {
     if let Some(downtime) = design.parts.last_mut() {
         *downtime = (design.downtime_minutes * u64::from(price) + 30) / 60;
     }

@@ -33,9 +33,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let pitch = ((canvas.height - 12.0) / (rows + 1) as f32).min(92.0);
     let top = (canvas.height - 8.0 - pitch * rows as f32) / 2.0;
     let (y_of, radius) =
-        (|row: usize| top + pitch * row as f32, (pitch / 2.0 - 3.0).min(canvas.desk_or_phone(25.0, 22.0)));
-    let (caller, callees) = (canvas.desk_or_phone(34.0, 26.0), canvas.desk_or_phone(122.0, 88.0));
-    let left = callees + canvas.desk_or_phone(56.0, 44.0);
+        (|row: usize| top + pitch * row as f32, (pitch / 2.0 - 3.0).min(canvas.desktop_or_phone(25.0, 22.0)));
+    let (caller, callees) = (canvas.desktop_or_phone(34.0, 26.0), canvas.desktop_or_phone(122.0, 88.0));
+    let left = callees + canvas.desktop_or_phone(56.0, 44.0);
     let chart = Chart {
         axis: TimeAxis { left, right: canvas.width, span: canvas.end },
         row_spacing: pitch,
@@ -44,7 +44,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let front = view.instances[0].id;
     canvas.draw_service(front, point(caller, top), radius, "is-plain", "");
     let call = |canvas: &mut Canvas<'_>, callee, y: f32| {
-        let (from, to) = (point(caller + 9.0, top + radius), point(callees - canvas.body(callee).half_size.x - 3.0, y));
+        let (from, to) =
+            (point(caller + 9.0, top + radius), point(callees - canvas.process_area(callee).half_size.x - 3.0, y));
         canvas.route_with_bend(front, callee, [from, point(from.x, y), to]);
     };
     if let Some(database) = &view.database {
@@ -57,10 +58,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         let contents: Vec<String> = database.rows.iter().map(|row| format!("{} = {}", row.name, row.value)).collect();
         canvas.label("sql muted", point(left, y + 13.0), canvas.width - left, &[contents.join(", ")]);
         let x = left + canvas.text_width("sql", &contents.join(", ")) + 10.0;
-        if let wasted @ 1.. = wasted_work(view) {
+        if let wasted @ 1.. = wasted_order_count(view) {
             let wordings =
                 [format!("failed orders took {wasted}, and kept them"), format!("failed orders took {wasted}")];
-            canvas.optional_label("halo muted", point(x, y + 13.0), canvas.width - x, &wordings);
+            canvas.draw_label_if_fits("halo muted", point(x, y + 13.0), canvas.width - x, &wordings);
         }
         draw_outbox_backlog(canvas, chart, y, &view.queues);
         draw_uptime(canvas, view, chart, y, &database.outages, None);
@@ -83,7 +84,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             );
         }
         if is_unused {
-            let words = format!("not split off: still part of {}", canvas.name(front));
+            let words = format!("not split off: still part of {}", canvas.process_name(front));
             canvas.label("faint", point(left, y), canvas.width - left, &[&words, "not split off"]);
             continue;
         }
@@ -94,7 +95,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             Some(_) => ("soft dependency", "soft"),
             None => ("takes the orders", ""),
         };
-        let (class, remarks) = if has_decider && row > 0 { describe_answer(instance) } else { ("muted", Vec::new()) };
+        let (class, remarks) =
+            if has_decider && row > 0 { answer_class_and_wordings(instance) } else { ("muted", Vec::new()) };
         let kinds = &[kind, short_kind][usize::from(canvas.is_narrow && !remarks.is_empty())..];
         let wordings = kinds.iter().flat_map(|kind| remarks.iter().map(move |remark| [kind, ": ", remark].concat()));
         let wordings: Vec<_> = wordings.chain([kind.to_owned()]).collect();
@@ -103,7 +105,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             call(canvas, instance.id, y);
         }
         if row > 0 {
-            database_link(canvas, view, instance, row + 2 == rows);
+            route_database_link(canvas, view, instance, row + 2 == rows);
         }
     }
     draw_orders(canvas, view, chart);
@@ -114,16 +116,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     for (nth, &client) in (0_u8..).zip(&clients) {
         let at = point(caller - 9.0 + 30.0 * f32::from(nth), chart.orders_y);
         canvas.draw_client(client, at);
-        canvas.route(client, front, point(at.x, at.y - 16.0), point(caller - 9.0, top + radius), point(0.0, 0.0));
+        canvas.route_link(client, front, point(at.x, at.y - 16.0), point(caller - 9.0, top + radius), point(0.0, 0.0));
     }
     if let [client] = clients[..] {
-        let name = canvas.name(client);
+        let name = canvas.process_name(client);
         canvas.label("name", point(caller + 13.0, chart.orders_y), left - caller - 17.0, &[name]);
     }
 }
 
 /// Returns the number of orders that failed after a callee had taken something for them from the database.
-fn wasted_work(view: &ServicesView) -> usize {
+fn wasted_order_count(view: &ServicesView) -> usize {
     let Some(latest) = view.orders.last() else { return 0 };
     let successes = |results: &[RequestResult]| {
         results.iter().filter(|it| it.succeeded == Some(true) && it.at <= latest.at).count()
@@ -133,7 +135,7 @@ fn wasted_work(view: &ServicesView) -> usize {
 }
 
 /// Says what a callee's answer means for an order, with the style of those words.
-fn describe_answer(callee: &Instance) -> (&'static str, Vec<String>) {
+fn answer_class_and_wordings(callee: &Instance) -> (&'static str, Vec<String>) {
     let refusals = callee.results.iter().filter(|it| it.succeeded.is_none()).count();
     let (class, wordings): (_, &[&str]) = match (callee.can_decline, callee.call) {
         (false, _) => ("muted", &["its answer decides nothing", "decides nothing"]),
@@ -152,21 +154,21 @@ fn describe_answer(callee: &Instance) -> (&'static str, Vec<String>) {
 }
 
 /// Routes a callee's link to the database, if it uses its rows or gets its outbox. Past other rows it bulges.
-fn database_link(canvas: &mut Canvas<'_>, view: &ServicesView, instance: &Instance, is_adjacent: bool) {
+fn route_database_link(canvas: &mut Canvas<'_>, view: &ServicesView, instance: &Instance, is_adjacent: bool) {
     let (Some(database), is_async) = (&view.database, instance.call == Some(CallKind::Asynchronous)) else { return };
     let (caller, callee) = if is_async { (database.id, instance.id) } else { (instance.id, database.id) };
-    let (from, to) = (canvas.body(caller), canvas.body(callee));
+    let (from, to) = (canvas.process_area(caller), canvas.process_area(callee));
     if is_async || instance.uses_database {
         if is_adjacent && (from.at.y - to.at.y).abs() > from.half_size.y + to.half_size.y + 20.0 {
             canvas.route_straight(caller, callee);
         } else {
             let [from, to] = [from, to].map(|body| point(body.at.x + body.half_size.x + 2.0, body.at.y));
-            canvas.route(
+            canvas.route_link(
                 caller,
                 callee,
                 from,
                 to,
-                point(if is_adjacent { 8.0 } else { canvas.desk_or_phone(22.0, 15.0) }, 0.0),
+                point(if is_adjacent { 8.0 } else { canvas.desktop_or_phone(22.0, 15.0) }, 0.0),
             );
         }
     }
@@ -183,15 +185,15 @@ fn draw_uptime(
 ) {
     let (axis, now) = (chart.axis, canvas.view.at);
     canvas.line("guide", point(axis.left, y), point(axis.right, y));
-    canvas.line("strand is-plain", point(axis.left, y), point(axis.x(now), y));
+    canvas.line("strand is-plain", point(axis.left, y), point(axis.x_at_time(now), y));
     let mut free_from = axis.left;
     for outage in outages {
         let end = outage.to.unwrap_or(now);
-        let (from, to) = (axis.x(outage.from), axis.x(end).max(axis.x(outage.from) + 2.0));
+        let (from, to) = (axis.x_at_time(outage.from), axis.x_at_time(end).max(axis.x_at_time(outage.from) + 2.0));
         let count = |succeeded| {
             view.orders
                 .iter()
-                .filter(|order| is_during(order.at, outage, end) && order.succeeded == Some(succeeded))
+                .filter(|order| is_during_outage(order.at, outage, end) && order.succeeded == Some(succeeded))
                 .count()
         };
         let (failed, accepted) = (count(false), count(true));
@@ -227,7 +229,7 @@ fn draw_uptime(
 }
 
 /// Whether an order ended during an outage, or timed out just after it.
-fn is_during(at: Time, outage: &Outage, end: Time) -> bool {
+fn is_during_outage(at: Time, outage: &Outage, end: Time) -> bool {
     const GRACE_US: u64 = 40_000;
     outage.from < at && at.0 <= end.0 + GRACE_US
 }
@@ -241,7 +243,7 @@ fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queues: &[
         messages.filter(|it| it.stored_at <= at && it.removed_at.is_none_or(|gone| gone > at)).count()
     };
     let times = (0..=SAMPLES).map(|nth| Time(axis.span.0 * nth / SAMPLES)).take_while(|at| *at < now).chain([now]);
-    let samples: Vec<(f32, usize)> = times.map(|at| (axis.x(at), waiting(at))).collect();
+    let samples: Vec<(f32, usize)> = times.map(|at| (axis.x_at_time(at), waiting(at))).collect();
     let most = samples.iter().map(|(_, count)| *count).max().unwrap_or(0);
     if most < 2 {
         return;
@@ -258,7 +260,7 @@ fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queues: &[
 
 fn draw_orders(canvas: &mut Canvas<'_>, view: &ServicesView, chart: Chart) {
     let (axis, half) = (chart.axis, (chart.row_spacing / 2.0 - 8.0).min(16.0));
-    let gap = view.orders.last().map_or(0.0, |last| (axis.x(last.at) - axis.left) / view.orders.len() as f32);
+    let gap = view.orders.last().map_or(0.0, |last| (axis.x_at_time(last.at) - axis.left) / view.orders.len() as f32);
     canvas.line("guide", point(axis.left, chart.orders_y), point(axis.right, chart.orders_y));
     for (outcome, hue, words) in
         [(Some(true), "t1", "accepted"), (Some(false), "is-fault", "failed"), (None, "t0", "declined")]
@@ -270,13 +272,14 @@ fn draw_orders(canvas: &mut Canvas<'_>, view: &ServicesView, chart: Chart) {
             let _ = write!(
                 d,
                 "M{} {}v{}",
-                Coord(axis.x(order.at).min(axis.right - 1.0)),
+                Coord(axis.x_at_time(order.at).min(axis.right - 1.0)),
                 Coord(chart.orders_y + from),
                 Coord(length)
             );
         }
         if outcome.is_some() || !d.is_empty() {
-            canvas.add(&html! { path.attempts.(hue) d=(d) stroke-width=(Coord((gap * 0.7).clamp(1.0, 7.0))) {} });
+            canvas
+                .add_markup(&html! { path.attempts.(hue) d=(d) stroke-width=(Coord((gap * 0.7).clamp(1.0, 7.0))) {} });
             canvas.add_to_key(html! { path.attempts.(hue) d="M-5-7V7M0-7V7M5-7V7" stroke-width="3" {} }, words);
         }
     }

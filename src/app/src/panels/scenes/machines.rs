@@ -18,25 +18,25 @@ const FIGURE: &str = "M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z";
 const NAME_MAX: usize = 10;
 
 impl Canvas<'_> {
-    pub(super) fn status(&self, id: ProcessId) -> Status {
+    pub(super) fn server_status(&self, id: ProcessId) -> Status {
         self.view.nodes.get(id.index()).map_or(Status::Up, |node| node.status)
     }
 
     pub(super) fn is_down(&self, id: ProcessId) -> bool {
-        self.status(id) == Status::Down
+        self.server_status(id) == Status::Down
     }
 
     /// Returns half the width of a ring, which is stretched for a long name.
     pub(super) fn ring_half_width(&self, id: ProcessId, radius: f32) -> f32 {
         radius.max(
-            self.text_width("name", "n") * self.name(id).chars().count().min(NAME_MAX) as f32 / 2.0
-                + self.desk_or_phone(8.0, 6.0),
+            self.text_width("name", "n") * self.process_name(id).chars().count().min(NAME_MAX) as f32 / 2.0
+                + self.desktop_or_phone(8.0, 6.0),
         )
     }
 
     /// Returns as much of a name as fits a width.
-    fn name_within(&self, id: ProcessId, width: f32) -> String {
-        let name = self.name(id);
+    fn name_fitting_width(&self, id: ProcessId, width: f32) -> String {
+        let name = self.process_name(id);
         if self.text_width("name", &name) <= width {
             return name;
         }
@@ -46,10 +46,10 @@ impl Canvas<'_> {
 
     /// Draws a service's ring, with its version under its name if it has one.
     pub(super) fn draw_service(&mut self, id: ProcessId, at: Point, radius: f32, class: &str, version: &str) {
-        let (half, name) = (point(self.ring_half_width(id, radius), radius), self.name(id));
+        let (half, name) = (point(self.ring_half_width(id, radius), radius), self.process_name(id));
         self.draw_plain_ring(id, ProcessArea { at, half_size: half }, class);
         let style = if name.chars().count() == 1 && radius > 14.0 { "mid name is-large" } else { "mid name" };
-        let name = self.name_within(id, 2.0 * half.x);
+        let name = self.name_fitting_width(id, 2.0 * half.x);
         self.text(style, point(at.x, at.y - if version.is_empty() { 0.0 } else { 7.0 }), &name);
         if !version.is_empty() {
             self.label("mid muted", point(at.x, at.y + 9.0), 2.0 * half.x - 8.0, &[version]);
@@ -61,7 +61,7 @@ impl Canvas<'_> {
         self.draw_plain_ring(id, ProcessArea { at, half_size: point(radius, radius) }, &[class, " is-disc"].concat());
         self.arrangement.bodies[id.index()].half_size = point(radius.max(10.0), radius.max(10.0));
         let tone = ["on-dark", "is-off", "is-idle"].into_iter().find(|tone| class.contains(tone)).unwrap_or_default();
-        let name = self.name(id);
+        let name = self.process_name(id);
         let size = match (radius, name.chars().count()) {
             (15.0.., 1) => "name is-large",
             (10.0.., 1) => "name",
@@ -83,7 +83,7 @@ impl Canvas<'_> {
             if is_leader { "is-plain is-leading" } else { "is-plain" },
         );
         let letters = (2.0 * REPLICA / self.text_width("mid", "n")).max(2.0) as usize;
-        self.text("mid", at, &name::abbreviate(&self.name(id), letters, &self.view.nodes));
+        self.text("mid", at, &name::abbreviate(&self.process_name(id), letters, &self.view.nodes));
     }
 
     /// Adds the heavier ring of a replicated service's leader to the key.
@@ -94,9 +94,9 @@ impl Canvas<'_> {
     }
 
     /// Draws only the outline of a ring.
-    pub(super) fn draw_outline(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
+    pub(super) fn draw_ring_outline(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
         let ProcessArea { at, half_size: half } = body;
-        self.add(&html! {
+        self.add_markup(&html! {
             rect.machine-outline.(class).is-down[self.is_down(id)] x=(Coord(at.x - half.x)) y=(Coord(at.y - half.y))
                 width=(Coord(2.0 * half.x)) height=(Coord(2.0 * half.y)) rx=(Coord(half.y)) {}
         });
@@ -104,12 +104,12 @@ impl Canvas<'_> {
 
     /// Draws a ring without any words.
     pub(super) fn draw_plain_ring(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
-        self.draw_outline(id, body, class);
+        self.draw_ring_outline(id, body, class);
         // A dark zone says by itself that its machines are down.
         if class.contains("on-dark") && body.half_size.y < 15.0 {
             self.arrangement.bodies[id.index()] = body;
         } else {
-            self.register_body(id, body);
+            self.register_area_and_badge(id, body);
         }
     }
 
@@ -125,10 +125,10 @@ impl Canvas<'_> {
             Coord(from.x),
             Coord(from.y + lid)
         );
-        self.add(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
-        let name = self.name_within(id, 2.0 * half.x);
+        self.add_markup(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
+        let name = self.name_fitting_width(id, 2.0 * half.x);
         self.text("mid name", point(at.x, if is_large { from.y + lid } else { at.y + 3.0 }), &name);
-        self.register_body(id, ProcessArea { at, half_size: half });
+        self.register_area_and_badge(id, ProcessArea { at, half_size: half });
     }
 
     /// Draws a pipe between two corners. Its open end, where messages leave, is at the right or at the left.
@@ -139,22 +139,22 @@ impl Canvas<'_> {
         let (height, x, y) = (Coord(2.0 * half.y), Coord(from.x + END), Coord(from.y));
         let mouth = if opens_right { format!("m{length} {height}{arc}-{height}") } else { format!("{arc}{height}") };
         let d = format!("M{x} {y}h{length}{arc}{height}h-{length}{arc}-{height}{mouth}");
-        self.add(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
-        self.register_body(id, ProcessArea { at, half_size: half });
+        self.add_markup(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
+        self.register_area_and_badge(id, ProcessArea { at, half_size: half });
     }
 
     /// Draws a client: one person, or a group if it sends requests by itself or has sent many.
     pub(super) fn draw_client(&mut self, id: ProcessId, at: Point) {
         let clients = &self.state.lab().scenario.clients;
         let is_regular = clients.get(id.index() - self.view.nodes.len()).is_some_and(|it| it.op_interval.is_some());
-        let is_plural = self.name(id).ends_with('s') && self.name(id).len() > 4;
+        let is_plural = self.process_name(id).ends_with('s') && self.process_name(id).len() > 4;
         if is_regular || is_plural {
             for side in [-9.0, 9.0] {
-                self.add(&html! { path.figure d=(FIGURE) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
+                self.add_markup(&html! { path.figure d=(FIGURE) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
             }
         }
         self.draw_person_icon(at);
-        self.register_body(id, ProcessArea { at, half_size: point(PERSON, PERSON) });
+        self.register_area_and_badge(id, ProcessArea { at, half_size: point(PERSON, PERSON) });
     }
 
     pub(super) fn draw_person_icon(&mut self, at: Point) {
@@ -162,8 +162,8 @@ impl Canvas<'_> {
     }
 
     /// Draws a client with its name below it, within the canvas.
-    pub(super) fn named_person(&mut self, id: ProcessId, at: Point) {
-        let name = self.longest_fitting("name", 72.0, &[self.name(id)]);
+    pub(super) fn draw_named_client(&mut self, id: ProcessId, at: Point) {
+        let name = self.longest_fitting_text("name", 72.0, &[self.process_name(id)]);
         let half = self.text_width("name", &name) / 2.0;
         self.draw_client(id, at);
         self.text("mid name", point(at.x.max(half).min(self.width - half), at.y + 23.0), &name);
@@ -177,10 +177,11 @@ impl Canvas<'_> {
 
     /// Draws those clients of a server that have no place yet, in a row that starts at `at`, and routes the first one's link.
     pub(super) fn draw_unplaced_clients(&mut self, server: ProcessId, at: Point, step: Point, is_named: bool) {
-        let unplaced = self.clients_of(server).into_iter().filter(|id| self.body(*id) == ProcessArea::default());
+        let unplaced =
+            self.clients_of(server).into_iter().filter(|id| self.process_area(*id) == ProcessArea::default());
         for (nth, client) in (0_u8..).zip(unplaced.collect::<Vec<_>>()) {
             let at = point(at.x + step.x * f32::from(nth), at.y + step.y * f32::from(nth));
-            if is_named && nth == 0 { self.named_person(client, at) } else { self.draw_client(client, at) }
+            if is_named && nth == 0 { self.draw_named_client(client, at) } else { self.draw_client(client, at) }
         }
         for client in self.clients_of(server) {
             self.route_straight(client, server);
@@ -188,12 +189,12 @@ impl Canvas<'_> {
     }
 
     /// Records a process's body, and marks a crash or a pause at its upper right.
-    fn register_body(&mut self, id: ProcessId, body: ProcessArea) {
+    fn register_area_and_badge(&mut self, id: ProcessId, body: ProcessArea) {
         self.arrangement.bodies[id.index()] = body;
-        self.fault_badge(body, self.status(id));
+        self.draw_fault_badge(body, self.server_status(id));
     }
 
-    pub(super) fn fault_badge(&mut self, body: ProcessArea, status: Status) {
+    pub(super) fn draw_fault_badge(&mut self, body: ProcessArea, status: Status) {
         // In a small ring it keeps clear of the name.
         let (radius, inset) = if body.half_size.x < 17.0 { (6.0, 1.0) } else { (7.5, 3.5) };
         let badge = point(body.at.x + body.half_size.x - inset, (body.at.y - body.half_size.y + inset).max(7.0));

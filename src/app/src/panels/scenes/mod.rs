@@ -33,17 +33,17 @@ use reactive_graph::prelude::*;
 use self::canvas::Canvas;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
-use crate::stage::illustration::{Illustration, legend_symbol};
+use crate::stage::illustration::{Illustration, draw_legend_symbol};
 
 /// Draws a lab's scene at its cursor.
-pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
+pub(crate) fn draw_scene(state: &LabState, frame: Viewport) -> Option<Illustration> {
     let snapshot = state.snapshot.get();
     let mut canvas = Canvas::new(state, &snapshot, frame);
     if state.lesson_text.stake.picture == Some(Drawing::Members) {
         members::draw(&mut canvas);
-        return Some(canvas.finish());
+        return Some(canvas.into_illustration());
     }
-    match &scene_view(state)? {
+    match &current_scene_data(state)? {
         SceneView::Lanes(view) => lanes::draw(&mut canvas, view),
         SceneView::Attempts(view) => attempts::draw(&mut canvas, view),
         SceneView::Services(view) => match view.layout {
@@ -62,20 +62,20 @@ pub(crate) fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustrati
         SceneView::Topic(view) => topic::draw(&mut canvas, view),
         SceneView::Commit(view) => commit::draw(&mut canvas, view),
     }
-    Some(canvas.finish())
+    Some(canvas.into_illustration())
 }
 
-fn scene_view(state: &LabState) -> Option<SceneView> {
+fn current_scene_data(state: &LabState) -> Option<SceneView> {
     let kind = state.lesson_text.stake.scene_anywhere()?;
     state.with_run(|run| run.scene(kind))
 }
 
 /// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
-pub(crate) fn run_statistics(state: &LabState) -> Markup {
+pub(crate) fn render_scene_statistics(state: &LabState) -> Markup {
     let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
-    let is_repeated =
-        is_gossip && matches!(scene_view(state), Some(SceneView::Gossip(view)) if gossip::compares_sizes(state, &view));
-    let figures = super::figures::run_statistics(state);
+    let is_repeated = is_gossip
+        && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
+    let figures = super::figures::render_run_statistics(state);
     if is_repeated {
         html! { div.vh { (figures) } }
     } else {
@@ -84,9 +84,9 @@ pub(crate) fn run_statistics(state: &LabState) -> Markup {
 }
 
 /// Draws the key of the marks that are in the scene.
-pub(crate) fn legend(state: &LabState) -> Markup {
+pub(crate) fn render_scene_legend(state: &LabState) -> Markup {
     let frame = state.viewport.get();
-    let key = illustrate(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
+    let key = draw_scene(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
     // The key is one line, or two on a phone and in a tall window.
     let (letter, width) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0 + 8.0);
     let (mut line, mut used) = (0, 0.0);
@@ -98,7 +98,7 @@ pub(crate) fn legend(state: &LabState) -> Markup {
     let lines = key.iter().map(|(_, words)| &**words).map(line_of);
     html! {
         @for (slot, ((symbol, words), line)) in key.iter().zip(lines).enumerate().take_while(|(_, (_, line))| *line < 2) {
-            span.is-extra[line > 0] data-slot=(slot) { (legend_symbol(symbol)) (words) }
+            span.is-extra[line > 0] data-slot=(slot) { (draw_legend_symbol(symbol)) (words) }
         }
     }
 }

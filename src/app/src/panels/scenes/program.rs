@@ -15,7 +15,7 @@ pub(super) fn version_hue(version: u8) -> &'static str {
 }
 
 /// Returns the colour and the name of the version that an instance runs, if the run deploys any.
-pub(super) fn version_of(instance: &Instance) -> (&'static str, &str) {
+pub(super) fn version_hue_and_name(instance: &Instance) -> (&'static str, &str) {
     instance.versions.last().map_or(("is-plain", ""), |(version, name)| (version_hue(*version), name))
 }
 

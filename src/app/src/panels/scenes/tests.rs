@@ -7,9 +7,9 @@ use model::view::scene::SceneKind;
 use sim::{Action, ProcessId, Time};
 
 use super::*;
-use crate::lab::fixture::{course_labs, opened, solved};
+use crate::lab::fixture::{course_labs, solved_challenge_lab, start_lab_with_settings};
 use crate::lab::viewport::Layout;
-use crate::panels::figures::after_number;
+use crate::panels::figures::inflect_name_after_number;
 use crate::stage::scene::ProcessArea;
 
 const DESK: Viewport = Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380);
@@ -21,13 +21,13 @@ fn labs() -> impl Iterator<Item = &'static LabBlock> {
 /// Two lessons have a lab called `the-checker`. The last one is `the-checker 2`.
 fn lab(id: &str, settings: &[(&str, &str)]) -> LabState {
     let (id, nth) = id.strip_suffix(" 2").map_or((id, 0), |id| (id, 1));
-    opened(labs().filter(|block| block.lab.id == id).nth(nth).unwrap(), settings)
+    start_lab_with_settings(labs().filter(|block| block.lab.id == id).nth(nth).unwrap(), settings)
 }
 
 /// Returns the scene's words at a moment, each between bars.
 fn words(state: &LabState, at: u64) -> String {
     state.seek(ms(at));
-    let markup = illustrate(state, DESK).unwrap().markup;
+    let markup = draw_scene(state, DESK).unwrap().markup;
     let texts = markup.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).filter(|text| !text.is_empty());
     ["|", &texts.collect::<Vec<_>>().join("|").replace("&gt;", ">").replace("&lt;", "<"), "|"].concat()
 }
@@ -95,7 +95,7 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
     for (id, at, lost) in [("the-sleeper", 13_000, 0), ("the-sleeper", 13_500, 2), ("the-purses", 4_200, 0)] {
         let state = lab(id, &[]);
         state.seek(ms(at));
-        assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("is-lost").count(), lost, "{id} at {at}");
+        assert_eq!(draw_scene(&state, DESK).unwrap().markup.matches("is-lost").count(), lost, "{id} at {at}");
     }
 }
 
@@ -113,7 +113,7 @@ fn turns_after_the_verdict_are_only_counted() {
 fn an_update_that_finds_too_little_is_rejected_and_the_undoing_is_still_blamed() {
     let state = lab("the-last-seat", &[]);
     assert!(words(&state, 2_240).contains("|no seats"));
-    assert!(illustrate(&state, DESK).unwrap().markup.contains("class=\"cross\""));
+    assert!(draw_scene(&state, DESK).unwrap().markup.contains("class=\"cross\""));
     assert!(!words(&state, 4_000).contains("was later undone") && words(&state, 4_300).contains("was later undone"));
 }
 
@@ -122,7 +122,7 @@ fn an_instances_failures_end_with_the_version_that_caused_them() {
     let state = lab("the-rename", &[]);
     let first_failures = |at| {
         state.seek(ms(at));
-        let markup = illustrate(&state, DESK).unwrap().markup;
+        let markup = draw_scene(&state, DESK).unwrap().markup;
         markup.split('<').find(|tag| tag.starts_with("rect class=\"solid is-fault\"")).unwrap().to_owned()
     };
     assert_eq!([first_failures(2_700), first_failures(4_000)], [first_failures(2_450), first_failures(2_450)]);
@@ -147,7 +147,7 @@ fn a_designs_history_adds_up_to_its_downtime() {
 /// Returns the words of the scene's key at a moment.
 fn key_words(state: &LabState, at: u64) -> Vec<String> {
     state.seek(ms(at));
-    illustrate(state, DESK).unwrap().legend_entries.into_iter().map(|(_, words)| words).collect()
+    draw_scene(state, DESK).unwrap().legend_entries.into_iter().map(|(_, words)| words).collect()
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn traffic_follows_the_hot_key_at_once_and_only_a_full_queue_spills() {
 fn a_key_is_cached_until_it_leaves_its_old_home() {
     let state = lab("the-fifth-cache", &[]);
     assert!(!words(&state, 3_000).contains("% cached"));
-    let markup = illustrate(&state, DESK).unwrap().markup;
+    let markup = draw_scene(&state, DESK).unwrap().markup;
     assert!(markup.split('<').filter(|tag| tag.contains("key hollow")).all(|tag| tag.contains("d=\"\"")));
     assert!(words(&state, 8_000).contains("|3.3 s in queue|"), "{}", words(&state, 8_000));
 }
@@ -192,7 +192,7 @@ fn the_tipping_point_moves_with_the_assumptions() {
     let crossing = |settings: &[(&str, &str)]| {
         let scene = lab("the-bill", settings).with_run(|run| run.scene(SceneKind::Pipeline));
         let Some(SceneView::Pipeline(view)) = scene else { panic!("the bill is a pipeline") };
-        pipeline::tipping_point([&view.curves[0], &view.curves[1]])
+        pipeline::break_even_team_count([&view.curves[0], &view.curves[1]])
     };
     assert!(crossing(&[]).is_some_and(|teams| (4.0..5.0).contains(&teams)));
     assert!(crossing(&[("programs.service.2.asked", "if_there")]).is_some_and(|teams| teams < 3.0));
@@ -210,12 +210,12 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
     ];
     assert!(labs().count() >= 45);
     for (block, seed) in labs().flat_map(|block| (0..3).map(move |seed| (block, seed))) {
-        let (state, dice) = (opened(block, &[]), &mut SeededRng::new(seed));
+        let (state, dice) = (start_lab_with_settings(block, &[]), &mut SeededRng::new(seed));
         let (nodes, end) = (block.lab.scenario.nodes.len() as u64, block.lab.scenario.until.0.min(12_000_000));
         for nth in 0..=8 {
             state.seek(Time(end * nth / 8));
             let [one, other] = [(); 2].map(|()| ProcessId(dice.in_range(0, nodes - 1) as u8).into());
-            state.act(match dice.in_range(0, 5) {
+            state.apply_action(match dice.in_range(0, 5) {
                 0 => Action::Crash(one),
                 1 => Action::Pause(one),
                 2 => Action::Cut { from: one, to: other, both: true },
@@ -224,7 +224,7 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
             });
             for (kind, width, height) in frames {
                 let what = format!("{}, seed {seed}, step {nth}, {width} × {height}", block.lab.id);
-                let drawn = illustrate(&state, kind.with_layout(Layout::Illustrated, width, height)).expect(&what);
+                let drawn = draw_scene(&state, kind.with_layout(Layout::Illustrated, width, height)).expect(&what);
                 // Spares that aren't in use, empty rooms, a fleet's operators and payers may be left out.
                 let kind = state.lesson_text.stake.scene();
                 let may_omit = matches!(kind, Some(SceneKind::Sites | SceneKind::Keys | SceneKind::Commit));
@@ -272,7 +272,7 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
             [(0, DESK), (2_000, DESK), (3_000, Viewport::NARROW.with_layout(Layout::Illustrated, 340, 270))]
         {
             state.seek(ms(at));
-            let markup = illustrate(&state, frame).expect(&text).markup;
+            let markup = draw_scene(&state, frame).expect(&text).markup;
             assert!(markup.contains("machine-outline") && !markup.contains("width=\"-"), "{text}");
         }
     }
@@ -292,7 +292,7 @@ fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
         let mut places = std::collections::BTreeSet::new();
         for at in (100..4_000).step_by(100) {
             state.seek(ms(at));
-            let markup = illustrate(&state, DESK).unwrap().markup;
+            let markup = draw_scene(&state, DESK).unwrap().markup;
             places.extend(markup.split('<').filter(|tag| tag.starts_with("path class=\"cross\"")).map(str::to_owned));
         }
         places.len()
@@ -309,7 +309,7 @@ fn a_slow_consumer_works_through_its_batch_loses_its_partition_and_has_its_commi
         (7_255, "|late commit rejected|", false),
     ] {
         assert_eq!(words(&state, at).matches(status).count(), 2, "{}", words(&state, at));
-        let routes = illustrate(&state, DESK).unwrap().arrangement.routes;
+        let routes = draw_scene(&state, DESK).unwrap().arrangement.routes;
         assert_eq!(routes.iter().any(|route| route.callees == [ProcessId(2)]), has_partition, "at {at}");
     }
 }
@@ -319,7 +319,7 @@ fn a_verdict_is_drawn_as_the_stalled_nodes_own_then_as_everybodys_and_then_as_re
     let state = lab("the-accuser", &[]);
     for (at, counts) in [(11_740, [1, 0, 0]), (15_010, [0, 4, 4]), (16_500, [0, 0, 4])] {
         state.seek(ms(at));
-        let markup = illustrate(&state, DESK).unwrap().markup;
+        let markup = draw_scene(&state, DESK).unwrap().markup;
         assert_eq!(["is-dead", "is-wronged", "\"harm\""].map(|class| markup.matches(class).count()), counts, "at {at}");
         assert_eq!(markup.contains("when its stall ends"), counts[0] > 0, "at {at}");
     }
@@ -327,7 +327,7 @@ fn a_verdict_is_drawn_as_the_stalled_nodes_own_then_as_everybodys_and_then_as_re
 
 #[test]
 fn separate_coordinators_have_their_own_links_to_both_databases() {
-    let routes = illustrate(&lab("clean-up", &[]), DESK).unwrap().arrangement.routes;
+    let routes = draw_scene(&lab("clean-up", &[]), DESK).unwrap().arrangement.routes;
     assert_eq!(routes.iter().map(|route| route.callees.len()).collect::<Vec<_>>(), [1; 4]);
 }
 
@@ -335,7 +335,7 @@ fn separate_coordinators_have_their_own_links_to_both_databases() {
 fn a_figure_agrees_with_its_number() {
     let worded = [("Parcels sent", 1), ("Parcels sent", 2), ("Web servers on the latest price", 1), ("DB calls", 3)];
     assert_eq!(
-        worded.map(|(name, value)| after_number(name, value)),
+        worded.map(|(name, value)| inflect_name_after_number(name, value)),
         ["parcel sent", "parcels sent", "web server on the latest price", "DB calls"]
     );
 }
@@ -399,13 +399,13 @@ fn an_unfenced_read_opens_a_window_that_lasts_until_its_write() {
 
 #[test]
 fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
-    let said = words(&solved("one-pause"), 12_000);
+    let said = words(&solved_challenge_lab("one-pause"), 12_000);
     assert!(said.contains("A wrote from a stale balance") && !said.contains("B thinks"), "{said}");
 }
 
 #[test]
 fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token() {
-    let said = words(&solved("the-right-pause"), 6_000);
+    let said = words(&solved_challenge_lab("the-right-pause"), 6_000);
     for part in
         ["|sends, then crashes|", "|late write|", "|token 1 ≥ 0: accepted|", "a gap between B’s read and its write"]
     {
@@ -417,22 +417,22 @@ fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token
 #[test]
 fn a_goal_that_holds_only_for_a_while_is_not_skipped_over() {
     let block = labs().find(|block| block.lab.id == "one-pause").unwrap();
-    let state = opened(block, &[]);
+    let state = start_lab_with_settings(block, &[]);
     state.start_challenge(block.lab.challenge.clone());
     for act in &block.lab.challenge.as_ref().unwrap().solution {
         state.seek(act.at);
-        assert!(state.act(act.action.clone()));
+        assert!(state.apply_action(act.action.clone()));
     }
-    state.skip(sim::Span::from_secs(1));
+    state.skip_ahead(sim::Span::from_secs(1));
     assert!(state.attempt.get().solution.is_some());
 }
 
 #[test]
 fn a_finished_migration_keeps_the_width_of_its_chart() {
-    let state = solved("six-steps");
+    let state = solved_challenge_lab("six-steps");
     let last_marker = |at| {
         state.seek(ms(at));
-        let markup = illustrate(&state, DESK).unwrap().markup;
+        let markup = draw_scene(&state, DESK).unwrap().markup;
         markup.split('<').filter(|tag| tag.contains("class=\"guide\"")).map(str::to_owned).next_back().unwrap()
     };
     assert_eq!(last_marker(20_000), last_marker(60_000));
@@ -440,7 +440,7 @@ fn a_finished_migration_keeps_the_width_of_its_chart() {
 
 #[test]
 fn copies_of_a_hot_key_say_what_a_write_costs() {
-    let state = solved("cool-the-lamp");
+    let state = solved_challenge_lab("cool-the-lamp");
     assert_eq!([500, 5_000].map(|at| words(&state, at).contains("each write goes to all 3")), [false, true]);
 }
 
@@ -473,7 +473,10 @@ fn probing_costs_a_node_the_same_in_a_small_cluster_as_in_a_large_one() {
 }
 
 fn membership_lab(id: &str) -> LabState {
-    opened(labs().find(|block| block.lab.id == id && block.lab.scenario.protocol.name() == "raft").unwrap(), &[])
+    start_lab_with_settings(
+        labs().find(|block| block.lab.id == id && block.lab.scenario.protocol.name() == "raft").unwrap(),
+        &[],
+    )
 }
 
 #[test]
@@ -497,7 +500,7 @@ fn a_learner_has_a_seat_but_doesnt_count_until_it_is_promoted() {
 fn a_new_voter_doesnt_count_as_ready_until_it_has_caught_up() {
     let state = membership_lab("the-typo");
     state.seek(ms(2_400));
-    assert!(state.act(Action::Restart(ProcessId(3).into())));
+    assert!(state.apply_action(Action::Restart(ProcessId(3).into())));
     let (during, after) = (words(&state, 3_000), words(&state, 4_400));
     assert!(during.contains("|add D|must catch up|A|B|D|C|stop for 0.4 s|2 ready, needs 3|"), "{during}");
     assert!(!during.contains("caught up") && after.contains("|D caught up|A|B|D|C|go on|3 up, needs 3|"), "{after}");
@@ -507,7 +510,7 @@ fn a_new_voter_doesnt_count_as_ready_until_it_has_caught_up() {
 fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
     let state = membership_lab("remove-first");
     state.seek(ms(7_000));
-    assert!(state.act(Action::Isolate(ProcessId(0).into())));
+    assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
     let said = words(&state, 8_500);
     assert!(said.contains("|network cut|B|D|A|stop for 0.") && said.contains("|needs a new leader|"), "{said}");
     assert!(said.contains("|A|cut off|") && !said.contains("loads snapshot"), "{said}");
@@ -517,10 +520,10 @@ fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
 fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
     let (state, a, b) = (membership_lab("remove-first"), ProcessId(0), ProcessId(1));
     state.seek(ms(3_000));
-    assert!(state.act(Action::Isolate(a.into())));
+    assert!(state.apply_action(Action::Isolate(a.into())));
     let said = words(&state, 3_500);
     assert!(said.contains("|stop for 0.5 s|1 connected, needs 2|"), "{said}");
-    assert!(state.act(Action::Heal { from: a.into(), to: b.into(), both: true }));
+    assert!(state.apply_action(Action::Heal { from: a.into(), to: b.into(), both: true }));
     let said = words(&state, 4_900);
     assert!(said.contains("|1 connected, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
 }
@@ -533,7 +536,7 @@ fn a_guess_at_the_deadline_is_called_one_even_if_it_does_no_harm() {
 
 #[test]
 fn a_partition_names_an_owner_that_doesnt_stand_beside_it() {
-    let state = opened(
+    let state = start_lab_with_settings(
         labs().find(|block| block.lab.title == "A crash" && block.lab.scenario.protocol.name() == "consumers").unwrap(),
         &[],
     );
@@ -545,10 +548,10 @@ fn a_stall_belongs_to_the_step_that_caused_it() {
     let state = membership_lab("replace-two");
     state.seek(ms(2_000));
     let remove_leader = model::Op::Admin(model::op::Admin::Remove(ProcessId(0)));
-    assert!(state.act(Action::Request { to: ProcessId(0).into(), op: remove_leader }));
+    assert!(state.apply_action(Action::Request { to: ProcessId(0).into(), op: remove_leader }));
     let said = words(&state, 5_000);
     assert!(said.contains("|go on|2 up, needs 2|remove A|B|C|stop for 3.0 s|1 up, needs 2|"), "{said}");
-    assert!(!words(&solved("replace-two"), 12_000).contains("|stop"));
+    assert!(!words(&solved_challenge_lab("replace-two"), 12_000).contains("|stop"));
 }
 
 #[test]
@@ -561,14 +564,14 @@ fn the_ejection_limit_is_shown_with_the_machines_that_it_keeps() {
 
 #[test]
 fn each_copy_of_a_hot_key_shows_its_writes() {
-    let state = solved("cool-the-lamp");
+    let state = solved_challenge_lab("cool-the-lamp");
     assert!(key_words(&state, 5_000).contains(&"hot key’s writes: 21/s per copy".to_owned()));
-    assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("\"solid t1\"").count(), 3);
+    assert_eq!(draw_scene(&state, DESK).unwrap().markup.matches("\"solid t1\"").count(), 3);
 }
 
 #[test]
 fn each_version_of_a_migration_has_one_bar_that_overlaps_the_next() {
-    let state = solved("six-steps");
+    let state = solved_challenge_lab("six-steps");
     let said = words(&state, 13_200);
     for name in ["|old|", "|writes both|", "|reads new|", "|new only|"] {
         assert_eq!(said.matches(name).count(), 1, "{name}: {said}");
@@ -581,7 +584,7 @@ fn each_version_of_a_migration_has_one_bar_that_overlaps_the_next() {
 fn later_turns_raise_the_highest_token_where_reads_are_fenced_too() {
     let state = lab("the-numbers", &[("coordination.rules.fence_writes_only", "false")]);
     state.seek(ms(14_000));
-    assert!(state.act(Action::Pause(ProcessId(3).into())));
+    assert!(state.apply_action(Action::Pause(ProcessId(3).into())));
     let said = words(&state, 14_000);
     assert_eq!(said.matches("|#4|").count(), 2, "{said}");
 }
@@ -611,7 +614,7 @@ fn a_result_that_covers_less_time_than_another_says_so_and_has_no_bar() {
     state.set_setting("load.control.zone", "3").unwrap();
     assert!(words(&state, 60_000).contains("% in the first 20 s|"), "{}", words(&state, 60_000));
     let bars =
-        |state: &LabState| illustrate(state, DESK).unwrap().markup.matches("<rect class=\"solid is-fault\"").count();
+        |state: &LabState| draw_scene(state, DESK).unwrap().markup.matches("<rect class=\"solid is-fault\"").count();
     let with_short_run = bars(&state);
     for zone in ["1", "3"] {
         state.set_setting("load.control.zone", zone).unwrap();
@@ -630,7 +633,7 @@ fn only_the_list_that_survives_is_said_to_have_won() {
 fn the_remark_about_a_wrong_balance_follows_later_turns_even_after_another_fault() {
     let state = lab("the-sleeper", &[]);
     state.seek(ms(16_000));
-    assert!(state.act(Action::Pause(ProcessId(3).into())));
+    assert!(state.apply_action(Action::Pause(ProcessId(3).into())));
     let said = words(&state, 16_000);
     assert!(said.contains("|970 should be 950|") && !said.contains("should be 970"), "{said}");
 }
@@ -642,7 +645,7 @@ fn the_stale_token_is_framed_and_its_write_is_struck_out() {
     let Some(SceneView::Lanes(view)) = state.with_run(|run| run.scene(SceneKind::Lanes)) else { panic!("no lanes") };
     let cells = view.steps.iter().flat_map(|step| &step.stored).filter_map(|(_, cell)| cell.as_ref());
     assert_eq!(cells.filter(|cell| cell.is_harmful).map(|cell| &*cell.text).collect::<Vec<_>>(), ["#1"]);
-    assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("is-lost").count(), 1);
+    assert_eq!(draw_scene(&state, DESK).unwrap().markup.matches("is-lost").count(), 1);
 }
 
 #[test]
@@ -650,7 +653,7 @@ fn a_transaction_takes_one_snapshot_and_none_at_read_committed() {
     for (level, count) in [("repeatable_read", 2), ("read_committed", 0)] {
         let state = lab("the-purses", &[("programs.isolation", level)]);
         assert!(words(&state, 4_200).contains(&level.replace('_', " ")));
-        assert_eq!(illustrate(&state, DESK).unwrap().markup.matches("\"snapshot ").count(), count);
+        assert_eq!(draw_scene(&state, DESK).unwrap().markup.matches("\"snapshot ").count(), count);
     }
 }
 
@@ -665,7 +668,7 @@ fn splitting_pays_only_if_it_saves_more_than_it_adds() {
 
 #[test]
 fn only_the_service_that_can_decline_decides_an_order() {
-    let said = words(&solved("choose-the-calls"), 9_000);
+    let said = words(&solved_challenge_lab("choose-the-calls"), 9_000);
     assert_eq!(["decides the order", "decides nothing"].map(|part| said.matches(part).count()), [1, 2], "{said}");
     let state = lab("choose-the-calls", &[("programs.service.1.asked", "later")]);
     assert!(words(&state, 10_090).contains("said no to 5 orders, too late"), "{}", words(&state, 10_090));
@@ -675,7 +678,7 @@ fn only_the_service_that_can_decline_decides_an_order() {
 fn the_first_stage_is_held_against_the_alarm() {
     assert!(!words(&lab("plan-the-rollout", &[]), 7_200).contains("first stage"));
     assert!(
-        words(&solved("plan-the-rollout"), 7_200)
+        words(&solved_challenge_lab("plan-the-rollout"), 7_200)
             .contains("|first stage: 2 servers, for 3 s|longer than the alarm’s 2 s|")
     );
 }
@@ -706,7 +709,7 @@ fn a_single_statement_is_said_to_run_at_read_committed() {
 #[test]
 fn lamps_that_failed_orders_took_are_counted() {
     assert!(words(&lab("choose-the-calls", &[]), 4_800).contains("|failed orders took 2"));
-    assert!(!words(&solved("choose-the-calls"), 10_000).contains("failed orders took"));
+    assert!(!words(&solved_challenge_lab("choose-the-calls"), 10_000).contains("failed orders took"));
 }
 
 #[test]
@@ -722,14 +725,14 @@ fn no_choice_of_calls_passes_unless_stock_is_synchronous() {
     let block = labs().find(|block| block.lab.id == "choose-the-calls").unwrap();
     let modes = ["now", "later", "if_there"];
     for choice in (0..27).map(|nth| [modes[nth % 3], modes[nth / 3 % 3], modes[nth / 9]]) {
-        let state = opened(block, &[]);
+        let state = start_lab_with_settings(block, &[]);
         state.start_challenge(block.lab.challenge.clone());
         state.seek(ms(50));
         for (service, mode) in ["Stock", "Tips", "Mail"].into_iter().zip(choice) {
             let op = model::Op::Put { key: format!("policy/{service}"), value: mode.to_owned() };
-            assert!(state.act(Action::Request { to: ProcessId(5).into(), op }));
+            assert!(state.apply_action(Action::Request { to: ProcessId(5).into(), op }));
         }
-        state.skip(sim::Span::from_secs(20));
+        state.skip_ahead(sim::Span::from_secs(20));
         let is_right = matches!(choice, ["now", "later" | "if_there", "later"]);
         assert_eq!(state.attempt.get().solution.is_some(), is_right, "{choice:?}");
     }

@@ -36,15 +36,15 @@ struct Row {
 }
 
 impl Row {
-    fn x(self, offset: u32) -> f32 {
+    fn record_x(self, offset: u32) -> f32 {
         (self.left + self.pitch * offset.saturating_sub(self.first) as f32).min(self.right)
     }
 
-    fn middle(self) -> f32 {
+    fn middle_y(self) -> f32 {
         self.top + self.cell_height / 2.0
     }
 
-    fn shown(self, partition: &PartitionView) -> impl Iterator<Item = (u32, &RecordView)> {
+    fn visible_records(self, partition: &PartitionView) -> impl Iterator<Item = (u32, &RecordView)> {
         let capacity = ((self.right - self.left) / self.pitch + 0.01) as usize;
         (0..).zip(&partition.records).skip(self.first as usize).take(capacity)
     }
@@ -65,7 +65,7 @@ impl Row {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
     let consumers_x = canvas.width - if canvas.width < 440.0 { 80.0 } else { 136.0 };
-    let (left, right) = (canvas.desk_or_phone(52.0, 43.0), consumers_x - canvas.desk_or_phone(62.0, 46.0));
+    let (left, right) = (canvas.desktop_or_phone(52.0, 43.0), consumers_x - canvas.desktop_or_phone(62.0, 46.0));
     let height = (canvas.height - HEADER) / view.partitions.len().max(1) as f32;
     let longest = view.partitions.iter().map(|partition| partition.records.len()).fold(1, usize::max);
     let pitch = ((right - left) / longest as f32).clamp(PITCH.0, PITCH.1);
@@ -89,12 +89,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
         let row = Row { left, right, top: top + above, cell_height, bottom: top + height, pitch, first };
         draw_partition(canvas, nth, partition, row, height);
         draw_parcels(canvas, partition, row);
-        draw_owner(canvas, view, partition, row);
+        draw_line_to_owner(canvas, view, partition, row);
         if height >= REREAD_ROOM {
-            draw_reread(canvas, partition, row);
+            draw_reread_arrow(canvas, partition, row);
         }
     }
-    route_other_links(canvas, view);
+    route_non_partition_links(canvas, view);
     if view.partitions.iter().any(|partition| next_offset(partition).is_some()) {
         canvas.add_to_key(html! { path.solid.t0 d=(POINTER) transform="translate(0 4.5)" {} }, "next up");
     }
@@ -107,20 +107,21 @@ fn next_offset(partition: &PartitionView) -> Option<u32> {
 }
 
 /// Returns whether a consumer has missed its poll deadline, and so has left the group.
-fn has_left(consumer: &ConsumerView) -> bool {
+fn has_left_group(consumer: &ConsumerView) -> bool {
     consumer.deadline_percent == Some(100)
 }
 
 /// Returns whether a consumer is a member of the group that has a partition.
-fn has_partition(view: &TopicView, id: ProcessId) -> bool {
-    !has_left(&view.consumers[id.index()]) && view.partitions.iter().any(|partition| partition.owner == Some(id))
+fn owns_partition(view: &TopicView, id: ProcessId) -> bool {
+    !has_left_group(&view.consumers[id.index()]) && view.partitions.iter().any(|partition| partition.owner == Some(id))
 }
 
 fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
     let half = canvas.ring_half_width(view.broker, 12.0);
     canvas.draw_service(view.broker, point(half + 2.0, 14.0), 12.0, "is-plain t0", "");
     canvas.draw_unplaced_clients(view.broker, point(2.0 * half + 50.0, 14.0), point(12.0, 0.0), false);
-    let producers = canvas.clients_of(view.broker).into_iter().map(|id| canvas.body(id).at.x + 20.0).reduce(f32::max);
+    let producers =
+        canvas.clients_of(view.broker).into_iter().map(|id| canvas.process_area(id).at.x + 20.0).reduce(f32::max);
     if let Some(x) = producers {
         canvas.text("muted", point(x, 12.0), "producer");
     }
@@ -148,17 +149,17 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
 /// Draws the consumers, each `middle` below the top of its share of the height if there is room, like a partition.
 fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32) {
     let height = (canvas.height - HEADER) / view.consumers.len() as f32;
-    let radius = (height / 2.0 - 4.0).clamp(9.0, canvas.desk_or_phone(19.0, 15.0));
+    let radius = (height / 2.0 - 4.0).clamp(9.0, canvas.desktop_or_phone(19.0, 15.0));
     for (id, consumer) in (0..).map(ProcessId).zip(&view.consumers) {
         let ConsumerView { status, is_failing, deadline_percent } = consumer;
         let (is_tall, top) = (height >= 2.0 * radius + 28.0, height * id.index() as f32);
         let lowest = height - radius - if is_tall { 22.0 } else { 1.0 };
         let at = point(x, HEADER + top + middle.min(lowest).max(radius));
-        let is_idle = !has_partition(view, id) && !canvas.is_down(id);
+        let is_idle = !owns_partition(view, id) && !canvas.is_down(id);
         canvas.draw_named_ring(id, at, radius, if is_idle { "is-plain absent is-idle t0" } else { "is-plain t0" });
         if let Some(percent) = deadline_percent.filter(|_| is_tall) {
-            canvas.add(&html! {
-                circle.countdown.(if has_left(consumer) { "is-fault" } else { "t2" }) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius + 3.5)) pathLength="100" stroke-dasharray={ (percent) " 100" } {}
+            canvas.add_markup(&html! {
+                circle.countdown.(if has_left_group(consumer) { "is-fault" } else { "t2" }) cx=(Coord(at.x)) cy=(Coord(at.y)) r=(Coord(radius + 3.5)) pathLength="100" stroke-dasharray={ (percent) " 100" } {}
             });
             canvas.add_to_key(
                 html! { circle.countdown.t2 r="6" pathLength="100" stroke-dasharray="70 100" {} },
@@ -171,17 +172,18 @@ fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32
         let tone = if *is_failing { "halo strong is-fault" } else { "halo muted" };
         if is_tall {
             // Away from the line to the warehouse, if there is room.
-            let is_above = at.y + radius < canvas.body(view.warehouse).at.y && at.y - radius - 22.0 >= HEADER + top;
+            let is_above =
+                at.y + radius < canvas.process_area(view.warehouse).at.y && at.y - radius - 22.0 >= HEADER + top;
             let y = if is_above { at.y - radius - 14.0 } else { at.y + radius + 14.0 };
-            canvas.label(&["mid ", tone].concat(), point(x, y), canvas.desk_or_phone(130.0, 70.0), status);
+            canvas.label(&["mid ", tone].concat(), point(x, y), canvas.desktop_or_phone(130.0, 70.0), status);
         } else if is_idle && !is_failing {
-            canvas.optional_label(tone, point(x + radius + 5.0, at.y), canvas.desk_or_phone(50.0, 30.0), status);
+            canvas.draw_label_if_fits(tone, point(x + radius + 5.0, at.y), canvas.desktop_or_phone(50.0, 30.0), status);
         } else if *is_failing {
             // Beside the ring, on the side of the partitions, so that the warehouse stays clear.
             canvas.label(
                 &["end ", tone].concat(),
                 point(x - radius - 4.0, at.y),
-                canvas.desk_or_phone(50.0, 44.0),
+                canvas.desktop_or_phone(50.0, 44.0),
                 status,
             );
         }
@@ -189,18 +191,18 @@ fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32
 }
 
 fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView, row: Row, height: f32) {
-    canvas.text("strong", point(INSET, row.middle()), &format!("P{nth}"));
+    canvas.text("strong", point(INSET, row.middle_y()), &format!("P{nth}"));
     let (end, committed) = (partition.records.len() as u32, partition.committed);
     if height >= 38.0 {
         let lag = end.saturating_sub(committed);
         canvas.label(
             "muted",
-            point(INSET, row.middle() + 16.0),
+            point(INSET, row.middle_y() + 16.0),
             row.left - INSET,
             &[format!("lag {lag}"), lag.to_string()],
         );
     }
-    for (offset, record) in row.shown(partition) {
+    for (offset, record) in row.visible_records(partition) {
         let (class, text, meaning) = match record {
             _ if offset < committed => ("solid t1", "mid on-solid t1", "committed"),
             RecordView { parcels: 1.., .. } => ("hollow t1", "mid strong", "processed"),
@@ -209,19 +211,19 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
             }
             _ => ("wash", "mid faint", ""),
         };
-        let (x, gap) = (row.x(offset), (row.pitch * 0.08).max(0.9));
+        let (x, gap) = (row.record_x(offset), (row.pitch * 0.08).max(0.9));
         canvas.rect(class, point(x + gap, row.top), point(x + row.pitch - gap, row.top + row.cell_height));
         // The numbers of waiting records are thinned out if they would run together.
         let spare = row.pitch - canvas.text_width("", &end.to_string());
         let is_thinned = spare < 7.0 && meaning.is_empty() && !offset.is_multiple_of(5);
         if spare >= 3.0 && !is_thinned && row.cell_height >= 14.0 {
-            canvas.text(text, point(x + row.pitch / 2.0, row.middle()), &offset.to_string());
+            canvas.text(text, point(x + row.pitch / 2.0, row.middle_y()), &offset.to_string());
         }
         if !meaning.is_empty() {
             canvas.explain_cell(class, meaning);
         }
     }
-    let (x, is_labelled) = (row.x(committed), height >= 70.0);
+    let (x, is_labelled) = (row.record_x(committed), height >= 70.0);
     let bar_top = row.top - if is_labelled { 24.0 } else { 3.0 };
     canvas.line("stop t0", point(x, bar_top), point(x, row.top + row.cell_height + 2.0));
     if is_labelled {
@@ -230,7 +232,9 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         let (class, shift) = if fits_right { ("halo strong", 5.0) } else { ("halo end strong", -5.0) };
         canvas.text(class, point(x + shift, row.top - 18.0), &text);
         // The line to an owner that stands elsewhere is hard to follow, so name it on the side that is free.
-        if let Some(owner) = partition.owner.filter(|id| (canvas.body(*id).at.y - row.middle()).abs() > height / 2.0) {
+        if let Some(owner) =
+            partition.owner.filter(|id| (canvas.process_area(*id).at.y - row.middle_y()).abs() > height / 2.0)
+        {
             let width = canvas.text_width("", &text) + 16.0;
             let (before, after) = if fits_right { (x - 8.0, x + width) } else { (x - width, x + 8.0) };
             let (class, at, room) = if before - row.left > row.right - after {
@@ -238,12 +242,12 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
             } else {
                 ("end strong", row.right, row.right - after)
             };
-            let name = canvas.name(owner);
-            canvas.optional_label(class, point(at, row.top - 18.0), room, &[format!("read by {name}")]);
+            let name = canvas.process_name(owner);
+            canvas.draw_label_if_fits(class, point(at, row.top - 18.0), room, &[format!("read by {name}")]);
         }
     }
     if let Some(position) = next_offset(partition) {
-        canvas.symbol("solid t0", point(row.x(position) + row.pitch / 2.0, row.top), POINTER);
+        canvas.symbol("solid t0", point(row.record_x(position) + row.pitch / 2.0, row.top), POINTER);
     }
 }
 
@@ -251,14 +255,14 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
 fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     let (capacity, scale) = (row.parcel_capacity(), row.parcel_size() / 22.0);
     let mut worst: Option<(u16, u32, Vec<String>)> = None;
-    for (offset, record) in row.shown(partition) {
-        let x = row.x(offset) + row.pitch / 2.0;
+    for (offset, record) in row.visible_records(partition) {
+        let x = row.record_x(offset) + row.pitch / 2.0;
         for nth in 0..record.parcels.min(capacity) {
             let is_harm = nth > 0 || record.is_overtaken || (capacity == 1 && record.parcels > 1);
-            canvas.message_marker(if is_harm { "is-fault" } else { "t5" }, point(x, row.parcel_y(nth)), scale);
+            canvas.draw_parcel(if is_harm { "is-fault" } else { "t5" }, point(x, row.parcel_y(nth)), scale);
         }
         for nth in record.parcels..record.parcels.saturating_add(record.skipped_repeats).min(capacity) {
-            canvas.message_marker("absent is-plain", point(x, row.parcel_y(nth)), scale);
+            canvas.draw_parcel("absent is-plain", point(x, row.parcel_y(nth)), scale);
             canvas.add_to_key(html! { path.parcel.absent.is-plain d=(PARCEL) {} }, "duplicate skipped");
         }
         let harm = match *record {
@@ -281,10 +285,10 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     if partition.records.iter().any(|record| record.parcels > 0) {
         canvas.add_to_key(html! { path.parcel.t5 d=(PARCEL) {} }, "a parcel");
     }
-    let skipped = row.shown(partition).filter(|(_, record)| record.skipped_repeats > 0).last();
+    let skipped = row.visible_records(partition).filter(|(_, record)| record.skipped_repeats > 0).last();
     if let Some((last, _)) = skipped.filter(|_| worst.is_none() && capacity > 1) {
-        let at = point(row.x(last + 1) + 4.0, row.parcel_y(1));
-        canvas.optional_label(
+        let at = point(row.record_x(last + 1) + 4.0, row.parcel_y(1));
+        canvas.draw_label_if_fits(
             "strong",
             at,
             row.right - at.x,
@@ -293,57 +297,62 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     }
     if let Some((_, last, words)) = worst {
         // Crosses are named below the first of them, because later records may have been shipped.
-        let first_lost = row.shown(partition).find(|(_, record)| record.is_lost).filter(|_| capacity > 1);
+        let first_lost = row.visible_records(partition).find(|(_, record)| record.is_lost).filter(|_| capacity > 1);
         let offset = first_lost.map_or(last + 1, |(offset, _)| offset);
-        let at = point(row.x(offset) + 4.0, row.parcel_y(u16::from(capacity > 1)));
-        canvas.optional_label("halo strong is-fault", at, row.right + canvas.desk_or_phone(30.0, 4.0) - at.x, &words);
+        let at = point(row.record_x(offset) + 4.0, row.parcel_y(u16::from(capacity > 1)));
+        canvas.draw_label_if_fits(
+            "halo strong is-fault",
+            at,
+            row.right + canvas.desktop_or_phone(30.0, 4.0) - at.x,
+            &words,
+        );
     }
 }
 
 /// Draws an arrow from the last record that was shipped back to the committed offset, once the owner has started over.
-fn draw_reread(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
+fn draw_reread_arrow(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
     let is_uncommitted = |(offset, record): &(u32, &RecordView)| *offset >= partition.committed && record.parcels > 0;
-    let uncommitted = || row.shown(partition).filter(is_uncommitted);
+    let uncommitted = || row.visible_records(partition).filter(is_uncommitted);
     let Some((last, _)) = uncommitted().last() else { return };
     // The record at the owner's position has its parcel a moment before the owner hears so and moves on.
     if partition.position.is_none_or(|next| next >= last) && uncommitted().all(|(_, record)| record.parcels == 1) {
         return;
     }
-    let (from, to, y) = (row.x(last + 1), row.x(partition.committed), row.top - 38.0);
+    let (from, to, y) = (row.record_x(last + 1), row.record_x(partition.committed), row.top - 38.0);
     let d = format!("M{} {}V{}H{}v6", Coord(from), Coord(row.top - 2.0), Coord(y), Coord(to));
     canvas.path("strand is-fault", &d);
-    canvas.arrowhead("is-fault", point(to, y), point(to, y + 13.0));
+    canvas.draw_arrowhead("is-fault", point(to, y), point(to, y + 13.0));
     let wordings = ["not committed, so read again", "no commit: read again", "read again"];
-    canvas.optional_label("mid strong is-fault", point(from.midpoint(to), y - 8.0), from - to - 12.0, &wordings);
+    canvas.draw_label_if_fits("mid strong is-fault", point(from.midpoint(to), y - 8.0), from - to - 12.0, &wordings);
 }
 
 /// Draws the line from a partition to its owner. The first line to a consumer is its link to the broker.
-fn draw_owner(canvas: &mut Canvas<'_>, view: &TopicView, partition: &PartitionView, row: Row) {
-    let Some(owner) = partition.owner.filter(|id| has_partition(view, *id)) else { return };
-    let start = point(row.x(partition.records.len() as u32) + 3.0, row.middle());
-    let (corner, to) = (point(row.right + 4.0, start.y), left_of(canvas, owner));
+fn draw_line_to_owner(canvas: &mut Canvas<'_>, view: &TopicView, partition: &PartitionView, row: Row) {
+    let Some(owner) = partition.owner.filter(|id| owns_partition(view, *id)) else { return };
+    let start = point(row.record_x(partition.records.len() as u32) + 3.0, row.middle_y());
+    let (corner, to) = (point(row.right + 4.0, start.y), left_edge_point(canvas, owner));
     if canvas.arrangement.routes.iter().any(|route| route.caller == owner) {
         canvas.path("axis", &(line_path(start, corner) + &line_path(corner, to)));
     } else {
         canvas.line("axis", start, corner);
-        canvas.route(owner, view.broker, to, corner, Point::default());
+        canvas.route_link(owner, view.broker, to, corner, Point::default());
     }
 }
 
-fn left_of(canvas: &Canvas<'_>, id: ProcessId) -> Point {
-    let body = canvas.body(id);
+fn left_edge_point(canvas: &Canvas<'_>, id: ProcessId) -> Point {
+    let body = canvas.process_area(id);
     point(body.at.x - body.half_size.x - 4.0, body.at.y)
 }
 
 /// Routes the links that matter without a partition: those to the warehouse, and any that is cut.
-fn route_other_links(canvas: &mut Canvas<'_>, view: &TopicView) {
+fn route_non_partition_links(canvas: &mut Canvas<'_>, view: &TopicView) {
     for id in (0..).map(ProcessId).take(view.consumers.len()) {
         let is_cut = |to| canvas.view.links.iter().any(|link| (link.a, link.b) == (id, to) && link.is_cut());
         let (broker_is_cut, warehouse_is_cut) = (is_cut(view.broker), is_cut(view.warehouse));
         let has_work = view.partitions.iter().any(|partition| partition.owner == Some(id));
-        if broker_is_cut && !has_partition(view, id) {
-            let to = left_of(canvas, id);
-            canvas.route(id, view.broker, to, point(to.x - 30.0, to.y + 12.0), Point::default());
+        if broker_is_cut && !owns_partition(view, id) {
+            let to = left_edge_point(canvas, id);
+            canvas.route_link(id, view.broker, to, point(to.x - 30.0, to.y + 12.0), Point::default());
         }
         if has_work || warehouse_is_cut {
             canvas.route_straight(id, view.warehouse);

@@ -30,7 +30,7 @@ pub(super) struct Stream {
 }
 
 impl Stream {
-    fn path(self, aside: f32) -> String {
+    fn curve_path(self, aside: f32) -> String {
         let shift = |at: Point| if self.is_downward { point(at.x + aside, at.y) } else { point(at.x, at.y + aside) };
         let (from, to) = (shift(self.from), shift(self.to));
         let middle = from.lerp(to, 0.5);
@@ -42,7 +42,7 @@ impl Stream {
 }
 
 /// Words a rate.
-pub(super) fn per_second(rate: u32) -> String {
+pub(super) fn rate_text(rate: u32) -> String {
     with_commas(rate.into()) + "/s"
 }
 
@@ -54,7 +54,7 @@ pub(super) fn is_overflowing(load: MachineLoad) -> bool {
 impl Canvas<'_> {
     /// Draws the link between two processes as a stream. A link that is cut has none.
     pub(super) fn draw_stream(&mut self, caller: ProcessId, callee: ProcessId, stream: Stream) {
-        self.route(caller, callee, stream.from, stream.to, Point::default());
+        self.route_link(caller, callee, stream.from, stream.to, Point::default());
         self.arrangement.has_streams = true;
         let mut links =
             self.view.links.iter().filter(|link| (link.a, link.b) == (caller.min(callee), caller.max(callee)));
@@ -62,10 +62,12 @@ impl Canvas<'_> {
             return;
         }
         if stream.width > 2.0 {
-            self.add(&html! { path.flow.is-bed d=(stream.path(0.0)) stroke-width=(Coord(stream.width)) {} });
+            self.add_markup(
+                &html! { path.flow.is-bed d=(stream.curve_path(0.0)) stroke-width=(Coord(stream.width)) {} },
+            );
         }
-        self.add(
-            &html! { path.flow.(stream.hue) d=(stream.path(0.0)) stroke-width=(Coord(stream.width.max(1.25))) {} },
+        self.add_markup(
+            &html! { path.flow.(stream.hue) d=(stream.curve_path(0.0)) stroke-width=(Coord(stream.width.max(1.25))) {} },
         );
         if stream.width <= 0.0 {
             return;
@@ -74,10 +76,11 @@ impl Canvas<'_> {
         let pitch = if stream.width < 3.0 { 2.0 * DOT_PITCH } else { DOT_PITCH };
         for file in 0..files as u8 {
             let aside = (f32::from(file) + 0.5 - files / 2.0) * stream.width / files * 0.8;
-            let gone = self.seconds_shown() * 70.0 + pitch * GOLDEN_RATIO * f32::from(file) + 7.0 * f32::from(callee.0);
+            let gone =
+                self.playback_seconds() * 70.0 + pitch * GOLDEN_RATIO * f32::from(file) + 7.0 * f32::from(callee.0);
             let offset = pitch * (1.0 - (gone / pitch).fract());
-            self.add(&html! {
-                path.flow-dots d=(stream.path(aside)) stroke-dasharray={ "0 " (Coord(pitch)) } stroke-dashoffset=(Coord(offset)) {}
+            self.add_markup(&html! {
+                path.flow-dots d=(stream.curve_path(aside)) stroke-dasharray={ "0 " (Coord(pitch)) } stroke-dashoffset=(Coord(offset)) {}
             });
         }
     }
@@ -104,7 +107,7 @@ impl Canvas<'_> {
     pub(super) fn draw_overflow(&mut self, corner: Point, width: f32, length: f32) {
         let (count, mut d) = ((width.abs() * length / 42.0).clamp(2.0, 40.0) as u8, String::new());
         for nth in (0..count).map(f32::from) {
-            let fallen = (self.seconds_shown() * 1.5 + nth / f32::from(count)).fract();
+            let fallen = (self.playback_seconds() * 1.5 + nth / f32::from(count)).fract();
             let x = corner.x
                 + width * (0.15 + 0.85 * (nth * GOLDEN_RATIO).fract()) * fallen.sqrt()
                 + 2.0_f32.copysign(width);
@@ -115,7 +118,7 @@ impl Canvas<'_> {
     }
 
     /// Returns the run's time in the reader's seconds, so that dots move at one pace however fast a lab plays.
-    fn seconds_shown(&self) -> f32 {
+    fn playback_seconds(&self) -> f32 {
         self.view.at.0 as f32 / 1e6 * (self.state.lab().slowed as f32).max(0.25)
     }
 
@@ -131,7 +134,7 @@ impl Canvas<'_> {
             );
             self.arrangement.bodies[id.index()] = ProcessArea { at, half_size: half };
         }
-        let name = self.name(clients[0]);
+        let name = self.process_name(clients[0]);
         self.label("mid name", at, 2.0 * half.x, &[name]);
         clients[0]
     }
@@ -154,7 +157,7 @@ impl Canvas<'_> {
     }
 
     /// Draws an axis for the whole run, in seconds.
-    pub(super) fn seconds_axis(&mut self, origin: Point, right: f32) {
+    pub(super) fn draw_seconds_axis(&mut self, origin: Point, right: f32) {
         let seconds = (self.end.0 / 1_000_000).max(1);
         let fits = |step: &u64| (right - origin.x) * *step as f32 / seconds as f32 >= 44.0;
         let step = [1, 2, 5, 10, 20, 60, 120, 600].into_iter().find(fits).unwrap_or(seconds);

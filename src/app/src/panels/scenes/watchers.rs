@@ -35,7 +35,7 @@ const PLAN_LINE: f32 = 15.0;
 const LOSSES: &str = "given away";
 
 /// Returns a value's colour: by the order in which values first appeared, and red for a price of nothing.
-fn value_hue(view: &WatchersView, value: i64) -> &'static str {
+fn value_colour_class(view: &WatchersView, value: i64) -> &'static str {
     let mut known: Vec<i64> = Vec::new();
     for (_, other) in view.values.iter().filter(|(_, other)| *other > 0) {
         if !known.contains(other) {
@@ -49,7 +49,7 @@ fn value_hue(view: &WatchersView, value: i64) -> &'static str {
     }
 }
 
-fn euros(value: i64) -> String {
+fn price_text(value: i64) -> String {
     format!("€{value}")
 }
 
@@ -57,7 +57,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
     let (width, height) = (canvas.width, canvas.height);
     let customer = canvas.view.clients.iter().map(|client| client.id).find(|id| *id != view.operator);
     if canvas.is_narrow && customer.is_none() && view.watchers.len() > 6 {
-        return draw_beside_history(canvas, view);
+        return draw_watchers_beside_history(canvas, view);
     }
     // The wheel has the left part of a desk's picture, and the upper part of a phone's.
     let wheel = match (canvas.is_narrow, customer) {
@@ -80,7 +80,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         (sin, cos * mirror)
     };
     let (sin, cos) = direction(operator);
-    draw_source(canvas, view, centre, point(centre.x + radii.x * cos, centre.y + radii.y * sin));
+    draw_value_source(canvas, view, centre, point(centre.x + radii.x * cos, centre.y + radii.y * sin));
     let (steep, _) = sin_cos(step / 2.0);
     let mut delays = Vec::new();
     for (nth, watcher) in view.watchers.iter().enumerate() {
@@ -94,19 +94,21 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
             (false, _) if view.watchers.len() <= FEW => point(cos.signum(), 0.0),
             (false, _) => point(cos, sin),
         };
-        draw_shop(canvas, view, watcher, at, outward);
-        let from = canvas.edge_facing(watcher.id, centre);
-        let to = route_to_source(canvas, view, watcher.id, from, centre);
+        draw_watcher(canvas, view, watcher, at, outward);
+        let from = canvas.edge_point_facing(watcher.id, centre);
+        let to = add_route_to_source(canvas, view, watcher.id, from, centre);
         // At the top and the bottom of the wheel, labels would stand side by side. The steepest link has its own further out.
         let is_steepest = !canvas.is_narrow && (-steep..steep).contains(&cos);
         let label = to.lerp(from, if is_steepest { 0.8 } else { 0.55 });
         // Watchers that waited equally long share one label.
-        if let Some(words) = propagation_delay(view, watcher).filter(|it| customer.is_some() && !delays.contains(it)) {
+        if let Some(words) =
+            propagation_delay_text(view, watcher).filter(|it| customer.is_some() && !delays.contains(it))
+        {
             canvas.text("mid muted halo", label, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
             delays.push(words);
         }
-        if is_slow(canvas, watcher.id) && view.watchers.len() <= FEW {
-            label_slow_link(canvas, watcher.id, at, sin.signum());
+        if has_slow_link(canvas, watcher.id) && view.watchers.len() <= FEW {
+            draw_slow_link_label(canvas, watcher.id, at, sin.signum());
         }
     }
     explain_values(canvas, view);
@@ -130,29 +132,30 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
 
 fn explain_values(canvas: &mut Canvas<'_>, view: &WatchersView) {
     for (_, value) in &view.values[view.values.len().saturating_sub(4)..] {
-        canvas.explain_cell(&["solid ", value_hue(view, *value)].concat(), &format!("price {value}"));
+        canvas.explain_cell(&["solid ", value_colour_class(view, *value)].concat(), &format!("price {value}"));
     }
 }
 
 /// Draws many watchers on a phone: in a column, each beside its row of the history.
-fn draw_beside_history(canvas: &mut Canvas<'_>, view: &WatchersView) {
+fn draw_watchers_beside_history(canvas: &mut Canvas<'_>, view: &WatchersView) {
     const COLUMN: f32 = 136.0;
     explain_values(canvas, view);
     let rows = draw_value_history(canvas, view, point(COLUMN + 13.0, 0.0));
     let centre = point(SERVICE + 1.0, rows[0].midpoint(rows[rows.len() - 1]));
     let radius = ((rows[1] - rows[0]) / 2.0 - 1.5).clamp(3.0, 9.0);
-    draw_source(canvas, view, centre, point(centre.x - 14.0, (centre.y - 96.0).max(34.0)));
+    draw_value_source(canvas, view, centre, point(centre.x - 14.0, (centre.y - 96.0).max(34.0)));
     for (watcher, y) in view.watchers.iter().zip(rows) {
         let (at, value) = (point(COLUMN, y), watcher.values.last().map_or(0, |(_, value)| *value));
-        let class = [value_hue(view, value), if canvas.is_down(watcher.id) { "" } else { " is-filled" }].concat();
+        let class =
+            [value_colour_class(view, value), if canvas.is_down(watcher.id) { "" } else { " is-filled" }].concat();
         canvas.draw_plain_ring(watcher.id, ProcessArea { at, half_size: point(radius, radius) }, &class);
         canvas.arrangement.bodies[watcher.id.index()].half_size = point(10.0, 10.0);
-        route_to_source(canvas, view, watcher.id, point(at.x - radius - 2.0, y), centre);
+        add_route_to_source(canvas, view, watcher.id, point(at.x - radius - 2.0, y), centre);
     }
 }
 
 /// Routes a watcher's link from a point to the edge of the source. Returns that end.
-fn route_to_source(
+fn add_route_to_source(
     canvas: &mut Canvas<'_>,
     view: &WatchersView,
     caller: ProcessId,
@@ -166,7 +169,7 @@ fn route_to_source(
 }
 
 /// Words how long the latest value took to reach a watcher, if it has.
-fn propagation_delay(view: &WatchersView, watcher: &Watcher) -> Option<String> {
+fn propagation_delay_text(view: &WatchersView, watcher: &Watcher) -> Option<String> {
     let ([_, .., (since, value)], Some((arrived, shown))) = (&view.values[..], watcher.values.last()) else {
         return None;
     };
@@ -174,7 +177,7 @@ fn propagation_delay(view: &WatchersView, watcher: &Watcher) -> Option<String> {
 }
 
 /// Labels a watcher's slow link, above or below its ring, and says what is on the way.
-fn label_slow_link(canvas: &mut Canvas<'_>, id: ProcessId, at: Point, side: f32) {
+fn draw_slow_link_label(canvas: &mut Canvas<'_>, id: ProcessId, at: Point, side: f32) {
     canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * side), "slow link");
     let words = canvas.view.messages.iter().find_map(|message| match message.shape {
         MessageShape::Request if message.from == id => Some("its read is under way"),
@@ -186,13 +189,13 @@ fn label_slow_link(canvas: &mut Canvas<'_>, id: ProcessId, at: Point, side: f32)
     }
 }
 
-fn is_slow(canvas: &Canvas<'_>, id: ProcessId) -> bool {
+fn has_slow_link(canvas: &Canvas<'_>, id: ProcessId) -> bool {
     let links = canvas.view.links.iter().filter(|link| link.a == id || link.b == id);
     links.flat_map(|link| [&link.a_to_b_override, &link.b_to_a_override]).flatten().any(|it| it.latency.is_some())
 }
 
 /// Draws the source of the value in the middle: the service, or else the operator's script, which doesn't use it.
-fn draw_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, operator: Point) {
+fn draw_value_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, operator: Point) {
     let latest = view.values.last().map_or(0, |(_, value)| *value);
     if view.is_pushed {
         canvas.dot("wash", centre, 34.0);
@@ -209,12 +212,18 @@ fn draw_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, oper
         canvas.draw_replica(id, point(centre.x + 33.0 * cos, centre.y + 33.0 * sin));
     }
     canvas.text("mid muted", point(centre.x, centre.y - 11.0), "store");
-    canvas.cell(value_hue(view, latest), Fill::Solid, point(centre.x, centre.y + 7.0), 30.0, &euros(latest));
-    let name = canvas.name(view.operator);
+    canvas.cell(
+        value_colour_class(view, latest),
+        Fill::Solid,
+        point(centre.x, centre.y + 7.0),
+        30.0,
+        &price_text(latest),
+    );
+    let name = canvas.process_name(view.operator);
     canvas.draw_client(view.operator, operator);
     canvas.label("mid name", point(operator.x, operator.y - 24.0), 44.0, &[name]);
     let (from, to) =
-        (canvas.edge_facing(view.operator, centre), centre.lerp(operator, SERVICE / centre.distance(operator)));
+        (canvas.edge_point_facing(view.operator, centre), centre.lerp(operator, SERVICE / centre.distance(operator)));
     canvas.arrangement.routes.push(Route {
         caller: view.operator,
         callees: view.servers.clone(),
@@ -224,17 +233,17 @@ fn draw_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point, oper
     });
 }
 
-fn draw_shop(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at: Point, outward: Point) {
+fn draw_watcher(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at: Point, outward: Point) {
     let value = watcher.values.last().map_or(0, |(_, value)| *value);
-    let (hue, is_down) = (value_hue(view, value), canvas.is_down(watcher.id));
+    let (hue, is_down) = (value_colour_class(view, value), canvas.is_down(watcher.id));
     canvas.draw_plain_ring(
         watcher.id,
         ProcessArea { at, half_size: point(WATCHER, WATCHER) },
         &[hue, if is_down { "" } else { " is-filled" }].concat(),
     );
     let style = ["mid ", if is_down { "muted " } else { "on-solid " }, hue].concat();
-    canvas.label(&style, at, 2.0 * WATCHER, &[euros(value), value.to_string()]);
-    let name = canvas.name(watcher.id);
+    canvas.label(&style, at, 2.0 * WATCHER, &[price_text(value), value.to_string()]);
+    let name = canvas.process_name(watcher.id);
     canvas.label(
         "mid muted",
         point(at.x + outward.x * (WATCHER + 16.0), at.y + outward.y * (WATCHER + 10.0)),
@@ -247,7 +256,7 @@ fn draw_shop(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher, at
 fn draw_customer_pages(canvas: &mut Canvas<'_>, view: &WatchersView, customer: ProcessId, wheel: Point) {
     let (width, height) = (canvas.width, canvas.height);
     let at = if canvas.is_narrow { point(width / 2.0, wheel.y + 38.0) } else { point(wheel.x + 30.0, height / 2.0) };
-    canvas.named_person(customer, at);
+    canvas.draw_named_client(customer, at);
     for watcher in &view.watchers {
         if canvas.clients_of(watcher.id).contains(&customer) {
             canvas.route_straight(customer, watcher.id);
@@ -262,11 +271,17 @@ fn draw_customer_pages(canvas: &mut Canvas<'_>, view: &WatchersView, customer: P
             point(at.x.midpoint(width) + 14.0, at.y + side * 52.0 - 4.0)
         };
         canvas.symbol("hollow is-plain", at, "M-30-22h60v44h-60ZM-30-13h60");
-        canvas.cell(value_hue(view, page.value), Fill::Solid, point(at.x, at.y + 4.5), 38.0, &euros(page.value));
-        let words = format!("page {}, from {}", first + nth + 1, canvas.name(page.watcher));
+        canvas.cell(
+            value_colour_class(view, page.value),
+            Fill::Solid,
+            point(at.x, at.y + 4.5),
+            38.0,
+            &price_text(page.value),
+        );
+        let words = format!("page {}, from {}", first + nth + 1, canvas.process_name(page.watcher));
         canvas.text("mid muted", point(at.x, at.y - 32.0), &words);
         if view.pages[..first + nth].last().is_some_and(|before| set_at(page.value) < set_at(before.value)) {
-            canvas.harm_badge(point(at.x, at.y + 4.5), 38.0);
+            canvas.draw_harm_outline(point(at.x, at.y + 4.5), 38.0);
             canvas.text("mid strong is-fault", point(at.x, at.y + 33.0), "the old price is back");
         }
     }
@@ -280,7 +295,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     // On a phone the plan takes the place of the summary.
     let has_summary = mistake.is_some() && !(canvas.is_narrow && plan.is_some());
     let footer = if has_summary { 20.0 } else { 0.0 }
-        + if plan.is_some() { 2.0 * PLAN_LINE + canvas.desk_or_phone(2.0, 6.0) } else { 0.0 };
+        + if plan.is_some() { 2.0 * PLAN_LINE + canvas.desktop_or_phone(2.0, 6.0) } else { 0.0 };
     let (room, now) = (canvas.height - corner.y - 38.0 - footer, canvas.view.at);
     let pitch = (room / view.watchers.len() as f32).min(96.0);
     let top = corner.y + 16.0 + (room - pitch * view.watchers.len() as f32) * if canvas.is_narrow { 0.5 } else { 0.9 };
@@ -300,7 +315,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     for (nth, watcher) in view.watchers.iter().enumerate() {
         let y = row_top(nth);
         if pitch >= 13.0 || nth == 0 || nth + 1 == view.watchers.len() {
-            let name = canvas.name(watcher.id);
+            let name = canvas.process_name(watcher.id);
             canvas.label("muted", point(corner.x, y + bar / 2.0), 34.0, &[name]);
         }
         draw_value_row(canvas, view, &watcher.values, axis, y, bar);
@@ -318,16 +333,16 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     let bottom = top + 22.0 + pitch * view.watchers.len() as f32;
     let rollback = view.rollbacks.last().copied().zip(mistake).filter(|(at, (since, _))| at > since);
     if let Some((at, (since, _))) = rollback {
-        let (x, words) = (axis.x(at), format!("rollback after {}", format_span(at.since(since))));
+        let (x, words) = (axis.x_at_time(at), format!("rollback after {}", format_span(at.since(since))));
         canvas.line("strand is-plain", point(x, top - 2.0), point(x, bottom));
         canvas.add_to_key(html! { path.strand.is-plain d="M0-7V7" {} }, &words);
     }
     canvas.text("muted", point(axis.left, top - 9.0), "price over time");
     if let Some(mistake) = mistake.filter(|_| has_summary) {
-        spread_summary(canvas, view, mistake, point(corner.x, bottom + 10.0));
+        draw_spread_summary(canvas, view, mistake, point(corner.x, bottom + 10.0));
     }
     if let Some((plan, alarm)) = plan {
-        draw_plan(canvas, plan, alarm, point(corner.x, bottom + footer - PLAN_LINE - 8.0));
+        draw_rollout_plan(canvas, plan, alarm, point(corner.x, bottom + footer - PLAN_LINE - 8.0));
         if gap > 0.0 {
             let corner_below = point(axis.right + 1.5, top + 21.0 + pitch * (plan.first_stage - 1) as f32 + bar + 2.5);
             canvas.rect("strand is-plain", point(axis.left - 1.5, top + 20.5), corner_below);
@@ -354,12 +369,12 @@ fn draw_skipped_values(
     let is_skipped = |pair: &&[(Time, i64)]| pair[1].0 <= latest && watcher.values.iter().all(|it| it.1 != pair[0].1);
     let pairs: Vec<_> = view.values.windows(2).filter(is_skipped).collect();
     let (Some(first), Some(last)) = (pairs.first(), pairs.last()) else { return };
-    let (from, to) = (axis.x(first[0].0), axis.x(last[1].0));
+    let (from, to) = (axis.x_at_time(first[0].0), axis.x_at_time(last[1].0));
     let values: Vec<String> = pairs.iter().map(|pair| pair[0].1.to_string()).collect();
     if room_below >= 46.0 {
         for (pair, text) in pairs.iter().zip(&values) {
-            let (left, right) = (axis.x(pair[0].0), axis.x(pair[1].0));
-            let class = ["tinted ", value_hue(view, pair[0].1)].concat();
+            let (left, right) = (axis.x_at_time(pair[0].0), axis.x_at_time(pair[1].0));
+            let class = ["tinted ", value_colour_class(view, pair[0].1)].concat();
             canvas.rect(&class, point(left, bottom + 4.0), point(right, bottom + 24.0));
             if right - left >= canvas.text_width("", text) + 3.0 {
                 canvas.text("mid struck", point(left.midpoint(right), bottom + 14.0), text);
@@ -369,7 +384,7 @@ fn draw_skipped_values(
     } else {
         canvas.rect("harm absent", point(from, top - 2.0), point(to, bottom + 2.0));
     }
-    let words = canvas.longest_fitting(
+    let words = canvas.longest_fitting_text(
         "",
         axis.right - axis.left,
         &[&format!("never saw {}", values.join(" or ")), "skipped some"],
@@ -383,7 +398,7 @@ fn draw_skipped_values(
 }
 
 /// Says how far and how fast a wrong value has spread.
-fn spread_summary(canvas: &mut Canvas<'_>, view: &WatchersView, (since, value): (Time, i64), at: Point) {
+fn draw_spread_summary(canvas: &mut Canvas<'_>, view: &WatchersView, (since, value): (Time, i64), at: Point) {
     let arrival = |watcher: &Watcher| watcher.values.iter().find(|it| it.0 >= since && it.1 == value).map(|it| it.0);
     let arrivals: Vec<Time> = view.watchers.iter().filter_map(arrival).collect();
     let Some(last) = arrivals.iter().max() else { return };
@@ -406,7 +421,7 @@ fn spread_summary(canvas: &mut Canvas<'_>, view: &WatchersView, (since, value): 
 }
 
 /// Holds the length of the first stage against the time that the alarm takes.
-fn draw_plan(canvas: &mut Canvas<'_>, plan: RolloutPlan, alarm: Span, at: Point) {
+fn draw_rollout_plan(canvas: &mut Canvas<'_>, plan: RolloutPlan, alarm: Span, at: Point) {
     let (servers, length) = (count_with_noun(plan.first_stage as u64, "server"), format_span(plan.stage_length));
     let (class, verdict) = match (plan.stage_length > alarm, format_span(alarm)) {
         (true, alarm) => ("strong", format!("longer than the alarm’s {alarm}")),
@@ -426,8 +441,9 @@ fn draw_value_row(
 ) {
     canvas.rect("wash", point(axis.left, y), point(axis.right, y + height));
     for (nth, &(since, value)) in values.iter().enumerate() {
-        let (from, to) = (axis.x(since), axis.x(values.get(nth + 1).map_or(canvas.view.at, |(next, _)| *next)));
-        let (hue, text) = (value_hue(view, value), value.to_string());
+        let (from, to) =
+            (axis.x_at_time(since), axis.x_at_time(values.get(nth + 1).map_or(canvas.view.at, |(next, _)| *next)));
+        let (hue, text) = (value_colour_class(view, value), value.to_string());
         canvas.rect(&["solid ", hue].concat(), point(from, y), point(to, y + height));
         if height >= 14.0 && to - from >= canvas.text_width("", &text) + 3.0 {
             canvas.text(&["mid on-solid ", hue].concat(), point(from.midpoint(to), y + height / 2.0), &text);

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use sim::By;
 
 use super::Picture;
-use crate::dom::number::{Coord, ms};
+use crate::dom::number::{Coord, whole_ms};
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::fingerprint::{fingerprint, hash_point};
 use crate::stage::scene::{CutLine, line_path};
@@ -47,18 +47,18 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize) -> Markup {
                     circle.scissors cx="-6.4" cy="10.6" r="4.4" {}
                     circle.scissors cx="6.4" cy="10.6" r="4.4" {}
                 }
-                (barred_way(mark))
+                (draw_one_way_arrowhead(mark))
                 circle.hit.is-scissors data-heal cx=(Coord(mark.to.x)) cy=(Coord(mark.to.y)) r="20" { title { "Heal this cut" } }
-                @if pic.is_hero && nth == 0 && pic.scene.rows.is_some() { (extend_cut_to_title(mark)) }
+                @if pic.is_hero && nth == 0 && pic.scene.rows.is_some() { (draw_cut_to_title(mark)) }
             }
             path.link-hit data-heal d=(path) {}
-            @if last { (cut_label(mark, pic.scene.cuts[..nth].len(), pic.scene.viewport)) }
+            @if last { (draw_cut_label(mark, pic.scene.cuts[..nth].len(), pic.scene.viewport)) }
         }
     }
 }
 
 /// Extends the home page's first cut left and up into the title, which the CSS positions.
-fn extend_cut_to_title(mark: &CutLine) -> Markup {
+fn draw_cut_to_title(mark: &CutLine) -> Markup {
     // It stays above the text under the title.
     let (y, level) = (mark.from.y, mark.from.y.clamp(172.0, 196.0));
     html! {
@@ -67,7 +67,7 @@ fn extend_cut_to_title(mark: &CutLine) -> Markup {
 }
 
 /// Draws the arrowhead on a one-way cut, pointing in the blocked direction.
-fn barred_way(mark: &CutLine) -> Markup {
+fn draw_one_way_arrowhead(mark: &CutLine) -> Markup {
     let Some(source) = mark.one_way_origin else { return html! {} };
     let at = mark.from.lerp(mark.to, 0.5);
     let (dx, dy) = (mark.to.x - mark.from.x, mark.to.y - mark.from.y);
@@ -78,7 +78,7 @@ fn barred_way(mark: &CutLine) -> Markup {
     }
 }
 
-fn cut_label(mark: &CutLine, nth: usize, frame: Viewport) -> Markup {
+fn draw_cut_label(mark: &CutLine, nth: usize, frame: Viewport) -> Markup {
     if frame.is_narrow() || frame.layout == Layout::Rows || frame.is_compact() {
         return html! {};
     }
@@ -101,7 +101,7 @@ fn cut_label(mark: &CutLine, nth: usize, frame: Viewport) -> Markup {
     };
     html! {
         text.cut-label x=(Coord(x)) y=(Coord(y)) text-anchor=(if leftward { "end" } else { "start" }) {
-            "cut at " (ms(mark.since)) " ms, " (by)
+            "cut at " (whole_ms(mark.since)) " ms, " (by)
         }
     }
 }

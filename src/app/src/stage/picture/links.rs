@@ -5,14 +5,14 @@ use model::view::Status;
 use sim::{Change, Latency, ProcessId, Span, Time};
 
 use super::Picture;
-use crate::dom::number::{Coord, ms};
+use crate::dom::number::{Coord, whole_ms};
 use crate::lab::state::Selection;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
 use crate::stage::replicas::Relation;
 use crate::stage::scene::{LinkGeometry, Point, Scene, line_path, point};
 
 /// Returns the indexes of the links that get their own elements, and a fingerprint for the rest.
-pub(super) fn individual_links(scene: &Scene, picked: Selection) -> (Vec<usize>, u64) {
+pub(super) fn unbatched_link_indexes(scene: &Scene, picked: Selection) -> (Vec<usize>, u64) {
     let own = |l: &LinkGeometry| {
         !scene.is_crowd()
             || l.ab_cut != l.ba_cut
@@ -38,14 +38,14 @@ fn link_key(l: &LinkGeometry) -> u32 {
 }
 
 fn link_fingerprint(pic: &Picture, l: &LinkGeometry) -> u64 {
-    let flags = u64::from(l.ab_cut) | u64::from(l.ba_cut) << 1 | u64::from(pic.would_part(l)) << 2;
+    let flags = u64::from(l.ab_cut) | u64::from(l.ba_cut) << 1 | u64::from(pic.crosses_picked_sides(l)) << 2;
     let picked = u64::from(pic.selection == Selection::Link(l.a, l.b))
         | u64::from(pic.can_cut) << 1
-        | u64::from(pic.is_stub(l)) << 2
+        | u64::from(pic.is_drawn_as_stubs(l)) << 2
         | u64::from(shows_quality_labels(pic, l)) << 3
-        | u64::from(is_idle(pic, l)) << 4
-        | u64::from(is_partial(pic, l)) << 5;
-    let shapes = [l.quality_overrides.0, l.quality_overrides.1].map(|s| s.map_or(0, |s| hash_text(&quality_label(&s))));
+        | u64::from(has_down_end(pic, l)) << 4
+        | u64::from(is_in_partial_partition(pic, l)) << 5;
+    let shapes = [l.quality_overrides.0, l.quality_overrides.1].map(|s| s.map_or(0, |s| hash_text(&quality_text(&s))));
     fingerprint(&[
         flags,
         picked,
@@ -77,13 +77,13 @@ pub(super) fn link_keys(pic: &Picture) -> Vec<(u32, u64)> {
 pub(super) fn draw_link(pic: &Picture, nth: usize) -> Markup {
     let nth = if pic.scene.is_crowd() { nth.checked_sub(1) } else { Some(nth) };
     match nth.and_then(|nth| pic.individual_links.get(nth)) {
-        Some(&i) => link(pic, &pic.scene.links[i]),
-        None => batched_links(pic),
+        Some(&i) => draw_individual_link(pic, &pic.scene.links[i]),
+        None => draw_batched_links(pic),
     }
 }
 
 /// Returns the two ends of the gap in a cut link.
-fn around_break(l: &LinkGeometry) -> (Point, Point) {
+fn gap_ends(l: &LinkGeometry) -> (Point, Point) {
     let gap = 9.5 / l.from.distance(l.to).max(1.0);
     (l.from.lerp(l.to, (l.cut_position - gap).max(0.02)), l.from.lerp(l.to, (l.cut_position + gap).min(0.98)))
 }
@@ -95,7 +95,7 @@ fn stub_ends(l: &LinkGeometry) -> (Point, Point) {
 }
 
 /// Draws a crowd's ordinary links as shared paths.
-fn batched_links(pic: &Picture) -> Markup {
+fn draw_batched_links(pic: &Picture) -> Markup {
     let (mut lines, mut clients, mut breaks) = (String::new(), String::new(), String::new());
     let severed = pic.scene.links.iter().filter(|l| l.ab_cut).count();
     for (i, l) in pic.scene.links.iter().enumerate() {
@@ -104,11 +104,11 @@ fn batched_links(pic: &Picture) -> Markup {
         }
         let path = if l.is_client_link { &mut clients } else { &mut lines };
         if l.ab_cut {
-            let (before, after) = around_break(l);
+            let (before, after) = gap_ends(l);
             *path += &(line_path(l.from, before) + &line_path(l.to, after));
             // More ticks would blur together, and the cut's line already shows the cut.
             if severed <= 120 {
-                breaks += &(cut_tick(l, before) + &cut_tick(l, after));
+                breaks += &(cut_tick_path(l, before) + &cut_tick_path(l, after));
             }
         } else {
             *path += &line_path(l.from, l.to);
@@ -135,13 +135,13 @@ fn link_path(link: &LinkGeometry) -> String {
 }
 
 /// Returns a short stroke across a link.
-fn cut_tick(link: &LinkGeometry, at: Point) -> String {
+fn cut_tick_path(link: &LinkGeometry, at: Point) -> String {
     let scale = 4.5 / link.from.distance(link.to).max(1.0);
     let (dx, dy) = ((link.to.y - link.from.y) * scale, (link.from.x - link.to.x) * scale);
     line_path(point(at.x + dx, at.y + dy), point(at.x - dx, at.y - dy))
 }
 
-fn link(pic: &Picture, mark: &LinkGeometry) -> Markup {
+fn draw_individual_link(pic: &Picture, mark: &LinkGeometry) -> Markup {
     let cut = match (mark.ab_cut, mark.ba_cut) {
         (false, false) => "none",
         (true, true) => "both",
@@ -149,14 +149,14 @@ fn link(pic: &Picture, mark: &LinkGeometry) -> Markup {
         (false, true) => "ba",
     };
     let severed = mark.ab_cut || mark.ba_cut;
-    let would_part = pic.would_part(mark);
-    let (before, after) = if pic.is_stub(mark) { stub_ends(mark) } else { around_break(mark) };
+    let would_part = pic.crosses_picked_sides(mark);
+    let (before, after) = if pic.is_drawn_as_stubs(mark) { stub_ends(mark) } else { gap_ends(mark) };
     // A one-way cut has a tick only at the receiving end.
     let strokes = [(mark.ba_cut || would_part, before), (mark.ab_cut || would_part, after)];
     // Between rows and in an illustration, a cut link is dashed from end to end.
     let is_crossed = !pic.scene.has_ring() && mark.ab_cut && mark.ba_cut;
     let breaks: String =
-        strokes.iter().filter(|(on, _)| *on && !is_crossed).map(|(_, at)| cut_tick(mark, *at)).collect();
+        strokes.iter().filter(|(on, _)| *on && !is_crossed).map(|(_, at)| cut_tick_path(mark, *at)).collect();
     let whole = link_path(mark);
     let line = if severed && !is_crossed && mark.bend == Point::default() {
         line_path(mark.from, before) + &line_path(mark.to, after)
@@ -168,23 +168,23 @@ fn link(pic: &Picture, mark: &LinkGeometry) -> Markup {
     let one_way = mark.ab_cut != mark.ba_cut;
     let relation = link_relation(pic, mark);
     html! {
-        g.(relation.map_or("", Relation::colour)).is-related[relation.is_some()].is-severed[pic.is_stub(mark)].is-picked[picked].is-one-way[one_way].is-idle[is_idle(pic, mark)].is-partial[is_partial(pic, mark)] data-link={ (name(mark.a)) "-" (name(mark.b)) } data-cut=(cut) data-a=(mark.a.0) data-b=(mark.b.0) {
+        g.(relation.map_or("", Relation::colour_class)).is-related[relation.is_some()].is-severed[pic.is_drawn_as_stubs(mark)].is-picked[picked].is-one-way[one_way].is-idle[has_down_end(pic, mark)].is-partial[is_in_partial_partition(pic, mark)] data-link={ (name(mark.a)) "-" (name(mark.b)) } data-cut=(cut) data-a=(mark.a.0) data-b=(mark.b.0) {
             path.link.is-client[mark.is_client_link] d=(line) {}
             @if !breaks.is_empty() { path.break.is-preview[!severed] d=(breaks) {} }
             @if let Some(relation) = relation { (relation.draw(mark, pic.snapshot.view.epoch_word)) }
             path.link-hit d=(whole) {}
             @if one_way || (!mark.is_client_link && pic.can_cut && pic.scene.arrangement.is_none() && cfg!(feature = "csr")) {
-                (direction_arrowhead(mark, "ab", mark.ab_cut))
-                (direction_arrowhead(mark, "ba", mark.ba_cut))
+                (draw_direction_arrowhead(mark, "ab", mark.ab_cut))
+                (draw_direction_arrowhead(mark, "ba", mark.ba_cut))
             }
-            @if shows_quality_labels(pic, mark) { (quality_labels(mark)) }
+            @if shows_quality_labels(pic, mark) { (draw_quality_labels(mark)) }
         }
     }
 }
 
 /// Draws a clickable arrowhead at the receiving end of one direction. The two hit areas always leave part of the link
 /// itself clickable.
-fn direction_arrowhead(mark: &LinkGeometry, which: &str, cut: bool) -> Markup {
+fn draw_direction_arrowhead(mark: &LinkGeometry, which: &str, cut: bool) -> Markup {
     let (from, to) = if which == "ab" { (mark.from, mark.to) } else { (mark.to, mark.from) };
     let length = from.distance(to).max(30.0);
     let at = to.lerp(from, 15.0 / length);
@@ -198,7 +198,7 @@ fn direction_arrowhead(mark: &LinkGeometry, which: &str, cut: bool) -> Markup {
 }
 
 /// Whether a server at one end is down. Only rows show that.
-fn is_idle(pic: &Picture, mark: &LinkGeometry) -> bool {
+fn has_down_end(pic: &Picture, mark: &LinkGeometry) -> bool {
     let is_down =
         |id: ProcessId| pic.snapshot.view.nodes.get(id.index()).is_some_and(|node| node.status == Status::Down);
     pic.scene.rows.is_some() && (is_down(mark.a) || is_down(mark.b))
@@ -206,7 +206,7 @@ fn is_idle(pic: &Picture, mark: &LinkGeometry) -> bool {
 
 /// Whether several links between rows are cut, with no cut line to show it. The remaining links are then drawn heavier,
 /// and the cut ones fainter.
-fn is_partial(pic: &Picture, mark: &LinkGeometry) -> bool {
+fn is_in_partial_partition(pic: &Picture, mark: &LinkGeometry) -> bool {
     let mut cut = pic.scene.links.iter().filter(|link| !link.is_client_link && (link.ab_cut || link.ba_cut));
     pic.scene.rows.is_some() && pic.scene.cuts.is_empty() && !mark.is_client_link && cut.nth(1).is_some()
 }
@@ -220,8 +220,8 @@ fn shows_quality_labels(pic: &Picture, mark: &LinkGeometry) -> bool {
 }
 
 /// Labels a link's quality overrides: once if both directions match, otherwise at each receiving end.
-fn quality_labels(mark: &LinkGeometry) -> Markup {
-    let text = |shape: &Option<Change>| shape.as_ref().map(quality_label).unwrap_or_default();
+fn draw_quality_labels(mark: &LinkGeometry) -> Markup {
+    let text = |shape: &Option<Change>| shape.as_ref().map(quality_text).unwrap_or_default();
     let (there, back) = (text(&mark.quality_overrides.0), text(&mark.quality_overrides.1));
     let one = there == back;
     let spots = [(if one { 0.5 } else { 0.68 }, there), (0.32, if one { String::new() } else { back })];
@@ -234,7 +234,7 @@ fn quality_labels(mark: &LinkGeometry) -> Markup {
 }
 
 /// Formats one direction's overrides: `40 ms`, `10 %`.
-fn quality_label(change: &Change) -> String {
+fn quality_text(change: &Change) -> String {
     let mut out = String::new();
     let mut add = |text: String| {
         if !out.is_empty() {
@@ -247,7 +247,11 @@ fn quality_label(change: &Change) -> String {
             Latency::Fixed(span) => (span, span),
             Latency::Uniform(low, high) | Latency::LongTail { usual: low, most: high } => (low, high),
         };
-        add(if low == high { format_latency(low) } else { format!("{} to {}", ms(Time(low.0)), format_latency(high)) });
+        add(if low == high {
+            format_latency(low)
+        } else {
+            format!("{} to {}", whole_ms(Time(low.0)), format_latency(high))
+        });
     }
     for (share, what) in [(change.loss, ""), (change.duplication, " twice"), (change.reordering, " late")] {
         if let Some(share) = share {
@@ -260,5 +264,5 @@ fn quality_label(change: &Change) -> String {
 }
 
 fn format_latency(span: Span) -> String {
-    format!("{} ms", ms(Time(span.0)))
+    format!("{} ms", whole_ms(Time(span.0)))
 }

@@ -19,16 +19,16 @@ use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 
 use self::cuts::{cut_keys, draw_cut};
-use self::links::{draw_link, individual_links, link_keys};
+use self::links::{draw_link, link_keys, unbatched_link_indexes};
 pub(crate) use self::sides::describe_availability;
-use self::sides::{draw_side, side_keys};
+use self::sides::{draw_side_label, side_keys};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection};
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::stage::illustration::{self, Illustration, Overlay};
-use crate::stage::replicas::{ReplicaScene, writer_hue};
+use crate::stage::replicas::{ReplicaScene, writer_colour_class};
 use crate::stage::scene::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
 use crate::stage::{message, node, stream, words};
 
@@ -87,11 +87,11 @@ pub(crate) static LAYERS: [Layer; 9] = [
     Layer { name: "links", keyed_items: link_keys, draw: draw_link },
     Layer { name: "cuts", keyed_items: cut_keys, draw: draw_cut },
     Layer { name: "streams", keyed_items: stream_keys, draw: draw_stream },
-    Layer { name: "strips", keyed_items: strip_keys, draw: draw_strip },
+    Layer { name: "strips", keyed_items: data_layer_keys, draw: draw_data_layer_item },
     Layer { name: "clients", keyed_items: client_keys, draw: draw_client },
     Layer { name: "nodes", keyed_items: node_keys, draw: draw_node },
-    Layer { name: "losses", keyed_items: lost_message_keys, draw: draw_loss },
-    Layer { name: "counts", keyed_items: side_keys, draw: draw_side },
+    Layer { name: "losses", keyed_items: lost_message_keys, draw: draw_lost_message },
+    Layer { name: "counts", keyed_items: side_keys, draw: draw_side_label },
 ];
 
 impl Picture {
@@ -100,21 +100,21 @@ impl Picture {
         let snapshot = state.snapshot.get();
         if let Some(Illustration { arrangement, markup, overlay, .. }) = illustration::of(state, frame) {
             let scene = Arc::new((overlay.arrange)(&snapshot.view, frame, arrangement));
-            return Self { illustration: Some((markup, overlay)), ..Self::in_scene(state, snapshot, scene, None) };
+            return Self { illustration: Some((markup, overlay)), ..Self::with_scene(state, snapshot, scene, None) };
         }
-        let same =
-            last.filter(|last| last.scene.viewport == frame && Scene::is_same(&last.snapshot.view, &snapshot.view));
+        let same = last
+            .filter(|last| last.scene.viewport == frame && Scene::has_same_layout(&last.snapshot.view, &snapshot.view));
         let scene = same.map_or_else(|| Arc::new(Scene::of(&snapshot.view, frame)), |last| Arc::clone(&last.scene));
-        Self::in_scene(state, snapshot, scene, same)
+        Self::with_scene(state, snapshot, scene, same)
     }
 
     /// `same` is the last picture, if it had this scene.
-    fn in_scene(state: &LabState, snapshot: Arc<Snapshot>, scene: Arc<Scene>, same: Option<&Self>) -> Self {
+    fn with_scene(state: &LabState, snapshot: Arc<Snapshot>, scene: Arc<Scene>, same: Option<&Self>) -> Self {
         let (picked, min_visible_wait) = (state.selection.get(), min_visible_wait(state));
         // Reuse the last result, because a crowd has thousands of links.
         let links = same.filter(|last| last.selection == picked);
         let (apart, mesh) = links.map_or_else(
-            || individual_links(&scene, picked),
+            || unbatched_link_indexes(&scene, picked),
             |last| (last.individual_links.clone(), last.batched_links_fingerprint),
         );
         Self {
@@ -124,7 +124,7 @@ impl Picture {
             is_hero: state.lab().size == Size::Hero,
             names: words::process_names(&snapshot.view),
             log_cell_count: if state.lesson_text.stake.is_of_machines() {
-                scene.viewport.visible_log_cells()
+                scene.viewport.visible_log_cell_count()
             } else {
                 0
             },
@@ -142,16 +142,16 @@ impl Picture {
     }
 
     /// Builds a non-interactive picture.
-    fn without_selection(view: &View, frame: Viewport) -> Self {
+    fn non_interactive(view: &View, frame: Viewport) -> Self {
         let scene = Arc::new(Scene::of(view, frame));
-        let (apart, mesh) = individual_links(&scene, Selection::Nothing);
+        let (apart, mesh) = unbatched_link_indexes(&scene, Selection::Nothing);
         Self {
             batched_links_fingerprint: mesh,
             replicas: None,
             illustration: None,
             is_hero: false,
             names: words::process_names(view),
-            log_cell_count: frame.visible_log_cells(),
+            log_cell_count: frame.visible_log_cell_count(),
             named_clients: People::default(),
             one_key: false,
             min_visible_wait: Span::ZERO,
@@ -181,17 +181,18 @@ impl Picture {
 
     /// Returns the servers that get a label. A phone has room only for those with a caption.
     fn labelled_servers(&self) -> impl Iterator<Item = &NodeView> {
-        self.visible_servers()
-            .filter(|node| !self.scene.is_crowd() && (!self.scene.viewport.is_bare() || !node.caption.is_empty()))
+        self.visible_servers().filter(|node| {
+            !self.scene.is_crowd() && (!self.scene.viewport.fits_only_rings() || !node.caption.is_empty())
+        })
     }
 
     /// Returns the messages in flight that the illustration doesn't omit.
-    pub(crate) fn messages(&self) -> impl Iterator<Item = &model::view::MessageView> {
+    pub(crate) fn visible_messages(&self) -> impl Iterator<Item = &model::view::MessageView> {
         self.snapshot.view.messages.iter().filter(|message| self.scene.shows_message(message))
     }
 
     /// Returns the lost messages to draw. Streams show their own losses.
-    fn lost_messages(&self) -> impl Iterator<Item = &model::view::LostMessageView> {
+    fn visible_lost_messages(&self) -> impl Iterator<Item = &model::view::LostMessageView> {
         let has_streams = self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams);
         self.snapshot
             .view
@@ -200,12 +201,12 @@ impl Picture {
             .filter(move |loss| !has_streams && self.scene.shows_message(&loss.message))
     }
 
-    pub(crate) fn is_selected(&self, message: &model::view::MessageView) -> bool {
+    pub(crate) fn is_message_selected(&self, message: &model::view::MessageView) -> bool {
         self.selection == Selection::Message(message.id)
     }
 
     /// Draws the whole picture, with `which` as an extra class.
-    pub(crate) fn svg(&self, which: &str) -> Markup {
+    pub(crate) fn draw_svg(&self, which: &str) -> Markup {
         let frame = self.scene.viewport;
         let (width, height) = frame.size();
         let layer = |layer: &Layer| {
@@ -218,16 +219,16 @@ impl Picture {
         html! {
             svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
                 .is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
-                role="group" aria-label=(words::stage_name(view)) {
+                role="group" aria-label=(words::stage_accessible_name(view)) {
                 @for (i, l) in LAYERS.iter().enumerate() {
                     g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { (layer(l)) }
                     @if i == NODES_LAYER {
                         g.msgs.arrows[self.scene.is_crowd()] aria-hidden="true" {
                             @if self.scene.is_crowd() {
-                                (message::draw_crowd(&view.messages, &self.scene, self.selection, view.at, false))
+                                (message::draw_batched_messages(&view.messages, &self.scene, self.selection, view.at, false))
                             } @else {
-                                @for m in self.messages() {
-                                    (message::message(m, &self.scene, self.scene.message_position(m, view.at, false), self.is_selected(m)))
+                                @for m in self.visible_messages() {
+                                    (message::draw_message(m, &self.scene, self.scene.message_position(m, view.at, false), self.is_message_selected(m)))
                                 }
                             }
                         }
@@ -248,17 +249,17 @@ impl Picture {
         self.scene.arrangement.as_ref()?.bodies.get(id.index()).copied()
     }
 
-    fn side_of(&self, id: ProcessId) -> Option<usize> {
+    fn picked_side_index(&self, id: ProcessId) -> Option<usize> {
         self.sides.iter().flatten().position(|side| side.contains(&id))
     }
 
     /// Whether a cut link is drawn as two stubs. Without a cut line, that makes the working links stand out.
-    fn is_stub(&self, l: &LinkGeometry) -> bool {
+    fn is_drawn_as_stubs(&self, l: &LinkGeometry) -> bool {
         l.ab_cut && l.ba_cut && self.scene.cuts.is_empty()
     }
 
-    fn would_part(&self, l: &LinkGeometry) -> bool {
-        self.sides.is_some() && !l.is_client_link && self.side_of(l.a) != self.side_of(l.b)
+    fn crosses_picked_sides(&self, l: &LinkGeometry) -> bool {
+        self.sides.is_some() && !l.is_client_link && self.picked_side_index(l.a) != self.picked_side_index(l.b)
     }
 
     fn node_flags(&self, id: ProcessId) -> node::NodeFlags {
@@ -266,7 +267,7 @@ impl Picture {
         node::NodeFlags {
             selected: self.selected == Some(id),
             tab_stop: id.index() == stop,
-            on_side: self.side_of(id).is_some(),
+            on_side: self.picked_side_index(id).is_some(),
         }
     }
 }
@@ -274,8 +275,8 @@ impl Picture {
 /// Prerenders the stage twice, for a wide page and for a phone. The page's width selects one.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub(crate) fn stage(state: &LabState) -> Markup {
-    html! { @for (frame, which) in viewports(state) { (Picture::of(state, frame, None).svg(which)) } }
+pub(crate) fn draw_stage(state: &LabState) -> Markup {
+    html! { @for (frame, which) in viewports(state) { (Picture::of(state, frame, None).draw_svg(which)) } }
 }
 
 /// Returns a live lab's layout, for hit testing. It has no links while an illustration is loading.
@@ -331,7 +332,11 @@ pub(crate) fn has_rows(lab: &Lab) -> bool {
 
 /// Returns how long a request has to be pending before its client is drawn as waiting. Paused rows show every request.
 fn min_visible_wait(state: &LabState) -> Span {
-    if has_rows(state.lab()) && !state.playing.get() { Span::ZERO } else { node::flicker_delay(state.slowdown.get()) }
+    if has_rows(state.lab()) && !state.playing.get() {
+        Span::ZERO
+    } else {
+        node::anti_flicker_delay(state.slowdown.get())
+    }
 }
 
 /// Whether the servers replicate data and are few enough for a row each.
@@ -372,7 +377,7 @@ fn draw_stream(pic: &Picture, nth: usize) -> Markup {
     stream::draw(&pic.snapshot.view.message_streams[nth], &pic.scene)
 }
 
-fn strip_keys(pic: &Picture) -> Vec<(u32, u64)> {
+fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
     if let Some(replicas) = &pic.replicas {
         return replicas.data_keys();
     }
@@ -382,7 +387,7 @@ fn strip_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.labelled_servers().map(|n| (n.id.0.into(), node::log_fingerprint(n, &pic.scene, pic.log_cell_count))).collect()
 }
 
-fn draw_strip(pic: &Picture, nth: usize) -> Markup {
+fn draw_data_layer_item(pic: &Picture, nth: usize) -> Markup {
     if let Some(replicas) = &pic.replicas {
         return replicas.draw_data_item(nth);
     }
@@ -391,7 +396,7 @@ fn draw_strip(pic: &Picture, nth: usize) -> Markup {
     }
     pic.labelled_servers()
         .nth(nth)
-        .map_or_else(Markup::default, |node| node::draw_log_beside(node, &pic.scene, pic.log_cell_count))
+        .map_or_else(Markup::default, |node| node::draw_label_and_log(node, &pic.scene, pic.log_cell_count))
 }
 
 fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -414,26 +419,26 @@ fn draw_node(pic: &Picture, nth: usize) -> Markup {
         if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
             return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
         }
-        let ring = pic.replicas.as_ref().map(|replicas| replicas.ring(node));
-        node::node(node, &pic.scene, view, pic.node_flags(node.id), ring)
+        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(node));
+        node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), ring)
     };
     pic.visible_servers().nth(nth).map_or_else(Markup::default, draw)
 }
 
 fn lost_message_keys(pic: &Picture) -> Vec<(u32, u64)> {
     let of = |l: &model::view::LostMessageView| (l.message.id.0, hash_point(pic.scene.loss_point(&l.message, l.at)));
-    pic.lost_messages().map(of).collect()
+    pic.visible_lost_messages().map(of).collect()
 }
 
-fn draw_loss(pic: &Picture, nth: usize) -> Markup {
-    pic.lost_messages().nth(nth).map_or_else(Markup::default, |loss| message::draw_lost(loss, &pic.scene))
+fn draw_lost_message(pic: &Picture, nth: usize) -> Markup {
+    pic.visible_lost_messages().nth(nth).map_or_else(Markup::default, |loss| message::draw_lost(loss, &pic.scene))
 }
 
 fn client_keys(pic: &Picture) -> Vec<(u32, u64)> {
     let of = |c: &ClientView| {
         let waits = c.pending_op.as_ref().map_or(0, |(op, since)| fingerprint(&[hash_text(op), since.0]));
         let state = u64::from(pic.selected == Some(c.id)) << 8 | pic.named_client(c).map_or(0, |who| who.fingerprint());
-        let note = pic.replicas.as_ref().map_or(0, |replicas| replicas.client_fingerprint(c));
+        let note = pic.replicas.as_ref().map_or(0, |replicas| replicas.client_note_fingerprint(c));
         (c.id.0.into(), fingerprint(&[hash_point(pic.scene.position(c.id)), hash_text(&c.name), waits, state, note]))
     };
     pic.visible_clients().map(of).collect()
@@ -445,24 +450,24 @@ fn draw_client(pic: &Picture, nth: usize) -> Markup {
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
         return (overlay.client)(client, body, selected);
     }
-    let note = pic.replicas.as_ref().map(|replicas| replicas.client_note(client));
+    let note = pic.replicas.as_ref().map(|replicas| replicas.draw_client_note(client));
     let mark = match pic.named_client(client) {
-        Some(who) => node::draw_client_figure(client, who, &pic.scene, pic.snapshot.view.at, selected, note),
-        None => node::client(client, &pic.scene, pic.snapshot.view.at, selected, note),
+        Some(who) => node::draw_client_as_person(client, who, &pic.scene, pic.snapshot.view.at, selected, note),
+        None => node::draw_client_square(client, &pic.scene, pic.snapshot.view.at, selected, note),
     };
-    match pic.replicas.as_ref().and_then(|_| writer_hue(&pic.snapshot, client.id)) {
+    match pic.replicas.as_ref().and_then(|_| writer_colour_class(&pic.snapshot, client.id)) {
         Some(hue) => html! { g.writer.(hue) { (mark) } },
         None => mark,
     }
 }
 
 /// Draws the rows without their network, to go beside the playground's map.
-pub(crate) fn rows_without_network(state: &LabState) -> Markup {
+pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
-    let height = RowLayout::least_height(snapshot.view.nodes.len()).max(300.0);
+    let height = RowLayout::min_picture_height(snapshot.view.nodes.len()).max(300.0);
     let frame = Viewport::WIDE.with_layout(Layout::Rows, 320, height as u16);
     let scene = Arc::new(Scene::rows_only(&snapshot.view, frame));
-    let pic = Picture::in_scene(state, snapshot, scene, None);
+    let pic = Picture::with_scene(state, snapshot, scene, None);
     let layers = LAYERS.iter().filter(|layer| matches!(layer.name, "rows" | "strips" | "counts"));
     html! {
         svg.table-svg.is-rows.has-logs[pic.snapshot.replication.is_some()] viewBox={ "0 0 320 " (Coord(height)) } width="320" height=(Coord(height)) translate="no" aria-hidden="true" {
@@ -474,7 +479,7 @@ pub(crate) fn rows_without_network(state: &LabState) -> Markup {
 
 /// Draws a run's stage as a non-interactive image.
 #[must_use]
-pub(crate) fn static_svg(view: &View, frame: Viewport) -> Markup {
+pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
     const LIVE: [(&str, &str); 6] = [
         ("role=\"button\"", ""),
         ("role=\"group\"", "role=\"img\""),
@@ -483,7 +488,8 @@ pub(crate) fn static_svg(view: &View, frame: Viewport) -> Markup {
         ("data-process=", "data-id="),
         ("data-link=", "data-of="),
     ];
-    let mut marks = Picture::without_selection(view, frame).svg("is-still").into_string().replace("tabindex=\"0\"", "");
+    let mut marks =
+        Picture::non_interactive(view, frame).draw_svg("is-still").into_string().replace("tabindex=\"0\"", "");
     for (live, still) in LIVE {
         marks = marks.replace(live, still);
     }

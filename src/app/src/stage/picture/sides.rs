@@ -11,7 +11,7 @@ use crate::stage::scene::Side;
 
 pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
     // On a phone the clients take the corners, and the copies under the picture distinguish the sides.
-    if pic.one_key && pic.scene.viewport.is_bare() {
+    if pic.one_key && pic.scene.viewport.fits_only_rings() {
         return Vec::new();
     }
     let all_able =
@@ -28,7 +28,7 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
                 count,
                 replicas.count() as u64,
                 all_able,
-                hash_text(&member_names(pic, side)),
+                hash_text(&member_names_text(pic, side)),
             ]),
         )
     };
@@ -36,17 +36,17 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
 }
 
 /// Draws a side's label: how many servers are running, and what they can do.
-pub(super) fn draw_side(pic: &Picture, nth: usize) -> Markup {
+pub(super) fn draw_side_label(pic: &Picture, nth: usize) -> Markup {
     let side = &pic.scene.sides[nth];
     if pic.scene.rows.is_some() {
-        return side_label_along_cut(pic, side);
+        return draw_label_along_cut(pic, side);
     }
     let anchor = if side.anchor_end { "end" } else { "start" };
     html! {
         g text-anchor=(anchor) {
             text.side-n x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
                 (running_count(pic, side)) " of " (pic.snapshot.view.nodes.len())
-                @let roll = member_names(pic, side);
+                @let roll = member_names_text(pic, side);
                 @if !roll.is_empty() { tspan.side-who dx="7" { (roll) } }
             }
             text.side x=(Coord(side.at.x)) y=(Coord(side.at.y + 18.0)) {
@@ -60,7 +60,7 @@ pub(super) fn draw_side(pic: &Picture, nth: usize) -> Markup {
 }
 
 /// Draws a side's label on one line, along the cut between two rows.
-fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
+fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
     let able = capability_text(pic, side).rsplit(", ").next().unwrap_or_default();
     let nodes = &pic.snapshot.view.nodes;
     let is_replica = |node: &NodeView| pic.replicas.as_ref().is_none_or(|rows| rows.is_replica(node.id));
@@ -95,7 +95,7 @@ fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
         };
     }
     html! {
-        text.side.is-stuck[is_stuck(pic, side)] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
+        text.side.is-stuck[has_writes_blocked(pic, side)] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
             // Without votes, the size of a side doesn't decide what it can do.
             @if up > 0 && pic.snapshot.view.has_leaders && !pic.snapshot.view.elects_by_vote { @if !able.is_empty() { "this side " (able) } }
             @else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) { tspan.side-n { (up) " of " (logs.count()) (unit) } " " (able) }
@@ -104,7 +104,7 @@ fn side_label_along_cut(pic: &Picture, side: &Side) -> Markup {
 }
 
 /// Whether a side can't accept writes.
-fn is_stuck(pic: &Picture, side: &Side) -> bool {
+fn has_writes_blocked(pic: &Picture, side: &Side) -> bool {
     side_status(pic, side).1
 }
 
@@ -117,7 +117,7 @@ fn running_count(pic: &Picture, side: &Side) -> usize {
 }
 
 /// Lists up to five members where they aren't obvious: with three or more sides, or with no cut line.
-fn member_names(pic: &Picture, side: &Side) -> String {
+fn member_names_text(pic: &Picture, side: &Side) -> String {
     if (pic.scene.sides.len() < 3 && !pic.scene.cuts.is_empty()) || side.members.len() > 5 {
         return String::new();
     }
@@ -134,7 +134,7 @@ fn member_names(pic: &Picture, side: &Side) -> String {
 /// Describes what a side's servers can do.
 fn capability_text(pic: &Picture, side: &Side) -> &'static str {
     // On a phone the clients take the right-hand corners.
-    let is_taken = pic.scene.viewport.is_bare() && side.anchor_end && !pic.snapshot.view.clients.is_empty();
+    let is_taken = pic.scene.viewport.fits_only_rings() && side.anchor_end && !pic.snapshot.view.clients.is_empty();
     if is_taken { "" } else { side_status(pic, side).0 }
 }
 

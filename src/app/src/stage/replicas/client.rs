@@ -30,25 +30,26 @@ impl ReplicaScene {
     }
 
     /// Whether a write was acknowledged and has since been lost.
-    fn is_lost(&self, op: &OpSpan) -> bool {
+    fn is_acked_write_lost(&self, op: &OpSpan) -> bool {
         let mut removed = self.logs.replicas.iter().flat_map(|replica| &replica.removed);
         removed.any(|one| one.lost_acked_write == Some(op.invoke_event))
     }
 
-    /// Hashes what [`Self::client_note`] shows.
-    pub(crate) fn client_fingerprint(&self, client: &ClientView) -> u64 {
+    /// Hashes what [`Self::draw_client_note`] shows.
+    pub(crate) fn client_note_fingerprint(&self, client: &ClientView) -> u64 {
         // With another setting, a request that begins at the same moment can end differently.
         let outcome = |end: &OpEnd| hash_value(&(end.at.0, end.verdict, &end.result_label, end.is_stale_read));
         hash_value(&(
-            self.shown_op(client).map(|(op, end)| (op.from.0, &op.label, end.map(outcome), self.is_lost(op))),
-            self.note_place(client).1,
-            self.note_place(client).0.y.to_bits(),
+            self.shown_op(client)
+                .map(|(op, end)| (op.from.0, &op.label, end.map(outcome), self.is_acked_write_lost(op))),
+            self.note_position_and_capacity(client).1,
+            self.note_position_and_capacity(client).0.y.to_bits(),
         ))
     }
 
     /// Returns the start of a client's two-line note, and how many characters fit. The outermost clients have it above
     /// or below, clear of their links.
-    fn note_place(&self, client: &ClientView) -> (Point, usize) {
+    fn note_position_and_capacity(&self, client: &ClientView) -> (Point, usize) {
         let (at, ground, height) =
             (self.scene.position(client.id), self.scene.link_end_radius(), self.scene.viewport.size().1);
         let is_free = |side: f32| {
@@ -72,8 +73,8 @@ impl ReplicaScene {
         (start, self.chars_that_fit(right - start.x + 1.0))
     }
 
-    pub(crate) fn client_note(&self, client: &ClientView) -> Markup {
-        let (at, (start, room)) = (self.scene.position(client.id), self.note_place(client));
+    pub(crate) fn draw_client_note(&self, client: &ClientView) -> Markup {
+        let (at, (start, room)) = (self.scene.position(client.id), self.note_position_and_capacity(client));
         let (x, shown) = (Coord(start.x), self.shown_op(client).filter(|_| room >= 9));
         let long_name = name::is_too_long_for_square(&client.name).then_some(&*client.name);
         let name = self.named_clients.name_of(client.id).or(long_name);
@@ -90,10 +91,10 @@ impl ReplicaScene {
             }
             @if let Some(((op, end), label)) = shown.zip(label) {
                 text.client-note.is-strong data-told=(client.name) x=(Coord(start.x + indent)) y=(Coord(start.y)) { (truncate(&label, room)) }
-                @if self.is_lost(op) {
-                    (self.violation_badge(start.x, start.y + 11.0, if room >= 19 { "confirmed, but lost" } else { "OK, lost" }))
+                @if self.is_acked_write_lost(op) {
+                    (self.draw_violation_badge(start.x, start.y + 11.0, if room >= 19 { "confirmed, but lost" } else { "OK, lost" }))
                 } @else if let Some(end) = end.filter(|end| end.is_stale_read) {
-                    (self.violation_badge(start.x, start.y + 11.0, &outcome_text(op, end, room)))
+                    (self.draw_violation_badge(start.x, start.y + 11.0, &outcome_text(op, end, room)))
                 } @else { text.client-note.is-fault[end.is_some_and(|end| end.verdict != Verdict::Ok)] x=(x) y=(Coord(start.y + 15.0)) {
                     @if let Some(end) = end {
                         (outcome_text(op, end, room))

@@ -22,20 +22,20 @@ impl Column {
     }
 
     /// Returns where an entry of this column begins.
-    pub(super) fn x(&self, index: u64) -> f32 {
+    pub(super) fn entry_x(&self, index: u64) -> f32 {
         self.left + self.entry_width() * (index - self.first) as f32
     }
 }
 
 /// Lays out the entries from 1 to `last` between `left` and `right`. As many of `wanted` as fit get a cell, best first.
 pub(super) fn lay_out(wanted: &[u64], last: u64, cell: f32, left: f32, right: f32) -> Vec<Column> {
-    let mut best = with_cells(&[], last);
+    let mut best = columns_with_full_cells(&[], last);
     let mut chosen: Vec<u64> = Vec::new();
     let needs = |all: &[Column]| all.iter().map(|one| if one.is_full { cell } else { FOLDED_RUN_MIN }).sum::<f32>();
     for &index in wanted.iter().filter(|index| (1..=last).contains(index)) {
         let place = chosen.partition_point(|other| *other < index);
         chosen.insert(place, index);
-        let columns = with_cells(&chosen, last);
+        let columns = columns_with_full_cells(&chosen, last);
         if needs(&columns) > right - left {
             break;
         }
@@ -54,7 +54,7 @@ pub(super) fn lay_out(wanted: &[u64], last: u64, cell: f32, left: f32, right: f3
     best
 }
 
-fn with_cells(indexes: &[u64], last: u64) -> Vec<Column> {
+fn columns_with_full_cells(indexes: &[u64], last: u64) -> Vec<Column> {
     let mut columns = Vec::new();
     let mut add = |first, last, is_full| {
         if first <= last {
@@ -72,10 +72,10 @@ fn with_cells(indexes: &[u64], last: u64) -> Vec<Column> {
 }
 
 /// Returns the extent of the entries from `first` to `last`, if any of them has a column.
-pub(super) fn extent(columns: &[Column], first: u64, last: u64) -> Option<(f32, f32)> {
+pub(super) fn entries_x_range(columns: &[Column], first: u64, last: u64) -> Option<(f32, f32)> {
     let from = columns.iter().find(|column| column.last >= first).filter(|_| first <= last)?;
     let to = columns.iter().rfind(|column| column.first <= last)?;
-    Some((from.x(first.max(from.first)), to.x(last.min(to.last) + 1)))
+    Some((from.entry_x(first.max(from.first)), to.entry_x(last.min(to.last) + 1)))
 }
 
 #[cfg(test)]
@@ -91,7 +91,7 @@ mod tests {
         let columns = lay_out(&[9, 400, 10, 399, 398], 400, 50.0, 100.0, 290.0);
         let expected = [(1, 8, false), (9, 9, true), (10, 10, true), (11, 399, false), (400, 400, true)];
         assert_eq!(ranges(&columns), expected);
-        let (left, right) = extent(&columns, 1, 400).unwrap();
+        let (left, right) = entries_x_range(&columns, 1, 400).unwrap();
         assert!((left - 100.0).abs() < 0.1 && right < 290.1, "{left} to {right}");
     }
 

@@ -10,7 +10,7 @@ use super::marks::{CellRow, TWO_LINES};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::name;
-use crate::stage::node::{epoch_class, timer_dashes};
+use crate::stage::node::{epoch_class, timer_dash_array};
 
 /// The state of a voter's vote for a candidate or a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -76,22 +76,22 @@ impl ReplicaScene {
                 && band.height >= TWO_LINES =>
             {
                 let (half, vote) =
-                    ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.name(id)));
+                    ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.short_server_name(id)));
                 html! {
                     g.cell.value.t0.is-unsynced[is_at_risk] {
                         (band.rect(left, left + half))
-                        (band.cell_text(left + half / 2.0 - 1.0, vote, if half > 54.0 { "memory" } else { "RAM" }, false))
+                        (band.draw_cell_text(left + half / 2.0 - 1.0, vote, if half > 54.0 { "memory" } else { "RAM" }, false))
                     }
-                    g.cell.value.t0 { (band.rect(left + half, left + 2.0 * half)) (band.cell_text(left + half * 1.5 - 1.0, if is_at_risk { "–" } else { vote }, "disk", false)) }
+                    g.cell.value.t0 { (band.rect(left + half, left + 2.0 * half)) (band.draw_cell_text(left + half * 1.5 - 1.0, if is_at_risk { "–" } else { vote }, "disk", false)) }
                 }
             }
             Some(timer) => {
-                let line = format!("M{} {}h{}", Coord(left), Coord(band.middle() - 6.0), Coord(width));
+                let line = format!("M{} {}h{}", Coord(left), Coord(band.middle_y() - 6.0), Coord(width));
                 html! {
                     path.gauge-track d=(line) {}
-                    path.timer-bar.(epoch_class(node.epoch)) d=(line) pathLength="100" stroke-dasharray=(timer_dashes(timer, self.snapshot.view.at)) {}
+                    path.timer-bar.(epoch_class(node.epoch)) d=(line) pathLength="100" stroke-dasharray=(timer_dash_array(timer, self.snapshot.view.at)) {}
                     @if band.height >= 22.0 {
-                        text.log-note x=(Coord(left)) y=(Coord(band.middle() + 13.0)) {
+                        text.log-note x=(Coord(left)) y=(Coord(band.middle_y() + 13.0)) {
                             @if width > 150.0 && timer.set_at > Time::ZERO { "timeout reset to " } @else if width > 105.0 { "timeout: " }
                             (timer.fires_at.since(timer.set_at).0 / 1_000) " ms"
                             @if width > 220.0 && self.first_to_time_out() == Some(node.id) { tspan.is-strong { ", fires first" } }
@@ -144,14 +144,14 @@ impl ReplicaScene {
                 @let x = Coord(left + pitch * (nth as f32 + 0.5) - 1.0);
                 g.voter.is-cast[ballot == VoteStatus::Cast].is-twice[ballot == VoteStatus::Cast && has_voted_twice(id)]
                     .is-late[ballot == VoteStatus::Late].is-opposed[ballot == VoteStatus::Opposed].is-unreachable[ballot == VoteStatus::Unreachable] {
-                    circle cx=(x) cy=(Coord(band.middle())) r=(Coord(pitch * 0.43)) {}
+                    circle cx=(x) cy=(Coord(band.middle_y())) r=(Coord(pitch * 0.43)) {}
                     @if ballot == VoteStatus::Opposed {
                         @let (inner, outer) = (pitch * 0.16, pitch * 0.22);
-                        path d={ "M" (x) " " (Coord(band.middle())) "m" (Coord(inner)) "-" (Coord(inner)) "l" (Coord(outer)) "-" (Coord(outer))
-                            "M" (x) " " (Coord(band.middle())) "m-" (Coord(inner)) " " (Coord(inner)) "l-" (Coord(outer)) " " (Coord(outer)) } {}
+                        path d={ "M" (x) " " (Coord(band.middle_y())) "m" (Coord(inner)) "-" (Coord(inner)) "l" (Coord(outer)) "-" (Coord(outer))
+                            "M" (x) " " (Coord(band.middle_y())) "m-" (Coord(inner)) " " (Coord(inner)) "l-" (Coord(outer)) " " (Coord(outer)) } {}
                     }
                     @let letters = self.chars_that_fit(pitch - 6.0);
-                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.name(id), letters, all.iter().map(|(id, _)| self.name(*id)))) } }
+                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.short_server_name(id), letters, all.iter().map(|(id, _)| self.short_server_name(*id)))) } }
                 }
             }
         }
@@ -172,7 +172,7 @@ impl ReplicaScene {
         let band = CellRow { top: y - 1.0, height: 20.0 };
         html! {
             g.replica.(epoch_class(node.epoch)) data-log=(node.name) {
-                (self.status_line(node, y + if choice.is_some() { -8.0 } else { 4.0 }))
+                (self.draw_status_line(node, y + if choice.is_some() { -8.0 } else { 4.0 }))
                 @if let Some((words, all, reason)) = choice {
                     @let start = left + self.text_width(words) + 6.0;
                     text.is-strong x=(Coord(left)) y=(band.baseline()) { (words) }

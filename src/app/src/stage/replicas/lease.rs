@@ -15,7 +15,7 @@ const LABEL_WIDTH: f32 = 118.0;
 impl ReplicaScene {
     /// Draws both bars from `band` down, if the lease is running and there is room. They shrink, and the real-time bar's
     /// track turns red once it has run out.
-    pub(super) fn lease_by_two_clocks(&self, node: &NodeView, lease: ReadLease, band: CellRow) -> Option<Markup> {
+    pub(super) fn draw_lease_bars(&self, node: &NodeView, lease: ReadLease, band: CellRow) -> Option<Markup> {
         let foot = self.scene.position(node.id).y + self.rows.height / 2.0;
         let (left, width) =
             (self.rows.log_left + LABEL, self.rows.log_right - self.rows.log_left - LABEL - LABEL_WIDTH);
@@ -35,7 +35,7 @@ impl ReplicaScene {
         Some(html! {
             @for (nth, label, remaining) in [(0.0, "its clock", by_clock), (1.0, "real time", whole - age)] {
                 @let line = CellRow { top: band.top + nth * (LOW - 1.0), height: LOW };
-                @let bar = |share: f32| format!("M{} {}h{}", Coord(left), Coord(line.middle()), Coord(width * share.min(1.0)));
+                @let bar = |share: f32| format!("M{} {}h{}", Coord(left), Coord(line.middle_y()), Coord(width * share.min(1.0)));
                 @let (is_over, ms) = (remaining < 0.0, (remaining.abs() / 1_000.0).round() as u64);
                 text.log-note x=(Coord(self.rows.log_left)) y=(line.baseline()) { (label) }
                 path.gauge-track.is-over[is_over] d=(bar(1.0)) {}

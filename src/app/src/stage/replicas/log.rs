@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use model::view::{LogCell, NodeView, RemovedEntry, ReplicaView, Status};
 
-use super::columns::{Column, extent};
+use super::columns::{Column, entries_x_range};
 use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES, short_label};
 use super::{ReplicaScene, VoteStatus, truncate};
 use crate::dom::number::Coord;
@@ -49,14 +49,14 @@ impl ReplicaScene {
         let under = CellRow { top: cells.top + height + spacing, height: below };
         html! {
             g.replica.is-down[node.status == Status::Down] data-log=(node.name) {
-                (self.status_line(node, top + 10.0))
+                (self.draw_status_line(node, top + 10.0))
                 @if self.election_width > 0.0 { (self.draw_election(node, cells)) }
                 @if self.on_disks.entries { (self.draw_persisted_tray(node, cells, spacing.min(4.0))) }
                 (self.draw_snapshot(node, cells))
                 @for column in &self.columns { (self.draw_column(node, column, cells)) }
                 (self.draw_log_end(node, cells, under))
-                @if replica.removed.is_empty() { (self.draw_remark(node, cells, under)) } @else { (self.draw_removed_entries(node, under)) }
-                @if let Some(next) = self.probed_index(node) { path.probe d=(self.draw_next_index_marker(next, cells)) {} }
+                @if replica.removed.is_empty() { (self.draw_log_annotation(node, cells, under)) } @else { (self.draw_removed_entries(node, under)) }
+                @if let Some(next) = self.probed_index(node) { path.probe d=(self.next_index_marker_path(next, cells)) {} }
             }
         }
     }
@@ -69,15 +69,15 @@ impl ReplicaScene {
             g.disk {
                 rect x=(Coord(left)) y=(Coord(band.top - margin)) width=(Coord(right - left - 0.5)) height=(Coord(band.height + 2.0 * margin)) rx="2" {}
                 @if has_icon {
-                    path d={ "M" (Coord(x - 6.0)) " " (Coord(band.middle() - 11.0)) "a6 2.5 0 0 0 12 0a6 2.5 0 0 0-12 0v9a6 2.5 0 0 0 12 0v-9" } {}
+                    path d={ "M" (Coord(x - 6.0)) " " (Coord(band.middle_y() - 11.0)) "a6 2.5 0 0 0 12 0a6 2.5 0 0 0-12 0v9a6 2.5 0 0 0 12 0v-9" } {}
                 }
-                text x=(Coord(x)) y=(Coord(band.middle() + if has_icon { 13.0 } else { 4.0 })) { "disk" }
+                text x=(Coord(x)) y=(Coord(band.middle_y() + if has_icon { 13.0 } else { 4.0 })) { "disk" }
             }
         }
     }
 
     fn draw_snapshot(&self, node: &NodeView, band: CellRow) -> Markup {
-        let Some((left, right)) = extent(&self.columns, 1, node.log.first_index - 1) else { return html! {} };
+        let Some((left, right)) = entries_x_range(&self.columns, 1, node.log.first_index - 1) else { return html! {} };
         let label = ["snapshot", "snap."].into_iter().find(|label| label.len() < self.chars_that_fit(right - left));
         html! {
             g.snapshot {
@@ -105,13 +105,13 @@ impl ReplicaScene {
         if let [(start, _, _, true), .., (_, end, _, true)] = runs[..] {
             runs = vec![(start, end, 0, true)];
         }
-        let (left, right) = (column.x(first.min(column.last)), column.x(last.max(column.first) + 1) - 2.5);
+        let (left, right) = (column.entry_x(first.min(column.last)), column.entry_x(last.max(column.first) + 1) - 2.5);
         html! {
             @for (start, end, epoch, is_committed) in runs {
-                @let (left, right) = (column.x(start), column.x(end + 1));
+                @let (left, right) = (column.entry_x(start), column.entry_x(end + 1));
                 rect.folded.(epoch_class(epoch)).is-known[is_committed] x=(Coord(left)) y=(Coord(band.top)) width=(Coord((right.min(column.left + column.width - 2.0) - left - 0.5).max(0.5))) height=(Coord(band.height)) {}
             }
-            @if first <= last && right - left >= 14.0 { path.ellipsis d={ "M" (Coord(left.midpoint(right) - 4.0)) " " (Coord(band.middle())) "h0m4 0h0m4 0h0" } {} }
+            @if first <= last && right - left >= 14.0 { path.ellipsis d={ "M" (Coord(left.midpoint(right) - 4.0)) " " (Coord(band.middle_y())) "h0m4 0h0m4 0h0" } {} }
         }
     }
 
@@ -186,9 +186,9 @@ impl ReplicaScene {
         html! {
             g.cell.(if is_known { "is-known" } else { "is-held" }).is-settled[is_settled].(epoch_class(entry.epoch)).is-unsynced[is_unsynced].is-doomed[is_doomed] data-entry=(entry.index) {
                 (band.rect(column.left, column.left + column.width))
-                @if !is_known && !is_committed && band.height >= TWO_LINES { (band.uncommitted_tint(column.left, column.left + column.width)) }
-                @if is_committed && !is_known { (band.untold_corner(column.left)) }
-                (band.cell_text(middle, &label, &epoch, band.height >= LARGE && self.longest_label * 5 <= letters * 4))
+                @if !is_known && !is_committed && band.height >= TWO_LINES { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
+                @if is_committed && !is_known { (band.draw_unheard_commit_corner(column.left)) }
+                (band.draw_cell_text(middle, &label, &epoch, band.height >= LARGE && self.longest_label * 5 <= letters * 4))
             }
         }
     }
@@ -197,9 +197,9 @@ impl ReplicaScene {
     fn draw_removed_entries(&self, node: &NodeView, band: CellRow) -> Markup {
         let removed = &self.replica(node).removed;
         let (Some(first), Some(last)) = (removed.first(), removed.last()) else { return html! {} };
-        let place = |one: &RemovedEntry| extent(&self.columns, one.entry.index, one.entry.index);
+        let place = |one: &RemovedEntry| entries_x_range(&self.columns, one.entry.index, one.entry.index);
         let is_full = |index| self.columns.iter().any(|column| column.is_full && column.first == index);
-        let span = extent(&self.columns, first.entry.index, last.entry.index).unwrap_or_default();
+        let span = entries_x_range(&self.columns, first.entry.index, last.entry.index).unwrap_or_default();
         let is_lost = removed.iter().any(|one| one.lost_acked_write.is_some());
         let is_harm = is_lost || removed.iter().any(|one| one.was_acked && one.is_overwritten);
         let has_other_copy = self.logs.replicas.iter().any(|one| !one.acked_indexes_that_leader_lacks.is_empty());
@@ -224,12 +224,12 @@ impl ReplicaScene {
                     }
                 }
             }
-            (self.note_beside(span, band, reason, is_harm))
+            (self.draw_note_beside(span, band, reason, is_harm))
         }
     }
 
     /// Draws the first of `texts` that fits right of a span, or else left. If none fits, the legend explains the mark.
-    pub(super) fn note_beside(
+    pub(super) fn draw_note_beside(
         &self,
         (left, right): (f32, f32),
         band: CellRow,
@@ -242,8 +242,8 @@ impl ReplicaScene {
             @if let Some(text) = texts.iter().find(|text| fits(text, after.max(before))) {
                 @let is_after = fits(text, after);
                 @if is_harm && band.height >= LOW {
-                    (self.violation_badge(if is_after { right + 4.0 } else { left - 6.0 - self.badge_width(text) }, band.middle(), text))
-                    path.badge-tip d={ "M" (Coord(if is_after { right - 2.0 } else { left })) " " (Coord(band.middle())) (if is_after { "l8-7v14Z" } else { "l-8-7v14Z" }) } {}
+                    (self.draw_violation_badge(if is_after { right + 4.0 } else { left - 6.0 - self.badge_width(text) }, band.middle_y(), text))
+                    path.badge-tip d={ "M" (Coord(if is_after { right - 2.0 } else { left })) " " (Coord(band.middle_y())) (if is_after { "l8-7v14Z" } else { "l-8-7v14Z" }) } {}
                 } @else {
                     text.log-note.is-fault[is_harm].is-end[!is_after] x=(Coord(if is_after { right + 2.0 } else { left - 4.0 })) y=(band.baseline()) { (text) }
                 }
@@ -253,7 +253,7 @@ impl ReplicaScene {
 
     /// Returns the x at which an entry begins, or would begin.
     pub(super) fn entry_left_edge(&self, index: u64) -> f32 {
-        extent(&self.columns, 1, index - 1).map_or(self.entries_left, |(_, right)| right)
+        entries_x_range(&self.columns, 1, index - 1).map_or(self.entries_left, |(_, right)| right)
     }
 
     /// Returns the `nextIndex` that the leader is probing, once this server has heard from it.
@@ -262,7 +262,7 @@ impl ReplicaScene {
     }
 
     /// Returns the path of a bar with an arrowhead, just before entry `next`.
-    fn draw_next_index_marker(&self, next: u64, band: CellRow) -> String {
+    fn next_index_marker_path(&self, next: u64, band: CellRow) -> String {
         format!(
             "M{} {}h2v{}l4 5h-10l4-5Z",
             Coord(self.entry_left_edge(next) - 1.25),

@@ -23,7 +23,7 @@ pub(super) struct CellRow {
 
 impl CellRow {
     /// Draws the corner that marks a write whose commit the server hasn't heard of.
-    pub(super) fn untold_corner(self, left: f32) -> Markup {
+    pub(super) fn draw_unheard_commit_corner(self, left: f32) -> Markup {
         html! { path.is-untold d={ "M" (Coord(left + 1.0)) " " (Coord(self.top + 1.0)) "h11l-11 11Z" } {} }
     }
 
@@ -32,23 +32,23 @@ impl CellRow {
     }
 
     /// Draws the lower half of a hollow cell in the colour of its entry's epoch.
-    pub(super) fn uncommitted_tint(self, left: f32, right: f32) -> Markup {
-        let (top, bottom) = (self.middle() + 1.0, self.top + self.height - 1.75);
+    pub(super) fn draw_uncommitted_tint(self, left: f32, right: f32) -> Markup {
+        let (top, bottom) = (self.middle_y() + 1.0, self.top + self.height - 1.75);
         html! { path.cell-foot d={ "M" (Coord(left + 1.75)) " " (Coord(top)) "H" (Coord(right - 4.25)) "V" (Coord(bottom)) "H" (Coord(left + 1.75)) "Z" } {} }
     }
 
-    pub(super) fn middle(self) -> f32 {
+    pub(super) fn middle_y(self) -> f32 {
         self.top + self.height / 2.0
     }
 
     /// Returns the baseline for a single line of text.
     pub(super) fn baseline(self) -> Coord {
-        Coord(self.middle() + 4.2)
+        Coord(self.middle_y() + 4.2)
     }
 
     /// Draws a cell's value and, if it fits, a detail under it.
-    pub(super) fn cell_text(self, middle: f32, value: &str, detail: &str, is_large: bool) -> Markup {
-        let centre = self.middle();
+    pub(super) fn draw_cell_text(self, middle: f32, value: &str, detail: &str, is_large: bool) -> Markup {
+        let centre = self.middle_y();
         let spread = if self.height >= LARGE {
             3.0
         } else if self.height > TALL {
@@ -90,7 +90,7 @@ impl ReplicaScene {
     }
 
     /// Draws text on red, for what must never happen: a lost write, a stale read, two leaders in one term.
-    pub(super) fn violation_badge(&self, left: f32, middle: f32, text: &str) -> Markup {
+    pub(super) fn draw_violation_badge(&self, left: f32, middle: f32, text: &str) -> Markup {
         let width = self.badge_width(text);
         html! {
             g.badge {

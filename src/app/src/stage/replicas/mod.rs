@@ -33,9 +33,9 @@ use self::columns::Column;
 pub(crate) use self::election::{VoteStatus, late_votes, vote_status};
 pub(crate) use self::log::{is_harmful_removal, is_known_committed};
 pub(crate) use self::relation::{ARROWHEAD, Relation};
-pub(crate) use self::ring::vote_segments;
-use self::status::open_vote;
-pub(crate) use self::writers::{client_colour, writer_hue};
+pub(crate) use self::ring::vote_segments_path;
+use self::status::pending_vote_candidate;
+pub(crate) use self::writers::{client_colour_number, writer_colour_class};
 use crate::dom::number::Coord;
 use crate::lab::lesson_run::UnsyncedState;
 use crate::lab::snapshot::Snapshot;
@@ -43,7 +43,7 @@ use crate::lab::state::LabState;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_value};
 use crate::stage::name;
 use crate::stage::node::epoch_class;
-use crate::stage::scene::{Point, RowLayout, Scene, linked_majority, side_of};
+use crate::stage::scene::{Point, RowLayout, Scene, linked_majority, side_of_line};
 
 /// The input for drawing the rows.
 pub(crate) struct ReplicaScene {
@@ -83,7 +83,7 @@ impl ReplicaScene {
         min_visible_wait: Span,
     ) -> Option<Self> {
         let rows = scene.rows?;
-        let values = state.values();
+        let values = state.replicated_values();
         let no_logs = || ReplicationView {
             replicas: vec![ReplicaView::default(); snapshot.view.nodes.len()],
             ..ReplicationView::default()
@@ -193,7 +193,10 @@ impl ReplicaScene {
     /// Draws the nth item of [`Self::background_keys`].
     pub(crate) fn draw_background_item(&self, nth: usize) -> Markup {
         let Some(node) = self.snapshot.view.nodes.get(nth) else {
-            return self.values.as_ref().map_or_else(|| self.index_header(), |values| self.column_headings(values));
+            return self
+                .values
+                .as_ref()
+                .map_or_else(|| self.draw_index_header(), |values| self.draw_column_headings(values));
         };
         let (at, half) = (self.scene.position(node.id), self.rows.height / 2.0 - 1.0);
         let epoch = self.tint_epoch(node);
@@ -227,19 +230,19 @@ impl ReplicaScene {
     }
 
     /// Shades the polygon between a majority's servers, traced down the left side and up the right.
-    fn shade_majority(&self, majority: Members) -> Markup {
+    fn draw_majority_area(&self, majority: Members) -> Markup {
         let mut corners: Vec<Point> = Vec::new();
         for at in majority.iter().map(|id| self.scene.position(id)) {
             corners.insert(corners.partition_point(|other| other.y < at.y), at);
         }
         let [top, .., bottom] = corners[..] else { return html! {} };
-        let is_left = |at: &&Point| side_of(top, bottom, **at) > 0.0;
+        let is_left = |at: &&Point| side_of_line(top, bottom, **at) > 0.0;
         let around = corners.iter().filter(is_left).chain(corners.iter().rev().filter(|at| !is_left(at)));
         html! { polygon.majority points={ @for at in around { (Coord(at.x)) "," (Coord(at.y)) " " } } {} }
     }
 
     /// Draws the indexes above the logs. The first folded run shows its range if that fits.
-    fn index_header(&self) -> Markup {
+    fn draw_index_header(&self) -> Markup {
         let y = Coord(self.rows.top - 5.0);
         let label = |column: &Column| {
             let mut text = column.first.to_string();
@@ -258,7 +261,7 @@ impl ReplicaScene {
         };
         html! {
             g.indexes {
-                @if let Some(majority) = self.connected_majority() { (self.shade_majority(majority)) }
+                @if let Some(majority) = self.connected_majority() { (self.draw_majority_area(majority)) }
                 @if !self.columns.is_empty() && self.scene.ring_radius > 0.0 { text.is-end x=(Coord(self.entries_left - 14.0)) y=(y) { "entry" } }
                 @for column in &self.columns {
                     @if let Some(text) = label(column) { text x=(Coord(column.left + column.width / 2.0)) y=(y) { (text) } }
@@ -306,7 +309,7 @@ impl ReplicaScene {
     pub(crate) fn draw_data_item(&self, nth: usize) -> Markup {
         let node = &self.snapshot.view.nodes[nth];
         match &self.values {
-            Some(values) => self.stored_values(node, values),
+            Some(values) => self.draw_stored_values(node, values),
             None if node.keeps_log => self.draw_log(node),
             None => self.draw_monitor_row(node),
         }

@@ -16,21 +16,21 @@ const PILL: f32 = 10.5;
 const MARGIN: f32 = 3.0;
 
 impl ReplicaScene {
-    fn quorum_width(&self) -> f32 {
+    fn quorum_column_width(&self) -> f32 {
         ((self.rows.log_right - self.rows.log_left) * 0.21).clamp(31.0, 70.0)
     }
 
     /// Returns where the columns begin.
-    pub(super) fn quorums_left(&self, values: &ValuesView) -> f32 {
+    pub(super) fn quorum_columns_x(&self, values: &ValuesView) -> f32 {
         self.rows.log_right
-            - if values.replication_factor.is_some() { COLUMNS * self.quorum_width() + 2.0 } else { 0.0 }
+            - if values.replication_factor.is_some() { COLUMNS * self.quorum_column_width() + 2.0 } else { 0.0 }
     }
 
     pub(super) fn draw_quorum_columns(&self, values: &ValuesView) -> Markup {
-        let (ops, width) = (&values.quorum_ops, self.quorum_width());
-        let x = |nth: usize| self.quorums_left(values) + 2.0 + width * (nth as f32 + 0.5);
+        let (ops, width) = (&values.quorum_ops, self.quorum_column_width());
+        let x = |nth: usize| self.quorum_columns_x(values) + 2.0 + width * (nth as f32 + 0.5);
         let y = |node: &NodeView| {
-            let band = self.value_band(node);
+            let band = self.value_cell_row(node);
             band.top + band.height / 2.0
         };
         let (nodes, half) = (&self.snapshot.view.nodes, width / 2.0 - MARGIN - 1.0);
@@ -67,7 +67,7 @@ impl ReplicaScene {
     /// Draws `write W=2`, or just `W=2` in a narrow column, under the client's name if there is room.
     fn draw_quorum_heading(&self, op: &QuorumOp, x: f32) -> Markup {
         let (word, letter) = if op.is_write { ("write ", "W=") } else { ("read ", "R=") };
-        let (width, has_name) = (self.quorum_width(), self.rows.top >= TWO_LINE_HEADER);
+        let (width, has_name) = (self.quorum_column_width(), self.rows.top >= TWO_LINE_HEADER);
         html! {
             @if has_name {
                 text.is-strong x=(Coord(x)) y=(Coord(self.rows.top - 19.0)) { (truncate(self.client_name(op.client), self.chars_that_fit(width))) }

@@ -5,8 +5,8 @@ use model::view::{Decision, MessageShape, NodeView, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
 use super::marks::CellRow;
-use super::status::two_leaders;
-use super::{ReplicaScene, open_vote};
+use super::status::two_obeyed_leaders;
+use super::{ReplicaScene, pending_vote_candidate};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
@@ -64,9 +64,9 @@ impl Relation {
             Some(Decision::SteppedDown(id)) if id == to && replica.election.leader.is_none() => {
                 Some(Self::Deposes { leader: node.id, epoch: node.epoch })
             }
-            _ if open_vote(node, replica) == Some(to) => Some(Self::Vote { to, epoch: node.epoch }),
+            _ if pending_vote_candidate(node, replica) == Some(to) => Some(Self::Vote { to, epoch: node.epoch }),
             _ if replica.election.leader == Some(to) && other.role == Role::Leader
-                || two_leaders(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
+                || two_obeyed_leaders(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
             {
                 Some(Self::Follows { epoch: other.epoch, latency: replica.latency_to_leader })
             }
@@ -75,7 +75,7 @@ impl Relation {
     }
 
     /// Returns the class of its link's colour.
-    pub(crate) fn colour(self) -> &'static str {
+    pub(crate) fn colour_class(self) -> &'static str {
         match self {
             Self::Follows { epoch, .. } | Self::Vote { epoch, .. } | Self::Deposes { epoch, .. } => epoch_class(epoch),
             Self::DoubleVote { .. } => "is-violation",
@@ -103,11 +103,11 @@ impl Relation {
                 let band = |y: f32| CellRow { top: y - 9.0, height: 18.0 };
                 let words = [word, " ", &epoch.to_string()].concat();
                 let half = words.len() as f32 * 3.3 + 5.0;
-                let at = beside(link, point(half, 9.0));
+                let at = label_centre_beside(link, point(half, 9.0));
                 html! {
                     g.is-deposing { (arrowhead(leader, 1.0)) }
                     @if link.from.distance(link.to) > 2.0 * half + 24.0 {
-                        g.cell.is-known.(epoch_class(epoch)) { (band(at.y).rect(at.x - half, at.x + half + 2.0)) (band(at.y).cell_text(at.x, &words, "", false)) }
+                        g.cell.is-known.(epoch_class(epoch)) { (band(at.y).rect(at.x - half, at.x + half + 2.0)) (band(at.y).draw_cell_text(at.x, &words, "", false)) }
                     }
                 }
             }
@@ -125,7 +125,7 @@ impl Relation {
 }
 
 /// Returns the centre of a label of some half size, above the middle of a link and clear of its messages.
-fn beside(link: &LinkGeometry, half: Point) -> Point {
+fn label_centre_beside(link: &LinkGeometry, half: Point) -> Point {
     const CLEARANCE: f32 = 5.0;
     let (middle, length) = (link.from.lerp(link.to, 0.5), link.from.distance(link.to).max(1.0));
     let (dx, dy) = ((link.to.x - link.from.x) / length, (link.to.y - link.from.y) / length);

@@ -5,7 +5,7 @@ use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, R
 use sim::{ProcessId, Span};
 
 use super::marks::{CellRow, LOW};
-use super::{ReplicaScene, open_vote};
+use super::{ReplicaScene, pending_vote_candidate};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
@@ -75,7 +75,7 @@ impl Gauge {
             Self::LastEpochs(candidate, voter) => html! {
                 @let band = CellRow { top: y - LOW / 2.0, height: LOW };
                 @for (epoch, x) in [(candidate, left), (voter, left + CHIP + 15.0)] {
-                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(x, x + CHIP + 2.0)) (band.cell_text(x + CHIP / 2.0, &epoch.to_string(), "", false)) }
+                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(x, x + CHIP + 2.0)) (band.draw_cell_text(x + CHIP / 2.0, &epoch.to_string(), "", false)) }
                 }
                 text.is-strong x=(Coord(left + CHIP + 3.5)) y=(band.baseline()) { ">" }
             },
@@ -137,7 +137,7 @@ impl ReplicaScene {
             Some(Decision::Refused { reason: Refusal::AlreadyVoted, .. })
                 if node.role == Role::Candidate && self.election_width > 0.0 =>
             {
-                self.reachability_note(node).unwrap_or_else(|| self.next_attempt(node))
+                self.reachability_note(node).unwrap_or_else(|| self.election_retry_note(node))
             }
             Some(Decision::Refused { sender, reason })
                 if self
@@ -170,8 +170,8 @@ impl ReplicaScene {
             }
             _ if let Some(outranked) = self.stale_candidate_vote_note(node) => outranked,
             _ if let Some(reach) = self.reachability_note(node) => reach,
-            _ if node.role == Role::Candidate && self.election_width > 0.0 => self.next_attempt(node),
-            _ if node.role == Role::Leader && node.status != Status::Down => self.commit_progress(node),
+            _ if node.role == Role::Candidate && self.election_width > 0.0 => self.election_retry_note(node),
+            _ if node.role == Role::Leader && node.status != Status::Down => self.commit_progress_note(node),
             // In a larger cluster, this would flicker in many rows at once.
             _ if self.snapshot.view.nodes.len() <= 3
                 && self.election_width == 0.0
@@ -192,7 +192,7 @@ impl ReplicaScene {
     }
 
     /// Says when a candidate will try again.
-    fn next_attempt(&self, node: &NodeView) -> LogAnnotation {
+    fn election_retry_note(&self, node: &NodeView) -> LogAnnotation {
         let Some(timer) = self.election_timer(node).filter(|_| node.status == Status::Up) else {
             return LogAnnotation::default();
         };
@@ -202,7 +202,7 @@ impl ReplicaScene {
 
     /// Says why a server has voted for a candidate that lacks its last entry.
     fn stale_candidate_vote_note(&self, node: &NodeView) -> Option<LogAnnotation> {
-        let candidate = self.snapshot.node(open_vote(node, self.replica(node))?)?;
+        let candidate = self.snapshot.node(pending_vote_candidate(node, self.replica(node))?)?;
         let mut theirs = self.replica(candidate).epoch_starts.iter();
         let &(start, later) = theirs.rfind(|(_, epoch)| *epoch < node.epoch)?;
         let &(_, own) = self.replica(node).epoch_starts.last()?;
@@ -252,7 +252,7 @@ impl ReplicaScene {
     }
 
     /// Says how far a leader's last entry has been replicated, and what keeps it from being committed.
-    fn commit_progress(&self, node: &NodeView) -> LogAnnotation {
+    fn commit_progress_note(&self, node: &NodeView) -> LogAnnotation {
         let Some(progress) = self.replica(node).commit_progress else { return LogAnnotation::default() };
         let view = &self.snapshot.view;
         let entry = ["entry ", &progress.index.to_string()].concat();
@@ -287,8 +287,10 @@ impl ReplicaScene {
             let is_acking = |id| {
                 view.messages.iter().any(|one| (one.from, one.to) == (id, node.id) && one.shape == MessageShape::Ack)
             };
-            if let Some(id) = progress.servers.iter().find(|id| is_acking(*id) && self.has_lost(*id, progress.index)) {
-                let ack = [self.name(id), "’s ack is on its way"].concat();
+            if let Some(id) =
+                progress.servers.iter().find(|id| is_acking(*id) && self.has_lost_entry(*id, progress.index))
+            {
+                let ack = [self.short_server_name(id), "’s ack is on its way"].concat();
                 let remark = LogAnnotation::fault(&[&["on ", &copies, ", but ", &ack], &[&ack]]);
                 return LogAnnotation { gauge: Some(Gauge::Copies(progress)), ..remark };
             }
@@ -320,7 +322,7 @@ impl ReplicaScene {
     }
 
     /// Whether a server has lost its entry at an index, other than by overwriting it.
-    fn has_lost(&self, id: ProcessId, index: u64) -> bool {
+    fn has_lost_entry(&self, id: ProcessId, index: u64) -> bool {
         self.logs.replicas[id.index()].removed.iter().any(|one| one.entry.index == index && !one.is_overwritten)
     }
 
@@ -331,7 +333,7 @@ impl ReplicaScene {
     }
 
     /// Draws the annotation under the log, or else after its last entry, if it fits.
-    pub(super) fn draw_remark(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
+    pub(super) fn draw_log_annotation(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
         let LogAnnotation { texts, severity, gauge } = self.log_annotation(node);
         let synced = self.replica(node).synced_index;
         let (left, band) = match severity {
@@ -342,7 +344,7 @@ impl ReplicaScene {
             _ => (self.rows.log_left, under),
         };
         if let Some(Gauge::Lease(lease)) = gauge
-            && let Some(clocks) = self.lease_by_two_clocks(node, lease, under)
+            && let Some(clocks) = self.draw_lease_bars(node, lease, under)
         {
             return clocks;
         }
@@ -350,11 +352,11 @@ impl ReplicaScene {
         let width = |text| if severity == Severity::Harm { self.badge_width(text) } else { self.text_width(text) };
         html! {
             @if let Some(text) = texts.iter().find(|text| x + width(text) <= self.rows.log_right + 2.0) {
-                @if let Some(gauge) = gauge { (gauge.draw(left, x - left, band.middle())) }
+                @if let Some(gauge) = gauge { (gauge.draw(left, x - left, band.middle_y())) }
                 @if severity == Severity::Harm {
                     // Keep the badge as close as possible to the write that it describes.
                     @let doomed = self.replica(node).acked_indexes_that_leader_lacks.iter().min().filter(|_| under.height >= LOW);
-                    (self.violation_badge(doomed.map_or(x, |index| self.entry_left_edge(*index).min(self.rows.log_right - width(text)).max(x)), band.middle(), text))
+                    (self.draw_violation_badge(doomed.map_or(x, |index| self.entry_left_edge(*index).min(self.rows.log_right - width(text)).max(x)), band.middle_y(), text))
                 } @else {
                     text.log-note.is-fault[severity == Severity::Fault] x=(Coord(x)) y=(band.baseline()) { (text) }
                 }
@@ -365,7 +367,7 @@ impl ReplicaScene {
     fn vote_refusal_note(&self, node: &NodeView, sender: ProcessId, reason: Refusal) -> LogAnnotation {
         let mut others = self.snapshot.view.nodes.iter().filter(|other| ![node.id, sender].contains(&other.id));
         let reaches_only_it = others.all(|other| self.is_out_of_reach(node, other.id));
-        let sender = self.name(sender);
+        let sender = self.short_server_name(sender);
         let refuses = ["refuses ", sender].concat();
         match reason {
             Refusal::LogBehind if reaches_only_it => LogAnnotation::fault(&[

@@ -10,7 +10,7 @@ use super::ReplicaScene;
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::fingerprint::hash_value;
 use crate::stage::name;
-use crate::stage::node::timer_arc;
+use crate::stage::node::timer_arc_path;
 
 impl ReplicaScene {
     /// Whether the rings have room for the epoch. Otherwise the status line shows it.
@@ -23,12 +23,12 @@ impl ReplicaScene {
         self.scene.ring_radius >= 25.0 + 2.5 * (letters as f32 - 6.0)
     }
 
-    /// Hashes what [`Self::ring`] shows beyond the server's view.
+    /// Hashes what [`Self::draw_ring`] shows beyond the server's view.
     pub(crate) fn ring_fingerprint(&self, node: &NodeView) -> u64 {
         hash_value(&(self.replica(node).election, node.role_name, self.has_large_rings(), self.is_unstarted(node)))
     }
 
-    pub(crate) fn ring(&self, node: &NodeView) -> Markup {
+    pub(crate) fn draw_ring(&self, node: &NodeView) -> Markup {
         let (view, radius, election) = (&self.snapshot.view, self.scene.ring_radius, self.replica(node).election);
         let is_up = node.status != Status::Down;
         let timer = self.election_timer(node).filter(|_| is_up && node.heartbeat_timer.is_none());
@@ -37,7 +37,7 @@ impl ReplicaScene {
         let is_candidate = is_up && node.role == Role::Candidate && !election.voters.is_empty();
         let corner = Coord(radius * 0.78);
         html! {
-            @if let Some(timer) = timer { path.timer d=(timer_arc(timer, view.at, self.scene.timer_radius())) {} }
+            @if let Some(timer) = timer { path.timer d=(timer_arc_path(timer, view.at, self.scene.timer_radius())) {} }
             circle.focus-ring r=(Coord(radius + 7.0)) {}
             @if self.is_monitor(node) {
                 @let half = radius * 0.8;
@@ -46,12 +46,12 @@ impl ReplicaScene {
                 circle.ring r=(Coord(radius)) {}
             }
             @if node.role_name == "Learner" { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }
-            @if is_candidate { path.votes-won d=(vote_segments(election.votes.len(), election.voters.len(), radius)) {} }
+            @if is_candidate { path.votes-won d=(vote_segments_path(election.votes.len(), election.voters.len(), radius)) {} }
             @if node.status == Status::Paused {
                 path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}
             }
-            @if let Some(name) = name::condensed(self.name(node.id), if self.is_monitor(node) { radius * 0.8 } else { radius }, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
-                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (self.name(node.id)) }
+            @if let Some(name) = name::draw_condensed_name(self.short_server_name(node.id), if self.is_monitor(node) { radius * 0.8 } else { radius }, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
+                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (self.short_server_name(node.id)) }
             }
             @if has_epoch { " " text.pt-term.is-tight[node.epoch >= 10] y="12.5" { (epoch) } }
             @if !is_up && !self.is_unstarted(node) {
@@ -62,7 +62,7 @@ impl ReplicaScene {
 }
 
 /// Returns the path of one ring segment per vote, clockwise from the top.
-pub(crate) fn vote_segments(votes: u8, voters: u8, radius: f32) -> String {
+pub(crate) fn vote_segments_path(votes: u8, voters: u8, radius: f32) -> String {
     let point = |turns: f32| {
         let (sin, cos) = sin_cos(turns / f32::from(voters) * TAU);
         format!("{} {}", Coord(radius * sin), Coord(-radius * cos))

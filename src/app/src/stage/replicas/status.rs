@@ -7,7 +7,7 @@ use sim::ProcessId;
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
-use crate::stage::node::fault_note;
+use crate::stage::node::describe_faults;
 
 /// One line about a server, after its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -23,7 +23,7 @@ pub(super) struct StatusLine {
 }
 
 /// Returns the candidate that a follower has voted for, until it hears from a leader.
-pub(crate) fn open_vote(node: &NodeView, replica: &ReplicaView) -> Option<ProcessId> {
+pub(crate) fn pending_vote_candidate(node: &NodeView, replica: &ReplicaView) -> Option<ProcessId> {
     // A restart makes it forget its leader, but an entry of this epoch shows that the election is over.
     let is_over = replica.epoch_starts.last().is_some_and(|(_, epoch)| *epoch == node.epoch);
     let is_open = node.role == Role::Follower && replica.election.leader.is_none() && !is_over;
@@ -31,7 +31,11 @@ pub(crate) fn open_vote(node: &NodeView, replica: &ReplicaView) -> Option<Proces
 }
 
 /// Returns the old and the new leader, if a follower has taken entries from the new one and still obeys the old.
-pub(super) fn two_leaders(snapshot: &Snapshot, node: &NodeView, replica: &ReplicaView) -> Option<[ProcessId; 2]> {
+pub(super) fn two_obeyed_leaders(
+    snapshot: &Snapshot,
+    node: &NodeView,
+    replica: &ReplicaView,
+) -> Option<[ProcessId; 2]> {
     let new = snapshot.leader().filter(|_| node.role == Role::Follower)?;
     let has_dropped_new = replica.removed.iter().any(|one| one.is_overwritten && one.entry.epoch == new.epoch);
     let has_taken_new = has_dropped_new || replica.epoch_starts.iter().any(|(_, epoch)| *epoch == new.epoch);
@@ -45,29 +49,29 @@ pub(super) fn two_leaders(snapshot: &Snapshot, node: &NodeView, replica: &Replic
 
 impl ReplicaScene {
     /// Draws a server's name and status.
-    pub(super) fn status_line(&self, node: &NodeView, baseline: f32) -> Markup {
+    pub(super) fn draw_status_line(&self, node: &NodeView, baseline: f32) -> Markup {
         let status = self.server_status(node);
         html! {
             text.status x=(Coord(self.rows.log_left)) y=(Coord(baseline)) {
-                tspan.who { (if status.is_abbreviated { self.name(node.id) } else { &node.name }) } " " tspan.is-strong { (status.emphasised_text) } (status.plain_text) tspan.is-fault { (status.fault_text) }
+                tspan.who { (if status.is_abbreviated { self.short_server_name(node.id) } else { &node.name }) } " " tspan.is-strong { (status.emphasised_text) } (status.plain_text) tspan.is-fault { (status.fault_text) }
             }
         }
     }
 
     /// Returns a server's name, abbreviated if it is long.
-    pub(super) fn name(&self, id: ProcessId) -> &str {
+    pub(super) fn short_server_name(&self, id: ProcessId) -> &str {
         let full = || self.snapshot.node(id).map(|node| &node.name);
         self.abbreviations.get(id.index()).or_else(full).map_or("", String::as_str)
     }
 
     /// Whether the link between two servers is cut, in either direction.
-    fn is_cut(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn is_link_cut(&self, a: ProcessId, b: ProcessId) -> bool {
         self.snapshot.view.links.iter().any(|link| (link.a, link.b) == (a.min(b), a.max(b)) && link.is_cut())
     }
 
     /// Whether another server is down, or cut off from this one.
     pub(super) fn is_out_of_reach(&self, node: &NodeView, other: ProcessId) -> bool {
-        self.is_cut(node.id, other) || self.snapshot.node(other).is_some_and(|one| one.status == Status::Down)
+        self.is_link_cut(node.id, other) || self.snapshot.node(other).is_some_and(|one| one.status == Status::Down)
     }
 
     /// Whether a server is down because it has never run, and not because it has crashed.
@@ -84,7 +88,7 @@ impl ReplicaScene {
     }
 
     /// Whether a server has stored no entry since its disk was wiped.
-    fn is_wiped(&self, node: &NodeView) -> bool {
+    fn is_empty_since_wipe(&self, node: &NodeView) -> bool {
         node.keeps_log && node.log.last_index == 0 && self.was_wiped(node)
     }
 
@@ -122,7 +126,8 @@ impl ReplicaScene {
             }
             _ if !node.keeps_log => {
                 let is_silent = |other: &&NodeView| self.is_out_of_reach(node, other.id);
-                let silent: Vec<_> = view.nodes.iter().filter(is_silent).map(|other| self.name(other.id)).collect();
+                let silent: Vec<_> =
+                    view.nodes.iter().filter(is_silent).map(|other| self.short_server_name(other.id)).collect();
                 let extra = if silent.is_empty() {
                     String::new()
                 } else {
@@ -148,10 +153,11 @@ impl ReplicaScene {
                 let voters = [", ", &election.voters.len().to_string(), " voters"].concat();
                 let extra = match replica.decision {
                     _ if !is_all => voters,
-                    Some(Decision::Elected(_)) if self.election_width == 0.0 => {
-                        [", elected by ", &election.votes.iter().map(|id| self.name(id)).collect::<Vec<_>>().join(", ")]
-                            .concat()
-                    }
+                    Some(Decision::Elected(_)) if self.election_width == 0.0 => [
+                        ", elected by ",
+                        &election.votes.iter().map(|id| self.short_server_name(id)).collect::<Vec<_>>().join(", "),
+                    ]
+                    .concat(),
                     _ => String::new(),
                 };
                 (["leads ", &epoch].concat(), String::new(), extra)
@@ -170,12 +176,12 @@ impl ReplicaScene {
             Role::Follower if let Some(Decision::SteppedDown(id)) = replica.decision => (
                 "stepped down".to_owned(),
                 String::new(),
-                [": ", self.name(id), " told it of a later ", view.epoch_word].concat(),
+                [": ", self.short_server_name(id), " told it of a later ", view.epoch_word].concat(),
             ),
             Role::Follower if replica.decision == Some(Decision::LostQuorum) => {
                 ("stepped down".to_owned(), String::new(), ": no majority responds".to_owned())
             }
-            Role::Follower => match (open_vote(node, replica), election.leader) {
+            Role::Follower => match (pending_vote_candidate(node, replica), election.leader) {
                 // A new server hears that it is a learner only once it has caught up.
                 _ if let Some(leader) = self.leader_of_learner(node) => {
                     let lacks_snapshot = node.log.last_index + 1 < leader.log.first_index;
@@ -186,10 +192,10 @@ impl ReplicaScene {
                     (role(), String::new(), ": no vote".to_owned())
                 }
                 _ if !self.snapshot.is_voter(node.id) => (String::new(), "isn’t a member".to_owned(), String::new()),
-                (Some(id), _) => (["voted for ", self.name(id)].concat(), String::new(), in_epoch),
+                (Some(id), _) => (["voted for ", self.short_server_name(id)].concat(), String::new(), in_epoch),
                 (None, Some(id)) if id != node.id => {
                     let leads = self.snapshot.node(id).is_some_and(|one| one.role == Role::Leader);
-                    let verb = if self.is_cut(node.id, id) {
+                    let verb = if self.is_link_cut(node.id, id) {
                         "can’t reach "
                     } else if self.is_out_of_reach(node, id) {
                         "last heard from "
@@ -198,7 +204,7 @@ impl ReplicaScene {
                     } else {
                         "waits for "
                     };
-                    (String::new(), [verb, self.name(id)].concat(), in_epoch)
+                    (String::new(), [verb, self.short_server_name(id)].concat(), in_epoch)
                 }
                 _ => (String::new(), "knows no leader".to_owned(), in_epoch),
             },
@@ -207,15 +213,15 @@ impl ReplicaScene {
             Some(Decision::VotedTwice(..) | Decision::ForgotVote(_)) if node.role == Role::Follower => {
                 Default::default()
             }
-            _ if two_leaders(&self.snapshot, node, replica).is_some() => Default::default(),
+            _ if two_obeyed_leaders(&self.snapshot, node, replica).is_some() => Default::default(),
             _ => (strong, plain, extra),
         };
         let fault = match node.status {
             Status::Down if self.is_unstarted(node) => {
                 if self.snapshot.is_voter(node.id) { "is a voter, but never ran" } else { "" }.to_owned()
             }
-            Status::Down if self.is_wiped(node) => "is down, its disk wiped".to_owned(),
-            Status::Up if self.is_wiped(node) => ", has an empty disk".to_owned(),
+            Status::Down if self.is_empty_since_wipe(node) => "is down, its disk wiped".to_owned(),
+            Status::Up if self.is_empty_since_wipe(node) => ", has an empty disk".to_owned(),
             Status::Down if matches!(replica.decision, Some(Decision::ForgotVote(_))) => {
                 "is down, its vote is lost".to_owned()
             }
@@ -224,20 +230,22 @@ impl ReplicaScene {
             }
             Status::Down => "is down".to_owned(),
             Status::Up if let Some(Decision::VotedTwice(first, second)) = replica.decision => {
-                [", voted twice: ", self.name(first), ", then ", self.name(second)].concat()
+                [", voted twice: ", self.short_server_name(first), ", then ", self.short_server_name(second)].concat()
             }
             Status::Up if let Some(Decision::ForgotVote(id)) = replica.decision => [
                 if self.scene.viewport.is_narrow() { "" } else { ", restarted" },
                 ", forgot its vote for ",
-                self.name(id),
+                self.short_server_name(id),
             ]
             .concat(),
-            Status::Up if let Some([old, new]) = two_leaders(&self.snapshot, node, replica) => {
-                ["obeys both ", self.name(old), " and ", self.name(new)].concat()
+            Status::Up if let Some([old, new]) = two_obeyed_leaders(&self.snapshot, node, replica) => {
+                ["obeys both ", self.short_server_name(old), " and ", self.short_server_name(new)].concat()
             }
             Status::Paused => ", paused".to_owned(),
-            Status::Up if replica.is_vote_unsynced && open_vote(node, replica).is_some() => ", not on disk".to_owned(),
-            Status::Up if node.machine.is_faulty() => [", ", &fault_note(node)].concat(),
+            Status::Up if replica.is_vote_unsynced && pending_vote_candidate(node, replica).is_some() => {
+                ", not on disk".to_owned()
+            }
+            Status::Up if node.machine.is_faulty() => [", ", &describe_faults(node)].concat(),
             Status::Up => String::new(),
         };
         let fault = if strong.is_empty() && plain.is_empty() {
@@ -247,9 +255,9 @@ impl ReplicaScene {
         };
         // Running text has narrower letters than labels do.
         let room = self.chars_that_fit((self.rows.log_right - self.rows.log_left) * 1.08);
-        let is_abbreviated =
-            node.name.len() + 1 + strong.len() + plain.len() + fault.len() > room && self.name(node.id) != node.name;
-        let own_name = if is_abbreviated { self.name(node.id) } else { &node.name };
+        let is_abbreviated = node.name.len() + 1 + strong.len() + plain.len() + fault.len() > room
+            && self.short_server_name(node.id) != node.name;
+        let own_name = if is_abbreviated { self.short_server_name(node.id) } else { &node.name };
         let room = room.saturating_sub(own_name.chars().count() + 1 + strong.len() + plain.len());
         if fault.len() > room && strong.is_empty() {
             return StatusLine {

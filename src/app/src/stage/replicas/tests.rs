@@ -11,14 +11,14 @@ use reactive_graph::prelude::*;
 use registry::ProtocolConfig;
 use sim::{Action, ClockChange, ProcessId, Span};
 
-use crate::lab::fixture::{course_lab, deposed_leader_lab, lab, solved, unscripted_lab};
+use crate::lab::fixture::{course_lab, deposed_leader_lab, solved_challenge_lab, two_leaders_lab, unscripted_lab};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::key::{legend, whole_legend};
+use crate::stage::key::{render_legend, render_whole_legend};
 use crate::stage::picture::{LAYERS, Picture, wide_viewport};
 
 fn drawn(state: &LabState) -> String {
-    Picture::of(state, wide_viewport(state), None).svg("").into_string()
+    Picture::of(state, wide_viewport(state), None).draw_svg("").into_string()
 }
 
 #[test]
@@ -26,20 +26,20 @@ fn an_overwritten_entry_stays_under_its_log_from_then_on_and_not_before() {
     let state = deposed_leader_lab();
     let removed = || drawn(&state).matches("data-removed").count();
     assert_eq!(removed(), 0);
-    state.act(Action::HealAll);
+    state.apply_action(Action::HealAll);
     state.seek(ms(3_200));
     assert_eq!(removed(), 1);
     assert!(drawn(&state).contains("never confirmed"));
     state.seek(ms(2_000));
     assert_eq!(removed(), 0);
-    state.act(Action::Crash(ProcessId(0).into()));
+    state.apply_action(Action::Crash(ProcessId(0).into()));
     state.seek(ms(4_000));
     assert_eq!(removed(), 0, "in this run it is still on the disk");
 }
 
 #[test]
 fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log() {
-    let state = solved("lose-one");
+    let state = solved_challenge_lab("lose-one");
     state.seek(ms(2_000));
     assert_eq!(drawn(&state).matches("data-removed").count(), 1);
 }
@@ -48,7 +48,7 @@ fn an_entry_that_is_written_and_overwritten_in_one_instant_stays_under_its_log()
 fn older_commits_of_several_terms_are_grey_in_the_key_as_in_their_fold() {
     let state = course_lab("two-leaders");
     state.seek(ms(5_157));
-    let key = legend(&state).0;
+    let key = render_legend(&state).0;
     let entry = key.split("<span").find(|entry| entry.contains("older commits")).unwrap();
     assert!(entry.contains("class=\"t0\""), "{entry}");
 }
@@ -75,11 +75,13 @@ fn a_clients_note_is_redrawn_when_a_setting_changes_only_how_long_it_waited() {
 
 #[test]
 fn a_server_that_never_ran_is_not_drawn_as_crashed_and_a_wiped_one_says_so() {
-    let state = unscripted_lab(lab(Size::Small));
-    assert!(state.act(Action::Crash(ProcessId(4).into())));
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
+    assert!(state.apply_action(Action::Crash(ProcessId(4).into())));
     state.seek(ms(1_000));
     assert!(drawn(&state).contains("is a voter, but never ran") && !drawn(&state).contains("class=\"crashed\""));
-    assert!(state.act(Action::Crash(ProcessId(3).into())) && state.act(Action::Wipe(ProcessId(3).into())));
+    assert!(
+        state.apply_action(Action::Crash(ProcessId(3).into())) && state.apply_action(Action::Wipe(ProcessId(3).into()))
+    );
     state.seek(ms(1_100));
     assert!(drawn(&state).contains("its disk wiped"));
     assert_eq!(drawn(&state).matches("class=\"crashed\"").count(), 1);
@@ -95,7 +97,7 @@ fn only_the_side_without_a_majority_is_marked_as_stuck() {
 #[test]
 fn a_side_that_crashes_left_without_a_majority_says_so() {
     let state = deposed_leader_lab();
-    (3..5).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
+    (3..5).for_each(|id| assert!(state.apply_action(Action::Crash(ProcessId(id).into()))));
     state.seek(ms(4_000));
     assert!(drawn(&state).contains("up: no majority"));
 }
@@ -103,24 +105,24 @@ fn a_side_that_crashes_left_without_a_majority_says_so() {
 #[test]
 fn a_mark_joins_the_key_when_it_first_appears() {
     let state = deposed_leader_lab();
-    assert!(!legend(&state).0.contains("overwritten"));
-    state.act(Action::HealAll);
+    assert!(!render_legend(&state).0.contains("overwritten"));
+    state.apply_action(Action::HealAll);
     state.seek(ms(3_200));
-    assert!(legend(&state).0.contains("overwritten"));
+    assert!(render_legend(&state).0.contains("overwritten"));
 }
 
 #[test]
 fn a_write_and_a_read_show_their_quorums_and_where_they_overlap() {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.nodes.truncate(3);
     lab.scenario.protocol = ProtocolConfig::Quorum(QuorumConfig::default());
     let state = unscripted_lab(lab);
-    state.write();
+    state.send_write_request();
     state.seek(ms(500));
     let picture = drawn(&state);
     assert!(picture.contains("N=3") && picture.contains("W=2") && !picture.contains("overlap"));
     assert_eq!(picture.matches("data-member").count(), 2);
-    state.read();
+    state.send_read_request();
     state.seek(ms(1_000));
     let picture = drawn(&state);
     assert!(picture.contains("R=2") && picture.contains("overlap"));
@@ -129,7 +131,7 @@ fn a_write_and_a_read_show_their_quorums_and_where_they_overlap() {
 
 /// Three servers without read repair. The writer and one reader are at the first, and another reader is at the last.
 fn quorum_lab(r: u32, w: u32) -> LabState {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     let near = |name: &str, id| ClientConfig { linked_servers: vec![ProcessId(id)], ..ClientConfig::idle(name) };
     lab.scenario.nodes.truncate(3);
     lab.scenario.clients = vec![near("writer", 0), near("far", 2), near("near", 0)];
@@ -141,14 +143,14 @@ fn quorum_lab(r: u32, w: u32) -> LabState {
 }
 
 fn request(state: &LabState, client: u8, op: Op) {
-    assert!(state.act(Action::Request { to: ProcessId(client).into(), op }));
+    assert!(state.apply_action(Action::Request { to: ProcessId(client).into(), op }));
 }
 
 #[test]
 fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
     let state = quorum_lab(2, 2);
     let to_others = |change: &dyn Fn(_, _) -> Action<Op>| {
-        (1..3).all(|id| state.act(change(ProcessId(0).into(), ProcessId(id).into())))
+        (1..3).all(|id| state.apply_action(change(ProcessId(0).into(), ProcessId(id).into())))
     };
     assert!(to_others(&|from, to| Action::Cut { from, to, both: true }));
     request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
@@ -157,7 +159,7 @@ fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
     state.seek(ms(150));
     assert!(to_others(&|from, to| Action::Heal { from, to, both: true }));
     state.seek(ms(2_000));
-    let ops = &state.values().unwrap().quorum_ops;
+    let ops = &state.replicated_values().unwrap().quorum_ops;
     let [write, read] = &ops[..] else { panic!("{ops:?}") };
     assert!(read.responses.iter().any(|response| write.response_of(response.server).is_some()), "{ops:?}");
     let picture = drawn(&state);
@@ -170,7 +172,11 @@ fn a_read_that_misses_an_unconfirmed_write_is_stale_only_if_another_read_has_see
         let state = quorum_lab(1, 3);
         let get = || Op::Get { key: "x".to_owned() };
         for id in 1..3 {
-            assert!(state.act(Action::Cut { from: ProcessId(0).into(), to: ProcessId(id).into(), both: true }));
+            assert!(state.apply_action(Action::Cut {
+                from: ProcessId(0).into(),
+                to: ProcessId(id).into(),
+                both: true
+            }));
         }
         request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
         state.seek(ms(50));
@@ -190,13 +196,13 @@ fn a_read_that_misses_an_unconfirmed_write_is_stale_only_if_another_read_has_see
 
 #[test]
 fn a_commit_that_a_new_leader_inherits_is_not_called_a_fault() {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     let ProtocolConfig::Raft(config) = &mut lab.scenario.protocol else { unreachable!() };
     config.no_op_on_election = false;
     let state = unscripted_lab(lab);
-    state.write();
+    state.send_write_request();
     state.seek(ms(2_000));
-    assert!(state.act(Action::Crash(state.snapshot.get().leader().unwrap().id.into())));
+    assert!(state.apply_action(Action::Crash(state.snapshot.get().leader().unwrap().id.into())));
     state.seek(ms(4_000));
     let picture = drawn(&state);
     assert!(picture.contains("entry 1 committed, on ") && !picture.contains("old term"), "{picture}");
@@ -204,10 +210,10 @@ fn a_commit_that_a_new_leader_inherits_is_not_called_a_fault() {
 
 #[test]
 fn a_vote_from_before_a_restart_is_not_drawn_as_a_new_one() {
-    let state = unscripted_lab(lab(Size::Small));
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
     state.seek(ms(1_000));
     let follower = state.snapshot.get().view.nodes.iter().find(|node| node.role == Role::Follower).unwrap().id;
-    assert!(state.act(Action::Crash(follower.into())) && state.act(Action::Restart(follower.into())));
+    assert!(state.apply_action(Action::Crash(follower.into())) && state.apply_action(Action::Restart(follower.into())));
     let picture = drawn(&state);
     assert!(picture.contains("knows no leader") && !picture.contains("voted for"), "{picture}");
 }
@@ -215,18 +221,20 @@ fn a_vote_from_before_a_restart_is_not_drawn_as_a_new_one() {
 #[test]
 fn a_write_is_drawn_as_lost_only_if_no_later_write_replaced_it() {
     let lost = |clock_jump_us| {
-        let mut lab = lab(Size::Small);
+        let mut lab = two_leaders_lab(Size::Small);
         lab.scenario.nodes.truncate(3);
         lab.scenario.protocol = ProtocolConfig::Quorum(QuorumConfig::default());
         let state = unscripted_lab(lab);
         let jump = |us| {
-            (0..3).all(|id| state.act(Action::SetClock { who: ProcessId(id).into(), change: ClockChange::Step(us) }))
+            (0..3).all(|id| {
+                state.apply_action(Action::SetClock { who: ProcessId(id).into(), change: ClockChange::Step(us) })
+            })
         };
         assert!(jump(5_000_000));
-        state.write();
+        state.send_write_request();
         state.seek(ms(500));
         assert!(jump(clock_jump_us));
-        state.write();
+        state.send_write_request();
         state.seek(ms(1_000));
         let picture = drawn(&state);
         picture.split_once("data-removed").map(|(_, rest)| rest.split("</g>").next().unwrap().contains(", ts "))
@@ -239,7 +247,7 @@ fn a_deposed_leader_says_why_it_cannot_commit_and_then_why_it_stepped_down() {
     let state = deposed_leader_lab();
     let picture = drawn(&state);
     assert!(picture.contains("still leads term") && picture.contains("1 of 5, needs 3"), "{picture}");
-    state.act(Action::HealAll);
+    state.apply_action(Action::HealAll);
     state.seek(state.now() + Span::from_millis(300));
     let picture = drawn(&state);
     assert!(picture.contains("stepped down") && !picture.contains("still leads"), "{picture}");
@@ -251,16 +259,16 @@ fn only_the_links_on_which_a_leader_is_followed_are_coloured() {
     let state = deposed_leader_lab();
     let coloured = || drawn(&state).matches("is-related").count();
     assert_eq!(coloured(), 3);
-    state.act(Action::HealAll);
+    state.apply_action(Action::HealAll);
     state.seek(ms(4_000));
     assert_eq!(coloured(), 4);
-    state.act(Action::Crash(state.snapshot.get().leader().unwrap().id.into()));
+    state.apply_action(Action::Crash(state.snapshot.get().leader().unwrap().id.into()));
     assert_eq!(coloured(), 0);
 }
 
 #[test]
 fn without_clients_rows_show_timers_and_then_the_votes_that_won() {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.clients.clear();
     let state = unscripted_lab(lab);
     let counts = |at| {
@@ -269,13 +277,13 @@ fn without_clients_rows_show_timers_and_then_the_votes_that_won() {
     };
     assert_eq!(counts(1), [5, 0]);
     assert_eq!(counts(1_000), [4, 3], "three votes elect a leader, however many come after them");
-    assert!(drawn(&state).contains("is-late") && legend(&state).0.contains("late vote"));
+    assert!(drawn(&state).contains("is-late") && render_legend(&state).0.contains("late vote"));
 }
 
 #[test]
 fn disks_are_drawn_once_a_server_can_acknowledge_what_is_not_on_them() {
     let disks = |ack_before_fsync| {
-        let mut lab = lab(Size::Small);
+        let mut lab = two_leaders_lab(Size::Small);
         let ProtocolConfig::Raft(config) = &mut lab.scenario.protocol else { unreachable!() };
         config.broken_rules.ack_before_fsync = ack_before_fsync;
         drawn(&unscripted_lab(lab)).matches(">disk<").count()
@@ -285,23 +293,23 @@ fn disks_are_drawn_once_a_server_can_acknowledge_what_is_not_on_them() {
 
 #[test]
 fn an_entry_stays_committed_when_a_restart_makes_a_server_forget_that() {
-    let state = unscripted_lab(lab(Size::Small));
-    state.write();
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
+    state.send_write_request();
     state.seek(ms(2_000));
     assert!(!drawn(&state).contains("is-untold"));
-    state.act(Action::Crash(ProcessId(0).into()));
-    state.act(Action::Restart(ProcessId(0).into()));
+    state.apply_action(Action::Crash(ProcessId(0).into()));
+    state.apply_action(Action::Restart(ProcessId(0).into()));
     assert!(drawn(&state).contains("is-untold"));
 }
 
 #[test]
 fn rows_are_drawn_in_any_room_whoever_is_cut_off() {
     for id in (0..5).map(ProcessId) {
-        let state = unscripted_lab(lab(Size::Small));
-        state.act(Action::Isolate(id.into()));
+        let state = unscripted_lab(two_leaders_lab(Size::Small));
+        state.apply_action(Action::Isolate(id.into()));
         for (width, height) in (200..560).step_by(3).map(|height| (330 + height % 7 * 70, height)) {
             let frame = Viewport::WIDE.with_layout(Layout::Rows, width, height);
-            let picture = Picture::of(&state, frame, None).svg("").into_string();
+            let picture = Picture::of(&state, frame, None).draw_svg("").into_string();
             assert!(picture.matches("data-log").count() == 5 && !picture.contains("NaN"), "{id:?} in {frame:?}");
         }
     }
@@ -309,18 +317,18 @@ fn rows_are_drawn_in_any_room_whoever_is_cut_off() {
 
 #[test]
 fn a_candidate_shows_which_voters_it_cannot_reach() {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.clients.clear();
     let state = unscripted_lab(lab);
-    state.act(Action::Isolate(ProcessId(0).into()));
+    state.apply_action(Action::Isolate(ProcessId(0).into()));
     state.seek(ms(2_000));
     assert_eq!(drawn(&state).matches("is-unreachable").count(), 4);
-    assert!(legend(&state).0.contains("out of its reach"));
+    assert!(render_legend(&state).0.contains("out of its reach"));
 }
 
 /// A shop in two regions, in which each has a client that edits the profile at the same moment.
 fn edited_twice(policy: PartitionPolicy) -> String {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     let near = |name: &str, id| ClientConfig { linked_servers: vec![ProcessId(id)], ..ClientConfig::idle(name) };
     lab.scenario.clients = vec![near("w", 0), near("e", 4)];
     lab.scenario.protocol = ProtocolConfig::Regions(RegionsConfig { profile_policy: policy, ..Default::default() });
@@ -329,7 +337,7 @@ fn edited_twice(policy: PartitionPolicy) -> String {
     let state = LabState::new(lab, run);
     for (client, value) in [(5, "west"), (6, "east")] {
         let op = Op::Put { key: "profile".to_owned(), value: value.to_owned() };
-        assert!(state.act(Action::Request { to: ProcessId(client).into(), op }));
+        assert!(state.apply_action(Action::Request { to: ProcessId(client).into(), op }));
     }
     state.seek(ms(1_000));
     drawn(&state)
@@ -350,45 +358,45 @@ fn an_edit_that_the_home_has_put_before_another_is_not_lost() {
 
 #[test]
 fn a_confirmed_write_stays_committed_when_every_server_has_crashed() {
-    let state = unscripted_lab(lab(Size::Small));
-    state.write();
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
+    state.send_write_request();
     state.seek(ms(2_000));
-    (0..5).for_each(|id| assert!(state.act(Action::Crash(ProcessId(id).into()))));
+    (0..5).for_each(|id| assert!(state.apply_action(Action::Crash(ProcessId(id).into()))));
     let picture = drawn(&state);
     assert!(picture.contains("is-known") && !picture.contains("is-held"), "{picture}");
 }
 
 #[test]
 fn a_hub_stands_in_the_middle_and_a_majority_is_shaded_once_it_is_linked() {
-    let state = unscripted_lab(lab(Size::Small));
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
     let link = |a, b| (ProcessId(a).into(), ProcessId(b).into());
     for (from, to) in (1..5).flat_map(|a| (a + 1..5).map(move |b| link(a, b))) {
-        assert!(state.act(Action::Cut { from, to, both: true }));
+        assert!(state.apply_action(Action::Cut { from, to, both: true }));
     }
     let scene = Picture::of(&state, wide_viewport(&state), None).scene;
     assert_eq!(scene.positions[1..5].iter().filter(|at| at.y < scene.positions[0].y).count(), 2);
     assert!(!drawn(&state).contains("<polygon"));
     let (from, to) = link(1, 2);
-    assert!(state.act(Action::Heal { from, to, both: true }));
-    assert!(drawn(&state).contains("<polygon") && legend(&state).0.contains("linked majority"));
+    assert!(state.apply_action(Action::Heal { from, to, both: true }));
+    assert!(drawn(&state).contains("<polygon") && render_legend(&state).0.contains("linked majority"));
 }
 
 #[test]
 fn what_precedes_an_acknowledged_write_stays_committed_when_all_servers_are_down() {
-    let state = unscripted_lab(lab(Size::Small));
+    let state = unscripted_lab(two_leaders_lab(Size::Small));
     state.seek(ms(1_000));
     let view = state.snapshot.get().view.clone();
     let behind = view.nodes.iter().rfind(|node| node.role == Role::Follower).unwrap().id;
-    assert!(state.act(Action::Crash(behind.into())));
-    state.write();
+    assert!(state.apply_action(Action::Crash(behind.into())));
+    state.send_write_request();
     state.seek(ms(2_000));
     view.nodes
         .iter()
         .filter(|node| node.id != behind)
-        .for_each(|node| assert!(state.act(Action::Crash(node.id.into()))));
+        .for_each(|node| assert!(state.apply_action(Action::Crash(node.id.into()))));
     state.seek(ms(2_100));
     assert!(!drawn(&state).contains("is-held"), "{}", drawn(&state));
-    let key = legend(&state).0;
+    let key = render_legend(&state).0;
     assert!(key.contains("</svg>committed") && !key.contains("replication"), "{key}");
 }
 
@@ -396,20 +404,20 @@ fn what_precedes_an_acknowledged_write_stays_committed_when_all_servers_are_down
 fn the_details_list_the_marks_that_the_key_has_no_room_for() {
     let state = deposed_leader_lab();
     state.viewport.set(Viewport::NARROW.with_layout(Layout::Rows, 354, 330));
-    assert!(!legend(&state).0.contains("no leader") && whole_legend(&state).0.contains("no leader"));
+    assert!(!render_legend(&state).0.contains("no leader") && render_whole_legend(&state).0.contains("no leader"));
 }
 
 #[test]
 fn a_write_through_the_home_is_drawn_as_stored_before_it_is_applied() {
-    let mut lab = lab(Size::Small);
+    let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.protocol = ProtocolConfig::Regions(RegionsConfig::default());
     let state = unscripted_lab(lab);
     let to = ProcessId(5).into();
     state.seek(ms(500));
-    assert!(state.act(Action::Request { to, op: Op::Take { key: "stock".to_owned(), count: 1 } }));
+    assert!(state.apply_action(Action::Request { to, op: Op::Take { key: "stock".to_owned(), count: 1 } }));
     let is_marked = |at| {
         state.seek(ms(at));
-        drawn(&state).contains("is-untold\" d=") && legend(&state).0.contains("write pending")
+        drawn(&state).contains("is-untold\" d=") && render_legend(&state).0.contains("write pending")
     };
     assert!((500..700).step_by(10).any(is_marked) && !is_marked(1_500));
 }
@@ -452,7 +460,7 @@ fn a_confirmed_write_that_one_backup_overwrites_is_harm() {
 
 #[test]
 fn a_crashed_servers_entries_stay_committed_after_the_others_have_compacted_theirs() {
-    let state = solved("replace-two");
+    let state = solved_challenge_lab("replace-two");
     state.seek(ms(12_000));
     let snapshot = state.snapshot.get();
     let (log, replica) = (&snapshot.view.nodes[2].log, &snapshot.replication.as_ref().unwrap().replicas[2]);

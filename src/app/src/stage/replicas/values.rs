@@ -6,7 +6,7 @@ use model::words::epoch_ring_label;
 use sim::ProcessId;
 
 use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES};
-use super::writers::{UNITS_HEIGHT, client_colour};
+use super::writers::{UNITS_HEIGHT, client_colour_number};
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::stage::name;
@@ -31,9 +31,9 @@ enum Note {
 
 impl ReplicaScene {
     /// Returns the left edge and the width of a key's column.
-    fn key_column(&self, values: &ValuesView, nth: usize) -> (f32, f32) {
+    fn key_column_extent(&self, values: &ValuesView, nth: usize) -> (f32, f32) {
         let most = values.replicas.iter().flat_map(|replica| &replica.versions).map(Vec::len).max().unwrap_or(0);
-        let room = self.quorums_left(values) - self.rows.log_left;
+        let room = self.quorum_columns_x(values) - self.rows.log_left;
         // Leave room for the stock icons beside their count.
         let room = if self.stock_key.is_some() && values.keys.len() == 1 { room * 0.3 } else { room };
         let width = (room / values.keys.len().max(1) as f32).min(COLUMN_MAX * most.clamp(1, SIBLINGS_MAX) as f32);
@@ -41,11 +41,11 @@ impl ReplicaScene {
     }
 
     /// Returns where a row's cells go, leaving room for a status line above them if one is needed.
-    pub(super) fn value_band(&self, node: &NodeView) -> CellRow {
+    pub(super) fn value_cell_row(&self, node: &NodeView) -> CellRow {
         let room = self.rows.height - 4.0 - STATUS_LINE_HEIGHT;
         let height = if room >= LARGE + 14.0 { LARGE } else { room.min(TALL) };
         let centre = self.scene.position(node.id).y;
-        if node.epoch > 0 && !self.has_status(node) {
+        if node.epoch > 0 && !self.has_status_line(node) {
             return CellRow { top: centre - height / 2.0, height };
         }
         // In a tall row the cells line up with the ring, as long as a line still fits under them.
@@ -57,14 +57,14 @@ impl ReplicaScene {
     }
 
     /// Whether a row has a status line. It always does if no ring shows the server's whole name.
-    fn has_status(&self, node: &NodeView) -> bool {
+    fn has_status_line(&self, node: &NodeView) -> bool {
         self.scene.ring_radius == 0.0
             || name::is_too_long_for_ring(&node.name, self.scene.ring_radius)
             || self.server_status(node) != super::status::StatusLine::default()
     }
 
     /// Draws the border between two regions, with their names and the latency across it.
-    fn region_border(&self, y: f32, values: &ValuesView) -> Markup {
+    fn draw_region_border(&self, y: f32, values: &ValuesView) -> Markup {
         let (left, right) = (self.rows.log_left, self.scene.viewport.size().0);
         html! {
             g.region-border {
@@ -83,11 +83,11 @@ impl ReplicaScene {
     }
 
     /// Draws the keys above their columns, and the quorum columns.
-    pub(super) fn column_headings(&self, values: &ValuesView) -> Markup {
+    pub(super) fn draw_column_headings(&self, values: &ValuesView) -> Markup {
         html! {
             g.indexes {
                 @for (nth, key) in values.keys.iter().enumerate() {
-                    @let (left, width) = self.key_column(values, nth);
+                    @let (left, width) = self.key_column_extent(values, nth);
                     @let text = values.replication_factor.map_or_else(|| key.clone(), |n| [key, ", N=", &n.to_string()].concat());
                     @let policy = values.replicas.iter().find_map(|replica| replica.needs_leader[nth]).filter(|_| self.rows.top >= TWO_LINE_HEADER);
                     @if let Some(needs_home) = policy {
@@ -99,19 +99,19 @@ impl ReplicaScene {
                     text.is-strong x=(Coord(left + width / 2.0)) y=(Coord(self.rows.top - if policy.is_some() { 19.0 } else { 5.0 })) { (truncate(&text, self.chars_that_fit(width + 12.0))) }
                 }
                 (self.draw_quorum_columns(values))
-                @if let Some(y) = self.rows.region_border { (self.region_border(y, values)) }
+                @if let Some(y) = self.rows.region_border { (self.draw_region_border(y, values)) }
             }
         }
     }
 
     /// Draws a server's status line and values.
-    pub(super) fn stored_values(&self, node: &NodeView, values: &ValuesView) -> Markup {
-        let band = self.value_band(node);
+    pub(super) fn draw_stored_values(&self, node: &NodeView, values: &ValuesView) -> Markup {
+        let band = self.value_cell_row(node);
         html! {
             g.replica.is-down[node.status == Status::Down] data-copy=(node.name) {
-                @if self.has_status(node) { (self.status_line(node, band.top - 4.0)) }
+                @if self.has_status_line(node) { (self.draw_status_line(node, band.top - 4.0)) }
                 @for (nth, versions) in values.replicas[node.id.index()].versions.iter().enumerate() {
-                    @let (left, width) = self.key_column(values, nth);
+                    @let (left, width) = self.key_column_extent(values, nth);
                     @let is_pending = values.replicas[node.id.index()].has_unapplied_write[nth];
                     @if versions.is_empty() {
                         g.no-value { (band.rect(left, left + width)) text x=(Coord(left + width / 2.0)) y=(band.baseline()) { @if width <= 48.0 { "–" } @else if is_pending { "stored" } @else { "nothing" } } }
@@ -125,16 +125,16 @@ impl ReplicaScene {
                         (self.draw_version(version, note, sold.is_none(), band, span))
                         @if let Some(sold) = sold { (sold) }
                     }
-                    @if is_pending { g.is-plain { (band.untold_corner(left)) } }
+                    @if is_pending { g.is-plain { (band.draw_unheard_commit_corner(left)) } }
                 }
-                (self.discarded_write(node, values, band))
+                (self.draw_discarded_write(node, values, band))
             }
         }
     }
 
     /// Draws a lost write under the value of the server that its client talks to. Until it is lost, each server that has
     /// acknowledged it without keeping it shows it.
-    fn discarded_write(&self, node: &NodeView, values: &ValuesView, above: CellRow) -> Markup {
+    fn draw_discarded_write(&self, node: &NodeView, values: &ValuesView, above: CellRow) -> Markup {
         let serves = |lost: &&LostWrite| {
             let client = self.snapshot.view.clients.iter().find(|one| one.id == lost.client);
             client.and_then(|client| client.target_server).unwrap_or(ProcessId(0)) == node.id
@@ -146,7 +146,7 @@ impl ReplicaScene {
         let band = CellRow { top: above.top + above.height + 1.0, height: LOW };
         let has_room = band.top + LOW <= self.scene.position(node.id).y + self.rows.height / 2.0 + 1.0;
         let Some((key_index, version)) = discarded.filter(|_| has_room) else { return html! {} };
-        let ((left, width), is_lost) = (self.key_column(values, key_index), values.lost_write.is_some());
+        let ((left, width), is_lost) = (self.key_column_extent(values, key_index), values.lost_write.is_some());
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
         // It may reach under the quorum columns.
         let room = if values.keys.len() == 1 { width.max((self.rows.log_right - left) * 0.62) } else { width };
@@ -161,7 +161,7 @@ impl ReplicaScene {
                 (band.rect(left, left + width))
                 text x=(Coord(left + width / 2.0)) y=(band.baseline()) { (text) }
             }
-            (self.note_beside((left, left + width), band, notes, is_lost))
+            (self.draw_note_beside((left, left + width), band, notes, is_lost))
         }
     }
 
@@ -191,7 +191,7 @@ impl ReplicaScene {
             (Some(Note::Unavailable), _) => (0, if letters >= 10 { "unavailable" } else { "refuses" }.to_owned()),
             (None, &[Writer { client, amount: None }]) => {
                 let by = if self.client_name(client).len() + 3 <= letters { "by " } else { "" };
-                (client_colour(&self.snapshot.view, client), [by, self.client_name(client)].concat())
+                (client_colour_number(&self.snapshot.view, client), [by, self.client_name(client)].concat())
             }
             (None, _) => (version.write_number, timestamp_label(version, letters)),
         };
@@ -206,7 +206,7 @@ impl ReplicaScene {
         html! {
             g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[matches!(note, Some(Note::Refuses | Note::Unavailable))] {
                 (band.rect(left, left + width))
-                (words.cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
+                (words.draw_cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
                 @if has_units { (self.draw_counter_units(&version.writers, band, (left, width))) }
             }
         }

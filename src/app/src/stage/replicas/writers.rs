@@ -10,7 +10,7 @@ use super::marks::CellRow;
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
-use crate::stage::stakes::{ITEM_HEIGHT, ITEM_WIDTH, item_icon};
+use crate::stage::stakes::{ITEM_HEIGHT, ITEM_WIDTH, item_icon_path};
 
 /// The spacing of unit marks: the maximum, and the one below which they merge into a bar.
 const PITCH: f32 = 9.0;
@@ -19,15 +19,15 @@ const PITCH_MIN: f32 = 4.0;
 pub(super) const UNITS_HEIGHT: f32 = 5.0;
 
 /// Returns a client's colour number, from 1.
-pub(crate) fn client_colour(view: &View, client: ProcessId) -> u64 {
+pub(crate) fn client_colour_number(view: &View, client: ProcessId) -> u64 {
     (1..).zip(&view.clients).find(|(_, one)| one.id == client).map_or(0, |(nth, _)| nth)
 }
 
 /// Returns the class of a client's colour, where values show their writers: in stores whose epochs are regions.
-pub(crate) fn writer_hue(snapshot: &Snapshot, client: ProcessId) -> Option<&'static str> {
+pub(crate) fn writer_colour_class(snapshot: &Snapshot, client: ProcessId) -> Option<&'static str> {
     let view = &snapshot.view;
     let has_regions = !view.has_leaders && view.nodes.iter().any(|node| node.epoch > 0);
-    has_regions.then(|| epoch_class(client_colour(view, client)))
+    has_regions.then(|| epoch_class(client_colour_number(view, client)))
 }
 
 impl ReplicaScene {
@@ -44,7 +44,7 @@ impl ReplicaScene {
         let start = left + (width - 1.0 - pitch * counter_total(writers)) / 2.0;
         html! {
             @for (nth, writer) in writers.iter().enumerate() {
-                path.units.(epoch_class(client_colour(&self.snapshot.view, writer.client))) stroke-dasharray=[&dashes] d={
+                path.units.(epoch_class(client_colour_number(&self.snapshot.view, writer.client))) stroke-dasharray=[&dashes] d={
                     "M" (Coord(start + pitch * counter_total(&writers[..nth]))) " " (Coord(band.top + band.height - UNITS_HEIGHT - 0.5))
                     "h" (Coord(pitch * counter_total(&writers[nth..=nth])))
                 } {}
@@ -62,8 +62,8 @@ impl ReplicaScene {
         (left + LABEL + pitch * counter_total(writers) <= self.rows.log_right).then(|| html! {
             @if !writers.is_empty() { text.log-note x=(Coord(left + 5.0)) y=(band.baseline()) { "sold:" } }
             @for (nth, buyer) in buyers.enumerate() {
-                path.sold.(epoch_class(client_colour(&self.snapshot.view, buyer))) d=(item_icon(*thing)) transform={
-                    "translate(" (Coord(left + LABEL + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
+                path.sold.(epoch_class(client_colour_number(&self.snapshot.view, buyer))) d=(item_icon_path(*thing)) transform={
+                    "translate(" (Coord(left + LABEL + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle_y() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
                 } {}
             }
         })

@@ -58,7 +58,7 @@ impl Route {
     }
 
     /// Returns its link. A route to several servers is cut only if all its links are.
-    fn link(&self, view: &View) -> Option<LinkGeometry> {
+    fn link_geometry(&self, view: &View) -> Option<LinkGeometry> {
         let links = || view.links.iter().filter(|link| self.connects(link.a, link.b));
         let is_whole = |link: &&LinkView| !link.a_to_b_cut && !link.b_to_a_cut;
         let link = links().find(is_whole).or_else(|| links().next())?;
@@ -69,7 +69,7 @@ impl Route {
 
 impl Arrangement {
     /// Returns a message's position at fraction `part` of its route, if it is drawn. Routine traffic is not.
-    pub(super) fn point_along(&self, message: &MessageView, part: f32) -> Option<Point> {
+    pub(super) fn message_point_at(&self, message: &MessageView, part: f32) -> Option<Point> {
         let is_routine = message.shape == MessageShape::Heartbeat;
         let routes = || self.routes.iter().filter(|route| !is_routine && route.connects(message.from, message.to));
         let is_request = message.shape == MessageShape::Request;
@@ -104,7 +104,7 @@ impl Scene {
             label_sides: vec![LabelSide::Below; view.nodes.len()],
             ring_radius: 0.0,
             client_half_size: 0.0,
-            links: arrangement.routes.iter().filter_map(|route| route.link(view)).collect(),
+            links: arrangement.routes.iter().filter_map(|route| route.link_geometry(view)).collect(),
             cuts: Vec::new(),
             sides: Vec::new(),
             rows: None,
@@ -124,6 +124,6 @@ impl Scene {
 
     /// Whether a message is drawn.
     pub(crate) fn shows_message(&self, message: &MessageView) -> bool {
-        self.arrangement.as_ref().is_none_or(|arrangement| arrangement.point_along(message, 0.0).is_some())
+        self.arrangement.as_ref().is_none_or(|arrangement| arrangement.message_point_at(message, 0.0).is_some())
     }
 }

@@ -39,7 +39,7 @@ impl Point {
 
 /// Returns a number whose sign says which side of a line a point is on.
 #[must_use]
-pub(crate) fn side_of(from: Point, to: Point, at: Point) -> f32 {
+pub(crate) fn side_of_line(from: Point, to: Point, at: Point) -> f32 {
     (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
 }
 
@@ -50,7 +50,7 @@ pub(super) fn closest_on_segment(at: Point, from: Point, to: Point) -> Point {
 }
 
 /// Returns where two segments cross, as a fraction of the first.
-pub(super) fn intersection(a: Point, b: Point, c: Point, d: Point) -> Option<f32> {
+pub(super) fn intersection_fraction(a: Point, b: Point, c: Point, d: Point) -> Option<f32> {
     let cross = |u: Point, v: Point| u.x * v.y - u.y * v.x;
     let (r, s, w) = (point(b.x - a.x, b.y - a.y), point(d.x - c.x, d.y - c.y), point(c.x - a.x, c.y - a.y));
     let scale = cross(r, s);

@@ -15,10 +15,10 @@ use sim::{By, Change, EventId, ProcessId, Time};
 
 use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
-pub(crate) use self::geometry::{Point, line_path, point, side_of};
-use self::geometry::{closest_on_segment, intersection};
+pub(crate) use self::geometry::{Point, line_path, point, side_of_line};
+use self::geometry::{closest_on_segment, intersection_fraction};
 pub(crate) use self::partition::connected_components;
-use self::partition::{cut_lines, separating_line, sides};
+use self::partition::{cut_lines, place_side_labels, separating_line};
 use self::ring::{ClientLayout, place_clients, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{CLIENT_WORDS, RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
@@ -54,13 +54,13 @@ impl Viewport {
     }
 
     /// Returns the radius of a server's ring, and the radius that links stop at.
-    const fn radii(self) -> (f32, f32) {
+    const fn ring_and_link_radii(self) -> (f32, f32) {
         if self.is_compact() { (25.0, 34.0) } else { (RING_RADIUS, LINK_END_RADIUS) }
     }
 
     /// Returns the centre and radii of the servers' ellipse.
     fn ring_ellipse(self) -> (Point, f32, f32) {
-        let ((width, height), (_, ground)) = (self.size(), self.radii());
+        let ((width, height), (_, ground)) = (self.size(), self.ring_and_link_radii());
         let (x, y) = (width / 2.0, height / 2.0);
         // Leave room for a server's label above and below.
         let high = y - ground - 20.0;
@@ -79,8 +79,8 @@ impl Viewport {
 
     /// Returns the number of log cells drawn beside a node.
     #[must_use]
-    pub(crate) const fn visible_log_cells(self) -> usize {
-        if self.is_bare() || self.is_compact() {
+    pub(crate) const fn visible_log_cell_count(self) -> usize {
+        if self.fits_only_rings() || self.is_compact() {
             0
         } else if self.is_narrow() {
             3
@@ -90,13 +90,13 @@ impl Viewport {
     }
 
     /// Returns the y range in which a node's label and log fit above or below it, clear of the cut label at the top.
-    const fn room_for_logs(self) -> (f32, f32) {
+    const fn y_range_for_logs(self) -> (f32, f32) {
         (121.0, self.size().1 - 101.0)
     }
 
     /// Whether there is room only for the rings.
     #[must_use]
-    pub(crate) const fn is_bare(self) -> bool {
+    pub(crate) const fn fits_only_rings(self) -> bool {
         self.is_narrow() && matches!(self.layout, Layout::Ring | Layout::Map)
     }
 }
@@ -233,11 +233,11 @@ impl Scene {
     pub(crate) fn of(view: &View, frame: Viewport) -> Self {
         let servers = view.nodes.len();
         if frame.layout == Layout::Rows && servers <= DETAILED_NODES_MAX {
-            let mut scene = rows::arrange(view, frame);
+            let mut scene = rows::lay_out_scene(view, frame);
             scene.links = scene.drawn_links(view);
             return scene;
         }
-        let room = ClientLayout::clients_beside_ring(view, frame);
+        let room = ClientLayout::around_ring(view, frame);
         let (mut at, mut beside, ring) = if servers > DETAILED_NODES_MAX {
             place_crowd(servers, frame, room)
         } else {
@@ -262,14 +262,14 @@ impl Scene {
             arrangement: None,
         };
         scene.links = scene.drawn_links(view);
-        scene.sides = sides(&parts, &scene.positions, frame);
+        scene.sides = place_side_labels(&parts, &scene.positions, frame);
         scene
     }
 
     /// Lays out the rows without their network, to go beside a map.
     #[must_use]
     pub(crate) fn rows_only(view: &View, frame: Viewport) -> Self {
-        rows::rows_only(view, frame)
+        rows::lay_out_rows_only(view, frame)
     }
 
     /// Whether there are so many servers that each is only a small ring.
@@ -287,7 +287,11 @@ impl Scene {
     /// Returns the radius at which links to a server stop.
     #[must_use]
     pub(crate) fn link_end_radius(&self) -> f32 {
-        if self.is_crowd() || self.rows.is_some() { self.ring_radius + 5.0 } else { self.viewport.radii().1 }
+        if self.is_crowd() || self.rows.is_some() {
+            self.ring_radius + 5.0
+        } else {
+            self.viewport.ring_and_link_radii().1
+        }
     }
 
     #[must_use]
@@ -303,7 +307,7 @@ impl Scene {
 
     /// Whether two views have the same layout: nothing was cut, healed or crashed, and clients talk to the same
     /// servers.
-    pub(crate) fn is_same(old: &View, new: &View) -> bool {
+    pub(crate) fn has_same_layout(old: &View, new: &View) -> bool {
         let hidden =
             |view: &View| view.nodes.iter().map(|node| (node.hidden, node.status == Status::Down)).collect::<Vec<_>>();
         let asked = |view: &View| view.clients.iter().map(|client| client.target_server).collect::<Vec<_>>();
@@ -329,15 +333,16 @@ impl Scene {
             let asks = || view.clients.get(client).and_then(|c| c.target_server);
             degrees[l.b.index()] <= 2 || asks() == Some(l.a) || busy.contains(&(l.a, l.b))
         };
-        view.links.iter().filter(drawn).filter_map(|l| self.link(l)).collect()
+        view.links.iter().filter(drawn).filter_map(|l| self.link_geometry(l)).collect()
     }
 
-    fn link(&self, l: &LinkView) -> Option<LinkGeometry> {
+    fn link_geometry(&self, l: &LinkView) -> Option<LinkGeometry> {
         let (a, b) = (*self.positions.get(l.a.index())?, *self.positions.get(l.b.index())?);
         let length = a.distance(b).max(1.0);
-        let (from, to) = (a.lerp(b, self.radius(l.a) / length), b.lerp(a, self.radius(l.b) / length));
+        let (from, to) =
+            (a.lerp(b, self.link_end_radius_of(l.a) / length), b.lerp(a, self.link_end_radius_of(l.b) / length));
         let (ab_cut, ba_cut) = (l.a_to_b_cut, l.b_to_a_cut);
-        let through = |c: &CutLine| intersection(from, to, c.from, c.to);
+        let through = |c: &CutLine| intersection_fraction(from, to, c.from, c.to);
         let crossing = self.cuts.iter().filter(|_| ab_cut || ba_cut).find_map(through).unwrap_or(0.5);
         Some(LinkGeometry {
             cut_position: crossing,
@@ -357,9 +362,10 @@ impl Scene {
         let (a, b) = (self.position(from), self.position(to));
         let length = a.distance(b).max(1.0);
         // Between rows a message keeps clear of the rings, so that it doesn't cover their text.
-        let free = length - self.radius(from) - self.radius(to);
+        let free = length - self.link_end_radius_of(from) - self.link_end_radius_of(to);
         let clear = if self.rows.is_some() { (free / 4.0).clamp(0.0, 12.0) } else { 0.0 };
-        let (start, stop) = ((self.radius(from) + clear) / length, 1.0 - (self.radius(to) + clear) / length);
+        let (start, stop) =
+            ((self.link_end_radius_of(from) + clear) / length, 1.0 - (self.link_end_radius_of(to) + clear) / length);
         let (at, bend) = (a.lerp(b, start + (stop - start) * part), self.client_link_bend(from, to));
         let of_link = (clear + (free - 2.0 * clear) * part) / free.max(1.0);
         let share = 4.0 * of_link * (1.0 - of_link);
@@ -390,9 +396,9 @@ impl Scene {
     /// Returns a message's position at `now`. With `still` (reduced motion), it stays in the middle.
     #[must_use]
     pub(crate) fn message_position(&self, m: &MessageView, now: Time, still: bool) -> Point {
-        let part = if still { 0.5 } else { part_gone(m, now) };
+        let part = if still { 0.5 } else { fraction_travelled(m, now) };
         match &self.arrangement {
-            Some(arrangement) => arrangement.point_along(m, part).unwrap_or_default(),
+            Some(arrangement) => arrangement.message_point_at(m, part).unwrap_or_default(),
             None => self.point_on_link(m.from, m.to, part),
         }
     }
@@ -400,9 +406,9 @@ impl Scene {
     /// Returns the point where a message was lost. One sent into a cut link ends at the cut.
     #[must_use]
     pub(crate) fn loss_point(&self, message: &MessageView, at: Time) -> Point {
-        let gone = part_gone(message, at);
+        let gone = fraction_travelled(message, at);
         if let Some(arrangement) = &self.arrangement {
-            return arrangement.point_along(message, if gone > 0.02 { gone } else { 0.5 }).unwrap_or_default();
+            return arrangement.message_point_at(message, if gone > 0.02 { gone } else { 0.5 }).unwrap_or_default();
         }
         if gone > 0.02 {
             return self.point_on_link(message.from, message.to, gone);
@@ -421,13 +427,13 @@ impl Scene {
 
     /// Whether there is room for a note above a client.
     #[must_use]
-    pub(crate) fn is_free_above(&self, client: ProcessId) -> bool {
+    pub(crate) fn has_room_above(&self, client: ProcessId) -> bool {
         let at = self.position(client);
         let others = &self.positions[self.label_sides.len()..];
         !others.iter().any(|other| other.x == at.x && other.y < at.y && at.y - other.y < 60.0)
     }
 
-    fn radius(&self, id: ProcessId) -> f32 {
+    fn link_end_radius_of(&self, id: ProcessId) -> f32 {
         if id.index() < self.label_sides.len() { self.link_end_radius() } else { self.client_half_size + 2.0 }
     }
 
@@ -443,7 +449,7 @@ impl Scene {
 
     /// Returns the horizontal link that a stroke runs along, within a finger's width.
     #[must_use]
-    pub(crate) fn level_link_along(&self, from: Point, to: Point) -> Option<&LinkGeometry> {
+    pub(crate) fn horizontal_link_along(&self, from: Point, to: Point) -> Option<&LinkGeometry> {
         const NEAR: f32 = 36.0;
         let middle = from.lerp(to, 0.5);
         let is_level = |l: &LinkGeometry| (l.from.y - l.to.y).abs() * 4.0 < (l.from.x - l.to.x).abs();
@@ -469,8 +475,8 @@ impl Scene {
     pub(crate) fn links_crossed(&self, from: Point, to: Point) -> Vec<(f32, ProcessId, ProcessId)> {
         // Test from centre to centre, or a stroke that grazes a ring would miss a link that it separates.
         let crossing = |l: &LinkGeometry| match self.arrangement {
-            Some(_) => l.segments().find_map(|(start, end)| intersection(from, to, start, end)),
-            None => intersection(from, to, self.position(l.a), self.position(l.b)),
+            Some(_) => l.segments().find_map(|(start, end)| intersection_fraction(from, to, start, end)),
+            None => intersection_fraction(from, to, self.position(l.a), self.position(l.b)),
         };
         self.links.iter().filter_map(|l| Some((crossing(l)?, l.a, l.b))).collect()
     }
@@ -487,7 +493,7 @@ impl Scene {
 
 /// Returns the fraction of its trip that a message has completed, from 0 to 1.
 #[must_use]
-pub(crate) fn part_gone(message: &MessageView, at: Time) -> f32 {
+pub(crate) fn fraction_travelled(message: &MessageView, at: Time) -> f32 {
     let whole = message.arrives_at.since(message.sent_at).0.max(1);
     (at.since(message.sent_at).0.min(whole) as f32) / whole as f32
 }

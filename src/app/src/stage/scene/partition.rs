@@ -9,7 +9,7 @@ use sim::ProcessId;
 use super::{CutLine, Point, Side, point};
 use crate::dom::number::sin_cos;
 use crate::lab::viewport::Viewport;
-use crate::stage::order::sort_short;
+use crate::stage::order::insertion_sort_by_key;
 
 /// The minimum distance from a cut to a client's centre.
 const CLIENT: f32 = 20.0;
@@ -67,7 +67,7 @@ pub(super) fn cut_lines(
 ) -> Vec<CutLine> {
     let (all, at) = (at, &at[..view.nodes.len()]);
     let mark = |c: &CutView, side: &[ProcessId]| {
-        let clients = clients_parted(c, side, all, at.len());
+        let clients = client_positions_and_sides(c, side, all, at.len());
         let side: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < at.len()).collect();
         let (from, to, around) = match (separating_line(at, &side, &clients, frame, ring), side.as_slice()) {
             (Some((from, to)), _) => (from, to, None),
@@ -123,7 +123,7 @@ pub(super) fn one_way_origin(cut: &CutView, at: &[Point]) -> Option<Point> {
 }
 
 /// Returns the position of each client that a cut assigns to a side, and whether it is on `side`.
-fn clients_parted(cut: &CutView, side: &[ProcessId], at: &[Point], servers: usize) -> Vec<(Point, bool)> {
+fn client_positions_and_sides(cut: &CutView, side: &[ProcessId], at: &[Point], servers: usize) -> Vec<(Point, bool)> {
     let sides = cut.sides.iter().filter(|_| cut.sides.iter().any(|known| known == side));
     let clients = sides.flatten().filter(|id| id.index() >= servers);
     clients.filter_map(|id| Some((*at.get(id.index())?, side.contains(id)))).collect()
@@ -189,7 +189,7 @@ pub(super) fn separating_line(
 }
 
 /// Places each side's label in the free corner nearest to its members.
-pub(super) fn sides(parts: &[Vec<ProcessId>], at: &[Point], frame: Viewport) -> Vec<Side> {
+pub(super) fn place_side_labels(parts: &[Vec<ProcessId>], at: &[Point], frame: Viewport) -> Vec<Side> {
     if parts.len() < 2 {
         return Vec::new();
     }
@@ -208,7 +208,7 @@ pub(super) fn sides(parts: &[Vec<ProcessId>], at: &[Point], frame: Viewport) -> 
     }
     // The largest side chooses first.
     let mut order: Vec<&Vec<ProcessId>> = parts.iter().collect();
-    sort_short(&mut order, |members| core::cmp::Reverse(members.len()));
+    insertion_sort_by_key(&mut order, |members| core::cmp::Reverse(members.len()));
     let mut found = Vec::new();
     for members in order {
         let near = mean(members);

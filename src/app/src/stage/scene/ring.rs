@@ -7,9 +7,9 @@ use sim::ProcessId;
 
 use super::{LINK_END_RADIUS, LabelSide, Point, RING_RADIUS, point};
 use crate::dom::number::sin_cos;
-use crate::lab::sides::client_facing_servers;
+use crate::lab::sides::count_client_facing_servers;
 use crate::lab::viewport::Viewport;
-use crate::stage::order::sort_short;
+use crate::stage::order::insertion_sort_by_key;
 
 /// The furthest that nodes are pushed down by a row of background nodes.
 const BELOW_ROW: f32 = 284.0;
@@ -25,7 +25,7 @@ pub(super) fn place_nodes_on_ring(
     let background = if view.nodes.len() - background > 2 { 0 } else { background };
     let logs = view.nodes.iter().any(|node| node.keeps_log);
     let (mut at, mut beside, radius) = place_on_ring(view.nodes.len() - background, frame, logs, background == 0);
-    if is_chain(view) && !frame.is_narrow() {
+    if is_two_server_chain(view) && !frame.is_narrow() {
         // Leave room for the clients' notes before the first server.
         at[0].x += frame.size().0 * 0.221;
         at[1].x += frame.size().0 * 0.085;
@@ -33,7 +33,7 @@ pub(super) fn place_nodes_on_ring(
     if background == 0 {
         return (at, beside, radius);
     }
-    let ((width, _), (_, ground)) = (frame.size(), frame.radii());
+    let ((width, _), (_, ground)) = (frame.size(), frame.ring_and_link_radii());
     let top = if frame.is_compact() { ground - 2.0 } else { 62.0 };
     let left = if frame.is_narrow() { 64.0 } else { 110.0 };
     // Clients below the ring need room for their links.
@@ -54,7 +54,7 @@ pub(super) fn place_nodes_on_ring(
 }
 
 /// Whether clients reach the second of two servers only through the first, like a database behind a service.
-fn is_chain(view: &View) -> bool {
+fn is_two_server_chain(view: &View) -> bool {
     let drawn = view.nodes.iter().filter(|node| !node.is_hidden_while_healthy);
     let asked = |id: ProcessId| view.clients.iter().any(|client| linked_servers(view, client.id).any(|to| to == id));
     let asked: Vec<bool> = drawn.map(|node| asked(node.id)).collect();
@@ -70,10 +70,10 @@ pub(super) fn place_on_ring(
 ) -> (Vec<Point>, Vec<LabelSide>, f32) {
     let (mut centre, rx, mut ry) = frame.ring_ellipse();
     let step = 2.0 * PI / count.max(1) as f32;
-    let turned = if frame.is_bare() && count > 2 && alone { PI / 2.0 } else { 0.0 };
+    let turned = if frame.fits_only_rings() && count > 2 && alone { PI / 2.0 } else { 0.0 };
     let first = turned + if count == 2 { PI } else { PI - step / 2.0 };
-    if logs && (3..=5).contains(&count) && frame.visible_log_cells() > 3 {
-        let ((top, low), (sin, _)) = (frame.room_for_logs(), sin_cos(step / 2.0));
+    if logs && (3..=5).contains(&count) && frame.visible_log_cell_count() > 3 {
+        let ((top, low), (sin, _)) = (frame.y_range_for_logs(), sin_cos(step / 2.0));
         ry = ry.min((low - top) / 2.0 / sin);
         centre.y = centre.y.min(low - ry * sin).max(top + ry * sin);
     }
@@ -95,7 +95,7 @@ pub(super) fn place_on_ring(
         (point(centre.x + rx * cos, centre.y + ry * sin), beside)
     };
     let (at, beside) = (0..count).map(place).unzip();
-    (at, beside, frame.radii().0)
+    (at, beside, frame.ring_and_link_radii().0)
 }
 
 /// The layout of clients around the ring: columns of squares on both sides, or rows below it on a phone.
@@ -112,7 +112,7 @@ pub(super) struct ClientLayout {
 }
 
 impl ClientLayout {
-    pub(super) fn clients_beside_ring(view: &View, frame: Viewport) -> Self {
+    pub(super) fn around_ring(view: &View, frame: Viewport) -> Self {
         let clients = view.clients.len();
         let each = clients.div_ceil(2);
         let (width, height) = frame.size();
@@ -121,7 +121,7 @@ impl ClientLayout {
             l.b.index() >= view.nodes.len()
                 && view.nodes.get(l.a.index()).is_some_and(|node| node.is_hidden_while_healthy)
         });
-        if clients <= if asks_background { 4 } else { 7 } && frame.is_narrow() && is_chain(view) {
+        if clients <= if asks_background { 4 } else { 7 } && frame.is_narrow() && is_two_server_chain(view) {
             // Put the clients below, because the server that they all call takes their usual place.
             return Self {
                 client_half_size: 15.0,
@@ -182,7 +182,7 @@ pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> 
     let shares = [&[1.0][..], &[1.0, 0.58], &[1.0, 0.66, 0.32]];
     let shares = shares.into_iter().find(|s| radius(s) >= enough).unwrap_or(shares[2]);
     let total: f32 = shares.iter().sum();
-    let steps = steps_around(rx, ry);
+    let steps = even_points_on_ellipse(rx, ry);
     let mut placed = [0_usize; 3];
     let mut which = Vec::new();
     for i in 0..count {
@@ -201,7 +201,7 @@ pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> 
 }
 
 /// Returns evenly spaced points on an ellipse, clockwise from its lower left, as fractions of its radii.
-fn steps_around(rx: f32, ry: f32) -> Vec<Point> {
+fn even_points_on_ellipse(rx: f32, ry: f32) -> Vec<Point> {
     const FINE: usize = 720;
     let turn = |i: usize| {
         let (sin, cos) = sin_cos(PI * 0.75 + 2.0 * PI * i as f32 / FINE as f32);
@@ -238,7 +238,11 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
         return (0..view.clients.len()).map(place).collect();
     }
     let few = room.client_spacing > 40.0;
-    if few && frame.is_bare() && !is_chain(view) && view.nodes.iter().all(|node| !node.is_hidden_while_healthy) {
+    if few
+        && frame.fits_only_rings()
+        && !is_two_server_chain(view)
+        && view.nodes.iter().all(|node| !node.is_hidden_while_healthy)
+    {
         return place_clients_in_corners(view, servers, frame);
     }
     let on_right: Vec<bool> = view
@@ -247,7 +251,8 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
         .enumerate()
         .map(|(i, client)| {
             if few {
-                !is_chain(view) && is_near_right(view, client.id, servers, centre.x).unwrap_or(i % 2 == 1)
+                !is_two_server_chain(view)
+                    && has_servers_on_right(view, client.id, servers, centre.x).unwrap_or(i % 2 == 1)
             } else {
                 i % 2 == 1
             }
@@ -263,7 +268,7 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
     let is_at_edge = |at: &Point| at.x > centre.x && (at.y - centre.y).abs() < LINK_END_RADIUS;
     let above = if frame.is_narrow() && servers.iter().any(is_at_edge) { (height / 3.0).min(108.0) } else { 0.0 };
     let mut order: Vec<usize> = (0..on_right.len()).collect();
-    sort_short(&mut order, height_of);
+    insertion_sort_by_key(&mut order, height_of);
     let right = on_right.iter().filter(|right| **right).count();
     let counts = [on_right.len() - right, right];
     let mut placed = [0_usize; 2];
@@ -301,7 +306,8 @@ fn place_clients_in_corners(view: &View, servers: &[Point], frame: Viewport) -> 
         let whole = view.links.iter().filter(|l| l.b == client && !(l.a_to_b_cut && l.b_to_a_cut));
         let near: Vec<Point> = whole.filter_map(|l| servers.get(l.a.index()).copied()).collect();
         let mean = |of: fn(&Point) -> f32| near.iter().map(of).sum::<f32>() / near.len() as f32;
-        let has_side = (1..client_facing_servers(view)).contains(&near.len()) || near.len() == 1 && servers.len() > 2;
+        let has_side =
+            (1..count_client_facing_servers(view)).contains(&near.len()) || near.len() == 1 && servers.len() > 2;
         let low = if has_side { mean(|at| at.y) > centre.y } else { nth % 2 == 1 };
         let level = |corner: &Point| (corner.y > centre.y) == low;
         let left = has_side && !low && mean(|at| at.x) < centre.x - RING_RADIUS;
@@ -313,9 +319,12 @@ fn place_clients_in_corners(view: &View, servers: &[Point], frame: Viewport) -> 
 
 /// Whether a client's servers are on the right, or `None` if it links to all of them. Clients never call a monitor, so
 /// links to three or more servers may count as all.
-fn is_near_right(view: &View, client: ProcessId, servers: &[Point], middle: f32) -> Option<bool> {
+fn has_servers_on_right(view: &View, client: ProcessId, servers: &[Point], middle: f32) -> Option<bool> {
     let near: Vec<f32> = linked_servers(view, client).filter_map(|id| servers.get(id.index())).map(|at| at.x).collect();
-    if near.is_empty() || near.len() == servers.len() || (near.len() > 2 && near.len() == client_facing_servers(view)) {
+    if near.is_empty()
+        || near.len() == servers.len()
+        || (near.len() > 2 && near.len() == count_client_facing_servers(view))
+    {
         return None;
     }
     Some(near.iter().sum::<f32>() / near.len() as f32 > middle)

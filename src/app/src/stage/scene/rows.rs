@@ -8,7 +8,7 @@ use sim::ProcessId;
 
 use super::partition::{connected_components, one_way_origin};
 use super::ring::linked_servers;
-use super::topology::hub;
+use super::topology::hub_server;
 use super::{CutLine, LabelSide, Point, Scene, Side, point};
 use crate::lab::viewport::Viewport;
 
@@ -49,23 +49,24 @@ pub(crate) struct RowLayout {
 
 impl RowLayout {
     /// Returns the minimum height of a picture with this many servers and one cut.
-    pub(crate) fn least_height(servers: usize) -> f32 {
+    pub(crate) fn min_picture_height(servers: usize) -> f32 {
         HEADER + ROW_MIN * servers as f32 + GAP
     }
 }
 
 /// Places the servers, clients and cuts. The caller adds the links.
-pub(super) fn arrange(view: &View, frame: Viewport) -> Scene {
+pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let ((width, height), count) = (frame.size(), view.nodes.len());
     let parts = connected_components(view);
-    let groups = if parts.len() > 1 { parts.clone() } else { leaky_sides(view).unwrap_or_else(|| parts.clone()) };
-    let regions = two_regions(view);
-    let has_two_lines = !view.has_leaders && height - RowLayout::least_height(count) > TWO_LINE_HEADER - HEADER;
+    let groups =
+        if parts.len() > 1 { parts.clone() } else { incomplete_partition_sides(view).unwrap_or_else(|| parts.clone()) };
+    let regions = servers_of_two_regions(view);
+    let has_two_lines = !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER;
     let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER };
     let regions = regions.filter(|_| groups.len() < 2);
     let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
     // With five servers, the hub goes in the middle.
-    let hub = (count == 5 && groups.len() == 1).then(|| hub(view)).flatten();
+    let hub = (count == 5 && groups.len() == 1).then(|| hub_server(view)).flatten();
     if let Some(hub) = hub {
         groups[0].retain(|id| *id != hub);
         groups[0].insert(2, hub);
@@ -83,7 +84,7 @@ pub(super) fn arrange(view: &View, frame: Viewport) -> Scene {
     let (mut y, mut nth) = (top, 0);
     let (mut cuts, mut sides, mut spans) = (Vec::new(), Vec::new(), Vec::new());
     // Without clients, the network takes their room.
-    let x = |nth| match if hub.is_some() { AROUND_HUB[nth] } else { ring_indent(nth, view) } {
+    let x = |nth| match if hub.is_some() { AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
         share if view.clients.is_empty() => width * (share - 0.09),
         share if share < 0.4 => width * share + (COLUMN_MIN - width * 0.165).max(0.0),
         share => width * share,
@@ -145,16 +146,16 @@ pub(super) fn arrange(view: &View, frame: Viewport) -> Scene {
 }
 
 /// Lays out the rows without rings, links and clients.
-pub(super) fn rows_only(view: &View, frame: Viewport) -> Scene {
+pub(super) fn lay_out_rows_only(view: &View, frame: Viewport) -> Scene {
     const LEFT: f32 = 8.0;
-    let mut scene = arrange(view, frame);
+    let mut scene = lay_out_scene(view, frame);
     scene.positions.iter_mut().for_each(|at| at.x = 0.0);
     scene.sides.iter_mut().for_each(|side| side.at.x = LEFT);
     Scene { ring_radius: 0.0, rows: scene.rows.map(|rows| RowLayout { log_left: LEFT, ..rows }), ..scene }
 }
 
 /// Returns the sides of the latest partition if it doesn't split the network: it is one-way, or partly healed.
-fn leaky_sides(view: &View) -> Option<Vec<Vec<ProcessId>>> {
+fn incomplete_partition_sides(view: &View) -> Option<Vec<Vec<ProcessId>>> {
     let cut = view.cuts.iter().rfind(|cut| !cut.links.is_empty())?;
     let mut groups: Vec<Vec<ProcessId>> = Vec::new();
     for node in &view.nodes {
@@ -168,7 +169,7 @@ fn leaky_sides(view: &View) -> Option<Vec<Vec<ProcessId>>> {
 }
 
 /// Returns the servers of each region, if there are two. Without leaders, a server's epoch is its region.
-fn two_regions(view: &View) -> Option<Vec<Vec<ProcessId>>> {
+fn servers_of_two_regions(view: &View) -> Option<Vec<Vec<ProcessId>>> {
     let of = |region| view.nodes.iter().filter(|node| node.epoch == region).map(|node| node.id).collect::<Vec<_>>();
     let (one, other) = (of(1), of(2));
     let is_split = !one.is_empty() && !other.is_empty() && one.len() + other.len() == view.nodes.len();
@@ -177,7 +178,7 @@ fn two_regions(view: &View) -> Option<Vec<Vec<ProcessId>>> {
 
 /// Returns the x of a row's ring, as a fraction of the width. The rings form a convex polygon, so no link passes behind
 /// one.
-fn ring_indent(row: usize, view: &View) -> f32 {
+fn ring_x_fraction(row: usize, view: &View) -> f32 {
     let rows = view.nodes.len();
     match row {
         1 if rows == 3 && view.clients.len() < 2 => 0.165,
@@ -200,7 +201,7 @@ fn ring_indent(row: usize, view: &View) -> f32 {
 /// Places the clients at the left edge, each on a side that it can reach and near the servers it is limited to.
 fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], spans: &[(f32, f32)]) -> Vec<Point> {
     let (Some(&(top, _)), Some(&(_, bottom))) = (spans.first(), spans.last()) else { return Vec::new() };
-    let asked = crate::lab::sides::client_facing_servers(view);
+    let asked = crate::lab::sides::count_client_facing_servers(view);
     let homes: Vec<(usize, f32)> = view
         .clients
         .iter()

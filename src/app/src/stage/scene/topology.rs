@@ -18,7 +18,7 @@ fn neighbours(view: &View, id: ProcessId) -> Members {
 }
 
 /// Returns the server that reaches all running servers, if it alone holds them together.
-pub(super) fn hub(view: &View) -> Option<ProcessId> {
+pub(super) fn hub_server(view: &View) -> Option<ProcessId> {
     let up = up_or_paused_servers(view);
     let hub = up.iter().find(|id| neighbours(view, *id) == up).filter(|_| up.len() > 3)?;
     let mut joined = Members::EMPTY.with(up.iter().find(|id| *id != hub)?);

@@ -36,7 +36,7 @@ struct Bar {
     text_class: String,
 }
 
-pub(super) fn status_band(state: &LabState, snapshot: &Snapshot, scale: TimelineScale) -> Markup {
+pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: TimelineScale) -> Markup {
     // A lone coordinator leads without an election, and has no epoch.
     let is_unelected = snapshot.view.nodes.iter().all(|node| node.epoch == 0 && !node.keeps_log);
     let mut bars = if snapshot.view.has_leaders && !is_unelected {
@@ -62,7 +62,7 @@ pub(super) fn status_band(state: &LabState, snapshot: &Snapshot, scale: Timeline
             |(from, to)| Bar::new(from, to, BandLane::Lower, "line-stalled", "on-ink", &["writes stalled", "stalled"]);
         bars.extend(commit_stalls(&snapshot.overview, snapshot.overview.simulated_until).into_iter().map(stall));
     }
-    draw(&bars, scale)
+    draw_bars(&bars, scale)
 }
 
 /// Returns the spans up to `until` in which no leader could commit, ignoring the one at startup.
@@ -140,9 +140,9 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
 fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<Bar> {
     let (people, clients) = (&state.lesson_text.stake.people, &snapshot.overview.client_lanes);
     let named: Vec<_> = clients.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
-    let [upper, lower] = named[..] else { return operation_outcome_bars(clients, gap, BandLane::Both, None) };
+    let [upper, lower] = named[..] else { return lane_outcome_bars(clients, gap, BandLane::Both, None) };
     let of = |((ops, name), lane): ((&ClientLane, &str), BandLane)| {
-        operation_outcome_bars(core::slice::from_ref(ops), gap, lane, Some(name))
+        lane_outcome_bars(core::slice::from_ref(ops), gap, lane, Some(name))
     };
     [(upper, BandLane::Upper), (lower, BandLane::Lower)].into_iter().flat_map(of).collect()
 }
@@ -170,7 +170,7 @@ enum RequestOutcome {
     Succeeded,
 }
 
-fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Option<&str>) -> Vec<Bar> {
+fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Option<&str>) -> Vec<Bar> {
     let outcome = |end: &OpEnd| match end.verdict {
         Verdict::Ok if end.is_stale_read => RequestOutcome::Stale,
         Verdict::Ok => RequestOutcome::Succeeded,
@@ -215,7 +215,7 @@ fn operation_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, nam
     spans.into_iter().enumerate().map(bar).collect()
 }
 
-fn draw(bars: &[Bar], scale: TimelineScale) -> Markup {
+fn draw_bars(bars: &[Bar], scale: TimelineScale) -> Markup {
     let half = (RULER_Y - BAND - 1.0) / 2.0;
     let place = |bar: &Bar| match bar.lane {
         BandLane::Both => (BAND + 3.0, 2.0 * half - 3.0),
@@ -224,10 +224,10 @@ fn draw(bars: &[Bar], scale: TimelineScale) -> Markup {
     };
     html! {
         @for bar in bars {
-            @let ((top, height), room) = (place(bar), scale.x(bar.to) - scale.x(bar.from));
-            rect class=(bar.class) x=(scale.x_of(bar.from)) y=(Coord(top)) width=(scale.wide(bar.from, bar.to)) height=(Coord(height)) {}
+            @let ((top, height), room) = (place(bar), scale.x_px(bar.to) - scale.x_px(bar.from));
+            rect class=(bar.class) x=(scale.x_percent(bar.from)) y=(Coord(top)) width=(scale.width_percent(bar.from, bar.to)) height=(Coord(height)) {}
             @if let Some(text) = bar.label_variants.iter().find(|text| text.chars().count() as f32 * LETTER + 8.0 <= room) {
-                text.band-n.(bar.text_class) x=(scale.x_of(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.3)) { (text) }
+                text.band-n.(bar.text_class) x=(scale.x_percent(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.3)) { (text) }
             }
         }
     }
@@ -250,7 +250,7 @@ mod tests {
         };
         let mut client = ClientLane { process: ProcessId(0), name: String::new(), ops: ChunkedVec::default() };
         [(0, false), (20, false), (500, false), (520, true)].into_iter().for_each(|one| client.ops.push(op(one)));
-        let bars = operation_outcome_bars(&[client], Span(50), BandLane::Both, None);
+        let bars = lane_outcome_bars(&[client], Span(50), BandLane::Both, None);
         let spans: Vec<_> = bars.iter().map(|bar| (bar.from.0, bar.to.0, &*bar.label_variants[1])).collect();
         assert_eq!(spans, [(0, 30, "OK"), (500, 520, "OK"), (520, 530, "stale")]);
     }
@@ -268,7 +268,7 @@ mod tests {
                 completion: Some(end),
             });
         }
-        let bars = operation_outcome_bars(&[client], Span(100 * REFUSALS_IN_A_GAP + 500), BandLane::Both, None);
+        let bars = lane_outcome_bars(&[client], Span(100 * REFUSALS_IN_A_GAP + 500), BandLane::Both, None);
         assert!(bars[1].to.since(bars[1].from) >= Span(100) && bars[0].to == bars[1].from);
     }
 

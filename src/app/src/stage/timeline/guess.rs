@@ -22,7 +22,9 @@ pub(super) fn guess_time(state: &LabState) -> Option<Time> {
 
 /// Whether a label spanning `from..to`, in px, would overlap the guess.
 pub(super) fn overlaps_guess(state: &LabState, scale: TimelineScale, from: f32, to: f32) -> bool {
-    let Some(x) = guess_time(state).filter(|_| state.is_lesson_run.get()).map(|at| scale.x(at)) else { return false };
+    let Some(x) = guess_time(state).filter(|_| state.is_lesson_run.get()).map(|at| scale.x_px(at)) else {
+        return false;
+    };
     let (left, right) = if x + WORDS < scale.width_px { (10.0, WORDS) } else { (WORDS, 10.0) };
     from < x + right && x - left < to
 }
@@ -32,11 +34,11 @@ pub(super) fn overlaps_guess(state: &LabState, scale: TimelineScale, from: f32, 
 pub(super) fn draw_guess(state: &LabState, scale: TimelineScale) -> Markup {
     let Some((at, letter)) = state.guess.get().filter(|_| state.is_lesson_run.get()) else { return html! {} };
     html! {
-        svg.guess x=(scale.x_of(at)) overflow="visible" role="img" aria-label={ "Your guess, " (letter) ", at " (at.0 / 1_000) " ms" } {
+        svg.guess x=(scale.x_percent(at)) overflow="visible" role="img" aria-label={ "Your guess, " (letter) ", at " (at.0 / 1_000) " ms" } {
             path.guess-stem d="M0 17V45" {}
             circle.guess-ground cy="8" r="8.5" {}
             text.guess-letter y="12" text-anchor="middle" { (letter) }
-            @if scale.x(at) + WORDS < scale.width_px { text.guess-words x="12" y="12" { "your guess" } }
+            @if scale.x_px(at) + WORDS < scale.width_px { text.guess-words x="12" y="12" { "your guess" } }
             @else { text.guess-words x="-12" y="12" text-anchor="end" { "your guess" } }
         }
     }
@@ -59,7 +61,7 @@ impl OpenPrediction {
     }
 
     /// Whether the reader has reached it. A lab left playing must not answer questions further down the page.
-    fn is_asked(&self) -> bool {
+    fn is_reached_by_reader(&self) -> bool {
         !self.place.has_attribute("data-unread")
     }
 }
@@ -68,17 +70,17 @@ impl LabState {
     /// Registers the questions among the lesson's elements for this lab.
     pub(crate) fn register_questions(&self, places: &[HtmlElement]) {
         let ask = |place: &HtmlElement| {
-            Some(OpenPrediction { at: answer_time(place, "data-asks")?, place: place.clone().into() })
+            Some(OpenPrediction { at: time_from_attribute(place, "data-asks")?, place: place.clone().into() })
         };
         self.extensions.get_or_default::<OpenPredictions>().0.replace(places.iter().filter_map(ask).collect());
     }
 
     /// Marks each question that is answered between `from` and `to` as met. Playback pauses there, so that the reader
     /// can read the answer and think about the next question.
-    pub(crate) fn answer_passed_questions(&self, from: Time, to: Time) {
+    pub(crate) fn mark_passed_questions(&self, from: Time, to: Time) {
         let mut pause = None;
         self.extensions.get_or_default::<OpenPredictions>().0.borrow_mut().retain(|question| {
-            let met = from < question.at && question.at <= to && question.is_asked();
+            let met = from < question.at && question.at <= to && question.is_reached_by_reader();
             if met {
                 pause = pause.or(question.is_open().then_some(question.at));
                 let _ = question.place.set_attribute("data-met", if is_lesson_scenario(self) { "" } else { "changed" });
@@ -103,17 +105,17 @@ impl LabState {
     }
 
     /// Whether the answer to an open question still lies ahead.
-    pub(crate) fn expects_answer(&self) -> bool {
+    pub(crate) fn has_answer_ahead(&self) -> bool {
         let now = self.now();
         self.extensions
             .get_or_default::<OpenPredictions>()
             .0
             .borrow()
             .iter()
-            .any(|question| question.at >= now && question.is_open() && question.is_asked())
+            .any(|question| question.at >= now && question.is_open() && question.is_reached_by_reader())
     }
 }
 
-fn answer_time(el: &Element, name: &str) -> Option<Time> {
+fn time_from_attribute(el: &Element, name: &str) -> Option<Time> {
     el.get_attribute(name)?.parse().ok().map(Time)
 }

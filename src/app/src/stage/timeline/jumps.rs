@@ -36,17 +36,17 @@ fn jump_targets(story: &RunOverview, kind: Landmark, word: &str) -> Vec<JumpTarg
     match kind {
         Landmark::Fault => {
             marked(EventKind::Fault, &mut all);
-            crash_targets(story, &mut all);
+            add_crash_targets(story, &mut all);
         }
         Landmark::Violation => marked(EventKind::Violation, &mut all),
-        Landmark::Election => election_targets(story, word, &mut all),
-        Landmark::Commit => commit_targets(story, &mut all),
+        Landmark::Election => add_election_targets(story, word, &mut all),
+        Landmark::Commit => add_commit_targets(story, &mut all),
     }
     all
 }
 
 /// Adds crashes from the lanes, because there may be too many to have marks. On a tie, the first target wins.
-fn crash_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
+fn add_crash_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
     for lane in &story.server_lanes {
         for pair in
             lane.role_spans.windows(2).filter(|pair| pair[0].status.is_up_or_paused() && pair[1].status == Status::Down)
@@ -57,7 +57,7 @@ fn crash_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
 }
 
 /// Adds the times at which a server becomes a candidate or a leader.
-fn election_targets(story: &RunOverview, word: &str, all: &mut Vec<JumpTarget>) {
+fn add_election_targets(story: &RunOverview, word: &str, all: &mut Vec<JumpTarget>) {
     for lane in &story.server_lanes {
         for (i, band) in lane.role_spans.iter().enumerate() {
             let before = i.checked_sub(1).map(|i| &lane.role_spans[i]);
@@ -73,7 +73,7 @@ fn election_targets(story: &RunOverview, word: &str, all: &mut Vec<JumpTarget>) 
 }
 
 /// Adds only leaders' commits, because followers merely learn of them.
-fn commit_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
+fn add_commit_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
     for lane in &story.server_lanes {
         let mut bands = lane.role_spans.iter().filter(|b| is_leader_span(b)).peekable();
         for &at in &lane.commit_times {
@@ -86,7 +86,7 @@ fn commit_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
 }
 
 /// Pauses at the next landmark of a kind, or at the previous one, and says what happens there.
-pub(crate) fn jump(state: &LabState, kind: Landmark, on: bool) {
+pub(crate) fn jump_to_landmark(state: &LabState, kind: Landmark, on: bool) {
     let snapshot = state.snapshot.get_untracked();
     let now = state.now();
     let mut best: Option<JumpTarget> = None;

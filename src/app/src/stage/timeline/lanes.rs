@@ -8,7 +8,7 @@ use super::path::{Path, PathsByStyle};
 use super::{Axis, LANE, LanesLayout};
 use crate::dom::number::Coord;
 use crate::stage::node::{epoch_class, role_class};
-use crate::stage::order::sort_short;
+use crate::stage::order::insertion_sort_by_key;
 use crate::stage::words::split_name;
 
 /// Strokes closer than this fall on one pixel, so only one is drawn.
@@ -18,20 +18,21 @@ const PIXEL: f32 = 0.75;
 #[must_use]
 pub(crate) fn lane_order(story: &RunOverview) -> Vec<usize> {
     let mut order: Vec<usize> = (0..story.server_lanes.len()).collect();
-    let whole = |c: &&CutSpan| c.sides.len() > 1 && story.server_lanes.iter().all(|l| side_of(c, l.process).is_some());
+    let whole =
+        |c: &&CutSpan| c.sides.len() > 1 && story.server_lanes.iter().all(|l| cut_side_index(c, l.process).is_some());
     if let Some(cut) = story.cuts.iter().rev().find(whole) {
         let first = |i: usize| {
-            let side = side_of(cut, story.server_lanes[i].process).unwrap_or(0);
+            let side = cut_side_index(cut, story.server_lanes[i].process).unwrap_or(0);
             cut.sides[side].iter().min().map_or(0, |id| id.index())
         };
-        sort_short(&mut order, |&i| first(i));
+        insertion_sort_by_key(&mut order, |&i| first(i));
     }
     order
 }
 
 /// Returns the index of the side of a cut that a process is on.
 #[must_use]
-pub(crate) fn side_of(cut: &CutSpan, id: ProcessId) -> Option<usize> {
+pub(crate) fn cut_side_index(cut: &CutSpan, id: ProcessId) -> Option<usize> {
     cut.sides.iter().position(|side| side.contains(&id))
 }
 
@@ -39,15 +40,15 @@ pub(crate) fn side_of(cut: &CutSpan, id: ProcessId) -> Option<usize> {
 #[must_use]
 pub(super) fn draw_lanes(story: &RunOverview, axis: Axis, plan: &LanesLayout, calendar: Option<Calendar>) -> Markup {
     html! {
-        @for (row, &i) in plan.lane_order.iter().enumerate() { (lane(&story.server_lanes[i], plan.lane_y(row), axis)) }
-        @for c in &story.cuts { (cut_marks(c, story, axis, plan)) }
-        @if let Some(y) = plan.clients_y { (operations_row(story, y, axis)) }
-        (calendar.map_or_else(|| ruler(axis, Time::ZERO, plan.ruler_y, 74.0), |calendar| calendar_ruler(axis, calendar, plan.ruler_y)))
+        @for (row, &i) in plan.lane_order.iter().enumerate() { (draw_server_lane(&story.server_lanes[i], plan.lane_y(row), axis)) }
+        @for c in &story.cuts { (draw_cut_marks(c, story, axis, plan)) }
+        @if let Some(y) = plan.clients_y { (draw_operations_row(story, y, axis)) }
+        (calendar.map_or_else(|| draw_ruler(axis, Time::ZERO, plan.ruler_y, 74.0), |calendar| draw_calendar_ruler(axis, calendar, plan.ruler_y)))
     }
 }
 
 /// Draws a ruler of months or years.
-fn calendar_ruler(axis: Axis, calendar: Calendar, y: f32) -> Markup {
+fn draw_calendar_ruler(axis: Axis, calendar: Calendar, y: f32) -> Markup {
     let mut periods = calendar.periods();
     periods.retain(|(start, _)| *start < axis.end_time);
     let each = (34.0 * periods.len() as f32 / (axis.right - axis.left)) as usize + 1;
@@ -62,9 +63,9 @@ fn calendar_ruler(axis: Axis, calendar: Calendar, y: f32) -> Markup {
     }
 }
 
-fn lane(view: &LaneView, y: f32, axis: Axis) -> Markup {
+fn draw_server_lane(view: &LaneView, y: f32, axis: Axis) -> Markup {
     let mut strokes = PathsByStyle::default();
-    role_bands(&mut strokes, view, y, Time::ZERO, axis.end_time, &|t| axis.x(t));
+    add_role_bands(&mut strokes, view, y, Time::ZERO, axis.end_time, &|t| axis.x(t));
     let mut commits = Path::default();
     let mut last = f32::MIN;
     for x in view.commit_times.iter().map(|&t| axis.x(t)).filter(|&x| x <= axis.right) {
@@ -78,13 +79,13 @@ fn lane(view: &LaneView, y: f32, axis: Axis) -> Markup {
         (strokes.draw())
         // A long name overlaps the start of its lane.
         text.pt.is-lane.is-long[long] x=(if long { "0" } else { "14" }) y=(Coord(y + if long { 4.0 } else { 5.0 })) { (view.name) }
-        @if !commits.is_empty() { path.commit d=(commits.d()) {} }
-        (crash_marks(view, y, axis))
+        @if !commits.is_empty() { path.commit d=(commits.d_attribute()) {} }
+        (draw_crash_marks(view, y, axis))
     }
 }
 
 /// Appends a lane's role bands between two times, along a horizontal axis.
-pub(crate) fn role_bands(
+pub(crate) fn add_role_bands(
     to: &mut PathsByStyle,
     view: &LaneView,
     y: f32,
@@ -119,7 +120,7 @@ pub(crate) const fn band_class(b: &RoleSpan) -> &'static str {
 }
 
 /// Draws a lane's crashes and restarts.
-fn crash_marks(view: &LaneView, y: f32, axis: Axis) -> Markup {
+fn draw_crash_marks(view: &LaneView, y: f32, axis: Axis) -> Markup {
     let (mut crosses, mut rings) = (Path::default(), Path::default());
     for pair in view.role_spans.windows(2) {
         let x = axis.x(pair[1].from);
@@ -134,15 +135,15 @@ fn crash_marks(view: &LaneView, y: f32, axis: Axis) -> Markup {
         }
     }
     html! {
-        @if !crosses.is_empty() { path.fault-x d=(crosses.d()) {} }
-        @if !rings.is_empty() { path.restart d=(rings.d()) {} }
+        @if !crosses.is_empty() { path.fault-x d=(crosses.d_attribute()) {} }
+        @if !rings.is_empty() { path.restart d=(rings.d_attribute()) {} }
     }
 }
 
-fn cut_marks(span: &CutSpan, story: &RunOverview, axis: Axis, plan: &LanesLayout) -> Markup {
+fn draw_cut_marks(span: &CutSpan, story: &RunOverview, axis: Axis, plan: &LanesLayout) -> Markup {
     let (from, to) = (axis.x(span.from), axis.x(span.to.unwrap_or(story.simulated_until)));
     let (mut line, mut ends, mut heals) = (Path::default(), Path::default(), Path::default());
-    for y in cut_lane_gaps(span, story, plan) {
+    for y in cut_line_ys(span, story, plan) {
         line.move_to(from, y).horizontal_to(to);
         ends.move_to(from, y - 7.0).push_relative("v14");
         if span.to.is_some() {
@@ -150,22 +151,22 @@ fn cut_marks(span: &CutSpan, story: &RunOverview, axis: Axis, plan: &LanesLayout
         }
     }
     html! {
-        path.cut-line d=(line.d()) {}
-        path.cut-ends d=(ends.d()) {}
-        @if !heals.is_empty() { path.heal-end d=(heals.d()) {} }
+        path.cut-line d=(line.d_attribute()) {}
+        path.cut-ends d=(ends.d_attribute()) {}
+        @if !heals.is_empty() { path.heal-end d=(heals.d_attribute()) {} }
     }
 }
 
 /// Returns the y of each gap between adjacent lanes that are on different sides of a cut.
 #[must_use]
-pub(super) fn cut_lane_gaps(span: &CutSpan, story: &RunOverview, plan: &LanesLayout) -> Vec<f32> {
-    let side = |row: usize| side_of(span, story.server_lanes[plan.lane_order[row]].process);
+pub(super) fn cut_line_ys(span: &CutSpan, story: &RunOverview, plan: &LanesLayout) -> Vec<f32> {
+    let side = |row: usize| cut_side_index(span, story.server_lanes[plan.lane_order[row]].process);
     let parted = |row: &usize| matches!((side(*row), side(*row + 1)), (Some(a), Some(b)) if a != b);
     (0..plan.lane_order.len().saturating_sub(1)).filter(parted).map(|row| plan.lane_y(row) + LANE / 2.0).collect()
 }
 
 /// Draws one row for all clients, with a mark for the outcome of each completed operation.
-fn operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
+fn draw_operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
     let mut strokes = PathsByStyle::default();
     for lane in &story.client_lanes {
         let mut last = f32::MIN;
@@ -194,7 +195,7 @@ fn operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
 
 /// Returns the smallest round step, in µs, that leaves `room` px for each label.
 #[must_use]
-pub(crate) fn tick_step(px_per_us: f32, room: f32) -> u64 {
+pub(crate) fn tick_step_us(px_per_us: f32, room: f32) -> u64 {
     const STEPS_US: [u64; 18] = [
         200,
         500,
@@ -219,9 +220,9 @@ pub(crate) fn tick_step(px_per_us: f32, room: f32) -> u64 {
 }
 
 /// Draws a ruler in ms below the lanes. `room` is the width that a label needs.
-pub(crate) fn ruler(axis: Axis, from: Time, y: f32, room: f32) -> Markup {
+pub(crate) fn draw_ruler(axis: Axis, from: Time, y: f32, room: f32) -> Markup {
     let px_per_us = (axis.right - axis.left) / axis.end_time.0.max(1) as f32;
-    let step = tick_step(px_per_us, room);
+    let step = tick_step_us(px_per_us, room);
     let small = (step / 5).max(1);
     let mut path = Path::default();
     path.move_to(axis.left, y).horizontal_to(axis.right);
@@ -237,7 +238,7 @@ pub(crate) fn ruler(axis: Axis, from: Time, y: f32, room: f32) -> Markup {
     }
     html! {
         g.ruler {
-            path d=(path.d()) {}
+            path d=(path.d_attribute()) {}
             @for (x, us) in figures {
                 @if us == 0 {
                     text x=(Coord(x)) y=(Coord(y + 22.0)) { "0 ms" }

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
-use super::band::status_band;
+use super::band::draw_status_band;
 use super::{BAND, RULER_Y, guess, marks, scripted, zoom};
 use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::Snapshot;
@@ -31,8 +31,10 @@ impl TimelineScale {
         let story =
             scripted::last_scripted_time(state).max(guess::guess_time(state).unwrap_or_default()).max(told).max(first);
         let calendar = snapshot.view.calendar;
-        let span = calendar
-            .map_or_else(|| super::span_around(story, snapshot.overview.simulated_until, snapshot.end), |it| it.end);
+        let span = calendar.map_or_else(
+            || super::end_time_for_story(story, snapshot.overview.simulated_until, snapshot.end),
+            |it| it.end,
+        );
         Self { end: span, width_px: state.timeline_px.get(), calendar }
     }
 
@@ -44,18 +46,18 @@ impl TimelineScale {
 
     /// Returns a time's position as a share of the width.
     #[must_use]
-    pub(crate) fn x_of(&self, at: Time) -> Percent {
+    pub(crate) fn x_percent(&self, at: Time) -> Percent {
         Percent(at.0 as f32 / self.end.0.max(1) as f32)
     }
 
     /// Returns a time's position in px.
     #[must_use]
-    pub(crate) fn x(&self, at: Time) -> f32 {
-        self.x_of(at).0 * self.width_px
+    pub(crate) fn x_px(&self, at: Time) -> f32 {
+        self.x_percent(at).0 * self.width_px
     }
 
-    pub(super) fn wide(&self, from: Time, to: Time) -> Percent {
-        Percent((self.x_of(to).0 - self.x_of(from).0).max(0.001))
+    pub(super) fn width_percent(&self, from: Time, to: Time) -> Percent {
+        Percent((self.x_percent(to).0 - self.x_percent(from).0).max(0.001))
     }
 }
 
@@ -72,26 +74,26 @@ pub(crate) fn format_time(at: Time, span: Time) -> String {
 
 /// Draws the part of the timeline that doesn't depend on the cursor.
 #[must_use]
-pub(crate) fn timeline(state: &LabState) -> Markup {
+pub(crate) fn draw_static_timeline(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) aria-hidden="true" {
             rect.time-ground width="100%" height=(Coord(HEIGHT)) {}
-            (status_band(state, &snapshot, scale))
-            (ruler(scale))
+            (draw_status_band(state, &snapshot, scale))
+            (draw_ruler(scale))
         }
     }
 }
 
 /// Returns the interval between the ruler's labels, in µs.
-fn ruler_step(scale: TimelineScale) -> u64 {
-    super::lanes::tick_step(scale.width_px / scale.end.0.max(1) as f32, 62.0)
+fn ruler_step_us(scale: TimelineScale) -> u64 {
+    super::lanes::tick_step_us(scale.width_px / scale.end.0.max(1) as f32, 62.0)
 }
 
 /// Draws the ruler, with five ticks from one label to the next.
-fn ruler(scale: TimelineScale) -> Markup {
-    let each = (ruler_step(scale) / 5).max(1);
+fn draw_ruler(scale: TimelineScale) -> Markup {
+    let each = (ruler_step_us(scale) / 5).max(1);
     let ticks: Vec<(Time, bool)> = match scale.calendar {
         Some(calendar) => calendar.periods().into_iter().map(|(start, _)| (start, true)).collect(),
         None => (0..=scale.end.0 / each).map(|nth| (Time(nth * each), nth % 5 == 0)).collect(),
@@ -100,7 +102,7 @@ fn ruler(scale: TimelineScale) -> Markup {
         g.ruler {
             line x1="0" x2="100%" y1=(Coord(RULER_Y)) y2=(Coord(RULER_Y)) {}
             @for (at, is_long) in ticks {
-                @let x = scale.x_of(at);
+                @let x = scale.x_percent(at);
                 line x1=(x) x2=(x) y1=(Coord(RULER_Y)) y2=(Coord(RULER_Y + if is_long { 7.0 } else { 3.5 })) {}
             }
         }
@@ -108,10 +110,10 @@ fn ruler(scale: TimelineScale) -> Markup {
 }
 
 /// Draws the ruler's labels, except those that the flag would overlap.
-fn ruler_labels(scale: TimelineScale, now: Time) -> Markup {
+fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
     /// Half the width of a label. The first label is to the right of its tick.
     const HALF: f32 = 15.0;
-    let (each, flag) = (ruler_step(scale).max(1), scale.x(now) + playhead_offset(scale, now));
+    let (each, flag) = (ruler_step_us(scale).max(1), scale.x_px(now) + playhead_flag_offset(scale, now));
     let (unit, word) = if scale.end.0 > 10_000_000 { (1_000_000, " s") } else { (1_000, " ms") };
     let labels: Vec<(Time, String)> = if let Some(calendar) = scale.calendar {
         let periods = calendar.periods();
@@ -125,9 +127,9 @@ fn ruler_labels(scale: TimelineScale, now: Time) -> Markup {
     html! {
         g.ruler aria-hidden="true" {
             @for (at, label) in labels {
-                @let middle = scale.x(at).max(HALF);
+                @let middle = scale.x_px(at).max(HALF);
                 @if scale.width_px - middle >= HALF && (middle - flag).abs() > FLAG / 2.0 + HALF {
-                    text x=(scale.x_of(at)) y=(Coord(RULER_Y + 21.0)) text-anchor=(if at == Time::ZERO { "start" } else { "middle" }) { (label) }
+                    text x=(scale.x_percent(at)) y=(Coord(RULER_Y + 21.0)) text-anchor=(if at == Time::ZERO { "start" } else { "middle" }) { (label) }
                 }
             }
         }
@@ -136,26 +138,26 @@ fn ruler_labels(scale: TimelineScale, now: Time) -> Markup {
 
 /// Draws past and upcoming actions, the reader's guess, and the zoomed span.
 #[must_use]
-pub(crate) fn scripted_actions(state: &LabState) -> Markup {
+pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
     let now = snapshot.view.at;
-    let next = scripted::next_scripted_time(state, now).map_or(scale.width_px, |at| scale.x(at));
-    let (marks, words_to) = marks::on_line(state, &snapshot.overview, scale, now, next);
+    let next = scripted::next_scripted_time(state, now).map_or(scale.width_px, |at| scale.x_px(at));
+    let (marks, words_to) = marks::draw_timeline_marks(state, &snapshot.overview, scale, now, next);
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="What happens" {
-            (ruler_labels(scale, now))
+            (draw_ruler_labels(scale, now))
             g aria-hidden="true" { (marks) }
-            (scripted::scripted_actions(state, scale, now, words_to))
+            (scripted::draw_upcoming_actions(state, scale, now, words_to))
             (guess::draw_guess(state, scale))
-            @if snapshot.zoomed_span.to > snapshot.zoomed_span.from { (zoom::zoom_window(&snapshot.zoomed_span, scale)) }
+            @if snapshot.zoomed_span.to > snapshot.zoomed_span.from { (zoom::draw_zoom_window(&snapshot.zoomed_span, scale)) }
         }
     }
 }
 
 /// Draws the playhead, on top of the rest.
 #[must_use]
-pub(crate) fn playhead(state: &LabState) -> Markup {
+pub(crate) fn draw_playhead(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
     state.timeline_scale.set(scale);
@@ -163,19 +165,19 @@ pub(crate) fn playhead(state: &LabState) -> Markup {
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="Timeline" {
             svg.veil-box y=(Coord(BAND)) width="100%" height=(Coord(RULER_Y - BAND - 0.5)) aria-hidden="true" {
-                rect.veil data-veil x=(scale.x_of(now)) width="100%" height="100%" {}
+                rect.veil data-veil x=(scale.x_percent(now)) width="100%" height="100%" {}
             }
-            svg.line-now data-now x=(scale.x_of(now)) overflow="visible" {
+            svg.line-now data-now x=(scale.x_percent(now)) overflow="visible" {
                 path.cursor-line d={ "M0 " (Coord(BAND - 1.0)) "V" (Coord(RULER_Y)) } aria-hidden="true" {}
                 path.cursor-flag d={ "M0 " (Coord(RULER_Y - 5.0)) "l5 5h-10z" } aria-hidden="true" {}
-                g.cursor-tag transform={ "translate(" (Coord(playhead_offset(scale, now))) " " (Coord(RULER_Y)) ")" } { (playhead_handle(&snapshot, scale)) }
+                g.cursor-tag transform={ "translate(" (Coord(playhead_flag_offset(scale, now))) " " (Coord(RULER_Y)) ")" } { (draw_playhead_handle(&snapshot, scale)) }
             }
         }
     }
 }
 
 /// Draws the flag, with a step button at each end.
-fn playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
+fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
     let (half, now) = (FLAG / 2.0, snapshot.view.at);
     html! {
         g.cursor data-playhead role="slider" tabindex="0" aria-label="Time" aria-valuemin="0" aria-valuemax=(snapshot.end.0 / 1_000)
@@ -196,8 +198,8 @@ fn playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
 
 /// Returns the offset that keeps the flag within the timeline.
 #[must_use]
-pub(crate) fn playhead_offset(scale: TimelineScale, at: Time) -> f32 {
-    let (x, half) = (scale.x(at), FLAG / 2.0);
+pub(crate) fn playhead_flag_offset(scale: TimelineScale, at: Time) -> f32 {
+    let (x, half) = (scale.x_px(at), FLAG / 2.0);
     (half - x).max(0.0) - (x + half - scale.width_px).max(0.0)
 }
 
@@ -215,13 +217,14 @@ mod tests {
     #[test]
     fn the_flag_stays_within_the_line() {
         let scale = TimelineScale { end: Time(1_000), width_px: 500.0, calendar: None };
-        assert_eq!([0, 500, 1_000].map(|at| playhead_offset(scale, Time(at))), [46.0, 0.0, -46.0]);
+        assert_eq!([0, 500, 1_000].map(|at| playhead_flag_offset(scale, Time(at))), [46.0, 0.0, -46.0]);
     }
 
     #[test]
     fn no_figure_lies_half_under_the_flag() {
         let scale = TimelineScale { end: Time(3_000_000), width_px: 600.0, calendar: None };
-        let has = |now, figure: &str| ruler_labels(scale, Time(now)).into_string().contains(&format!(">{figure}<"));
+        let has =
+            |now, figure: &str| draw_ruler_labels(scale, Time(now)).into_string().contains(&format!(">{figure}<"));
         assert!(!has(200_000, "500") && !has(200_000, "0 ms") && has(200_000, "1000"));
         assert!(has(2_000_000, "500") && has(2_000_000, "0 ms") && !has(2_000_000, "2000"));
     }

@@ -48,7 +48,7 @@ enum Rank {
 /// Draws the marks up to `now`, and later ones if the reader has rewound. Labels stop before `free_to`, and the x where
 /// they end is returned too. Upcoming scripted actions are left to [`super::scripted`].
 #[must_use]
-pub(super) fn on_line(
+pub(super) fn draw_timeline_marks(
     state: &LabState,
     story: &RunOverview,
     scale: TimelineScale,
@@ -61,7 +61,7 @@ pub(super) fn on_line(
         .marks
         .iter()
         .find(|mark| mark.event.kind == EventKind::Violation)
-        .map(|mark| scale.x(mark.event.at) - 6.0);
+        .map(|mark| scale.x_px(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
     // Of the marks at one moment, a command comes first and gets the label.
     let mut marks = membership_marks(state, story, now);
@@ -71,10 +71,10 @@ pub(super) fn on_line(
     separate_close_marks(&mut marks, scale);
     let drawn = html! {
         @for (nth, mark) in marks.iter().enumerate() {
-            @let x = scale.x(mark.at);
+            @let x = scale.x_px(mark.at);
             @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
             // A label gives way to a later mark of a higher rank. A major one shrinks for the next, if that is enough.
-            @let next = marks[nth + 1..].iter().find(|next| next.rank > mark.rank || next.rank == Rank::Major).map(|next| scale.x(next.at) - 3.0);
+            @let next = marks[nth + 1..].iter().find(|next| next.rank > mark.rank || next.rank == Rank::Major).map(|next| scale.x_px(next.at) - 3.0);
             @let next = next.filter(|next| mark.rank < Rank::Major || end(&mark.short_label) <= *next);
             @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
             @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
@@ -101,13 +101,13 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
     let mut free_from = 0.0_f32;
     for nth in 0..marks.len() {
         let (earlier, rest) = marks.split_at_mut(nth);
-        free_from = earlier.last().map_or(0.0, |it| free_from.max(scale.x(it.at) + width(&it.long_label) + 6.0));
+        free_from = earlier.last().map_or(0.0, |it| free_from.max(scale.x_px(it.at) + width(&it.long_label) + 6.0));
         let Some((first, later)) = rest.split_first_mut().filter(|(first, _)| first.rank == Rank::Major) else {
             continue;
         };
-        let x = scale.x(first.at);
+        let x = scale.x_px(first.at);
         for second in later.iter_mut().filter(|next| next.rank == Rank::Major) {
-            if scale.x(second.at) >= x + 3.0 + width(&first.short_label) || second.long_label == first.long_label {
+            if scale.x_px(second.at) >= x + 3.0 + width(&first.short_label) || second.long_label == first.long_label {
                 break;
             }
             if let Some(text) =
@@ -160,7 +160,7 @@ fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<M
         long_label: event_label(mark, story, state),
         label_before: None,
         title: Cow::Borrowed(&mark.event.text),
-        is_harm: is_harm(mark.event.kind),
+        is_harm: is_fault_or_violation(mark.event.kind),
         rank: match mark.label {
             "crash" => Rank::Major,
             "cut" => Rank::Cut,
@@ -204,7 +204,7 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
 }
 
 /// Returns the ends of a link between servers, as in `B–D`, if it is all that the script cuts or heals at `at`.
-fn single_link(state: &LabState, story: &RunOverview, at: Time) -> Option<String> {
+fn single_link_label(state: &LabState, story: &RunOverview, at: Time) -> Option<String> {
     state.with_script(|script| {
         let mut steps = script.iter().filter(|step| step.at == at);
         let (Action::Cut { from, to, .. } | Action::Heal { from, to, .. }) = &steps.next()?.action else { return None };
@@ -223,7 +223,7 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
         return [mark.label, ": ", invariant.name].concat();
     }
     if matches!(mark.label, "cut" | "heal")
-        && let Some(link) = single_link(state, story, mark.event.at)
+        && let Some(link) = single_link_label(state, story, mark.event.at)
     {
         return [mark.label, " ", &link].concat();
     }
@@ -248,7 +248,7 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
 }
 
 fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {
-    let (x, is_before) = (scale.x_of(mark.at), mark.label_before.is_some());
+    let (x, is_before) = (scale.x_percent(mark.at), mark.label_before.is_some());
     html! {
         g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
             title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
@@ -261,17 +261,17 @@ fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Tim
 
 /// Labels each leader's band with its term, where there is room.
 #[must_use]
-pub(super) fn epoch_labels(story: &RunOverview, axis: Axis, plan: &LanesLayout, word: &str, now: Time) -> Markup {
+pub(super) fn draw_epoch_labels(story: &RunOverview, axis: Axis, plan: &LanesLayout, word: &str, now: Time) -> Markup {
     html! {
         @for (row, &i) in plan.lane_order.iter().enumerate() {
             @for b in story.server_lanes[i].role_spans.iter().filter(|b| is_leader_span(b)) {
-                (epoch_label(b, plan.lane_y(row), axis, word, now))
+                (draw_epoch_label(b, plan.lane_y(row), axis, word, now))
             }
         }
     }
 }
 
-fn epoch_label(b: &RoleSpan, y: f32, axis: Axis, word: &str, now: Time) -> Markup {
+fn draw_epoch_label(b: &RoleSpan, y: f32, axis: Axis, word: &str, now: Time) -> Markup {
     let room = axis.x(b.to) - axis.x(b.from);
     html! {
         @if room > 14.0 {
@@ -284,7 +284,7 @@ fn epoch_label(b: &RoleSpan, y: f32, axis: Axis, word: &str, now: Time) -> Marku
 }
 
 #[must_use]
-pub(super) const fn is_harm(kind: EventKind) -> bool {
+pub(super) const fn is_fault_or_violation(kind: EventKind) -> bool {
     matches!(kind, EventKind::Fault | EventKind::Violation)
 }
 
@@ -294,16 +294,16 @@ mod tests {
     use reactive_graph::prelude::*;
 
     use super::joined_label;
-    use crate::lab::fixture::{course_labs, opened, solved};
-    use crate::stage::timeline::line::scripted_actions;
+    use crate::lab::fixture::{course_labs, solved_challenge_lab, start_lab_with_settings};
+    use crate::stage::timeline::line::draw_actions_layer;
 
     #[test]
     fn a_command_right_after_a_crash_keeps_its_label() {
-        let state = solved("replace-two");
+        let state = solved_challenge_lab("replace-two");
         state.seek(ms(10_000));
         let drawn = |width| {
             state.timeline_px.set(width);
-            scripted_actions(&state).0
+            draw_actions_layer(&state).0
         };
         let (desk, phone) = (drawn(600.0), drawn(290.0));
         assert!(desk.contains("text-anchor=\"end\">crash") && desk.contains(">remove C</text>"), "{desk}");
@@ -312,10 +312,10 @@ mod tests {
 
     #[test]
     fn commands_that_are_close_together_keep_their_order_on_a_phone() {
-        let state = opened(course_labs().find(|block| block.lab.id == "remove-first").unwrap(), &[]);
+        let state = start_lab_with_settings(course_labs().find(|block| block.lab.id == "remove-first").unwrap(), &[]);
         state.seek(ms(6_650));
         state.timeline_px.set(290.0);
-        let phone = scripted_actions(&state).0;
+        let phone = draw_actions_layer(&state).0;
         assert!(phone.contains(">−C +D −D</text>") && phone.contains(">learner</text>"), "{phone}");
     }
 

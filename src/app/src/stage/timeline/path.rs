@@ -66,7 +66,7 @@ impl Path {
 
     /// Returns the value of the `d` attribute.
     #[must_use]
-    pub(crate) fn d(&self) -> PreEscaped<&str> {
+    pub(crate) fn d_attribute(&self) -> PreEscaped<&str> {
         PreEscaped(&self.0)
     }
 }
@@ -88,7 +88,7 @@ impl PathsByStyle {
     /// Draws the paths in the order they were created.
     #[must_use]
     pub(crate) fn draw(&self) -> maud::Markup {
-        maud::html! { @for (class, hue, path) in &self.0 { path class={ (class) " " (hue) } d=(path.d()) {} } }
+        maud::html! { @for (class, hue, path) in &self.0 { path class={ (class) " " (hue) } d=(path.d_attribute()) {} } }
     }
 }
 
@@ -100,6 +100,6 @@ mod tests {
     fn coordinates_are_written_to_a_tenth() {
         let mut path = Path::default();
         path.move_to(0.0, 12.04).line_to(-0.26, 1140.0).horizontal_to(-3.0).vertical_to(12.06);
-        assert_eq!(path.d().0, "M0 12L-0.3 1140H-3V12.1");
+        assert_eq!(path.d_attribute().0, "M0 12L-0.3 1140H-3V12.1");
     }
 }

@@ -15,15 +15,15 @@ const LINE: f32 = 14.0;
 
 /// Draws the tree, if the reader has made more than one run.
 #[must_use]
-pub(super) fn branch_lines(snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
+pub(super) fn draw_branch_tree(snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
     html! {
         @if snapshot.branches.len() > 1 {
-            g.runs-tree aria-hidden="true" { @for i in 0..snapshot.branches.len() { (branch_line(snapshot, i, axis, plan)) } }
+            g.runs-tree aria-hidden="true" { @for i in 0..snapshot.branches.len() { (draw_branch_line(snapshot, i, axis, plan)) } }
         }
     }
 }
 
-fn branch_line(snapshot: &Snapshot, i: usize, axis: Axis, plan: &LanesLayout) -> Markup {
+fn draw_branch_line(snapshot: &Snapshot, i: usize, axis: Axis, plan: &LanesLayout) -> Markup {
     let branch = &snapshot.branches[i];
     let y = plan.branch_tree_y + LINE * i as f32;
     let parent_y = plan.branch_tree_y + LINE * branch.parent as f32;
@@ -57,7 +57,7 @@ pub(crate) fn edit_branches(state: &LabState, work: impl FnOnce(&mut registry::R
 }
 
 /// Switches to another branch at the same time. It deselects any event or message, which belongs to the old one.
-pub(crate) fn show_branch(state: &LabState, branch: usize) {
+pub(crate) fn switch_to_branch(state: &LabState, branch: usize) {
     let there = state.with_run(|run| {
         let there = branch < run.branches().len();
         if there {
@@ -83,7 +83,7 @@ pub(crate) fn show_branch(state: &LabState, branch: usize) {
 
 /// Seeks to where a new branch can start. Only acting in the past starts one, so from the latest time this rewinds to
 /// just before the selected event, or else the last outside action.
-pub(crate) fn prepare_branch(state: &LabState) {
+pub(crate) fn seek_to_branch_point(state: &LabState) {
     state.playing.set(false);
     let (now, frontier) = state.with_run(|run| (run.cursor_time(), run.simulated_until()));
     let mut before = String::new();

@@ -70,7 +70,7 @@ fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessI
     all
 }
 
-fn upcoming_in(state: &LabState, now: Time) -> Vec<(Time, String)> {
+fn upcoming_actions_in_lab(state: &LabState, now: Time) -> Vec<(Time, String)> {
     let snapshot = state.snapshot.get();
     state.with_script(|script| upcoming_actions(script, now, &|id| snapshot.is_unused(id)))
 }
@@ -78,22 +78,22 @@ fn upcoming_in(state: &LabState, now: Time) -> Vec<(Time, String)> {
 /// Returns the time of the lesson's next scripted action.
 #[must_use]
 pub(super) fn next_scripted_time(state: &LabState, now: Time) -> Option<Time> {
-    upcoming_in(state, now).first().map(|act| act.0)
+    upcoming_actions_in_lab(state, now).first().map(|act| act.0)
 }
 
 /// Draws the upcoming actions, with labels only after `words_to`. Pressing one removes it from the run.
 #[must_use]
-pub(super) fn scripted_actions(state: &LabState, scale: TimelineScale, now: Time, words_to: f32) -> Markup {
+pub(super) fn draw_upcoming_actions(state: &LabState, scale: TimelineScale, now: Time, words_to: f32) -> Markup {
     let live = state.is_live();
     let mut free_from = words_to;
-    let all = upcoming_in(state, now);
+    let all = upcoming_actions_in_lab(state, now);
     html! {
         @for (at, said) in all.iter().filter(|(at, _)| *at <= scale.end) {
             // If the label doesn't fit, show only the word that skips the action.
-            @let (x, whole) = (scale.x(*at), said.len() as f32 * LETTER + 48.0);
+            @let (x, whole) = (scale.x_px(*at), said.len() as f32 * LETTER + 48.0);
             @let fits = |x: f32, room: f32| x > free_from && x + room <= scale.width_px && !guess::overlaps_guess(state, scale, x, x + room - 12.0);
             @let (text, left, room) = if fits(x, whole) { (&**said, x, whole) } else { ("", if x + SKIP > scale.width_px { x - SKIP } else { x }, SKIP) };
-            line.line-coming x1=(scale.x_of(*at)) x2=(scale.x_of(*at)) y1=(if x > free_from { 4 } else { 18 }) y2="45" aria-hidden="true" {}
+            line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if x > free_from { 4 } else { 18 }) y2="45" aria-hidden="true" {}
             @if fits(left, room) {
                 ({ free_from = left + room; html! {} })
                 foreignObject x=(Percent(left / scale.width_px)) y="-2" width=(room as u32) height="24" {

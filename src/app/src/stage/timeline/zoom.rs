@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
-use crate::dom::number::{Coord, Percent, ms};
+use crate::dom::number::{Coord, Percent, whole_ms};
 use crate::lab::snapshot::{DEFAULT_ZOOM_SPAN, ZoomedSpan};
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
@@ -15,22 +15,22 @@ const SHORTEST_US: u64 = 5_000;
 
 /// Draws the window and its grips.
 #[must_use]
-pub(super) fn zoom_window(near: &ZoomedSpan, scale: TimelineScale) -> Markup {
+pub(super) fn draw_zoom_window(near: &ZoomedSpan, scale: TimelineScale) -> Markup {
     const TOP: f32 = 18.0;
-    let (from, to) = (scale.x_of(near.from), scale.x_of(near.to.min(scale.end)));
+    let (from, to) = (scale.x_percent(near.from), scale.x_percent(near.to.min(scale.end)));
     let width = Percent((to.0 - from.0).max(0.002));
     html! {
         rect.lens data-lens x=(from) y=(Coord(TOP)) width=(width) height=(Coord(RULER_Y - TOP)) {}
-        (zoom_handle("from", "Start of the enlarged span", from, near.from, (Time::ZERO, near.to)))
-        (zoom_handle("to", "End of the enlarged span", to, near.to, (near.from, scale.end)))
+        (draw_zoom_handle("from", "Start of the enlarged span", from, near.from, (Time::ZERO, near.to)))
+        (draw_zoom_handle("to", "End of the enlarged span", to, near.to, (near.from, scale.end)))
     }
 }
 
-fn zoom_handle(which: &str, label: &str, x: Percent, at: Time, (least, most): (Time, Time)) -> Markup {
+fn draw_zoom_handle(which: &str, label: &str, x: Percent, at: Time, (least, most): (Time, Time)) -> Markup {
     html! {
         svg x=(x) y="31" overflow="visible" {
-            g.grip data-grip=(which) role="slider" tabindex="0" aria-label=(label) aria-valuemin=(ms(least)) aria-valuemax=(ms(most))
-                aria-valuenow=(ms(at)) aria-valuetext={ (ms(at)) " milliseconds" } {
+            g.grip data-grip=(which) role="slider" tabindex="0" aria-label=(label) aria-valuemin=(whole_ms(least)) aria-valuemax=(whole_ms(most))
+                aria-valuenow=(whole_ms(at)) aria-valuetext={ (whole_ms(at)) " milliseconds" } {
                 // The hit areas extend outward, so that they don't overlap.
                 rect.grip-hit x=(if which == "from" { "-36" } else { "-8" }) y="-22" width="44" height="44" {}
                 rect.focus-ring x="-6" y="-12" width="12" height="24" {}
@@ -49,7 +49,7 @@ impl LabState {
     }
 
     /// Scales the zoomed span by `percent` around a time within it. Above 100, it widens.
-    pub(crate) fn zoom(&self, around: Option<Time>, percent: u64) {
+    pub(crate) fn scale_zoomed_span(&self, around: Option<Time>, percent: u64) {
         let (from, to) = self.zoomed_range();
         let now = self.now();
         let about = self.snapshot.with_untracked(|s| s.explanation.steps.first().map(|step| step.event.at));
@@ -64,7 +64,7 @@ impl LabState {
     }
 
     /// Switches between a fixed span and one that follows the playhead.
-    pub(crate) fn toggle_following(&self) {
+    pub(crate) fn toggle_zoom_follows_playhead(&self) {
         let (from, _) = self.zoomed_range();
         self.set_zoomed_span(self.zoomed_span.get_untracked().is_none().then_some((from, from + DEFAULT_ZOOM_SPAN)));
     }

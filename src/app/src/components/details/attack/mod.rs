@@ -13,12 +13,12 @@ use sim::Time;
 use self::options::PlanOptions;
 use self::session::Session;
 use super::DetailsState;
-use crate::components::attack::{Progress, ShrinkRows, Tiles, counted, faults_in};
+use crate::components::attack::{Progress, ShrinkRows, Tiles, count_faults, count_with_noun};
 use crate::components::context::use_lab;
-use crate::components::saving::{copy, download};
-use crate::components::widgets::narration;
+use crate::components::saving::{copy_to_clipboard, download};
+use crate::components::widgets::narration_view;
 use crate::dom::page::{focus, matches_media};
-use crate::live::chunks::last_link;
+use crate::live::chunks::share_link_or_url;
 use crate::stage::command::DetailsCommand;
 
 /// The most actions of a counterexample that are listed without being asked for.
@@ -41,7 +41,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
     Effect::new(move || {
         if let Some(found) = found.get().filter(|found| session.opened_failure.get_value() != Some(found.number)) {
             session.opened_failure.set_value(Some(found.number));
-            untrack(|| session.open_code(lab, &found.code, format!("Run {}, shrunk", found.number)));
+            untrack(|| session.open_encoded_run(lab, &found.code, format!("Run {}, shrunk", found.number)));
             // The explanation may have appeared behind the verdict, which stays in sight.
             if let Some(panel) = lab.handle().find(".closer").filter(|_| matches_media("(min-width: 61.01rem)")) {
                 request_animation_frame(move || panel.set_scroll_top(panel.scroll_height()));
@@ -50,13 +50,13 @@ pub(super) fn AttackSheet() -> impl IntoView {
     });
     let open_version = move |code: String, faults: &str| {
         let number = progress.read_untracked().runs.len();
-        session.open_code(lab, &code, format!("Run {number}, with {faults}"));
+        session.open_encoded_run(lab, &code, format!("Run {number}, with {faults}"));
     };
     let can_judge_clients = lab.with_untracked(|state| {
         let scenario = &state.lab().scenario;
         scenario.protocol.is_plain_store() && !scenario.clients.is_empty()
     });
-    let verdict = Memo::new(move |_| match verdict(&progress.read()) {
+    let verdict = Memo::new(move |_| match verdict_badge_and_text(&progress.read()) {
         _ if session.is_outdated(lab) => (None, "You’ve changed the lab’s settings since this attack.".to_owned()),
         (None, sentence)
             if progress.read().has_survived() && can_judge_clients && !session.plan.read().judges_clients =>
@@ -65,8 +65,9 @@ pub(super) fn AttackSheet() -> impl IntoView {
         }
         verdict => verdict,
     });
-    let survived = move || counted(progress.read().count(&Outcome::Survived), "run");
-    let faults = move || counted(progress.read().runs.iter().map(|run| faults_in(&run.marks)).sum(), "fault");
+    let survived = move || count_with_noun(progress.read().outcome_count(&Outcome::Survived), "run");
+    let faults =
+        move || count_with_noun(progress.read().runs.iter().map(|run| count_faults(&run.marks)).sum(), "fault");
     view! {
         <div class="attack" class:is-outdated=move || session.is_outdated(lab) data-running=move || progress.read().is_running>
             <PlanOptions session can_judge_clients/>
@@ -89,19 +90,19 @@ pub(super) fn AttackSheet() -> impl IntoView {
 }
 
 /// Returns the verdict's red badge, if it has one, and its sentence.
-fn verdict(progress: &Progress) -> (Option<String>, String) {
-    let (judged, broken) = (progress.runs.len(), progress.count(&Outcome::Broken));
+fn verdict_badge_and_text(progress: &Progress) -> (Option<String>, String) {
+    let (judged, broken) = (progress.runs.len(), progress.outcome_count(&Outcome::Broken));
     let badge = Some(format!("Broken in run {judged}"));
     if let Some(why) = &progress.failure {
         return (None, format!("The attack can’t go on: {why}."));
     }
     if let Some(last) = progress.runs.last().filter(|_| !progress.smaller.is_empty()) {
-        let had = faults_in(&last.marks);
-        let sentence = match progress.found.as_ref().map(|found| faults_in(&found.marks)) {
+        let had = count_faults(&last.marks);
+        let sentence = match progress.found.as_ref().map(|found| count_faults(&found.marks)) {
             None if progress.is_running => "Shrinking it…".to_owned(),
             None => "Stopped before it was shrunk.".to_owned(),
             Some(0) => "It needs none of them: the lab’s settings and requests are enough.".to_owned(),
-            Some(needed) if needed >= had => format!("It takes {}.", counted(needed, "fault")),
+            Some(needed) if needed >= had => format!("It takes {}.", count_with_noun(needed, "fault")),
             Some(1) => format!("It had {had} faults, but one is enough."),
             Some(needed) => format!("It had {had} faults, but {needed} are enough."),
         };
@@ -111,13 +112,13 @@ fn verdict(progress: &Progress) -> (Option<String>, String) {
         (true, 0) => "Nothing has broken so far. Each tile is one run, with its own faults.".to_owned(),
         (true, _) => "Looking for another failure.".to_owned(),
         (false, 0) if progress.has_survived() => {
-            format!("Survived {}. That’s evidence, not proof.", counted(judged, "run"))
+            format!("Survived {}. That’s evidence, not proof.", count_with_noun(judged, "run"))
         }
         (false, 0) if judged < progress.total as usize => {
-            format!("Stopped after {}. None broke.", counted(judged, "run"))
+            format!("Stopped after {}. None broke.", count_with_noun(judged, "run"))
         }
         (false, 0) => "No run broke.".to_owned(),
-        (false, _) => format!("Broken in {broken} of {}.", counted(judged, "run")),
+        (false, _) => format!("Broken in {broken} of {}.", count_with_noun(judged, "run")),
     };
     let undecided = progress.undecided_note().filter(|_| !progress.is_running);
     (None, [sentence].into_iter().chain(undecided).collect::<Vec<_>>().join(" "))
@@ -127,12 +128,12 @@ fn verdict(progress: &Progress) -> (Option<String>, String) {
 #[component]
 fn Explanation(found: Counterexample) -> impl IntoView {
     use_lab().with_untracked(|state| {
-        let actions = found.actions.iter().map(|action| view! { <li>{narration(state, action)}"."</li> }).collect_view();
+        let actions = found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
         view! {
             <div class="attack-found">
-                <p><b>{format!("Broken promise, “{}”: ", state.in_lesson_terms(&found.promise, &[]))}</b>{narration(state, &found.facts)}"."</p>
+                <p><b>{format!("Broken promise, “{}”: ", state.in_lesson_terms(&found.promise, &[]))}</b>{narration_view(state, &found.facts)}"."</p>
                 <details open={found.actions.len() <= ACTIONS_SHOWN} hidden=found.actions.is_empty()>
-                    <summary>{format!("What it takes: {}", counted(found.actions.len(), "action"))}</summary>
+                    <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
                     <ol>{actions}</ol>
                 </details>
             </div>
@@ -162,7 +163,7 @@ fn Buttons(session: Session) -> impl IntoView {
         lab.handle().find("[data-attack-go]").inspect(focus);
     };
     let copy_link = move |_| {
-        let copied = copy(lab.with_untracked(last_link), None);
+        let copied = copy_to_clipboard(lab.with_untracked(share_link_or_url), None);
         spawn_local(
             async move { _ = note.try_set(if copied.await { "Copied." } else { "Copy it from Share instead." }) },
         );

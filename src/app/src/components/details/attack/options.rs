@@ -7,7 +7,7 @@ use model::words::with_commas;
 use sim::Span;
 
 use super::session::Session;
-use crate::components::attack::{MarkIcon, counted};
+use crate::components::attack::{MarkIcon, count_with_noun};
 use crate::components::context::use_lab;
 use crate::components::widgets::{aria_bool, target_value};
 
@@ -19,7 +19,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
         session.start(lab);
     };
     let counts = RUN_COUNTS.map(|runs| {
-        view! { <option value=runs prop:selected=move || plan.read().runs == runs>{counted(runs as usize, "run")}</option> }
+        view! { <option value=runs prop:selected=move || plan.read().runs == runs>{count_with_noun(runs as usize, "run")}</option> }
     });
     let set_runs = move |event| change(&|plan| plan.runs = target_value(&event).parse().unwrap_or(plan.runs));
     let length = move || session.target.read().as_ref().map(|target| format_span(Span(target.until.0)));

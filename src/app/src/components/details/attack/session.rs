@@ -44,7 +44,9 @@ impl Session {
                 shown_run: RwSignal::default(),
                 opened_failure: StoredValue::default(),
                 own_run: StoredValue::new_local(None),
-                worker: StoredValue::new_local(AttackWorker::new(chunks, move |report| progress.write().add(report))),
+                worker: StoredValue::new_local(AttackWorker::new(chunks, move |report| {
+                    progress.write().add_report(report);
+                })),
             }
         };
         let stored = state.extensions.get_or_default::<StoredSession>();
@@ -59,7 +61,7 @@ impl Session {
     /// Starts a lesson's attack. Without a preset, attacks the lab as it stands, unless that has been done.
     pub(super) fn start_requested_attack(self, lab: LabContext, preset: &str) {
         let Some(Preset { plan, settings }) = from_text(preset) else {
-            if self.target.get_untracked() != Some(self.current_target(lab)) {
+            if self.target.get_untracked() != Some(self.scenario_to_attack(lab)) {
                 self.start(lab);
             }
             return;
@@ -69,14 +71,14 @@ impl Session {
             model::dials::set(&mut scenario, key, value).expect("it was set when the lesson was read");
         }
         if lab.with_untracked(|state| state.scenario.with(|shown| *shown != scenario)) {
-            self.show(lab, &scenario, poster, ATTACKED_RUN.to_owned());
+            self.show_run_in_lab(lab, &scenario, poster, ATTACKED_RUN.to_owned());
         }
         self.plan.set(plan);
-        self.start_on(lab, attack::target(&scenario));
+        self.start_on_scenario(lab, attack::target(&scenario));
     }
 
     /// Returns the lab's current settings, with the actions of the reader's own run.
-    fn current_target(self, lab: LabContext) -> Scenario {
+    fn scenario_to_attack(self, lab: LabContext) -> Scenario {
         let (current, is_lesson_run) =
             lab.with_untracked(|state| (state.scenario.scenario(), state.is_lesson_run.get()));
         match self.target.get_untracked().filter(|_| self.shown_run.read_untracked().is_some() && !is_lesson_run) {
@@ -97,14 +99,14 @@ impl Session {
     }
 
     pub(super) fn start(self, lab: LabContext) {
-        self.start_on(lab, self.current_target(lab));
+        self.start_on_scenario(lab, self.scenario_to_attack(lab));
     }
 
-    fn start_on(self, lab: LabContext, target: Scenario) {
+    fn start_on_scenario(self, lab: LabContext, target: Scenario) {
         // The failure of an earlier attack would contradict this one's verdict.
         if self.shown_run.read_untracked().is_some() {
             let poster = lab.with_untracked(|state| state.lab().poster);
-            self.show(lab, &target, poster.min(target.until), ATTACKED_RUN.to_owned());
+            self.show_run_in_lab(lab, &target, poster.min(target.until), ATTACKED_RUN.to_owned());
         }
         self.target.set(Some(target));
         self.opened_failure.set_value(None);
@@ -121,11 +123,11 @@ impl Session {
             progress.forget_failure();
             progress.is_running = true;
         });
-        self.worker.write_value().run(&to_text(&(lesson::encode_run(&target, Time::ZERO), rest)));
+        self.worker.write_value().start_job(&to_text(&(lesson::encode_run(&target, Time::ZERO), rest)));
     }
 
     pub(super) fn stop(self) {
-        self.worker.write_value().stop();
+        self.worker.write_value().stop_job();
         self.progress.write().is_running = false;
     }
 
@@ -134,19 +136,24 @@ impl Session {
         let name = format!("Run {number}");
         let progress = self.progress.get_untracked();
         if let Some((_, code)) = progress.smaller.first().filter(|_| progress.runs.len() == number as usize) {
-            self.open_code(lab, code, name);
+            self.open_encoded_run(lab, code, name);
         } else if let Some(target) = self.target.get_untracked() {
-            self.show(lab, &attack::staged_run(&target, &self.plan.get_untracked(), number), target.until, name);
+            self.show_run_in_lab(
+                lab,
+                &attack::staged_run(&target, &self.plan.get_untracked(), number),
+                target.until,
+                name,
+            );
         }
     }
 
-    pub(super) fn open_code(self, lab: LabContext, code: &str, name: String) {
+    pub(super) fn open_encoded_run(self, lab: LabContext, code: &str, name: String) {
         if let Ok((scenario, at)) = lesson::decode_run(code) {
-            self.show(lab, &scenario, at, name);
+            self.show_run_in_lab(lab, &scenario, at, name);
         }
     }
 
-    fn show(self, lab: LabContext, scenario: &Scenario, at: Time, name: String) {
+    fn show_run_in_lab(self, lab: LabContext, scenario: &Scenario, at: Time, name: String) {
         let Ok(run) = scenario.start() else { return };
         let replaced = lab.update(|state| state.show_other_run(run, at));
         self.own_run.write_value().get_or_insert(replaced);

@@ -10,8 +10,8 @@ use sim::{EventId, ProcessId, Time};
 
 use super::Loading;
 use crate::components::context::use_lab;
-use crate::components::widgets::{Picture, SeekButton, narration, narration_markup, styled_markup};
-use crate::dom::number::ms;
+use crate::components::widgets::{Picture, SeekButton, markup_view, narration_view, render_narration};
+use crate::dom::number::whole_ms;
 use crate::lab::state::{LabState, Selection};
 use crate::live::chunks::{self, INSPECTOR_CHUNK};
 use crate::panels::legend;
@@ -33,7 +33,7 @@ struct LazyViews {
 fn lazy_views() -> Option<&'static LazyViews> {
     #[cfg_attr(split, wasm_split_helpers::wasm_split(tab_inspector))]
     fn split_point() -> &'static LazyViews {
-        &LazyViews { selection: selection_details, causes: cause_chain_view, key: || view! { <Key/> }.into_any() }
+        &LazyViews { selection: selection_details_view, causes: cause_chain_view, key: || view! { <Key/> }.into_any() }
     }
     chunks::is_loaded(INSPECTOR_CHUNK).then(|| registry::chunks::poll_loaded(split_point())).flatten()
 }
@@ -41,7 +41,7 @@ fn lazy_views() -> Option<&'static LazyViews> {
 #[component]
 pub(super) fn Inspector() -> impl IntoView {
     let lab = use_lab();
-    let selection = lab.view(|state| match state.selection.get() {
+    let selection = lab.reactive_view(|state| match state.selection.get() {
         Selection::Nothing => process::server_table(state),
         _ => lazy_views().map_or_else(|| ().into_any(), |views| (views.selection)(state)),
     });
@@ -54,7 +54,7 @@ pub(super) fn Inspector() -> impl IntoView {
                 <Show when=is_loading><Loading chunk=INSPECTOR_CHUNK/></Show>
                 <Show when=shows_key>{lazy_views().map(|views| (views.key)())}</Show>
             </div>
-            <div data-part="why">{lab.view(|state| (lazy_views()?.causes)(state))}</div>
+            <div data-part="why">{lab.reactive_view(|state| (lazy_views()?.causes)(state))}</div>
         </div>
     }
 }
@@ -62,18 +62,18 @@ pub(super) fn Inspector() -> impl IntoView {
 #[component]
 fn Key() -> impl IntoView {
     view! {
-        <Picture part="legend" class="inspector-key" draw=|state| legend::legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
-        <Picture part="whole-key" class="whole-key" draw=key::whole_legend/>
+        <Picture part="legend" class="inspector-key" draw=|state| legend::render_legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
+        <Picture part="whole-key" class="whole-key" draw=key::render_whole_legend/>
     }
 }
 
-fn selection_details(state: &LabState) -> AnyView {
+fn selection_details_view(state: &LabState) -> AnyView {
     match state.selection.get() {
         Selection::Nothing => ().into_any(),
-        Selection::Process(id) => process::process_details(state, id),
-        Selection::Link(a, b) => network::link_details(state, a, b),
-        Selection::Message(id) => network::message_details(state, id),
-        Selection::Event(id) => event_details(state, id),
+        Selection::Process(id) => process::process_details_view(state, id),
+        Selection::Link(a, b) => network::link_details_view(state, a, b),
+        Selection::Message(id) => network::message_details_view(state, id),
+        Selection::Event(id) => event_details_view(state, id),
     }
 }
 
@@ -89,12 +89,12 @@ fn fact_row(label: &'static str, value: impl IntoAny) -> AnyView {
     view! { <tr><th scope="row">{label}</th><td>{value}</td></tr> }.into_any()
 }
 
-fn absent_note(text: &'static str) -> AnyView {
+fn absent_value_view(text: &'static str) -> AnyView {
     view! { <i>{text}</i> }.into_any()
 }
 
 fn time_button(at: Time) -> AnyView {
-    view! { <SeekButton at label=format!("{} ms", ms(at))/> }.into_any()
+    view! { <SeekButton at label=format!("{} ms", whole_ms(at))/> }.into_any()
 }
 
 fn process_name(state: &LabState, id: ProcessId) -> String {
@@ -102,14 +102,14 @@ fn process_name(state: &LabState, id: ProcessId) -> String {
 }
 
 /// A process's name, as a button that selects it.
-fn process_link(state: &LabState, id: ProcessId) -> AnyView {
+fn select_process_button(state: &LabState, id: ProcessId) -> AnyView {
     let lab = use_lab();
     let select = move |_| lab.update(|state| state.select(Selection::Process(id)));
-    let name = words::styled_name(&process_name(state, id)).0;
+    let name = words::render_process_name(&process_name(state, id)).0;
     view! { <button class="moment" type="button" data-do="select" data-process=id.0 on:click=select inner_html=name></button> }.into_any()
 }
 
-fn event_details(state: &LabState, id: EventId) -> AnyView {
+fn event_details_view(state: &LabState, id: EventId) -> AnyView {
     let snapshot = state.snapshot.get();
     let Some(event) = snapshot.explanation.steps.first().map(|step| &step.event).filter(|event| event.id == id) else {
         return view! { <h3><small>"That event is not part of this run."</small></h3> }.into_any();
@@ -128,9 +128,9 @@ fn event_details(state: &LabState, id: EventId) -> AnyView {
         EventKind::RequestStep => "step of a request",
         EventKind::OtherProtocolStep => "rule of the protocol",
     };
-    let place = event.process.map_or_else(|| "the network".into_any(), |id| process_link(state, id));
+    let place = event.process.map_or_else(|| "the network".into_any(), |id| select_process_button(state, id));
     view! {
-        <h3 class="is-event" inner_html=narration_markup(state, &event.text).0></h3>
+        <h3 class="is-event" inner_html=render_narration(state, &event.text).0></h3>
         {fact_table("Event", "", vec![fact_row("when", time_button(event.at)), fact_row("where", place), fact_row("kind", kind)])}
     }
     .into_any()
@@ -141,28 +141,28 @@ pub(super) fn cause_chain_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.snapshot.get();
     let steps = &snapshot.explanation.steps;
     let effect = &steps.first()?.event;
-    let list = |steps: &[CauseStep]| steps.iter().map(|step| cause_step(state, step)).collect_view();
+    let list = |steps: &[CauseStep]| steps.iter().map(|step| cause_step_view(state, step)).collect_view();
     // To fold a single cause would save nothing.
     let (nearest, older) = steps.split_at(if steps.len() > NEAREST_CAUSES + 2 { NEAREST_CAUSES } else { steps.len() });
     let older = older.split_last().map(|(root, between)| {
         view! {
             <li class="is-gap"><details><summary>{format!("{} more between", between.len())}</summary><ol>{list(between)}</ol></details></li>
-            {cause_step(state, root)}
+            {cause_step_view(state, root)}
         }
     });
     let view = view! {
         <div class="why" role="group" aria-label="Why" data-why=effect.id.0>
-            <h3>"Why? "{narration(state, &effect.text)}</h3>
+            <h3>"Why? "{narration_view(state, &effect.text)}</h3>
             <ol>{list(nearest)}{older}</ol>
         </div>
     };
     Some(view.into_any())
 }
 
-fn cause_step(state: &LabState, step: &CauseStep) -> AnyView {
+fn cause_step_view(state: &LabState, step: &CauseStep) -> AnyView {
     let (lab, event) = (use_lab(), &step.event);
     let (at, id, is_fault) = (event.at, event.id, matches!(event.kind, EventKind::Fault | EventKind::Violation));
-    let text = narration_markup(state, &event.text);
+    let text = render_narration(state, &event.text);
     let label = format!(
         "Go to {}: {}",
         state.format_time(at),
@@ -171,7 +171,7 @@ fn cause_step(state: &LabState, step: &CauseStep) -> AnyView {
     view! {
         <li class:is-fault=is_fault>
             <span>
-                {if is_fault { view! { <b inner_html=text.0></b> }.into_any() } else { styled_markup(text) }}
+                {if is_fault { view! { <b inner_html=text.0></b> }.into_any() } else { markup_view(text) }}
                 {step.link_to_cause.map(|link| view! { <small>{describe_cause_link(link)}</small> })}
             </span>
             <button class="moment" type="button" data-do="cause" data-us=at.0 data-cause=id.0 aria-label=label

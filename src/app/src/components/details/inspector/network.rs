@@ -5,15 +5,15 @@ use model::view::{ArrowEnd, MessageView};
 use sim::network::{Latency, Share};
 use sim::{Change, MsgId, ProcessId, Span, Time};
 
-use super::process::value_cell;
-use super::{absent_note, fact_row, fact_table, process_link, process_name, time_button};
-use crate::components::widgets::{EventButton, plain_label, styled_markup};
+use super::process::row_value_view;
+use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button, time_button};
+use crate::components::widgets::{EventButton, markup_view, render_plain_label};
 use crate::forms::quantity;
 use crate::lab::state::LabState;
 use crate::stage::node::epoch_class;
 use crate::stage::words;
 
-pub(super) fn link_details(state: &LabState, a: ProcessId, b: ProcessId) -> AnyView {
+pub(super) fn link_details_view(state: &LabState, a: ProcessId, b: ProcessId) -> AnyView {
     let snapshot = state.snapshot.get();
     let Some(link) = snapshot.view.links.iter().find(|link| (link.a, link.b) == (a, b)) else { return ().into_any() };
     let status = match (link.a_to_b_cut, link.b_to_a_cut) {
@@ -22,14 +22,14 @@ pub(super) fn link_details(state: &LabState, a: ProcessId, b: ProcessId) -> AnyV
         _ => "link, cut one way",
     };
     view! {
-        <h3>{process_link(state, a)}" "<small>"to"</small>" "{process_link(state, b)}" "<small>{status}</small></h3>
-        {link_direction_details(state, a, b, link.a_to_b_cut, link.a_to_b_override.as_deref().copied())}
-        {link_direction_details(state, b, a, link.b_to_a_cut, link.b_to_a_override.as_deref().copied())}
+        <h3>{select_process_button(state, a)}" "<small>"to"</small>" "{select_process_button(state, b)}" "<small>{status}</small></h3>
+        {link_direction_table(state, a, b, link.a_to_b_cut, link.a_to_b_override.as_deref().copied())}
+        {link_direction_table(state, b, a, link.b_to_a_cut, link.b_to_a_override.as_deref().copied())}
     }
     .into_any()
 }
 
-fn link_direction_details(
+fn link_direction_table(
     state: &LabState,
     from: ProcessId,
     to: ProcessId,
@@ -47,7 +47,7 @@ fn link_direction_details(
         Latency::LongTail { usual, most } => format!("{} to {} ms, most near the shortest", ms(usual), ms(most)),
     };
     let percent = |share: Share| match share.0 {
-        0 => absent_note("none"),
+        0 => absent_value_view("none"),
         ppm => format!("{} %", quantity::format(u64::from(ppm) / 1_000, 1)).into_any(),
     };
     let carries = if is_cut {
@@ -55,7 +55,7 @@ fn link_direction_details(
     } else {
         "everything but losses".into_any()
     };
-    let name = |id| styled_markup(words::styled_name(&process_name(state, id)));
+    let name = |id| markup_view(words::render_process_name(&process_name(state, id)));
     let rows = vec![
         fact_row("carries", carries),
         fact_row("latency", latency),
@@ -67,13 +67,18 @@ fn link_direction_details(
 }
 
 /// Finds a message in flight, among those just lost, or in the space-time diagram.
-pub(super) fn message_details(state: &LabState, id: MsgId) -> AnyView {
+pub(super) fn message_details_view(state: &LabState, id: MsgId) -> AnyView {
     let snapshot = state.full_snapshot();
     if let Some(message) = snapshot.view.messages.iter().find(|message| message.id == id) {
-        return message_with_contents(state, message, "on its way", fact_row("due", time_button(message.arrives_at)));
+        return message_with_contents_view(
+            state,
+            message,
+            "on its way",
+            fact_row("due", time_button(message.arrives_at)),
+        );
     }
     if let Some(loss) = snapshot.view.lost_messages.iter().find(|loss| loss.message.id == id) {
-        return message_with_contents(state, &loss.message, "lost", fact_row("lost", time_button(loss.at)));
+        return message_with_contents_view(state, &loss.message, "lost", fact_row("lost", time_button(loss.at)));
     }
     let Some(arrow) = snapshot.zoomed_span.diagram.arrows.iter().find(|arrow| arrow.id == id) else {
         return view! {
@@ -82,9 +87,12 @@ pub(super) fn message_details(state: &LabState, id: MsgId) -> AnyView {
         }
         .into_any();
     };
-    let mut rows = message_route(state, arrow.from, arrow.to, arrow.sent_at);
+    let mut rows = message_route_rows(state, arrow.from, arrow.to, arrow.sent_at);
     let ended = |how, at, event, label| {
-        [fact_row(how, time_button(at)), fact_row("then", view! { <EventButton event label=plain_label(label)/> })]
+        [
+            fact_row(how, time_button(at)),
+            fact_row("then", view! { <EventButton event label=render_plain_label(label)/> }),
+        ]
     };
     match arrow.delivery {
         ArrowEnd::Arrived(event, at) => rows.extend(ended("arrived", at, event, "its arrival")),
@@ -95,20 +103,20 @@ pub(super) fn message_details(state: &LabState, id: MsgId) -> AnyView {
     (message_heading(arrow.message_kind, arrow.epoch, &arrow.label), fact_table("Message", status, rows)).into_any()
 }
 
-fn message_with_contents(state: &LabState, message: &MessageView, status: &'static str, end: AnyView) -> AnyView {
-    let mut rows = message_route(state, message.from, message.to, message.sent_at);
+fn message_with_contents_view(state: &LabState, message: &MessageView, status: &'static str, end: AnyView) -> AnyView {
+    let mut rows = message_route_rows(state, message.from, message.to, message.sent_at);
     rows.push(end);
-    let fields = message.fields.iter().map(|row| fact_row(row.key, value_cell(state, &row.value))).collect_view();
+    let fields = message.fields.iter().map(|row| fact_row(row.key, row_value_view(state, &row.value))).collect_view();
     let fields = (!fields.is_empty())
         .then(|| view! { <table class="state"><caption>"What it says"</caption><tbody>{fields}</tbody></table> });
     (message_heading(message.kind, message.epoch, &message.label), fact_table("Message", status, rows), fields)
         .into_any()
 }
 
-fn message_route(state: &LabState, from: ProcessId, to: ProcessId, sent_at: Time) -> Vec<AnyView> {
+fn message_route_rows(state: &LabState, from: ProcessId, to: ProcessId, sent_at: Time) -> Vec<AnyView> {
     vec![
-        fact_row("from", process_link(state, from)),
-        fact_row("to", process_link(state, to)),
+        fact_row("from", select_process_button(state, from)),
+        fact_row("to", select_process_button(state, to)),
         fact_row("sent", time_button(sent_at)),
     ]
 }

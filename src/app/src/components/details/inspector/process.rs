@@ -4,9 +4,9 @@ use leptos::prelude::*;
 use model::view::{ClientView, NodeView, Row, RowGroup, RowValue, Status};
 use sim::{ProcessId, Time};
 
-use super::{absent_note, fact_row, fact_table, process_link, process_name};
-use crate::components::widgets::styled_markup;
-use crate::dom::number::ms;
+use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button};
+use crate::components::widgets::markup_view;
+use crate::dom::number::whole_ms;
 use crate::lab::state::LabState;
 use crate::stage::node::epoch_class;
 use crate::stage::words;
@@ -21,7 +21,7 @@ pub(super) fn server_table(state: &LabState) -> AnyView {
         let epoch = (server.epoch > 0 && !view.epoch_word.is_empty()).then(|| format!(", {} {}", view.epoch_word, server.epoch));
         let has_log = server.keeps_log && server.status != Status::Down;
         let log = has_log.then(|| format!("{} of {} entries committed", server.log.commit_index, server.log.last_index));
-        view! { <tr><th scope="row">{process_link(state, server.id)}</th><td>{role_text(server)}{epoch}</td><td>{log}</td></tr> }
+        view! { <tr><th scope="row">{select_process_button(state, server.id)}</th><td>{role_text(server)}{epoch}</td><td>{log}</td></tr> }
     });
     view! {
         <table class="state overview">
@@ -32,16 +32,16 @@ pub(super) fn server_table(state: &LabState) -> AnyView {
     .into_any()
 }
 
-pub(super) fn process_details(state: &LabState, id: ProcessId) -> AnyView {
+pub(super) fn process_details_view(state: &LabState, id: ProcessId) -> AnyView {
     let snapshot = state.full_snapshot();
     match snapshot.node(id) {
-        Some(node) => server_details(state, node),
+        Some(node) => server_details_view(state, node),
         None => snapshot
             .view
             .clients
             .iter()
             .find(|client| client.id == id)
-            .map(|view| client_details(state, view))
+            .map(|view| client_details_view(state, view))
             .into_any(),
     }
 }
@@ -54,10 +54,9 @@ fn role_text(server: &NodeView) -> String {
     }
 }
 
-fn server_details(state: &LabState, server: &NodeView) -> AnyView {
+fn server_details_view(state: &LabState, server: &NodeView) -> AnyView {
     let (groups, before) = (&server.inspector_groups, state_before_last_event(state, server.id));
-    let has_changes =
-        groups.iter().any(|group| group.rows.iter().any(|row| last_change(&before, group, row).is_some()));
+    let has_changes = groups.iter().any(|group| group.rows.iter().any(|row| row_change(&before, group, row).is_some()));
     view! {
         <h3><span class="nd">{server.name.clone()}</span>" "<small>{format!("{} since {}", role_text(server), state.format_time(server.role_since))}</small></h3>
         {groups.iter().map(|group| state_table(state, group, &before)).collect_view()}
@@ -87,7 +86,7 @@ struct ChangedRow<'a> {
     previous: Option<&'a RowValue>,
 }
 
-fn last_change<'a>(before: &'a [RowGroup], group: &RowGroup, row: &Row) -> Option<ChangedRow<'a>> {
+fn row_change<'a>(before: &'a [RowGroup], group: &RowGroup, row: &Row) -> Option<ChangedRow<'a>> {
     let mut old_rows = before.iter().filter(|old| old.title == group.title).flat_map(|old| &old.rows);
     let previous = old_rows.find(|old| old.key == row.key).map(|old| &old.value);
     (!before.is_empty() && previous != Some(&row.value)).then_some(ChangedRow { previous })
@@ -100,7 +99,7 @@ fn ChangeMark() -> impl IntoView {
 
 fn state_table(state: &LabState, group: &RowGroup, before: &[RowGroup]) -> AnyView {
     let rows = group.rows.iter().map(|row| {
-        let change = last_change(before, group, row);
+        let change = row_change(before, group, row);
         let has_room = match &row.value {
             RowValue::Epoch(_) | RowValue::Node(_) => true,
             RowValue::Text(text) => text.len() < 12,
@@ -110,7 +109,7 @@ fn state_table(state: &LabState, group: &RowGroup, before: &[RowGroup]) -> AnyVi
         view! {
             <tr class:is-changed=change.is_some()>
                 <th scope="row">{change.is_some().then(|| view! { <ChangeMark/><span class="vh">"changed: "</span> })}{row.key}</th>
-                <td>{value_cell(state, &row.value)}{previous.map(|previous| view! { <i class="was">"was "{value_cell(state, previous)}</i> })}</td>
+                <td>{row_value_view(state, &row.value)}{previous.map(|previous| view! { <i class="was">"was "{row_value_view(state, previous)}</i> })}</td>
             </tr>
         }
     });
@@ -120,15 +119,15 @@ fn state_table(state: &LabState, group: &RowGroup, before: &[RowGroup]) -> AnyVi
     .into_any()
 }
 
-pub(super) fn value_cell(state: &LabState, value: &RowValue) -> AnyView {
+pub(super) fn row_value_view(state: &LabState, value: &RowValue) -> AnyView {
     let peer = |id, figure: Option<u64>| view! { <b><span>{process_name(state, id)}</span>{figure}</b> };
     match value {
         RowValue::Text(text) => text.to_string().into_any(),
         RowValue::Epoch(epoch) => {
             view! { <span class=format!("chip {}", epoch_class(*epoch))>{*epoch}</span> }.into_any()
         }
-        RowValue::Node(Some(id)) => styled_markup(words::styled_name(&process_name(state, *id))),
-        RowValue::Node(None) => absent_note("none"),
+        RowValue::Node(Some(id)) => markup_view(words::render_process_name(&process_name(state, *id))),
+        RowValue::Node(None) => absent_value_view("none"),
         RowValue::Nodes(ids) => {
             view! { <span class="peers">{ids.iter().map(|id| peer(*id, None)).collect_view()}</span> }.into_any()
         }
@@ -139,28 +138,29 @@ pub(super) fn value_cell(state: &LabState, value: &RowValue) -> AnyView {
     }
 }
 
-fn client_details(state: &LabState, client: &ClientView) -> AnyView {
+fn client_details_view(state: &LabState, client: &ClientView) -> AnyView {
     let mut tables = client.inspector_groups.iter().map(|group| state_table(state, group, &[])).collect_view();
     // A client without state of the protocol's own sends one request at a time.
     if tables.is_empty() {
         let mut rows = match &client.pending_op {
             Some((op, since)) => {
-                let waited = ms(Time(state.snapshot.get().view.at.since(*since).0));
+                let waited = whole_ms(Time(state.snapshot.get().view.at.since(*since).0));
                 vec![
                     fact_row("waits for", op.clone()),
-                    fact_row("since", format!("{} ms, for {waited} ms", ms(*since))),
+                    fact_row("since", format!("{} ms, for {waited} ms", whole_ms(*since))),
                 ]
             }
-            None => vec![fact_row("waits for", absent_note("nothing"))],
+            None => vec![fact_row("waits for", absent_value_view("nothing"))],
         };
         rows.push(fact_row(
             "would ask",
-            client.target_server.map_or_else(|| absent_note("nobody yet"), |id| process_link(state, id)),
+            client.target_server.map_or_else(|| absent_value_view("nobody yet"), |id| select_process_button(state, id)),
         ));
         rows.push(fact_row("acknowledged", client.acked_ops.to_string()));
         rows.extend((client.failed_ops > 0).then(|| fact_row("refused", client.failed_ops.to_string())));
         rows.push(fact_row("outcome unknown", client.timed_out_ops.to_string()));
         tables.push(fact_table("What it knows", "", rows));
     }
-    view! { <h3>{styled_markup(words::styled_name(&client.name))}" "<small>"client"</small></h3>{tables} }.into_any()
+    view! { <h3>{markup_view(words::render_process_name(&client.name))}" "<small>"client"</small></h3>{tables} }
+        .into_any()
 }

@@ -8,14 +8,14 @@ use leptos::prelude::*;
 use model::view::{NodeView, Role, StoreEntry};
 use sim::ProcessId;
 
-use self::table::{IndexMarker, compacted_range};
+use self::table::{IndexMarker, compacted_range_text};
 use crate::components::context::{LabContext, use_lab};
-use crate::components::widgets::{EventButton, narration_markup, styled_markup};
-use crate::dom::number::ms;
-use crate::forms::log_window::{LogWindow, rendered_rows};
+use crate::components::widgets::{EventButton, markup_view, render_narration};
+use crate::dom::number::whole_ms;
+use crate::forms::log_window::{LogWindow, shown_servers_by_partition};
 use crate::lab::snapshot::RECENT_EVENTS;
 use crate::lab::state::{LabState, Selection};
-use crate::stage::words::styled_name;
+use crate::stage::words::render_process_name;
 
 /// The state that the sheet's parts share.
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ struct LogTable {
 
 impl LogTable {
     /// Subscribes to the lab and to the sheet's own signals.
-    fn view<V: IntoView + 'static>(self, render: fn(Self, &LabState) -> V) -> AnyView {
+    fn reactive_view<V: IntoView + 'static>(self, render: fn(Self, &LabState) -> V) -> AnyView {
         (move || {
             self.window.track();
             self.clicked_entry.track();
@@ -64,13 +64,13 @@ pub(super) fn LogsSheet() -> impl IntoView {
     view! {
         <div class="logs-scroll" tabindex="0" role="group" aria-label="Logs, by index" node_ref=logs.scroller
             on:scroll=move |_| logs.sync_window_to_scroll() on:keydown=move |event| logs.on_key(&event)>
-            <div data-part="logs" translate="no">{logs.view(table::table)}</div>
+            <div data-part="logs" translate="no">{logs.reactive_view(table::log_table)}</div>
         </div>
         <div class="logs-entry" data-part="entry">
-            {logs.view(selected_entry)}
-            {lab.view(omitted_logs_note)}
+            {logs.reactive_view(selected_entry_view)}
+            {lab.reactive_view(omitted_logs_view)}
             <Show when=move || logs.window.get().first_visible.is_some()>
-                <button class="btn" type="button" data-do="logs-end" on:click=move |_| logs.follow_end()>"Back to the end"</button>
+                <button class="btn" type="button" data-do="logs-end" on:click=move |_| logs.resume_following_end()>"Back to the end"</button>
             </Show>
         </div>
         <p class="logs-note">
@@ -83,13 +83,13 @@ pub(super) fn LogsSheet() -> impl IntoView {
         </p>
         <div class="events" data-part="events">
             <h3>"Events"</h3>
-            <div class="events-lines" tabindex="0" role="group" aria-label="The latest events"><ol>{lab.view(latest_events)}</ol></div>
+            <div class="events-lines" tabindex="0" role="group" aria-label="The latest events"><ol>{lab.reactive_view(latest_events_view)}</ol></div>
         </div>
-        <div class="store" data-part="store">{lab.view(applied_state)}</div>
+        <div class="store" data-part="store">{lab.reactive_view(applied_state_view)}</div>
     }
 }
 
-fn selected_entry(logs: LogTable, state: &LabState) -> AnyView {
+fn selected_entry_view(logs: LogTable, state: &LabState) -> AnyView {
     let Some((id, index)) = logs.selected_entry(state) else {
         return view! { <p class="quiet">"Select an entry to ask why it is there."</p> }.into_any();
     };
@@ -100,11 +100,11 @@ fn selected_entry(logs: LogTable, state: &LabState) -> AnyView {
         return view! { <p class="quiet">"That entry is not there at this moment."</p> }.into_any();
     };
     let events = events.appended.into_iter().chain(events.committed.filter(|_| entry.committed)).map(|event| {
-        view! { <p class="entry-how"><time>{ms(event.at).to_string()}</time><EventButton event=event.id label=narration_markup(state, &event.text)/></p> }
+        view! { <p class="entry-how"><time>{whole_ms(event.at).to_string()}</time><EventButton event=event.id label=render_narration(state, &event.text)/></p> }
     });
     view! {
         <p class="entry-said">
-            <b>{format!("Entry {index} of ")}{styled_markup(styled_name(&server.name))}{format!(", {} {}: ", snapshot.view.epoch_word, entry.epoch)}</b>
+            <b>{format!("Entry {index} of ")}{markup_view(render_process_name(&server.name))}{format!(", {} {}: ", snapshot.view.epoch_word, entry.epoch)}</b>
             <code>{entry.label.to_string()}</code>
             {if entry.committed { ", committed" } else { ", not known to be committed" }}
         </p>
@@ -114,12 +114,12 @@ fn selected_entry(logs: LogTable, state: &LabState) -> AnyView {
 }
 
 /// Says which logs and entries the table leaves out.
-fn omitted_logs_note(state: &LabState) -> AnyView {
+fn omitted_logs_view(state: &LabState) -> AnyView {
     let view = &state.snapshot.get().view;
-    let shown = rendered_rows(view, state.selected_process()).concat();
+    let shown = shown_servers_by_partition(view, state.selected_process()).concat();
     let hidden = view.nodes.iter().filter(|server| server.keeps_log).count() - shown.len();
     let compacted = shown.iter().filter(|server| server.log.first_index > 1).map(|server| {
-        view! { <p class="quiet">{styled_markup(styled_name(&server.name))}{format!(": entries {}.", compacted_range(server))}</p> }
+        view! { <p class="quiet">{markup_view(render_process_name(&server.name))}{format!(": entries {}.", compacted_range_text(server))}</p> }
     });
     let hidden = (hidden > 0).then(
         || view! { <p class="quiet">{format!("{hidden} more nodes keep a log. Select a node to see its own.")}</p> },
@@ -127,13 +127,13 @@ fn omitted_logs_note(state: &LabState) -> AnyView {
     (hidden, compacted.collect_view()).into_any()
 }
 
-fn latest_events(state: &LabState) -> AnyView {
+fn latest_events_view(state: &LabState) -> AnyView {
     let snapshot = state.snapshot.get();
     let events = &snapshot.recent_events[snapshot.recent_events.len().saturating_sub(RECENT_EVENTS)..];
     let rows = (1..).zip(events).map(|(count, event)| {
         view! {
             <li aria-current=(count == events.len()).then_some("true")>
-                <time>{ms(event.at).to_string()}</time><EventButton event=event.id label=narration_markup(state, &event.text)/>
+                <time>{whole_ms(event.at).to_string()}</time><EventButton event=event.id label=render_narration(state, &event.text)/>
             </li>
         }
     });
@@ -141,7 +141,7 @@ fn latest_events(state: &LabState) -> AnyView {
 }
 
 /// The keys and values of the selected server, or else of the newest leader.
-fn applied_state(state: &LabState) -> Option<AnyView> {
+fn applied_state_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.full_snapshot();
     let servers = &snapshot.view.nodes;
     let leader = || {
@@ -171,7 +171,7 @@ fn applied_state(state: &LabState) -> Option<AnyView> {
             .cloned()
             .map(|write| view! { " "<span class="pending"><span class="vh">"pending: "</span>{write}</span> });
         let elsewhere =
-            (!peers.is_empty()).then(|| view! { <td class="others">{differing_values(&peers, entry)}</td> });
+            (!peers.is_empty()).then(|| view! { <td class="others">{differing_values_view(&peers, entry)}</td> });
         view! { <tr><th scope="row">{entry.key.clone()}</th><td>{value}{pending.collect_view()}</td>{elsewhere}</tr> }
     });
     let table = view! {
@@ -185,17 +185,17 @@ fn applied_state(state: &LabState) -> Option<AnyView> {
     } else {
         table.into_any()
     };
-    Some(view! { <h3>"What "{styled_markup(styled_name(&server.name))}" has applied"</h3>{table} }.into_any())
+    Some(view! { <h3>"What "{markup_view(render_process_name(&server.name))}" has applied"</h3>{table} }.into_any())
 }
 
-fn differing_values(peers: &[&NodeView], own: &StoreEntry) -> AnyView {
+fn differing_values_view(peers: &[&NodeView], own: &StoreEntry) -> AnyView {
     let mut values = Vec::new();
     for peer in peers.iter().filter(|peer| peer.status.is_up_or_paused()) {
         let value = peer.kv_entries.iter().find(|entry| entry.key == own.key).and_then(|entry| entry.value.as_deref());
         if value != own.value.as_deref() {
             values.push((
                 if values.is_empty() { "" } else { ", " },
-                styled_markup(styled_name(&peer.name)),
+                markup_view(render_process_name(&peer.name)),
                 format!(" {}", value.unwrap_or("none")),
             ));
         }

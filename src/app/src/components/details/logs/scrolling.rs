@@ -8,7 +8,7 @@ use super::LogTable;
 use crate::components::mounting::after_render;
 use crate::dom::events::{closest, number_attribute, process_id_attribute};
 use crate::dom::page::{find, find_all, focus};
-use crate::forms::log_window::{LogWindow, rendered_rows};
+use crate::forms::log_window::{LogWindow, shown_servers_by_partition};
 
 /// The width of a column, as in `logs.css`.
 pub(super) const COLUMN_PX: u64 = 44;
@@ -16,13 +16,13 @@ const STEP: i32 = COLUMN_PX as i32;
 
 impl LogTable {
     /// Returns `None` once the sheet has closed.
-    fn scroller(self) -> Option<Element> {
+    fn scroll_container(self) -> Option<Element> {
         self.scroller.try_get_untracked().flatten().map(Element::from)
     }
 
     /// Updates the window from the scroll position.
     pub(super) fn sync_window_to_scroll(self) {
-        let Some(scroller) = self.scroller().filter(|scroller| scroller.client_width() > 0) else { return };
+        let Some(scroller) = self.scroll_container().filter(|scroller| scroller.client_width() > 0) else { return };
         let [left, width, total] = [scroller.scroll_left(), scroller.client_width(), scroller.scroll_width()]
             .map(|px| u64::try_from(px).unwrap_or(0));
         let (old, overhang) = (self.window.get_untracked(), total.saturating_sub(width) % COLUMN_PX);
@@ -36,22 +36,24 @@ impl LogTable {
         }
     }
 
-    pub(super) fn stay_at_end(self) {
-        if let Some(scroller) = self.scroller().filter(|_| self.window.get_untracked().first_visible.is_none()) {
+    pub(super) fn keep_scrolled_to_end(self) {
+        if let Some(scroller) = self.scroll_container().filter(|_| self.window.get_untracked().first_visible.is_none())
+        {
             scroller.set_scroll_left(i32::MAX);
         }
     }
 
-    pub(super) fn follow_end(self) {
+    pub(super) fn resume_following_end(self) {
         self.window.write().first_visible = None;
-        if let Some(scroller) = self.scroller() {
+        if let Some(scroller) = self.scroll_container() {
             focus(&scroller);
         }
     }
 
     /// On the table, arrows scroll and Down goes to the entries. On an entry, arrows go to its neighbours.
     pub(super) fn on_key(self, event: &KeyboardEvent) {
-        let Some(scroller) = self.scroller().filter(|_| !event.ctrl_key() && !event.meta_key() && !event.alt_key())
+        let Some(scroller) =
+            self.scroll_container().filter(|_| !event.ctrl_key() && !event.meta_key() && !event.alt_key())
         else {
             return;
         };
@@ -91,7 +93,7 @@ impl LogTable {
 
     fn focus_neighbour(self, scroller: Element, server: ProcessId, index: u64, key: &str) -> Option<()> {
         let (snapshot, selected) = self.lab.with_untracked(|state| (state.snapshot.get(), state.selected_process()));
-        let mut rows = rendered_rows(&snapshot.view, selected).concat();
+        let mut rows = shown_servers_by_partition(&snapshot.view, selected).concat();
         rows.retain(|row| row.log.first_index <= row.log.last_index);
         let row = rows.iter().position(|row| row.id == server)?;
         let (row, index) = match key {

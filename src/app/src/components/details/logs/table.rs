@@ -9,7 +9,7 @@ use sim::ProcessId;
 use super::LogTable;
 use super::scrolling::COLUMN_PX;
 use crate::components::mounting::after_render;
-use crate::forms::log_window::{rendered_columns, rendered_rows};
+use crate::forms::log_window::{rendered_column_range, shown_servers_by_partition};
 use crate::lab::state::LabState;
 use crate::stage::node::epoch_class;
 
@@ -18,23 +18,23 @@ const COLUMNS_MIN: u64 = 8;
 /// How many columns' room the names, the commit indexes and a partly visible column take.
 const MARGIN_COLUMNS: u64 = 3;
 
-pub(super) fn table(logs: LogTable, state: &LabState) -> AnyView {
+pub(super) fn log_table(logs: LogTable, state: &LabState) -> AnyView {
     let (view, window) = (&state.full_snapshot().view, logs.window.get());
     let fewest = COLUMNS_MIN.min(window.visible_columns.saturating_sub(MARGIN_COLUMNS));
     // One more, for the entry that a leader will send next.
     let last = (view.nodes.iter().map(|server| server.log.last_index).max().unwrap_or(0) + 1).max(fewest);
-    let (from, to) = rendered_columns(&window, last);
+    let (from, to) = rendered_column_range(&window, last);
     let padding = if last > fewest { window.padding } else { 0 };
     let spacer = |px: u64| view! { <td class="gap">{(px > 0).then(|| view! { <svg width=px height="1" aria-hidden="true"></svg> })}</td> };
     let mut rows = Vec::new();
-    for partition in rendered_rows(view, state.selected_process()) {
+    for partition in shown_servers_by_partition(view, state.selected_process()) {
         if !rows.is_empty() {
             let cut = view! { <span class="vh">"A cut parts the rows above from those below"</span> };
             rows.push(view! { <tr class="cutrow"><td colspan=to - from + 5>{cut}</td></tr> }.into_any());
         }
-        rows.extend(partition.into_iter().map(|server| row(logs, state, server, from..=to)));
+        rows.extend(partition.into_iter().map(|server| server_log_row(logs, state, server, from..=to)));
     }
-    after_render(move || logs.stay_at_end());
+    after_render(move || logs.keep_scrolled_to_end());
     let is_long = last > COLUMNS_MIN;
     view! {
         <table class="logs" class:is-long=is_long data-columns=last>
@@ -54,11 +54,11 @@ pub(super) fn table(logs: LogTable, state: &LabState) -> AnyView {
     .into_any()
 }
 
-pub(super) fn compacted_range(server: &NodeView) -> String {
+pub(super) fn compacted_range_text(server: &NodeView) -> String {
     format!("1 to {} in a snapshot", server.log.first_index - 1)
 }
 
-fn row(logs: LogTable, state: &LabState, server: &NodeView, columns: RangeInclusive<u64>) -> AnyView {
+fn server_log_row(logs: LogTable, state: &LabState, server: &NodeView, columns: RangeInclusive<u64>) -> AnyView {
     let (snapshot, log, (from, to)) = (state.full_snapshot(), &server.log, columns.into_inner());
     // The snapshot has only the end of a log.
     let is_older = log.cells.first().is_some_and(|cell| cell.index > from.max(log.first_index));
@@ -89,7 +89,7 @@ fn row(logs: LogTable, state: &LabState, server: &NodeView, columns: RangeInclus
         <tr>
             <th class="who" scope="row">{server.name.clone()}</th>
             <td class="gap"></td>
-            {(compacted > 0).then(|| view! { <td class="kept" colspan=compacted><span>{compacted_range(server)}</span></td> })}
+            {(compacted > 0).then(|| view! { <td class="kept" colspan=compacted><span>{compacted_range_text(server)}</span></td> })}
             {cells.collect_view()}
             <td class="gap"></td>
             <td class="com"><i>"commit "</i>{log.commit_index}{spoken.map(|text| view! { <span class="vh">{text}</span> }).collect_view()}</td>

@@ -9,7 +9,7 @@ use web_sys::{Request, Response, Url};
 
 use crate::dom::page::{attribute, find_in_page};
 use crate::lab::state::branch_letter;
-use crate::panels::share_link::share_link;
+use crate::panels::share_link::current_moment_url;
 use crate::stage::handle::LabHandle;
 
 const FRAME_HEIGHT_PX: u32 = 640;
@@ -39,17 +39,17 @@ impl SharedRun {
         let (state, own_origin) = (&handle.state, own_origin());
         let (lab, snapshot) = (state.lab(), state.snapshot.get());
         let is_playground = handle.figure.has_attribute("data-opener");
-        let mut link = share_link(state).replacen(&own_origin, origin, 1);
+        let mut link = current_moment_url(state).replacen(&own_origin, origin, 1);
         if let Some((places, at)) = handle.figure.get_attribute("data-places").zip(link.rfind("&ms=")) {
             link.insert_str(at, &format!("&places={places}"));
         }
         let run = link.split_once('#').and_then(|(_, fragment)| fragment.split_once('&')).map_or("", |(_, run)| run);
-        let published = published_root();
+        let published = published_root_url();
         let lesson = find_in_page("body").and_then(|body| body.get_attribute("data-lesson"));
         let frame = format!(
             "{}embed/{}/{}/{}/{}{theme}#{run}",
-            published.clone().unwrap_or_else(|| site_root().replacen(&own_origin, origin, 1)),
-            root_meta("data-edition"),
+            published.clone().unwrap_or_else(|| site_root_url().replacen(&own_origin, origin, 1)),
+            site_root_attribute("data-edition"),
             lesson.as_deref().unwrap_or(if is_playground { "playground" } else { "home" }),
             lab.id,
             if theme.is_empty() { "" } else { "?theme=" },
@@ -92,7 +92,7 @@ impl SharedRun {
             embed_code: embed_code.0,
             embed_note: embed_note.concat(),
             scenario_toml: state.scenario.with(|scenario| lab_toml(scenario, &heading)),
-            playground_url: (!is_playground).then(|| format!("{}playground/#lab=playground&{run}", site_root())),
+            playground_url: (!is_playground).then(|| format!("{}playground/#lab=playground&{run}", site_root_url())),
             embed_url: frame,
             link,
         }
@@ -103,22 +103,22 @@ fn own_origin() -> String {
     location().origin().unwrap_or_default()
 }
 
-fn root_meta(name: &str) -> String {
+fn site_root_attribute(name: &str) -> String {
     find_in_page("meta[name=site-root]").map(|meta| attribute(&meta, name)).unwrap_or_default()
 }
 
 /// Resolves the site's root against the address of this page.
-fn root_from(page: &str) -> Option<String> {
-    Url::new_with_base(&root_meta("content"), page).ok().map(|root| root.href())
+fn resolve_site_root(page: &str) -> Option<String> {
+    Url::new_with_base(&site_root_attribute("content"), page).ok().map(|root| root.href())
 }
 
-fn site_root() -> String {
-    root_from(&document().url().unwrap_or_default()).unwrap_or_default()
+fn site_root_url() -> String {
+    resolve_site_root(&document().url().unwrap_or_default()).unwrap_or_default()
 }
 
 /// Returns the root at the public address that the site was built for, if it has one.
-fn published_root() -> Option<String> {
-    root_from(&attribute(&find_in_page("link[rel=canonical]")?, "href")).filter(|root| !is_loopback(root))
+fn published_root_url() -> Option<String> {
+    resolve_site_root(&attribute(&find_in_page("link[rel=canonical]")?, "href")).filter(|root| !is_loopback(root))
 }
 
 fn is_loopback(address: &str) -> bool {
@@ -159,7 +159,7 @@ pub(super) fn use_public_origin() -> ArcRwSignal<String> {
 }
 
 async fn fetch_room_origin() -> Option<String> {
-    let request = Request::new_with_str(&format!("{}room?address", site_root())).ok()?;
+    let request = Request::new_with_str(&format!("{}room?address", site_root_url())).ok()?;
     request.headers().set("x-requested-with", "cutset").ok()?;
     let response: Response = JsFuture::from(window().fetch_with_request(&request)).await.ok()?.unchecked_into();
     let body = JsFuture::from(response.json().ok()?).await.ok()?;

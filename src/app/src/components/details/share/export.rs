@@ -54,7 +54,7 @@ pub(super) fn stage_as_svg(handle: &LabHandle, link: &str) -> Option<String> {
     };
     let own_theme = root.get_attribute("data-theme");
     set_theme(Some("light"));
-    let (svg, paper) = (with_inline_styles(&stage), computed_styles(&handle.figure)("--plate"));
+    let (svg, paper) = (clone_with_inline_styles(&stage), computed_style_getter(&handle.figure)("--plate"));
     set_theme(own_theme.as_deref());
     let (svg, bounds) = (svg?, stage.unchecked_ref::<SvgGraphicsElement>().get_b_box().ok()?);
     let [x, y, width, height] = [bounds.x() - 12.0, bounds.y() - 12.0, bounds.width() + 24.0, bounds.height() + 24.0]
@@ -72,14 +72,14 @@ pub(super) fn stage_as_svg(handle: &LabHandle, link: &str) -> Option<String> {
     XmlSerializer::new().ok()?.serialize_to_string(&svg).ok()
 }
 
-fn computed_styles(element: &Element) -> impl Fn(&str) -> String + use<> {
+fn computed_style_getter(element: &Element) -> impl Fn(&str) -> String + use<> {
     let styles = window().get_computed_style(element).ok().flatten();
     move |name| styles.as_ref().and_then(|styles| styles.get_property_value(name).ok()).unwrap_or_default()
 }
 
 /// Clones an element with its computed styles as attributes. Leaves out what is invisible or only serves the page.
-fn with_inline_styles(element: &Element) -> Option<Element> {
-    let (style, tag) = (computed_styles(element), element.tag_name());
+fn clone_with_inline_styles(element: &Element) -> Option<Element> {
+    let (style, tag) = (computed_style_getter(element), element.tag_name());
     let is_clear = |paint: String| paint == "none" || (paint.starts_with("rgba(") && paint.ends_with(", 0)"));
     let is_unpainted = element.first_element_child().is_none()
         && tag != "tspan"
@@ -112,8 +112,9 @@ fn with_inline_styles(element: &Element) -> Option<Element> {
         }
     }
     for child in core::iter::successors(element.first_child(), Node::next_sibling) {
-        let copy =
-            child.dyn_ref().map_or_else(|| child.clone_node().ok(), |child| with_inline_styles(child).map(Node::from));
+        let copy = child
+            .dyn_ref()
+            .map_or_else(|| child.clone_node().ok(), |child| clone_with_inline_styles(child).map(Node::from));
         copy.map(|copy| clone.append_child(&copy));
     }
     (!is_group || clone.first_element_child().is_some()).then_some(clone)

@@ -24,7 +24,7 @@ enum Format {
 
 impl Format {
     /// Returns its button's label, its field's label, and its introduction.
-    const fn texts(self) -> [&'static str; 3] {
+    const fn labels_and_introduction(self) -> [&'static str; 3] {
         match self {
             Self::Link => [
                 "Link",
@@ -84,7 +84,7 @@ fn ShareForm() -> impl IntoView {
         } else {
             text_field.get().map(Element::from)
         };
-        let (copied, opens) = (saving::copy(text, field), format!("It opens at {} ms.", run.get().at_ms));
+        let (copied, opens) = (saving::copy_to_clipboard(text, field), format!("It opens at {} ms.", run.get().at_ms));
         spawn_local(async move {
             let refused = format!(
                 "This browser does not let the page copy. The {} is selected: copy it from there.",
@@ -111,8 +111,10 @@ fn ShareForm() -> impl IntoView {
         Format::Embed => run.get().embed_note,
         Format::LessonBlock => String::new(),
     };
-    let formats =
-        Format::VARIANTS.iter().map(|&each| toggle_button(format, each, each.texts()[0], status)).collect_view();
+    let formats = Format::VARIANTS
+        .iter()
+        .map(|&each| toggle_button(format, each, each.labels_and_introduction()[0], status))
+        .collect_view();
     let themes = THEMES.into_iter().map(|(each, label)| toggle_button(theme, each, label, status)).collect_view();
     let is_not = move |wanted| move || format.get() != wanted;
     view! {
@@ -122,16 +124,16 @@ fn ShareForm() -> impl IntoView {
                 <span class="group-label" aria-hidden="true">"Colours"</span>{themes}
             </span>
         </div>
-        <p>{move || format.get().texts()[2]}</p>
+        <p>{move || format.get().labels_and_introduction()[2]}</p>
         <div class="share-link">
             <div data-part="share" hidden=is_not(Format::Link)>
                 <input class="share-url" type="text" readonly aria-label="Link to this moment" value=move || run.get().link node_ref=link_field/>
                 <p class="share-says">{move || run.get().description}</p>
                 <p class="share-printed">"This moment: "{move || run.get().link}</p>
             </div>
-            <textarea class="share-text" readonly rows="7" spellcheck="false" translate="no" aria-label=move || format.get().texts()[1]
+            <textarea class="share-text" readonly rows="7" spellcheck="false" translate="no" aria-label=move || format.get().labels_and_introduction()[1]
                 hidden=move || format.get() == Format::Link prop:value=text node_ref=text_field></textarea>
-            <button class="btn is-main" type="button" data-share="copy" on:click=move |_| copy(format.get().texts()[1], text())>"Copy"</button>
+            <button class="btn is-main" type="button" data-share="copy" on:click=move |_| copy(format.get().labels_and_introduction()[1], text())>"Copy"</button>
             <button class="btn" type="button" data-share="address" hidden=is_not(Format::Embed)
                 on:click=move |_| copy("Address", run.get().embed_url)>"Copy the address alone"</button>
         </div>

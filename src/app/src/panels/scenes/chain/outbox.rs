@@ -14,11 +14,11 @@ const MESSAGE: f32 = 54.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &DatabaseView) {
     let ([front, .., consumer], Some(queue)) = (&view.instances[..], view.queues.last()) else { return };
-    let (width, height, radius) = (canvas.width, canvas.height, canvas.desk_or_phone(27.0, 22.0));
-    let spare = ((height - canvas.desk_or_phone(250.0, 330.0)) / 4.0).clamp(0.0, 34.0);
-    let (upper, lower) = (46.0 + spare * 0.8, height - canvas.desk_or_phone(52.0, 104.0) - spare * 0.7);
+    let (width, height, radius) = (canvas.width, canvas.height, canvas.desktop_or_phone(27.0, 22.0));
+    let spare = ((height - canvas.desktop_or_phone(250.0, 330.0)) / 4.0).clamp(0.0, 34.0);
+    let (upper, lower) = (46.0 + spare * 0.8, height - canvas.desktop_or_phone(52.0, 104.0) - spare * 0.7);
     let (has_relay, store) =
-        (view.instances.len() == 3, point(width * canvas.desk_or_phone(0.63, 0.53), 2.0 + spare * 0.4));
+        (view.instances.len() == 3, point(width * canvas.desktop_or_phone(0.63, 0.53), 2.0 + spare * 0.4));
     let floor = store.y + spare + if has_relay { 122.0 } else { 104.0 };
     canvas.draw_database(database.id, store, point(width - 1.0, floor));
     draw_tables(canvas, database, view.queues.first().filter(|_| has_relay), store, floor);
@@ -26,15 +26,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
     let shop = point(width * 0.27, upper);
     canvas.draw_service(front.id, shop, radius, "is-plain", "");
     canvas.draw_unplaced_clients(front.id, point(18.0, upper), point(0.0, -30.0), true);
-    canvas.route(
+    canvas.route_link(
         front.id,
         database.id,
-        canvas.edge_facing(front.id, point(width, upper)),
+        canvas.edge_point_facing(front.id, point(width, upper)),
         point(store.x, upper),
         Point::default(),
     );
     let (listing, right) = match (has_relay, canvas.is_narrow) {
-        (true, _) => (point(shop.x - canvas.desk_or_phone(50.0, 70.0), upper + 46.0), store.x),
+        (true, _) => (point(shop.x - canvas.desktop_or_phone(50.0, 70.0), upper + 46.0), store.x),
         (false, false) => (point(shop.x + 12.0, upper + 42.0), store.x),
         (false, true) => (point(shop.x + 14.0, floor + 16.0), width),
     };
@@ -53,7 +53,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
     }
     .map(|share| width * share);
     canvas.draw_pipe(queue.store, point(start.min(end), lower - PIPE), point(start.max(end), lower + PIPE), !has_relay);
-    let name = canvas.name(queue.store);
+    let name = canvas.process_name(queue.store);
     canvas.label("mid name", point(start.midpoint(end), lower + PIPE + 11.0), 100.0, &[name]);
     canvas.draw_service(consumer.id, point(receiver, lower), radius, "is-plain", "");
     canvas.route_straight(queue.store, consumer.id);
@@ -62,15 +62,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
         canvas,
         consumer,
         point(
-            if has_relay { canvas.desk_or_phone(26.0, 16.0) } else { width - canvas.desk_or_phone(26.0, 16.0) },
+            if has_relay { canvas.desktop_or_phone(26.0, 16.0) } else { width - canvas.desktop_or_phone(26.0, 16.0) },
             lower,
         ),
     );
     if let ([_, relay, _], [outbox, _]) = (&view.instances[..], &view.queues[..]) {
-        let at = point(width * canvas.desk_or_phone(0.7, 0.74), lower);
+        let at = point(width * canvas.desktop_or_phone(0.7, 0.74), lower);
         canvas.draw_service(relay.id, at, radius, "is-plain", "");
         canvas.route_straight(relay.id, queue.store);
-        draw_deliveries(canvas, outbox, relay, point(at.x, floor + 1.0));
+        draw_relay_pickup_arrows(canvas, outbox, relay, point(at.x, floor + 1.0));
         let listing =
             if canvas.is_narrow { point(at.x - 30.0, lower + 42.0) } else { point(at.x + radius + 10.0, lower - 22.0) };
         canvas.draw_program_listing(relay, listing, width - listing.x, 4);
@@ -82,8 +82,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
 
 /// Draws the link from a service down to the queue, and whether its message went that way.
 fn draw_publish_link(canvas: &mut Canvas<'_>, front: &Instance, queue: &QueueView, from: Point, to: Point) {
-    canvas.route(front.id, queue.store, from, to, Point::default());
-    let side = if queue.messages.is_empty() { -9.0 } else { beside_link(canvas) };
+    canvas.route_link(front.id, queue.store, from, to, Point::default());
+    let side = if queue.messages.is_empty() { -9.0 } else { arrow_offset_from_link(canvas) };
     let (from, to, label) = (
         point(from.x + side, from.y),
         point(to.x + side, to.y),
@@ -99,7 +99,7 @@ fn draw_publish_link(canvas: &mut Canvas<'_>, front: &Instance, queue: &QueueVie
 }
 
 /// Returns the distance of a single arrow from its link: it lies on the link, unless it might hide a cut.
-fn beside_link(canvas: &Canvas<'_>) -> f32 {
+fn arrow_offset_from_link(canvas: &Canvas<'_>) -> f32 {
     if canvas.view.links.iter().any(LinkView::is_cut) { -9.0 } else { 0.0 }
 }
 
@@ -118,8 +118,9 @@ fn draw_flow_arrows(canvas: &mut Canvas<'_>, view: &ServicesView, queue: &QueueV
             callee if callee == queue.store => queue.messages.len(),
             _ => usize::from(has_written),
         };
-        for (hue, side) in
-            [("t1", if count == 1 { beside_link(canvas) } else { -9.0 }), ("t2", 9.0)].into_iter().take(count)
+        for (hue, side) in [("t1", if count == 1 { arrow_offset_from_link(canvas) } else { -9.0 }), ("t2", 9.0)]
+            .into_iter()
+            .take(count)
         {
             canvas.arrow(hue, point(route.from.x, route.from.y + side), point(route.to.x, route.to.y + side));
         }
@@ -134,8 +135,8 @@ fn draw_tables(
     corner: Point,
     floor: f32,
 ) {
-    let (left, right) = (corner.x + canvas.desk_or_phone(14.0, 7.0), canvas.width - 6.0);
-    let (x, top) = (left + canvas.desk_or_phone(56.0, 47.0) + MESSAGE / 2.0, corner.y + 34.0);
+    let (left, right) = (corner.x + canvas.desktop_or_phone(14.0, 7.0), canvas.width - 6.0);
+    let (x, top) = (left + canvas.desktop_or_phone(56.0, 47.0) + MESSAGE / 2.0, corner.y + 34.0);
     let (beside, pitch) = (x + MESSAGE / 2.0 + 8.0, (floor - top - 28.0) / 2.0);
     let [first, second] = [0.5, 1.5].map(|nth| top + pitch * nth);
     if let Some(row) = database.rows.first() {
@@ -193,9 +194,9 @@ fn draw_tables(
 }
 
 /// Draws an arrow for each time that the latest outbox row went to the relay.
-fn draw_deliveries(canvas: &mut Canvas<'_>, outbox: &QueueView, relay: &Instance, from: Point) {
-    let to = canvas.edge_facing(relay.id, from);
-    canvas.route(outbox.store, relay.id, from, to, Point::default());
+fn draw_relay_pickup_arrows(canvas: &mut Canvas<'_>, outbox: &QueueView, relay: &Instance, from: Point) {
+    let to = canvas.edge_point_facing(relay.id, from);
+    canvas.route_link(outbox.store, relay.id, from, to, Point::default());
     let (count, y) = (outbox.messages.last().map_or(0, |message| message.deliveries), from.y.midpoint(to.y));
     if count > 0 {
         canvas.arrow("t1", point(from.x - 11.0, from.y), point(to.x - 11.0, to.y + 2.0));
@@ -244,7 +245,7 @@ fn draw_queued_messages(canvas: &mut Canvas<'_>, queue: &QueueView, at: Point) {
 fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
     let is_wrong = canvas.state.with_run(|run| run.summary().figures.iter().any(|figure| figure.indicates_error));
     let shown = &consumer.effects[consumer.effects.len().saturating_sub(2)..];
-    let scale = canvas.desk_or_phone(1.6, 1.3);
+    let scale = canvas.desktop_or_phone(1.6, 1.3);
     for (nth, effect) in shown.iter().enumerate() {
         let class = match (effect.is_skipped, effect.is_repeat || (is_wrong && shown.len() == 1)) {
             (true, _) => "t0 absent",
@@ -252,8 +253,8 @@ fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
             _ => "is-plain",
         };
         let at = point(at.x, at.y + 24.0 * scale * (nth as f32 - (shown.len() - 1) as f32 / 2.0));
-        canvas.message_marker(class, at, scale);
-        let from = canvas.edge_facing(consumer.id, at);
+        canvas.draw_parcel(class, at, scale);
+        let from = canvas.edge_point_facing(consumer.id, at);
         if from.distance(at) >= 38.0 && !effect.is_skipped {
             canvas.arrow(
                 epoch_class(1 + u64::from(effect.is_repeat)),
@@ -270,7 +271,7 @@ fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
         _ => return,
     };
     if shown.is_empty() {
-        canvas.message_marker("is-fault absent", at, scale);
+        canvas.draw_parcel("is-fault absent", at, scale);
     }
     let (x, side) = if at.x < canvas.width / 2.0 { (0.0, "") } else { (canvas.width, " end") };
     canvas.text(

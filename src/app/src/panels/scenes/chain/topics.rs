@@ -3,7 +3,7 @@
 use model::view::scene::{Instance, QueueView, QueuedMessage, ServicesView};
 
 use crate::panels::scenes::canvas::{CELL, Canvas, Fill};
-use crate::panels::scenes::program::{version_hue, version_of};
+use crate::panels::scenes::program::{version_hue, version_hue_and_name};
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// Half the height of a pipe.
@@ -14,23 +14,25 @@ const FIELDS_MAX: usize = 2;
 
 /// Draws a producer and a consumer with one topic between them, and the script that deploys them.
 pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends: [&Instance; 2], topic: &QueueView) {
-    let (width, radius) = (canvas.width, canvas.desk_or_phone(29.0, 25.0));
+    let (width, radius) = (canvas.width, canvas.desktop_or_phone(29.0, 25.0));
     let spare = ((canvas.height - 250.0) / 4.0).clamp(0.0, 40.0);
     let (top, y) = (18.0 + spare * 0.5, 140.0 + spare * 2.4);
     let [producer, consumer] = ends;
     let places = [radius + 2.0, width - canvas.ring_half_width(consumer.id, radius) - 2.0];
     for (instance, x) in ends.into_iter().zip(places) {
-        let (hue, version) = version_of(instance);
+        let (hue, version) = version_hue_and_name(instance);
         canvas.draw_service(instance.id, point(x, y), radius, &[hue, " is-versioned"].concat(), version);
     }
-    let (left, right) =
-        (places[0] + radius + canvas.desk_or_phone(26.0, 14.0), places[1] - radius - canvas.desk_or_phone(30.0, 18.0));
+    let (left, right) = (
+        places[0] + radius + canvas.desktop_or_phone(26.0, 14.0),
+        places[1] - radius - canvas.desktop_or_phone(30.0, 18.0),
+    );
     canvas.draw_pipe(topic.store, point(left, y - PIPE), point(right, y + PIPE), true);
     canvas.route_straight(producer.id, topic.store);
     canvas.route_straight(topic.store, consumer.id);
     canvas.draw_unplaced_clients(producer.id, point(places[0], y + 62.0 + spare * 0.5), point(30.0, 0.0), true);
     let waiting: Vec<&QueuedMessage> = topic.messages.iter().filter(|message| message.removed_at.is_none()).collect();
-    let name = canvas.name(topic.store);
+    let name = canvas.process_name(topic.store);
     canvas.label("name", point(left + 4.0, y - PIPE - 11.0), 70.0, &[name]);
     let head = draw_backlog(canvas, &waiting, left + 8.0, point(right - 18.0, y));
     if let Some(stuck) = waiting.first().filter(|message| message.failures > 0) {
@@ -43,7 +45,7 @@ pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends:
         canvas.label("strong is-fault end", point(right, y - PIPE - 11.0), right - left - 54.0, &wordings);
     }
     if let Some(message) = waiting.first().copied().or(topic.messages.last()) {
-        compare_fields(
+        draw_field_comparison(
             canvas,
             message,
             consumer,
@@ -52,31 +54,36 @@ pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends:
         );
     }
     let Some(deployer) = &view.deployer else { return };
-    let at = point(width * canvas.desk_or_phone(0.42, 0.34), top);
+    let at = point(width * canvas.desktop_or_phone(0.42, 0.34), top);
     canvas.draw_service(deployer.id, at, 17.0, "is-plain", "");
     canvas.draw_unplaced_clients(
         deployer.id,
-        point(at.x - canvas.desk_or_phone(76.0, 62.0), top),
+        point(at.x - canvas.desktop_or_phone(76.0, 62.0), top),
         point(-30.0, 0.0),
         false,
     );
-    let start = at.x + canvas.body(deployer.id).half_size.x + 10.0;
+    let start = at.x + canvas.process_area(deployer.id).half_size.x + 10.0;
     canvas.draw_program_listing(deployer, point(start, top - 8.0), width - start, 2);
     for (instance, side) in ends.into_iter().zip([1.0, -1.0]) {
-        let ProcessArea { at: ring, half_size: half } = canvas.body(instance.id);
+        let ProcessArea { at: ring, half_size: half } = canvas.process_area(instance.id);
         let from = point(at.x - side * 6.0, top + 19.0);
         canvas.route_with_bend(
             deployer.id,
             instance.id,
             [from, point(ring.x, from.y), point(ring.x, ring.y - half.y - 3.0)],
         );
-        draw_version_history(canvas, instance, point(ring.x + side * canvas.desk_or_phone(44.0, 30.0), y - 58.0), side);
+        draw_version_history(
+            canvas,
+            instance,
+            point(ring.x + side * canvas.desktop_or_phone(44.0, 30.0), y - 58.0),
+            side,
+        );
     }
 }
 
 /// Draws the messages that wait, with the oldest at the pipe's mouth. Returns that one's place.
 fn draw_backlog(canvas: &mut Canvas<'_>, waiting: &[&QueuedMessage], left: f32, mouth: Point) -> Option<Point> {
-    let pitch = canvas.desk_or_phone(23.0, 21.0);
+    let pitch = canvas.desktop_or_phone(23.0, 21.0);
     let slots = ((mouth.x - left) / pitch) as usize;
     // The others make room for the outline of a message that is stuck.
     let gap = if waiting.first().is_some_and(|message| message.failures > 0) { 4.0 } else { 0.0 };
@@ -98,7 +105,7 @@ fn draw_backlog(canvas: &mut Canvas<'_>, waiting: &[&QueuedMessage], left: f32, 
         canvas.text("mid faint", point(left.midpoint(mouth.x), mouth.y), "empty");
     }
     if waiting.first()?.failures > 0 {
-        canvas.harm_badge(place(0), pitch - 3.0);
+        canvas.draw_harm_outline(place(0), pitch - 3.0);
     }
     Some(place(0))
 }
@@ -106,11 +113,11 @@ fn draw_backlog(canvas: &mut Canvas<'_>, waiting: &[&QueuedMessage], left: f32, 
 /// Draws the versions that an instance has run, from `at` towards the middle.
 fn draw_version_history(canvas: &mut Canvas<'_>, instance: &Instance, at: Point, side: f32) {
     let (shown, pitch) =
-        (&instance.versions[instance.versions.len().saturating_sub(3)..], canvas.desk_or_phone(46.0, 38.0));
+        (&instance.versions[instance.versions.len().saturating_sub(3)..], canvas.desktop_or_phone(46.0, 38.0));
     let width = pitch - 10.0;
     let left = if side > 0.0 { at.x } else { at.x - pitch * shown.len() as f32 + 10.0 };
     if at.y > 112.0 && !shown.is_empty() {
-        let words = format!("{} has run", canvas.name(instance.id));
+        let words = format!("{} has run", canvas.process_name(instance.id));
         canvas.label(if side > 0.0 { "muted" } else { "muted end" }, point(at.x, at.y - 19.0), 110.0, &[words]);
     }
     for (nth, (version, name)) in (0_u8..).zip(shown) {
@@ -124,14 +131,15 @@ fn draw_version_history(canvas: &mut Canvas<'_>, instance: &Instance, at: Point,
 }
 
 /// Opens a message under the pipe, and sets each field beside the same one of its consumer.
-fn compare_fields(
+fn draw_field_comparison(
     canvas: &mut Canvas<'_>,
     message: &QueuedMessage,
     consumer: &Instance,
     from: Option<Point>,
     at: Point,
 ) {
-    let (x, known) = (at.x - canvas.desk_or_phone(112.0, 96.0), consumer.known_fields.as_deref().unwrap_or_default());
+    let (x, known) =
+        (at.x - canvas.desktop_or_phone(112.0, 96.0), consumer.known_fields.as_deref().unwrap_or_default());
     if let Some(from) = from {
         canvas.line("axis", point(from.x, from.y + CELL / 2.0 + 3.0), point(x + 16.0, at.y - 9.0));
     }
@@ -141,7 +149,7 @@ fn compare_fields(
         let (y, is_known) = (at.y + (CELL + 3.0) * f32::from(nth) - 2.0, known.contains(field));
         canvas.cell(version_hue(message.version), Fill::Solid, point(x, y), FIELD, field);
         let (hue, fill, text) = match is_known {
-            true => (version_of(consumer).0, Fill::Solid, field.as_str()),
+            true => (version_hue_and_name(consumer).0, Fill::Solid, field.as_str()),
             false if message.failures > 0 => ("is-fault", Fill::Dashed, ""),
             false => ("t0", Fill::Dashed, ""),
         };
@@ -164,19 +172,19 @@ pub(super) fn draw_two_topics(
     [producer, middle, consumer]: [&Instance; 3],
     topics: [&QueueView; 2],
 ) {
-    let (width, height, radius) = (canvas.width, canvas.height, canvas.desk_or_phone(28.0, 23.0));
+    let (width, height, radius) = (canvas.width, canvas.height, canvas.desktop_or_phone(28.0, 23.0));
     let reach = (height * 0.25).min(96.0);
     let (centre, store) = (height / 2.0 - 8.0, topics[0].store);
     let (x, left, right) =
-        (width * canvas.desk_or_phone(0.21, 0.27), width * canvas.desk_or_phone(0.33, 0.38), width * 0.8);
+        (width * canvas.desktop_or_phone(0.21, 0.27), width * canvas.desktop_or_phone(0.33, 0.38), width * 0.8);
     let turn =
-        point(width - canvas.ring_half_width(middle.id, radius).max(canvas.desk_or_phone(38.0, 32.0)) - 1.0, centre);
+        point(width - canvas.ring_half_width(middle.id, radius).max(canvas.desktop_or_phone(38.0, 32.0)) - 1.0, centre);
     for (instance, at) in [(producer, point(x, centre - reach)), (middle, turn), (consumer, point(x, centre + reach))] {
         canvas.draw_service(instance.id, at, radius, "is-plain", "");
     }
     canvas.draw_unplaced_clients(
         producer.id,
-        point(canvas.desk_or_phone(32.0, 24.0), centre - reach),
+        point(canvas.desktop_or_phone(32.0, 24.0), centre - reach),
         point(0.0, -30.0),
         true,
     );
@@ -189,14 +197,17 @@ pub(super) fn draw_two_topics(
             [point(right + 2.0, y), point(turn.x, y), point(turn.x, centre + side * (radius + 3.0))],
         );
         if is_first {
-            canvas.route(producer.id, store, canvas.edge_facing(producer.id, near), near, Point::default());
+            canvas.route_link(producer.id, store, canvas.edge_point_facing(producer.id, near), near, Point::default());
             canvas.route_with_bend(store, middle.id, far);
         } else {
             canvas.route_with_bend(middle.id, store, [far[2], far[1], far[0]]);
-            canvas.route(store, consumer.id, near, canvas.edge_facing(consumer.id, near), Point::default());
+            canvas.route_link(store, consumer.id, near, canvas.edge_point_facing(consumer.id, near), Point::default());
         }
-        let title =
-            format!("{} for {}", canvas.name(store), canvas.name(if is_first { middle.id } else { consumer.id }));
+        let title = format!(
+            "{} for {}",
+            canvas.process_name(store),
+            canvas.process_name(if is_first { middle.id } else { consumer.id })
+        );
         canvas.label("mid name", point(left.midpoint(right), y - PIPE - 13.0), right - left, &[title]);
         let is_passed_on = topic.messages.last().is_some_and(|last| {
             last.removed_at.is_some() || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
@@ -212,7 +223,7 @@ pub(super) fn draw_two_topics(
         half_size: point((right - left) / 2.0, reach + PIPE + 2.0),
     };
     if let Some(fields) = &middle.known_fields {
-        let end = point(turn.x - canvas.body(middle.id).half_size.x - 8.0, centre - 8.0);
+        let end = point(turn.x - canvas.process_area(middle.id).half_size.x - 8.0, centre - 8.0);
         canvas.label("muted end", end, end.x - left, &[format!("knows only: {}", fields.join(", "))]);
     }
     let known = consumer.known_fields.iter().flatten();
@@ -228,13 +239,13 @@ pub(super) fn draw_two_topics(
     let last = topics[1].messages.last();
     let dropped = sent.zip(last).and_then(|(sent, last)| sent.fields.iter().find(|field| !last.fields.contains(field)));
     if let Some(field) = dropped {
-        let at = point(turn.x - canvas.body(middle.id).half_size.x - FIELD / 2.0 - 26.0, centre + 22.0);
-        canvas.arrow("is-fault", canvas.edge_facing(middle.id, at), point(at.x + FIELD / 2.0 + 5.0, at.y - 4.0));
+        let at = point(turn.x - canvas.process_area(middle.id).half_size.x - FIELD / 2.0 - 26.0, centre + 22.0);
+        canvas.arrow("is-fault", canvas.edge_point_facing(middle.id, at), point(at.x + FIELD / 2.0 + 5.0, at.y - 4.0));
         canvas.cell(version_hue(1), Fill::Solid, at, FIELD, field);
-        canvas.harm_badge(at, FIELD);
+        canvas.draw_harm_outline(at, FIELD);
         canvas.text("strong is-fault end", point(at.x - FIELD / 2.0 - 8.0, at.y), "dropped");
     }
-    draw_parcels(canvas, consumer, point(canvas.desk_or_phone(20.0, 14.0), centre + reach));
+    draw_parcels(canvas, consumer, point(canvas.desktop_or_phone(20.0, 14.0), centre + reach));
 }
 
 /// Draws a message with its fields, and the place of each that the first topic's messages have and it lacks.
@@ -246,7 +257,7 @@ fn draw_message_fields(
     at: Point,
 ) {
     let Some((message, sent)) = message.zip(sent) else { return canvas.text("mid faint", at, "empty") };
-    let (width, fields) = (canvas.desk_or_phone(FIELD, 34.0), &sent.fields[..sent.fields.len().min(FIELDS_MAX)]);
+    let (width, fields) = (canvas.desktop_or_phone(FIELD, 34.0), &sent.fields[..sent.fields.len().min(FIELDS_MAX)]);
     let left = at.x - (width + 4.0) * fields.len() as f32 / 2.0 + 25.0;
     canvas.text("muted end", point(left - 3.0, at.y), &format!("order {}", message.order));
     for (nth, field) in (0_u8..).zip(fields) {
@@ -269,10 +280,10 @@ fn draw_message_fields(
 fn draw_parcels(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
     let Some(first) = consumer.effects.first() else { return };
     let parcels: Vec<_> = consumer.effects.iter().filter(|effect| effect.item == first.item).collect();
-    let pitch = canvas.desk_or_phone(36.0, 28.0);
+    let pitch = canvas.desktop_or_phone(36.0, 28.0);
     for (nth, parcel) in (0_u8..).zip(&parcels[parcels.len().saturating_sub(4)..]) {
         let at = point(at.x + pitch * f32::from(nth % 2), at.y + pitch * (f32::from(nth / 2) - 0.5));
-        canvas.message_marker("is-plain", at, pitch / 28.0);
+        canvas.draw_parcel("is-plain", at, pitch / 28.0);
         if consumer.effects.iter().any(|other| other.order == parcel.order && other.item != first.item) {
             canvas.symbol("solid t2", point(at.x, at.y - pitch * 0.3), "M0 0-9-6V5ZM0 0 9-6V5Z");
         }

@@ -10,7 +10,7 @@ use model::view::scene::{CommitLane, CommitLayout, CommitView};
 use super::canvas::Canvas;
 use super::machines::REPLICA;
 use crate::dom::number::Coord;
-use crate::stage::message::message_shape;
+use crate::stage::message::draw_message_shape;
 use crate::stage::scene::{Point, Route, point};
 
 /// The height of the machines' centres.
@@ -32,7 +32,7 @@ struct Lanes {
 }
 
 impl Lanes {
-    fn x(self, lane: CommitLane) -> f32 {
+    fn lane_x(self, lane: CommitLane) -> f32 {
         match lane {
             CommitLane::Left => self.middle - self.spread,
             CommitLane::Middle => self.middle,
@@ -47,32 +47,32 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &CommitView) {
         CommitLayout::Sequence(_) => (middle - 168.0).max(middle * 0.52).min(190.0),
         CommitLayout::Table(_) => middle * 0.67,
     };
-    let lanes = Lanes { middle, spread, top: LANES_TOP + if is_stacked(view) { 18.0 } else { 0.0 } };
+    let lanes = Lanes { middle, spread, top: LANES_TOP + if has_stacked_coordinators(view) { 18.0 } else { 0.0 } };
     draw_machines(canvas, view, lanes);
     match &view.layout {
         CommitLayout::Sequence(sequence) => sequence::draw(canvas, sequence, lanes),
         CommitLayout::Table(rows) => table::draw(canvas, rows, lanes),
     }
     for (shape, words) in [(MessageShape::Request, "request"), (MessageShape::Reply, "vote or decision")] {
-        canvas.add_to_key(html! { g transform="scale(.7)" { (message_shape(&shape, 0.0, true)) } }, words);
+        canvas.add_to_key(html! { g transform="scale(.7)" { (draw_message_shape(&shape, 0.0, true)) } }, words);
     }
 }
 
 /// Returns whether there are two separate coordinators, with room for one above the other.
-fn is_stacked(view: &CommitView) -> bool {
+fn has_stacked_coordinators(view: &CommitView) -> bool {
     !view.is_replicated && view.coordinators.len() == 2 && matches!(view.layout, CommitLayout::Table(_))
 }
 
 fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
-    let y = MACHINES_Y + if is_stacked(view) { 10.0 } else { 0.0 };
+    let y = MACHINES_Y + if has_stacked_coordinators(view) { 10.0 } else { 0.0 };
     for (id, lane) in view.databases.into_iter().zip([CommitLane::Left, CommitLane::Right]) {
-        let (x, half) = (lanes.x(lane), canvas.ring_half_width(id, 20.0).min(lanes.spread * 0.3));
+        let (x, half) = (lanes.lane_x(lane), canvas.ring_half_width(id, 20.0).min(lanes.spread * 0.3));
         canvas.draw_database(id, point(x - half, y - 17.0), point(x + half, y + 17.0));
     }
-    if is_stacked(view) {
-        draw_stack(canvas, view, point(lanes.middle, y));
+    if has_stacked_coordinators(view) {
+        draw_stacked_coordinators(canvas, view, point(lanes.middle, y));
     } else {
-        draw_row(canvas, view, lanes);
+        draw_coordinator_row(canvas, view, lanes);
     }
     let titles: &[&str] = match (view.is_replicated, view.coordinators.len()) {
         (true, _) => &["coordinator, replicated by Raft", "replicated coordinator"],
@@ -80,15 +80,15 @@ fn draw_machines(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
         (false, _) => &["coordinators"],
     };
     if view.has_peer_link {
-        let [from, to] = [CommitLane::Left, CommitLane::Right].map(|lane| point(lanes.x(lane), y - 19.0));
-        canvas.route(view.databases[0], view.databases[1], from, to, point(0.0, 4.0 - from.y));
+        let [from, to] = [CommitLane::Left, CommitLane::Right].map(|lane| point(lanes.lane_x(lane), y - 19.0));
+        canvas.route_link(view.databases[0], view.databases[1], from, to, point(0.0, 4.0 - from.y));
     } else {
         canvas.label("mid muted", point(lanes.middle, 7.0), 2.0 * lanes.spread, titles);
     }
 }
 
 /// Draws two coordinators one above the other, each with its own links to the databases.
-fn draw_stack(canvas: &mut Canvas<'_>, view: &CommitView, middle: Point) {
+fn draw_stacked_coordinators(canvas: &mut Canvas<'_>, view: &CommitView, middle: Point) {
     for (&id, side) in view.coordinators.iter().zip([-0.5, 0.5]) {
         canvas.draw_named_ring(
             id,
@@ -103,13 +103,13 @@ fn draw_stack(canvas: &mut Canvas<'_>, view: &CommitView, middle: Point) {
 }
 
 /// Draws the coordinators side by side, with one link to each database for all of them.
-fn draw_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
+fn draw_coordinator_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
     let count = view.coordinators.len() as f32;
     let step = (lanes.spread * 1.1 / count).clamp(2.0 * REPLICA + 2.0, 40.0);
     if view.is_replicated {
         // The replicas act as one, with one lifeline.
         let half = point(step * (count - 1.0) / 2.0 + REPLICA + 5.0, REPLICA + 5.0);
-        canvas.add(&html! {
+        canvas.add_markup(&html! {
             rect.tinted.t1 x=(Coord(lanes.middle - half.x)) y=(Coord(MACHINES_Y + 2.0 - half.y)) width=(Coord(2.0 * half.x)) height=(Coord(2.0 * half.y)) rx=(Coord(half.y)) {}
         });
         canvas.add_to_key(html! { circle.machine-outline.is-plain.is-leading r="6" {} }, "leader");
@@ -125,8 +125,8 @@ fn draw_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
     let ends = [view.coordinators[0], view.coordinators[view.coordinators.len() - 1]];
     for (database, nearest) in view.databases.into_iter().zip(ends) {
         let (from, to) = (
-            canvas.edge_facing(nearest, canvas.body(database).at),
-            canvas.edge_facing(database, canvas.body(nearest).at),
+            canvas.edge_point_facing(nearest, canvas.process_area(database).at),
+            canvas.edge_point_facing(database, canvas.process_area(nearest).at),
         );
         let route =
             Route { caller: database, callees: view.coordinators.clone(), from: to, to: from, bend: Point::default() };

@@ -22,12 +22,12 @@ struct Rows {
 }
 
 impl Rows {
-    fn y(self, row: usize) -> f32 {
+    fn row_y(self, row: usize) -> f32 {
         if row < self.first { LANES_TOP } else { LANES_TOP + 12.0 + self.height * (row - self.first) as f32 }
     }
 
-    fn extent(self, span: CommitSpan) -> (f32, f32) {
-        (self.y(span.from), span.to.map_or(self.now, |row| self.y(row)))
+    fn span_y_range(self, span: CommitSpan) -> (f32, f32) {
+        (self.row_y(span.from), span.to.map_or(self.now, |row| self.row_y(row)))
     }
 }
 
@@ -36,19 +36,19 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
     let room = bottom - LANES_TOP - 20.0;
     let height = (room / (sequence.row_count.max(6) - 1) as f32).clamp(ROW.0, ROW.1);
     let rows = Rows { first: sequence.row_count.saturating_sub((room / height + 1.01) as usize), height, now: bottom };
-    let rows = Rows { now: (rows.y(sequence.row_count.saturating_sub(1)) + height * 0.6).min(bottom), ..rows };
+    let rows = Rows { now: (rows.row_y(sequence.row_count.saturating_sub(1)) + height * 0.6).min(bottom), ..rows };
     draw_balances(canvas, sequence, lanes);
     for lane in [CommitLane::Left, CommitLane::Middle, CommitLane::Right] {
-        canvas.line("lifeline", point(lanes.x(lane), LANES_TOP - 3.0), point(lanes.x(lane), bottom));
+        canvas.line("lifeline", point(lanes.lane_x(lane), LANES_TOP - 3.0), point(lanes.lane_x(lane), bottom));
     }
     for &lock in &sequence.locks {
-        let (x, (top, end)) = (lanes.x(lock.lane), rows.extent(lock));
+        let (x, (top, end)) = (lanes.lane_x(lock.lane), rows.span_y_range(lock));
         canvas.rect("tinted t1", point(x - BAR, top), point(x + BAR, end));
         canvas.rect("strand t1", point(x - BAR, top), point(x + BAR, end));
         draw_padlocks(canvas, sequence, lock, x, rows);
     }
     for &outage in &sequence.outages {
-        let (x, (top, end)) = (lanes.x(outage.lane), rows.extent(outage));
+        let (x, (top, end)) = (lanes.lane_x(outage.lane), rows.span_y_range(outage));
         if outage.lane == CommitLane::Middle {
             canvas.rect("backdrop", point(x - 2.0, top), point(x + 2.0, end));
             canvas.line("lifeline is-down", point(x, top), point(x, end));
@@ -71,9 +71,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
 /// Draws a padlock on each stretch of a lock's bar that has room for one, clear of the crosses of its database's crashes.
 fn draw_padlocks(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lock: CommitSpan, x: f32, rows: Rows) {
     const CROSS: f32 = 5.0;
-    let (start, end) = rows.extent(lock);
+    let (start, end) = rows.span_y_range(lock);
     let crashes = sequence.outages.iter().filter(|outage| outage.lane == lock.lane && outage.from >= rows.first);
-    let crosses = crashes.map(|outage| rows.y(outage.from)).filter(|y| (start..=end).contains(y));
+    let crosses = crashes.map(|outage| rows.row_y(outage.from)).filter(|y| (start..=end).contains(y));
     let mut top = start;
     for cross in crosses.chain([end + CROSS]) {
         let bottom = cross - CROSS;
@@ -86,8 +86,8 @@ fn draw_padlocks(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lock: Commi
 
 /// Writes each account's balance on the outer side of its database.
 fn draw_balances(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: Lanes) {
-    let gap = canvas.desk_or_phone(44.0, 34.0);
-    let places = [(lanes.x(CommitLane::Left) - gap, "end "), (lanes.x(CommitLane::Right) + gap, "")];
+    let gap = canvas.desktop_or_phone(44.0, 34.0);
+    let places = [(lanes.lane_x(CommitLane::Left) - gap, "end "), (lanes.lane_x(CommitLane::Right) + gap, "")];
     for (account, (x, anchor)) in sequence.accounts.iter().zip(places) {
         canvas.text(&[anchor, "muted"].concat(), point(x, MACHINES_Y - 11.0), account.name);
         canvas.text(&[anchor, "name is-large"].concat(), point(x, MACHINES_Y + 8.0), &format!("€{}", account.balance));
@@ -95,14 +95,17 @@ fn draw_balances(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: Lane
 }
 
 fn draw_arrow(canvas: &mut Canvas<'_>, sequence: &CommitSequence, arrow: &CommitArrow, lanes: Lanes, rows: Rows) {
-    let side = (lanes.x(arrow.to.0) - lanes.x(arrow.from.0)).signum();
+    let side = (lanes.lane_x(arrow.to.0) - lanes.lane_x(arrow.from.0)).signum();
     let clearance = |lane| if lane == CommitLane::Middle { 4.0 } else { BAR + 2.0 };
     // It passes below the coordinator's words when it leaves, and above them when it arrives.
     let has_words =
         |(lane, row)| lane == CommitLane::Middle && sequence.steps.iter().any(|it| (it.lane, it.row) == (lane, row));
     let shift = |end| if has_words(end) { (rows.height / 3.0).min(9.0) } else { 0.0 };
-    let from = point(lanes.x(arrow.from.0) + side * clearance(arrow.from.0), rows.y(arrow.from.1) + shift(arrow.from));
-    let to = point(lanes.x(arrow.to.0) - side * clearance(arrow.to.0), rows.y(arrow.to.1) - shift(arrow.to));
+    let from = point(
+        lanes.lane_x(arrow.from.0) + side * clearance(arrow.from.0),
+        rows.row_y(arrow.from.1) + shift(arrow.from),
+    );
+    let to = point(lanes.lane_x(arrow.to.0) - side * clearance(arrow.to.0), rows.row_y(arrow.to.1) - shift(arrow.to));
     if arrow.is_lost {
         let end = from.lerp(to, 0.7);
         canvas.line("strand absent t0", from, end);
@@ -117,7 +120,7 @@ fn draw_arrow(canvas: &mut Canvas<'_>, sequence: &CommitSequence, arrow: &Commit
     let least_height = if has_words(arrow.to) { 32.0 } else { 24.0 };
     if rows.height >= least_height && arrow.to.1 == arrow.from.1 + 1 && is_alone {
         let x = from.x.midpoint(to.x);
-        canvas.text("mid halo muted", point(x, rows.y(arrow.from.1).midpoint(rows.y(arrow.to.1))), arrow.text);
+        canvas.text("mid halo muted", point(x, rows.row_y(arrow.from.1).midpoint(rows.row_y(arrow.to.1))), arrow.text);
     } else if rows.height >= 24.0 && is_alone && matches!(arrow.text, "commit" | "abort") {
         // A decision that is long on its way is named near its end, clear of the coordinator's words.
         canvas.text("mid halo muted", from.lerp(to, 0.68), arrow.text);
@@ -131,7 +134,7 @@ fn draw_step(canvas: &mut Canvas<'_>, step: &CommitStep, lanes: Lanes, rows: Row
         Tone::Warning => "strong",
         Tone::Fault => "strong is-fault",
     };
-    let (x, y, outside) = (lanes.x(step.lane), rows.y(step.row), lanes.middle - lanes.spread - BAR - 6.0);
+    let (x, y, outside) = (lanes.lane_x(step.lane), rows.row_y(step.row), lanes.middle - lanes.spread - BAR - 6.0);
     let (anchor, x, room) = match step.lane {
         CommitLane::Left => ("end ", x - BAR - 6.0, outside),
         CommitLane::Middle => ("mid halo ", x, 2.0 * (lanes.spread - BAR) - 6.0),

@@ -16,9 +16,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
         let (top, y) = (lanes.top + height * nth as f32, lanes.top + height * (nth as f32 + 0.5));
         canvas.line("guide", point(0.0, top + 1.0), point(canvas.width, top + 1.0));
         for ((account, outcome), lane) in row.sides.iter().zip([CommitLane::Left, CommitLane::Right]) {
-            draw_side(canvas, account, *outcome, point(lanes.x(lane), y));
+            draw_account_outcome(canvas, account, *outcome, point(lanes.lane_x(lane), y));
         }
-        let (name, room) = (canvas.name(row.coordinator), 2.0 * lanes.spread - canvas.desk_or_phone(130.0, 112.0));
+        let (name, room) =
+            (canvas.process_name(row.coordinator), 2.0 * lanes.spread - canvas.desktop_or_phone(130.0, 112.0));
         let record = row.decision.map_or("no record", |commits| if commits { "commit" } else { "abort" });
         let class = if row.decision.is_some() { "mid strong" } else { "mid muted" };
         canvas.label(
@@ -31,7 +32,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
         if !row.harm.is_empty() {
             canvas.label("mid strong is-fault", at, room, &row.harm);
         } else if row.sides.iter().any(|(_, outcome)| *outcome == LocalOutcome::InDoubt) {
-            let state = match canvas.status(row.coordinator) {
+            let state = match canvas.server_status(row.coordinator) {
                 Status::Down => "is gone",
                 Status::Paused => "is only paused",
                 Status::Up => "is still alive",
@@ -41,14 +42,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
     }
 }
 
-fn draw_side(canvas: &mut Canvas<'_>, account: &AccountState, outcome: LocalOutcome, at: Point) {
+fn draw_account_outcome(canvas: &mut Canvas<'_>, account: &AccountState, outcome: LocalOutcome, at: Point) {
     let (hue, fill, text) = match outcome {
         LocalOutcome::Unknown => ("t0", Fill::Dashed, "never asked"),
         LocalOutcome::InDoubt => ("t2", Fill::Hollow, "in doubt"),
         LocalOutcome::Committed => ("t1", Fill::Solid, "committed"),
         LocalOutcome::RolledBack => ("t0", Fill::Tinted, "rolled back"),
     };
-    let width = canvas.desk_or_phone(92.0, 78.0);
+    let width = canvas.desktop_or_phone(92.0, 78.0);
     canvas.text("mid strong", point(at.x, at.y - 10.0), &format!("{} €{}", account.name, account.balance));
     canvas.cell(hue, fill, point(at.x, at.y + 9.0), width, text);
     if outcome == LocalOutcome::InDoubt {

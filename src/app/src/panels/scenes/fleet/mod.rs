@@ -8,7 +8,7 @@ use model::view::scene::{ColumnState, ColumnView, Instance, RequestResult, Servi
 use sim::{Span, Time};
 
 use super::canvas::{Canvas, TimeAxis};
-use super::program::{version_hue, version_of};
+use super::program::{version_hue, version_hue_and_name};
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// The axis shows at least this much time, and grows with the run.
@@ -31,16 +31,16 @@ struct Row {
 }
 
 impl Row {
-    fn middle(self) -> f32 {
+    fn middle_y(self) -> f32 {
         self.top.midpoint(self.bottom)
     }
 
     /// Draws a part of the bar, with the first wording that fits it.
-    fn segment(self, canvas: &mut Canvas<'_>, [shape, words]: [&str; 2], [from, to]: [f32; 2], wordings: &[&str]) {
+    fn draw_segment(self, canvas: &mut Canvas<'_>, [shape, words]: [&str; 2], [from, to]: [f32; 2], wordings: &[&str]) {
         canvas.rect(shape, point(from, self.top), point(to.max(from + 1.5), self.bottom));
-        canvas.optional_label(
+        canvas.draw_label_if_fits(
             &["mid ", words].concat(),
-            point(from.midpoint(to), self.middle()),
+            point(from.midpoint(to), self.middle_y()),
             to - from - 6.0,
             wordings,
         );
@@ -50,16 +50,17 @@ impl Row {
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let Some(database) = &view.database else { return };
     let (width, top) = (canvas.width, if view.deployer.is_some() { 70.0 } else { 4.0 });
-    let (columns, rings) = (&database.columns[..database.columns.len().min(3)], canvas.desk_or_phone(112.0, 58.0));
-    let (lanes, now) = (columns.len().max(2), quiet_from(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0));
+    let (columns, rings) = (&database.columns[..database.columns.len().min(3)], canvas.desktop_or_phone(112.0, 58.0));
+    let (lanes, now) =
+        (columns.len().max(2), deployment_settled_time(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0));
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
-    let axis = TimeAxis { left: rings + canvas.desk_or_phone(68.0, 42.0), right: width, span };
+    let axis = TimeAxis { left: rings + canvas.desktop_or_phone(68.0, 42.0), right: width, span };
     let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
     let row = |nth: usize| {
         let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
         Row { axis, top: bottom - (pitch - 22.0).clamp(14.0, 22.0), bottom, has_heading: pitch >= 29.0 }
     };
-    let spans = versions::spans(view, canvas.view.at);
+    let spans = versions::version_time_spans(view, canvas.view.at);
     // A lane for each instance is clear only for a single change of version.
     let is_scripted = !canvas.state.lab().scenario.script.is_empty();
     let is_deployed = view.instances.iter().any(|instance| !instance.versions.is_empty());
@@ -74,7 +75,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
     canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
     for (nth, column) in columns.iter().enumerate() {
-        column_row(canvas, view, column, row(nth));
+        draw_column_states(canvas, view, column, row(nth));
     }
     // Beside versions, the instances stand together in a frame, so that no bar is taken for one of theirs.
     let group_top = versions_top.midpoint(canvas.height) - GROUP_PITCH * view.instances.len() as f32 / 2.0;
@@ -85,7 +86,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         canvas.text("mid muted halo", point(rings - 4.0, group_top - 13.0), "instances");
     }
     for (nth, instance) in view.instances.iter().enumerate() {
-        let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desk_or_phone(19.0, 16.0)));
+        let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desktop_or_phone(19.0, 16.0)));
         let (y, radius) = match by_version {
             true => (group_top + GROUP_PITCH * (nth as f32 + 0.5), 10.5),
             false => (row.bottom - radius + 2.0, radius),
@@ -94,13 +95,20 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             instance.id,
             point(rings, y),
             radius,
-            &[version_of(instance).0, " is-versioned"].concat(),
+            &[version_hue_and_name(instance).0, " is-versioned"].concat(),
             "",
         );
-        let (from, to) = (point(rings + canvas.body(instance.id).half_size.x + 3.0, y), point(rings + 23.0, store));
-        canvas.route(instance.id, database.id, from, to, point(canvas.desk_or_phone(7.0, 5.0) * (nth + 1) as f32, 0.0));
+        let (from, to) =
+            (point(rings + canvas.process_area(instance.id).half_size.x + 3.0, y), point(rings + 23.0, store));
+        canvas.route_link(
+            instance.id,
+            database.id,
+            from,
+            to,
+            point(canvas.desktop_or_phone(7.0, 5.0) * (nth + 1) as f32, 0.0),
+        );
         if !by_version {
-            instance_row(canvas, instance, row);
+            draw_instance_row(canvas, instance, row);
         }
     }
     if by_version {
@@ -108,7 +116,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
     }
     draw_clients(canvas, &view.instances, row(lanes).top.midpoint(canvas.height) - 6.0);
     if let Some(deployer) = &view.deployer {
-        let at = point(width - canvas.desk_or_phone(86.0, 62.0), 17.0);
+        let at = point(width - canvas.desktop_or_phone(86.0, 62.0), 17.0);
         canvas.draw_service(deployer.id, at, 16.0, "is-plain", "");
         canvas.draw_unplaced_clients(deployer.id, point(width - 13.0, at.y), point(0.0, 28.0), false);
         steps::draw_step_list(canvas, &view.deploy_steps, at.x - 30.0);
@@ -120,7 +128,7 @@ fn was_rolled_back(instance: &Instance) -> bool {
 }
 
 /// Returns the time from which nothing more happens after the steps of a deployment, if it has any.
-fn quiet_from(view: &ServicesView) -> Option<Time> {
+fn deployment_settled_time(view: &ServicesView) -> Option<Time> {
     let last_step = view.deploy_steps.iter().filter_map(|step| step.started_at).max()?;
     let last_change = |instance: &Instance| {
         let is_news = |pair: &&[RequestResult]| pair[1].succeeded == Some(false) || pair[0].version != pair[1].version;
@@ -130,16 +138,18 @@ fn quiet_from(view: &ServicesView) -> Option<Time> {
 }
 
 /// Draws a column's states over time, and names the instances that it fails.
-fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
+fn draw_column_states(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
     let (axis, now) = (row.axis, canvas.view.at);
     canvas.rect("track", point(axis.left, row.top), point(axis.right, row.bottom));
-    canvas.line("axis absent", point(axis.left, row.middle()), point(axis.x(now), row.middle()));
+    canvas.line("axis absent", point(axis.left, row.middle_y()), point(axis.x_at_time(now), row.middle_y()));
     for (nth, &(since, state)) in column.states.iter().enumerate() {
-        let ends = [since, column.states.get(nth + 1).map_or(now, |(next, _)| *next)].map(|at| axis.x(at));
+        let ends = [since, column.states.get(nth + 1).map_or(now, |(next, _)| *next)].map(|at| axis.x_at_time(at));
         match state {
             ColumnState::Absent => {}
-            ColumnState::HasNulls => row.segment(canvas, ["tinted t0", "strong"], ends, &["has NULLs", "NULLs"]),
-            ColumnState::Filled => row.segment(canvas, ["solid is-plain", "on-solid is-plain"], ends, &[&column.name]),
+            ColumnState::HasNulls => row.draw_segment(canvas, ["tinted t0", "strong"], ends, &["has NULLs", "NULLs"]),
+            ColumnState::Filled => {
+                row.draw_segment(canvas, ["solid is-plain", "on-solid is-plain"], ends, &[&column.name]);
+            }
         }
     }
     let state = column.states.last().map_or(ColumnState::Absent, |(_, state)| *state);
@@ -147,7 +157,7 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
         *name == column.name && (state == ColumnState::Absent || (*is_read && state == ColumnState::HasNulls))
     };
     let users = view.instances.iter().filter(|instance| instance.columns.iter().any(fails));
-    let users = users.map(|instance| canvas.name(instance.id)).collect::<Vec<_>>().join(", ");
+    let users = users.map(|instance| canvas.process_name(instance.id)).collect::<Vec<_>>().join(", ");
     if !row.has_heading {
         return;
     }
@@ -163,16 +173,17 @@ fn column_row(canvas: &mut Canvas<'_>, view: &ServicesView, column: &ColumnView,
             &[&format!("{what}, but used by {users}"), &format!("{what} for {users}"), what],
         );
     } else if state != ColumnState::Absent {
-        let wordings = describe_use(canvas, view, &column.name);
-        canvas.optional_label("muted end", point(axis.right, y), room, &wordings);
+        let wordings = describe_column_use(canvas, view, &column.name);
+        canvas.draw_label_if_fits("muted end", point(axis.right, y), room, &wordings);
     }
 }
 
 /// Says which instances write a column, and which read it, in a long and a short wording.
-fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [String; 2] {
+fn describe_column_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [String; 2] {
     let users = |is_read: bool| {
         let uses = |it: &&Instance| it.columns.iter().any(|(name, reads)| name == column && *reads == is_read);
-        let names: Vec<_> = view.instances.iter().filter(uses).map(|instance| canvas.name(instance.id)).collect();
+        let names: Vec<_> =
+            view.instances.iter().filter(uses).map(|instance| canvas.process_name(instance.id)).collect();
         if names.len() == view.instances.len() { "all".to_owned() } else { names.join(", ") }
     };
     match (&*users(false), &*users(true)) {
@@ -186,7 +197,7 @@ fn describe_use(canvas: &Canvas<'_>, view: &ServicesView, column: &str) -> [Stri
 }
 
 /// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
-fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
+fn draw_instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
     let mut from = row.axis.left;
     canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
@@ -196,19 +207,24 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
         let next = runs.peek().map(|next| (next[0].at, next[0].version));
         let current = instance.versions.last().map_or(last.version, |(version, _)| *version);
         let (until, successor) = next.unwrap_or((canvas.view.at, current));
-        let mut ends = [from, row.axis.x(until)];
+        let mut ends = [from, row.axis.x_at_time(until)];
         // Failures end with the last one, if their version has been replaced since.
         if last.succeeded == Some(false) && successor != last.version {
-            ends[1] = row.axis.x(last.at).max(from + 3.0).min(ends[1]);
+            ends[1] = row.axis.x_at_time(last.at).max(from + 3.0).min(ends[1]);
             if next.is_none() {
-                version_segment(canvas, instance, row, current, [ends[1], row.axis.x(until)]);
+                draw_version_segment(canvas, instance, row, current, [ends[1], row.axis.x_at_time(until)]);
             }
         }
         if last.succeeded == Some(false) {
             let count = run.len().to_string();
-            row.segment(canvas, ["solid is-fault", "on-solid is-fault"], ends, &[&format!("{count} failed"), &count]);
+            row.draw_segment(
+                canvas,
+                ["solid is-fault", "on-solid is-fault"],
+                ends,
+                &[&format!("{count} failed"), &count],
+            );
         } else {
-            version_segment(canvas, instance, row, last.version, ends);
+            draw_version_segment(canvas, instance, row, last.version, ends);
         }
         from = ends[1];
     }
@@ -221,10 +237,10 @@ fn instance_row(canvas: &mut Canvas<'_>, instance: &Instance, row: Row) {
 }
 
 /// Draws a part of an instance's bar in the colour of a version, with its name.
-fn version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, version: u8, ends: [f32; 2]) {
+fn draw_version_segment(canvas: &mut Canvas<'_>, instance: &Instance, row: Row, version: u8, ends: [f32; 2]) {
     let name = instance.versions.iter().find(|(index, _)| *index == version).map(|(_, name)| name.as_str());
     let [shape, words] = ["solid ", "on-solid "].map(|class| [class, version_hue(version)].concat());
-    row.segment(canvas, [&shape, &words], ends, name.as_slice());
+    row.draw_segment(canvas, [&shape, &words], ends, name.as_slice());
 }
 
 /// Lists the columns that a program writes, and those that it reads.
@@ -237,7 +253,7 @@ fn written_and_read_columns(columns: &[(String, bool)]) -> [String; 2] {
 
 /// Writes an instance's version, and what that does with the columns.
 fn draw_instance_heading(canvas: &mut Canvas<'_>, instance: &Instance, at: Point, width: f32) {
-    let (version, [writes, reads]) = (version_of(instance).1, written_and_read_columns(&instance.columns));
+    let (version, [writes, reads]) = (version_hue_and_name(instance).1, written_and_read_columns(&instance.columns));
     let (class, wordings) = match (&*writes, &*reads) {
         (_, "") => ("sql muted", [format!("INSERT INTO orders ({writes})"), format!("INSERT {writes}")]),
         ("", _) => ("sql muted", [format!("SELECT {reads} FROM orders"), format!("SELECT {reads}")]),
@@ -255,14 +271,14 @@ fn draw_clients(canvas: &mut Canvas<'_>, instances: &[Instance], y: f32) {
     clients.sort_unstable();
     clients.dedup();
     for (nth, client) in (0_u8..).zip(clients) {
-        let at = point(canvas.desk_or_phone(32.0, 16.0), y - 30.0 * f32::from(nth));
+        let at = point(canvas.desktop_or_phone(32.0, 16.0), y - 30.0 * f32::from(nth));
         if nth == 0 && !canvas.is_narrow {
-            canvas.named_person(client, at);
+            canvas.draw_named_client(client, at);
         } else {
             canvas.draw_client(client, at);
         }
         for instance in instances {
-            let ProcessArea { at: ring, half_size: half } = canvas.body(instance.id);
+            let ProcessArea { at: ring, half_size: half } = canvas.process_area(instance.id);
             let (from, to) = (point(at.x + 18.0, at.y), point(ring.x - half.x - 3.0, ring.y));
             canvas.route_with_bend(client, instance.id, [from, point(to.x - 6.0, from.y), to]);
         }

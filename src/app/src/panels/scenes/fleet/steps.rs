@@ -10,7 +10,7 @@ use crate::stage::scene::point;
 pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], right: f32) {
     const ROWS: usize = 3;
     let first = steps.len().saturating_sub(2 * ROWS);
-    let left = if steps.len() > ROWS { 0.0 } else { canvas.desk_or_phone(172.0, 0.0) };
+    let left = if steps.len() > ROWS { 0.0 } else { canvas.desktop_or_phone(172.0, 0.0) };
     let width = (right - left) / if steps.len() > ROWS { 2.0 } else { 1.0 };
     if steps.is_empty() {
         canvas.text("faint end", point(right - 4.0, 17.0), "no steps yet");
@@ -18,7 +18,7 @@ pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], righ
     for (nth, step) in steps[first..].iter().enumerate() {
         let at = point(left + 8.0 + width * (nth / ROWS) as f32, 8.0 + LINE * (nth % ROWS) as f32);
         let (disc, class) = if step.started_at.is_some() { ("is-plain", "sql") } else { ("t0", "sql faint") };
-        canvas.number_badge(disc, at, first + nth + 1);
+        canvas.draw_number_badge(disc, at, first + nth + 1);
         canvas.label(class, point(at.x + 12.0, at.y), width - 28.0, &step.text);
     }
 }
@@ -35,12 +35,12 @@ pub(super) fn draw_step_markers(
     let edges = [&[y][..], headings.as_flattened(), &[bottom][..]].concat();
     let mut free_from = axis.left;
     for (nth, at) in steps.iter().filter_map(|step| step.started_at).enumerate() {
-        let x = axis.x(at).max(free_from);
+        let x = axis.x_at_time(at).max(free_from);
         for ends in edges.chunks(2).filter(|ends| ends[0] < ends[1]) {
-            canvas.line("guide", point(axis.x(at), ends[0]), point(axis.x(at), ends[1]));
+            canvas.line("guide", point(axis.x_at_time(at), ends[0]), point(axis.x_at_time(at), ends[1]));
         }
-        if x - axis.x(at) < 16.0 && x <= axis.right - 8.0 {
-            canvas.number_badge("is-plain", point(x, y), nth + 1);
+        if x - axis.x_at_time(at) < 16.0 && x <= axis.right - 8.0 {
+            canvas.draw_number_badge("is-plain", point(x, y), nth + 1);
             free_from = x + 16.0;
         }
     }

@@ -25,7 +25,7 @@ pub(super) struct VersionSpan<'a> {
 }
 
 /// Returns the versions that have served a request, in the order of their first.
-pub(super) fn spans(view: &ServicesView, now: Time) -> Vec<VersionSpan<'_>> {
+pub(super) fn version_time_spans(view: &ServicesView, now: Time) -> Vec<VersionSpan<'_>> {
     let mut spans: Vec<VersionSpan<'_>> = Vec::new();
     for instance in &view.instances {
         for result in &instance.results {
@@ -53,7 +53,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, spans: &[VersionSpan<'_>], axis: Tim
     let pitch = (bottom - top - HEADING) / spans.len().max(ROWS_MIN) as f32;
     let (half, y) = ((pitch / 2.0 - 4.0).clamp(7.0, 12.0), |nth: usize| top + HEADING + pitch * (nth as f32 + 0.5));
     for (nth, pair) in spans.windows(2).enumerate() {
-        let (left, right) = (axis.x(pair[1].from), axis.x(pair[0].to.min(pair[1].to)));
+        let (left, right) = (axis.x_at_time(pair[1].from), axis.x_at_time(pair[0].to.min(pair[1].to)));
         if left < right {
             canvas.rect("both-in-use", point(left, y(nth)), point(right, y(nth + 1)));
             let words = if canvas.is_narrow { "both in use" } else { "both in use, during a rollout or a rollback" };
@@ -66,9 +66,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, spans: &[VersionSpan<'_>], axis: Tim
 }
 
 fn draw_bar(canvas: &mut Canvas<'_>, span: &VersionSpan<'_>, axis: TimeAxis, y: f32, half: f32) {
-    let (left, right, hue) = (axis.x(span.from), axis.x(span.to), version_hue(span.index));
+    let (left, right, hue) = (axis.x_at_time(span.from), axis.x_at_time(span.to), version_hue(span.index));
     canvas.rect(&["solid ", hue].concat(), point(left, y - half), point(right.max(left + 1.5), y + half));
-    for x in span.failures.iter().map(|at| axis.x(*at)).filter(|x| *x < axis.right) {
+    for x in span.failures.iter().map(|at| axis.x_at_time(*at)).filter(|x| *x < axis.right) {
         canvas.rect("solid is-fault", point(x - 1.5, y - half), point(x + 1.5, y + half));
     }
     let is_named = span.failures.is_empty() && canvas.text_width("", span.name) + 6.0 <= right - left;
@@ -90,9 +90,9 @@ fn draw_bar(canvas: &mut Canvas<'_>, span: &VersionSpan<'_>, axis: TimeAxis, y: 
     if !is_named && before.max(after) < canvas.text_width("", &name) {
         canvas.explain_cell(&["solid ", hue].concat(), span.name);
     } else if before > after {
-        canvas.optional_label(&["end halo ", tone].concat(), point(left - 6.0, y), before, &wordings);
+        canvas.draw_label_if_fits(&["end halo ", tone].concat(), point(left - 6.0, y), before, &wordings);
     } else {
-        canvas.optional_label(&["halo ", tone].concat(), point(right + 6.0, y), after, &wordings);
+        canvas.draw_label_if_fits(&["halo ", tone].concat(), point(right + 6.0, y), after, &wordings);
     }
     if !span.failures.is_empty() {
         canvas.explain_cell("solid is-fault", "failed requests");

@@ -36,10 +36,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     let has_times = canvas.height - top >= HEIGHT_WITH_TIMES;
     let (ceiling, floor) = (top + 20.0, canvas.height - if has_times { 17.0 } else { 5.0 });
     let y = |value: u8| floor - (floor - ceiling) * f32::from(value) / most.max(1) as f32;
-    let x = |nth: usize| axis.x(Time(nth as u64 * GossipSample::INTERVAL.0));
-    draw_bands(canvas, view, axis, ceiling, floor);
+    let x = |nth: usize| axis.x_at_time(Time(nth as u64 * GossipSample::INTERVAL.0));
+    draw_shaded_periods(canvas, view, axis, ceiling, floor);
     if has_times {
-        canvas.seconds_axis(point(axis.left, floor), axis.right);
+        canvas.draw_seconds_axis(point(axis.left, floor), axis.right);
     } else {
         canvas.line("axis", point(axis.left, floor), point(axis.right, floor));
     }
@@ -54,7 +54,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
                 path += &format!("H{}V{}", Coord(x(nth + 1)), Coord(y((series.value)(&pair[1]))));
             }
         }
-        canvas.path(&["strand is-heavy ", series.hue].concat(), &format!("{path}H{}", Coord(axis.x(canvas.view.at))));
+        canvas.path(
+            &["strand is-heavy ", series.hue].concat(),
+            &format!("{path}H{}", Coord(axis.x_at_time(canvas.view.at))),
+        );
         let text = format!("{} {}", (series.value)(&latest), series.words);
         if label_x + 14.0 + canvas.text_width("", &text) <= canvas.width {
             canvas.line(
@@ -67,12 +70,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
         }
     }
     if let Some(crashed) = view.crashed {
-        canvas.cross(point(axis.x(canvas.view.nodes[crashed.index()].role_since), floor));
+        canvas.cross(point(axis.x_at_time(canvas.view.nodes[crashed.index()].role_since), floor));
     }
 }
 
 /// Shades the times of stalls and cuts, and the time from the first suspicion of a crash to the first verdict.
-fn draw_bands(canvas: &mut Canvas<'_>, view: &GossipView, axis: TimeAxis, ceiling: f32, floor: f32) {
+fn draw_shaded_periods(canvas: &mut Canvas<'_>, view: &GossipView, axis: TimeAxis, ceiling: f32, floor: f32) {
     let (now, at) = (canvas.view.at, |nth: usize| Time(nth as u64 * GossipSample::INTERVAL.0));
     let mut bands: Vec<(Time, Time, &str, &[&str])> = Vec::new();
     let mut start = 0;
@@ -98,7 +101,7 @@ fn draw_bands(canvas: &mut Canvas<'_>, view: &GossipView, axis: TimeAxis, ceilin
     }
     let mut free_from = 0.0;
     for (from, to, class, words) in bands {
-        let (left, right) = (axis.x(from), axis.x(to));
+        let (left, right) = (axis.x_at_time(from), axis.x_at_time(to));
         canvas.rect(class, point(left, ceiling), point(right, floor));
         if left >= free_from {
             let y = if view.busy.is_some() { ceiling + 10.0 } else { floor - 9.0 };

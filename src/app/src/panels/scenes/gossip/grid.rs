@@ -27,7 +27,7 @@ pub(super) struct Grid {
 
 impl Grid {
     /// Fits a number of nodes between two corners, preferring full rows of five or ten.
-    pub(super) fn fit(count: usize, from: Point, to: Point) -> Self {
+    pub(super) fn fit_nodes(count: usize, from: Point, to: Point) -> Self {
         let cell =
             |columns: usize| point((to.x - from.x) / columns as f32, (to.y - from.y) / count.div_ceil(columns) as f32);
         let score = |columns: &usize| {
@@ -46,11 +46,11 @@ impl Grid {
         }
     }
 
-    pub(super) fn ids(self) -> impl Iterator<Item = ProcessId> + Clone {
+    pub(super) fn node_ids(self) -> impl Iterator<Item = ProcessId> + Clone {
         (0..=u8::MAX).map(ProcessId).take(self.count)
     }
 
-    pub(super) fn centre(self, id: ProcessId) -> Point {
+    pub(super) fn node_centre(self, id: ProcessId) -> Point {
         let (column, row) = ((id.index() % self.columns) as f32, (id.index() / self.columns) as f32);
         point(self.origin.x + self.cell.x * (column + 0.5), self.origin.y + self.cell.y * (row + 0.5))
     }
@@ -59,8 +59,8 @@ impl Grid {
     ///
     /// It follows the edge of the sender's row, and then the edge of the receiver's column. It stays just inside both, so
     /// each of its points is on one side of a cut.
-    fn way(self, one: ProcessId, other: ProcessId) -> Vec<Point> {
-        let (start, end) = (self.centre(one), self.centre(other));
+    fn waypoints_between(self, one: ProcessId, other: ProcessId) -> Vec<Point> {
+        let (start, end) = (self.node_centre(one), self.node_centre(other));
         let place = |id: ProcessId| (id.index() % self.columns, id.index() / self.columns);
         let ((column, row), (to_column, to_row)) = (place(one), place(other));
         let (across, down) = (column.abs_diff(to_column), row.abs_diff(to_row));
@@ -83,25 +83,25 @@ impl Grid {
 
     /// Draws an arrow between two nodes.
     pub(super) fn draw_arrow(self, canvas: &mut Canvas<'_>, class: &str, one: ProcessId, other: ProcessId) {
-        let way = self.way(one, other);
-        draw_line_through(canvas, class, &way);
-        canvas.arrowhead(class, way[way.len() - 2], way[way.len() - 1]);
+        let way = self.waypoints_between(one, other);
+        draw_polyline(canvas, class, &way);
+        canvas.draw_arrowhead(class, way[way.len() - 2], way[way.len() - 1]);
     }
 
     /// Draws a packet's arrow, which ends in a cross if its direction is cut. Returns whether it arrives.
     pub(super) fn draw_packet(self, canvas: &mut Canvas<'_>, class: &str, one: ProcessId, other: ProcessId) -> bool {
-        let Some(way) = self.way_to_cut(canvas, one, other) else {
+        let Some(way) = self.waypoints_to_cut(canvas, one, other) else {
             self.draw_arrow(canvas, class, one, other);
             return true;
         };
-        draw_line_through(canvas, class, &way);
+        draw_polyline(canvas, class, &way);
         canvas.cross(way[way.len() - 1]);
         false
     }
 
     /// Draws a packet that hasn't left its sender: a stub in its direction, which ends in a bar.
     pub(super) fn draw_stuck_packet(self, canvas: &mut Canvas<'_>, one: ProcessId, other: ProcessId) {
-        let (start, end) = (self.centre(one), self.centre(other));
+        let (start, end) = (self.node_centre(one), self.node_centre(other));
         let along = |distance: f32| start.lerp(end, distance / start.distance(end).max(1.0));
         let tip = along(self.radius * 1.25 + 8.0);
         let across = point((start.y - tip.y) * 0.2, (tip.x - start.x) * 0.2);
@@ -110,7 +110,7 @@ impl Grid {
     }
 
     /// Returns the way between two nodes up to where it first leaves the sender's side, if that direction is cut.
-    fn way_to_cut(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Vec<Point>> {
+    fn waypoints_to_cut(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Vec<Point>> {
         const SAMPLES: u8 = 61;
         let links = canvas.view.links.iter();
         let cut = links.filter(|link| (link.a == sender && link.a_to_b_cut) || (link.b == sender && link.b_to_a_cut));
@@ -125,7 +125,7 @@ impl Grid {
         // It ends where it meets the border, instead of running along it.
         let is_at_border =
             |at: &Point| [-1.0, 1.0].iter().any(|side| is_beyond(point(at.x, at.y + side * (INSET + 0.5))));
-        let way = self.way(sender, receiver);
+        let way = self.waypoints_between(sender, receiver);
         let cut_short = (1..way.len()).find_map(|leg| {
             let sample = |nth: u8| way[leg - 1].lerp(way[leg], f32::from(nth) / f32::from(SAMPLES));
             let end = (1..=SAMPLES).map(sample).find(is_at_border)?;
@@ -135,9 +135,9 @@ impl Grid {
     }
 
     /// Tints the ground under some nodes.
-    pub(super) fn tint(self, canvas: &mut Canvas<'_>, hue: &str, members: &[ProcessId]) {
+    pub(super) fn draw_tinted_cells(self, canvas: &mut Canvas<'_>, hue: &str, members: &[ProcessId]) {
         let cell = |id: &ProcessId| {
-            let (at, half) = (self.centre(*id), point(self.cell.x / 2.0, self.cell.y / 2.0));
+            let (at, half) = (self.node_centre(*id), point(self.cell.x / 2.0, self.cell.y / 2.0));
             let (left, top, right, bottom) = (at.x - half.x, at.y - half.y, at.x + half.x + 0.3, at.y + half.y + 0.3);
             format!("M{} {}H{}V{}H{0}Z", Coord(left), Coord(top), Coord(right), Coord(bottom))
         };
@@ -155,8 +155,8 @@ impl Grid {
             cut_from[a.index()] = cut_from[a.index()].with(b);
         }
         let mut border = String::new();
-        for id in self.ids() {
-            let corner = point(self.centre(id).x + self.cell.x / 2.0, self.centre(id).y + self.cell.y / 2.0);
+        for id in self.node_ids() {
+            let corner = point(self.node_centre(id).x + self.cell.x / 2.0, self.node_centre(id).y + self.cell.y / 2.0);
             let is_cut_from = |step: usize| cut_from[id.index()].contains(ProcessId((id.index() + step) as u8));
             if (id.index() + 1) % self.columns != 0 && is_cut_from(1) {
                 border += &line_path(corner, point(corner.x, corner.y - self.cell.y));
@@ -165,12 +165,12 @@ impl Grid {
                 border += &line_path(corner, point(corner.x - self.cell.x, corner.y));
             }
         }
-        canvas.add(&html! { path.border d=(border) {} path.border-hit data-heal d=(border) {} });
+        canvas.add_markup(&html! { path.border d=(border) {} path.border-hit data-heal d=(border) {} });
         canvas.add_to_key(html! { path.border d="M-9 0H9" {} }, "cut");
     }
 }
 
-fn draw_line_through(canvas: &mut Canvas<'_>, class: &str, corners: &[Point]) {
+fn draw_polyline(canvas: &mut Canvas<'_>, class: &str, corners: &[Point]) {
     let legs: Vec<String> = corners.windows(2).map(|leg| line_path(leg[0], leg[1])).collect();
     canvas.path(&["strand is-fine ", class].concat(), &legs.concat());
 }
@@ -182,12 +182,12 @@ mod tests {
     #[test]
     fn an_arrow_touches_no_ring_on_its_way() {
         for (count, size) in [(10, point(670.0, 300.0)), (50, point(670.0, 320.0)), (100, point(340.0, 220.0))] {
-            let grid = Grid::fit(count, Point::default(), size);
-            for one in grid.ids().step_by(7) {
-                for other in grid.ids().filter(|other| *other != one) {
-                    for leg in grid.way(one, other).windows(2) {
+            let grid = Grid::fit_nodes(count, Point::default(), size);
+            for one in grid.node_ids().step_by(7) {
+                for other in grid.node_ids().filter(|other| *other != one) {
+                    for leg in grid.waypoints_between(one, other).windows(2) {
                         for at in (0..=40_u8).map(|nth| leg[0].lerp(leg[1], f32::from(nth) / 40.0)) {
-                            let is_clear = grid.ids().all(|id| grid.centre(id).distance(at) > grid.radius);
+                            let is_clear = grid.node_ids().all(|id| grid.node_centre(id).distance(at) > grid.radius);
                             assert!(is_clear, "{count} nodes, from {one:?} to {other:?}");
                         }
                     }

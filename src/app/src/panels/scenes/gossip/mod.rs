@@ -38,11 +38,11 @@ enum Mode {
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
-    if compares_sizes(canvas.state, view) && canvas.state.lesson_text.stake.has_scene() {
+    if compares_cluster_sizes(canvas.state, view) && canvas.state.lesson_text.stake.has_scene() {
         canvas.height -= sizes::HEIGHT;
         sizes::draw(canvas, view, canvas.height);
     }
-    let has_room_for_times = compares_sizes(canvas.state, view) && canvas.height >= 260.0;
+    let has_room_for_times = compares_cluster_sizes(canvas.state, view) && canvas.height >= 260.0;
     let least_chart = if has_room_for_times { chart::HEIGHT_WITH_TIMES } else { 52.0 };
     let chart_top = canvas.height - (canvas.height * 0.24).clamp(least_chart, 96.0);
     // Where a stall meets a crash, the timeouts explain both, and take the chart's place.
@@ -51,7 +51,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         if has_chart { (chart_top, timeouts::HEIGHT_MIN) } else { (canvas.height, canvas.height - chart_top + 4.0) };
     let stall = view.busy.map(|(_, stall)| stall).filter(|_| floor >= TITLE_HEIGHT + GRID_MIN + timeouts_height);
     let grid_bottom = floor - 4.0 - if stall.is_some() { timeouts_height } else { 0.0 };
-    let grid = Grid::fit(view.nodes.len(), point(0.0, TITLE_HEIGHT), point(canvas.width, grid_bottom));
+    let grid = Grid::fit_nodes(view.nodes.len(), point(0.0, TITLE_HEIGHT), point(canvas.width, grid_bottom));
     if let Some(stall) = stall {
         timeouts::draw(canvas, view, stall, grid_bottom + 2.0, timeouts_height);
     }
@@ -59,7 +59,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
         .state
         .selected_process()
         .filter(|id| view.nodes.get(id.index()).is_some_and(|it| !it.beliefs.is_empty()));
-    let stalled = grid.ids().find(|id| view.nodes[id.index()].is_stalled);
+    let stalled = grid.node_ids().find(|id| view.nodes[id.index()].is_stalled);
     let mode = match (selected, view.crashed, &view.clusters[..]) {
         (Some(id), ..) => Mode::SeenBy(id),
         (None, _, [_, _, ..]) => Mode::Clusters,
@@ -70,16 +70,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
     };
     if mode == Mode::Clusters {
         for (nth, members) in view.clusters.iter().enumerate() {
-            grid.tint(canvas, cluster_hue(nth), members);
+            grid.draw_tinted_cells(canvas, cluster_hue(nth), members);
         }
     }
     let has_accusations = draw_accusations(canvas, view, grid, mode);
     draw_title(canvas, view, mode, has_accusations && selected.or(stalled).is_none());
-    for id in grid.ids() {
+    for id in grid.node_ids() {
         draw_node(canvas, view, grid, mode, id, has_accusations);
     }
     // After the rings, whose meanings matter more when the key is short of room.
-    if !has_accusations && !draw_witnesses(canvas, view, grid, mode) {
+    if !has_accusations && !draw_crash_confirmations(canvas, view, grid, mode) {
         draw_probes(canvas, view, grid, selected);
     }
     grid.draw_cuts(canvas);
@@ -90,7 +90,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
 }
 
 /// Whether the lab is about how a crash becomes known, so that the scene compares the sizes of clusters.
-pub(super) fn compares_sizes(state: &LabState, view: &GossipView) -> bool {
+pub(super) fn compares_cluster_sizes(state: &LabState, view: &GossipView) -> bool {
     view.busy.is_none() && has_scripted_crash(state)
 }
 
@@ -106,11 +106,11 @@ fn cluster_hue(nth: usize) -> &'static str {
 fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: bool) {
     let title = match mode {
         Mode::SeenBy(_) if is_tally => "Declared dead so far".to_owned(),
-        Mode::SeenBy(id) => format!("As {} sees it", canvas.name(id)),
-        Mode::NewsOf(id) => format!("Who knows that {} has crashed?", canvas.name(id)),
+        Mode::SeenBy(id) => format!("As {} sees it", canvas.process_name(id)),
+        Mode::NewsOf(id) => format!("Who knows that {} has crashed?", canvas.process_name(id)),
         Mode::Clusters => format!("{} clusters", view.clusters.len()),
     };
-    let untold = if let Mode::SeenBy(id) = mode { untold_verdicts(view, id) } else { 0 };
+    let untold = if let Mode::SeenBy(id) = mode { unshared_dead_verdict_count(view, id) } else { 0 };
     let remarks = match (mode, view.busy) {
         (Mode::Clusters, _) if canvas.view.has_cut_link() => vec!["each has declared the other nodes dead".to_owned()],
         (Mode::Clusters, _) => vec![
@@ -126,7 +126,7 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
             count => vec![format!("{count} nodes confirm it, so the timeout shrinks"), format!("{count} confirm it")],
         },
         (_, Some((id, stall))) => {
-            let (name, stall) = (canvas.name(id), format_span(stall));
+            let (name, stall) = (canvas.process_name(id), format_span(stall));
             vec![
                 format!("{name} is overloaded, and stalls for {stall} at a time"),
                 format!("{name} stalls for {stall} at a time"),
@@ -146,7 +146,7 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
 }
 
 /// Returns the number of nodes that a stalled node lists as dead, if no other node lists any of them so.
-fn untold_verdicts(view: &GossipView, id: ProcessId) -> usize {
+fn unshared_dead_verdict_count(view: &GossipView, id: ProcessId) -> usize {
     let node = &view.nodes[id.index()];
     let dead = || (0_u8..).zip(&node.beliefs).filter(|(_, belief)| **belief == Belief::Dead);
     let is_private = node.is_stalled && !dead().any(|(other, _)| is_believed_dead(view, ProcessId(other)));
@@ -156,7 +156,7 @@ fn untold_verdicts(view: &GossipView, id: ProcessId) -> usize {
 /// Draws an arrow to each healthy node that was declared dead, unless so many were accusers that it says nothing.
 /// Returns whether it drew any.
 fn draw_accusations(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode) -> bool {
-    let accusations = || grid.ids().filter_map(|id| Some((view.nodes[id.index()].wrongly_accused_by?, id)));
+    let accusations = || grid.node_ids().filter_map(|id| Some((view.nodes[id.index()].wrongly_accused_by?, id)));
     let accusers: Members = accusations().map(|(accuser, _)| accuser).collect();
     if mode == Mode::Clusters || accusers.is_empty() || (accusers.len() > 3 && view.busy.is_none()) {
         return false;
@@ -176,14 +176,14 @@ fn draw_accusations(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode
 
 /// Draws an arrow from each node whose own probe of the crashed node has failed, where these shorten the suspicion.
 /// Returns whether it drew any.
-fn draw_witnesses(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode) -> bool {
+fn draw_crash_confirmations(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode) -> bool {
     let Mode::NewsOf(crashed) = mode else { return false };
     if !has_confirmations(view) {
         return false;
     }
     for &witness in &view.witnesses {
         grid.draw_arrow(canvas, "t1", witness, crashed);
-        canvas.dot("ring", grid.centre(witness), grid.radius + 3.0);
+        canvas.dot("ring", grid.node_centre(witness), grid.radius + 3.0);
     }
     canvas.add_to_key(html! { circle.ring r="7" {} }, "its own probe failed too");
     true
@@ -214,8 +214,8 @@ fn draw_probes(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, selected:
     let step = (view.nodes.len() / PROBES_SHOWN).max(1) | 1;
     let is_overdue = |id: &ProcessId| view.nodes[id.index()].probe.as_ref().is_some_and(|probe| probe.is_overdue);
     let notable = selected.into_iter().chain(view.busy.map(|(busy, _)| busy));
-    let overdue = notable.clone().chain(grid.ids()).find(is_overdue);
-    let probers: Members = grid.ids().step_by(step).chain(notable).chain(overdue).collect();
+    let overdue = notable.clone().chain(grid.node_ids()).find(is_overdue);
+    let probers: Members = grid.node_ids().step_by(step).chain(notable).chain(overdue).collect();
     for id in probers.iter() {
         let Some(probe) = &view.nodes[id.index()].probe else { continue };
         if view.nodes[id.index()].is_stalled {
@@ -263,10 +263,10 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
             Belief::Dead => ("is-dead", "", "dead"),
         },
     };
-    let (at, radius) = (grid.centre(id), grid.radius * if is_busy { 1.25 } else { 1.0 });
+    let (at, radius) = (grid.node_centre(id), grid.radius * if is_busy { 1.25 } else { 1.0 });
     let classes = [class, " ", if hue.is_empty() { "t0" } else { hue }].concat();
     // The number says enough, and leaves room for a hundred.
-    let name = canvas.name(id);
+    let name = canvas.process_name(id);
     let name = name.strip_prefix('n').filter(|rest| rest.parse::<u8>().is_ok()).unwrap_or(&name);
     let name_width = canvas.text_width("", name);
     let is_named = name_width <= 2.0 * radius;

@@ -39,8 +39,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
         packet_rate: view.usual_packet_rate,
         seconds: view.time_to_spread.map(|span| span.0.div_ceil(1_000_000)),
     };
-    let columns = record(canvas, current);
-    let pitch = canvas.desk_or_phone(76.0, 58.0);
+    let columns = record_and_list_sizes(canvas, current);
+    let pitch = canvas.desktop_or_phone(76.0, 58.0);
     let (left, y) = (canvas.width - pitch * COLUMNS as f32, |row: f32| top + 7.0 + ROW * (row + 0.5));
     let titles: [&[&str]; 3] = [
         &["Nodes"],
@@ -69,7 +69,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
 }
 
 /// Remembers a finished run that the reader hasn't disturbed. Returns it with the latest others, smallest first.
-fn record(canvas: &Canvas<'_>, current: Column) -> Vec<Column> {
+fn record_and_list_sizes(canvas: &Canvas<'_>, current: Column) -> Vec<Column> {
     let tried = canvas.state.extensions.get_or_default::<RefCell<TriedSizes>>();
     let tried = &mut *tried.borrow_mut();
     let is_disturbed = canvas.state.scenario.with(|scenario| {

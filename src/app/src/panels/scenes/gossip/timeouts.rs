@@ -24,8 +24,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, stall: Span, top:
         ),
         (["timeout once others confirm", "timeout, confirmed"], confirmed, "solid t1"),
     ];
-    let left = canvas.desk_or_phone(176.0, 110.0);
-    let unit = (canvas.width - left - canvas.desk_or_phone(190.0, 44.0)) / lone.max(stall).0.max(1) as f32;
+    let left = canvas.desktop_or_phone(176.0, 110.0);
+    let unit = (canvas.width - left - canvas.desktop_or_phone(190.0, 44.0)) / lone.max(stall).0.max(1) as f32;
     for (nth, (wordings, length, class)) in (0_u8..).zip(bars) {
         let (y, right) = (top + pitch * (f32::from(nth) + 0.6), left + unit * length.0 as f32);
         canvas.label("muted", point(0.0, y), left - 2.0, &wordings);

@@ -21,7 +21,7 @@ const FLIGHT_US: f32 = 900_000.0;
 const ROW_MIN: f32 = 24.0;
 
 /// Returns a cache's hue. The fifth isn't umber, which is too like the second.
-fn hue(cache: usize) -> &'static str {
+fn cache_hue(cache: usize) -> &'static str {
     ["t1", "t2", "t3", "t4", "t6", "t5"][cache % 6]
 }
 
@@ -37,7 +37,7 @@ struct CacheGrid {
 }
 
 impl CacheGrid {
-    fn y(&self, row: usize) -> f32 {
+    fn row_y(&self, row: usize) -> f32 {
         self.top + self.dot_spacing * (row as f32 + 0.5)
     }
 
@@ -48,7 +48,7 @@ impl CacheGrid {
     fn dot_position(&self, row: usize, nth: usize) -> Point {
         let lines = ((self.height - 3.0) / self.dot_pitch).floor().max(1.0);
         let (column, line) = (nth / lines as usize, nth % lines as usize);
-        let y = self.y(row) + self.dot_pitch * (line as f32 + 0.5 - lines / 2.0);
+        let y = self.row_y(row) + self.dot_pitch * (line as f32 + 0.5 - lines / 2.0);
         point(self.left + 2.0 + self.dot_pitch * (column as f32 + 0.5), y)
     }
 }
@@ -57,12 +57,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
     let (ring, width) = (Ring::lay_out(canvas, floor), canvas.width);
     let rows = (view.homes.len() + usize::from(view.next.is_some())).min((floor / ROW_MIN) as usize);
     let homes = &view.homes[..view.homes.len().min(rows)];
-    let (x, pitch) = (ring.right() + width * canvas.desk_or_phone(0.11, 0.09), ((floor - 8.0) / rows as f32).min(76.0));
-    let radius = (pitch / 2.0 - 2.0).min(canvas.desk_or_phone(15.0, 12.0));
+    let (x, pitch) =
+        (ring.right_edge_x() + width * canvas.desktop_or_phone(0.11, 0.09), ((floor - 8.0) / rows as f32).min(76.0));
+    let radius = (pitch / 2.0 - 2.0).min(canvas.desktop_or_phone(15.0, 12.0));
     let shelves = lay_out_caches(
         homes,
         point(x + radius + 4.0, ring.centre.y - pitch * rows as f32 / 2.0),
-        width * canvas.desk_or_phone(0.7, 0.68),
+        width * canvas.desktop_or_phone(0.7, 0.68),
         pitch,
     );
     let unit =
@@ -70,21 +71,22 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
     let stayed: u32 = view.homes.iter().enumerate().filter_map(|(row, home)| home.keys_by_origin.get(row)).sum();
     let moved = if view.placement.is_some() { shelves.all_keys.saturating_sub(stayed) } else { 0 };
     explain_keys(canvas, moved > 0);
-    let entrance = super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desk_or_phone(40.0, 24.0));
-    label_queue_wait(canvas, database, view.database_timeout, point(width - 1.0, ring.centre.y - 67.0));
+    let entrance =
+        super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desktop_or_phone(40.0, 24.0));
+    draw_queue_wait_label(canvas, database, view.database_timeout, point(width - 1.0, ring.centre.y - 67.0));
     let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
     let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
     let misses =
         |home: &KeyHome| home.load.calls as f32 * (1.1 - home.cached.unwrap_or(0) as f32 / home.keys().max(1) as f32);
     let miss_unit = (unit * database.calls as f32).min(70.0) / homes.iter().map(misses).sum::<f32>().max(1.0);
     let (mut outlet, mut inlet) = (ring.centre.y - ring.client_half_size.y + 2.0, entrance.y);
-    ring.draw(canvas, view, |first, now| match (hue(now.into()), first == now) {
+    ring.draw(canvas, view, |first, now| match (cache_hue(now.into()), first == now) {
         (hue, true) if moved > 0 => ([hue, " is-unchanged"].concat(), false),
         (hue, is_same) => (hue.to_owned(), !is_same),
     });
     let client = canvas.draw_traffic_source(ring.centre, ring.client_half_size);
     for (row, home) in homes.iter().enumerate() {
-        let (id, y) = (home.load.id, shelves.y(row));
+        let (id, y) = (home.load.id, shelves.row_y(row));
         let (calls, missed) =
             (unit * home.load.calls as f32, if canvas.is_down(id) { 0.0 } else { miss_unit * misses(home) });
         let (from, to) = (point(ring.centre.x + ring.client_half_size.x, outlet + calls / 2.0), point(x - radius, y));
@@ -93,17 +95,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, database: MachineLo
         let (from, to) = (point(shelves.right, y), point(entrance.x, inlet + missed / 2.0));
         canvas.draw_stream(id, database.id, Stream { from, to, width: missed, is_downward: false, hue: "t0" });
         (outlet, inlet) = (outlet + calls, inlet + missed);
-        canvas.draw_named_ring(id, point(x, y), radius, hue(row));
-        draw_cache(canvas, &shelves, home, row, flown < 1.0 && trades_keys(homes, row));
+        canvas.draw_named_ring(id, point(x, y), radius, cache_hue(row));
+        draw_cache(canvas, &shelves, home, row, flown < 1.0 && has_remapped_keys(homes, row));
     }
     if let Some(next) = view.next.filter(|_| homes.len() < rows) {
-        canvas.draw_named_ring(next, point(x, shelves.y(homes.len())), radius, "t0 absent is-idle");
-        canvas.text("faint", point(shelves.left + 2.0, shelves.y(homes.len())), "not in use");
+        canvas.draw_named_ring(next, point(x, shelves.row_y(homes.len())), radius, "t0 absent is-idle");
+        canvas.text("faint", point(shelves.left + 2.0, shelves.row_y(homes.len())), "not in use");
     }
     draw_keys(canvas, &shelves, homes, flown);
     if moved > 0 {
-        ring.caption(canvas, "strong", 0, &format!("{}% of keys", shelves.dot_count(moved)));
-        ring.caption(canvas, "strong", 1, "have a new home");
+        ring.draw_caption(canvas, "strong", 0, &format!("{}% of keys", shelves.dot_count(moved)));
+        ring.draw_caption(canvas, "strong", 1, "have a new home");
     }
 }
 
@@ -119,7 +121,7 @@ fn explain_keys(canvas: &mut Canvas<'_>, has_moved: bool) {
 }
 
 /// Says how long a call that joins the database's queue now will wait, unless that is next to nothing.
-fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, timeout: Span, at: Point) {
+fn draw_queue_wait_label(canvas: &mut Canvas<'_>, database: MachineLoad, timeout: Span, at: Point) {
     let tenths = database.capacity.and_then(|capacity| (10 * database.queued).checked_div(capacity)).unwrap_or(0);
     if tenths > 0 {
         let class = if is_overflowing(database) { "end strong is-fault halo" } else { "end strong halo" };
@@ -135,7 +137,7 @@ fn label_queue_wait(canvas: &mut Canvas<'_>, database: MachineLoad, timeout: Spa
 }
 
 /// Whether a cache has gained keys from another, or lost some to one.
-fn trades_keys(homes: &[KeyHome], row: usize) -> bool {
+fn has_remapped_keys(homes: &[KeyHome], row: usize) -> bool {
     let first_here = |home: &KeyHome| home.keys_by_origin.get(row).copied().unwrap_or(0);
     let kept = first_here(&homes[row]);
     kept < homes[row].keys() || kept < homes.iter().map(first_here).sum::<u32>()
@@ -156,7 +158,7 @@ fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> C
 
 /// Draws a shelf. While keys fly to or from it, its dots don't show the share that is cached, so that isn't given.
 fn draw_cache(canvas: &mut Canvas<'_>, shelves: &CacheGrid, home: &KeyHome, row: usize, is_changing: bool) {
-    let (y, half) = (shelves.y(row), shelves.height / 2.0);
+    let (y, half) = (shelves.row_y(row), shelves.height / 2.0);
     canvas.rect("queue", point(shelves.left, y - half), point(shelves.right, y + half));
     if shelves.dot_spacing >= 42.0 {
         let percent = (100 * home.cached.unwrap_or(0) + home.keys() / 2) / home.keys().max(1);
@@ -200,8 +202,8 @@ fn draw_keys(canvas: &mut Canvas<'_>, shelves: &CacheGrid, homes: &[KeyHome], fl
         }
     }
     for (row, [hollow, solid]) in paths.iter().enumerate() {
-        canvas.path(&["key solid ", hue(row)].concat(), solid);
-        canvas.path(&["key hollow ", hue(row)].concat(), hollow);
+        canvas.path(&["key solid ", cache_hue(row)].concat(), solid);
+        canvas.path(&["key hollow ", cache_hue(row)].concat(), hollow);
     }
 }
 

@@ -6,7 +6,7 @@ use model::view::scene::{KeyHome, KeysView};
 use super::ring::Ring;
 use super::{FLAME, HOT};
 use crate::panels::scenes::canvas::Canvas;
-use crate::panels::scenes::traffic::{Stream, is_overflowing, per_second};
+use crate::panels::scenes::traffic::{Stream, is_overflowing, rate_text};
 use crate::stage::scene::point;
 
 const HEADER: f32 = 18.0;
@@ -26,18 +26,18 @@ struct ColumnPositions {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
     let ring = Ring::lay_out(canvas, floor);
-    let (shown, others) = visible_machines(&view.homes, ((floor - HEADER) / ROW_MIN) as usize);
+    let (shown, others) = shown_and_hidden_machines(&view.homes, ((floor - HEADER) / ROW_MIN) as usize);
     let rows = (shown.len() + usize::from(!others.is_empty())) as f32;
     let pitch = ((floor - HEADER) / rows).min(64.0);
     let top = (ring.centre.y - pitch * shown.len() as f32 / 2.0).min(floor - pitch * rows).max(HEADER);
     let calls = || view.homes.iter().map(|home| home.load.calls);
     let capacity = view.homes[0].load.capacity;
     let (queue, radius) = (
-        ring.right() + canvas.desk_or_phone(canvas.width * 0.12, 34.0),
-        (pitch / 2.0 - 1.5).min(canvas.desk_or_phone(14.0, 12.0)),
+        ring.right_edge_x() + canvas.desktop_or_phone(canvas.width * 0.12, 34.0),
+        (pitch / 2.0 - 1.5).min(canvas.desktop_or_phone(14.0, 12.0)),
     );
-    let machine = queue + canvas.desk_or_phone(32.0, 20.0) + radius;
-    let bars = machine + radius + canvas.desk_or_phone(66.0, 8.0);
+    let machine = queue + canvas.desktop_or_phone(32.0, 20.0) + radius;
+    let bars = machine + radius + canvas.desktop_or_phone(66.0, 8.0);
     let longest = calls().max().unwrap_or(0).max(capacity.unwrap_or(1) * 7 / 4).max(1);
     let stream_unit = (2.0 * ring.client_half_size.y - 4.0) / calls().sum::<u32>().max(1) as f32;
     let columns = ColumnPositions {
@@ -67,33 +67,33 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
     }
     let bottom = top + pitch * shown.len() as f32;
     if let Some(most) = others.iter().map(|home| home.load.calls).max() {
-        let words = format!("{} more, each at most {}", others.len(), per_second(most));
+        let words = format!("{} more, each at most {}", others.len(), rate_text(most));
         canvas.text("muted", point(queue, bottom + pitch / 2.0), &words);
     }
     if let Some(capacity) = capacity {
         let x = bars + columns.bar_unit * capacity as f32;
         canvas.line("limit", point(x, top - 2.0), point(x, bottom));
-        let words = ["capacity ", &per_second(capacity)].concat();
+        let words = ["capacity ", &rate_text(capacity)].concat();
         canvas.text("mid strong", point(x, top - 10.0), &words);
         let copies = view.homes.iter().filter(|home| home.has_hot_key).count();
         if copies > 1 {
             let wordings = [format!("each write goes to all {copies}"), format!("writes: {copies}×")];
             let room = x - canvas.text_width("", &words) / 2.0 - 6.0 - queue;
-            canvas.optional_label("muted", point(queue, top - 10.0), room, &wordings);
+            canvas.draw_label_if_fits("muted", point(queue, top - 10.0), room, &wordings);
         }
     }
     if view.hot_percent > 0 && view.placement.is_some() {
         canvas.symbol("flame", point(ring.centre.x - ring.radius * 0.6, ring.centre.y + ring.radius * 0.8), FLAME);
     }
     if view.hot_percent > 0 {
-        ring.caption(canvas, "strong", 0, "one hot key gets");
-        ring.caption(canvas, "strong", 1, &format!("{}% of requests", view.hot_percent));
+        ring.draw_caption(canvas, "strong", 0, "one hot key gets");
+        ring.draw_caption(canvas, "strong", 1, &format!("{}% of requests", view.hot_percent));
         canvas.add_to_key(html! { path.flame d=(FLAME) {} }, "the hot key");
     }
 }
 
 /// Returns the machines that get one of so many rows, the hot key's homes before others, and those that share the last.
-fn visible_machines(homes: &[KeyHome], rows: usize) -> (Vec<&KeyHome>, Vec<&KeyHome>) {
+fn shown_and_hidden_machines(homes: &[KeyHome], rows: usize) -> (Vec<&KeyHome>, Vec<&KeyHome>) {
     let hot = homes.iter().filter(|home| home.has_hot_key).count();
     let room = if homes.len() > rows { rows.saturating_sub(1).max(1) } else { rows };
     let mut left = [room.saturating_sub(hot), room];
@@ -140,17 +140,22 @@ fn draw_machine_row(
     let reads = if has_writes { (bars + bar_unit * hot_writes as f32).min(served) } else { bars };
     if has_writes {
         canvas.rect("solid t1", point(bars, y - half), point(reads, y + half));
-        canvas.explain_cell("solid t1", &format!("hot key’s writes: {} per copy", per_second(hot_writes)));
+        canvas.explain_cell("solid t1", &format!("hot key’s writes: {} per copy", rate_text(hot_writes)));
     }
-    let rate = per_second(load.calls);
+    let rate = rate_text(load.calls);
     let has_flame = home.has_hot_key && !is_lost && served - reads >= 20.0;
     if has_flame {
         canvas.symbol("flame", point(reads + 11.0, y + 1.0), FLAME);
     }
     if has_flame && served - reads >= 62.0 {
         canvas.text(&["on-solid ", hue].concat(), point(reads + 22.0, y), &rate);
-        let wordings = [format!("{} too many", per_second(load.excess())), "too many".to_owned()];
-        canvas.optional_label("mid on-solid is-fault", point(served.midpoint(end), y), end - served - 6.0, &wordings);
+        let wordings = [format!("{} too many", rate_text(load.excess())), "too many".to_owned()];
+        canvas.draw_label_if_fits(
+            "mid on-solid is-fault",
+            point(served.midpoint(end), y),
+            end - served - 6.0,
+            &wordings,
+        );
     } else if end + 5.0 + canvas.text_width("", &rate) <= canvas.width {
         canvas.text("muted halo", point(end + 5.0, y), &rate);
     } else {

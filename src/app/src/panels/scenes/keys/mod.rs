@@ -9,7 +9,7 @@ use model::view::scene::{KeysView, MachineLoad};
 
 use super::canvas::Canvas;
 use super::designs::DesignComparison;
-use super::traffic::{is_overflowing, per_second};
+use super::traffic::{is_overflowing, rate_text};
 use crate::stage::scene::{Point, point};
 
 /// The hue of the hot key.
@@ -19,8 +19,9 @@ const FLAME: &str = "M0-9C1-4 6-3 6 2A6 6 0 0 1-6 2C-6-1-4-2-3.5-4.5-2.5-3-2-2.5
 const DATABASE: f32 = 19.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView) {
-    let comparison = DesignComparison::record_current(canvas, &view.designs, (canvas.height * 0.25).clamp(54.0, 92.0));
-    let floor = canvas.height - if comparison.has_several() { comparison.height() + 10.0 } else { 0.0 };
+    let comparison =
+        DesignComparison::record_and_fit_height(canvas, &view.designs, (canvas.height * 0.25).clamp(54.0, 92.0));
+    let floor = canvas.height - if comparison.has_several_designs() { comparison.height() + 10.0 } else { 0.0 };
     match (&view.homes[..], view.database) {
         ([cache], Some(database)) if cache.cached.is_some() && view.placement.is_none() => {
             stampede::draw(canvas, view, cache, database, &comparison, floor);
@@ -28,7 +29,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView) {
         ([first, ..], Some(database)) if first.cached.is_some() => caches::draw(canvas, view, database, floor),
         _ => hot_key::draw(canvas, view, floor),
     }
-    if comparison.has_several() {
+    if comparison.has_several_designs() {
         comparison.draw(canvas, point(0.0, floor + 10.0), canvas.width, &[]);
     }
 }
@@ -42,13 +43,13 @@ fn draw_database(canvas: &mut Canvas<'_>, load: MachineLoad, y: f32, unit: f32, 
     canvas.draw_database(load.id, point(right - 2.0 * DATABASE, y - 20.0), point(right, y + 20.0));
     canvas.draw_queue(load, entrance, point(entrance.x + queue_length, y + half));
     let class = if load.excess() > 0 { "end strong is-fault halo" } else { "end strong halo" };
-    canvas.text(class, point(right, y - 45.0), &["load ", &per_second(load.calls)].concat());
+    canvas.text(class, point(right, y - 45.0), &["load ", &rate_text(load.calls)].concat());
     if let Some(capacity) = load.capacity {
-        canvas.text("end muted halo", point(right, y - 31.0), &["capacity ", &per_second(capacity)].concat());
+        canvas.text("end muted halo", point(right, y - 31.0), &["capacity ", &rate_text(capacity)].concat());
     }
     if is_overflowing(load) {
         canvas.draw_overflow(point(entrance.x, y + half + 1.0), (unit * load.excess() as f32).min(queue_length), 40.0);
-        canvas.text("end strong is-fault", point(right, y + half + 51.0), &per_second(load.excess()));
+        canvas.text("end strong is-fault", point(right, y + half + 51.0), &rate_text(load.excess()));
         canvas.text("end strong is-fault", point(right, y + half + 65.0), "refused");
     }
     entrance

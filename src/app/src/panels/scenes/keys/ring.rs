@@ -32,11 +32,11 @@ impl Ring {
     }
 
     /// Returns the right edge.
-    pub(super) fn right(self) -> f32 {
+    pub(super) fn right_edge_x(self) -> f32 {
         self.centre.x + self.radius + LIFT + 5.0
     }
 
-    fn point(self, turn: f32, radius: f32) -> Point {
+    fn point_at_turn(self, turn: f32, radius: f32) -> Point {
         let (sin, cos) = sin_cos(turn * TAU);
         point(self.centre.x + radius * sin, self.centre.y - radius * cos)
     }
@@ -52,7 +52,8 @@ impl Ring {
             let (class, is_lifted) = hue(first, now);
             let radius = self.radius + if is_lifted { LIFT } else { 0.0 };
             let gap = if *has_arcs && ring.get(nth + 1) == ring.get(nth) { -0.001 } else { 0.0015 * each as f32 };
-            let (from, to) = (self.point(turn(nth), radius), self.point(turn(nth + each) - gap, radius));
+            let (from, to) =
+                (self.point_at_turn(turn(nth), radius), self.point_at_turn(turn(nth + each) - gap, radius));
             let index = paths.iter().position(|(other, _)| *other == class).unwrap_or_else(|| {
                 paths.push((class, String::new()));
                 paths.len() - 1
@@ -64,14 +65,17 @@ impl Ring {
         }
         let top = self.centre.y - self.radius - LIFT - 14.0;
         for (class, words, y) in [("strong", &title[0], top - 14.0), ("muted", &title[1], top)] {
-            let words =
-                canvas.longest_fitting(class, self.right() + 16.0, &[words.as_str(), words.trim_end_matches(" each")]);
+            let words = canvas.longest_fitting_text(
+                class,
+                self.right_edge_x() + 16.0,
+                &[words.as_str(), words.trim_end_matches(" each")],
+            );
             canvas.text(class, point((self.centre.x - canvas.text_width(class, &words) / 2.0).max(0.0), y), &words);
         }
     }
 
     /// Writes a caption under the ring.
-    pub(super) fn caption(self, canvas: &mut Canvas<'_>, class: &str, line: u8, words: &str) {
+    pub(super) fn draw_caption(self, canvas: &mut Canvas<'_>, class: &str, line: u8, words: &str) {
         let x = (self.centre.x - canvas.text_width(class, words) / 2.0).max(0.0);
         canvas.text(
             &[class, " halo"].concat(),

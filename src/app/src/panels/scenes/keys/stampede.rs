@@ -9,7 +9,7 @@ use super::FLAME;
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::panels::scenes::designs::DesignComparison;
-use crate::panels::scenes::traffic::{Stream, per_second};
+use crate::panels::scenes::traffic::{Stream, rate_text};
 use crate::stage::scene::{Point, point};
 
 /// The width of the stream of all requests.
@@ -31,7 +31,7 @@ pub(super) fn draw(
 ) {
     let (id, y, x) = (cache.load.id, (floor * 0.25).max(54.0), canvas.width * 0.42);
     let (half, unit) = (canvas.ring_half_width(id, 22.0), STREAM / cache.load.calls.max(1) as f32);
-    let entrance = super::draw_database(canvas, database, y, unit, canvas.desk_or_phone(56.0, 34.0));
+    let entrance = super::draw_database(canvas, database, y, unit, canvas.desktop_or_phone(56.0, 34.0));
     let stream = |from, to, width, hue| Stream { from, to, width, is_downward: false, hue };
     let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { "t0" });
     canvas.draw_stream(client, id, stream(point(46.0, y), point(x - half + 8.0, y), STREAM, hue));
@@ -40,8 +40,8 @@ pub(super) fn draw(
     canvas.draw_stream(id, database.id, stream(point(x + half - 8.0, y), to, width, "t0"));
     canvas.draw_traffic_source(point(24.0, y), point(22.0, 20.0));
     canvas.draw_service(id, point(x, y), 22.0, "is-plain", "");
-    canvas.text("strong", point(0.0, y - 31.0), &per_second(cache.load.calls));
-    cache_status(canvas, cache, point(x, y - 37.0));
+    canvas.text("strong", point(0.0, y - 31.0), &rate_text(cache.load.calls));
+    draw_cache_status(canvas, cache, point(x, y - 37.0));
     let below = y + 32.0;
     if cache.waiting > 0 {
         draw_waiting_requests(canvas, cache.waiting, point(x, below));
@@ -53,14 +53,14 @@ pub(super) fn draw(
             view,
             database,
             comparison,
-            point(canvas.desk_or_phone(70.0, 40.0), top + 4.0),
+            point(canvas.desktop_or_phone(70.0, 40.0), top + 4.0),
             point(canvas.width - 1.0, floor - 17.0),
         );
     }
 }
 
 /// Says whether the cache has its keys.
-fn cache_status(canvas: &mut Canvas<'_>, cache: &KeyHome, at: Point) {
+fn draw_cache_status(canvas: &mut Canvas<'_>, cache: &KeyHome, at: Point) {
     let (cached, keys) = (cache.cached.unwrap_or(0), cache.keys());
     let words = match (keys, cached) {
         (1, 0) => "hot key: missing".to_owned(),
@@ -113,7 +113,7 @@ fn draw_load_chart(
         step,
         rates().map(|rate| (unit * rate.min(capacity), unit * rate)),
     );
-    canvas.seconds_axis(origin, to.x);
+    canvas.draw_seconds_axis(origin, to.x);
     canvas.line("guide", origin, point(from.x, from.y + 6.0));
     // When the key goes missing, the calls leap from next to nothing.
     let leaps = view
@@ -125,8 +125,12 @@ fn draw_load_chart(
         canvas.symbol("flame absent", point(from.x + step * (nth + 1) as f32, from.y + 14.0), FLAME);
         canvas.add_to_key(maud::html! { path.flame.absent d=(FLAME) {} }, "key missing: stampede");
     }
-    canvas.text("faint end", point(from.x - 5.0, from.y + 18.0), &per_second(most as u32));
-    canvas.text("muted", point(from.x, from.y - 5.0), &format!("calls that reach {}", canvas.name(database.id)));
+    canvas.text("faint end", point(from.x - 5.0, from.y + 18.0), &rate_text(most as u32));
+    canvas.text(
+        "muted",
+        point(from.x, from.y - 5.0),
+        &format!("calls that reach {}", canvas.process_name(database.id)),
+    );
     if capacity < most {
         let y = to.y - unit * capacity;
         canvas.line("limit", point(from.x, y), point(to.x, y));

@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPo
             if stores.len() == 1 || stores[lane.min(stores.len() - 1)] == [store] {
                 canvas.route_straight(actor, store);
             } else {
-                canvas.route(
+                canvas.route_link(
                     actor,
                     store,
                     point(columns.lanes[lane], y - RADIUS - 2.0),
@@ -55,12 +55,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPo
 }
 
 fn draw_clients(canvas: &mut Canvas<'_>, actor: ProcessId, outward: f32) {
-    let ProcessArea { at, half_size: half } = canvas.body(actor);
-    let x = at.x + outward * (half.x + canvas.desk_or_phone(44.0, 30.0));
+    let ProcessArea { at, half_size: half } = canvas.process_area(actor);
+    let x = at.x + outward * (half.x + canvas.desktop_or_phone(44.0, 30.0));
     if let [client] = canvas.clients_of(actor)[..]
-        && canvas.body(client) == ProcessArea::default()
+        && canvas.process_area(client) == ProcessArea::default()
     {
-        let (start, name) = (x + outward * (PERSON + 2.0), canvas.name(client));
+        let (start, name) = (x + outward * (PERSON + 2.0), canvas.process_name(client));
         let (class, room) = if outward < 0.0 { ("name end", start) } else { ("name", canvas.width - start) };
         canvas.label(class, point(start, at.y), room, &[name]);
     }
@@ -81,8 +81,8 @@ fn draw_lock_service(canvas: &mut Canvas<'_>, servers: &[ProcessId], [near, far]
     }
     let (left, top) = (point(at.x - 11.0, at.y - 5.0), point(at.x + 7.0, at.y - 19.0));
     let ends = [
-        (near, canvas.edge_facing(near, left), left, 0.0),
-        (far, point(canvas.body(far).at.x, at.y - RADIUS - 2.0), top, -15.0),
+        (near, canvas.edge_point_facing(near, left), left, 0.0),
+        (far, point(canvas.process_area(far).at.x, at.y - RADIUS - 2.0), top, -15.0),
     ];
     for (caller, from, to, bend) in ends {
         canvas.arrangement.routes.push(Route { caller, callees: servers.to_vec(), from, to, bend: point(0.0, bend) });

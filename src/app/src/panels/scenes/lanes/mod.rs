@@ -55,7 +55,7 @@ impl ColumnPositions {
     }
 
     /// Returns how far a lane's marks reach from its line.
-    fn reach(&self) -> f32 {
+    fn lane_half_width(&self) -> f32 {
         if self.has_held_values { self.cell_width / 2.0 } else { 6.0 }
     }
 
@@ -114,22 +114,27 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
         }
     }
     for (index, x) in columns.tracks.iter().enumerate() {
-        canvas.label("mid muted", point(*x, names), name_room(canvas, view, &columns, index), &view.tracks[index].name);
-        draw_version_tails(canvas, view, index, *x, &timeline);
+        canvas.label(
+            "mid muted",
+            point(*x, names),
+            track_name_max_width(canvas, view, &columns, index),
+            &view.tracks[index].name,
+        );
+        draw_value_lifetimes(canvas, view, index, *x, &timeline);
     }
     for (nth, &(y, step)) in timeline.steps.iter().enumerate() {
         if let Some(lane) = step.lane.filter(|_| step.takes_snapshot) {
-            draw_snapshot(canvas, &columns, lane, y);
+            draw_transaction_snapshot(canvas, &columns, lane, y);
         }
         if let Some((lane, access)) = step.lane.zip(step.access) {
-            let sent_y = sent_before_crash(&timeline.steps[..nth], lane).filter(|_| access.0 != Access::Expired);
+            let sent_y = crash_y_if_down(&timeline.steps[..nth], lane).filter(|_| access.0 != Access::Expired);
             draw_access_arrow(canvas, &columns, lane, [sent_y.unwrap_or(y), y], step, access);
         }
     }
     for (index, x) in columns.tracks.iter().enumerate() {
         let values = track_values(view, index, &timeline);
         for (y, cell) in values.iter().filter_map(|(y, cell)| Some((*y, (*cell)?))) {
-            if is_lost(&timeline, &values, y, cell) {
+            if is_lost_update(&timeline, &values, y, cell) {
                 draw_lost_value(canvas, point(*x, y), columns.cell_width, cell);
             } else {
                 draw_value(canvas, point(*x, y), columns.cell_width, cell);
@@ -150,22 +155,22 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
 }
 
 /// Draws a frame around all tracks, at the moment whose values a transaction goes on seeing.
-fn draw_snapshot(canvas: &mut Canvas<'_>, columns: &ColumnPositions, lane: usize, y: f32) {
+fn draw_transaction_snapshot(canvas: &mut Canvas<'_>, columns: &ColumnPositions, lane: usize, y: f32) {
     let (left, right) = (columns.tracks[0] - 11.0, columns.tracks[columns.tracks.len() - 1] + 11.0);
-    canvas.add(&html! {
+    canvas.add_markup(&html! {
         rect.snapshot.(writer_hue(Some(lane))) x=(Coord(left)) y=(Coord(y - 6.0)) width=(Coord(right - left)) height="12" rx="6" {}
     });
     canvas.add_to_key(html! { rect.snapshot.t0 x="-10" y="-5" width="20" height="10" rx="5" {} }, "takes its snapshot");
 }
 
 /// Returns the room for a track's name. An outer one gets what the second track's name leaves.
-fn name_room(canvas: &Canvas<'_>, view: &LanesView, columns: &ColumnPositions, track: usize) -> f32 {
+fn track_name_max_width(canvas: &Canvas<'_>, view: &LanesView, columns: &ColumnPositions, track: usize) -> f32 {
     let [first, second, ..] = columns.tracks[..] else { return 100.0 };
     let room = second - first + 3.0;
     if track == 1 {
         room
     } else {
-        2.0 * room - canvas.text_width("", &canvas.longest_fitting("", room, &view.tracks[1].name)) - 6.0
+        2.0 * room - canvas.text_width("", &canvas.longest_fitting_text("", room, &view.tracks[1].name)) - 6.0
     }
 }
 
@@ -182,7 +187,7 @@ fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &Timeline<'a>) 
 
 /// Whether the value at `y` was overwritten by the other program, which had never read it, and one of the two writes is
 /// harmful.
-fn is_lost(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
+fn is_lost_update(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
     let later = values.iter().filter_map(|(at, other)| Some((*at, other.filter(|_| *at > y)?)));
     let Some((written, next)) = later.into_iter().find(|(_, other)| other.writer != cell.writer) else { return false };
     let reads_since = |(at, step): &(f32, &LaneStep)| {
@@ -196,7 +201,7 @@ fn is_lost(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)], y: f32
 }
 
 /// Draws the tail of each version, for as long as it is current. That of a lease narrows while its holder is silent.
-fn draw_version_tails(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x: f32, timeline: &Timeline<'_>) {
+fn draw_value_lifetimes(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x: f32, timeline: &Timeline<'_>) {
     canvas.line("guide", point(x, timeline.top), point(x, timeline.bottom));
     let values = track_values(view, track, timeline);
     for (nth, &(from, cell)) in values.iter().enumerate() {
@@ -287,7 +292,7 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
     if to <= timeline.top || to < from {
         return;
     }
-    let reach = columns.reach() + 5.0;
+    let reach = columns.lane_half_width() + 5.0;
     let [left, right] = track.map_or(columns.lanes, |track| [columns.tracks[track]; 2]);
     canvas.rect("band", point(left - reach, from - 12.0), point(right + reach, to + 13.0));
     let own = timeline
@@ -296,7 +301,7 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
         .filter(|(y, step)| step.lane != Some(1 - lane) && !step.text.is_empty() && (from - 16.0..=to).contains(y));
     let ends: Vec<f32> = [from - 16.0].into_iter().chain(own.map(|(y, _)| *y)).chain([to + 6.0]).collect();
     let gap = ends.windows(2).max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
-    let room = columns.lanes[0] - columns.reach() - 8.0;
+    let room = columns.lanes[0] - columns.lane_half_width() - 8.0;
     let fits = text[1..].last().is_some_and(|it| canvas.text_width("", it) <= room);
     let gap = gap.filter(|gap| fits && gap[1] - gap[0] >= 32.0);
     match gap {
@@ -306,7 +311,7 @@ fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &Column
 }
 
 /// Returns the place of a lane's crash, if it is down after these steps.
-fn sent_before_crash(steps: &[(f32, &LaneStep)], lane: usize) -> Option<f32> {
+fn crash_y_if_down(steps: &[(f32, &LaneStep)], lane: usize) -> Option<f32> {
     let mut own = steps.iter().rev().filter(|(_, step)| step.lane == Some(lane));
     let (y, latest) = own.find(|(_, step)| step.activity.is_some())?;
     (latest.activity == Some(Activity::Down)).then_some(*y)
@@ -322,8 +327,10 @@ fn draw_access_arrow(
     (access, track): (Access, usize),
 ) {
     let (outward, x) = (ColumnPositions::label_direction(lane), columns.tracks[track]);
-    let start =
-        point(columns.lanes[lane] - outward * if step.held.is_some() { columns.reach() + 2.0 } else { 8.0 }, sent_y);
+    let start = point(
+        columns.lanes[lane] - outward * if step.held.is_some() { columns.lane_half_width() + 2.0 } else { 8.0 },
+        sent_y,
+    );
     let has_cell = |track: usize| step.stored.iter().any(|(index, cell)| *index == track && cell.is_some());
     let before_track =
         |gap: f32| point(x + outward * if has_cell(track) { columns.cell_width / 2.0 + 2.0 } else { gap }, y);
@@ -372,7 +379,7 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
         &cell.text,
     );
     if cell.is_harmful {
-        canvas.harm_badge(at, width);
+        canvas.draw_harm_outline(at, width);
         canvas.explain_cell("harm", "stale");
     }
 }
@@ -410,7 +417,7 @@ fn draw_statement(canvas: &mut Canvas<'_>, columns: &ColumnPositions, y: f32, st
         canvas.explain_cell("hollow absent is-fault", "not recorded");
     }
     if step.effect.is_some() {
-        canvas.message_marker(if step.tone == Tone::Fault { "is-fault" } else { "is-plain" }, at, 0.9);
+        canvas.draw_parcel(if step.tone == Tone::Fault { "is-fault" } else { "is-plain" }, at, 0.9);
     }
 }
 
@@ -424,7 +431,7 @@ fn draw_lane_label(
     wordings: &[impl AsRef<str>],
 ) {
     let x = columns.lanes[lane]
-        + ColumnPositions::label_direction(lane) * (columns.reach() + canvas.desk_or_phone(9.0, 6.0));
+        + ColumnPositions::label_direction(lane) * (columns.lane_half_width() + canvas.desktop_or_phone(9.0, 6.0));
     let room = if lane == 0 { x } else { canvas.width - x };
     canvas.label(&[class, if lane == 0 { " end" } else { "" }].concat(), point(x, y), room, wordings);
 }

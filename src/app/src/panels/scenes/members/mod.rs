@@ -10,7 +10,7 @@ use model::view::{ElectionState, NodeView, Role, Status};
 use reactive_graph::prelude::*;
 use sim::ProcessId;
 
-use self::steps::is_cut;
+use self::steps::is_link_cut_at;
 use super::canvas::Canvas;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::name::abbreviate;
@@ -45,7 +45,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         (Ring { centre, radii, server_radius: 19.0 }, client, point(right + 14.0, 0.0))
     };
     let members = snapshot.membership().unwrap_or_default();
-    let steps = steps::steps(canvas.state, &snapshot);
+    let steps = steps::steps_until_cursor(canvas.state, &snapshot);
     table::draw(canvas, &steps, table_corner);
     let cut_off = steps.last().map(|step| step.cut_off).unwrap_or_default();
     for server in &snapshot.view.nodes {
@@ -76,7 +76,7 @@ fn draw_server(
     let leader = snapshot.leader();
     let is_behind = leader.is_some_and(|leader| server.log.last_index + 1 < leader.log.first_index);
     let is_cut_off = cut_off.contains(id)
-        || leader.is_some_and(|leader| is_behind && is_cut(snapshot, leader.id, id, snapshot.view.at));
+        || leader.is_some_and(|leader| is_behind && is_link_cut_at(snapshot, leader.id, id, snapshot.view.at));
     let is_absent = snapshot.was_never_up(id, snapshot.view.at);
     let (tone, role) = match server.status {
         _ if !is_voter && !is_learner => ("faint", "not a member"),
@@ -99,12 +99,12 @@ fn draw_server(
         epoch_class(if is_voter || is_learner { server.epoch } else { 0 }),
         ProcessArea { at, half_size: point(ring.server_radius, ring.server_radius) },
     );
-    canvas.draw_outline(id, body, &[class, hue].concat());
+    canvas.draw_ring_outline(id, body, &[class, hue].concat());
     canvas.arrangement.bodies[id.index()] = body;
     if !is_absent {
-        canvas.fault_badge(body, server.status);
+        canvas.draw_fault_badge(body, server.status);
     }
-    let name = abbreviate(&canvas.name(id), 2, &snapshot.view.nodes);
+    let name = abbreviate(&canvas.process_name(id), 2, &snapshot.view.nodes);
     canvas.text(&["mid name is-large ", lettering, hue].concat(), at, &name);
     let (anchor, offset) = match (canvas.is_narrow, sine < 0.01, cosine > 0.0) {
         (true, true, _) => ("end", point(-ring.server_radius - 6.0, 0.0)),

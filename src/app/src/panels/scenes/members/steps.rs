@@ -58,24 +58,24 @@ pub(super) struct Step {
 }
 
 impl Step {
-    pub(super) fn is_ready(&self, id: ProcessId) -> bool {
+    pub(super) fn is_server_ready(&self, id: ProcessId) -> bool {
         self.running.contains(id) && !self.cut_off.contains(id) && self.behind != Some(id)
     }
 
-    pub(super) fn ready_voters(&self) -> u8 {
-        self.voters.iter().map(|id| u8::from(self.is_ready(id))).sum()
+    pub(super) fn ready_voter_count(&self) -> u8 {
+        self.voters.iter().map(|id| u8::from(self.is_server_ready(id))).sum()
     }
 
-    pub(super) fn majority(&self) -> u8 {
+    pub(super) fn majority_size(&self) -> u8 {
         self.voters.len() / 2 + 1
     }
 
     pub(super) fn lacks_majority(&self) -> bool {
-        self.ready_voters() < self.majority()
+        self.ready_voter_count() < self.majority_size()
     }
 
     /// Fills in who was running, who was cut off and whether anybody led at the time of the step.
-    fn with_health(self, snapshot: &Snapshot) -> Self {
+    fn with_server_health(self, snapshot: &Snapshot) -> Self {
         let (mut running, mut leaders) = (Members::EMPTY, Members::EMPTY);
         for lane in snapshot.overview.server_lanes.iter().filter(|lane| !snapshot.was_never_up(lane.process, self.at)) {
             let span = lane.role_spans.iter().rfind(|span| span.from <= self.at);
@@ -87,7 +87,8 @@ impl Step {
             }
         }
         let voters = self.voters.intersection(running);
-        let cut_from = |id| running.iter().filter(|other| is_cut(snapshot, id, *other, self.at)).collect::<Members>();
+        let cut_from =
+            |id| running.iter().filter(|other| is_link_cut_at(snapshot, id, *other, self.at)).collect::<Members>();
         let isolation = |id| (cut_from(id).intersection(voters).len(), cut_from(id).len(), !leaders.contains(id));
         let centre = voters.iter().min_by_key(|id| isolation(*id));
         let cut_off = centre.map(cut_from).unwrap_or_default();
@@ -97,8 +98,8 @@ impl Step {
 }
 
 /// Whether the link between two servers was cut at a time, in either direction.
-pub(super) fn is_cut(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at: Time) -> bool {
-    let is_latest = !heals(snapshot).any(|healed_at| at < healed_at && healed_at <= snapshot.view.at);
+pub(super) fn is_link_cut_at(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at: Time) -> bool {
+    let is_latest = !link_heal_times(snapshot).any(|healed_at| at < healed_at && healed_at <= snapshot.view.at);
     let separates = |cut: &CutSpan| match snapshot.view.cuts.iter().find(|now| now.event == cut.event) {
         // Which links are left of a cut that is partly healed is known only for the present.
         Some(now) if is_latest => now.links.contains(&(a, b)) || now.links.contains(&(b, a)),
@@ -111,7 +112,7 @@ pub(super) fn is_cut(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at: Time) 
 }
 
 /// Returns the times at which cut links were healed.
-fn heals(snapshot: &Snapshot) -> impl Iterator<Item = Time> {
+fn link_heal_times(snapshot: &Snapshot) -> impl Iterator<Item = Time> {
     let is_heal = |mark: &&TimelineMark| {
         let is_in_force = |cut: &CutSpan| cut.from <= mark.event.at && cut.to.is_none_or(|to| mark.event.at <= to);
         mark.label == "heal" && snapshot.overview.cuts.iter().any(is_in_force)
@@ -120,16 +121,16 @@ fn heals(snapshot: &Snapshot) -> impl Iterator<Item = Time> {
 }
 
 /// Returns the steps up to the cursor, oldest first.
-pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
+pub(super) fn steps_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
     let voters_at = |at: Time| match overview.voters.iter().rfind(|(since, _)| *since <= at) {
         Some((_, voters)) => voters.iter().copied().collect(),
         None => snapshot.membership().unwrap_or_default().voters,
     };
     let voters = overview.voters.first().map_or_else(|| voters_at(now), |(since, _)| voters_at(*since));
-    let start = Step { voters, ..Step::default() }.with_health(snapshot);
+    let start = Step { voters, ..Step::default() }.with_server_health(snapshot);
     let mut steps = vec![start];
-    for (at, change, is_refused) in changes(state, snapshot) {
+    for (at, change, is_refused) in changes_until_cursor(state, snapshot) {
         let before = steps[steps.len() - 1];
         let voters = if overview.voters.iter().any(|(since, _)| *since <= at) { voters_at(at) } else { before.voters };
         let is_learner = |id| before.learners.contains(id);
@@ -145,11 +146,11 @@ pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
             Change::Remove(id) => before.learners.iter().filter(|other| *other != id).collect(),
             _ => before.learners.iter().filter(|id| !voters.contains(*id)).collect(),
         };
-        steps.push(Step { at, change, is_refused, voters, learners, ..start }.with_health(snapshot));
+        steps.push(Step { at, change, is_refused, voters, learners, ..start }.with_server_health(snapshot));
     }
     let (stalls, mut until) = (commit_stalls(overview, now), now);
     for &stall in &stalls {
-        mark_catching_up(&mut steps, stall, now);
+        mark_voter_catching_up(&mut steps, stall, now);
     }
     let mut is_waiting = stalls.last().is_some_and(|(_, to)| *to == now);
     for step in steps.iter_mut().rev().filter(|step| !step.is_refused) {
@@ -162,7 +163,7 @@ pub(super) fn steps(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
 }
 
 /// If a stall follows the addition of a voter although a majority is running, blames that voter, and adds a step for its end.
-fn mark_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: Time) {
+fn mark_voter_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: Time) {
     let Some(first) = steps.iter().rposition(|step| step.at <= from && !step.is_refused) else { return };
     let (Change::AddVoter(id) | Change::Promote(id)) = steps[first].change else { return };
     let caught_up = Step { at: to, change: Change::CatchesUp(id), ..steps[first] };
@@ -180,7 +181,7 @@ fn mark_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: Time) 
 }
 
 /// Returns what has happened up to the cursor, in order, each with whether it was refused.
-fn changes(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
+fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
     let mut changes = Vec::new();
     for lane in &overview.server_lanes {
@@ -192,9 +193,15 @@ fn changes(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
     }
     changes.extend(overview.cuts.iter().map(|cut| (cut.from, Change::Cut, false)));
     let ends_cut = |at| overview.cuts.iter().any(|cut| cut.to == Some(at));
-    changes.extend(heals(snapshot).map(|at| (at, if ends_cut(at) { Change::Heal } else { Change::HealLinks }, false)));
+    changes.extend(
+        link_heal_times(snapshot).map(|at| (at, if ends_cut(at) { Change::Heal } else { Change::HealLinks }, false)),
+    );
     let commands: Vec<(Time, Change)> = state.with_script(|script| {
-        script.iter().filter(|step| step.at <= now).filter_map(|step| Some((step.at, command(&step.action)?))).collect()
+        script
+            .iter()
+            .filter(|step| step.at <= now)
+            .filter_map(|step| Some((step.at, change_of_action(&step.action)?)))
+            .collect()
     });
     for together in commands.chunk_by(|one, next| one.0 == next.0) {
         let events = state.with_run(|run| run.notable_events(together[0].0, together[0].0));
@@ -210,7 +217,7 @@ fn changes(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
     changes
 }
 
-fn command(action: &Action<Op>) -> Option<Change> {
+fn change_of_action(action: &Action<Op>) -> Option<Change> {
     let Action::Request { op: Op::Admin(command), .. } = action else { return None };
     match *command {
         Admin::AddVoter(id) => Some(Change::AddVoter(id)),

@@ -50,7 +50,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, steps: &[Step], corner: Point) {
     }
     let current = steps.iter().rposition(|step| !step.is_refused);
     for (row, step) in steps.iter().enumerate() {
-        let (verdict, is_stalled) = verdict(step);
+        let (verdict, is_stalled) = write_availability_verdict(step);
         if !step.is_refused && (is_stalled || current == Some(row)) {
             let class = if is_stalled { "band" } else { "track" };
             canvas.rect(class, point(corner.x, top(row)), point(canvas.width, top(row + 1)));
@@ -61,7 +61,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, steps: &[Step], corner: Point) {
 
 fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, verdict: String, is_stalled: bool) {
     let has_two_lines = columns.row_height >= TWO_LINES;
-    let (names, remark) = describe(canvas, step);
+    let (names, remark) = step_names_and_remark(canvas, step);
     let step_width = columns.voters - columns.step;
     if let Some(remark) = remark.filter(|_| has_two_lines) {
         canvas.label("strong", point(columns.step, y - 6.5), step_width, &names[names.len() - 1..]);
@@ -79,7 +79,7 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
             if step.lacks_majority() { &["refused: that needs a majority too", "refused"] } else { &["refused"] };
         return canvas.label("strong is-fault", point(columns.voters, y), columns.right - columns.voters, wordings);
     }
-    draw_seats(canvas, columns, step, y);
+    draw_voters_and_learners(canvas, columns, step, y);
     let is_split = !step.cut_off.intersection(step.voters).is_empty();
     let ready = match step.behind {
         Some(_) => "ready",
@@ -90,8 +90,9 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
     let reasons = if awaits_election {
         ["needs a new leader".to_owned(), "no leader".to_owned()]
     } else {
-        let count = step.ready_voters();
-        [if is_split { "connected" } else { ready }, ready].map(|it| format!("{count} {it}, needs {}", step.majority()))
+        let count = step.ready_voter_count();
+        [if is_split { "connected" } else { ready }, ready]
+            .map(|it| format!("{count} {it}, needs {}", step.majority_size()))
     };
     let (class, width) = (if is_stalled { "strong is-fault" } else { "strong" }, columns.right - columns.writes);
     if has_two_lines {
@@ -101,14 +102,14 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
         let share = if awaits_election {
             format!("{verdict}: no leader")
         } else {
-            format!("{verdict}: {} of {} {ready}", step.ready_voters(), step.voters.len())
+            format!("{verdict}: {} of {} {ready}", step.ready_voter_count(), step.voters.len())
         };
         canvas.label(class, point(columns.writes, y), width, &[share, verdict]);
     }
 }
 
 /// Returns what writes do after a step, and whether that is harm.
-fn verdict(step: &Step) -> (String, bool) {
+fn write_availability_verdict(step: &Step) -> (String, bool) {
     let tenths = (step.stall.0 + 50_000) / 100_000;
     let timed = |verb: &str, preposition: &str| match tenths {
         0 => verb.to_owned(),
@@ -124,7 +125,7 @@ fn verdict(step: &Step) -> (String, bool) {
 }
 
 /// Returns a step's names, longest first, and a remark that can stand under the shortest.
-fn describe(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
+fn step_names_and_remark(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
     let (before, id, after) = match step.change {
         Change::Start => return (vec!["at first".to_owned()], None),
         Change::Reconfigure => return (vec!["change voters".to_owned(), "change".to_owned()], None),
@@ -140,7 +141,7 @@ fn describe(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
         Change::Becomes(id, Status::Paused) => ("", id, " pauses"),
         Change::Becomes(id, Status::Up) => ("", id, " is up"),
     };
-    let name = [before, &canvas.name(id), after].concat();
+    let name = [before, &canvas.process_name(id), after].concat();
     let is_absent = !step.running.contains(id) && canvas.state.snapshot.get_untracked().was_never_up(id, step.at);
     let remark = match step.change {
         _ if step.is_refused => None,
@@ -153,14 +154,14 @@ fn describe(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
 }
 
 /// Draws the voters, ready ones first, and then the learners.
-fn draw_seats(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32) {
-    let (mut seats, mut down): (Vec<_>, Vec<_>) = step.voters.iter().partition(|id| step.is_ready(*id));
+fn draw_voters_and_learners(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32) {
+    let (mut seats, mut down): (Vec<_>, Vec<_>) = step.voters.iter().partition(|id| step.is_server_ready(*id));
     down.sort_by_key(|id| step.behind != Some(*id));
     seats.extend(down.into_iter().chain(step.learners.iter()));
-    let (pitch, majority) = (columns.pitch, usize::from(step.majority()));
+    let (pitch, majority) = (columns.pitch, usize::from(step.majority_size()));
     let frame = if step.lacks_majority() { "harm" } else { "hollow t0" };
     if !step.voters.is_empty() {
-        canvas.add(&html! {
+        canvas.add_markup(&html! {
             rect class=(frame) x=(Coord(columns.voters)) y=(Coord(y - pitch / 2.0 - 1.0))
                 width=(Coord(pitch * majority as f32 + 2.0)) height=(Coord(pitch + 2.0)) rx=(Coord(pitch / 2.0 + 1.0)) {}
         });
@@ -177,11 +178,11 @@ fn draw_seats(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32) {
             } else {
                 3.0
             };
-        draw_seat(canvas, step, id, point(x, y), pitch / 2.0 - 1.5);
+        draw_member(canvas, step, id, point(x, y), pitch / 2.0 - 1.5);
     }
 }
 
-fn draw_seat(canvas: &mut Canvas<'_>, step: &Step, id: ProcessId, at: Point, radius: f32) {
+fn draw_member(canvas: &mut Canvas<'_>, step: &Step, id: ProcessId, at: Point, radius: f32) {
     let (shape, text, meaning) = match (step.voters.contains(id), step.running.contains(id)) {
         (false, _) => ("tinted t3", "strong", "learner: no vote"),
         (true, true) if step.cut_off.contains(id) => ("hollow is-fault", "strong is-fault", "cut off"),
@@ -192,5 +193,5 @@ fn draw_seat(canvas: &mut Canvas<'_>, step: &Step, id: ProcessId, at: Point, rad
     canvas.dot(shape, at, radius);
     canvas.add_to_key(html! { circle class=(shape) r="7" {} }, meaning);
     let letters = (2.0 * radius / canvas.text_width("", "n")).max(2.0) as usize - 1;
-    canvas.text(&["mid ", text].concat(), at, &abbreviate(&canvas.name(id), letters, &canvas.view.nodes));
+    canvas.text(&["mid ", text].concat(), at, &abbreviate(&canvas.process_name(id), letters, &canvas.view.nodes));
 }

@@ -3,7 +3,7 @@
 use model::view::scene::{CounterReplica, CounterUpdate, CounterView, Received};
 use sim::ProcessId;
 
-use super::{Rows, draw_replica_network, hue};
+use super::{Rows, draw_replica_network, replica_hue};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
@@ -24,7 +24,7 @@ struct Scale {
 }
 
 impl Scale {
-    fn x(self, count: u32) -> f32 {
+    fn x_at_count(self, count: u32) -> f32 {
         self.left + self.px_per_count * count as f32
     }
 
@@ -36,7 +36,7 @@ impl Scale {
         }
     }
 
-    fn people_per_figure(self) -> u32 {
+    fn people_per_icon(self) -> u32 {
         self.people_per_column().div_ceil(COLUMN_MAX)
     }
 }
@@ -60,23 +60,29 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
     } else {
         ["what each one has counted", "each one’s count"]
     };
-    canvas.label("muted", point(rows.left, 8.0), scale.x(view.limit.unwrap_or(span)) - rows.left - 30.0, &title);
+    canvas.label(
+        "muted",
+        point(rows.left, 8.0),
+        scale.x_at_count(view.limit.unwrap_or(span)) - rows.left - 30.0,
+        &title,
+    );
     if let Some(line) = view.limit.or((came > 0).then_some(came)) {
         canvas.line(
             "limit",
-            point(scale.x(line), if has_shares { crowd_top } else { HEADER - 3.0 }),
-            point(scale.x(line), floor),
+            point(scale.x_at_count(line), if has_shares { crowd_top } else { HEADER - 3.0 }),
+            point(scale.x_at_count(line), floor),
         );
     }
     for (nth, replica) in view.replicas.iter().enumerate() {
         match replica.free {
             Some(free) => draw_escrow_share(canvas, replica, free, nth, rows, scale),
-            None => draw_count(canvas, view, &truth, nth, rows, scale),
+            None => draw_replica_count(canvas, view, &truth, nth, rows, scale),
         }
     }
     draw_actual_visitors(canvas, &truth, view.limit, scale, [crowd_top, floor]);
     if let Some(limit) = view.limit {
-        let at = if has_shares { point(scale.x(limit), floor + 9.0) } else { point(scale.x(limit), 8.0) };
+        let at =
+            if has_shares { point(scale.x_at_count(limit), floor + 9.0) } else { point(scale.x_at_count(limit), 8.0) };
         canvas.text("mid strong", at, &format!("limit {limit}"));
     }
 }
@@ -84,14 +90,14 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
 /// Returns half the height of a row's bar, and its middle. A remark may stand under it.
 fn bar_half_height_and_middle(rows: Rows, nth: usize) -> (f32, f32) {
     if rows.row_spacing >= 40.0 {
-        ((rows.row_spacing / 2.0 - 11.0).min(14.0), rows.y(nth) - ((64.0 - rows.row_spacing) / 3.0).clamp(0.0, 7.0))
+        ((rows.row_spacing / 2.0 - 11.0).min(14.0), rows.row_y(nth) - ((64.0 - rows.row_spacing) / 3.0).clamp(0.0, 7.0))
     } else {
-        ((rows.row_spacing / 2.0 - 3.0).min(10.0), rows.y(nth))
+        ((rows.row_spacing / 2.0 - 3.0).min(10.0), rows.row_y(nth))
     }
 }
 
 /// Draws a segment, with the first of its labels that fits.
-fn segment(canvas: &mut Canvas<'_>, hue: &str, from: Point, to: Point, labels: &[String]) {
+fn draw_segment(canvas: &mut Canvas<'_>, hue: &str, from: Point, to: Point, labels: &[String]) {
     canvas.rect(&["solid ", hue].concat(), from, point(to.x - 1.5, to.y));
     let fits = |label: &&String| canvas.text_width("", label) + 4.0 <= to.x - from.x && to.y - from.y >= 13.0;
     if let Some(label) = labels.iter().find(fits) {
@@ -99,16 +105,25 @@ fn segment(canvas: &mut Canvas<'_>, hue: &str, from: Point, to: Point, labels: &
     }
 }
 
-fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: usize, rows: Rows, scale: Scale) {
+fn draw_replica_count(
+    canvas: &mut Canvas<'_>,
+    view: &CounterView,
+    truth: &[u32],
+    nth: usize,
+    rows: Rows,
+    scale: Scale,
+) {
     let (replica, (half, y)) = (&view.replicas[nth], bar_half_height_and_middle(rows, nth));
-    let corners = |from: u32, length: u32| (point(scale.x(from), y - half), point(scale.x(from + length), y + half));
+    let corners = |from: u32, length: u32| {
+        (point(scale.x_at_count(from), y - half), point(scale.x_at_count(from + length), y + half))
+    };
     if let Some(limit) = view.limit {
         canvas.rect("wash", corners(0, limit).0, corners(0, limit).1);
     }
     let mut total = 0;
     for (author, counted) in replica.by_author.iter().zip(truth).map(|(counted, real)| *counted.min(real)).enumerate() {
-        let ((from, to), name) = (corners(total, counted), canvas.name(ProcessId(author as u8)));
-        segment(canvas, hue(author), from, to, &[format!("{name}: {counted}"), counted.to_string()]);
+        let ((from, to), name) = (corners(total, counted), canvas.process_name(ProcessId(author as u8)));
+        draw_segment(canvas, replica_hue(author), from, to, &[format!("{name}: {counted}"), counted.to_string()]);
         total += counted;
     }
     let correct = total;
@@ -116,7 +131,7 @@ fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: u
         replica.by_author.iter().zip(truth).map(|(counted, real)| counted.saturating_sub(*real)).enumerate()
     {
         let (from, to) = corners(total, extra);
-        segment(canvas, hue(author), from, to, &[format!("+{extra}")]);
+        draw_segment(canvas, replica_hue(author), from, to, &[format!("+{extra}")]);
         total += extra;
     }
     if total > correct {
@@ -131,9 +146,9 @@ fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: u
     );
     if let Some(free) = view.limit.and_then(|limit| limit.checked_sub(total)).filter(|free| *free > 0) {
         let wordings = [format!("sees {free} free"), format!("{free} free")];
-        canvas.optional_label(
+        canvas.draw_label_if_fits(
             "muted end",
-            point(scale.x(total + free) - 5.0, y),
+            point(scale.x_at_count(total + free) - 5.0, y),
             scale.px_per_count * free as f32 - 8.0,
             &wordings,
         );
@@ -141,21 +156,21 @@ fn draw_count(canvas: &mut Canvas<'_>, view: &CounterView, truth: &[u32], nth: u
     if let Some(Received { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) = replica.received {
         let (start, end) = corners(total, more);
         canvas.rect(
-            &["hollow absent ", hue(from.index())].concat(),
+            &["hollow absent ", replica_hue(from.index())].concat(),
             start,
             point(end.x.min(canvas.width - TOTALS), end.y),
         );
     }
     if rows.row_spacing >= 40.0 {
-        last_merge_note(canvas, replica, total > correct, point(scale.left, y + half + 11.0));
+        draw_last_merge_note(canvas, replica, total > correct, point(scale.left, y + half + 11.0));
     }
 }
 
 /// Says what a replica was sent last, and what it made of that; or else whom it turned away.
-fn last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_excess: bool, at: Point) {
+fn draw_last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_excess: bool, at: Point) {
     let Some(Received { from, content, is_in_flight, is_repeat }) = replica.received else {
         if let Some(from) = replica.lost_ack_from {
-            let name = canvas.name(from);
+            let name = canvas.process_name(from);
             canvas.cross(point(at.x + 7.0, at.y));
             let wordings = [format!("{name}’s confirmation was lost"), format!("{name}’s reply was lost")];
             canvas.label("is-fault halo", point(at.x + 19.0, at.y), canvas.width - at.x - 19.0, &wordings);
@@ -164,7 +179,7 @@ fn last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_excess
         }
         return;
     };
-    let (name, known) = (canvas.name(from), replica.by_author[from.index()]);
+    let (name, known) = (canvas.process_name(from), replica.by_author[from.index()]);
     let (said, effect) = match content {
         CounterUpdate::Increment(more) => {
             (format!("+{more}"), if is_repeat && has_excess { ": counted twice" } else { "" }.to_owned())
@@ -183,7 +198,7 @@ fn last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_excess
         "muted halo"
     };
     canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS, at.y + 8.0));
-    canvas.envelope(hue(from.index()), point(at.x + 7.0, at.y));
+    canvas.draw_envelope(replica_hue(from.index()), point(at.x + 7.0, at.y));
     let words = format!("{name} {verb} “{said}”{again}");
     canvas.label(class, point(at.x + 19.0, at.y), canvas.width - at.x - 19.0, &[[&*words, &effect].concat(), words]);
 }
@@ -198,19 +213,19 @@ fn draw_escrow_share(
     scale: Scale,
 ) {
     let (used, (half, y)) = (replica.by_author[nth], bar_half_height_and_middle(rows, nth));
-    let end = scale.x(used + free).max(scale.left + 2.0);
-    canvas.rect(&["hollow ", hue(nth)].concat(), point(scale.left, y - half), point(end, y + half));
-    segment(
+    let end = scale.x_at_count(used + free).max(scale.left + 2.0);
+    canvas.rect(&["hollow ", replica_hue(nth)].concat(), point(scale.left, y - half), point(end, y + half));
+    draw_segment(
         canvas,
-        hue(nth),
+        replica_hue(nth),
         point(scale.left, y - half),
-        point(scale.x(used) + 1.5, y + half),
+        point(scale.x_at_count(used) + 1.5, y + half),
         &[format!("{used} let in"), used.to_string()],
     );
     let words = if used + free == 0 { "no share".to_owned() } else { format!("{free} free") };
     let (width, mut x) = (canvas.text_width("", &words) + 8.0, end + 7.0);
     if width <= scale.px_per_count * free as f32 {
-        canvas.text("mid", point(scale.x(used).midpoint(end), y), &words);
+        canvas.text("mid", point(scale.x_at_count(used).midpoint(end), y), &words);
     } else if replica.turned_away == 0 || free > 0 {
         canvas.text("muted", point(x, y), &words);
         x += width;
@@ -219,10 +234,10 @@ fn draw_escrow_share(
         let words = format!("{} turned away", replica.turned_away);
         // They queue in two lines, as far as the words leave room.
         let room = ((canvas.width - x - canvas.text_width("", &words) - 12.0) / 8.0) as u32;
-        let figures = replica.turned_away.div_ceil(scale.people_per_figure()).min(2 * room).max(1);
+        let figures = replica.turned_away.div_ceil(scale.people_per_icon()).min(2 * room).max(1);
         for nth in 0..figures {
             let feet = point(x + 4.0 + 8.0 * (nth / 2) as f32, y + 11.0 - 11.0 * (nth % 2) as f32);
-            person(canvas, "solid is-fault", feet, 10.5);
+            draw_person(canvas, "solid is-fault", feet, 10.5);
         }
         x += 8.0 * figures.div_ceil(2) as f32;
         let x = x + 3.0;
@@ -235,8 +250,8 @@ fn draw_escrow_share(
     }
 }
 
-fn person(canvas: &mut Canvas<'_>, class: &str, feet: Point, height: f32) {
-    canvas.add(&maud::html! {
+fn draw_person(canvas: &mut Canvas<'_>, class: &str, feet: Point, height: f32) {
+    canvas.add_markup(&maud::html! {
         path class=(class) d=(PERSON) transform={ "translate(" (Coord(feet.x)) " " (Coord(feet.y)) ") scale(" (Coord(height)) ")" } {}
     });
 }
@@ -251,13 +266,14 @@ fn draw_actual_visitors(
 ) {
     let (came, per_column) = (truth.iter().sum::<u32>(), scale.people_per_column());
     let (lines, pitch) = (per_column.min(COLUMN_MAX), scale.px_per_count * per_column as f32);
-    let (each, size) = (scale.people_per_figure(), ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
+    let (each, size) = (scale.people_per_icon(), ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
     if each > 1 {
         let symbol = maud::html! { path.solid.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} };
         canvas.add_to_key(symbol, &format!("{each} people"));
     }
     if let Some(limit) = limit.filter(|limit| came > *limit) {
-        let (from, to) = (point(scale.x(limit), top), point(scale.x(came.next_multiple_of(per_column)), floor));
+        let (from, to) =
+            (point(scale.x_at_count(limit), top), point(scale.x_at_count(came.next_multiple_of(per_column)), floor));
         canvas.rect("band", from, to);
         canvas.rect("harm", from, to);
     }
@@ -268,8 +284,8 @@ fn draw_actual_visitors(
             nth * each < before
         });
         let feet = point(scale.left + pitch * ((nth / lines) as f32 + 0.5), floor - 1.0 - size * (nth % lines) as f32);
-        let class = author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", hue(author)].concat());
-        person(canvas, &class, feet, size - 1.0);
+        let class = author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", replica_hue(author)].concat());
+        draw_person(canvas, &class, feet, size - 1.0);
     }
     if limit.is_some_and(|limit| came < limit) {
         canvas.add_to_key(

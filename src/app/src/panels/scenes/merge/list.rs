@@ -3,7 +3,7 @@
 use model::view::scene::{ItemState, ListCell, ListView, Received};
 use sim::ProcessId;
 
-use super::{Rows, draw_replica_network, hue};
+use super::{Rows, draw_replica_network, replica_hue};
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
@@ -16,7 +16,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ListView) 
     let floor = canvas.height - if view.expected.is_some() { EXPECTED } else { 0.0 };
     let mut rows = draw_replica_network(canvas, 0.0, floor, &[]);
     // The lists that were sent have their sender's name at their left.
-    rows.left += if rows.row_spacing >= TALL { canvas.desk_or_phone(58.0, 32.0) } else { 0.0 };
+    rows.left += if rows.row_spacing >= TALL { canvas.desktop_or_phone(58.0, 32.0) } else { 0.0 };
     let columns = view.replicas.iter().map(|replica| replica.cells.len()).fold(3, usize::max);
     let pitch = (canvas.width - rows.left - 4.0) / columns as f32;
     let is_tall = rows.row_spacing >= TALL;
@@ -27,7 +27,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ListView) 
     for (nth, replica) in view.replicas.iter().enumerate() {
         // The lists that were sent stand on the side of the other replicas.
         let inward = if 2 * nth < view.replicas.len() { 1.0 } else { -1.0 };
-        let y = rows.y(nth)
+        let y = rows.row_y(nth)
             - if is_tall { inward * (rows.row_spacing / 2.0 - half.y - 20.0).min(rows.row_spacing * 0.2) } else { 0.0 };
         let x = |column: usize| rows.left + pitch * (column as f32 + 0.5);
         if is_tall {
@@ -35,13 +35,13 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ListView) 
             canvas.text("strong", point(rows.left + 4.0, y - inward * (half.y + 11.0)), &title);
         }
         for (column, item) in replica.cells.iter().enumerate() {
-            cell(canvas, item, point(x(column), y), half, false);
+            draw_item(canvas, item, point(x(column), y), half, false);
         }
         if replica.cells.iter().all(|cell| cell.state == ItemState::Unknown) {
             canvas.text("faint", point(rows.left + 4.0, y), "empty");
         }
         if let Some(received) = replica.received.as_ref().filter(|_| is_tall) {
-            let sent_y = rows.y(nth) + inward * (rows.row_spacing / 2.0 - 17.0);
+            let sent_y = rows.row_y(nth) + inward * (rows.row_spacing / 2.0 - 17.0);
             draw_sent_list(canvas, received, &replica.cells, rows, pitch, [y + inward * (half.y + 4.0), sent_y]);
         }
     }
@@ -56,11 +56,12 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ListView) 
 /// Returns the name of a replica's user, if the lesson has named one, and else its own.
 fn owner_name(canvas: &Canvas<'_>, id: ProcessId) -> String {
     let people = &canvas.state.lesson_text.stake.people;
-    canvas.name(canvas.clients_of(id).into_iter().find(|client| people.name_of(*client).is_some()).unwrap_or(id))
+    canvas
+        .process_name(canvas.clients_of(id).into_iter().find(|client| people.name_of(*client).is_some()).unwrap_or(id))
 }
 
-fn cell(canvas: &mut Canvas<'_>, cell: &ListCell, at: Point, half: Point, is_sent: bool) {
-    let hue = hue(cell.author.index());
+fn draw_item(canvas: &mut Canvas<'_>, cell: &ListCell, at: Point, half: Point, is_sent: bool) {
+    let hue = replica_hue(cell.author.index());
     let (shape, class, remarks): (&str, &str, &[&str]) = match cell.state {
         ItemState::Unknown => return,
         ItemState::Listed | ItemState::Resurrected if is_sent => ("hollow ", "mid ", &[]),
@@ -101,11 +102,11 @@ fn draw_sent_list(
     let (name, edge) = (owner_name(canvas, received.from), y + 13.0_f32.copysign(own_y - y));
     let frame = if received.is_in_flight { "queue absent" } else { "queue" };
     canvas.rect(frame, point(rows.left + 1.0, y - 13.0), point(canvas.width - 3.0, y + 13.0));
-    canvas.envelope(hue(received.from.index()), point(rows.left - 10.0, y));
+    canvas.draw_envelope(replica_hue(received.from.index()), point(rows.left - 10.0, y));
     canvas.label(
         "end muted",
         point(rows.left - 21.0, y),
-        canvas.desk_or_phone(60.0, 26.0),
+        canvas.desktop_or_phone(60.0, 26.0),
         &[format!("from {name}"), name.clone()],
     );
     canvas.explain_envelope(if received.is_in_flight {
@@ -117,7 +118,7 @@ fn draw_sent_list(
     for (column, (theirs, mine)) in received.content.iter().zip(own).enumerate() {
         let x = rows.left + pitch * (column as f32 + 0.5);
         if theirs.state != ItemState::Erased {
-            cell(canvas, theirs, point(x, y), point((pitch / 2.0 - 5.0).min(38.0), 9.0), true);
+            draw_item(canvas, theirs, point(x, y), point((pitch / 2.0 - 5.0).min(38.0), 9.0), true);
         }
         let (hue, wordings): (&str, Vec<String>) = match (theirs.state, mine.state) {
             (ItemState::Listed | ItemState::Resurrected, ItemState::Lost) => (

@@ -8,7 +8,7 @@ use model::view::scene::{CostCurve, PipelineView};
 
 use super::design_name;
 use crate::dom::number::Coord;
-use crate::panels::figures::split_unit;
+use crate::panels::figures::split_currency_sign;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
@@ -41,7 +41,7 @@ fn cost_at(curve: &CostCurve, teams: f32) -> f32 {
 }
 
 /// Returns the number of teams from which the second curve is the cheaper one, if that changes on the chart.
-pub(in crate::panels::scenes) fn tipping_point([one, split]: [&CostCurve; 2]) -> Option<f32> {
+pub(in crate::panels::scenes) fn break_even_team_count([one, split]: [&CostCurve; 2]) -> Option<f32> {
     let gaps: Vec<(f32, f32)> = one.points.iter().zip(&split.points).map(|((x, a), (_, b))| (*x, a - b)).collect();
     let pair = gaps.windows(2).find(|pair| pair[0].1 < 0.0 && pair[1].1 >= 0.0)?;
     Some(pair[0].0 + (pair[1].0 - pair[0].0) * pair[0].1 / (pair[0].1 - pair[1].1))
@@ -67,7 +67,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
         most_teams,
         max_cost: (1.25 * highest).clamp(1.8 * usual, 4.0 * usual),
     };
-    let wordings = match split_unit(&canvas.in_lesson_terms(&figure.name)) {
+    let wordings = match split_currency_sign(&canvas.in_lesson_terms(&figure.name)) {
         ("", name) => [format!("{name}, expected"), name.to_owned()],
         (unit, _) => [format!("The average bill, in {unit}"), format!("Bill in {unit}")],
     };
@@ -76,7 +76,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
         [one, split] => shade_cheaper_side(canvas, [one, split], chart),
         _ => shade_overload(canvas, last, chart),
     }
-    axes(canvas, chart, view.teams);
+    draw_axes(canvas, chart, view.teams);
     for (curve, hue) in view.curves.iter().zip(if view.curves.len() > 1 { HUES } else { ["t1"; 2] }) {
         canvas.path(&["strand is-heavy ", hue].concat(), &curve_path(curve, chart));
         if cost_at(curve, view.teams) <= chart.max_cost {
@@ -84,8 +84,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
         }
     }
     match &view.curves[..] {
-        [one, split] => label_curves(canvas, [one, split], chart),
-        _ => label_values(canvas, last, chart),
+        [one, split] => draw_curve_names(canvas, [one, split], chart),
+        _ => draw_curve_values(canvas, last, chart),
     }
 }
 
@@ -106,7 +106,7 @@ fn curve_path(curve: &CostCurve, chart: Chart) -> String {
 }
 
 /// Names two curves at their left ends, or else in the key.
-fn label_curves(canvas: &mut Canvas<'_>, curves: [&CostCurve; 2], chart: Chart) {
+fn draw_curve_names(canvas: &mut Canvas<'_>, curves: [&CostCurve; 2], chart: Chart) {
     let starts = curves.map(|curve| chart.point_for(1.0, cost_at(curve, 1.0)));
     for (nth, (curve, hue)) in curves.into_iter().zip(HUES).enumerate() {
         let (at, other, name) = (starts[nth], starts[1 - nth], design_name(curve));
@@ -121,8 +121,8 @@ fn label_curves(canvas: &mut Canvas<'_>, curves: [&CostCurve; 2], chart: Chart) 
 }
 
 /// Writes a single curve's value at each number of teams.
-fn label_values(canvas: &mut Canvas<'_>, curve: &CostCurve, chart: Chart) {
-    for teams in axis_ticks(chart).skip(1).filter(|teams| cost_at(curve, *teams) <= chart.max_cost * 0.9) {
+fn draw_curve_values(canvas: &mut Canvas<'_>, curve: &CostCurve, chart: Chart) {
+    for teams in team_axis_ticks(chart).skip(1).filter(|teams| cost_at(curve, *teams) <= chart.max_cost * 0.9) {
         let at = chart.point_for(teams, cost_at(curve, teams));
         canvas.dot("solid t1", at, 3.5);
         canvas.text("strong end", point(at.x - 5.0, at.y - 10.0), &format_amount(cost_at(curve, teams)));
@@ -148,7 +148,7 @@ fn shade_overload(canvas: &mut Canvas<'_>, curve: &CostCurve, chart: Chart) {
 /// Shades the side of the chart on which splitting is cheaper, and marks the tipping point.
 fn shade_cheaper_side(canvas: &mut Canvas<'_>, [one, split]: [&CostCurve; 2], chart: Chart) {
     let Chart { from, to, .. } = chart;
-    let crossing = tipping_point([one, split]).map(|teams| chart.point_for(teams, cost_at(split, teams)));
+    let crossing = break_even_team_count([one, split]).map(|teams| chart.point_for(teams, cost_at(split, teams)));
     let always = cost_at(split, 1.0) <= cost_at(one, 1.0);
     let x = crossing.map_or(if always { from.x } else { to.x }, |at| at.x);
     canvas.rect("solid t3 is-pale", point(x, from.y), to);
@@ -172,12 +172,12 @@ fn shade_cheaper_side(canvas: &mut Canvas<'_>, [one, split]: [&CostCurve; 2], ch
 }
 
 /// Returns the numbers of teams that the axis names.
-fn axis_ticks(chart: Chart) -> impl Iterator<Item = f32> {
+fn team_axis_ticks(chart: Chart) -> impl Iterator<Item = f32> {
     let stride = (chart.most_teams / 10.0).ceil() as usize;
     (1_u16..).map(f32::from).take_while(move |teams| *teams <= chart.most_teams + 0.01).step_by(stride)
 }
 
-fn axes(canvas: &mut Canvas<'_>, chart: Chart, chosen: f32) {
+fn draw_axes(canvas: &mut Canvas<'_>, chart: Chart, chosen: f32) {
     let steps = (0..12).flat_map(|power| [1.0, 2.0, 5.0].map(|factor| factor * 10.0_f32.powi(power)));
     let lines_max = ((chart.to.y - chart.from.y) / 44.0).clamp(2.5, 5.0);
     let step = steps.into_iter().find(|step| chart.max_cost / step <= lines_max).unwrap_or(chart.max_cost);
@@ -187,7 +187,7 @@ fn axes(canvas: &mut Canvas<'_>, chart: Chart, chosen: f32) {
         canvas.text("muted end", point(from.x - 5.0, from.y), &format_amount(value));
     }
     canvas.line("axis absent", chart.point_for(chosen, 0.0), chart.point_for(chosen, chart.max_cost));
-    for teams in axis_ticks(chart) {
+    for teams in team_axis_ticks(chart) {
         let (at, class) =
             (chart.point_for(teams, 0.0), if (teams - chosen).abs() < 0.1 { "mid strong" } else { "mid muted" });
         canvas.text(class, point(at.x, at.y + 13.0), &format_amount(teams));

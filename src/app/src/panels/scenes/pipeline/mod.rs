@@ -12,7 +12,7 @@ use model::words::count_with_noun;
 use sim::ProcessId;
 
 #[cfg(test)]
-pub(super) use self::curves::tipping_point;
+pub(super) use self::curves::break_even_team_count;
 use super::canvas::Canvas;
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, ProcessArea, point};
@@ -27,21 +27,26 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView) {
     let figures: Vec<Figure> = canvas.state.with_run(|run| run.summary().figures);
     let has_savings = view.curves.len() > 1 && view.curves.iter().all(|curve| !curve.parts.is_empty());
     if canvas.is_narrow && has_savings {
-        let (below, floor) = (draw_in_two_rows(canvas, view), height - savings::HEIGHT_MIN);
+        let (below, floor) = (draw_compact_pipelines(canvas, view), height - savings::HEIGHT_MIN);
         curves::draw(canvas, view, &figures, point(0.0, below), floor - 6.0);
         return savings::draw(canvas, view, &figures, point(0.0, floor), point(width, height));
     }
     // The pipelines have the left part of a desk's picture, and the upper part of a phone's.
-    let right = canvas.desk_or_phone(width * 0.46, width);
-    let below = draw_pipelines(canvas, view, point(right, canvas.desk_or_phone(height, 190.0)));
-    let floor = canvas.desk_or_phone(height, below + 80.0);
+    let right = canvas.desktop_or_phone(width * 0.46, width);
+    let below = draw_pipelines(canvas, view, point(right, canvas.desktop_or_phone(height, 190.0)));
+    let floor = canvas.desktop_or_phone(height, below + 80.0);
     if has_savings {
         savings::draw(canvas, view, &figures, point(0.0, below + 12.0), point(right, floor));
     } else {
         let below = below + draw_utilisation(canvas, view, point(0.0, below + 8.0), right);
         if floor - below >= 50.0 {
             let top = (floor - 240.0).max(below + 12.0);
-            queue_over_time(canvas, view, point(0.0, top), point(right, floor - canvas.desk_or_phone(34.0, 2.0)));
+            draw_queue_length_chart(
+                canvas,
+                view,
+                point(0.0, top),
+                point(right, floor - canvas.desktop_or_phone(34.0, 2.0)),
+            );
         }
     }
     let corner = if canvas.is_narrow { point(0.0, floor + 6.0) } else { point(width * 0.5, 0.0) };
@@ -49,7 +54,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView) {
 }
 
 /// Draws the teams with one pipe for all their pipelines, above the services. Returns the lower edge.
-fn draw_in_two_rows(canvas: &mut Canvas<'_>, view: &PipelineView) -> f32 {
+fn draw_compact_pipelines(canvas: &mut Canvas<'_>, view: &PipelineView) -> f32 {
     const SERVICES_Y: f32 = 46.0;
     let (width, label) = (canvas.width, count_with_noun(view.lanes.len() as u64, "pipeline"));
     let pipe = point(width - 160.0, 14.0);
@@ -63,8 +68,8 @@ fn draw_in_two_rows(canvas: &mut Canvas<'_>, view: &PipelineView) -> f32 {
     for (nth, &(id, call)) in (0_u8..).zip(&view.services) {
         let at = point(44.0 + pitch * (f32::from(nth) + 0.5), SERVICES_Y);
         if call == CallKind::Unused {
-            draw_unused(canvas, id, at);
-            let words = format!("still inside {}", canvas.name(front));
+            draw_unsplit_service(canvas, id, at);
+            let words = format!("still inside {}", canvas.process_name(front));
             canvas.add_to_key(
                 html! { rect.machine-outline.t0.absent x="-10" y="-6" width="20" height="12" rx="6" {} },
                 &words,
@@ -73,8 +78,8 @@ fn draw_in_two_rows(canvas: &mut Canvas<'_>, view: &PipelineView) -> f32 {
         }
         canvas.draw_service(id, at, RING - 1.0, "is-plain", "");
         if nth > 0 {
-            let [from, to] = [canvas.body(front).at, at].map(|it| point(it.x, it.y + RING));
-            canvas.route(front, id, from, to, point(0.0, 5.0 + 2.0 * f32::from(nth)));
+            let [from, to] = [canvas.process_area(front).at, at].map(|it| point(it.x, it.y + RING));
+            canvas.route_link(front, id, from, to, point(0.0, 5.0 + 2.0 * f32::from(nth)));
         }
     }
     canvas.draw_unplaced_clients(front, point(16.0, SERVICES_Y), point(0.0, 26.0), false);
@@ -89,9 +94,9 @@ fn design_name(curve: &CostCurve) -> String {
 /// Draws the teams, their pipelines and the services that these release. Returns the lower edge.
 fn draw_pipelines(canvas: &mut Canvas<'_>, view: &PipelineView, corner: Point) -> f32 {
     let (unused, used): (Vec<_>, Vec<_>) = view.services.iter().partition(|(_, call)| *call == CallKind::Unused);
-    let (top, rows) = (canvas.desk_or_phone(54.0, 46.0), used.len().max(view.lanes.len()));
+    let (top, rows) = (canvas.desktop_or_phone(54.0, 46.0), used.len().max(view.lanes.len()));
     let room = corner.y - top - if unused.is_empty() { 0.0 } else { 32.0 };
-    let pitch = (room / rows as f32).min(if used.is_empty() { 44.0 } else { canvas.desk_or_phone(34.0, 30.0) });
+    let pitch = (room / rows as f32).min(if used.is_empty() { 44.0 } else { canvas.desktop_or_phone(34.0, 30.0) });
     let (end, half) = (corner.x - if used.is_empty() { 2.0 } else { 92.0 }, (pitch / 2.0 - 3.0).clamp(10.0, 15.0));
     let (y_of, release) = (|row: usize| top + pitch * (row as f32 + 0.5), end - 36.0);
     for (row, lane) in view.lanes.iter().enumerate() {
@@ -114,15 +119,16 @@ fn draw_pipelines(canvas: &mut Canvas<'_>, view: &PipelineView, corner: Point) -
     for (row, &&(id, _)) in used.iter().enumerate() {
         canvas.draw_service(id, point(x, y_of(row)), (half + 2.0).min(pitch / 2.0 - 1.0).max(10.0), "is-plain", "");
         if row > 0 {
-            let [from, to] =
-                [front, id].map(|id| canvas.body(id)).map(|body| point(body.at.x + body.half_size.x + 2.0, body.at.y));
-            canvas.route(front, id, from, to, point(8.0 + 4.0 * row as f32, 0.0));
+            let [from, to] = [front, id]
+                .map(|id| canvas.process_area(id))
+                .map(|body| point(body.at.x + body.half_size.x + 2.0, body.at.y));
+            canvas.route_link(front, id, from, to, point(8.0 + 4.0 * row as f32, 0.0));
         }
     }
     canvas.draw_unplaced_clients(front, point(x, 14.0), point(30.0, 0.0), false);
     canvas.text("muted", point(x + 19.0, 14.0), "orders");
     let unused: Vec<ProcessId> = unused.into_iter().map(|(id, _)| *id).collect();
-    bottom + not_split_off(canvas, &unused, front, point(corner.x, bottom + 18.0))
+    bottom + draw_unsplit_service_row(canvas, &unused, front, point(corner.x, bottom + 18.0))
 }
 
 /// Draws a figure for each team. The first one stands for the client that sends all their changes, whose link has
@@ -138,23 +144,23 @@ fn draw_teams(canvas: &mut Canvas<'_>, view: &PipelineView, [from, to]: [Point; 
         canvas.draw_person_icon(point(at.x + 8.0, at.y));
         canvas.arrangement.bodies[client.index()] =
             ProcessArea { at: point(at.x + 8.0, at.y), half_size: point(RING, RING) };
-        canvas.route(client, view.pipeline, from, to, Point::default());
+        canvas.route_link(client, view.pipeline, from, to, Point::default());
     }
     canvas.text("name", point(24.0 + 15.0 * f32::from(figures), 14.0), &count_with_noun(count.into(), "team"));
 }
 
 /// Draws the services that are still part of the first one, in a row that ends at `end`. Returns its height.
-fn not_split_off(canvas: &mut Canvas<'_>, services: &[ProcessId], front: ProcessId, end: Point) -> f32 {
+fn draw_unsplit_service_row(canvas: &mut Canvas<'_>, services: &[ProcessId], front: ProcessId, end: Point) -> f32 {
     if services.is_empty() {
         return 0.0;
     }
     let mut x = end.x;
     for &id in services.iter().rev() {
         let half = canvas.ring_half_width(id, RING) - 2.0;
-        draw_unused(canvas, id, point(x - half - 1.0, end.y));
+        draw_unsplit_service(canvas, id, point(x - half - 1.0, end.y));
         x -= 2.0 * half + 3.0;
     }
-    let name = canvas.name(front);
+    let name = canvas.process_name(front);
     canvas.label(
         "muted end",
         point(x - 3.0, end.y),
@@ -165,10 +171,10 @@ fn not_split_off(canvas: &mut Canvas<'_>, services: &[ProcessId], front: Process
 }
 
 /// Draws a service that isn't split off. It has no machine of its own, so a fault there gets no badge.
-fn draw_unused(canvas: &mut Canvas<'_>, id: ProcessId, at: Point) {
-    let (half, name) = (canvas.ring_half_width(id, RING) - 2.0, canvas.name(id));
+fn draw_unsplit_service(canvas: &mut Canvas<'_>, id: ProcessId, at: Point) {
+    let (half, name) = (canvas.ring_half_width(id, RING) - 2.0, canvas.process_name(id));
     let body = ProcessArea { at, half_size: point(half, RING - 1.0) };
-    canvas.draw_outline(id, body, "t0 absent");
+    canvas.draw_ring_outline(id, body, "t0 absent");
     canvas.arrangement.bodies[id.index()] = body;
     canvas.label("mid muted", at, 2.0 * half, &[name]);
 }
@@ -197,7 +203,7 @@ fn draw_change_queue(
 /// Draws the share of the time for which the teams need the pipeline. Returns its height.
 fn draw_utilisation(canvas: &mut Canvas<'_>, view: &PipelineView, from: Point, right: f32) -> f32 {
     let Some(curve) = view.curves.first() else { return 0.0 };
-    let (share, height) = (view.teams / curve.capacity, canvas.desk_or_phone(22.0, 16.0));
+    let (share, height) = (view.teams / curve.capacity, canvas.desktop_or_phone(22.0, 16.0));
     let (middle, end) = (from.y + height / 2.0, from.x + (right - from.x) * share.min(1.0));
     let (hue, percent) = (if share < 0.995 { "t1" } else { "is-fault" }, (share * 100.0 + 0.5) as u32);
     canvas.rect("wash", from, point(right, from.y + height));
@@ -211,7 +217,7 @@ fn draw_utilisation(canvas: &mut Canvas<'_>, view: &PipelineView, from: Point, r
     height + 10.0
 }
 
-fn queue_over_time(canvas: &mut Canvas<'_>, view: &PipelineView, from: Point, to: Point) {
+fn draw_queue_length_chart(canvas: &mut Canvas<'_>, view: &PipelineView, from: Point, to: Point) {
     let longest = view.queue_lengths.iter().copied().max().unwrap_or(0);
     let (floor, step) = (to.y, (to.x - from.x) / PipelineView::PARTS as f32);
     let unit = (floor - from.y - 14.0) / longest.max(16) as f32;

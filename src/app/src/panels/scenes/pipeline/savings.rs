@@ -5,7 +5,7 @@ use model::view::scene::{CostCurve, PipelineView};
 use model::words::count_with_noun;
 
 use super::curves::format_amount;
-use crate::panels::figures::split_unit;
+use crate::panels::figures::split_currency_sign;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
@@ -35,10 +35,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &PipelineView, figures: &[Figu
     };
     let bar = |verb, more: &CostCurve, less: &CostCurve| {
         let changes = more.parts.iter().zip(&less.parts).map(|(more, less)| more - less);
-        let named = parts.iter().zip(HUES).zip(changes).map(|((part, hue), by)| (split_unit(&part.name).1, hue, by));
+        let named =
+            parts.iter().zip(HUES).zip(changes).map(|((part, hue), by)| (split_currency_sign(&part.name).1, hue, by));
         Bar { verb, parts: named.filter(|(.., by)| *by >= 0.5).collect() }
     };
-    let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], split_unit(&total.name).0);
+    let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], split_currency_sign(&total.name).0);
     let (price, width) = (|amount: f32| [unit, &format_amount(amount)].concat(), to.x - from.x);
     let most = bars[0].total().max(bars[1].total()).max(1.0);
     if room >= HEIGHT_WITH_WORDS {

@@ -4,7 +4,7 @@ use maud::html;
 use model::view::scene::{Membership, ZoneMachine, ZonesView};
 
 use crate::panels::scenes::canvas::Canvas;
-use crate::panels::scenes::traffic::per_second;
+use crate::panels::scenes::traffic::rate_text;
 use crate::stage::scene::point;
 
 const TOP: f32 = 2.0;
@@ -37,7 +37,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
         sum += machine.load.capacity.unwrap_or(0);
     }
     canvas.line("stop is-plain", point(x(view.demand), 0.0), point(x(view.demand), BOTTOM + 2.0));
-    let (has, needs) = (per_second(serving), view.demand);
+    let (has, needs) = (rate_text(serving), view.demand);
     let wordings = [
         format!("capacity {has}, needs {needs}"),
         format!("has {has}, needs {needs}"),

@@ -35,7 +35,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
     let has_causes = count > 1 && base - top >= least + CAUSES;
     let survived = survived_power_cuts(view);
     if has_causes {
-        label_outage_causes(canvas, view, named, &survived, axis, top);
+        draw_outage_cause_labels(canvas, view, named, &survived, axis, top);
     }
     let top = top + if has_causes { CAUSES } else { 0.0 };
     let pile = if has_pile { ((base - top) / 3.0).max(PILE_MIN) } else { 0.0 };
@@ -59,7 +59,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
 fn survived_power_cuts(view: &SitesView) -> Vec<(ProcessId, Time)> {
     let cuts = view.rooms.iter().flat_map(|room| room.failed_at.iter().map(|at| (room.id, *at)));
     cuts.filter(|(_, at)| {
-        down_at(view, *at).any(|(_, is_shared)| is_shared)
+        machines_down_at(view, *at).any(|(_, is_shared)| is_shared)
             && !view.outages.iter().any(|(from, to)| (*from..=*to).contains(at))
     })
     .collect()
@@ -100,28 +100,29 @@ fn shared_failure_name(canvas: &Canvas<'_>, view: &SitesView, cause: &SharedCaus
     if view.rooms.contains(cause) {
         "power cut".to_owned()
     } else {
-        ["bad ", &canvas.name(cause.id).to_lowercase()].concat()
+        ["bad ", &canvas.process_name(cause.id).to_lowercase()].concat()
     }
 }
 
 /// Whether one of two spans of time begins within the other, or both begin together.
-fn overlap(one: (Time, Time), other: (Time, Time)) -> bool {
+fn time_spans_overlap(one: (Time, Time), other: (Time, Time)) -> bool {
     one.0 == other.0 || (one.0..one.1).contains(&other.0) || (other.0..other.1).contains(&one.0)
 }
 
 /// Adds a span of time to a path, as a rectangle that is wider by `margin` on both sides.
 fn add_span_rect(d: &mut String, axis: TimeAxis, (from, to): (Time, Time), top: f32, bottom: f32, margin: f32) {
-    let width = (axis.x(to) - axis.x(from)).max(MARK_MIN) + 2.0 * margin;
-    let _ = write!(d, "M{} {}h{}V{}h-{2}Z", Coord(axis.x(from) - margin), Coord(top), Coord(width), Coord(bottom));
+    let width = (axis.x_at_time(to) - axis.x_at_time(from)).max(MARK_MIN) + 2.0 * margin;
+    let _ =
+        write!(d, "M{} {}h{}V{}h-{2}Z", Coord(axis.x_at_time(from) - margin), Coord(top), Coord(width), Coord(bottom));
 }
 
 /// Whether an outage of the service was only the time that a failover took.
 fn is_failover(view: &SitesView, from: Time) -> bool {
-    view.machines.len() - down_at(view, from).count() >= view.needed
+    view.machines.len() - machines_down_at(view, from).count() >= view.needed
 }
 
 /// Returns the machines that were down at a moment, each with whether a shared cause was to blame.
-fn down_at(view: &SitesView, at: Time) -> impl Iterator<Item = (ProcessId, bool)> {
+fn machines_down_at(view: &SitesView, at: Time) -> impl Iterator<Item = (ProcessId, bool)> {
     view.machines.iter().filter_map(move |machine| {
         let (.., is_shared) =
             machine.outages.iter().rfind(|(from, to, _)| *from == at || (*from..*to).contains(&at))?;
@@ -132,21 +133,23 @@ fn down_at(view: &SitesView, at: Time) -> impl Iterator<Item = (ProcessId, bool)
 /// Names what was down during an outage of the service, such as `North+C`.
 fn outage_cause_names(canvas: &Canvas<'_>, view: &SitesView, outage: (Time, Time)) -> String {
     let (at, mut names) = (outage.0, Vec::new());
-    if down_at(view, at).any(|(_, is_shared)| is_shared) {
+    if machines_down_at(view, at).any(|(_, is_shared)| is_shared) {
         let latest = |cause: &&SharedCause| cause.failed_at.iter().copied().rfind(|failed| *failed <= at);
         let Some(cause) = view.rooms.iter().chain(&view.shared_by_all).max_by_key(latest) else { return String::new() };
-        if down_at(view, at).count() == view.machines.len() && cause.failed_at.contains(&at) {
+        if machines_down_at(view, at).count() == view.machines.len() && cause.failed_at.contains(&at) {
             return shared_failure_name(canvas, view, cause);
         }
-        names.push(canvas.name(cause.id));
+        names.push(canvas.process_name(cause.id));
     }
     let mut down = 0;
     for machine in &view.machines {
-        let Some(&(.., is_shared)) = machine.outages.iter().find(|(from, to, _)| overlap((*from, *to), outage)) else {
+        let Some(&(.., is_shared)) =
+            machine.outages.iter().find(|(from, to, _)| time_spans_overlap((*from, *to), outage))
+        else {
             continue;
         };
         down += 1;
-        names.extend((!is_shared).then(|| canvas.name(machine.id)));
+        names.extend((!is_shared).then(|| canvas.process_name(machine.id)));
     }
     if names.len() > 3 { format!("{down} down") } else { names.join("+") }
 }
@@ -161,7 +164,7 @@ struct LabelPlace {
 }
 
 impl LabelPlace {
-    fn overlap(self, other: Self) -> f32 {
+    fn overlap_width(self, other: Self) -> f32 {
         self.half_width + other.half_width - (self.x - other.x).abs()
     }
 
@@ -173,20 +176,20 @@ impl LabelPlace {
 
 /// Adds a label to a line of some width. It and a label in its way step apart, but neither may end up nearer to one of
 /// the `unrelated` points than to its own. Returns whether there was room.
-fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelated: &[f32]) -> bool {
-    let Some(nth) = taken.iter().position(|other| other.overlap(new) > 0.0) else {
+fn try_place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelated: &[f32]) -> bool {
+    let Some(nth) = taken.iter().position(|other| other.overlap_width(new) > 0.0) else {
         taken.push(new);
         return true;
     };
     let old = taken[nth];
-    let share = (old.overlap(new) / (old.half_width + new.half_width)).copysign(new.x - old.x);
+    let share = (old.overlap_width(new) / (old.half_width + new.half_width)).copysign(new.x - old.x);
     let (old, new) = (old.shifted(-share), new.shifted(share));
     let is_free = |place: LabelPlace| {
         let shift = (place.x - place.anchor).abs();
         shift <= place.half_width
             && unrelated.iter().all(|x| (place.x - x).abs() >= shift)
             && (place.half_width..=width - place.half_width).contains(&place.x)
-            && taken.iter().enumerate().all(|(index, other)| index == nth || other.overlap(place) <= 0.0)
+            && taken.iter().enumerate().all(|(index, other)| index == nth || other.overlap_width(place) <= 0.0)
     };
     let fits = is_free(old) && is_free(new);
     if fits {
@@ -197,7 +200,7 @@ fn place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelat
 }
 
 /// Names the causes of outages above the chart, as far as there is room for their names.
-fn label_outage_causes(
+fn draw_outage_cause_labels(
     canvas: &mut Canvas<'_>,
     view: &SitesView,
     outages: &[(Time, Time)],
@@ -207,17 +210,17 @@ fn label_outage_causes(
 ) {
     let mut labels: Vec<(bool, Time, String)> =
         outages.iter().map(|&outage| (false, outage.0, outage_cause_names(canvas, view, outage))).collect();
-    labels.extend(survived.iter().map(|&(room, at)| (true, at, canvas.name(room) + " off")));
+    labels.extend(survived.iter().map(|&(room, at)| (true, at, canvas.process_name(room) + " off")));
     // Those that stopped the service come first, and among them the shared causes.
     labels.sort_unstable_by_key(|&(is_masked, at, _)| {
-        (is_masked, !down_at(view, at).any(|(_, is_shared)| is_shared), at)
+        (is_masked, !machines_down_at(view, at).any(|(_, is_shared)| is_shared), at)
     });
-    let survived: Vec<f32> = survived.iter().map(|(_, at)| axis.x(*at)).collect();
+    let survived: Vec<f32> = survived.iter().map(|(_, at)| axis.x_at_time(*at)).collect();
     let mut taken = Vec::new();
     labels.retain(|(_, at, words)| {
         let half_width = canvas.text_width("", words) / 2.0 + 7.0;
-        let x = axis.x(*at).min(canvas.width - half_width).max(half_width);
-        place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width, &survived)
+        let x = axis.x_at_time(*at).min(canvas.width - half_width).max(half_width);
+        try_place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width, &survived)
     });
     for ((is_masked, _, words), place) in labels.iter().zip(taken) {
         canvas.text(if *is_masked { "mid muted" } else { "mid strong is-fault" }, point(place.x, top + 5.0), words);
@@ -237,7 +240,8 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
             let (d, half, margin) =
                 if is_shared { (&mut shared, pitch / 2.0 + 0.1, 0.75) } else { (&mut own, half, 0.0) };
             add_span_rect(d, axis, (from, to), y - half, y + half, margin);
-            let is_fatal = |outage: &(Time, Time)| overlap(*outage, (from, to)) && !is_failover(view, outage.0);
+            let is_fatal =
+                |outage: &(Time, Time)| time_spans_overlap(*outage, (from, to)) && !is_failover(view, outage.0);
             match (is_shared, view.outages.iter().any(is_fatal)) {
                 (false, true) => add_span_rect(&mut fatal, axis, (from, to), y - half, y + half, margin),
                 (false, false) if view.needed == 1 && view.outages.iter().any(|outage| outage.0 == from) => {
@@ -253,9 +257,9 @@ fn draw_machine_strips(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis
         if !failovers.is_empty() {
             canvas.add_to_key(html! { rect.solid.t2 x="-2" y="-7" width="4" height="14" {} }, "failover");
         }
-        let name = canvas.name(machine.id);
+        let name = canvas.process_name(machine.id);
         let is_first = row == 0 || machines[row - 1].room != machine.room;
-        let room = machine.room.filter(|_| is_first && name.chars().count() == 1).map(|room| canvas.name(room));
+        let room = machine.room.filter(|_| is_first && name.chars().count() == 1).map(|room| canvas.process_name(room));
         canvas.label("end muted", point(axis.left - 6.0, y), axis.left - 6.0, &[name]);
         if let Some(room) = room {
             canvas.label("faint", point(0.0, y), axis.left - 18.0, &[room]);

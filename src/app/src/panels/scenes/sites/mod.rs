@@ -10,7 +10,7 @@ use model::view::scene::SitesView;
 
 pub(super) use self::zones::draw as draw_zones;
 use super::canvas::{Canvas, Fill, TimeAxis};
-use super::designs::{DesignComparison, draw_free_slot};
+use super::designs::{DesignComparison, draw_untried_design_slots};
 use crate::stage::scene::point;
 
 /// The height of the calendar under the charts.
@@ -24,8 +24,8 @@ const STRIP: f32 = 14.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) {
     let below = rooms::draw(canvas, view);
-    service_status(canvas, view, below + 15.0);
-    let axis = TimeAxis { left: canvas.desk_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
+    draw_service_status(canvas, view, below + 15.0);
+    let axis = TimeAxis { left: canvas.desktop_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
     let room = [below + 32.0, canvas.height - AXIS];
     if view.bill.is_empty() {
         draw_uptimes(canvas, view, axis, room);
@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) {
 /// Draws the machines' failures, and under them what they did to each design.
 fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
     let fitting = ((floor - top - CHART_MIN) / uptime::ROW.0) as usize;
-    let comparison = DesignComparison::of_latest(canvas, &view.designs, fitting.min(DESIGNS_MAX));
+    let comparison = DesignComparison::record_and_take_latest(canvas, &view.designs, fitting.min(DESIGNS_MAX));
     let rows = comparison.designs().count() as f32;
     // The pile gives way to many designs, unless it is all that fits.
     let strips_fit = floor - top - uptime::ROW.0 * rows >= failures::full_height(view, false) * 0.6;
@@ -46,7 +46,7 @@ fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top,
     let has_pile = view.needed > 1 && (rows <= 2.0 || !strips_fit);
     let spare = floor - top - failures::full_height(view, has_pile);
     let pitch = (spare / rows).clamp(uptime::ROW.0, uptime::ROW.1);
-    let border = floor - if comparison.has_several() { pitch * rows } else { spare.max(pitch) };
+    let border = floor - if comparison.has_several_designs() { pitch * rows } else { spare.max(pitch) };
     failures::draw(canvas, view, axis, [top, border - 2.0], has_pile);
     uptime::draw(canvas, &comparison, axis, [border, floor], pitch);
 }
@@ -54,12 +54,12 @@ fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top,
 /// Draws each design's bill. It is the result, so it comes before the failures that have caused it.
 fn draw_bills(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
     let room = (floor - top - STRIP - 10.0).min(150.0);
-    let comparison = DesignComparison::record_current(canvas, &view.designs, room);
+    let comparison = DesignComparison::record_and_fit_height(canvas, &view.designs, room);
     comparison.draw(canvas, point(0.0, top), canvas.width, view.bill);
     let (bars_end, strip) = (top + comparison.height() + 6.0, floor - STRIP);
     let lanes_top = (strip - 4.0 - failures::full_height(view, false)).max(bars_end);
-    if !comparison.has_several() {
-        draw_free_slot(canvas, point(axis.left, bars_end), point(axis.right, lanes_top - 6.0));
+    if !comparison.has_several_designs() {
+        draw_untried_design_slots(canvas, point(axis.left, bars_end), point(axis.right, lanes_top - 6.0));
     }
     failures::draw(canvas, view, axis, [lanes_top, strip - 4.0], false);
     if let Some(design) = view.designs.all.last() {
@@ -69,12 +69,12 @@ fn draw_bills(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, f
 }
 
 /// Says whether the service is up.
-fn service_status(canvas: &mut Canvas<'_>, view: &SitesView, y: f32) {
+fn draw_service_status(canvas: &mut Canvas<'_>, view: &SitesView, y: f32) {
     let (verdict, hue) = if view.is_down { ("Service down", "is-fault") } else { ("Service up", "t3") };
     canvas.cell(hue, Fill::Solid, point(45.0, y), 90.0, verdict);
     let (running, all) = (view.machines.iter().filter(|machine| machine.is_running).count(), view.machines.len());
     let needed = view.needed;
-    let wordings = match view.active.map(|id| canvas.name(id)) {
+    let wordings = match view.active.map(|id| canvas.process_name(id)) {
         Some(name) if view.is_down && running > 0 => vec![format!("failing over from {name}")],
         Some(name) => vec![format!("{name} serves, {running} of {all} running")],
         None => {
@@ -90,8 +90,8 @@ fn draw_calendar_axis(canvas: &mut Canvas<'_>, axis: TimeAxis, y: f32) {
     let pitch = (axis.right - axis.left) / periods.len() as f32;
     let each = ((if calendar.years > 1 { 20.0 } else { 28.0 }) / pitch).ceil() as usize;
     for (start, name) in periods.iter().step_by(each.max(1)) {
-        canvas.line("axis", point(axis.x(*start), y), point(axis.x(*start), y + 4.0));
-        canvas.text("faint mid", point(axis.x(*start) + pitch.max(14.0) / 2.0, y + 10.0), name);
+        canvas.line("axis", point(axis.x_at_time(*start), y), point(axis.x_at_time(*start), y + 4.0));
+        canvas.text("faint mid", point(axis.x_at_time(*start) + pitch.max(14.0) / 2.0, y + 10.0), name);
     }
     if calendar.years > 1 {
         canvas.text("faint", point(0.0, y + 10.0), "year");

@@ -17,7 +17,7 @@ const BOLT: &str = "M1.5-7-4.5 1H-.5L-1.5 7 4.5-1H.5Z";
 /// Draws the rooms at the top of the canvas, and returns their lower edge.
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
     let fits_one_line = canvas.height < 300.0;
-    let top = if view.shared_by_all.is_empty() { 1.0 } else { shared_by_all(canvas, view) };
+    let top = if view.shared_by_all.is_empty() { 1.0 } else { draw_shared_dependencies(canvas, view) };
     if view.rooms.is_empty() {
         let corner = point(canvas.width, top + if fits_one_line { 40.0 } else { 54.0 });
         draw_machines(canvas, view, &view.machines.iter().collect::<Vec<_>>(), point(0.0, top), corner);
@@ -31,7 +31,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
     let (pitch, bottom) = ((canvas.width - 2.0 + GAP) / rooms.len() as f32, top + if is_compact { 62.0 } else { 88.0 });
     for (nth, &id) in rooms.iter().enumerate() {
         let (from, to) = (point(1.0 + pitch * nth as f32, top), point(1.0 + pitch * (nth + 1) as f32 - GAP, bottom));
-        let (is_dark, name, y) = (is_off(canvas, id), canvas.name(id), bottom - CAPTION / 2.0);
+        let (is_dark, name, y) = (is_off(canvas, id), canvas.process_name(id), bottom - CAPTION / 2.0);
         draw_room(canvas, from, to, &name, is_dark);
         let (hue, free) =
             (if is_dark { "on-dark-fault" } else { "muted" }, to.x - from.x - canvas.text_width("name", &name));
@@ -76,13 +76,13 @@ pub(super) fn draw_room(canvas: &mut Canvas<'_>, from: Point, to: Point, name: &
 }
 
 /// Draws a bracket over all rooms, with whatever they all depend on. Returns its lower edge.
-fn shared_by_all(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
+fn draw_shared_dependencies(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
     let is_any_off = view.shared_by_all.iter().any(|cause| is_off(canvas, cause.id));
     canvas.path(if is_any_off { "harm" } else { "axis" }, &format!("M1 22V12H{}V22", Coord(canvas.width - 1.0)));
     let pitch = canvas.width / view.shared_by_all.len() as f32;
     for (nth, cause) in view.shared_by_all.iter().enumerate() {
-        let (name, at) = (canvas.name(cause.id), point(pitch * (nth as f32 + 0.5), 12.0));
-        let words = canvas.longest_fitting("", pitch - 24.0, &[format!("{name}: shared by all machines"), name]);
+        let (name, at) = (canvas.process_name(cause.id), point(pitch * (nth as f32 + 0.5), 12.0));
+        let words = canvas.longest_fitting_text("", pitch - 24.0, &[format!("{name}: shared by all machines"), name]);
         canvas.draw_plain_ring(
             cause.id,
             ProcessArea { at, half_size: point(canvas.text_width("", &words) / 2.0 + 10.0, 10.0) },
@@ -113,7 +113,7 @@ fn draw_machines(canvas: &mut Canvas<'_>, view: &SitesView, all: &[&SiteMachine]
             };
             canvas.draw_named_ring(machine.id, at, radius, class);
             if !machine.is_running && !is_off(canvas, machine.id) {
-                canvas.fault_badge(ProcessArea { at, half_size: point(radius, radius) }, Status::Down);
+                canvas.draw_fault_badge(ProcessArea { at, half_size: point(radius, radius) }, Status::Down);
             }
         }
     }

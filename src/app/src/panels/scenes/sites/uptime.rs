@@ -8,7 +8,7 @@ use sim::Time;
 
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
-use crate::panels::scenes::designs::{DesignComparison, draw_free_slot};
+use crate::panels::scenes::designs::{DesignComparison, draw_untried_design_slots};
 use crate::stage::scene::point;
 
 /// The least and the most height of a design's row, with its heading.
@@ -31,9 +31,9 @@ pub(super) fn draw(
     let mut y = top;
     for (design, is_current) in comparison.designs() {
         let (class, heading) = (if is_current { "strong" } else { "muted" }, y + HEADING / 2.0 + (pitch - ROW.0) / 4.0);
-        let result = comparison.result_in_full(design);
+        let result = comparison.full_result_text(design);
         let room = axis.right - axis.left - canvas.text_width("", &result) - 8.0;
-        let name = comparison.name(design);
+        let name = comparison.design_name(design);
         canvas.label(class, point(axis.left, heading), room, &[&name, name.trim_end_matches(" a year")]);
         canvas.text(&["end ", class].concat(), point(axis.right, heading), &result);
         let strip = [heading + HEADING / 2.0, y + pitch - 1.0];
@@ -43,15 +43,15 @@ pub(super) fn draw(
         }
         y += pitch;
     }
-    draw_free_slot(canvas, point(axis.left, y + 12.0), point(axis.right, floor - 3.0));
+    draw_untried_design_slots(canvas, point(axis.left, y + 12.0), point(axis.right, floor - 3.0));
 }
 
 /// Draws one design's strip between two heights. A short outage marks only the foot of the strip.
 pub(super) fn draw_strip(canvas: &mut Canvas<'_>, design: &Design, axis: TimeAxis, [top, bottom]: [f32; 2]) {
-    let end = axis.x(Time::ZERO + design.duration);
+    let end = axis.x_at_time(Time::ZERO + design.duration);
     canvas.rect("tinted t3", point(axis.left, top), point(end, bottom));
     canvas.rect("wash", point(end, top), point(axis.right, bottom));
-    let step = axis.x(Time::ZERO + design.history_step) - axis.left;
+    let step = axis.x_at_time(Time::ZERO + design.history_step) - axis.left;
     let years = canvas.view.calendar.map_or(1.0, |calendar| calendar.years as f32);
     let minute = (axis.right - axis.left) / (years * MINUTES_A_YEAR);
     let [mut short, mut long] = [String::new(), String::new()];

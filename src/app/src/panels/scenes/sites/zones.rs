@@ -10,7 +10,7 @@ use super::rooms::{CAPTION, GAP, ROOF, draw_room};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::panels::scenes::designs::DesignComparison;
-use crate::panels::scenes::traffic::{Stream, is_overflowing, per_second};
+use crate::panels::scenes::traffic::{Stream, is_overflowing, rate_text};
 use crate::stage::scene::{Point, ProcessArea, point};
 
 const BALANCER: Point = point(34.0, 13.0);
@@ -32,16 +32,16 @@ struct Rows {
 }
 
 pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView) {
-    let (width, height, left) = (canvas.width, canvas.height, canvas.desk_or_phone(70.0, 1.0));
+    let (width, height, left) = (canvas.width, canvas.height, canvas.desktop_or_phone(70.0, 1.0));
     // The designs stand under the chart where there is room for that, and else beside it.
     let is_stacked = height >= 290.0;
-    let comparison = DesignComparison::record_current(
+    let comparison = DesignComparison::record_and_fit_height(
         canvas,
         &view.designs,
         if is_stacked { (height - 250.0).clamp(54.0, 74.0) } else { 60.0 },
     )
-    .with_durations();
-    let floor = height - if is_stacked && comparison.has_several() { comparison.height() + 2.0 } else { 0.0 };
+    .with_short_runs_marked();
+    let floor = height - if is_stacked && comparison.has_several_designs() { comparison.height() + 2.0 } else { 0.0 };
     let (top, bottom) = ((floor * 0.5 - 104.0).clamp(40.0, 90.0), floor - (floor * 0.27).clamp(64.0, 112.0));
     let slots = |zone: &ZoneView| zone.machines.len().max(SLOTS_MIN) as f32;
     let pitch =
@@ -82,7 +82,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
             canvas.draw_stream(balancer, id, Stream { from, to, width, is_downward: true, hue });
         } else {
             // Only health checks go this way.
-            canvas.route(balancer, id, from, point(x, ejected - radius), Point::default());
+            canvas.route_link(balancer, id, from, point(x, ejected - radius), Point::default());
         }
         outlet += width;
     }
@@ -104,7 +104,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         canvas.draw_service(id, point(gauge_right - half, 14.0), 11.0, "t1", "");
         gauge_right -= 2.0 * half + 8.0;
     }
-    capacity::draw(canvas, view, centre + BALANCER.x + canvas.desk_or_phone(22.0, 8.0), gauge_right);
+    capacity::draw(canvas, view, centre + BALANCER.x + canvas.desktop_or_phone(22.0, 8.0), gauge_right);
     if !canvas.is_narrow {
         canvas.text("muted", point(0.0, serving), "in rotation");
         canvas.text("muted", point(0.0, ejected), "ejected");
@@ -113,14 +113,14 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         }
         draw_ejection_limit(canvas, view, centre - BALANCER.x - 110.0);
     }
-    let right = if comparison.has_several() && !is_stacked { width * 0.45 } else { width - 1.0 };
+    let right = if comparison.has_several_designs() && !is_stacked { width * 0.45 } else { width - 1.0 };
     draw_request_chart(
         canvas,
         view,
-        point(canvas.desk_or_phone(70.0, 36.0), bottom + 21.0),
+        point(canvas.desktop_or_phone(70.0, 36.0), bottom + 21.0),
         point(right, floor - 17.0),
     );
-    if comparison.has_several() {
+    if comparison.has_several_designs() {
         comparison.draw(
             canvas,
             if is_stacked { point(0.0, floor + 2.0) } else { point(right + 12.0, bottom + 4.0) },
@@ -146,8 +146,8 @@ fn draw_ejection_limit(canvas: &mut Canvas<'_>, view: &ZonesView, right: f32) {
         Some(limit) => ("muted", format!("{ejected} of at most {limit}")),
         None => ("muted", format!("{ejected}, with no limit")),
     };
-    canvas.optional_label("strong", point(0.0, 7.0), right, &["ejected by health checks", "ejected"]);
-    canvas.optional_label(class, point(0.0, 21.0), right, &[limit]);
+    canvas.draw_label_if_fits("strong", point(0.0, 7.0), right, &["ejected by health checks", "ejected"]);
+    canvas.draw_label_if_fits(class, point(0.0, 21.0), right, &[limit]);
 }
 
 /// Draws a zone's walls and its caption. Returns whether it is dark.
@@ -168,7 +168,7 @@ fn draw_zone(
     if let Some(id) = control {
         let half = canvas.ring_half_width(id, 10.0) - 5.0;
         let body = ProcessArea { at: point(end.x + 3.0 - half, end.y - 1.0), half_size: point(half, 10.0) };
-        let name = canvas.name(id);
+        let name = canvas.process_name(id);
         canvas.draw_plain_ring(id, body, if is_dark { "is-off on-dark" } else { "t1" });
         canvas.label(if is_dark { "mid on-dark" } else { "mid" }, body.at, 2.0 * half, &[&name]);
         canvas.add_to_key(
@@ -188,7 +188,7 @@ fn draw_zone(
         _ => return is_dark,
     };
     let room = end.x - from.x - canvas.text_width("name", &zone.name) - 14.0;
-    canvas.optional_label(class, end, room, &wordings);
+    canvas.draw_label_if_fits(class, end, room, &wordings);
     is_dark
 }
 
@@ -233,7 +233,7 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
         }
         Membership::Starting(percent) => {
             let dashes = format!("{percent} 100");
-            canvas.add(&html! {
+            canvas.add_markup(&html! {
                 circle.strand.is-heavy.t1 r=(Coord(radius)) pathLength="100" stroke-dasharray=(dashes)
                     transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") rotate(-90)" } {}
             });
@@ -249,22 +249,22 @@ fn draw_request_chart(canvas: &mut Canvas<'_>, view: &ZonesView, from: Point, to
     canvas.draw_stepped_area("tinted t3", origin, step, view.history.iter().map(|step| (0.0, answered(step))));
     let failed = |step: &(u32, u32)| (answered(step), if step.1 > 0 { height } else { answered(step) });
     canvas.draw_stepped_area("solid is-fault", origin, step, view.history.iter().map(failed));
-    canvas.seconds_axis(origin, to.x);
+    canvas.draw_seconds_axis(origin, to.x);
     canvas.text("faint end", point(from.x - 5.0, from.y - 2.0), "100%");
     canvas.text("faint end", point(from.x - 5.0, to.y - 4.0), "0");
     if let Some((began, ready)) = view.startup.filter(|_| height >= 34.0) {
         let axis = TimeAxis { left: from.x, right: to.x, span: canvas.end };
-        let (left, right, y) = (axis.x(began), axis.x(ready), to.y - 7.0);
+        let (left, right, y) = (axis.x_at_time(began), axis.x_at_time(ready), to.y - 7.0);
         canvas.path("strand t1", &format!("M{} {}v4H{}v-4", Coord(left), Coord(y - 2.0), Coord(right)));
         let words = format!("{} s to start", ready.since(began).0.div_ceil(1_000_000));
         canvas.text("mid strong", point(left.midpoint(right).max(from.x + 38.0), y - 8.0), &words);
     }
     if view.startup.is_none() && height >= 34.0 && view.control.is_some_and(|(id, _)| canvas.is_down(id)) {
         let wordings = ["the autoscaler is down, so no machine is added", "autoscaler down: none added"];
-        canvas.optional_label("mid strong", point(from.x.midpoint(to.x), to.y - 10.0), to.x - from.x, &wordings);
+        canvas.draw_label_if_fits("mid strong", point(from.x.midpoint(to.x), to.y - 10.0), to.x - from.x, &wordings);
     }
     canvas.text("muted", point(from.x, from.y - 9.0), "answered /");
-    canvas.text("strong is-fault", point(from.x + canvas.desk_or_phone(67.0, 62.0), from.y - 9.0), "failed");
+    canvas.text("strong is-fault", point(from.x + canvas.desktop_or_phone(67.0, 62.0), from.y - 9.0), "failed");
     let machines = view.zones.iter().flat_map(|zone| &zone.machines);
     let alive = machines.filter(|it| !canvas.is_down(it.load.id) && !matches!(it.membership, Membership::Starting(_)));
     let (count, capacity) =
@@ -272,7 +272,7 @@ fn draw_request_chart(canvas: &mut Canvas<'_>, view: &ZonesView, from: Point, to
     if capacity < view.demand {
         let y = to.y - height * capacity as f32 / view.demand as f32;
         canvas.line("limit", point(from.x, y), point(to.x, y));
-        let words = format!("{count} live machines can serve {}", per_second(capacity));
+        let words = format!("{count} live machines can serve {}", rate_text(capacity));
         if canvas.text_width("", &words) < to.x - from.x - 110.0 {
             canvas.text("end muted", point(to.x, from.y - 9.0), &words);
         }
