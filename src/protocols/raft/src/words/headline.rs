@@ -48,9 +48,11 @@ impl Narrate for Raft {
             Note::TruncatesLog { leader, first_index, term, .. } => {
                 scene.narrate_truncation(event, *leader, *first_index, *term)
             }
-            Note::SendsSnapshot { to, .. } => {
-                Narration::intermediate(format!("{} is too far behind, so {me} sends it a snapshot.", name(to)))
-            }
+            // Not when it is sent, because a leader also sends snapshots to servers that are down or cut off.
+            Note::InstallsSnapshot { leader, .. } => Narration::intermediate(format!(
+                "{me} was too far behind, so it has loaded {}'s snapshot.",
+                name(leader)
+            )),
             Note::DetectsFollowerLogLoss { follower, .. } => {
                 let lost = name(follower);
                 Narration::turning_point(format!("{lost} has lost what it had stored, so {me} sends it again."))
