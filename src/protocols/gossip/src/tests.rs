@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
-use model::testing::Harness;
+use model::playback::SeekableRun;
+use model::simulation::Simulation;
+use model::system::System;
+use model::testing::{Harness, action_at, ms, scenario};
 use model::view::scene::Belief::{self, Alive, Dead, Suspect};
-use sim::{ProcessId, Span};
+use sim::{Action, ProcessId, Span};
 
 use crate::broadcast::BroadcastQueue;
 use crate::config::{push_pull_interval, retransmit_limit};
@@ -152,4 +155,33 @@ fn an_update_is_sent_a_limited_number_of_times_and_a_newer_one_replaces_it() {
     queue.take(2);
     queue.push(newer);
     assert_eq!([queue.take(2), queue.take(2), queue.take(2)], [vec![newer], vec![newer], vec![]]);
+}
+
+#[test]
+fn the_count_of_the_unaware_follows_the_lists_through_pauses_and_restarts() {
+    let mut scenario = scenario((), (1..=10).map(|nth| format!("n{nth}")), vec![], ms(40_000));
+    let [rebooted, paused, crashed] = [2, 3, 6].map(ProcessId);
+    scenario.script = vec![
+        action_at(1_000, Action::Crash(rebooted.into())),
+        action_at(2_000, Action::Crash(crashed.into())),
+        action_at(4_000, Action::Pause(paused.into())),
+        action_at(15_000, Action::Resume(paused.into())),
+        action_at(20_000, Action::Restart(rebooted.into())),
+    ];
+    let system = <Gossip as System>::new(&scenario, 10, Arc::default());
+    let (mut run, mut counts) = (Simulation::new(scenario, system), Vec::new());
+    for at in (2_000..40_000).step_by(100) {
+        run.seek(ms(at));
+        let (world, monitor) = (run.timeline().world(), run.timeline().world().monitor());
+        let healthy = world
+            .processes()
+            .iter()
+            .flatten()
+            .filter_map(crate::Member::node)
+            .filter(|it| !monitor.unhealthy.contains(it.id));
+        let unaware = healthy.filter(|node| node.status_of(crashed).belief != Dead).count();
+        assert_eq!(usize::from(monitor.count_unaware()), unaware, "at {at} ms");
+        counts.push(unaware);
+    }
+    assert_eq!([counts[0], counts[130], counts[180]], [8, 0, 1], "a node that restarts has forgotten the crash");
 }
