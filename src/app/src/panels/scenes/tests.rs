@@ -512,7 +512,10 @@ fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
     state.seek(ms(7_000));
     assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
     let said = words(&state, 8_500);
-    assert!(said.contains("|network cut|B|D|A|stop for 0.") && said.contains("|needs a new leader|"), "{said}");
+    assert!(
+        said.contains("|A is cut off|B|D|A|stop for 0.") && said.contains("|no leader|B is elected|B|D|A|go on|"),
+        "{said}"
+    );
     assert!(said.contains("|A|cut off|") && !said.contains("loads snapshot"), "{said}");
 }
 
@@ -522,10 +525,10 @@ fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
     state.seek(ms(3_000));
     assert!(state.apply_action(Action::Isolate(a.into())));
     let said = words(&state, 3_500);
-    assert!(said.contains("|stop for 0.5 s|1 connected, needs 2|"), "{said}");
+    assert!(said.contains("|A is cut off|B|A|stop for 0.5 s|has 1, needs 2|"), "{said}");
     assert!(state.apply_action(Action::Heal { from: a.into(), to: b.into(), both: true }));
     let said = words(&state, 4_900);
-    assert!(said.contains("|1 connected, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
+    assert!(said.contains("|has 1, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
 }
 
 #[test]

@@ -64,8 +64,9 @@ pub(super) fn draw_timeline_marks(
         .map(|mark| scale.x_px(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
     // Of the marks at one moment, a command comes first and gets the label.
-    let mut marks = membership_marks(state, story, now);
-    for mark in event_marks(state, story, now) {
+    let (mut marks, events) = (membership_marks(state, story, now), event_marks(state, story, now));
+    yield_to_reader_faults(state, &mut marks, &events, scale);
+    for mark in events {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
     }
     separate_close_marks(&mut marks, scale);
@@ -92,6 +93,22 @@ pub(super) fn draw_timeline_marks(
     };
     // Exclude the gap before the next label.
     (drawn, free_from - 7.0)
+}
+
+/// Demotes the commands whose labels would hide that of a crash or a cut that the reader has made.
+fn yield_to_reader_faults(state: &LabState, commands: &mut [Mark<'_>], events: &[Mark<'_>], scale: TimelineScale) {
+    let is_readers = |at| state.with_script(|script| script.iter().any(|step| step.by == By::Reader && step.at == at));
+    let extent = |mark: &Mark<'_>| {
+        let x = scale.x_px(mark.at);
+        (x, x + 14.0 + mark.long_label.chars().count() as f32 * LETTER)
+    };
+    for command in commands {
+        let (left, right) = extent(command);
+        let overlaps = |(from, to): (f32, f32)| from < right && left < to;
+        if events.iter().any(|fault| fault.rank > Rank::Minor && overlaps(extent(fault)) && is_readers(fault.at)) {
+            command.rank = Rank::Minor;
+        }
+    }
 }
 
 /// Makes room between two major marks that are too close for a label. The first gets its label before it if that is

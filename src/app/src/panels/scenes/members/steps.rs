@@ -26,6 +26,8 @@ pub(super) enum Change {
     HandOver(ProcessId),
     Becomes(ProcessId, Status),
     CatchesUp(ProcessId),
+    /// The election that follows the loss of a leader.
+    Elected(ProcessId),
     Cut,
     /// The end of a cut.
     Heal,
@@ -74,6 +76,13 @@ impl Step {
         self.ready_voter_count() < self.majority_size()
     }
 
+    /// Whether it left a majority without a leader. A step that brings a majority back says itself when writes resume.
+    fn has_lost_leader(&self) -> bool {
+        let is_loss =
+            matches!(self.change, Change::Cut | Change::Remove(_) | Change::Becomes(_, Status::Down | Status::Paused));
+        is_loss && !self.has_leader && !self.lacks_majority()
+    }
+
     /// Fills in who was running, who was cut off and whether anybody led at the time of the step.
     fn with_server_health(self, snapshot: &Snapshot) -> Self {
         let (mut running, mut leaders) = (Members::EMPTY, Members::EMPTY);
@@ -87,11 +96,12 @@ impl Step {
             }
         }
         let voters = self.voters.intersection(running);
+        let servers = Members::first_n(snapshot.view.nodes.len() as u8);
         let cut_from =
-            |id| running.iter().filter(|other| is_link_cut_at(snapshot, id, *other, self.at)).collect::<Members>();
+            |id| servers.iter().filter(|other| is_link_cut_at(snapshot, id, *other, self.at)).collect::<Members>();
         let isolation = |id| (cut_from(id).intersection(voters).len(), cut_from(id).len(), !leaders.contains(id));
         let centre = voters.iter().min_by_key(|id| isolation(*id));
-        let cut_off = centre.map(cut_from).unwrap_or_default();
+        let cut_off = centre.map(cut_from).unwrap_or_default().intersection(running);
         let has_leader = leaders.intersection(voters).iter().any(|id| !cut_off.contains(id));
         Self { running, cut_off, has_leader, ..self }
     }
@@ -138,6 +148,9 @@ pub(super) fn steps_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<S
             Change::AddVoter(id) if is_learner(id) => Change::Promote(id),
             Change::Becomes(id, _) if !before.voters.contains(id) && !is_learner(id) => continue,
             Change::Reconfigure if voters == before.voters && !is_refused => continue,
+            Change::Elected(_) if !steps.iter().rfind(|step| !step.is_refused).is_some_and(Step::has_lost_leader) => {
+                continue;
+            }
             other => other,
         };
         let learners = match change {
@@ -185,6 +198,9 @@ fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Cha
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
     let mut changes = Vec::new();
     for lane in &overview.server_lanes {
+        let terms =
+            lane.role_spans.windows(2).filter(|pair| pair[0].role != Role::Leader && pair[1].role == Role::Leader);
+        changes.extend(terms.map(|pair| (pair[1].from, Change::Elected(lane.process), false)));
         for pair in lane.role_spans.windows(2).filter(|pair| pair[0].status != pair[1].status) {
             if !snapshot.was_never_up(lane.process, pair[1].from) || pair[1].status == Status::Up {
                 changes.push((pair[1].from, Change::Becomes(lane.process, pair[1].status), false));

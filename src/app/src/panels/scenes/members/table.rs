@@ -83,16 +83,15 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
     let is_split = !step.cut_off.intersection(step.voters).is_empty();
     let ready = match step.behind {
         Some(_) => "ready",
-        None if is_split => "linked",
+        None if is_split => "connected",
         None => "up",
     };
     let awaits_election = is_stalled && !step.lacks_majority() && !step.has_leader;
     let reasons = if awaits_election {
         ["needs a new leader".to_owned(), "no leader".to_owned()]
     } else {
-        let count = step.ready_voter_count();
-        [if is_split { "connected" } else { ready }, ready]
-            .map(|it| format!("{count} {it}, needs {}", step.majority_size()))
+        let (count, majority) = (step.ready_voter_count(), step.majority_size());
+        [format!("{count} {ready}, needs {majority}"), format!("has {count}, needs {majority}")]
     };
     let (class, width) = (if is_stalled { "strong is-fault" } else { "strong" }, columns.right - columns.writes);
     if has_two_lines {
@@ -129,13 +128,18 @@ fn step_names_and_remark(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Opti
     let (before, id, after) = match step.change {
         Change::Start => return (vec!["at first".to_owned()], None),
         Change::Reconfigure => return (vec!["change voters".to_owned(), "change".to_owned()], None),
-        Change::Cut => return (vec!["network cut".to_owned()], None),
+        Change::Cut => match step.cut_off.intersection(step.voters.union(step.learners)).iter().collect::<Vec<_>>()[..]
+        {
+            [id] => ("", id, " is cut off"),
+            _ => return (vec!["network cut".to_owned()], None),
+        },
         Change::Heal => return (vec!["cut healed".to_owned()], None),
         Change::HealLinks => return (vec!["link healed".to_owned()], None),
         Change::AddVoter(id) | Change::AddLearner(id) => ("add ", id, ""),
         Change::Promote(id) => ("promote ", id, ""),
         Change::Remove(id) => ("remove ", id, ""),
         Change::HandOver(id) => ("hand over to ", id, ""),
+        Change::Elected(id) => ("", id, " is elected"),
         Change::CatchesUp(id) => ("", id, " caught up"),
         Change::Becomes(id, Status::Down) => ("", id, " crashes"),
         Change::Becomes(id, Status::Paused) => ("", id, " pauses"),
