@@ -72,13 +72,13 @@ impl ChallengeAttempt {
 
     /// Whether the goals are being checked.
     #[must_use]
-    pub(crate) fn is_judged(&self) -> bool {
+    pub(crate) fn is_checking_goals(&self) -> bool {
         self.progress.is_some()
     }
 
     /// Whether enough time has passed since the last check.
     pub(super) fn is_judging_due(&self, now: Time) -> bool {
-        self.is_judged() && now.0.abs_diff(self.judged_at.0) >= JUDGED_EVERY_US
+        self.is_checking_goals() && now.0.abs_diff(self.judged_at.0) >= JUDGED_EVERY_US
     }
 
     /// Checks the goals at the run's cursor.
@@ -129,7 +129,7 @@ impl ChallengeAttempt {
     /// Returns why an action is refused: the solution is playing, or no faults are left.
     #[must_use]
     pub(super) fn refusal_for(&self, action: &Action<Op>, challenge: Option<&Challenge>, run: &Run) -> Option<String> {
-        let budget = challenge.filter(|_| self.is_judged())?.fault_budget;
+        let budget = challenge.filter(|_| self.is_checking_goals())?.fault_budget;
         if self.shows_solution {
             return Some("The solution is playing. Start again to take over.".to_owned());
         }

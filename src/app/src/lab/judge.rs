@@ -53,7 +53,7 @@ impl LabState {
         let solution = self.challenge().map_or(&[][..], |challenge| &challenge.solution);
         let Some(start) = solution.first().map(|act| act.at) else { return self.apply_action(action) };
         let is_design = solution.iter().all(|act| act.at == start && written_key(&act.action).is_some());
-        let is_tried = self.attempt.with_untracked(|trial| trial.is_judged() && !trial.shows_solution);
+        let is_tried = self.attempt.with_untracked(|trial| trial.is_checking_goals() && !trial.shows_solution);
         let Some(key) = written_key(&action).filter(|_| is_design && is_tried && self.now() > start) else {
             return self.apply_action(action);
         };
@@ -71,7 +71,7 @@ impl LabState {
     pub(crate) fn would_waste_faults(&self, links: usize, met: usize) -> bool {
         let left = self
             .challenge()
-            .filter(|_| self.attempt.with_untracked(ChallengeAttempt::is_judged))
+            .filter(|_| self.attempt.with_untracked(ChallengeAttempt::is_checking_goals))
             .map_or(0, |challenge| self.with_run(|run| challenge.fault_budget.saturating_sub(count_reader_faults(run))))
             as usize;
         left > 0 && (links > left || (left == 1 && met > 1))
@@ -88,7 +88,8 @@ impl LabState {
     /// Checks the goals at a few moments between the cursor and `to`, since a goal may hold only for a while.
     pub(super) fn judge_at_intervals_until(&self, to: Time) {
         const STOPS: u64 = 8;
-        let (from, is_open) = (self.now(), |trial: &ChallengeAttempt| trial.is_judged() && trial.solution.is_none());
+        let (from, is_open) =
+            (self.now(), |trial: &ChallengeAttempt| trial.is_checking_goals() && trial.solution.is_none());
         for nth in 1..STOPS {
             if !self.attempt.with_untracked(is_open) {
                 return;
@@ -101,7 +102,7 @@ impl LabState {
     /// Checks the goals at the run's cursor.
     pub(crate) fn judge_challenge(&self) {
         let old = self.attempt.get_untracked();
-        let Some(challenge) = self.challenge().filter(|_| old.is_judged()) else { return };
+        let Some(challenge) = self.challenge().filter(|_| old.is_checking_goals()) else { return };
         let new = self.with_run(|run| old.clone().evaluate_goals(challenge, run));
         // The event that passes the challenge may also stop playback, which is reported first.
         if new.solution.is_some() && old.solution.is_none() && self.playing.get_untracked() {

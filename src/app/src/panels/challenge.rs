@@ -36,7 +36,7 @@ pub(crate) fn render_progress_line(state: &LabState) -> Markup {
         } @else {
             b { (icon::icon("ok")) @if trial.shows_solution { " Every goal is reached" } @else { " Challenge passed" } }
         }
-        @if challenge.fault_budget > 0 && trial.is_judged() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
+        @if challenge.fault_budget > 0 && trial.is_checking_goals() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
         @if lost.is_none() && open.is_none() {
             span.trial-kept.is-reached { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::render_caption(&goal.text)) } }
         }

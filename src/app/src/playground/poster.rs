@@ -69,7 +69,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     Some(html! {
         figure.plate.playground id=(ID) data-plate=(ID) aria-labelledby={ (ID) "-title" } data-code=(scenario.protocol.name())
             data-opener data-telling=(lesson::encode_telling(&state.lesson_text)) data-lab=(code) {
-            (render_heading_placeholder(&Sentence::of(scenario, &start.lab), starts))
+            (render_header_placeholder(&Sentence::of(scenario, &start.lab), starts))
             (render_toolbar_placeholder())
             (rows)
         }
@@ -101,7 +101,7 @@ fn draw_usage_hints(scene: &Scene) -> Markup {
 }
 
 /// Renders the sentence, the hidden presets, and the playground's buttons.
-fn render_heading_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
+fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
     html! {
         div.says data-own {
             h1 id={ (ID) "-title" } data-sentence { (sentence.render_placeholder()) }

@@ -6,7 +6,7 @@ use model::op::ReadMode;
 use model::settings::LiveSetting;
 use sim::{Action, ProcessId};
 
-use super::entries::{Entry, EntryResult, Field, GONE, Reason, Row, Select, owned_select_options};
+use super::entries::{ActionOrInputError, Entry, Field, GONE, Reason, Row, Select, owned_select_options};
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
 use crate::lab::snapshot::Snapshot;
@@ -75,7 +75,7 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
     // The first value is one that nobody has written, so no key can have it.
     let written_values = move || values.get_value().into_iter().skip(1).chain([String::new()]).collect();
     let [key, value, cas_key, expected, cas_value, read_key, read_mode] = ["?"; 7].map(Field::new);
-    let send = move |op| -> EntryResult { Ok(Action::Request { to: client.get().ok_or(GONE)?.into(), op }) };
+    let send = move |op| -> ActionOrInputError { Ok(Action::Request { to: client.get().ok_or(GONE)?.into(), op }) };
     let compare_and_set = move || {
         send(Op::Cas {
             key: required_text(cas_key)?,

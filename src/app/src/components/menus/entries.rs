@@ -13,7 +13,7 @@ use crate::panels::menu;
 use crate::stage::command::Command;
 
 /// What an entry does, or a sentence that says what the reader has to correct first.
-pub(super) type EntryResult = Result<Action<Op>, &'static str>;
+pub(super) type ActionOrInputError = Result<Action<Op>, &'static str>;
 
 pub(super) const NOT_A_NUMBER: &str = "Fill in the number first: digits, with a point if you like.";
 pub(super) const GONE: &str = "That is not there any more.";
@@ -58,7 +58,7 @@ pub(super) fn Entry(
     /// Its `data-act`, for tests.
     id: &'static str,
     label: &'static str,
-    #[prop(into)] action: Callback<(), EntryResult>,
+    #[prop(into)] action: Callback<(), ActionOrInputError>,
     #[prop(into, default = true.into())] when: Signal<bool>,
     #[prop(optional)] submit: bool,
 ) -> impl IntoView {

@@ -5,7 +5,7 @@ use model::view::{LinkView, MessageView};
 use sim::{Action, Change, Latency, MsgId, Pick, ProcessId, Share, Span, Target};
 
 use super::entries::{
-    Entry, EntryResult, Field, GONE, NumberField, OpenButton, Reason, Row, Select, owned_select_options,
+    ActionOrInputError, Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select, owned_select_options,
 };
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
@@ -90,7 +90,7 @@ fn LinkQualityRow(
     let [loss, duplication] =
         [current.loss, current.duplication].map(|share| number(share.map(|Share(ppm)| ppm.into()), 4));
     let spread = Field::new(if is_long_tail { "tail" } else { "" });
-    let change = move || -> EntryResult {
+    let change = move || -> ActionOrInputError {
         let latency = match (low.parse_duration_ms()?, high.parse_duration_ms()?) {
             (Some(usual), Some(most)) if spread.text() == "tail" => Some(Latency::LongTail { usual, most }),
             (Some(low), Some(high)) if low != high => Some(Latency::Uniform(low, high)),

@@ -82,7 +82,7 @@ fn find_lab_controls(figure: &Element) -> Vec<Input> {
 
 fn describe(figure: &Element) -> String {
     let inputs = find_lab_controls(figure);
-    show_changed_settings(figure, &inputs);
+    show_changed_settings_in_title(figure, &inputs);
     let (mut blocks, mut sentences) = (Vec::new(), Vec::new());
     for Input { control, .. } in &inputs {
         let block = control.closest(".row-control, p, li, td").ok().flatten().or_else(|| control.parent_element());
@@ -158,7 +158,7 @@ fn press(figure: &Element, nth: usize) {
 }
 
 /// Says in a lab's title row how the changed settings stand, since the room can't see their controls.
-fn show_changed_settings(figure: &Element, inputs: &[Input]) -> Option<()> {
+fn show_changed_settings_in_title(figure: &Element, inputs: &[Input]) -> Option<()> {
     let describe = |key: &str| {
         let Input { control, element, words, .. } =
             inputs.iter().find(|input| input.is_on == Some(true) && attribute(&input.control, "data-key") == key)?;

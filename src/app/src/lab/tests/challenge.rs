@@ -125,7 +125,7 @@ fn only_the_lessons_run_is_judged_whatever_a_reader_does_in_it() {
     state.remove_scripted_actions_at(ms(3_000));
     assert_eq!(state.attempt.get().progress, None, "what makes it hard was taken out");
     state.reset();
-    assert!(state.attempt.get().is_judged());
+    assert!(state.attempt.get().is_checking_goals());
 }
 
 #[test]

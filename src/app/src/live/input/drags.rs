@@ -96,7 +96,7 @@ pub(super) fn has_moved_sideways((x, y): (f64, f64), e: &MouseEvent) -> bool {
 }
 
 /// Whether an event is on a timeline or the diagram, which handle their own pointer events.
-pub(super) fn is_on_time_axis(e: &Event) -> bool {
+pub(super) fn is_on_timeline_or_diagram(e: &Event) -> bool {
     closest(e, "[data-timeline], [data-diagram]").is_some()
 }
 

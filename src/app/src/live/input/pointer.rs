@@ -213,7 +213,7 @@ fn on_pointer_down(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     if !hand.is_touch.get() {
         dismiss_menu_if_outside(handle, hand, e);
     }
-    if e.button() != 0 || drags::is_on_time_axis(e) {
+    if e.button() != 0 || drags::is_on_timeline_or_diagram(e) {
         return;
     }
     let on_stage = closest(e, ".stage-svg").is_some();

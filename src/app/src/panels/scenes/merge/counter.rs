@@ -3,7 +3,7 @@
 use model::view::scene::{CounterReplica, CounterUpdate, CounterView, Received};
 use sim::ProcessId;
 
-use super::{Rows, draw_replica_network, replica_hue};
+use super::{Rows, draw_replica_network, replica_colour_class};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
@@ -123,7 +123,13 @@ fn draw_replica_count(
     let mut total = 0;
     for (author, counted) in replica.by_author.iter().zip(truth).map(|(counted, real)| *counted.min(real)).enumerate() {
         let ((from, to), name) = (corners(total, counted), canvas.process_name(ProcessId(author as u8)));
-        draw_segment(canvas, replica_hue(author), from, to, &[format!("{name}: {counted}"), counted.to_string()]);
+        draw_segment(
+            canvas,
+            replica_colour_class(author),
+            from,
+            to,
+            &[format!("{name}: {counted}"), counted.to_string()],
+        );
         total += counted;
     }
     let correct = total;
@@ -131,7 +137,7 @@ fn draw_replica_count(
         replica.by_author.iter().zip(truth).map(|(counted, real)| counted.saturating_sub(*real)).enumerate()
     {
         let (from, to) = corners(total, extra);
-        draw_segment(canvas, replica_hue(author), from, to, &[format!("+{extra}")]);
+        draw_segment(canvas, replica_colour_class(author), from, to, &[format!("+{extra}")]);
         total += extra;
     }
     if total > correct {
@@ -156,7 +162,7 @@ fn draw_replica_count(
     if let Some(Received { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) = replica.received {
         let (start, end) = corners(total, more);
         canvas.rect(
-            &["hollow absent ", replica_hue(from.index())].concat(),
+            &["hollow absent ", replica_colour_class(from.index())].concat(),
             start,
             point(end.x.min(canvas.width - TOTALS), end.y),
         );
@@ -198,7 +204,7 @@ fn draw_last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_e
         "muted halo"
     };
     canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS, at.y + 8.0));
-    canvas.draw_envelope(replica_hue(from.index()), point(at.x + 7.0, at.y));
+    canvas.draw_envelope(replica_colour_class(from.index()), point(at.x + 7.0, at.y));
     let words = format!("{name} {verb} “{said}”{again}");
     canvas.label(class, point(at.x + 19.0, at.y), canvas.width - at.x - 19.0, &[[&*words, &effect].concat(), words]);
 }
@@ -214,10 +220,10 @@ fn draw_escrow_share(
 ) {
     let (used, (half, y)) = (replica.by_author[nth], bar_half_height_and_middle(rows, nth));
     let end = scale.x_at_count(used + free).max(scale.left + 2.0);
-    canvas.rect(&["hollow ", replica_hue(nth)].concat(), point(scale.left, y - half), point(end, y + half));
+    canvas.rect(&["hollow ", replica_colour_class(nth)].concat(), point(scale.left, y - half), point(end, y + half));
     draw_segment(
         canvas,
-        replica_hue(nth),
+        replica_colour_class(nth),
         point(scale.left, y - half),
         point(scale.x_at_count(used) + 1.5, y + half),
         &[format!("{used} let in"), used.to_string()],
@@ -284,7 +290,8 @@ fn draw_actual_visitors(
             nth * each < before
         });
         let feet = point(scale.left + pitch * ((nth / lines) as f32 + 0.5), floor - 1.0 - size * (nth % lines) as f32);
-        let class = author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", replica_hue(author)].concat());
+        let class =
+            author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", replica_colour_class(author)].concat());
         draw_person(canvas, &class, feet, size - 1.0);
     }
     if limit.is_some_and(|limit| came < limit) {

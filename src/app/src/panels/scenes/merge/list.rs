@@ -3,7 +3,7 @@
 use model::view::scene::{ItemState, ListCell, ListView, Received};
 use sim::ProcessId;
 
-use super::{Rows, draw_replica_network, replica_hue};
+use super::{Rows, draw_replica_network, replica_colour_class};
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
@@ -61,7 +61,7 @@ fn owner_name(canvas: &Canvas<'_>, id: ProcessId) -> String {
 }
 
 fn draw_item(canvas: &mut Canvas<'_>, cell: &ListCell, at: Point, half: Point, is_sent: bool) {
-    let hue = replica_hue(cell.author.index());
+    let hue = replica_colour_class(cell.author.index());
     let (shape, class, remarks): (&str, &str, &[&str]) = match cell.state {
         ItemState::Unknown => return,
         ItemState::Listed | ItemState::Resurrected if is_sent => ("hollow ", "mid ", &[]),
@@ -102,7 +102,7 @@ fn draw_sent_list(
     let (name, edge) = (owner_name(canvas, received.from), y + 13.0_f32.copysign(own_y - y));
     let frame = if received.is_in_flight { "queue absent" } else { "queue" };
     canvas.rect(frame, point(rows.left + 1.0, y - 13.0), point(canvas.width - 3.0, y + 13.0));
-    canvas.draw_envelope(replica_hue(received.from.index()), point(rows.left - 10.0, y));
+    canvas.draw_envelope(replica_colour_class(received.from.index()), point(rows.left - 10.0, y));
     canvas.label(
         "end muted",
         point(rows.left - 21.0, y),

@@ -26,7 +26,7 @@ impl Rows {
     }
 }
 
-fn replica_hue(replica: usize) -> &'static str {
+fn replica_colour_class(replica: usize) -> &'static str {
     crate::stage::node::epoch_class(replica as u64 + 1)
 }
 
@@ -59,9 +59,9 @@ fn draw_replica_network(canvas: &mut Canvas<'_>, top: f32, bottom: f32, moves: &
     for id in ids() {
         let at = point(first + swing * (1 - id.index() % 2) as f32, rows.row_y(id.index()));
         if canvas.process_name(id).chars().count() > 2 {
-            canvas.draw_service(id, at, radius, &[replica_hue(id.index()), " is-disc"].concat(), "");
+            canvas.draw_service(id, at, radius, &[replica_colour_class(id.index()), " is-disc"].concat(), "");
         } else {
-            canvas.draw_named_ring(id, at, radius, replica_hue(id.index()));
+            canvas.draw_named_ring(id, at, radius, replica_colour_class(id.index()));
         }
         let area =
             ProcessArea { at: point(canvas.width / 2.0, at.y), half_size: point(canvas.width / 2.0, pitch / 2.0) };
