@@ -152,9 +152,10 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
     }
 }
 
-/// Joins two labels. A verb that they share is said once: `crash A, B`.
+/// Joins two labels. A verb that is repeated at once is left out: `crash A, B`.
 fn joined_label(first: &str, second: &str) -> String {
-    let object = match (first.split_once(' '), second.split_once(' ')) {
+    let last_clause = first.rsplit(", ").find_map(|clause| clause.split_once(' '));
+    let object = match (last_clause, second.split_once(' ')) {
         (Some((verb, _)), Some((same, object))) if verb == same => object,
         _ => second,
     };
@@ -341,5 +342,6 @@ mod tests {
         assert_eq!(joined_label("crash B", "crash A"), "crash B, A");
         assert_eq!(joined_label("add D", "remove D"), "add D, remove D");
         assert_eq!(joined_label("crash A", "crash"), "crash A, crash");
+        assert_eq!(joined_label("remove C, add D", "remove D"), "remove C, add D, remove D");
     }
 }
