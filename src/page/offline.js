@@ -1,7 +1,6 @@
 // Has the whole course kept for reading without a network, once the page that is read is alive, and says so in its foot:
 // what it costs, whether all is there, and whether this page has a newer version. `sw.js` does the keeping.
 // Browsers allow it on https and on this machine only; elsewhere nothing is said.
-'use strict';
 
 const base = new URL('./', import.meta.url).href;
 const container = navigator.serviceWorker;
@@ -12,10 +11,7 @@ const place = document.createElement('span');
 const say = (text, label, act) => {
   place.textContent = text;
   if (!label) return;
-  const button = document.createElement('button');
-  button.type = 'button';
-  button.className = 'btn';
-  button.textContent = label;
+  const button = Object.assign(document.createElement('button'), { type: 'button', className: 'btn', textContent: label });
   button.addEventListener('click', act);
   place.append(' ', button);
 };
@@ -81,10 +77,7 @@ const begin = async size => {
   const fail = () => {
     if (!changed) return say('The course could not be kept for reading offline. The next page tries again. If you use an ad blocker, allow this site in it.');
     say(`The course can’t be kept for reading offline, because something on its way here changes ${changed}. `);
-    const link = document.createElement('a');
-    link.href = new URL('hosting/README.txt', base);
-    link.textContent = 'What its host can do';
-    place.append(link);
+    place.append(Object.assign(document.createElement('a'), { href: new URL('hosting/README.txt', base), textContent: 'What its host can do' }));
   };
   container.addEventListener('message', ({ data }) => { if (data.changed) { ({ changed } = data); fail(); } });
   const registration = await container.register(new URL('sw.js', base)).catch(console.debug);

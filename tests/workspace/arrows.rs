@@ -5,8 +5,8 @@
 use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 11] =
-    ["sim", "model", PROTOCOL, "registry", "check", "histories", "lesson", "app", "html", "compress", "cutset"];
+const ORDER: [&str; 12] =
+    ["sim", "model", PROTOCOL, "registry", "check", "histories", "lesson", "viz", "app", "html", "compress", "cutset"];
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
 /// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.
@@ -86,6 +86,7 @@ fn a_wrong_arrow_is_caught() {
         ("check", "protocol-raft", false),
         ("check", "lesson", false),
         ("lesson", "app", false),
+        ("viz", "app", false),
         ("app", "cutset", false),
         ("sim", "web-sys", false),
         ("protocol-raft", "leptos", false),
@@ -107,7 +108,7 @@ fn a_right_arrow_is_let_through() {
     let cases = [
         ("protocol-raft", "sim", false),
         ("protocol-merge", "protocol-clocks", false),
-        ("cutset", "app", false),
+        ("cutset", "viz", false),
         ("sim", "proptest", true),
         ("check", "serde", false),
         ("app", "leptos", false),

@@ -4,9 +4,18 @@
 //! first chunk needs no async executor.
 
 use js_sys::{Function, Promise};
-use reactive_graph::prelude::*;
+use leptos::prelude::Set;
 use registry::chunks::poll_loaded;
 use strum::VariantArray;
+use viz::dom::events::with_current_figure;
+use viz::lab::sheet::Sheet;
+use viz::live::chunks::{self, ControlsChunk, DetailsChunk, OpenMenu};
+use viz::live::mount::{mounted_state, mounted_states};
+use viz::live::{controls, frame};
+use viz::panels::{curves, drawings, scenes};
+use viz::stage::illustration::{ILLUSTRATE, Illustrate};
+use viz::stage::parts::Part;
+use viz::stage::queues;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{File, HtmlElement};
@@ -14,15 +23,6 @@ use web_sys::{File, HtmlElement};
 use crate::components::presenter::RoomClient;
 use crate::components::presenter::remote::{self, RemoteChunk};
 use crate::components::{details, file_viewer, history_editor, menus, playground, presenter, repair};
-use crate::dom::events::with_current_figure;
-use crate::lab::sheet::Sheet;
-use crate::live::chunks::{self, ControlsChunk, DetailsChunk, INSPECTOR_CHUNK, OpenMenu};
-use crate::live::mount::{mounted_state, mounted_states};
-use crate::live::{controls, frame};
-use crate::panels::{curves, drawings, scenes};
-use crate::stage::illustration::{ILLUSTRATE, Illustrate};
-use crate::stage::parts::Part;
-use crate::stage::queues;
 use crate::worker;
 
 /// Declares split points. Each function, with all that only it reaches, becomes the chunk of its name.
@@ -85,11 +85,9 @@ pub fn on_chunk_loaded(name: &str) {
         tab if tab.starts_with("tab_") => {}
         protocol => register_protocol(protocol),
     }
-    chunks::LOADED.with_borrow_mut(|loaded| loaded.push(name.to_owned()));
+    chunks::mark_loaded(name);
     for state in mounted_states() {
-        let needs_it =
-            |sheet: Sheet| sheet.chunk_name() == name || (sheet == Sheet::Machines && name == INSPECTOR_CHUNK);
-        if Sheet::VARIANTS.iter().any(|&sheet| needs_it(sheet) && state.shows_sheet(sheet)) {
+        if Sheet::VARIANTS.iter().any(|&sheet| sheet.uses_chunk(name) && state.shows_sheet(sheet)) {
             state.refresh();
         }
     }

@@ -14,10 +14,10 @@ pub(crate) struct Options {
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     let (lab, telling) = run::find_told(&options.lab)?;
     let mut run = lab.scenario.start().map_err(|invalid| Problem(format!("lab {}: {invalid}", lab.id)))?;
-    let icons = app::draw_sprite().into_string();
+    let icons = viz::draw_sprite().into_string();
     out::line(format_args!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{icons}</svg>"));
-    out::line(app::render_shared_templates().into_string());
-    out::line(app::render_poster(&lab, &telling, &mut run, app::LessonMarkup::default()));
+    out::line(viz::render_shared_templates().into_string());
+    out::line(viz::render_poster(&lab, &telling, &mut run, viz::LessonMarkup::default()));
     if let Err(short) = check::stop::reach(&mut run, lab.poster) {
         out::complain(format_args!("lab {}: its poster is at {}, and {short}", lab.id, lab.poster));
     }

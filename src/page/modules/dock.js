@@ -6,10 +6,7 @@ const dock = (plate, pressed) => {
   // Its place keeps the room that it had, margins included, so that the text stays where it is.
   Object.assign(place.style, { minHeight: `${place.offsetHeight}px`, marginBlock: getComputedStyle(plate).marginBlock, zIndex: 2 });
   plate.classList.add('is-docked');
-  const close = document.createElement('button');
-  close.className = 'btn is-quiet undock';
-  close.type = 'button';
-  close.textContent = 'Hide';
+  const close = Object.assign(document.createElement('button'), { className: 'btn is-quiet undock', type: 'button', textContent: 'Hide' });
   plate.prepend(close);
   // Until the reader is back at the lab's own place, or has read on for about a screen, or has left its text.
   const isBelow = place.getBoundingClientRect().top > pressed.getBoundingClientRect().top;

@@ -1,16 +1,8 @@
 import { show } from './dock.js';
 
-// A text's link to a moment of the lesson's own run: the plate goes there as by any button that names a moment.
+// A text's link to a moment of the lesson's own run.
 const momentOf = hash => /[#&;]run=/.test(hash) ? null : /[&;]ms=(\d{1,9})$/.exec(hash)?.[1];
-const seek = (plate, ms) => {
-  if (!ms || !plate.hasAttribute('data-mounted')) return;
-  const moment = document.createElement('button');
-  moment.dataset.atUs = ms * 1000;
-  moment.dataset.lessonsOwn = '';
-  plate.append(moment);
-  moment.click();
-  moment.remove();
-};
+const seek = (plate, ms) => ms && plate.dispatchEvent(new CustomEvent('revisit', { detail: ms * 1000 }));
 document.addEventListener('landed', ({ target }) => seek(target, momentOf(location.hash)));
 // One in the text beside the plate leaves its reader where they read.
 document.addEventListener('click', event => {

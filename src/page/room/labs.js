@@ -1,6 +1,6 @@
 // @ts-check
 // What a room does to the lesson of a page: it goes to places, and reads and opens the runs of labs.
-import { all, make, one } from './marks.js';
+import { all, one } from './marks.js';
 
 /** @typedef {{ run_link(plate: HTMLElement): string, run_changes(plate: HTMLElement): string, mount_lab(plate: HTMLElement): void }} Glue */
 
@@ -68,20 +68,13 @@ export const restart = async (plate, code) => {
   return !plate.querySelector('.link-note');
 };
 
-/** Has a live lab look at a moment of the run that it holds. @param {HTMLElement} plate @param {string} us @param {Record<string, string>} [more] */
-const seek = (plate, us, more) => {
-  const moment = plate.appendChild(make('button', { ...more, 'data-at-us': us }));
-  moment.click();
-  moment.remove();
-};
-
 /** Has a live lab look at a moment of the lesson's own run. @param {HTMLElement} plate @param {string} us */
-export const revisit = (plate, us) => seek(plate, us, { 'data-lessons-own': '' });
+export const revisit = (plate, us) => plate.dispatchEvent(new CustomEvent('revisit', { detail: Number(us) }));
 
 /** Opens a run in a live lab, rewound to the moment at which the lab opens for readers. @param {HTMLElement} plate @param {string} code */
 export const openAtStart = async (plate, code) => {
   await restart(plate);
   await new Promise(drawn => { requestAnimationFrame(drawn); });
   const us = plate.querySelector('[data-clock]')?.getAttribute('data-us') ?? '0';
-  if (await restart(plate, code)) seek(plate, us);
+  if (await restart(plate, code)) plate.dispatchEvent(new CustomEvent('seek', { detail: Number(us) }));
 };

@@ -134,7 +134,7 @@ pub enum Action<Op> {
     Slow {
         /// Who.
         who: Target,
-        /// How slow.
+        /// The time for each input. `WORK` is 1 ms, so this counts milliseconds.
         times: u16,
     },
     /// Change a process's clock.

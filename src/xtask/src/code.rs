@@ -59,7 +59,7 @@ impl Code {
 }
 
 /// Builds the standard library with the page's code, for size, and without the sentences of panics: a tenth of the
-/// whole. A panic is a trap then, which the page catches as it catches any other (`app::live::guard`). The pinned compiler
+/// whole. A panic is a trap then, which the page catches as it catches any other (`viz::live::guard`). The pinned compiler
 /// calls this unstable; where it can't be done, the page's code is larger, and that is all.
 const OWN_STD: [(&str, &str); 3] = [
     BOOTSTRAP,

@@ -23,9 +23,9 @@ pub(crate) enum Tuning {
 }
 
 impl Tuning {
-    fn cargo(self, subcommand: &str, project: &Project, priority: Priority) -> Command {
+    fn cargo_build(self, project: &Project, priority: Priority) -> Command {
         let mut cargo = project.cargo_at(priority);
-        cargo.args([subcommand, "--locked", "--profile", PROFILE]);
+        cargo.args(["build", "--locked", "--profile", PROFILE]);
         cargo.envs((self == Self::FirstBuild).then_some(("CARGO_INCREMENTAL", "0")));
         cargo
     }
@@ -33,7 +33,7 @@ impl Tuning {
 
 /// Builds `cutset` without what only a release needs, and returns its path.
 pub(crate) fn cutset(project: &Project, tuning: Tuning) -> Result<PathBuf, Problem> {
-    let mut cargo = tuning.cargo("build", project, Priority::Normal);
+    let mut cargo = tuning.cargo_build(project, Priority::Normal);
     cargo.args(["--package", "cutset", "--no-default-features"]);
     cargo.args((tuning != Tuning::FirstBuild).then_some("--features=interpreter"));
     shell::run(cargo.arg("--target-dir").arg(native_target(project)))?;
@@ -53,11 +53,7 @@ fn native_target(project: &Project) -> PathBuf {
 /// Compiles the app.
 pub(crate) fn compile_app(project: &Project, tuning: Tuning, priority: Priority) -> Result<(), Problem> {
     tools::rustup::ready_target(project, tools::WASM)?;
-    if tuning == Tuning::Edits {
-        // Only `cutset` links the app as a Rust library, and writing that takes seconds.
-        return shell::run(cargo_for_wasm("rustc", project, tuning, priority).arg("--crate-type=cdylib"));
-    }
-    shell::run(&mut cargo_for_wasm("build", project, tuning, priority))
+    shell::run(&mut cargo_for_wasm(project, tuning, priority))
 }
 
 /// Puts the compiled app into a draft.
@@ -74,7 +70,7 @@ pub(crate) fn publish_app(project: &Project, tuning: Tuning, site: &Path) -> Res
 /// Builds the file reader, and returns its folder.
 pub(crate) fn reader(project: &Project, tuning: Tuning) -> Result<PathBuf, Problem> {
     // With the app selected too, the crates that both use have the same features, and are not compiled again.
-    shell::hear(cargo_for_wasm("build", project, tuning, Priority::Normal).args(["--package", "dropped", "--bins"]))?;
+    shell::hear(cargo_for_wasm(project, tuning, Priority::Normal).args(["--package", "dropped", "--bins"]))?;
     reader::bind(project, PROFILE)
 }
 
@@ -83,12 +79,12 @@ pub(crate) fn publish(bound: &Path, site: &Path) -> Result<(), Problem> {
     publish::overlay(bound, &site.join("code"))
 }
 
-fn cargo_for_wasm(subcommand: &str, project: &Project, tuning: Tuning, priority: Priority) -> Command {
-    let mut cargo = tuning.cargo(subcommand, project, priority);
+fn cargo_for_wasm(project: &Project, tuning: Tuning, priority: Priority) -> Command {
+    let mut cargo = tuning.cargo_build(project, priority);
     cargo.args(["--package", "app", "--features", "app/csr", "--target", tools::WASM]);
     cargo.args((tuning == Tuning::FirstBuild).then_some("--no-default-features"));
     if tuning == Tuning::Edits {
-        // `Cargo.toml` exempts the app and all dependencies, which leaves the model, the protocols and `check`.
+        // `Cargo.toml` exempts `app`, `viz` and all dependencies, which leaves the model, the protocols and `check`.
         cargo.arg("--config").arg(format!("profile.{PROFILE}.opt-level='z'"));
     }
     cargo

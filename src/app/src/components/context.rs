@@ -5,14 +5,14 @@ use std::rc::Rc;
 use leptos::prelude::*;
 use leptos::reactive::effect::ImmediateEffect;
 use send_wrapper::SendWrapper;
+use viz::dom::events::with_current_figure;
+use viz::dom::page::{document, focus_without_scrolling};
+use viz::lab::state::LabState;
+use viz::live::scheduler::{self, RenderTask};
+use viz::stage::command::Command;
+use viz::stage::handle::LabHandle;
 
 use super::mounting::after_render;
-use crate::dom::events::with_current_figure;
-use crate::dom::page::{document, focus_without_scrolling};
-use crate::lab::state::LabState;
-use crate::live::scheduler::{self, RenderTask};
-use crate::stage::command::Command;
-use crate::stage::handle::LabHandle;
 
 /// How often components follow a lab that is playing, in ms. They follow the reader's input at once.
 const PLAYBACK_REFRESH_MS: f64 = 200.0;

@@ -3,11 +3,10 @@
 use core::time::Duration;
 
 use leptos::prelude::{document, set_timeout, window};
+use viz::dom::page::{field_value, focus};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, BlobPropertyBag, Element, HtmlDocument, HtmlElement, HtmlInputElement, Url};
-
-use crate::dom::page::{field_value, focus};
 
 /// Copies a text, and returns whether it could. It starts at once, because Safari allows it only during the click.
 ///

@@ -3,14 +3,14 @@
 use leptos::prelude::*;
 use maud::Markup;
 use sim::{EventId, Time};
+use viz::dom::page::{document, field_value, find_all, focus};
+use viz::lab::state::{LabState, Selection};
+use viz::live::parts::keep_part_drawn;
+use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
 use super::context::use_lab;
-use crate::dom::page::{document, field_value, find_all, focus};
-use crate::lab::state::{LabState, Selection};
-use crate::live::parts::keep_part_drawn;
-use crate::stage::words;
 
 /// An icon from the page's sprite. The control around it needs an accessible name.
 #[component]

@@ -123,8 +123,8 @@ pub(super) fn document(context: &Context, about: &About, body: &Markup) -> Strin
                 @if let Some(script) = &shell.building_js { script type="module" src=(links.to(script)) {} }
             }
             body class=[about.class] data-lesson=[about.lesson] {
-                (PreEscaped(format!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{ICONS}{}</svg>", app::draw_sprite().into_string())))
-                @if about.live { (app::render_shared_templates()) }
+                (PreEscaped(format!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{ICONS}{}</svg>", viz::draw_sprite().into_string())))
+                @if about.live { (viz::render_shared_templates()) }
                 (body)
             }
         }

@@ -57,7 +57,7 @@ pub(super) fn render(context: &Context) -> Markup {
             input type="file" hidden;
             p.drops-veil hidden data-veil { span { "Drop the file to open it" small { "Nothing leaves this page." } } }
             p.vh role="status" data-heard {}
-            template data-for-labs="history" { (PreEscaped(app::render_history_figure(&empty_board(), None))) }
+            template data-for-labs="history" { (PreEscaped(viz::render_history_figure(&empty_board(), None))) }
         }
     }
 }

@@ -135,7 +135,7 @@ fn render(context: &Context, source: &Source, block: &LabBlock, number: &str) ->
     let Context { course, links, shell, url, .. } = context;
     let lab = Lab { size: Size::Small, number: number.to_owned(), ..block.opening() };
     let back = links.to(&format!("{}#{}", source.path, lab.id));
-    let drawings = app::has_drawings(&lab, &block.telling).then_some("drawings");
+    let drawings = viz::has_drawings(&lab, &block.telling).then_some("drawings");
     let scenes = block.telling.stake.has_scene().then_some("scenes");
     let parts = drawings.into_iter().chain(scenes).chain([lab.scenario.protocol.name()]).collect();
     let preview = html! {
@@ -204,8 +204,8 @@ fn document(context: &Context, title: &str, parts: &BTreeSet<&str>, preview: &Ma
                 (chrome::code(context, parts))
             }
             body.frame {
-                svg.vh width="0" height="0" aria-hidden="true" { (app::draw_sprite()) }
-                (app::render_shared_templates())
+                svg.vh width="0" height="0" aria-hidden="true" { (viz::draw_sprite()) }
+                (viz::render_shared_templates())
                 (body)
             }
         }
@@ -226,7 +226,7 @@ fn plate(context: &Context, lab: &Lab, block: &LabBlock) -> Result<Markup, Probl
         }
         (PreEscaped(&block.row))
     };
-    let inserts = app::LessonMarkup { control_row: &row.0, ..app::LessonMarkup::default() };
+    let inserts = viz::LessonMarkup { control_row: &row.0, ..viz::LessonMarkup::default() };
     let poster = context.memo.poster(&context.path, lab, &block.telling, inserts)?;
     // The title links to its lab. Here that would drop the run from the address, and scroll the page around the frame.
     Ok(PreEscaped(poster.replacen(&format!("<a href=\"#{}\">", lab.id), "<a>", 1)))

@@ -75,7 +75,7 @@ fn credit(origin: Origin) -> Markup {
 /// The parts of the app that the page's plates need.
 fn parts(lesson: &Lesson) -> BTreeSet<&str> {
     let protocols = lesson.page.labs().map(|block| block.lab.scenario.protocol.name());
-    let drawn = lesson.page.labs().filter(|block| app::has_drawings(&block.lab, &block.telling)).map(|_| "drawings");
+    let drawn = lesson.page.labs().filter(|block| viz::has_drawings(&block.lab, &block.telling)).map(|_| "drawings");
     let scenes = lesson.page.labs().filter(|block| block.telling.stake.has_scene()).map(|_| "scenes");
     protocols.chain(drawn).chain(scenes).chain(lesson.page.boards().map(|_| "history")).collect()
 }
@@ -253,7 +253,7 @@ fn blocks(context: &Context, lesson: &Lesson) -> Result<(Markup, Markup), Proble
             }
             Block::Board(block) => {
                 if let Some(aim) = &block.board.aim {
-                    text(PreEscaped(app::render_history_challenge(&block.board, aim, &numbered())));
+                    text(PreEscaped(viz::render_history_challenge(&block.board, aim, &numbered())));
                     challenged = Some(&*block.board.id);
                 }
                 let question = asked.iter().find(|predict| predict.plate == block.board.id);

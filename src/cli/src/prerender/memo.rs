@@ -67,7 +67,7 @@ impl Memo {
         path: &str,
         lab: &Lab,
         telling: &Telling,
-        inserts: app::LessonMarkup<'_>,
+        inserts: viz::LessonMarkup<'_>,
     ) -> Result<String, Problem> {
         let (key, inputs) = (format!("{path}#{}", lab.id), format!("{lab:?}{telling:?}{inserts:?}"));
         let posters = || self.posters.lock().expect("no thread panics with the lock");
@@ -75,7 +75,7 @@ impl Memo {
             return Ok(poster.html.clone());
         }
         let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
-        let html = app::render_poster(lab, telling, &mut run, inserts);
+        let html = viz::render_poster(lab, telling, &mut run, inserts);
         posters().insert(key, Poster { inputs, html: html.clone() });
         Ok(html)
     }

@@ -3,7 +3,7 @@
 //!
 //! It runs after Trunk. It may be called again on the finished site after an edit of a lesson or a style: addresses of
 //! what was built are read back from the home page.
-//! It never draws a lab itself (`app` does) and never judges one (`lesson` does).
+//! It never draws a lab itself (`viz` does) and never judges one (`lesson` does).
 
 mod address;
 mod attack;

@@ -12,7 +12,7 @@ use super::problem::Problem;
 /// A lab as it stands in the page before anything runs: drawn, with its caption, its account in words, and
 /// the lab itself as text for the script that brings it to life. What its model leaves out stands below it.
 pub(super) fn render(context: &Context, block: &LabBlock) -> Result<Markup, Problem> {
-    place(context, &block.opening(), block, app::LessonMarkup::default())
+    place(context, &block.opening(), block, viz::LessonMarkup::default())
 }
 
 /// Where links to moments of a lab lead without a script: each to the plate.
@@ -24,20 +24,20 @@ fn moments(block: &LabBlock) -> Markup {
 pub(super) fn render_hero(context: &Context, block: &LabBlock, buttons: &Markup) -> Result<Markup, Problem> {
     let course = context.course;
     let course_title = if context.is_cutset() { "" } else { &course.title };
-    let home = app::LessonMarkup { links: &buttons.0, course_title, promise: &course.home.deck, ..Default::default() };
+    let home = viz::LessonMarkup { links: &buttons.0, course_title, promise: &course.home.deck, ..Default::default() };
     place(context, &block.lab, block, home)
 }
 
-fn place(context: &Context, lab: &Lab, block: &LabBlock, home: app::LessonMarkup<'_>) -> Result<Markup, Problem> {
+fn place(context: &Context, lab: &Lab, block: &LabBlock, home: viz::LessonMarkup<'_>) -> Result<Markup, Problem> {
     let LabBlock { telling, row, leaves_out, .. } = block;
-    let inserts = app::LessonMarkup { control_row: row, model_limitations: &lower_figures(leaves_out), ..home };
+    let inserts = viz::LessonMarkup { control_row: row, model_limitations: &lower_figures(leaves_out), ..home };
     let drawn = context.memo.poster(&context.path, lab, telling, inserts)?;
     Ok(html! { div.place { (moments(block)) (PreEscaped(drawn)) } })
 }
 
 /// A history as it stands in the page before any script runs. If a question asks about it first, its verdicts are shut.
 pub(super) fn board(board: &Board, question: Option<&str>) -> Markup {
-    html! { div.place { (PreEscaped(app::render_history_figure(board, question))) } }
+    html! { div.place { (PreEscaped(viz::render_history_figure(board, question))) } }
 }
 
 /// A question with its answers to choose from. Without a script it is a list with letters. What is chosen stands on the

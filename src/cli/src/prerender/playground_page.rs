@@ -1,8 +1,8 @@
 //! The playground: a lab of the reader's own, and under it the place for files.
 
-use app::ProtocolPreset;
 use lesson::Lab;
 use maud::{Markup, html};
+use viz::ProtocolPreset;
 
 use super::bundle::Bundle;
 use super::chrome::{self, About};
@@ -54,7 +54,7 @@ pub(super) fn files(context: &Context) -> Markup {
 pub(super) fn plate() -> Result<Markup, Problem> {
     let starts = starts()?;
     let first = &starts[0].lab;
-    Ok(app::render_playground_poster(&starts, &first.scenario, first.poster).expect("it is one of the starts"))
+    Ok(viz::render_playground_poster(&starts, &first.scenario, first.poster).expect("it is one of the starts"))
 }
 
 /// What the playground offers of each protocol at first.
@@ -122,12 +122,12 @@ mod tests {
         let open = |block: &&lesson::course::LabBlock| {
             let (Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
             let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name());
-            let caption = app::playground_caption(start.unwrap(), scenario);
+            let caption = viz::playground_caption(start.unwrap(), scenario);
             let (nodes, clients) = caption.rsplit_once(". ").unwrap();
             assert_eq!((number(nodes), number(clients)), (scenario.nodes.len(), scenario.clients.len()), "{caption}");
 
             let at = sim::Time(poster.0.min(2_000_000));
-            let html = app::render_playground_poster(&starts, scenario, at).unwrap().into_string();
+            let html = viz::render_playground_poster(&starts, scenario, at).unwrap().into_string();
             let drawn = match stake.picture {
                 _ if stake.scene().is_some() => "class=\"illustration\"",
                 Some(Drawing::Load) => "load-figures",

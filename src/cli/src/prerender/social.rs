@@ -96,7 +96,7 @@ fn main_lab(lesson: &Lesson) -> Option<&LabBlock> {
 fn drawing(course: &Course, lesson: &Lesson, block: &LabBlock, css: &str) -> Result<(String, String), Problem> {
     let lab = &block.lab;
     let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
-    let (stage, words) = app::stage_svg_and_description(lab, &mut run);
+    let (stage, words) = viz::stage_svg_and_description(lab, &mut run);
     let (width, height) = SIZE;
     let part = course.parts.iter().find(|part| part.id == lesson.part).map_or("", |part| &part.title);
     // A letter is about half as wide as it is high: the longest title still stands on one line.

@@ -21,7 +21,7 @@ fn attribute<'a>(html: &'a str, name: &str) -> impl Iterator<Item = &'a str> {
     html.split(&start).skip(1).filter_map(|rest| rest.split('"').next()).collect::<Vec<_>>().into_iter()
 }
 
-/// The run after a press on a control whose steps are written so (see `app::live::prose`).
+/// The run after a press on a control whose steps are written so (see `viz::live::prose`).
 fn pressed(own: &Scenario, mut now: Time, steps: &str) -> Option<Scenario> {
     let mut scenario = own.clone();
     for step in steps.split(' ') {

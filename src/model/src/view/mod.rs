@@ -57,7 +57,7 @@ pub struct View {
     /// server is, or how often it has started.
     #[serde(rename = "elects")]
     pub has_leaders: bool,
-    /// Whether a majority elects the leader. Otherwise it is appointed, or there is none.
+    /// Whether all servers are one cluster, whose majority elects the leader.
     #[serde(rename = "by_vote")]
     pub elects_by_vote: bool,
     /// Whether it behaves as a plain key-value store: appends go at the end, and only client operations change a value.

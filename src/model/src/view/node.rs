@@ -62,7 +62,7 @@ pub struct NodeView {
     /// The time since which it has had that role.
     #[serde(rename = "since")]
     pub role_since: Time,
-    /// Its term, ballot or version, from 1; 0 before the first.
+    /// The number that [`crate::View::epoch_word`] names, such as its term; 0 if it has none.
     pub epoch: u64,
     /// The timer that would change its role (an election timeout), if one is set.
     #[serde(rename = "timer")]

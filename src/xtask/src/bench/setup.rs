@@ -59,7 +59,7 @@ pub(super) fn edits(project: &Project) -> Result<Vec<String>, Problem> {
     let mut missed = Vec::new();
     let lessons = LESSONS.map(|file| (file, " the ", " the very ", SECOND / 2));
     let code = [
-        ("src/app/src/stage/message.rs", "r=\"12", "r=\"121", 8 * SECOND),
+        ("src/viz/src/stage/message.rs", "r=\"12", "r=\"121", 8 * SECOND),
         ("src/app/src/components/details/logs/mod.rs", "Select an entry", "Select an entry now", 15 * SECOND),
         ("src/protocols/raft/src/words.rs", "becomes leader", "becomes leader now", 30 * SECOND),
     ];

@@ -34,8 +34,10 @@ enum Need {
     Nothing,
     /// The pages, from the `cutset` that is running.
     Pages,
-    /// The app's WASM at once, then `cutset` for the posters.
+    /// The app's WASM.
     App,
+    /// The app's WASM at once, then `cutset` for the posters.
+    Viz,
     /// The same, and then the file reader.
     Protocol,
     /// Everything, before pages reload, because pages and WASM must agree on how a lab is encoded.
@@ -52,6 +54,8 @@ fn need(path: &Path) -> Need {
         Need::Pages
     } else if path.starts_with("src/app") {
         Need::App
+    } else if path.starts_with("src/viz") {
+        Need::Viz
     } else if path.starts_with("src/protocols") && !path.to_string_lossy().contains("config") {
         // A lab's encoding depends only on its protocol's `config`.
         Need::Protocol
@@ -138,7 +142,7 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     };
     match need {
         Need::Nothing | Need::Pages => drop(pages.write()?),
-        Need::App | Need::Protocol => app()?,
+        Need::App | Need::Viz | Need::Protocol => app()?,
         Need::All => {
             thread::scope(|scope| {
                 let app = scope.spawn(app);
@@ -150,7 +154,7 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     }
     progress.reload_pages();
     report(UPDATED);
-    if matches!(need, Need::App | Need::Protocol) {
+    if matches!(need, Need::Viz | Need::Protocol) {
         draft::cutset(project, Tuning::Edits)?;
         pages.restart();
         if pages.write()? > 0 {
@@ -176,6 +180,7 @@ mod tests {
             ("style/page.css", Need::Pages),
             ("public/icon.svg", Need::Pages),
             ("src/app/src/lib.rs", Need::App),
+            ("src/viz/src/stage/node.rs", Need::Viz),
             ("src/protocols/raft/src/words.rs", Need::Protocol),
             ("src/protocols/raft/src/config.rs", Need::All),
             ("src/cli/src/main.rs", Need::All),

@@ -5,11 +5,10 @@ use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
 use lesson::attack::{Report, from_text};
+use viz::dom::events::Listener;
+use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker};
-
-use crate::dom::events::Listener;
-use crate::dom::page::{document, find_in_page};
 
 const NOT_LOADED: &str =
     "its code could not be fetched. Check the connection, or allow this site in your ad blocker, and try again";

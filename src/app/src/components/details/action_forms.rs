@@ -3,13 +3,13 @@
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 use sim::{ProcessId, Time};
+use viz::lab::state::Selection;
+use viz::stage::command::{CoreCommand, ServerAction, ToolCommand};
+use viz::stage::sides::assign_clients_to_sides;
+use viz::stage::words;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{markup_view, target_value};
-use crate::lab::state::Selection;
-use crate::stage::command::{CoreCommand, ServerAction, ToolCommand};
-use crate::stage::sides::assign_clients_to_sides;
-use crate::stage::words;
 
 #[component]
 pub(super) fn ActionForms() -> impl IntoView {

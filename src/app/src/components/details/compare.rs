@@ -1,18 +1,18 @@
 //! A second run beside the lab's own, and the choice of which one.
 
 use leptos::prelude::*;
+use viz::dom::number::whole_ms;
+use viz::dom::page::focus;
+use viz::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
+use viz::lab::sheet::Sheet;
+use viz::lab::state::LabState;
+use viz::panels::compare::render_both_runs;
+use viz::stage::command::DetailsCommand;
+use viz::stage::words;
 
 use crate::components::context::{LabContext, use_lab};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{Picture, SeekButton, markup_view};
-use crate::dom::number::whole_ms;
-use crate::dom::page::focus;
-use crate::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
-use crate::lab::sheet::Sheet;
-use crate::lab::state::LabState;
-use crate::panels::compare::render_both_runs;
-use crate::stage::command::DetailsCommand;
-use crate::stage::words;
 
 #[component]
 pub(super) fn CompareSheet() -> impl IntoView {

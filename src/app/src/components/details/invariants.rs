@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 use model::view::InvariantView;
 use sim::Time;
+use viz::lab::state::{LabState, Selection};
 
 use super::inspector::cause_chain_view;
 use crate::components::context::use_lab;
 use crate::components::widgets::{EventButton, Icon, SeekButton, narration_view, render_plain_label};
-use crate::lab::state::{LabState, Selection};
 
 #[component]
 pub(super) fn InvariantsSheet() -> impl IntoView {

@@ -1,10 +1,10 @@
 //! The list of keyboard shortcuts, which `live::input::keys` implements, and the page's switches.
 
 use leptos::prelude::*;
+use viz::dom::page::{find_in_page, shortcuts_are_disabled};
 
 use crate::components::context::use_lab;
 use crate::components::widgets::is_embedded;
-use crate::dom::page::{find_in_page, shortcuts_are_disabled};
 
 const KEYS: [(&str, &str); 29] = [
     ("Space", "play or pause; on the picture, first select a node"),

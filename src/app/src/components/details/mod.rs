@@ -18,21 +18,21 @@ use core::cell::{OnceCell, RefCell};
 
 use leptos::prelude::*;
 use strum::VariantArray;
+use viz::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
+use viz::lab::sheet::{Sheet, Tab};
+use viz::lab::snapshot::compute_details;
+use viz::lab::state::LabState;
+use viz::live::chunks::{self, DetailsChunk};
+use viz::live::sheet_playheads;
+use viz::panels;
+use viz::stage::command::DetailsCommand;
+use viz::stage::handle::LabHandle;
+use viz::stage::timeline::{jumps, runs};
 use web_sys::Element;
 
 use super::context::{provide_lab, use_lab};
 use super::mounting::{Mounted, after_render, mount};
 use super::widgets::{Icon, Picture, aria_bool};
-use crate::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
-use crate::lab::sheet::{Sheet, Tab};
-use crate::lab::snapshot::compute_details;
-use crate::lab::state::LabState;
-use crate::live::chunks::{self, DetailsChunk};
-use crate::live::sheet_playheads;
-use crate::panels;
-use crate::stage::command::DetailsCommand;
-use crate::stage::handle::LabHandle;
-use crate::stage::timeline::{jumps, runs};
 
 pub(crate) static CHUNK: DetailsChunk = DetailsChunk { run: run_command, attack: request_attack, on_frame };
 

@@ -5,15 +5,15 @@ use core::cmp::Reverse;
 use leptos::prelude::*;
 use model::view::{OpSpan, PartitionAvailability, Verdict};
 use sim::{ProcessId, Time};
+use viz::dom::number::whole_ms;
+use viz::lab::snapshot::Snapshot;
+use viz::lab::state::LabState;
+use viz::panels::clients::availability::{can_commit, can_read, outage_spans};
+use viz::panels::clients::{draw_client_lanes, verdict};
+use viz::stage::picture::describe_availability;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{EventButton, Picture, SeekButton, narration_view, render_plain_label};
-use crate::dom::number::whole_ms;
-use crate::lab::snapshot::Snapshot;
-use crate::lab::state::LabState;
-use crate::panels::clients::availability::{can_commit, can_read, outage_spans};
-use crate::panels::clients::{draw_client_lanes, verdict};
-use crate::stage::picture::describe_availability;
 
 /// How many recent operations are listed. As many older ones follow if they have no response.
 const RECENT_OPS: usize = 5;
@@ -88,7 +88,7 @@ fn operation_list_item(state: &LabState, client: &str, op: &OpSpan, now: Time) -
             format!("gave up after {took} ms: nobody told it whether it was done").into_any()
         }
     };
-    let label = state.in_lesson_terms(&op.label, &crate::stage::words::process_names(&state.snapshot.get().view));
+    let label = state.in_lesson_terms(&op.label, &viz::stage::words::process_names(&state.snapshot.get().view));
     let event = end.map_or(op.invoke_event, |end| end.event);
     view! {
         <li>

@@ -8,15 +8,15 @@ use model::settings::{Dial, Setting};
 use model::view::{NodeView, Role, Status};
 use registry::Scenario;
 use sim::Action;
+use viz::forms::setting::{default_unit, normalize_typed_value, value_text};
+use viz::forms::slider::stops_and_current_index;
+use viz::lab::comparison_targets::ComparisonTarget;
+use viz::lab::state::LabState;
+use viz::stage::words;
 
 use super::compare::compare_with;
 use crate::components::context::{LabContext, use_lab};
 use crate::components::widgets::{Icon, aria_bool, markup_view, target_value};
-use crate::forms::setting::{default_unit, normalize_typed_value, value_text};
-use crate::forms::slider::stops_and_current_index;
-use crate::lab::comparison_targets::ComparisonTarget;
-use crate::lab::state::LabState;
-use crate::stage::words;
 
 #[derive(Clone, Copy)]
 struct SettingsForm {

@@ -2,15 +2,15 @@
 
 use leptos::prelude::*;
 use model::view::BranchView;
+use viz::dom::number::whole_ms;
+use viz::lab::state::{LabState, branch_letter};
+use viz::panels::diagram::draw_diagram;
+use viz::stage::command::{DetailsCommand, Landmark};
+use viz::stage::timeline::runs::edit_branches;
+use viz::stage::timeline::{draw_lanes_overlay, draw_static_lanes};
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{Icon, Picture, aria_bool, target_value};
-use crate::dom::number::whole_ms;
-use crate::lab::state::{LabState, branch_letter};
-use crate::panels::diagram::draw_diagram;
-use crate::stage::command::{DetailsCommand, Landmark};
-use crate::stage::timeline::runs::edit_branches;
-use crate::stage::timeline::{draw_lanes_overlay, draw_static_lanes};
 
 #[component]
 pub(super) fn MessagesSheet() -> impl IntoView {

@@ -9,6 +9,8 @@ use core::time::Duration;
 use leptos::ev;
 use leptos::prelude::*;
 use lesson::file_report::{FileReport, Level, Verdict};
+use viz::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
+use viz::panels::history::file_picture::truncate_with_ellipsis;
 use web_sys::{Element, File, ScrollBehavior, ScrollToOptions};
 
 use self::verdict::{JudgedHistory, heading_and_summary, styled_sentence_view};
@@ -16,8 +18,6 @@ use self::worker::{CheckOptions, WorkerJob};
 use super::dropped_scenario::{DROPPED, DroppedScenario};
 use super::mounting::{after_render, listen, mount};
 use super::widgets::Icon;
-use crate::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
-use crate::panels::history::file_picture::truncate_with_ellipsis;
 
 /// Work that is done sooner shows no progress.
 const PROGRESS_DELAY: Duration = Duration::from_millis(250);

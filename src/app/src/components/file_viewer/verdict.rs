@@ -3,15 +3,15 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use lesson::file_report::{Bar, Board, FileReport, Judged, Level, Role, Verdict};
+use viz::dom::page::{clone_template, find, focus_without_scrolling};
+use viz::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
+use viz::playground::sentence::{capitalize, spell_number};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, EventInit, ResizeObserver};
 
 use crate::components::mounting::after_render;
 use crate::components::widgets::Icon;
-use crate::dom::page::{clone_template, find, focus_without_scrolling};
-use crate::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
-use crate::playground::sentence::{capitalize, spell_number};
 
 /// Returns the title of a result, and the sentence under it.
 pub(super) fn heading_and_summary(name: &str, report: FileReport) -> (AnyView, String) {

@@ -2,11 +2,10 @@
 
 use js_sys::Array;
 use lesson::file_report::FileReport;
+use viz::dom::events::Listener;
+use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{File, MessageEvent, Url, Worker};
-
-use crate::dom::events::Listener;
-use crate::dom::page::{document, find_in_page};
 
 const MIB_MAX: u32 = 8;
 

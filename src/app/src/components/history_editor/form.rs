@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 use lesson::board::{Act, Does};
+use viz::panels::history::editor::{DragHandle, HistoryEditor};
 
 use super::Editor;
 use crate::components::widgets::target_value;
-use crate::panels::history::editor::{DragHandle, HistoryEditor};
 
 #[component]
 pub(super) fn Tools(editor: Editor) -> impl IntoView {

@@ -3,13 +3,13 @@
 use leptos::ev;
 use leptos::prelude::*;
 use lesson::board::Act;
+use viz::dom::events::{closest, number_attribute};
+use viz::dom::page::focus;
+use viz::panels::history::editor::{DragHandle, HistoryEditor};
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
 use super::Editor;
 use crate::components::mounting::listen;
-use crate::dom::events::{closest, number_attribute};
-use crate::dom::page::focus;
-use crate::panels::history::editor::{DragHandle, HistoryEditor};
 
 /// An operation that is being dragged.
 #[derive(Clone)]

@@ -7,19 +7,19 @@ use leptos::ev;
 use leptos::prelude::*;
 use lesson::board::{Board, decode};
 use maud::{Markup, html};
+use viz::dom::page::{
+    attribute, decode_base64url, find, find_all, find_in_page, find_lab_references, focus, matches_media,
+    set_boolean_attribute,
+};
+use viz::dom::patch::patch;
+use viz::panels::history::draw::{HistoryPicture, PictureWidth};
+use viz::panels::history::editor::HistoryEditor;
+use viz::panels::history::verdicts::{Verdicts, render_goals, render_verdict_list};
 use wasm_bindgen::JsValue;
 use web_sys::{Element, HtmlElement};
 
 use super::mounting::{after_render, listen, replace_placeholder, root_owner};
 use super::widgets::Icon;
-use crate::dom::page::{
-    attribute, decode_base64url, find, find_all, find_in_page, find_lab_references, focus, matches_media,
-    set_boolean_attribute,
-};
-use crate::dom::patch::patch;
-use crate::panels::history::draw::{HistoryPicture, PictureWidth};
-use crate::panels::history::editor::HistoryEditor;
-use crate::panels::history::verdicts::{Verdicts, render_goals, render_verdict_list};
 
 #[derive(Clone, Copy)]
 struct Editor {

@@ -5,12 +5,12 @@ use model::Op;
 use model::op::ReadMode;
 use model::settings::LiveSetting;
 use sim::{Action, ProcessId};
+use viz::lab::snapshot::Snapshot;
+use viz::stage::words;
 
 use super::entries::{ActionOrInputError, Entry, Field, GONE, Reason, Row, Select, owned_select_options};
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
-use crate::lab::snapshot::Snapshot;
-use crate::stage::words;
 
 const READ_MODES: [(ReadMode, &str, &str); 4] = [
     (ReadMode::Log, "log", "by the log"),

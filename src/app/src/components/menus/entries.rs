@@ -4,13 +4,13 @@ use leptos::context::Provider;
 use leptos::prelude::*;
 use model::Op;
 use sim::{Action, Share, Span};
+use viz::forms::quantity;
+use viz::lab::state::Selection;
+use viz::panels::menu;
+use viz::stage::command::Command;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::target_value;
-use crate::forms::quantity;
-use crate::lab::state::Selection;
-use crate::panels::menu;
-use crate::stage::command::Command;
 
 /// What an entry does, or a sentence that says what the reader has to correct first.
 pub(super) type ActionOrInputError = Result<Action<Op>, &'static str>;

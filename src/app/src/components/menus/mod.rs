@@ -1,7 +1,7 @@
 //! The menus of servers, clients, links, messages and the network. They offer every fault except a partition.
 //!
 //! To add an entry, add an [`Entry`](entries::Entry) to a [`Row`](entries::Row) of the target's menu. Its `action`
-//! returns the [`sim::Action`] to perform.
+//! returns the [`sim::Action`] to perform, or a sentence about bad input.
 
 mod client;
 mod entries;
@@ -11,6 +11,13 @@ mod server;
 use core::cell::RefCell;
 
 use leptos::prelude::*;
+use viz::dom::events::closest;
+use viz::dom::page::focus;
+use viz::lab::state::{LabState, Selection};
+use viz::panels::menu::{self, MenuState};
+use viz::stage::command::Command;
+use viz::stage::handle::LabHandle;
+use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 
@@ -18,13 +25,6 @@ use self::entries::MenuError;
 use super::context::{provide_lab, use_lab};
 use super::mounting::{Mounted, after_render, mount};
 use super::widgets::{focusable_controls, markup_view, move_focus};
-use crate::dom::events::closest;
-use crate::dom::page::focus;
-use crate::lab::state::{LabState, Selection};
-use crate::panels::menu::{self, MenuState};
-use crate::stage::command::Command;
-use crate::stage::handle::LabHandle;
-use crate::stage::words;
 
 /// How far a menu keeps from the centre of a process, from anything else, and from the window's top, in px.
 const PROCESS_GAP: f64 = 56.0;

@@ -3,16 +3,16 @@
 use leptos::prelude::*;
 use model::view::{LinkView, MessageView};
 use sim::{Action, Change, Latency, MsgId, Pick, ProcessId, Share, Span, Target};
+use viz::forms::quantity;
+use viz::lab::state::Selection;
+use viz::stage::command::ToolCommand;
+use viz::stage::words;
 
 use super::entries::{
     ActionOrInputError, Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select, owned_select_options,
 };
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
-use crate::forms::quantity;
-use crate::lab::state::Selection;
-use crate::stage::command::ToolCommand;
-use crate::stage::words;
 
 pub(super) fn describe_message(message: &MessageView, names: &[String]) -> String {
     format!("{} from {} to {}", message.kind, names[message.from.index()], names[message.to.index()])

@@ -6,12 +6,12 @@ use model::chunks::AnyConfig as _;
 use model::op::Admin;
 use model::view::{NodeView, Status};
 use sim::{Action, ClockChange, ProcessId};
+use viz::lab::state::Selection;
+use viz::stage::words;
 
 use super::client::{RequestRows, client_for_server};
 use super::entries::{Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select};
 use crate::components::context::{LabContext, use_lab};
-use crate::lab::state::Selection;
-use crate::stage::words;
 
 /// A server's current state, for the conditions and labels of its menu.
 #[derive(Clone, Copy)]

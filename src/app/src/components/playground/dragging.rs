@@ -3,14 +3,14 @@
 use leptos::ev;
 use leptos::prelude::*;
 use sim::ProcessId;
+use viz::dom::events::{closest, closest_process};
+use viz::live::input::pointer::stage_position;
+use viz::stage::picture::scene_of;
+use viz::stage::scene::{Point, point};
 use web_sys::{KeyboardEvent, PointerEvent};
 
 use super::session::Playground;
 use crate::components::mounting::{listen, listen_in_capture};
-use crate::dom::events::{closest, closest_process};
-use crate::live::input::pointer::stage_position;
-use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, point};
 
 const PROCESS: &str = "[data-mounted] .stage-stack [data-process]";
 /// How far a pointer moves before it drags, in px. By then the lab has given up its long press.

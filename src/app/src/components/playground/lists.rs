@@ -9,14 +9,14 @@ use model::settings::{Dial, Setting};
 use model::words::with_commas;
 use registry::Scenario;
 use sim::Span;
+use viz::dom::page::{attribute, find_all};
+use viz::lab::sheet::Sheet;
+use viz::playground::sentence::{self, EditableWord};
+use viz::stage::command::DetailsCommand;
 
 use super::popover::Popover;
 use super::session::{EditResult, Playground};
 use crate::components::widgets::{aria_bool, target_value};
-use crate::dom::page::{attribute, find_all};
-use crate::lab::sheet::Sheet;
-use crate::playground::sentence::{self, EditableWord};
-use crate::stage::command::DetailsCommand;
 
 #[component]
 pub(super) fn ListContent(popover: Popover, word: EditableWord) -> impl IntoView {

@@ -1,4 +1,4 @@
-//! The playground: a lab whose scenario the reader edits through a sentence and a map. `crate::playground` has the model.
+//! The playground: a lab whose scenario the reader edits through a sentence and a map. `viz::playground` has the model.
 
 mod dragging;
 mod lists;
@@ -13,6 +13,8 @@ use js_sys::{Function, Promise};
 use leptos::ev;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use viz::dom::events::closest;
+use viz::dom::page::{focus_without_scrolling, matches_media};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::future_to_promise;
 
@@ -20,8 +22,6 @@ use self::session::{Playground, SavedRun};
 use super::dropped_scenario::DROPPED;
 use super::mounting::{listen, listen_in_capture, replace_placeholder, root_owner};
 use super::widgets::{Icon, ScriptConsent, is_embedded};
-use crate::dom::events::closest;
-use crate::dom::page::{focus_without_scrolling, matches_media};
 
 /// Opens the run in the address. `boot.js` calls it when the page loads, and when its address changes.
 pub(crate) fn open_run_from_url(load_chunks: Function) -> Promise {

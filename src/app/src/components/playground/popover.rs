@@ -2,15 +2,15 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use viz::dom::events::closest;
+use viz::dom::page::{find, focus, focus_without_scrolling};
+use viz::playground::sentence::EditableWord;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
 use super::session::{EditResult, Playground};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{focusable_controls, move_focus};
-use crate::dom::events::closest;
-use crate::dom::page::{find, focus, focus_without_scrolling};
-use crate::playground::sentence::EditableWord;
 
 /// The list that a word has opened.
 #[derive(Clone, Copy)]

@@ -5,15 +5,15 @@ use core::time::Duration;
 use leptos::ev;
 use leptos::prelude::*;
 use registry::ProtocolConfig;
+use viz::dom::number::whole_ms;
+use viz::dom::page::decode_base64url;
+use viz::playground::places::Places;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
 use super::session::{EditResult, Playground, SavedRun};
 use crate::components::mounting::listen;
 use crate::components::widgets::is_embedded;
-use crate::dom::number::whole_ms;
-use crate::dom::page::decode_base64url;
-use crate::playground::places::Places;
 
 /// Safari allows a page a hundred changes of its address in ten seconds.
 const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);

@@ -2,14 +2,14 @@
 
 use leptos::ev;
 use leptos::prelude::*;
+use viz::dom::events::closest;
+use viz::playground::sentence::{EditableWord, SentencePart};
 
 use super::lists::ListContent;
 use super::popover::Popover;
 use super::session::Playground;
 use crate::components::mounting::{listen, listen_in_capture};
 use crate::components::widgets::aria_bool;
-use crate::dom::events::closest;
-use crate::playground::sentence::{EditableWord, SentencePart};
 
 /// From how many characters on the sentence is set smaller, so that the lab stays in sight.
 const LONG_SENTENCE: usize = 135;

@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use viz::dom::events::number_attribute;
+use viz::dom::page::{attribute, find};
 use web_sys::Element;
 
 use super::client::{Desk, Pass, ProjectorCommand, Request};
 use super::{Presenter, pluralize};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
-use crate::dom::events::number_attribute;
-use crate::dom::page::{attribute, find};
 
 /// A challenge, as its element in the notes describes it.
 #[derive(Clone)]

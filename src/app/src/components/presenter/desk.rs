@@ -2,6 +2,7 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use viz::dom::page::find;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};
 
@@ -13,7 +14,6 @@ use super::timer::{Timer, unix_time_ms};
 use super::{Confirmation, NO_TRACK, Presenter};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{aria_bool, target_value};
-use crate::dom::page::find;
 
 const RESETTING: &str = "Resetting…";
 

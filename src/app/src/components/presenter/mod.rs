@@ -13,6 +13,7 @@ pub(crate) mod remote;
 mod timer;
 
 use leptos::prelude::*;
+use viz::dom::page::{attribute, find, find_all, find_in_page, set_boolean_attribute};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -22,7 +23,6 @@ pub use self::client::RoomClient;
 use self::client::{Desk, ProjectorCommand, Request, RoomState};
 use self::notes::{Notes, duration_minutes};
 use super::mounting::{replace_placeholder, root_owner};
-use crate::dom::page::{attribute, find, find_all, find_in_page, set_boolean_attribute};
 
 /// Stands for the choice of no track.
 const NO_TRACK: &str = "none";

@@ -4,13 +4,13 @@ use core::time::Duration;
 
 use leptos::ev;
 use leptos::prelude::*;
+use viz::dom::events::closest;
+use viz::dom::page::{attribute, find, matches_media};
 use web_sys::{Element, MouseEvent, ScrollBehavior, ScrollIntoViewOptions, ScrollToOptions};
 
 use super::client::{Desk, ProjectorCommand, Request};
 use super::{Confirmation, Presenter};
 use crate::components::mounting::{after_render, listen, listen_in_capture};
-use crate::dom::events::closest;
-use crate::dom::page::{attribute, find, matches_media};
 
 /// How long another window gets to say what is on the desk, before the address chooses a track.
 const SYNC_DELAY: Duration = Duration::from_millis(200);

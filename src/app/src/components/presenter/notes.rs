@@ -1,11 +1,11 @@
 //! The prerendered speaker notes as data: lessons, their sections, and the order in which a track visits them.
 
 use serde::Deserialize;
+use viz::dom::events::number_attribute;
+use viz::dom::page::{attribute, find, find_all};
 use web_sys::Element;
 
 use super::client::Place;
-use crate::dom::events::number_attribute;
-use crate::dom::page::{attribute, find, find_all};
 
 pub(super) struct Notes {
     pub(super) lessons: Vec<Element>,

@@ -4,13 +4,13 @@ use core::iter::repeat_n;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use viz::dom::events::closest;
 use web_sys::{Event, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::button::DeskButton;
 use super::client::{Connection, Desk, Request};
 use super::{Confirmation, Presenter, pluralize};
 use crate::components::widgets::target_value;
-use crate::dom::events::closest;
 
 /// The most pages that get a ring.
 const RINGS_MAX: usize = 120;

@@ -3,6 +3,8 @@
 use core::iter::successors;
 
 use leptos::prelude::*;
+use viz::dom::events::number_attribute;
+use viz::dom::page::{attribute, find, find_all, focus_without_scrolling};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 
@@ -10,8 +12,6 @@ use super::Presenter;
 use super::client::{Desk, PollResult, ProjectorCommand, Question, RichText, SentRun};
 use super::timer::unix_time_ms;
 use crate::components::mounting::{self, after_render, replace_placeholder};
-use crate::dom::events::number_attribute;
-use crate::dom::page::{attribute, find, find_all, focus_without_scrolling};
 
 #[derive(Clone, Copy)]
 struct Poll {

@@ -3,11 +3,11 @@
 //! It runs in the projector's window, as the chunk `remote`, which `room/screen.js` calls.
 
 use serde::Serialize;
+use viz::dom::page::{attribute, document, find, find_all};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventInit, HtmlElement, HtmlInputElement, Node, Text};
 
 use super::client::{Choice, Piece};
-use crate::dom::page::{attribute, document, find, find_all};
 
 pub(crate) struct RemoteChunk {
     /// Returns a lab's [`Description`] as JSON.

@@ -3,10 +3,10 @@
 use leptos::prelude::*;
 use model::view::sequence::{Field, Sequence, Step, StepKind};
 use sim::ProcessId;
+use viz::dom::page::{find, find_in_page};
 use web_sys::KeyboardEvent;
 
 use super::workbench::{Cursor, Workbench};
-use crate::dom::page::{find, find_in_page};
 
 /// The most changes that a row shows. The state under the diagram has all of them.
 const CHANGES_SHOWN: usize = 2;

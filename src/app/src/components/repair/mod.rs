@@ -12,11 +12,11 @@ mod workbench;
 
 use leptos::ev;
 use leptos::prelude::*;
+use viz::dom::page::find_in_page;
 
 use self::workbench::{Pane, Workbench};
 use super::mounting::{listen, listen_in_capture, replace_placeholder, root_owner};
 use super::widgets::aria_bool;
-use crate::dom::page::find_in_page;
 
 pub(crate) fn mount() {
     let owner = root_owner();

@@ -4,6 +4,8 @@ use core::time::Duration;
 
 use leptos::ev;
 use leptos::prelude::*;
+use viz::dom::page::{field_value, find_in_page};
+use viz::playground::sentence::capitalize;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlInputElement};
 
@@ -11,8 +13,6 @@ use super::workbench::{Origin, Pane, Workbench};
 use crate::components::attack::inline_code_view;
 use crate::components::mounting::listen;
 use crate::components::widgets::ScriptConsent;
-use crate::dom::page::{field_value, find_in_page};
-use crate::playground::sentence::capitalize;
 
 /// The pause in typing after which the script is run again.
 const TYPING_PAUSE: Duration = Duration::from_millis(600);

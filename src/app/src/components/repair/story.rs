@@ -4,11 +4,11 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use lesson::attack::{FaultGroup, RUN_COUNTS};
 use model::words::{join_with_and, with_commas};
+use viz::playground::sentence::capitalize;
 
 use super::workbench::{Cursor, Origin, Pane, Replay, Workbench};
 use crate::components::attack::{ShrinkRows, inline_code_view};
 use crate::components::saving::copy_to_clipboard;
-use crate::playground::sentence::capitalize;
 
 /// A longer story may not fit, so its outcome comes first as well.
 const SHORT_STORY: usize = 4;

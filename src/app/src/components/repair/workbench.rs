@@ -4,10 +4,10 @@ use leptos::prelude::*;
 use lesson::attack::repair::{Exercise, Task};
 use lesson::attack::{Outcome, Report, from_text, to_text};
 use model::view::sequence::{Sequence, StateChange, Step};
+use viz::dom::page::{attribute, field_value, find, matches_media};
 use web_sys::{Element, Event};
 
 use crate::components::attack::{AttackWorker, Progress};
-use crate::dom::page::{attribute, field_value, find, matches_media};
 
 /// From this width on, the script, the attack and the run are all in sight.
 const WIDE: &str = "(min-width: 61.01rem)";

@@ -9,6 +9,9 @@ use lesson::attack::{Counterexample, Outcome};
 use lesson::write::{Heading, lab_toml};
 use model::view::InvariantView;
 use sim::Time;
+use viz::dom::page::{focus, matches_media};
+use viz::live::chunks::share_link_or_url;
+use viz::stage::command::DetailsCommand;
 
 use self::options::PlanOptions;
 use self::session::Session;
@@ -17,9 +20,6 @@ use crate::components::attack::{Progress, ShrinkRows, Tiles, count_faults, count
 use crate::components::context::use_lab;
 use crate::components::saving::{copy_to_clipboard, download};
 use crate::components::widgets::narration_view;
-use crate::dom::page::{focus, matches_media};
-use crate::live::chunks::share_link_or_url;
-use crate::stage::command::DetailsCommand;
 
 /// The most actions of a counterexample that are listed without being asked for.
 const ACTIONS_SHOWN: usize = 8;

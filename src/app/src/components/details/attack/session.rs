@@ -6,12 +6,12 @@ use leptos::prelude::*;
 use lesson::attack::{self, Plan, Preset, from_text, to_text};
 use registry::Scenario;
 use sim::Time;
+use viz::lab::drive::SetAsideRun;
+use viz::lab::state::LabState;
 
 use crate::components::attack::{AttackWorker, Progress};
 use crate::components::context::LabContext;
 use crate::components::mounting::root_owner;
-use crate::lab::drive::SetAsideRun;
-use crate::lab::state::LabState;
 
 const ATTACKED_RUN: &str = "The run that is attacked";
 

@@ -7,18 +7,19 @@ use leptos::prelude::*;
 use model::view::{CauseStep, EventKind};
 use model::words::describe_cause_link;
 use sim::{EventId, ProcessId, Time};
+use viz::dom::number::whole_ms;
+use viz::lab::sheet::INSPECTOR_CHUNK;
+use viz::lab::state::{LabState, Selection};
+use viz::live::chunks;
+use viz::panels::legend;
+use viz::stage::command::ToolCommand;
+use viz::stage::key;
+use viz::stage::picture::has_rows;
+use viz::stage::words;
 
 use super::Loading;
 use crate::components::context::use_lab;
 use crate::components::widgets::{Picture, SeekButton, markup_view, narration_view, render_narration};
-use crate::dom::number::whole_ms;
-use crate::lab::state::{LabState, Selection};
-use crate::live::chunks::{self, INSPECTOR_CHUNK};
-use crate::panels::legend;
-use crate::stage::command::ToolCommand;
-use crate::stage::key;
-use crate::stage::picture::has_rows;
-use crate::stage::words;
 
 /// How many of the nearest causes are shown. Those between them and the root cause are folded.
 const NEAREST_CAUSES: usize = 2;

@@ -4,14 +4,14 @@ use leptos::prelude::*;
 use model::view::{ArrowEnd, MessageView};
 use sim::network::{Latency, Share};
 use sim::{Change, MsgId, ProcessId, Span, Time};
+use viz::forms::quantity;
+use viz::lab::state::LabState;
+use viz::stage::node::epoch_class;
+use viz::stage::words;
 
 use super::process::row_value_view;
 use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button, time_button};
 use crate::components::widgets::{EventButton, markup_view, render_plain_label};
-use crate::forms::quantity;
-use crate::lab::state::LabState;
-use crate::stage::node::epoch_class;
-use crate::stage::words;
 
 pub(super) fn link_details_view(state: &LabState, a: ProcessId, b: ProcessId) -> AnyView {
     let snapshot = state.snapshot.get();

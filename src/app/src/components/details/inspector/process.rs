@@ -3,13 +3,13 @@
 use leptos::prelude::*;
 use model::view::{ClientView, NodeView, Row, RowGroup, RowValue, Status};
 use sim::{ProcessId, Time};
+use viz::dom::number::whole_ms;
+use viz::lab::state::LabState;
+use viz::stage::node::epoch_class;
+use viz::stage::words;
 
 use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button};
 use crate::components::widgets::markup_view;
-use crate::dom::number::whole_ms;
-use crate::lab::state::LabState;
-use crate::stage::node::epoch_class;
-use crate::stage::words;
 
 /// How many servers the overview lists. More would push everything else out of sight.
 const OVERVIEW_ROWS: usize = 9;

@@ -7,15 +7,15 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use model::view::{NodeView, Role, StoreEntry};
 use sim::ProcessId;
+use viz::dom::number::whole_ms;
+use viz::forms::log_window::{LogWindow, shown_servers_by_partition};
+use viz::lab::snapshot::RECENT_EVENTS;
+use viz::lab::state::{LabState, Selection};
+use viz::stage::words::render_process_name;
 
 use self::table::{IndexMarker, compacted_range_text};
 use crate::components::context::{LabContext, use_lab};
 use crate::components::widgets::{EventButton, markup_view, render_narration};
-use crate::dom::number::whole_ms;
-use crate::forms::log_window::{LogWindow, shown_servers_by_partition};
-use crate::lab::snapshot::RECENT_EVENTS;
-use crate::lab::state::{LabState, Selection};
-use crate::stage::words::render_process_name;
 
 /// The state that the sheet's parts share.
 #[derive(Clone, Copy)]

@@ -2,13 +2,13 @@
 
 use leptos::prelude::*;
 use sim::ProcessId;
+use viz::dom::events::{closest, number_attribute, process_id_attribute};
+use viz::dom::page::{find, find_all, focus};
+use viz::forms::log_window::{LogWindow, shown_servers_by_partition};
 use web_sys::{Element, KeyboardEvent};
 
 use super::LogTable;
 use crate::components::mounting::after_render;
-use crate::dom::events::{closest, number_attribute, process_id_attribute};
-use crate::dom::page::{find, find_all, focus};
-use crate::forms::log_window::{LogWindow, shown_servers_by_partition};
 
 /// The width of a column, as in `logs.css`.
 pub(super) const COLUMN_PX: u64 = 44;

@@ -5,13 +5,13 @@ use core::ops::RangeInclusive;
 use leptos::prelude::*;
 use model::view::{LogCell, NodeView, Role};
 use sim::ProcessId;
+use viz::forms::log_window::{rendered_column_range, shown_servers_by_partition};
+use viz::lab::state::LabState;
+use viz::stage::node::epoch_class;
 
 use super::LogTable;
 use super::scrolling::COLUMN_PX;
 use crate::components::mounting::after_render;
-use crate::forms::log_window::{rendered_column_range, shown_servers_by_partition};
-use crate::lab::state::LabState;
-use crate::stage::node::epoch_class;
 
 /// The fewest columns, if they fit.
 const COLUMNS_MIN: u64 = 8;

@@ -3,14 +3,13 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use lesson::write::{Heading, lab_toml};
+use viz::dom::page::{attribute, find_in_page};
+use viz::lab::state::branch_letter;
+use viz::panels::share_link::current_moment_url;
+use viz::stage::handle::LabHandle;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Request, Response, Url};
-
-use crate::dom::page::{attribute, find_in_page};
-use crate::lab::state::branch_letter;
-use crate::panels::share_link::current_moment_url;
-use crate::stage::handle::LabHandle;
 
 const FRAME_HEIGHT_PX: u32 = 640;
 

@@ -1,12 +1,11 @@
 //! The stage as a standalone SVG.
 
 use leptos::prelude::{document, window};
+use viz::dom::page::attribute;
+use viz::stage::handle::LabHandle;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Node, SvgGraphicsElement, XmlSerializer};
-
-use crate::dom::page::attribute;
-use crate::stage::handle::LabHandle;
 
 /// The CSS properties that become attributes, each with the default that needs none. Groups take the first two.
 const SHAPE_STYLES: [(&str, &str); 12] = [

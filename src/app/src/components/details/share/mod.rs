@@ -7,13 +7,13 @@ use leptos::html::{Input, Textarea};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use strum::VariantArray;
+use viz::dom::page::{attribute, find_in_page};
 use web_sys::Element;
 
 use self::addresses::{SharedRun, use_public_origin};
 use crate::components::context::use_lab;
 use crate::components::saving;
 use crate::components::widgets::{aria_bool, is_embedded};
-use crate::dom::page::{attribute, find_in_page};
 
 #[derive(Clone, Copy, PartialEq, Eq, VariantArray)]
 enum Format {

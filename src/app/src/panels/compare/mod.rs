@@ -1,7 +1,0 @@
-//! The pictures of two runs that play side by side on one clock ([`crate::lab::comparison`]).
-
-mod draw;
-mod motion;
-
-pub(crate) use draw::render_both_runs;
-pub(crate) use motion::animate_messages;

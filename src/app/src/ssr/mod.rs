@@ -1,7 +1,0 @@
-//! Prerenders a lab's figure.
-
-#[cfg(feature = "ssr")]
-pub(crate) mod poster;
-pub(crate) mod rows;
-#[cfg(feature = "ssr")]
-pub(crate) mod skeleton;

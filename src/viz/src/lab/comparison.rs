@@ -1,0 +1,255 @@
+//! Compares the main run with a second run on the same clock, and finds where they diverge.
+//!
+//! The second run is independent: it uses a branch's scenario, or the same scenario with one change. It is refreshed
+//! with the main run, and follows its cursor.
+
+use core::cell::{Cell, RefCell};
+use std::sync::Arc;
+
+use model::chart::{LatencyHistogram, WindowCounts};
+use model::view::{EventView, Role, RunOverview, ServerRequests};
+use model::{Outcome, View};
+use reactive_graph::prelude::*;
+use reactive_graph::signal::ArcRwSignal;
+use registry::{Run, Scenario};
+use sim::{Span, Time};
+
+/// Two runs at one moment.
+#[derive(Clone, Debug)]
+pub struct ComparedRuns {
+    /// The main run and the second run.
+    pub runs: [ComparedRun; 2],
+    /// The first difference, if there is one.
+    pub divergence: Option<Divergence>,
+    /// The time up to which they have been compared.
+    pub compared_until: Time,
+    /// The end of the longer run.
+    pub(crate) end: Time,
+}
+
+/// One of two runs.
+#[derive(Clone, Debug)]
+pub struct ComparedRun {
+    /// The display name.
+    pub name: String,
+    /// The current moment.
+    pub view: View,
+    /// The requests at each server.
+    pub(crate) server_requests: Vec<ServerRequests>,
+    /// The whole run so far.
+    pub(crate) overview: Arc<RunOverview>,
+    /// The results so far.
+    pub(crate) summary: RunSummary,
+}
+
+/// A run's results at its cursor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum RunSummary {
+    /// Request outcomes in the last second, for runs with metrics.
+    RequestOutcomes {
+        /// The number of requests started.
+        offered: u32,
+        /// The number answered in time.
+        in_time: u32,
+        /// The p99 latency, if any were answered.
+        slowest: Option<Span>,
+    },
+    /// Write outcomes, for all other runs.
+    Writes {
+        /// The highest commit index, if servers keep logs.
+        settled: Option<u64>,
+        /// The number of acknowledged writes.
+        acknowledged: usize,
+        /// The number of those that the newest leader lacks.
+        lost: usize,
+    },
+}
+
+/// The first difference between two runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Divergence {
+    /// The time of the difference.
+    pub at: Time,
+    /// Each run's event at that time, if it has one.
+    pub texts: [Option<String>; 2],
+}
+
+/// The second run, if there is one.
+#[derive(Default)]
+pub struct Comparison {
+    pub(super) run: RefCell<Option<Run>>,
+    pub(super) name: RefCell<String>,
+    /// The scenario before the last change of settings.
+    pub(super) previous_scenario: RefCell<Option<Scenario>>,
+    /// The time up to which the runs are known to be identical.
+    identical_until: Cell<Time>,
+    divergence: RefCell<Option<Divergence>>,
+    /// The data for drawing both runs.
+    pub runs: ArcRwSignal<Option<Arc<ComparedRuns>>>,
+}
+
+impl Comparison {
+    /// Saves the outgoing scenario for later comparison.
+    pub(crate) fn remember_previous_scenario(&self, scenario: Scenario) {
+        *self.previous_scenario.borrow_mut() = Some(scenario);
+    }
+
+    /// Discards the comparison's results, because a run has changed.
+    pub(crate) fn invalidate(&self) {
+        self.identical_until.set(Time::ZERO);
+        *self.divergence.borrow_mut() = None;
+    }
+
+    /// Seeks the second run to `now`. Returns whether it had an event since `before`.
+    pub(crate) fn seek_with_main_run(&self, now: Time, before: Time) -> bool {
+        let mut run = self.run.borrow_mut();
+        let Some(run) = run.as_mut() else { return false };
+        run.seek(now);
+        run.previous_event_time().is_some_and(|at| at >= before)
+    }
+
+    /// Recomputes `runs`.
+    pub(super) fn refresh(&self, first: &Run, story: &Arc<RunOverview>, name: String) {
+        let mut second = self.run.borrow_mut();
+        let Some(second) = second.as_mut() else {
+            if self.runs.with_untracked(Option::is_some) {
+                self.runs.set(None);
+            }
+            return;
+        };
+        let now = first.cursor_time();
+        let frontier = first.simulated_until();
+        if second.simulated_until() < frontier {
+            second.seek(frontier);
+        }
+        second.seek(now);
+        self.search_for_divergence(first, second);
+        let side = |run: &Run, name: String, story: Arc<RunOverview>| {
+            let view = run.view();
+            let stands = RunSummary::of(run, &view);
+            ComparedRun { name, view, server_requests: run.server_requests(), overview: story, summary: stands }
+        };
+        let pair = ComparedRuns {
+            runs: [
+                side(first, name, Arc::clone(story)),
+                side(second, self.name.borrow().clone(), Arc::new(second.overview())),
+            ],
+            divergence: self.divergence.borrow().clone(),
+            compared_until: self.identical_until.get(),
+            end: first.end_time().max(second.end_time()),
+        };
+        self.runs.set(Some(Arc::new(pair)));
+    }
+
+    /// Continues the search for the first difference, as far as both runs are simulated.
+    fn search_for_divergence(&self, a: &Run, b: &Run) {
+        const WINDOW: Span = Span::from_millis(100);
+        let to = a.simulated_until().min(b.simulated_until());
+        let mut parted = self.divergence.borrow_mut();
+        while parted.is_none() && self.identical_until.get() < to {
+            let from = self.identical_until.get();
+            let until = (from + WINDOW).min(to);
+            // The previous window already covered `from`, unless this is the first window.
+            let from = if from == Time::ZERO { from } else { from + Span(1) };
+            *parted = first_divergence(&a.events(from, until), &b.events(from, until));
+            self.identical_until.set(until);
+        }
+    }
+}
+
+/// Returns the first difference between two event lists.
+fn first_divergence(a: &[EventView], b: &[EventView]) -> Option<Divergence> {
+    let same = |a: &EventView, b: &EventView| a.at == b.at && a.text == b.text;
+    let mut nth = 0;
+    while let (Some(x), Some(y)) = (a.get(nth), b.get(nth))
+        && same(x, y)
+    {
+        nth += 1;
+    }
+    let (x, y) = (a.get(nth), b.get(nth));
+    let at = x.map_or(Time(u64::MAX), |e| e.at).min(y.map_or(Time(u64::MAX), |e| e.at));
+    // Leave out the other run's event if it happens later.
+    let text = |e: Option<&EventView>| e.filter(|e| e.at == at).map(|e| e.text.clone());
+    (x.is_some() || y.is_some()).then(|| Divergence { at, texts: [text(x), text(y)] })
+}
+
+impl RunSummary {
+    fn of(run: &Run, view: &View) -> Self {
+        let now = run.cursor_time();
+        if let Some(measures) = run.metrics() {
+            return Self::from_request_windows(measures.windows_between(now - Span::from_secs(1), now));
+        }
+        let mut acknowledged = 0_usize;
+        for record in run.op_history() {
+            let ended = record.completion.filter(|(at, _)| *at <= now);
+            acknowledged += usize::from(ended.is_some_and(|(_, outcome)| outcome == Outcome::Written));
+        }
+        let leads = view.nodes.iter().filter(|node| node.status.is_up_or_paused() && node.role == Role::Leader);
+        let lost = leads.max_by_key(|node| node.epoch).map_or(0, |node| run.missing_acked_writes(node.id).len());
+        let logs = view.nodes.iter().any(|node| node.keeps_log);
+        let settled = view.nodes.iter().map(|node| node.log.commit_index).max().filter(|_| logs);
+        Self::Writes { settled, acknowledged, lost }
+    }
+
+    /// Sums the request outcomes in these windows.
+    fn from_request_windows(windows: &[WindowCounts]) -> Self {
+        let sum = |of: fn(&WindowCounts) -> u32| windows.iter().map(of).sum::<u32>();
+        Self::RequestOutcomes {
+            offered: sum(|window| window.requests_started),
+            in_time: sum(|window| window.answered_in_time),
+            slowest: LatencyHistogram::from_windows(windows).percentile(99),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use model::view::EventKind;
+    use sim::EventId;
+
+    use super::*;
+
+    fn events(all: &[(u64, &str)]) -> Vec<EventView> {
+        let event = |(id, &(at, text)): (u32, &(u64, &str))| EventView {
+            id: EventId(id),
+            at: Time(at),
+            process: None,
+            kind: EventKind::Timer,
+            text: text.to_owned(),
+            cause: None,
+        };
+        (0..).zip(all).map(event).collect()
+    }
+
+    #[test]
+    fn requests_fare_as_they_were_counted() {
+        let window = WindowCounts {
+            requests_started: 20,
+            answered_in_time: 7,
+            latency_buckets: vec![(LatencyHistogram::bucket_index(Span(150_000)), 7)],
+            ..WindowCounts::default()
+        };
+        let fares = |slowest| RunSummary::RequestOutcomes { offered: 40, in_time: 14, slowest };
+        let slowest = LatencyHistogram::from_windows(core::slice::from_ref(&window)).percentile(99);
+        assert!(slowest.is_some_and(|span| (150_000..160_000).contains(&span.0)), "{slowest:?}");
+        assert_eq!(RunSummary::from_request_windows(&[window.clone(), window]), fares(slowest));
+        assert_eq!(
+            RunSummary::from_request_windows(&[]),
+            RunSummary::RequestOutcomes { offered: 0, in_time: 0, slowest: None }
+        );
+    }
+
+    #[test]
+    fn two_runs_part_at_the_first_event_that_only_one_has() {
+        let a = events(&[(1, "A starts"), (5, "A asks"), (9, "B votes")]);
+        assert_eq!(first_divergence(&a, &a), None);
+        let b = events(&[(1, "A starts"), (5, "A asks"), (7, "C votes")]);
+        let parted = first_divergence(&a, &b).unwrap();
+        assert_eq!((parted.at, parted.texts), (Time(7), [None, Some("C votes".to_owned())]));
+        let parted = first_divergence(&a, &b[..2]).unwrap();
+        assert_eq!((parted.at, parted.texts), (Time(9), [Some("B votes".to_owned()), None]));
+        let c = events(&[(1, "A starts"), (5, "B asks")]);
+        let parted = first_divergence(&a, &c).unwrap();
+        assert_eq!(parted.texts, [Some("A asks".to_owned()), Some("B asks".to_owned())]);
+    }
+}

@@ -1,0 +1,512 @@
+//! Playback, seeking, and the reader's actions on a run.
+
+use std::sync::Arc;
+
+use lesson::lab::Said;
+use model::Op;
+use model::view::scene::Move;
+use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
+use reactive_graph::prelude::*;
+use registry::{Run, Scenario};
+use sim::{Action, By, ProcessId, Span, Time};
+
+use super::attempt::{ChallengeAttempt, without_reader_actions};
+use super::snapshot::{Snapshot, SnapshotRequest};
+use super::state::{LabState, Selection};
+
+/// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG` of the run: a few pixels.
+const LANES_LAG: u64 = 128;
+
+/// The notice after a change replays the run. The new run's events are described after it.
+pub(crate) const REPLAYED_NOTICE: &str = "Replayed.";
+
+/// The reader's run and their progress in the challenge, while another run is shown.
+pub struct SetAsideRun {
+    run: Run,
+    attempt: ChallengeAttempt,
+}
+
+impl LabState {
+    /// Returns the time at the cursor.
+    #[must_use]
+    pub fn now(&self) -> Time {
+        self.with_run(|run| run.cursor_time())
+    }
+
+    /// Moves the cursor and redraws.
+    pub(crate) fn seek(&self, to: Time) {
+        self.with_run(|run| run.seek(to));
+        self.refresh();
+    }
+
+    /// Pauses, and checks the challenge at this moment.
+    pub(crate) fn pause(&self) {
+        self.playing.set(false);
+        self.refresh();
+    }
+
+    /// Pauses, and seeks to a time.
+    pub fn pause_at(&self, at: Time) {
+        self.playing.set(false);
+        self.seek(at);
+    }
+
+    /// Advances by a span. Redraws only if something happened, or if the timeline has fallen behind, because its lanes
+    /// grow during quiet stretches too.
+    pub(crate) fn advance(&self, by: Span) {
+        let happened = self.with_run(|run| {
+            let before = run.cursor_time();
+            run.seek(before + by);
+            let beside = self.comparison.seek_with_main_run(run.cursor_time(), before);
+            let last = run.previous_event_time();
+            beside || last.is_some_and(|t| t >= before) || run.cursor_time() == run.end_time()
+        });
+        let outdated = self.snapshot.with_untracked(|s| {
+            let (now, drawn) = (self.now(), s.overview.simulated_until);
+            now > drawn + Span(drawn.0 / LANES_LAG)
+                || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
+        });
+        if happened || outdated {
+            self.update_snapshot(true, true);
+        }
+        self.pause_if_run_ended();
+    }
+
+    /// Records the new scenario after the run was changed or replaced.
+    fn record_scenario(&self) {
+        self.with_run(|run| self.scenario.update_from(run));
+        // Until the hooks have loaded, assume that any change departs from the lesson's run.
+        self.is_lesson_run.set(self.hooks.get().is_some_and(|rest| (rest.is_lesson_run)(self)));
+        self.experiment_outcome.take();
+        self.comparison.invalidate();
+        self.scenario_changed.notify();
+    }
+
+    fn pause_if_run_ended(&self) {
+        if self.with_run(|run| run.cursor_time() >= run.end_time()) {
+            self.playing.set(false);
+            if let Some(rest) = self.hooks.get() {
+                (rest.after_update)(self, true);
+            }
+        }
+    }
+
+    /// Updates the snapshot from the run.
+    pub fn refresh(&self) {
+        self.update_snapshot(true, false);
+    }
+
+    /// Updates the snapshot from the run. `known` reuses the valid parts of the last one, and `is_playback` means that only
+    /// playback caused the update.
+    fn update_snapshot(&self, known: bool, is_playback: bool) {
+        let (picked, span) = (self.selection.get_untracked(), self.zoomed_span.get_untracked());
+        let wanted = SnapshotRequest {
+            compute_details: self.compute_details.get(),
+            ..SnapshotRequest::of(self.open_sheet.get_untracked(), picked, span)
+        };
+        let old = self.snapshot.get_untracked();
+        let last = Some(&*old).filter(|_| known);
+        let mut snapshot = self.with_run(|run| Snapshot::of(run, wanted, last));
+        // Playback stops at the event that violates an invariant, unless it is heading for a question's answer.
+        if self.playing.get_untracked()
+            && snapshot.view.at > old.view.at
+            && !self.has_answer_ahead()
+            && self.play_until.get().is_none()
+            && let Some(at) = first_new_violation_time(&old, &snapshot)
+        {
+            self.playing.set(false);
+            snapshot = self.with_run(|run| {
+                run.seek(at);
+                Snapshot::of(run, wanted, last)
+            });
+        }
+        if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
+            self.record_scenario();
+        }
+        if let Some(rest) = self.hooks.get() {
+            (rest.announce)(self, &old, &snapshot);
+        }
+        self.is_playback_update.set(is_playback && self.playing.get_untracked());
+        self.snapshot.set(Arc::new(snapshot));
+        self.is_playback_update.set(false);
+        if let Some(rest) = self.hooks.get() {
+            // Check the goals whenever playback has stopped, for whatever reason.
+            (rest.after_update)(self, !self.playing.get_untracked());
+        }
+    }
+
+    /// Builds a new snapshot without reusing the last one.
+    pub(crate) fn rebuild_snapshot(&self) {
+        self.update_snapshot(false, false);
+    }
+
+    /// Pauses, and steps one event forward.
+    pub(crate) fn step_forward(&self) {
+        self.playing.set(false);
+        if !self.seek_to_next_event() {
+            self.notice.set("Nothing more happens in this run.".to_owned());
+        }
+    }
+
+    /// Seeks to the next event. Returns whether there was one.
+    pub(crate) fn seek_to_next_event(&self) -> bool {
+        let next = self.with_run(|run| run.next_event_time().inspect(|next| run.seek(*next)));
+        self.refresh();
+        next.is_some()
+    }
+
+    /// Pauses, and steps one event back.
+    pub(crate) fn step_back(&self) {
+        self.playing.set(false);
+        self.with_run(|run| {
+            let previous = run.previous_event_time().unwrap_or(Time::ZERO);
+            run.seek(previous);
+        });
+        self.refresh();
+    }
+
+    /// Plays or pauses.
+    pub(crate) fn toggle_play(&self) {
+        if self.with_run(|run| run.cursor_time() >= run.end_time()) {
+            self.seek(Time::ZERO);
+        }
+        if self.playing.get_untracked() {
+            self.pause();
+        } else {
+            self.playing.set(true);
+            self.refresh();
+        }
+    }
+
+    /// Starts playback. `stop` is a time to stop at and a slowdown until then, but a speed that the reader chose wins.
+    pub fn play_to(&self, stop: Option<(Time, u32)>) {
+        self.clear_scheduled_stop();
+        if let Some((at, slowed)) = stop {
+            let before = self.slowdown.get_untracked();
+            self.play_until.set(Some((at.min(self.with_run(|run| run.end_time())), before)));
+            if before == self.lab().slowed {
+                self.slowdown.set(slowed);
+            }
+        }
+        self.playing.set(true);
+    }
+
+    /// Pauses once playback reaches `play_until`.
+    pub(crate) fn pause_if_stop_reached(&self) {
+        let Some((at, _)) = self.play_until.get().filter(|(at, _)| self.now() >= *at) else { return };
+        self.clear_scheduled_stop();
+        if self.playing.get_untracked() {
+            self.pause_at(at);
+        }
+        if let Some(Said { mut text, .. }) = self.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == at)
+        {
+            text.retain(|letter| !matches!(letter, '*' | '`'));
+            self.announcement.set(text);
+        }
+    }
+
+    /// Skips the rest of the span being played, if any, plus `span`.
+    pub(crate) fn skip_ahead(&self, span: Span) {
+        let from = self.play_until.get().filter(|_| self.playing.get_untracked()).map_or(self.now(), |(at, _)| at);
+        self.clear_scheduled_stop();
+        self.playing.set(false);
+        self.judge_at_intervals_until(from + span);
+        self.pause_at(from + span);
+    }
+
+    /// Sets the reader's speed, which also outlasts the span being played.
+    pub fn set_slowdown(&self, slowed: u32) {
+        self.play_until.set(self.play_until.get().map(|(at, _)| (at, slowed)));
+        self.slowdown.set(slowed);
+    }
+
+    fn clear_scheduled_stop(&self) {
+        if let Some((_, slowed)) = self.play_until.take() {
+            self.slowdown.set(slowed);
+        }
+    }
+
+    /// Applies a reader's action now. Returns whether it was accepted.
+    pub fn apply_action(&self, action: Action<Op>) -> bool {
+        let spent = self.with_run(|run| self.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
+        if let Some(why) = spent {
+            self.notice.set(why);
+            return false;
+        }
+        self.scenario.record_pending_action(self.now(), action.clone());
+        let result = self.with_run(|run| run.act(action));
+        let done = match result {
+            Ok(()) => {
+                self.notice.set(String::new());
+                true
+            }
+            Err(refusal) => {
+                self.notice.set(refusal.0);
+                false
+            }
+        };
+        // The run has changed even though its length hasn't.
+        self.rebuild_snapshot();
+        done
+    }
+
+    /// Restarts the lab's original run at the poster's time.
+    pub(crate) fn reset(&self) {
+        self.reset_and_seek(self.lab().poster);
+    }
+
+    fn reset_and_seek(&self, at: Time) {
+        self.clear_scheduled_stop();
+        self.playing.set(false);
+        self.attempt.set(ChallengeAttempt::new(self.challenge()));
+        self.swap_in_run(self.lab().start(), at);
+    }
+
+    /// Seeks in the lesson's original run, which the text describes. Saves the reader's run for comparison.
+    pub(crate) fn seek_in_lesson_run(&self, at: Time) {
+        if !self.is_lesson_run.get() {
+            let readers = self.scenario.scenario();
+            self.reset_and_seek(at);
+            self.comparison.remember_previous_scenario(readers);
+            self.notice.set("Back to the lesson’s original run, without your changes.".to_owned());
+        }
+        self.clear_scheduled_stop();
+        self.pause_at(at);
+    }
+
+    /// Plays the challenge's solution, starting two real seconds before its first action, which could otherwise take
+    /// minutes to reach at this speed.
+    pub(crate) fn show_solution(&self) {
+        let Some(challenge) = self.challenge() else { return };
+        let scenario = challenge.solved(&self.lab().scenario);
+        self.attempt.set(ChallengeAttempt::new(Some(challenge)).showing_solution());
+        let lead = Span(2_000_000 / u64::from(self.slowdown.get_untracked().max(1)));
+        self.restart_scenario_at(&scenario, challenge.solution.first().map_or(Time::ZERO, |act| act.at - lead));
+        self.notice.set("The solution plays. Start again to take over.".to_owned());
+        self.playing.set(true);
+    }
+
+    /// Replaces the run and its branches with a run of this scenario, and seeks to `at`.
+    pub(crate) fn restart_scenario_at(&self, scenario: &Scenario, at: Time) {
+        match scenario.start() {
+            Ok(run) => _ = self.swap_in_run(run, at),
+            Err(problem) => self.notice.set(problem.to_string()),
+        }
+    }
+
+    /// Runs another scenario up to the current time. Saves the old scenario for comparison.
+    pub fn replay_with(&self, scenario: &Scenario) {
+        let (at, old) = (self.now(), self.scenario.scenario());
+        self.restart_scenario_at(scenario, at);
+        self.comparison.remember_previous_scenario(old);
+        if at > Time::ZERO && !self.playing.get_untracked() {
+            self.notice.set(REPLAYED_NOTICE.to_owned());
+        }
+        if let Some(challenge) = self.challenge() {
+            let fixed_part = |scenario| challenge.with_settings(&without_reader_actions(scenario));
+            let judged = fixed_part(scenario) == fixed_part(&self.lab().scenario);
+            let hints_shown = self.attempt.with_untracked(|trial| trial.hints_shown);
+            let trial = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
+            self.attempt.set(if judged { trial } else { trial.without_judging() });
+            if !judged {
+                let when = "Replayed with your change. Explore freely: the challenge is off until you start again.";
+                self.notice.set(when.to_owned());
+            } else if !challenge.settings.is_empty() {
+                self.judge_challenge();
+            }
+        }
+    }
+
+    /// Replays the run with one setting changed. An error is a sentence for the reader.
+    pub fn set_setting(&self, key: &str, value: &str) -> Result<(), String> {
+        let mut scenario = self.scenario.scenario();
+        model::dials::set(&mut scenario, key, value).map_err(|refusal| refusal.0)?;
+        self.replay_with(&scenario);
+        Ok(())
+    }
+
+    /// Removes the lesson's scripted actions at `at`, and replays.
+    pub(crate) fn remove_scripted_actions_at(&self, at: Time) {
+        let mut scenario = self.scenario.scenario();
+        scenario.script.retain(|act| act.by != By::Lesson || act.at != at);
+        self.replay_with(&scenario);
+    }
+
+    /// Shows a run that the reader didn't make, paused at `at`. It passes no challenge. Returns what it replaces.
+    pub fn show_other_run(&self, run: Run, at: Time) -> SetAsideRun {
+        self.clear_scheduled_stop();
+        self.playing.set(false);
+        let attempt = self.attempt.get_untracked();
+        self.attempt.set(attempt.clone().without_judging());
+        SetAsideRun { run: self.swap_in_run(run, at), attempt }
+    }
+
+    /// Brings back what [`show_other_run`](Self::show_other_run) replaced, with its branches.
+    pub fn restore_run(&self, SetAsideRun { run, attempt }: SetAsideRun) {
+        let at = run.cursor_time();
+        self.show_other_run(run, at);
+        self.attempt.set(attempt);
+    }
+
+    /// Returns the old run.
+    fn swap_in_run(&self, mut run: Run, at: Time) -> Run {
+        run.seek(at);
+        self.picked_sides.set(None);
+        self.zoomed_span.set(None);
+        self.why_event.set(None);
+        let is_gone = match self.selection.get_untracked() {
+            Selection::Event(_) | Selection::Message(_) => true,
+            _ => self.scenario.with(|old| old.nodes.len()) != run.scenario().nodes.len(),
+        };
+        if is_gone {
+            self.selection.set(Selection::Nothing);
+        }
+        self.notice.set(String::new());
+        // Each signal redraws at once, so none may come between the new run and its snapshot.
+        let old = self.replace_run(run);
+        self.rebuild_snapshot();
+        old
+    }
+
+    /// Seeks to just before the reader's last action.
+    pub(crate) fn seek_before_last_action(&self) {
+        let last = self.with_run(|run| {
+            let now = run.cursor_time();
+            let script = run.scenario().script;
+            script.iter().filter(|act| act.by == By::Reader && act.at <= now).map(|act| act.at).next_back()
+        });
+        match last {
+            Some(at) => {
+                self.pause_at(at - Span(1));
+                self.notice.set("This is just before your last act. What you do now begins another run.".to_owned());
+            }
+            None => self.notice.set("You have done nothing to this run yet.".to_owned()),
+        }
+    }
+
+    /// Sets the selection and redraws.
+    pub fn select(&self, picked: Selection) {
+        self.selection.set(picked);
+        self.refresh();
+    }
+
+    /// Returns the selected server, or the selected event's server.
+    #[must_use]
+    pub fn selected_server(&self) -> Option<ProcessId> {
+        let snapshot = self.snapshot.get_untracked();
+        let id = match self.selection.get_untracked() {
+            Selection::Process(id) => id,
+            Selection::Event(_) => snapshot.explanation.steps.first()?.event.process?,
+            _ => return None,
+        };
+        snapshot.node(id).map(|node| node.id)
+    }
+
+    fn server_status(&self, id: ProcessId) -> Option<Status> {
+        self.snapshot.with_untracked(|snapshot| snapshot.node(id).map(|node| node.status))
+    }
+
+    /// Whether the selected server is paused.
+    #[must_use]
+    pub(crate) fn is_selected_server_paused(&self) -> bool {
+        self.selected_server().and_then(|id| self.server_status(id)) == Some(Status::Paused)
+    }
+
+    /// Crashes a server, or restarts it if it is down.
+    pub(crate) fn crash_or_restart(&self, id: ProcessId) {
+        let down = self.server_status(id) == Some(Status::Down);
+        self.apply_action(if down { Action::Restart(id.into()) } else { Action::Crash(id.into()) });
+    }
+
+    /// Cuts a link, or heals it if it is cut.
+    pub(crate) fn toggle_link(&self, a: ProcessId, b: ProcessId) {
+        let cut = self.snapshot.with_untracked(|s| s.view.links.iter().any(|l| l.a == a && l.b == b && l.is_cut()));
+        let (from, to) = (a.into(), b.into());
+        self.apply_action(if cut {
+            Action::Heal { from, to, both: true }
+        } else {
+            Action::Cut { from, to, both: true }
+        });
+    }
+
+    /// Heals the links of the last cut.
+    pub(crate) fn heal_last_cut(&self) {
+        let last: Option<CutView> = self.snapshot.with_untracked(|s| s.view.cuts.last().cloned());
+        for (from, to) in last.into_iter().flat_map(|c| c.links) {
+            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both: false });
+        }
+    }
+
+    /// Cuts off the leader of the latest epoch.
+    pub(crate) fn isolate_leader(&self) {
+        match self.snapshot.with_untracked(|snapshot| snapshot.leader().map(|node| node.id)) {
+            Some(id) => _ = self.apply_action(Action::Isolate(id.into())),
+            None => self.notice.set("No node leads right now. Wait for the election.".to_owned()),
+        }
+    }
+
+    /// Whether clients send to one server at a time.
+    #[must_use]
+    pub(crate) fn clients_target_one_server(&self) -> bool {
+        self.snapshot
+            .with_untracked(|snapshot| snapshot.view.clients.iter().any(|client| client.target_server.is_some()))
+    }
+
+    /// Whether all keys that clients have used are words, such as those of a shop.
+    #[must_use]
+    pub(crate) fn keys_are_words(&self) -> bool {
+        let history = self.with_run(|run| run.op_history());
+        !history.is_empty() && history.iter().filter_map(|record| record.op.key()).all(|key| key.len() > 1)
+    }
+
+    /// Sends the next write through the first client.
+    pub(crate) fn send_write_request(&self) {
+        let asked = self.with_run(|run| {
+            run.op_history().iter().filter(|r| matches!(&r.op, Op::Put { key, .. } if key == "x")).count()
+        });
+        self.send_client_request(Op::Put { key: "x".to_owned(), value: (asked + 1).to_string() });
+    }
+
+    /// Sends a read through the first client.
+    pub(crate) fn send_read_request(&self) {
+        self.send_client_request(Op::Get { key: "x".to_owned() });
+    }
+
+    /// Sends a request from the [active client](Self::active_client).
+    pub(crate) fn send_client_request(&self, op: Op) {
+        if let Some(client) = self.active_client() {
+            self.apply_action(Action::Request { to: client.into(), op });
+        }
+    }
+
+    /// Sends a move's request. If the lab is paused, skips ahead so that the request takes effect.
+    pub(crate) fn perform_move(&self, it: &Move) {
+        const SETTLING: Span = Span::from_millis(50);
+        let is_instant = self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_some());
+        let is_done = self.apply_action(Action::Request { to: it.client.into(), op: it.op.clone() });
+        if is_done && !is_instant && !self.playing.get_untracked() {
+            self.skip_ahead(SETTLING);
+        }
+    }
+
+    /// Returns the selected client, or else the first. Shows a notice if there is none.
+    pub(crate) fn active_client(&self) -> Option<ProcessId> {
+        let picked = self.selection.get_untracked();
+        let client = self.snapshot.with_untracked(|snapshot| {
+            let clients = &snapshot.view.clients;
+            let chosen = clients.iter().find(|c| picked == Selection::Process(c.id));
+            chosen.or_else(|| clients.first()).map(|c| c.id)
+        });
+        if client.is_none() {
+            self.notice.set("This lab has no client.".to_owned());
+        }
+        client
+    }
+}
+
+/// Returns the time of the first invariant violation that is in `new` but not in `old`.
+fn first_new_violation_time(old: &Snapshot, new: &Snapshot) -> Option<Time> {
+    let held = |name: &str| old.view.invariants.iter().any(|p| p.name == name && p.violation.is_none());
+    let broken = new.view.invariants.iter().filter_map(|p| p.violation.as_ref().map(|breach| (p.name, breach.at)));
+    broken.filter(|(name, _)| held(name)).map(|(_, at)| at).min()
+}

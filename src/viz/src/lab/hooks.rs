@@ -1,0 +1,60 @@
+//! Lab features beyond playback and actions. Their code loads in a later chunk, so the lab calls it through a table of
+//! function pointers.
+
+use lesson::lab::Said;
+use model::headline::Headline;
+use sim::{EventId, Time};
+
+use super::explain::event_for_sentence;
+use super::people::with_client_names;
+use super::state::{Announce, ControlHooks, LabState};
+
+impl ControlHooks {
+    /// Returns the full table. The announcer is passed in because it belongs to a higher layer.
+    pub(crate) const fn with_announcer(tell: Announce) -> Self {
+        Self {
+            is_lesson_run: is_lesson_scenario,
+            after_update: on_snapshot_change,
+            headline,
+            event_to_explain: event_for_sentence,
+            with_client_names,
+            announce: tell,
+        }
+    }
+}
+
+impl LabState {
+    /// Rewrites a generated sentence in the lesson's terms. Returns it unchanged until the hooks have loaded.
+    pub fn in_lesson_terms(&self, text: &str, names: &[String]) -> String {
+        self.hooks.get().map_or_else(
+            || text.to_owned(),
+            |rest| (rest.with_client_names)(text, names, &self.lesson_text.stake.people),
+        )
+    }
+
+    /// Returns what had just happened at a moment, and why; `None` until the hooks have loaded.
+    pub(crate) fn headline(&self, at: Time) -> Option<Headline> {
+        self.hooks.get().and_then(|rest| (rest.headline)(self, at))
+    }
+
+    /// Returns the event that "Why?" explains, for a lesson's sentence or else the run's headline.
+    pub(crate) fn event_to_explain(&self, said: Option<&Said>) -> Option<EventId> {
+        self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, said))
+    }
+}
+
+fn headline(state: &LabState, at: Time) -> Option<Headline> {
+    state.with_run(|run| run.headline_at(at))
+}
+
+/// Whether the run is the lesson's, with nothing changed.
+pub(crate) fn is_lesson_scenario(state: &LabState) -> bool {
+    state.scenario.with(|scenario| *scenario == state.lab().scenario)
+}
+
+fn on_snapshot_change(state: &LabState, is_due: bool) {
+    if is_due {
+        state.judge_challenge();
+    }
+    state.refresh_comparison();
+}

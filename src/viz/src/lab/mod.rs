@@ -1,0 +1,25 @@
+//! A lab's state, playback, actions and challenges. This layer has no DOM, so its tests run natively.
+
+pub(crate) mod attempt;
+pub(crate) mod comparison;
+pub mod comparison_targets;
+pub mod drive;
+mod explain;
+pub(crate) mod extensions;
+pub(crate) mod hooks;
+mod judge;
+pub(crate) mod lesson_run;
+pub(crate) mod minimize;
+mod people;
+pub(crate) mod scenario;
+pub mod sheet;
+pub(crate) mod sides;
+pub mod snapshot;
+pub mod state;
+mod suggestions;
+pub(crate) mod viewport;
+
+#[cfg(test)]
+pub(crate) mod fixture;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,157 @@
+//! The sheets of *Details and settings*, and the tabs that group them.
+
+use lesson::Panel;
+use strum::{EnumString, IntoStaticStr, VariantArray};
+
+/// The chunk with what [`Sheet::Machines`] says of a selection, and with its key.
+pub const INSPECTOR_CHUNK: &str = "tab_inspector";
+
+/// A section of *Details and settings*, in display order. Its string is its `data-sheet`, which lessons link to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr, VariantArray)]
+#[strum(serialize_all = "kebab-case")]
+pub enum Sheet {
+    /// Rates, queues and latencies over time, in labs about load.
+    Charts,
+    /// The clients' requests and their results.
+    #[strum(serialize = "clients")]
+    Requests,
+    /// Each invariant, and whether it has held.
+    #[strum(serialize = "safety")]
+    Invariants,
+    /// The space-time diagram.
+    #[strum(serialize = "diagram")]
+    Messages,
+    /// The run's overview and the inspector.
+    Machines,
+    /// The servers' logs, one above the other.
+    Logs,
+    /// The scenario's settings.
+    #[strum(serialize = "dials")]
+    Settings,
+    /// A second run to compare with.
+    #[strum(serialize = "compare-with")]
+    Compare,
+    /// The keyboard shortcuts.
+    #[strum(serialize = "keys")]
+    Keyboard,
+    /// Links and exports.
+    Share,
+    /// The search for faults that violate an invariant.
+    Attack,
+    /// Prerendered, because it has to work without WASM and on paper.
+    #[strum(serialize = "words")]
+    TextView,
+}
+
+/// A tab of *Details and settings*. It shows all its sheets, one below the other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, VariantArray)]
+pub enum Tab {
+    /// Charts or requests, and the invariants.
+    Results,
+    /// The space-time diagram.
+    Messages,
+    /// The inspector and the logs.
+    Machines,
+    /// The settings, the comparison and the shortcuts.
+    Settings,
+    /// The run in words.
+    TextView,
+    /// Opened by a button beside the tabs.
+    Share,
+    /// Opened by a command; it hides the other tabs.
+    Attack,
+}
+
+impl Sheet {
+    /// Returns the tab that shows it.
+    pub const fn tab(self) -> Tab {
+        match self {
+            Self::Charts | Self::Requests | Self::Invariants => Tab::Results,
+            Self::Messages => Tab::Messages,
+            Self::Machines | Self::Logs => Tab::Machines,
+            Self::Settings | Self::Compare | Self::Keyboard => Tab::Settings,
+            Self::Share => Tab::Share,
+            Self::Attack => Tab::Attack,
+            Self::TextView => Tab::TextView,
+        }
+    }
+
+    /// Returns its heading.
+    pub const fn title(self) -> &'static str {
+        match self {
+            Self::Charts => "Charts",
+            Self::Requests => "Requests",
+            Self::Invariants => "Promises",
+            Self::Messages => "Messages",
+            Self::Machines => "Machines",
+            Self::Logs => "Logs",
+            Self::Settings => "Settings",
+            Self::Compare => "Compare",
+            Self::Keyboard => "Keyboard",
+            Self::Share => "Share",
+            Self::Attack => "Attack it",
+            Self::TextView => "In words",
+        }
+    }
+
+    /// Returns its WASM chunk, as `app::components::details` names it. A tab's sheets share one, except that the logs have
+    /// their own, because most labs open on their tab.
+    pub const fn chunk_name(self) -> &'static str {
+        match self.tab() {
+            _ if matches!(self, Self::Logs) => "tab_logs",
+            Tab::Results => "tab_results",
+            Tab::Messages => "tab_messages",
+            Tab::Machines => "tab_machines",
+            Tab::Settings => "tab_settings",
+            Tab::TextView => "tab_text",
+            Tab::Share => "tab_export",
+            Tab::Attack => "tab_attack",
+        }
+    }
+
+    /// Whether any of its views is in a chunk.
+    pub fn uses_chunk(self, chunk: &str) -> bool {
+        chunk == self.chunk_name() || (self == Self::Machines && chunk == INSPECTOR_CHUNK)
+    }
+
+    /// Returns its value of `data-sheet`.
+    pub fn id(self) -> &'static str {
+        self.into()
+    }
+}
+
+impl From<Panel> for Sheet {
+    fn from(panel: Panel) -> Self {
+        match panel {
+            Panel::Inspector | Panel::Timeline => Self::Machines,
+            Panel::Logs => Self::Logs,
+            Panel::Safety => Self::Invariants,
+            Panel::Diagram => Self::Messages,
+            Panel::Clients => Self::Requests,
+            Panel::Charts => Self::Charts,
+        }
+    }
+}
+
+impl Tab {
+    /// Returns the sheet that a click on the tab opens, and that gives it its `data-tab`.
+    pub const fn main_sheet(self) -> Sheet {
+        match self {
+            Self::Results => Sheet::Requests,
+            Self::Messages => Sheet::Messages,
+            Self::Machines => Sheet::Machines,
+            Self::Settings => Sheet::Settings,
+            Self::TextView => Sheet::TextView,
+            Self::Share => Sheet::Share,
+            Self::Attack => Sheet::Attack,
+        }
+    }
+
+    /// Returns the text of its button.
+    pub const fn label(self) -> &'static str {
+        match self {
+            Self::Results => "Results",
+            other => other.main_sheet().title(),
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! The space available to a lab: the stage's layout and size, and the widths of charts and the timeline.
+
+use model::view::Calendar;
+use sim::Time;
+
+/// The arrangement of the processes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Layout {
+    /// Servers on an ellipse, and clients around them.
+    Ring,
+    /// One or two servers and a client, in a line.
+    Line,
+    /// A row for each server, with its log or its values.
+    Rows,
+    /// The playground, where distance is delay.
+    Map,
+    /// A scene of programs, which places the processes itself.
+    Illustrated,
+}
+
+/// A layout and its size. A live lab measures its space, so that labels keep their size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Viewport {
+    pub(crate) layout: Layout,
+    pub(crate) width: u16,
+    pub(crate) height: u16,
+    /// Whether it is for a phone. The sides of a cut are then stacked, so that a finger cuts sideways.
+    is_narrow: bool,
+}
+
+impl Viewport {
+    /// Beside the text.
+    pub(crate) const WIDE: Self = Self { layout: Layout::Ring, width: 588, height: 404, is_narrow: false };
+    /// On a phone.
+    pub(crate) const NARROW: Self = Self { layout: Layout::Ring, width: 354, height: 330, is_narrow: true };
+    /// The playground's map, and the same on a phone.
+    pub(crate) const MAP: Self = Self::WIDE.with_layout(Layout::Map, 920, 440);
+    pub(crate) const MAP_NARROW: Self = Self::NARROW.with_layout(Layout::Map, 354, 440);
+    /// The home page's rows. Beside the title they keep this size, because a cut extends into it.
+    pub(crate) const HERO: Self = Self::WIDE.with_layout(Layout::Rows, 700, 410);
+
+    /// Returns another layout and size for the same kind of screen.
+    #[must_use]
+    pub(crate) const fn with_layout(self, layout: Layout, width: u16, height: u16) -> Self {
+        Self { layout, width, height, is_narrow: self.is_narrow }
+    }
+
+    /// Whether it is for a phone.
+    #[must_use]
+    pub const fn is_narrow(self) -> bool {
+        self.is_narrow
+    }
+
+    /// Returns the drawing's width and height.
+    #[must_use]
+    pub(crate) const fn size(self) -> (f32, f32) {
+        (self.width as f32, self.height as f32)
+    }
+}
+
+/// The width of drawings with a time axis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ChartWidth {
+    /// The text column.
+    Column,
+    /// A phone.
+    Narrow,
+}
+
+/// The mapping from time to position on the timeline.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct TimelineScale {
+    /// The time at its right end.
+    pub(crate) end: Time,
+    /// Its width in px.
+    pub(crate) width_px: f32,
+    /// The years that the run represents, if it shows time as dates.
+    pub(crate) calendar: Option<Calendar>,
+}
+
+impl TimelineScale {
+    /// The timeline's assumed width before it is measured, in px.
+    pub(crate) const DEFAULT_WIDTH_PX: f32 = 460.0;
+
+    /// The scale before the timeline is first drawn.
+    pub(crate) const UNDRAWN: Self = Self { end: Time::ZERO, width_px: Self::DEFAULT_WIDTH_PX, calendar: None };
+}

@@ -1,0 +1,136 @@
+//! The chunk `controls`: features that a lab can start without. It is fetched once the first lab is mounted.
+
+use sim::Time;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, HtmlElement};
+
+use crate::dom::events::closest;
+use crate::dom::page::{find_in_page, for_each_match, now_ms, set_boolean_attribute};
+use crate::lab::state::{ControlHooks, LabState, Selection};
+use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
+use crate::live::input::{lasso, moves};
+use crate::live::parts::keep_parts_drawn;
+use crate::live::{buttons, input, motion, prose, tools};
+use crate::panels::{challenge, menu, share_link, sides, text_view, why};
+use crate::stage::command::{Command, DetailsCommand};
+use crate::stage::handle::LabHandle;
+use crate::stage::parts::Part;
+use crate::stage::timeline::line;
+use crate::stage::{stakes, transport};
+
+const PARTS: &[Part] = &[
+    ("trial", challenge::render_progress_line),
+    ("sides", sides::render_side_picker),
+    ("chosen", menu::render_selection_toolbar),
+    ("stakes", stakes::render_business_impact),
+    ("acts", line::draw_actions_layer),
+    ("why-short", why::render_short_answer),
+    ("words", text_view::render_state_description),
+    ("log", text_view::render_event_log),
+];
+
+static CHUNK: ControlsChunk = ControlsChunk {
+    attach,
+    warm_up: precompile_step,
+    run: tools::run_command,
+    on_frame,
+    hooks: ControlHooks::with_announcer(LabState::announce_new_events),
+    draw_lasso: lasso::update_path,
+    close_lasso: lasso::pick_enclosed_processes,
+    share_link: share_link::current_moment_url,
+    run_changes: share_link::changed_run_link,
+};
+
+/// Returns the chunk's table, and installs the sentences about events, which belong in the same chunk.
+pub fn install_chunk() -> &'static ControlsChunk {
+    registry::chunks::install_event_text();
+    &CHUNK
+}
+
+/// The time per frame for minimizing a challenge's solution, in real ms.
+const SEARCH_MS: f64 = 6.0;
+
+/// Runs the nth query or draws the nth part, only to make the browser compile it.
+fn precompile_step(state: &LabState, nth: usize) -> bool {
+    const ASKED: [fn(&LabState); 6] = [
+        |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
+        |state| drop(state.with_run(|run| run.headline_at(run.cursor_time()))),
+        |state| drop(state.full_snapshot()),
+        |state| drop(state.encoded_challenge.as_ref().map(lesson::Sealed::open)),
+        |state| drop(transport::render_status_line(state)),
+        |state| drop(state.with_run(|run| run.scenario())),
+    ];
+    match nth.checked_sub(ASKED.len()) {
+        None => ASKED[nth](state),
+        Some(nth) => {
+            let Some((_, draw)) = PARTS.iter().chain(DRAWING_PARTS.get()).chain(SCENE_PARTS.get()).nth(nth) else {
+                return false;
+            };
+            drop(draw(state));
+        }
+    }
+    true
+}
+
+fn attach(handle: &LabHandle) -> Subscriptions {
+    let (figure, state) = (&handle.figure, &handle.state);
+    reset_details_markup(handle);
+    let mut all = Subscriptions { effects: keep_parts_drawn(figure, state, PARTS), listeners: Vec::new() };
+    all.effects.extend(keep_parts_drawn(figure, state, DRAWING_PARTS.get()));
+    all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
+    motion::redraw_with_illustration(state);
+    // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
+    state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.open().unwrap_or_default()));
+    share_link::open_linked_run(handle);
+    let (prose, heard) = prose::sync_text_controls(handle);
+    all.effects.extend(prose);
+    all.listeners.extend(heard);
+    all.listeners.extend(input::spans::listen_for_zoom_gestures(handle));
+    all.listeners.extend(moves::listen_for_scene_drags(handle));
+    all.listeners.extend(text_view::add_visibility_listeners(handle));
+    all.listeners.push(handle.add_listener(figure, "keydown", input::keys::on_key_down));
+    all.listeners
+        .extend(["click", "keydown"].map(|kind| handle.add_listener(figure, kind, buttons::move_focus_off_disabled)));
+    all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.add_listener(figure, kind, prefetch_components)));
+    let challenge = find_in_page(&["[data-challenge=\"", &state.lab().id, "\"]"].concat());
+    if let Some(section) = challenge.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {
+        all.effects.extend(keep_parts_drawn(&section, state, &challenge::PARTS));
+        all.effects.extend(buttons::sync_buttons(&section, state));
+        all.listeners.push(input::listen_to_buttons(&section, handle));
+        all.listeners.push(handle.add_listener(&section, "click", buttons::move_focus_off_disabled));
+    }
+    all
+}
+
+/// Fetches components as soon as a reader reaches for them: with the pointer, a finger that touches down, or the keys.
+fn prefetch_components(handle: &LabHandle, event: &Event) {
+    let command = if closest(event, ".to-closer").is_some() {
+        DetailsCommand::Toggle.into()
+    } else if closest(event, ".chosen, [data-on=menu-machine]").is_some() {
+        Command::OpenMenu(Selection::Nothing, None)
+    } else {
+        return;
+    };
+    if let Some(missing) = chunks::missing_chunks(&handle.state, &command) {
+        chunks::fetch(&missing);
+    }
+}
+
+/// Hides the no-WASM text view, and removes dead components from a figure that was cloned after a crash.
+fn reset_details_markup(handle: &LabHandle) {
+    let figure = &handle.figure;
+    for_each_match(figure, ":is(.closer, .menu-place) [data-component]", web_sys::Element::remove);
+    for_each_match(figure, ".to-closer", |button| drop(button.set_attribute("aria-expanded", "false")));
+    for_each_match(figure, ".closer, .closer [data-sheet]", |sheet| set_boolean_attribute(sheet, "hidden", true));
+    set_boolean_attribute(figure, "data-closer", false);
+}
+
+fn on_frame(handle: &LabHandle, awake: bool) -> bool {
+    let state = &handle.state;
+    if awake {
+        state.judge_if_due();
+    }
+    let began = now_ms();
+    // Minimize even while off screen, because the result is shown in the text.
+    state.continue_minimizing(|| now_ms() - began >= SEARCH_MS)
+}

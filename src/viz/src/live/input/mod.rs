@@ -1,0 +1,33 @@
+//! Turns clicks, keys and pointer gestures into actions on the lab. `data-` attributes identify their targets.
+
+pub(crate) mod command;
+mod drags;
+pub(crate) mod keys;
+pub(super) mod lasso;
+pub(super) mod moves;
+pub mod pointer;
+pub(crate) mod spans;
+
+use web_sys::HtmlElement;
+
+use crate::dom::events::Listener;
+use crate::stage::handle::LabHandle;
+
+/// Adds a figure's listeners for the pointer, for forms and for the page's scripts.
+pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
+    let figure = handle.figure.clone();
+    let mut all = drags::listen_for_playhead_drags(handle);
+    all.extend([
+        handle.add_listener(&figure, "input", command::on_input),
+        handle.add_listener(&figure, "change", command::on_input),
+        handle.add_listener(&figure, "seek", command::on_seek_event),
+        handle.add_listener(&figure, "revisit", command::on_seek_event),
+    ]);
+    all.extend(pointer::listen(handle));
+    all
+}
+
+/// Listens for clicks on a lab's buttons outside its figure.
+pub(crate) fn listen_to_buttons(section: &HtmlElement, handle: &LabHandle) -> Listener {
+    handle.add_listener(section, "click", command::on_click)
+}

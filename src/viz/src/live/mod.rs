@@ -1,0 +1,18 @@
+//! A running lab: mounting, the animation loop, input, and the chunks that complete it.
+
+mod buttons;
+pub mod chunks;
+pub mod controls;
+mod fitting;
+pub mod frame;
+pub mod guard;
+pub mod input;
+pub mod motion;
+pub mod mount;
+pub mod opening;
+pub mod parts;
+mod playhead;
+mod prose;
+pub mod scheduler;
+pub mod sheet_playheads;
+mod tools;

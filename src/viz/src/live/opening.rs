@@ -1,0 +1,130 @@
+//! Prepares a lab for mounting in short steps, so that the page stays responsive between them.
+//!
+//! Most of the time goes to compilation: Chromium compiles each function on its first call, on the main thread, and a
+//! lab calls two thousand. So some steps run code only to get it compiled.
+
+use core::cell::RefCell;
+use core::pin::Pin;
+use core::task::{Context, Poll, Waker};
+use std::rc::Rc;
+
+use reactive_graph::effect::ImmediateEffect;
+use reactive_graph::prelude::*;
+use sim::Time;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+use web_sys::HtmlElement;
+
+use crate::dom::events::with_current_figure;
+use crate::dom::markup::MarkupTree;
+use crate::dom::page::{decode_base64url, matches_media};
+use crate::lab::state::LabState;
+use crate::live::fitting::fit_to_window;
+use crate::live::parts::keep_parts_drawn;
+use crate::live::{frame, motion};
+use crate::stage::parts::{STATUS_PARTS, TIMELINE_PARTS};
+use crate::stage::picture::{LAYERS, Picture};
+
+/// The number of steps in which a run is simulated up to its poster's time.
+const SLICES: u64 = 64;
+
+/// A lab with the effects that keep its stage and timeline drawn, or the reason why it can't run.
+pub(super) type OpenedLab = Result<(Rc<LabState>, Vec<ImmediateEffect>), JsValue>;
+
+type IncrementalMount = Pin<Box<dyn Future<Output = OpenedLab>>>;
+
+thread_local! {
+    static BEGUN: RefCell<Vec<(HtmlElement, IncrementalMount)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Runs the next step of opening an unmounted figure's lab. Returns whether steps remain. [`crate::mount_lab`] runs any
+/// that are left.
+#[wasm_bindgen]
+#[must_use]
+pub fn open_lab(figure: &HtmlElement) -> bool {
+    let mut opening = take_or_start_opening(figure);
+    let opened = with_current_figure(figure, || run_next_step(&mut opening));
+    let more = opened.is_none();
+    if let Some(opened) = opened {
+        opening = Box::pin(core::future::ready(opened));
+    }
+    BEGUN.with_borrow_mut(|all| all.push((figure.clone(), opening)));
+    more
+}
+
+/// Runs all remaining steps.
+pub(super) fn run_remaining_steps(figure: &HtmlElement) -> OpenedLab {
+    let mut opening = take_or_start_opening(figure);
+    loop {
+        if let Some(opened) = run_next_step(&mut opening) {
+            return opened;
+        }
+    }
+}
+
+fn take_or_start_opening(figure: &HtmlElement) -> IncrementalMount {
+    let begun = BEGUN.with_borrow_mut(|all| Some(all.swap_remove(all.iter().position(|(of, _)| of == figure)?).1));
+    begun.unwrap_or_else(|| Box::pin(open_in_steps(figure.clone())))
+}
+
+fn run_next_step(opening: &mut IncrementalMount) -> Option<OpenedLab> {
+    match opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(opened) => Some(opened),
+        Poll::Pending => None,
+    }
+}
+
+/// Ends the current step.
+fn yield_now() -> impl Future<Output = ()> {
+    let mut paused = false;
+    core::future::poll_fn(move |_| if core::mem::replace(&mut paused, true) { Poll::Ready(()) } else { Poll::Pending })
+}
+
+async fn open_in_steps(figure: HtmlElement) -> OpenedLab {
+    let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
+    let (mut lab, sealed) = lesson::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
+    let caption = figure.query_selector("[data-caption]").ok().flatten();
+    lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
+    yield_now().await;
+    let mut run = lab.start();
+    for slice in 1..=SLICES {
+        yield_now().await;
+        run.seek(Time(lab.poster.0 * slice / SLICES));
+    }
+    drop(run.brief_view());
+    yield_now().await;
+    let mut state = LabState::new(lab, run);
+    yield_now().await;
+    state.make_live();
+    state.encoded_challenge = Some(sealed);
+    state.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
+    if let Some(telling) = figure.get_attribute("data-telling") {
+        state.lesson_text =
+            lesson::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?;
+    }
+    let state = Rc::new(state);
+    // Measure before writing to the page, which would force a layout.
+    fit_to_window(&figure, &state);
+    state.refresh();
+    yield_now().await;
+    let picture = Picture::of(&state, state.viewport.get_untracked(), None);
+    for layer in &LAYERS {
+        yield_now().await;
+        if !(layer.keyed_items)(&picture).is_empty() {
+            drop((layer.draw)(&picture, 0));
+        }
+    }
+    yield_now().await;
+    drop(MarkupTree::parse(picture.draw_svg("").into_string()).children());
+    yield_now().await;
+    let mut effects = motion::keep_stage_drawn(&figure, &state, frame::request_frame);
+    for part in TIMELINE_PARTS.chunks(1) {
+        yield_now().await;
+        effects.extend(keep_parts_drawn(&figure, &state, part));
+    }
+    for (_, draw) in STATUS_PARTS {
+        yield_now().await;
+        drop(draw(&state));
+    }
+    Ok((state, effects))
+}

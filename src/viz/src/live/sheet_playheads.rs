@@ -1,0 +1,86 @@
+//! Moves the playheads of the lanes and the message diagram. Like the timeline's playhead, they are written straight to
+//! their elements in every frame.
+
+use core::cell::RefCell;
+
+use reactive_graph::prelude::*;
+use sim::Time;
+use web_sys::{HtmlElement, Node, SvgTransform};
+
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::LabState;
+use crate::live::playhead::{ElementCache, first_svg_transform, set_text, set_translation, text_node};
+use crate::panels::diagram::DiagramLayout;
+use crate::stage::handle::LabHandle;
+use crate::stage::timeline::Axis;
+
+/// The playheads' elements. Each is valid until its drawing is redrawn.
+#[derive(Default)]
+struct SheetPlayheads {
+    lanes: Option<LanesPlayhead>,
+    diagram: Option<DiagramPlayhead>,
+}
+
+struct LanesPlayhead {
+    axis: Axis,
+    line: Option<SvgTransform>,
+    future_overlay: Option<SvgTransform>,
+}
+
+struct DiagramPlayhead {
+    layout: DiagramLayout,
+    line: Option<SvgTransform>,
+    future_overlay: Option<SvgTransform>,
+    text: Option<Node>,
+    /// Whether the span follows the cursor. If so, the playhead waits at its edge until the next redraw.
+    follows_cursor: bool,
+}
+
+/// Moves the playheads to the current time.
+pub fn move_to_current_time(handle: &LabHandle) {
+    let state = &handle.state;
+    let heads = state.extensions.get_or_default::<RefCell<SheetPlayheads>>();
+    let mut heads = heads.borrow_mut();
+    if !state.extensions.get_or_default::<ElementCache>().sheet_playheads.replace(true) {
+        *heads = SheetPlayheads::find(state, &handle.figure, &state.snapshot.get_untracked());
+    }
+    heads.update_position(state.now());
+}
+
+impl SheetPlayheads {
+    /// Looks up the playheads in a lab that shows this snapshot.
+    fn find(state: &LabState, figure: &HtmlElement, snapshot: &Snapshot) -> Self {
+        let moved =
+            |selector: &str| figure.query_selector(selector).ok().flatten().and_then(|el| first_svg_transform(&el));
+        let width = state.chart_width.get_untracked();
+        let lanes = LanesPlayhead {
+            axis: width.axis(snapshot.overview.simulated_until, snapshot.end),
+            line: moved("[data-lanes-now]"),
+            future_overlay: moved("[data-lanes-veil]"),
+        };
+        let near = DiagramLayout::new(snapshot, width).map(|field| DiagramPlayhead {
+            layout: field,
+            line: moved("[data-near-now]"),
+            future_overlay: moved("[data-near-veil]"),
+            text: text_node(figure, "[data-near-now] .cursor-n"),
+            follows_cursor: state.zoomed_span.with_untracked(Option::is_none),
+        });
+        Self { lanes: Some(lanes), diagram: near }
+    }
+
+    fn update_position(&self, now: Time) {
+        if let Some(head) = &self.lanes {
+            let x = head.axis.x(now.min(head.axis.end_time));
+            set_translation(head.line.as_ref(), x, 0.0);
+            set_translation(head.future_overlay.as_ref(), x, 0.0);
+        }
+        if let Some(head) = &self.diagram {
+            let at = if head.follows_cursor { now.clamp(head.layout.from, head.layout.to) } else { now };
+            let (x, y) = head.layout.playhead_offset_at(at);
+            set_translation(head.line.as_ref(), x, y);
+            let (x, y) = head.layout.future_overlay_offset_at(now);
+            set_translation(head.future_overlay.as_ref(), x, y);
+            set_text(head.text.as_ref(), &[&(now.0 / 1_000).to_string(), " ms"].concat());
+        }
+    }
+}

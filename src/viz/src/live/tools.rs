@@ -1,0 +1,145 @@
+//! Runs the commands of the chunk `controls`.
+
+use reactive_graph::prelude::*;
+use sim::{Action, ProcessId};
+
+use crate::dom::page::{document, focus};
+use crate::lab::sheet::Sheet;
+use crate::lab::state::{LabState, Selection};
+use crate::live::{chunks, prose};
+use crate::panels::{menu, sides, text_view, why};
+use crate::stage::command::{Command, DetailsCommand, ServerAction, ToolCommand};
+use crate::stage::handle::LabHandle;
+use crate::stage::transport;
+
+pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
+    let state = &handle.state;
+    match command {
+        ToolCommand::Undo => state.seek_before_last_action(),
+        ToolCommand::Slower => transport::shift_speed(state, -1),
+        ToolCommand::Faster => transport::shift_speed(state, 1),
+        ToolCommand::OnSelected(action) => match state.selected_server() {
+            Some(id) => _ = state.apply_action(action.to_sim_action(id)),
+            None => state.notice.set("Click a machine first.".to_owned()),
+        },
+        ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
+        ToolCommand::ToggleSelected(id) => {
+            state.select(if state.selected_server() == Some(id) { Selection::Nothing } else { Selection::Process(id) });
+        }
+        ToolCommand::PerformMove(nth) => {
+            if let Some(chosen) = menu::moves_of_selection(state).get(nth) {
+                state.perform_move(chosen);
+            }
+        }
+        ToolCommand::Write if state.clients_target_one_server() && !state.keys_are_words() => {
+            state.send_write_request();
+        }
+        // Such a client has settings, or needs a key chosen. Its menu has both.
+        ToolCommand::Write => {
+            if let Some(client) = state.active_client() {
+                handle.send(Command::OpenMenu(Selection::Process(client), None));
+            }
+        }
+        ToolCommand::Read => state.send_read_request(),
+        ToolCommand::RemoveScripted(at) => state.remove_scripted_actions_at(at),
+        ToolCommand::ToggleSidePicker { by_key } => sides::toggle_picker(handle, by_key),
+        ToolCommand::ToggleSide(id) => state.toggle_side(id),
+        ToolCommand::AddSide => state.add_side(),
+        ToolCommand::SetCutDirection(direction) => state.cut_direction.set(direction),
+        ToolCommand::CutSides => sides::cut_picked_sides(state),
+        ToolCommand::AskWhy(event) => why::toggle_short_answer(handle, event),
+        ToolCommand::CloseWhy => state.why_event.set(None),
+        ToolCommand::GoToCause(at, event) => {
+            state.selection.set(Selection::Event(event));
+            state.pause_at(at);
+            state.pan_zoom_to(at);
+        }
+        ToolCommand::InspectEvent(event) => {
+            state.select(Selection::Event(event));
+            handle.send(DetailsCommand::ShowSheet(Sheet::Machines));
+        }
+        ToolCommand::ShowEarlierLines => state.log_line_count.update(|lines| *lines += text_view::LINES),
+        ToolCommand::GoToLine(at, event) => {
+            state.pause_at(at);
+            // The log is drawn again around the line, which should keep the focus.
+            handle.find(&format!("[data-line=\"{}\"]", event.0)).inspect(focus);
+        }
+        ToolCommand::ShowHint => state.attempt.update(|trial| trial.hints_shown += 1),
+        ToolCommand::PlaySolution => {
+            state.show_solution();
+            focus(&handle.figure);
+            handle.figure.scroll_into_view();
+        }
+        ToolCommand::RunSteps { steps, outcome, is_switch } => prose::run_steps(state, &steps, outcome, is_switch),
+        ToolCommand::PlayFrom(from, stop) => {
+            state.seek(from);
+            state.play_to(stop);
+        }
+        ToolCommand::SetSetting { key, value } => {
+            if let Err(why) = state.set_setting(&key, &value) {
+                state.notice.set(why);
+            }
+        }
+        ToolCommand::ToggleMenu if menu::is_open(state) => menu::close(handle),
+        ToolCommand::ToggleMenu => handle.send(Command::OpenMenu(menu_target(state), None)),
+        ToolCommand::ToggleFullScreen => toggle_full_screen(handle),
+        ToolCommand::ToggleNetwork => _ = toggle_network_visibility(handle),
+        ToolCommand::DismissLinkError => drop(handle.find(".link-note").inspect(web_sys::Element::remove)),
+        ToolCommand::Escape => on_escape(handle),
+    }
+}
+
+impl ServerAction {
+    /// Returns the simulator's action for a server.
+    pub fn to_sim_action(self, server: ProcessId) -> Action<model::Op> {
+        let target = server.into();
+        match self {
+            Self::Crash => Action::Crash(target),
+            Self::Restart => Action::Restart(target),
+            Self::Pause => Action::Pause(target),
+            Self::Resume => Action::Resume(target),
+            Self::Isolate => Action::Isolate(target),
+        }
+    }
+}
+
+/// An event has no menu, so its server's is opened.
+fn menu_target(state: &LabState) -> Selection {
+    match state.selection.get_untracked() {
+        Selection::Event(_) => state.selected_server().map_or(Selection::Nothing, Selection::Process),
+        selection => selection,
+    }
+}
+
+/// Closes the innermost of: the menu, the side picker and the details, full screen, the selection.
+fn on_escape(handle: &LabHandle) {
+    let state = &handle.state;
+    // Whatever is still loading must not open afterwards.
+    chunks::clear_pending_commands(state);
+    let has_sheet = state.open_sheet.get_untracked().is_some();
+    if menu::is_open(state) {
+        menu::close(handle);
+    } else if has_sheet || state.picked_sides.with_untracked(Option::is_some) {
+        state.picked_sides.set(None);
+        if has_sheet {
+            handle.send(DetailsCommand::Close);
+        }
+    } else if document().fullscreen_element().is_some() {
+        document().exit_fullscreen();
+    } else {
+        state.select(Selection::Nothing);
+    }
+}
+
+fn toggle_full_screen(handle: &LabHandle) {
+    if document().fullscreen_element().is_some() {
+        document().exit_fullscreen();
+    } else if handle.figure.request_fullscreen().is_err() {
+        handle.state.notice.set("This browser can’t show a lab in full screen.".to_owned());
+    }
+}
+
+fn toggle_network_visibility(handle: &LabHandle) -> Option<()> {
+    let is_hidden = handle.find(".stage")?.class_list().toggle("is-drawn").ok()?;
+    handle.find("[data-do=network]")?.set_attribute("aria-pressed", if is_hidden { "false" } else { "true" }).ok()
+}

@@ -1,0 +1,289 @@
+//! The charts panel: metrics over the whole run, on the timeline's axis.
+//!
+//! It draws any [`Chart`], whatever that measures. The part after the playhead is dimmed, and the legend shows each
+//! series' value at the playhead. Screen readers get a table instead.
+
+use maud::{Markup, html};
+use model::chart::{Chart, Series, SeriesKind};
+use model::view::EventKind;
+use reactive_graph::prelude::*;
+use sim::Time;
+
+use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::LabState;
+use crate::stage::timeline::lanes::draw_ruler;
+use crate::stage::timeline::path::Path;
+use crate::stage::timeline::{Axis, chart_widths};
+
+/// The height of the plot area.
+const FIELD: f32 = 104.0;
+/// The top margin, for the highest line's label.
+const TOP: f32 = 8.0;
+/// The number of distinct line styles. With more series than this, all share one style.
+const TOLD_APART: usize = 6;
+/// With too many series, the legend names this many: the largest at the playhead.
+const NAMED: usize = 3;
+/// Points closer than this are merged into their mean.
+const APART: f32 = 1.5;
+/// The most rows in a data table, apart from rounding.
+const ROWS: i64 = 8;
+
+/// Draws all charts that have data.
+#[must_use]
+pub fn render_charts(state: &LabState) -> Markup {
+    let snapshot = state.snapshot.get();
+    state.with_charts(|charts| {
+        html! {
+            @for chart in charts.iter().filter(|chart| chart.series.iter().any(|series| !series.points.is_empty())) {
+                div.chart role="group" aria-label=(chart.title) {
+                    div.chart-head {
+                        p.panel-title { (chart.title) " " span { (chart.unit) } }
+                        (render_legend(chart, snapshot.view.at))
+                    }
+                    @for &(width, class) in chart_widths(state) { (draw_chart(chart, &snapshot, width.axis(snapshot.overview.simulated_until, snapshot.end), width.px(), class)) }
+                    (render_data_table(chart))
+                }
+            }
+            @if charts.is_empty() { p.quiet { "Nothing is measured in this system." } }
+        }
+    })
+}
+
+/// Returns a series' latest value at or before `at`, if any.
+pub(super) fn value_at(series: &Series, at: Time) -> Option<i64> {
+    let measured = series.points.partition_point(|(from, _)| *from <= at);
+    series.points[..measured].last().map(|(_, value)| *value)
+}
+
+fn format_value_or_dash(value: Option<i64>, decimals: u8) -> String {
+    value.map_or_else(|| "–".to_owned(), |value| format_value(value, decimals))
+}
+
+/// Draws a table for screen readers, with each series' value at a few round times.
+fn render_data_table(chart: &Chart) -> Markup {
+    let whole = i64::try_from(chart.to.0 / 1_000).unwrap_or(i64::MAX);
+    let step = round_up_to_nice(whole / ROWS);
+    let moments = (1..=whole / step).filter_map(|nth| u64::try_from(nth * step).ok());
+    html! {
+        div.vh {
+            table {
+                caption { (chart.title) ", " (chart.unit) }
+                tbody {
+                    tr { th scope="col" { "At ms" } @for series in &chart.series { th scope="col" { (series.name) } } }
+                    @for ms in moments {
+                        tr {
+                            th scope="row" { (ms) }
+                            @for series in &chart.series { td { (format_value_or_dash(value_at(series, Time(ms * 1_000 - 1)), chart.decimal_places)) } }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Draws each series' line style, name and value at `now`; only the largest if there are many.
+fn render_legend(chart: &Chart, now: Time) -> Markup {
+    let mut told: Vec<(usize, &Series, Option<i64>)> =
+        chart.series.iter().enumerate().map(|(nth, series)| (nth, series, value_at(series, now))).collect();
+    let bundle = told.len() > TOLD_APART;
+    if bundle {
+        told.sort_by_key(|(nth, _, value)| (core::cmp::Reverse(*value), *nth));
+        told.truncate(NAMED);
+    }
+    html! {
+        ul.chart-key {
+            @for (nth, series, value) in told {
+                li {
+                    svg viewBox="0 0 22 8" aria-hidden="true" { path class={ "chart-line " (stroke_class(nth, bundle)) } d="M0 4H22" {} }
+                    (series.name) " "
+                    b { (format_value_or_dash(value, chart.decimal_places)) }
+                }
+            }
+            @if bundle { li.quiet { "of " (chart.series.len()) } }
+        }
+    }
+}
+
+fn stroke_class(nth: usize, bundle: bool) -> &'static str {
+    const LOOKS: [&str; TOLD_APART] = ["is-0", "is-1", "is-2", "is-3", "is-4", "is-5"];
+    if bundle { "is-many" } else { LOOKS[nth % TOLD_APART] }
+}
+
+fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &str) -> Markup {
+    let foot = TOP + FIELD;
+    let most = round_up_to_nice(
+        chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0),
+    );
+    let field = PlotArea { axis, max_value: most, bottom: foot };
+    let bundle = chart.series.len() > TOLD_APART;
+    let now = axis.x(snapshot.view.at);
+    html! {
+        svg class={ "overview-svg chart-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
+            path.chart-grid d=(grid_lines_path(&field).d_attribute()) {}
+            path.chart-faults d=(fault_lines_path(snapshot, &field).d_attribute()) {}
+            @for (nth, series) in chart.series.iter().enumerate() {
+                @let after = chart.series.get(nth + 1);
+                @if let Some(area) = area_path(series, after, &field) { path class={ "chart-area " (stroke_class(nth, bundle)) } d=(area.d_attribute()) {} }
+                path class={ "chart-line " (stroke_class(nth, bundle)) } d=(polyline_path(&field.series_points(series)).d_attribute()) {}
+            }
+            @for limit in chart.reference_lines.iter().filter(|limit| limit.value <= most) {
+                path.chart-limit d={ "M" (Coord(axis.left)) " " (Coord(field.y_of_value(limit.value))) "H" (Coord(axis.right)) } {}
+                text.chart-n x=(Coord(axis.right)) y=(Coord(field.y_of_value(limit.value) - 4.0)) text-anchor="end" { (limit.label) }
+            }
+            rect.veil x=(Coord(now)) y="0" width=(Coord((axis.right + 4.0 - now).max(0.0))) height=(Coord(foot - 1.0)) {}
+            text.chart-n x=(Coord(axis.left + 3.0)) y=(Coord(TOP + 11.0)) { (format_value(most, chart.decimal_places)) }
+            (draw_ruler(axis, Time::ZERO, foot, 74.0))
+            path.cursor-line d={ "M" (Coord(now)) " 0V" (Coord(foot)) } {}
+        }
+    }
+}
+
+/// Maps times and values to coordinates.
+struct PlotArea {
+    axis: Axis,
+    /// The value at the top edge.
+    max_value: i64,
+    bottom: f32,
+}
+
+impl PlotArea {
+    fn y_of_value(&self, value: i64) -> f32 {
+        self.bottom - FIELD * (value.clamp(0, self.max_value) as f32 / self.max_value as f32)
+    }
+
+    /// Returns a series' coordinates, with points that are too close merged into their mean.
+    fn series_points(&self, series: &Series) -> Vec<(f32, f32)> {
+        let mut places: Vec<(f32, f32)> = Vec::new();
+        let mut met = 1.0;
+        let mut began = f32::MIN;
+        for &(at, value) in &series.points {
+            let (x, y) = (self.axis.x(at), self.y_of_value(value));
+            match places.last_mut().filter(|_| x - began < APART) {
+                Some(place) => {
+                    met += 1.0;
+                    place.1 += (y - place.1) / met;
+                }
+                None => {
+                    (met, began) = (1.0, x);
+                    places.push((x, y));
+                }
+            }
+        }
+        places
+    }
+}
+
+/// Returns lines at the maximum and at half of it.
+fn grid_lines_path(field: &PlotArea) -> Path {
+    let mut path = Path::default();
+    for y in [TOP, TOP + FIELD / 2.0] {
+        path.move_to(field.axis.left, y).horizontal_to(field.axis.right);
+    }
+    path
+}
+
+/// Returns a vertical line at each fault.
+fn fault_lines_path(snapshot: &Snapshot, field: &PlotArea) -> Path {
+    let mut path = Path::default();
+    for mark in snapshot.overview.marks.iter().filter(|mark| mark.event.kind == EventKind::Fault) {
+        path.move_to(field.axis.x(mark.event.at), TOP).vertical_to(field.bottom);
+    }
+    path
+}
+
+fn polyline_path(places: &[(f32, f32)]) -> Path {
+    let mut path = Path::default();
+    for (nth, &(x, y)) in places.iter().enumerate() {
+        if nth == 0 {
+            path.move_to(x, y)
+        } else {
+            path.line_to(x, y)
+        };
+    }
+    path
+}
+
+/// Returns the area under a series, or between it and the next series.
+fn area_path(series: &Series, after: Option<&Series>, field: &PlotArea) -> Option<Path> {
+    let places = field.series_points(series);
+    let (&(first, _), &(last, _)) = (places.first()?, places.last()?);
+    let mut path = polyline_path(&places);
+    match (series.kind, after) {
+        (SeriesKind::Line, _) => return None,
+        (SeriesKind::BandToNextSeries, Some(after)) => {
+            for (x, y) in field.series_points(after).into_iter().rev() {
+                path.line_to(x, y);
+            }
+        }
+        (SeriesKind::Area | SeriesKind::BandToNextSeries, _) => {
+            path.line_to(last, field.bottom).line_to(first, field.bottom);
+        }
+    }
+    path.push_relative("z");
+    Some(path)
+}
+
+/// Rounds up to 1, 2 or 5 times a power of ten.
+pub(super) fn round_up_to_nice(value: i64) -> i64 {
+    let mut ten: i64 = 1;
+    loop {
+        for step in [1, 2, 5] {
+            let round = ten.saturating_mul(step);
+            if round >= value || round == i64::MAX {
+                return round;
+            }
+        }
+        ten = ten.saturating_mul(10);
+    }
+}
+
+/// Formats a fixed-point number, with at most one decimal below 10: `1200`, `38`, `4.2`.
+pub(super) fn format_value(value: i64, decimals: u8) -> String {
+    let one = 10_i64.pow(u32::from(decimals.min(9)));
+    let tenths = if one >= 10 { (value + one / 20) / (one / 10) } else { value.saturating_mul(10) };
+    if tenths >= 100 || tenths % 10 == 0 {
+        ((tenths + 5) / 10).to_string()
+    } else {
+        [&(tenths / 10).to_string(), ".", &(tenths % 10).to_string()].concat()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_field_ends_at_a_round_number() {
+        for (value, round) in [(0, 1), (1, 1), (3, 5), (6, 10), (1_001, 2_000), (2_001, 5_000), (i64::MAX, i64::MAX)] {
+            assert_eq!(round_up_to_nice(value), round);
+        }
+    }
+
+    #[test]
+    fn figures_have_as_many_digits_as_a_reader_needs() {
+        for (value, decimals, text) in [
+            (280, 0, "280"),
+            (4_200, 3, "4.2"),
+            (38_400, 3, "38"),
+            (950, 3, "1"),
+            (940, 3, "0.9"),
+            (0, 3, "0"),
+            (7, 0, "7"),
+        ] {
+            assert_eq!(format_value(value, decimals), text);
+        }
+    }
+
+    #[test]
+    fn points_too_close_to_tell_apart_are_drawn_as_their_mean() {
+        let axis = Axis { left: 0.0, right: 10.0, end_time: Time(1_000_000) };
+        let field = PlotArea { axis, max_value: 10, bottom: FIELD };
+        let points = (0..10).map(|nth| (Time(nth * 100_000), i64::from(nth % 2 == 0) * 10)).collect();
+        let series = Series { name: "x".into(), kind: SeriesKind::Line, node: None, points };
+        let places = field.series_points(&series);
+        assert_eq!(places.len(), 5);
+        assert!(places.iter().all(|(_, y)| (y - FIELD / 2.0).abs() < 0.01));
+    }
+}

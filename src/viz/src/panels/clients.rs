@@ -1,0 +1,148 @@
+//! Each client's requests and responses, their consistency verdict and, where it is known, availability over time.
+
+pub mod availability;
+pub mod verdict;
+
+use lesson::lab::People;
+use maud::{Markup, html};
+use model::view::{ClientLane, OpSpan, Verdict};
+use reactive_graph::prelude::*;
+use sim::Time;
+
+use self::verdict::ConsistencyVerdict;
+use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::LabState;
+use crate::lab::viewport::ChartWidth;
+use crate::stage::timeline::lanes::draw_ruler;
+use crate::stage::timeline::path::PathsByStyle;
+use crate::stage::timeline::{Axis, chart_widths};
+use crate::stage::words::split_name;
+
+const FIRST: f32 = 16.0;
+const LANE: f32 = 30.0;
+/// Operations narrower than this are drawn as ticks, in shared paths.
+const NARROW: f32 = 7.0;
+/// The width of a monospace character.
+const LETTER: f32 = 7.0;
+
+/// Draws a lane for each client, and the availability strip.
+#[must_use]
+pub fn draw_client_lanes(state: &LabState) -> Markup {
+    let snapshot = state.snapshot.get();
+    let judged = verdict::verdict_so_far(state, &snapshot);
+    html! { @for &(width, class) in chart_widths(state) { (draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &judged, width, class)) } }
+}
+
+fn draw_lanes_at_width(
+    snapshot: &Snapshot,
+    people: &People,
+    judged: &ConsistencyVerdict,
+    width: ChartWidth,
+    class: &str,
+) -> Markup {
+    let story = &snapshot.overview;
+    let axis = width.axis(story.simulated_until, snapshot.end);
+    let strip = FIRST + LANE * story.client_lanes.len() as f32 + 10.0;
+    let foot = strip + availability::strip_height(story);
+    html! {
+        svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
+            role="img" aria-label="What the clients asked, and what came of it: told in words below" {
+            (judged.draw_conflict_window(axis, strip - 4.0))
+            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(client, people, FIRST + LANE * i as f32, axis, story.simulated_until)) }
+            (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
+            (availability::draw_availability_strip(story, axis, strip))
+            (draw_future_overlay(axis, snapshot.view.at, foot))
+            (draw_ruler(axis, Time::ZERO, foot, 74.0))
+            path.cursor-line d={ "M" (Coord(axis.x(snapshot.view.at))) " 0V" (Coord(foot)) } {}
+        }
+    }
+}
+
+fn draw_future_overlay(axis: Axis, now: Time, foot: f32) -> Markup {
+    let x = axis.x(now);
+    html! { rect.veil x=(Coord(x)) y="0" width=(Coord((axis.right + 4.0 - x).max(0.0))) height=(Coord(foot - 1.0)) {} }
+}
+
+fn draw_client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier: Time) -> Markup {
+    let (letter, index) = split_name(&view.name);
+    let mut narrow = PathsByStyle::default();
+    let mut wide = Vec::new();
+    let mut last = f32::MIN;
+    for op in view.ops.iter_from(0) {
+        let (x, end) = (axis.x(op.from), axis.x(op.completion.as_ref().map_or(frontier, |e| e.at)));
+        if end - x >= NARROW {
+            wide.push(op);
+        } else if x - last >= 1.2 {
+            last = x;
+            draw_operation_tick(&mut narrow, op, x, y);
+        }
+    }
+    html! {
+        @if let Some(person) = people.name_of(view.process) { text.pt.is-lane.is-long y=(Coord(y + 4.0)) { (person) } }
+        @else { text.pt.is-lane x="14" y=(Coord(y + 5.0)) { (letter) tspan.sub dy="3" { (index) } } }
+        path.lane-client d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.x(frontier))) } {}
+        (narrow.draw())
+        @for op in wide { (draw_operation_bar(op, y, axis, frontier)) }
+    }
+}
+
+/// Draws an operation that is too short for a bar.
+fn draw_operation_tick(to: &mut PathsByStyle, op: &OpSpan, x: f32, y: f32) {
+    match op.completion.as_ref().map(|e| e.verdict) {
+        Some(Verdict::Ok) => to.path_for("op-ok", "").move_to(x, y - 6.0).push_relative("v12"),
+        Some(Verdict::Failed) => to.path_for("op-failed", "").move_to(x, y - 6.0).push_relative("v12m-3-3l6-6"),
+        Some(Verdict::Unknown) | None => to.path_for("op-unknown", "").circle(x, y, 3.0),
+    };
+}
+
+/// Draws a bar from invocation to response: solid if OK, struck if failed, hollow and open-ended if unknown.
+fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup {
+    let end = op.completion.as_ref();
+    let (x, to) = (axis.x(op.from), axis.x(end.map_or(frontier, |e| e.at)));
+    let (class, open) = match end.map(|e| e.verdict) {
+        Some(Verdict::Ok) => ("is-ok", false),
+        Some(Verdict::Failed) => ("is-failed", false),
+        Some(Verdict::Unknown) => ("is-unknown", true),
+        None => ("is-waiting", true),
+    };
+    let room = op.label.len() as f32 * LETTER + 22.0 < to - x;
+    let box_path = if open {
+        [
+            "M",
+            &Coord(to).to_string(),
+            " ",
+            &Coord(y - 8.0).to_string(),
+            "H",
+            &Coord(x).to_string(),
+            "v16H",
+            &Coord(to).to_string(),
+        ]
+        .concat()
+    } else {
+        [
+            "M",
+            &Coord(x).to_string(),
+            " ",
+            &Coord(y - 8.0).to_string(),
+            "H",
+            &Coord(to).to_string(),
+            "v16H",
+            &Coord(x).to_string(),
+            "z",
+        ]
+        .concat()
+    };
+    html! {
+        g.op.(class) data-event=(end.map_or(op.invoke_event, |e| e.event).0) {
+            rect.op-hit x=(Coord(x - 2.0)) y=(Coord(y - 13.0)) width=(Coord((to - x + 4.0).max(26.0))) height="26" {}
+            path.op-box d=(box_path) {}
+            @if class == "is-failed" { path.op-strike d={ "M" (Coord(x)) " " (Coord(y + 8.0)) "L" (Coord(to)) " " (Coord(y - 8.0)) } {} }
+            @if room { text.op-text x=(Coord(x + 6.0)) y=(Coord(y + 4.0)) { (op.label) } }
+            @if open {
+                @let inside = to - x > 20.0;
+                text.op-open x=(Coord(if inside { to - 4.0 } else { to + 4.0 })) y=(Coord(y + 4.5)) text-anchor=(if inside { "end" } else { "start" }) { "?" }
+            }
+        }
+    }
+}

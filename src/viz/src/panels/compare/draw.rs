@@ -1,0 +1,131 @@
+//! Draws two compared runs, each with its stage, lanes and summary.
+
+use maud::{Markup, html};
+use model::view::{Role, RunOverview, Status};
+use reactive_graph::prelude::*;
+use sim::{Span, Time};
+
+use crate::dom::number::Coord;
+use crate::lab::comparison::{ComparedRun, ComparedRuns, RunSummary};
+use crate::lab::state::LabState;
+use crate::lab::viewport::Viewport;
+use crate::stage::node::{epoch_class, role_class};
+use crate::stage::{picture, queues, words};
+
+/// Draws each of the two runs, if there are two.
+#[must_use]
+pub fn render_both_runs(state: &LabState) -> Markup {
+    let frame = if state.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
+    let Some(pair) = state.comparison.runs.get() else { return html! {} };
+    html! { @for (nth, side) in pair.runs.iter().enumerate() { (render_compared_run(&pair, side, nth, frame)) } }
+}
+
+fn render_compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, frame: Viewport) -> Markup {
+    html! {
+        div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
+            h4 { (side.name) }
+            p.compare-sum { (words::render_with_styled_names(&run_summary_text(side), &words::process_names(&side.view))) }
+            div.stage-stack {
+                (picture::draw_static_stage(&side.view, frame))
+                @if !side.server_requests.is_empty() { div.work-over { (queues::draw_overlay(&side.server_requests, &side.view, frame, "is-still")) } }
+            }
+            (draw_comparison_lanes(pair, side))
+        }
+    }
+}
+
+fn run_summary_text(side: &ComparedRun) -> String {
+    match &side.summary {
+        RunSummary::RequestOutcomes { offered, in_time, slowest } => {
+            request_outcomes_text(*offered, *in_time, *slowest)
+        }
+        RunSummary::Writes { settled, acknowledged, lost } => {
+            let mut text = String::new();
+            if side.view.has_leaders {
+                text.push_str(&words::short_leaders_text(&side.view));
+                text.push(' ');
+            }
+            if let Some(settled) = settled {
+                text.push_str(&["Committed up to entry ", &settled.to_string(), ", "].concat());
+            }
+            text.push_str(&write_outcomes_text(*acknowledged, *lost, settled.is_none()));
+            text
+        }
+    }
+}
+
+/// Describes the writes' outcomes. `begins` capitalizes the text.
+fn write_outcomes_text(acknowledged: usize, lost: usize, begins: bool) -> String {
+    let all = match acknowledged {
+        0 => return if begins { "No write acknowledged." } else { "no write acknowledged." }.to_owned(),
+        1 => "1 write acknowledged".to_owned(),
+        n => [&n.to_string(), " writes acknowledged"].concat(),
+    };
+    match lost {
+        0 => [&all, ", none lost."].concat(),
+        n => [&all, ", ", &n.to_string(), " lost."].concat(),
+    }
+}
+
+/// Describes the last second's requests.
+fn request_outcomes_text(offered: u32, in_time: u32, slowest: Option<Span>) -> String {
+    let slowest = slowest.map_or_else(String::new, |span| {
+        [" 99 of 100 took ", &span.0.div_ceil(1_000).to_string(), " ms at most."].concat()
+    });
+    let (offered, in_time) = (offered.to_string(), in_time.to_string());
+    ["In the last second ", &offered, " were asked for, and ", &in_time, " answered in time.", &slowest].concat()
+}
+
+const WIDTH: f32 = 560.0;
+const LEFT: f32 = 22.0;
+const LANE: f32 = 15.0;
+
+/// Draws a run's lanes, on the same scale for both runs, with the playhead and their divergence.
+fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
+    let span = pair.runs.iter().map(|s| s.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
+    let x = |at: Time| LEFT + (WIDTH - LEFT) * (at.0 as f32 / span as f32).min(1.0);
+    let height = LANE * side.overview.server_lanes.len() as f32 + 10.0;
+    let down = |at: Time| ["M", &Coord(x(at)).to_string(), " 0V", &Coord(height).to_string()].concat();
+    html! {
+        svg.compare-lanes translate="no" viewBox={ "0 0 " (Coord(WIDTH)) " " (Coord(height)) } aria-hidden="true" {
+            (draw_role_bands(&side.overview, x))
+            @if let Some(parted) = &pair.divergence { path.compare-parted d=(down(parted.at)) {} }
+            path.cursor-line d=(down(side.view.at)) {}
+        }
+    }
+}
+
+fn draw_role_bands(story: &RunOverview, x: impl Fn(Time) -> f32) -> Markup {
+    html! {
+        @for (nth, lane) in story.server_lanes.iter().enumerate() {
+            @let y = LANE * (nth as f32 + 0.5) + 5.0;
+            text.pt.compare-lane x="0" y=(Coord(y + 4.0)) { (lane.name) }
+            @for band in &lane.role_spans {
+                @let down = band.status == Status::Down;
+                path.band.(role_class(band.status, band.role)).(epoch_class(if down { 0 } else { band.epoch })).is-down[down]
+                    d={ "M" (Coord(x(band.from))) " " (Coord(y)) "H" (Coord(x(band.to))) } {}
+                @if !down && band.role == Role::Leader && x(band.to) - x(band.from) > 14.0 {
+                    text.band-n.{ "on-" (epoch_class(band.epoch)) } x=(Coord(x(band.from) + 4.0)) y=(Coord(y + 4.0)) { (band.epoch) }
+                }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_run_stands_as_it_was_counted() {
+        let said = "In the last second 40 were asked for, and 14 answered in time.";
+        assert_eq!(request_outcomes_text(40, 14, None), said);
+        assert_eq!(
+            request_outcomes_text(40, 14, Some(Span(150_001))),
+            [said, " 99 of 100 took 151 ms at most."].concat()
+        );
+        assert_eq!(write_outcomes_text(0, 0, true), "No write acknowledged.");
+        assert_eq!(write_outcomes_text(1, 0, false), "1 write acknowledged, none lost.");
+        assert_eq!(write_outcomes_text(5, 2, false), "5 writes acknowledged, 2 lost.");
+    }
+}

@@ -1,0 +1,162 @@
+//! A space-time diagram of the zoomed span. Lanes are processes and slanted lines are messages; on a phone, lanes are
+//! columns and time runs down.
+//!
+//! Shapes of one style share a path, so they can't be click targets; [`hit`] finds them by position.
+
+mod arrows;
+pub(crate) mod hit;
+mod lanes;
+mod layout;
+mod notes;
+mod stamps;
+
+use lesson::lab::People;
+use maud::{Markup, html};
+use reactive_graph::prelude::*;
+use sim::Time;
+
+use crate::dom::number::{Coord, whole_ms};
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::LabState;
+use crate::lab::viewport::ChartWidth;
+use crate::stage::timeline::chart_widths;
+
+pub(crate) use layout::DiagramLayout;
+
+/// The most messages that are drawn with their marks.
+const MARKED_MAX: usize = 600;
+/// The most messages that are drawn at all.
+const DRAWN_MAX: usize = 1_500;
+
+/// The smallest scale at which marks don't overlap, in SVG units per ms.
+const MARKED_FROM: f32 = 0.7;
+
+/// The detail in which messages are drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum DetailLevel {
+    /// Lines with marks.
+    Marks,
+    /// Thin lines only.
+    Lines,
+    /// Nothing: there are too many.
+    None,
+}
+
+impl DetailLevel {
+    /// `more` means that the arrows were truncated; `per_ms` is in SVG units.
+    fn for_scale(arrows: usize, more: bool, per_ms: f32) -> Self {
+        if more || arrows > DRAWN_MAX {
+            Self::None
+        } else if arrows > MARKED_MAX || per_ms < MARKED_FROM {
+            Self::Lines
+        } else {
+            Self::Marks
+        }
+    }
+}
+
+/// Draws the space-time diagram.
+#[must_use]
+pub fn draw_diagram(state: &LabState) -> Markup {
+    let (snapshot, picked) = (state.snapshot.get(), state.selection.get());
+    html! {
+        @for &(width, class) in chart_widths(state) {
+            @if let Some(field) = DiagramLayout::new(&snapshot, width) { (draw_diagram_at_width(&snapshot, &state.lesson_text.stake.people, picked, &field, width, class)) }
+        }
+    }
+}
+
+fn draw_diagram_at_width(
+    snapshot: &Snapshot,
+    people: &People,
+    picked: crate::lab::state::Selection,
+    field: &DiagramLayout,
+    width: ChartWidth,
+    class: &str,
+) -> Markup {
+    let near = &snapshot.zoomed_span;
+    let detail =
+        DetailLevel::for_scale(near.diagram.arrows.len(), near.diagram.is_truncated, field.units_per_us() * 1_000.0);
+    let lit = !snapshot.explanation.causal_past.is_empty();
+    let mut words = arrows::LabelPlacer::default();
+    let arrows = arrows::draw_message_arrows(snapshot, field, detail, &mut words);
+    let stamps = if detail == DetailLevel::Marks {
+        stamps::draw_timestamps(snapshot, field, &mut words)
+    } else {
+        html! {}
+    };
+    html! {
+        svg class={ "spacetime-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(field.height)) } role="application" tabindex="0"
+            aria-label={ "Space-time diagram, " (whole_ms(near.from)) " to " (whole_ms(near.to)) " milliseconds. Left and Right go from event to event, Enter goes to its moment." }
+            data-diagram data-from-us=(near.from.0) data-to-us=(near.to.0) data-arrows=(near.diagram.arrows.len()) {
+            g aria-hidden="true" {
+                rect.time-ground x="0" y="0" width=(Coord(width.px())) height=(Coord(field.height)) {}
+                (lanes::draw_cut_lines(snapshot, field))
+                (lanes::draw_lane_lines(snapshot, field))
+                (draw_clipped_to_plot(field, &html! {
+                    g.arrows.has-past[lit].is-thin[detail == DetailLevel::Lines] { (arrows) }
+                }))
+                (lanes::draw_local_events(snapshot, field, detail == DetailLevel::Marks))
+                (stamps)
+                (draw_future_overlay(field, snapshot.view.at))
+                (lanes::draw_lane_labels(snapshot, people, field))
+                (field.draw_time_axis())
+                (notes::draw_annotations(snapshot, picked, field))
+                @if detail == DetailLevel::None { (notes::draw_zoom_in_hint(field)) }
+                (draw_playhead(field, snapshot.view.at))
+            }
+        }
+    }
+}
+
+/// Clips `content` to the plot area.
+fn draw_clipped_to_plot(field: &DiagramLayout, content: &Markup) -> Markup {
+    let (x, y, width, height) = field.plot_bounds();
+    html! {
+        svg.veil-box x=(Coord(x)) y=(Coord(y)) width=(Coord(width)) height=(Coord(height)) viewBox={ (Coord(x)) " " (Coord(y)) " " (Coord(width)) " " (Coord(height)) } { (content) }
+    }
+}
+
+/// Dims everything after the playhead to 42 %.
+fn draw_future_overlay(field: &DiagramLayout, now: Time) -> Markup {
+    let (.., width, height) = field.plot_bounds();
+    let (x, y) = field.future_overlay_offset_at(now);
+    draw_clipped_to_plot(
+        field,
+        &html! {
+            rect.veil data-near-veil x="0" y="0" width=(Coord(width)) height=(Coord(height)) transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {}
+        },
+    )
+}
+
+fn draw_playhead(field: &DiagramLayout, now: Time) -> Markup {
+    let (x, y) = field.playhead_offset_at(now);
+    let (x0, y0, width, height) = field.plot_bounds();
+    html! {
+        g data-near-now transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {
+            @if field.is_vertical {
+                path.cursor-line d={ "M" (Coord(x0 - 6.0)) " 0H" (Coord(x0 + width)) } {}
+                rect.cursor-flag x="0" y="-9.5" width="54" height="19" {}
+                text.cursor-n x="27" y="4" text-anchor="middle" { (whole_ms(now)) " ms" }
+            } @else {
+                path.cursor-line d={ "M0 18V" (Coord(y0 + height)) } {}
+                rect.cursor-flag x="-33" y="0" width="66" height="19" {}
+                text.cursor-n x="0" y="13.5" text-anchor="middle" { (whole_ms(now)) " ms" }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::DetailLevel;
+
+    #[test]
+    fn crowded_spans_lose_their_marks_first_and_then_their_lines() {
+        assert_eq!(DetailLevel::for_scale(600, false, 1.0), DetailLevel::Marks);
+        assert_eq!(DetailLevel::for_scale(601, false, 1.0), DetailLevel::Lines);
+        assert_eq!(DetailLevel::for_scale(1_501, false, 1.0), DetailLevel::None);
+        assert_eq!(DetailLevel::for_scale(10, true, 1.0), DetailLevel::None);
+        assert_eq!(DetailLevel::for_scale(10, false, 0.5), DetailLevel::Lines);
+    }
+}

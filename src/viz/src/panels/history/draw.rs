@@ -1,0 +1,283 @@
+//! A history's picture: a lane for each process and a bar for each operation. Writes are solid, reads are hollow,
+//! and unanswered operations are open-ended.
+
+use lesson::board::{Act, Board};
+use maud::{Markup, html};
+
+use super::pins::linearization_points;
+use super::verdicts::Verdicts;
+use crate::dom::number::Coord;
+use crate::stage::timeline::path::Path;
+use crate::stage::words::split_name;
+
+/// A lane's height, large enough for touch.
+const LANE: f32 = 58.0;
+const TOP: f32 = 34.0;
+/// Half the height of a bar, and of its touch target.
+const HALF: f32 = 15.0;
+const REACH: f32 = 22.0;
+/// The width of a monospace character.
+const LETTER: f32 = 7.0;
+
+/// The two widths at which a history is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PictureWidth {
+    /// The text column.
+    Column,
+    /// A phone.
+    Narrow,
+}
+
+impl PictureWidth {
+    /// Returns the width in px.
+    pub const fn px(self) -> f32 {
+        match self {
+            Self::Column => 588.0,
+            Self::Narrow => 354.0,
+        }
+    }
+
+    /// Converts a time to an x.
+    fn x_at_time(self, until: u32, at: u32) -> f32 {
+        LEFT + (self.px() - LEFT - RIGHT) * at as f32 / until.max(1) as f32
+    }
+
+    /// Converts an x to a time.
+    #[cfg(any(feature = "csr", test))]
+    pub fn time_at_x(self, until: u32, x: f32) -> u32 {
+        let part = ((x - LEFT) / (self.px() - LEFT - RIGHT)).clamp(0.0, 1.0);
+        (part * until as f32).round() as u32
+    }
+}
+
+const LEFT: f32 = 40.0;
+const RIGHT: f32 = 16.0;
+
+/// What a history's picture is drawn from.
+pub struct HistoryPicture<'a> {
+    /// The history as the lesson gives it.
+    pub board: &'a Board,
+    /// The operations, with the reader's changes.
+    pub operations: &'a [Act],
+    /// The consistency models that they satisfy.
+    pub verdicts: &'a Verdicts,
+    /// An index into `operations`.
+    pub selected: Option<usize>,
+    /// Whether bars can be dragged and focused.
+    pub is_editable: bool,
+}
+
+impl HistoryPicture<'_> {
+    /// Draws the SVG. Optional elements are in permanent groups, so patching never replaces a touched or focused one.
+    pub fn draw(&self, width: PictureWidth, class: &str) -> Markup {
+        let lanes = self.board.processes.len();
+        let foot = TOP + LANE * lanes as f32 - LANE / 2.0 + 8.0;
+        let (left, right) = (width.x_at_time(1, 0), width.x_at_time(1, 1));
+        let label = if self.is_editable { "Operations" } else { &*self.history_description() };
+        html! {
+            svg.board-svg.(class) translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 22.0)) } role=(if self.is_editable { "group" } else { "img" }) aria-label=(label) {
+                g {
+                    @if let Some((from, to)) = self.verdicts.conflict_span {
+                        @let (x, end) = (width.x_at_time(self.board.until, from), width.x_at_time(self.board.until, to));
+                        rect.misfit-window x=(Coord(x)) y="2" width=(Coord(end - x)) height=(Coord(foot - 2.0)) {}
+                        path.misfit-edge d={ "M" (Coord(x)) " 2V" (Coord(foot)) "M" (Coord(end)) " 2V" (Coord(foot)) } {}
+                    }
+                }
+                @for (row, process) in self.board.processes.iter().enumerate() {
+                    @let y = TOP + LANE * row as f32;
+                    @let (letter, index) = split_name(process);
+                    text.pt.is-lane.is-named[process.len() > 2] x="14" y=(Coord(y + 6.0)) aria-hidden="true" { (letter) tspan.sub dy="3" { (index) } }
+                    path.board-lane d={ "M" (Coord(left)) " " (Coord(y)) "H" (Coord(right)) } {}
+                }
+                path.board-time d={ "M" (Coord(left)) " " (Coord(foot)) "H" (Coord(right)) "m-6-4l6 4l-6 4" } {}
+                text.board-n x=(Coord(right - 2.0)) y=(Coord(foot + 16.0)) text-anchor="end" aria-hidden="true" { "time" }
+                path.board-found d=(self.reads_from_arrows_path(width).d_attribute()) {}
+                path.board-pins d=(self.linearization_pins_path(width, foot).d_attribute()) {}
+                @for place in 0..self.operations.len() { (self.draw_operation_bar(place, width)) }
+            }
+        }
+    }
+
+    /// Returns an arrow to each read from the write that it saw, if that is unique and in another lane.
+    fn reads_from_arrows_path(&self, width: PictureWidth) -> Path {
+        let until = self.board.until;
+        let spot = |act: &Act, side: f32| {
+            (
+                width.x_at_time(2 * until, act.from + act.to.unwrap_or(until)),
+                TOP + LANE * f32::from(act.by) + side * (HALF + 1.0),
+            )
+        };
+        let mut path = Path::default();
+        for read in self.operations.iter().filter(|act| !act.does.writes && act.to.is_some()) {
+            let wrote =
+                |act: &&Act| act.does.writes && (&act.does.key, &act.does.value) == (&read.does.key, &read.does.value);
+            let mut writes = self.operations.iter().filter(wrote);
+            let (Some(write), None) = (writes.next().filter(|write| write.by != read.by), writes.next()) else {
+                continue;
+            };
+            let down = if write.by < read.by { 1.0 } else { -1.0 };
+            let ((x, y), (to_x, to_y)) = (spot(write, down), spot(read, -down));
+            let length = (to_x - x).hypot(to_y - y);
+            let (along_x, along_y) = ((to_x - x) / length * 8.0, (to_y - y) / length * 8.0);
+            path.move_to(x, y).line_to(to_x, to_y);
+            for side in [-0.45, 0.45] {
+                path.move_to(to_x, to_y).line_to(to_x - along_x + side * along_y, to_y - along_y - side * along_x);
+            }
+        }
+        path
+    }
+
+    /// Returns a pin at each linearization point, and its tick on the time axis.
+    fn linearization_pins_path(&self, width: PictureWidth, foot: f32) -> Path {
+        let until = self.board.until;
+        let mut path = Path::default();
+        for (place, at) in
+            if self.verdicts.is_linearizable { linearization_points(self.operations, until) } else { Vec::new() }
+        {
+            let (x, y) =
+                (width.x_at_time(until * 10, (at * 10.0) as u32), TOP + LANE * f32::from(self.operations[place].by));
+            path.circle(x, y - HALF - 8.0, 3.0)
+                .move_to(x, y - HALF - 5.0)
+                .vertical_to(y + HALF + 7.0)
+                .move_to(x, foot - 4.0)
+                .vertical_to(foot + 4.0);
+        }
+        path
+    }
+
+    fn draw_operation_bar(&self, place: usize, width: PictureWidth) -> Markup {
+        let act = &self.operations[place];
+        let y = TOP + LANE * f32::from(act.by);
+        let (x, end) = (
+            width.x_at_time(self.board.until, act.from),
+            width.x_at_time(self.board.until, act.to.unwrap_or(self.board.until)),
+        );
+        let several = self.operations.iter().any(|other| other.does.key != self.operations[0].does.key);
+        let fits = |text: &str| text.chars().count() as f32 * LETTER + 10.0 <= end - x;
+        let text =
+            ["nothing", "–"].map(|nothing| bar_label_text(act, several, nothing)).into_iter().find(|text| fits(text));
+        // The hollow bar already marks a read.
+        let text = text.or_else(|| {
+            Some(bar_label_text(act, true, "–").replace("read", "").replace(' ', "")).filter(|text| fits(text))
+        });
+        let room = text.is_some();
+        let text = text.unwrap_or_else(|| bar_label_text(act, several, "–"));
+        let edge = match act.to {
+            Some(_) => [
+                "M",
+                &format_coord(x),
+                " ",
+                &format_coord(y - HALF),
+                "H",
+                &format_coord(end),
+                "v30H",
+                &format_coord(x),
+                "z",
+            ]
+            .concat(),
+            None => [
+                "M",
+                &format_coord(end),
+                " ",
+                &format_coord(y - HALF),
+                "H",
+                &format_coord(x),
+                "v30H",
+                &format_coord(end),
+            ]
+            .concat(),
+        };
+        let core = self.verdicts.conflicting_ops.contains(&place);
+        let picked = self.selected == Some(place);
+        // Each end of a bar has a grip that is wide enough for a finger.
+        let inner = ((end - x) / 3.0).min(14.0);
+        html! {
+            g.hop.is-write[act.does.writes].is-open[act.to.is_none()].is-picked[picked] data-act=(place) tabindex=[self.is_editable.then_some("0")]
+                role=[self.is_editable.then_some("button")] aria-pressed=[self.is_editable.then_some(if picked { "true" } else { "false" })]
+                aria-label=[self.is_editable.then(|| [self.operation_description(place).as_str(), ": ", &text, if act.to.is_none() { " ?" } else { "" }].concat())] {
+                @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - REACH)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * REACH)) {} }
+                path.hop-box d=(edge) {}
+                g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - HALF - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * HALF + 8.0)) {} } }
+                @let (text_x, text_y) = if room { (x + 6.0, y + 4.5) } else { (x, y - HALF - 6.0) };
+                text.hop-text.is-above[!room] x=(Coord(text_x)) y=(Coord(text_y)) { (text) }
+                g { @if act.to.is_none() { text.hop-text.is-asking x=(Coord(end - 12.0)) y=(Coord(y + 4.5)) { "?" } } }
+                @if self.is_editable {
+                    rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - HALF - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * HALF + 14.0)) {}
+                    g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - HALF - 7.0, end + 7.0, y + HALF + 7.0)) {} } }
+                    rect.hop-grip data-grip="from" x=(Coord(x - 30.0)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
+                    rect.hop-grip data-grip="to" x=(Coord(end - inner)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
+                }
+            }
+        }
+    }
+
+    /// Describes an operation.
+    fn operation_description(&self, place: usize) -> String {
+        let act = &self.operations[place];
+        let who = self.board.processes.get(usize::from(act.by)).map_or("", String::as_str);
+        let value = if act.does.value.is_empty() { "nothing" } else { &act.does.value };
+        let key = &act.does.key;
+        let what = match (act.does.writes, act.to) {
+            (true, _) => [" writes ", value, " to ", key].concat(),
+            (false, Some(_)) => [" reads ", key, " and finds ", value].concat(),
+            (false, None) => [" reads ", key].concat(),
+        };
+        let times = match act.to {
+            Some(to) => [", from ", &act.from.to_string(), " to ", &to.to_string()].concat(),
+            None => [", from ", &act.from.to_string(), ", never answered"].concat(),
+        };
+        let core = if self.verdicts.conflicting_ops.contains(&place) { "; can’t be ordered" } else { "" };
+        [who, &what, &times, core].concat()
+    }
+
+    /// Describes the whole history.
+    fn history_description(&self) -> String {
+        let mut all: Vec<usize> = (0..self.operations.len()).collect();
+        all.sort_by_key(|&place| (self.operations[place].from, place));
+        let each: Vec<String> = all.into_iter().map(|place| self.operation_description(place)).collect();
+        if each.is_empty() { "No operation yet.".to_owned() } else { [&*each.join(". "), "."].concat() }
+    }
+}
+
+/// Returns a bar's label. `nothing` is the text for an empty value.
+fn bar_label_text(act: &Act, several: bool, nothing: &str) -> String {
+    let does = &act.does;
+    let value = if does.value.is_empty() { nothing } else { &does.value };
+    match (does.writes, act.to, several) {
+        (true, ..) => [&*does.key, " = ", value].concat(),
+        // An unanswered read has no result.
+        (false, None, _) => ["read ", &*does.key].concat(),
+        (false, Some(_), true) => ["read ", &*does.key, ": ", value].concat(),
+        (false, Some(_), false) => ["read ", value].concat(),
+    }
+}
+
+/// Returns the path of a selection's corners.
+fn selection_brackets_path(left: f32, top: f32, right: f32, bottom: f32) -> String {
+    let corner = |x: f32, y: f32, strokes: &str| ["M", &format_coord(x), " ", &format_coord(y), strokes].concat();
+    [
+        corner(left, top + 7.0, "v-7h7"),
+        corner(right - 7.0, top, "h7v7"),
+        corner(right, bottom - 7.0, "v7h-7"),
+        corner(left + 7.0, bottom, "h-7v-7"),
+    ]
+    .concat()
+}
+
+fn format_coord(x: f32) -> String {
+    Coord(x).to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_place_is_the_moment_that_stands_there() {
+        for width in [PictureWidth::Column, PictureWidth::Narrow] {
+            for at in [0, 1, 37, 99, 100] {
+                assert_eq!(width.time_at_x(100, width.x_at_time(100, at)), at);
+            }
+        }
+    }
+}

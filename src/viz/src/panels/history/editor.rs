@@ -1,0 +1,347 @@
+//! The history editor's state: the operations, the selection and the undo stack. A process runs one operation at a
+//! time, so its operations never overlap or touch.
+
+use lesson::board::{ACTS_MAX, Act, Board, Does, WORD_MAX};
+
+/// The minimum duration.
+const SHORTEST: u32 = 2;
+/// A new operation's duration, if it fits.
+const FRESH: u32 = 20;
+/// The undo stack's maximum depth.
+const PAST_MAX: usize = 100;
+
+/// The dragged part of an operation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DragHandle {
+    /// The whole bar.
+    Whole,
+    /// Its start.
+    From,
+    /// Its end.
+    To,
+}
+
+/// A history that the reader edits.
+#[derive(Clone, Debug)]
+pub struct HistoryEditor {
+    /// The history as the lesson gives it.
+    pub board: Board,
+    /// The operations, with the reader's changes.
+    pub operations: Vec<Act>,
+    /// An index into `operations`.
+    pub selected: Option<usize>,
+    /// Whether `operations` is the lesson's solution.
+    pub shows_solution: bool,
+    undo_stack: Vec<Vec<Act>>,
+}
+
+impl HistoryEditor {
+    /// Starts with the lesson's history.
+    pub fn new(board: Board) -> Self {
+        Self { operations: board.acts.clone(), board, selected: None, shows_solution: false, undo_stack: Vec::new() }
+    }
+
+    /// Whether there is a change to undo.
+    pub fn can_undo(&self) -> bool {
+        !self.undo_stack.is_empty()
+    }
+
+    /// Whether the history is still the lesson's.
+    pub fn is_unchanged(&self) -> bool {
+        self.operations == self.board.acts
+    }
+
+    /// Pushes `before` onto the undo stack if the operations have changed.
+    pub fn push_undo(&mut self, before: Vec<Act>) {
+        if before != self.operations {
+            self.undo_stack.push(before);
+            let surplus = self.undo_stack.len().saturating_sub(PAST_MAX);
+            self.undo_stack.drain(..surplus);
+        }
+    }
+
+    /// Makes a change as one undo step.
+    pub fn apply_undoable_change(&mut self, how: impl FnOnce(&mut Self)) {
+        let before = self.operations.clone();
+        how(self);
+        self.push_undo(before);
+    }
+
+    /// Undoes the last change.
+    pub fn undo(&mut self) {
+        if let Some(before) = self.undo_stack.pop() {
+            self.operations = before;
+            self.shows_solution = false;
+            self.selected = self.selected.filter(|&place| place < self.operations.len());
+        }
+    }
+
+    /// Goes back to the lesson's history. That can be undone.
+    pub fn reset(&mut self) {
+        self.apply_undoable_change(|editor| editor.operations.clone_from(&editor.board.acts));
+        (self.selected, self.shows_solution) = (None, false);
+    }
+
+    /// Replaces the operations, and selects the first that differs from the lesson's.
+    pub fn replace_operations(&mut self, acts: Vec<Act>) {
+        self.selected = acts.iter().zip(&self.board.acts).position(|(new, own)| new != own);
+        self.apply_undoable_change(|editor| editor.operations = acts);
+    }
+
+    /// Returns the keys in use, and an unused one.
+    pub fn key_choices(&self) -> Vec<String> {
+        let mut keys = self.used_keys_or_values(|does| &does.key);
+        keys.extend(["x", "y", "z"].map(str::to_owned).into_iter().find(|key| !keys.contains(key)));
+        keys
+    }
+
+    /// Returns the values in use, an unused one and, for a read, the empty value.
+    pub fn value_choices(&self) -> Vec<String> {
+        let mut values = self.used_keys_or_values(|does| &does.value);
+        values.extend(Some(self.lowest_unused_value()).filter(|next| !values.contains(next)));
+        if self.selected.and_then(|place| self.operations.get(place)).is_none_or(|act| !act.does.writes) {
+            values.insert(0, String::new());
+        }
+        values
+    }
+
+    fn used_keys_or_values(&self, word: fn(&Does) -> &String) -> Vec<String> {
+        let mut words = Vec::new();
+        for word in self.board.acts.iter().chain(&self.operations).map(|act| word(&act.does)) {
+            if !word.is_empty() && !words.contains(word) {
+                words.push(word.clone());
+            }
+        }
+        words
+    }
+
+    /// Shows the challenge's solution.
+    pub fn show_solution(&mut self) {
+        if let Some(aim) = &self.board.aim {
+            let solution = aim.solution.clone();
+            self.apply_undoable_change(|editor| editor.operations = solution);
+            (self.selected, self.shows_solution) = (None, true);
+        }
+    }
+
+    /// Returns an operation's end time, or `board.until` if it is unanswered.
+    fn operation_end_time(&self, act: &Act) -> u32 {
+        act.to.unwrap_or(self.board.until)
+    }
+
+    /// Returns the interval between an operation's neighbours in its lane.
+    fn interval_between_neighbours(&self, place: usize) -> (u32, u32) {
+        let act = &self.operations[place];
+        let others = || self.operations.iter().enumerate().filter(|(n, other)| *n != place && other.by == act.by);
+        let low = others()
+            .filter(|(_, other)| other.from < act.from)
+            .map(|(_, other)| self.operation_end_time(other) + 1)
+            .max();
+        let high =
+            others().filter(|(_, other)| other.from > act.from).map(|(_, other)| other.from.saturating_sub(1)).min();
+        (low.unwrap_or(0), high.unwrap_or(self.board.until))
+    }
+
+    /// Moves an operation or one of its ends to a time, as far as there is room.
+    pub fn drag_operation(&mut self, place: usize, grip: DragHandle, to: u32) {
+        if place >= self.operations.len() {
+            return;
+        }
+        let (low, high) = self.interval_between_neighbours(place);
+        let end = self.operation_end_time(&self.operations[place]);
+        let act = &mut self.operations[place];
+        match (grip, act.to) {
+            (DragHandle::Whole, Some(_)) => {
+                let length = end - act.from;
+                act.from = to.min(high.saturating_sub(length)).max(low);
+                act.to = Some(act.from + length);
+            }
+            (DragHandle::Whole | DragHandle::From, _) => act.from = to.min(end.saturating_sub(SHORTEST)).max(low),
+            (DragHandle::To, _) => act.to = Some(to.min(high).max(act.from + SHORTEST)),
+        }
+    }
+
+    /// Moves an operation or one end by `steps` fiftieths of the time axis.
+    pub fn nudge_operation(&mut self, place: usize, grip: DragHandle, steps: i32) {
+        let Some(act) = self.operations.get(place) else { return };
+        let now = if grip == DragHandle::To { self.operation_end_time(act) } else { act.from };
+        let step = i32::try_from((self.board.until / 50).max(1)).unwrap_or(1);
+        let to = i32::try_from(now).unwrap_or(0) + steps * step;
+        self.apply_undoable_change(|editor| editor.drag_operation(place, grip, u32::try_from(to).unwrap_or(0)));
+    }
+
+    /// Sets whether an operation gets a response.
+    pub fn set_answered(&mut self, place: usize, answered: bool) {
+        let (_, high) = self.interval_between_neighbours(place);
+        let until = self.board.until;
+        let act = &mut self.operations[place];
+        act.to = match answered {
+            true => Some(act.to.unwrap_or((act.from + FRESH).min(high))),
+            // Only a process's last operation can be unanswered.
+            false if high == until => None,
+            false => act.to,
+        };
+    }
+
+    /// Sets an operation's type, key and value.
+    pub fn set_operation(&mut self, place: usize, does: &Does) {
+        let word = |text: &str| text.chars().filter(|c| !c.is_whitespace()).take(WORD_MAX).collect::<String>();
+        let (key, value) = (word(&does.key), word(&does.value));
+        let key = if key.is_empty() { self.operations[place].does.key.clone() } else { key };
+        // A write needs a value.
+        let value = if does.writes && value.is_empty() { self.lowest_unused_value() } else { value };
+        self.operations[place].does = Does { writes: does.writes, key, value };
+    }
+
+    /// Returns the lowest unused number.
+    fn lowest_unused_value(&self) -> String {
+        let used = |number: u32| self.operations.iter().any(|act| act.does.value == number.to_string());
+        (1..).find(|&number| !used(number)).unwrap_or(1).to_string()
+    }
+
+    /// Adds an operation in a process's widest gap, or returns why it can't.
+    pub fn add_operation(&mut self, by: u8, writes: bool) -> Result<(), &'static str> {
+        if self.operations.len() >= ACTS_MAX {
+            return Err("There is no room for more operations.");
+        }
+        let mut taken: Vec<(u32, u32)> = self
+            .operations
+            .iter()
+            .filter(|act| act.by == by)
+            .map(|act| (act.from, self.operation_end_time(act)))
+            .collect();
+        taken.push((self.board.until + 1, self.board.until + 1));
+        taken.sort_unstable();
+        let mut widest = (0, 0);
+        let mut free = 0;
+        for (from, end) in taken {
+            if from > free && from - 1 - free > widest.1 - widest.0 {
+                widest = (free, from - 1);
+            }
+            free = free.max(end + 1);
+        }
+        let room = widest.1 - widest.0;
+        if room < SHORTEST {
+            return Err("This process has no room for another operation: shorten one.");
+        }
+        let length = FRESH.min(room);
+        let from = widest.0 + (room - length) / 2;
+        let key = self.operations.last().map_or_else(|| "x".to_owned(), |act| act.does.key.clone());
+        let value = if writes { self.lowest_unused_value() } else { String::new() };
+        let act = Act { by, does: Does { writes, key, value }, from, to: Some(from + length) };
+        self.apply_undoable_change(|editor| editor.operations.push(act));
+        self.selected = Some(self.operations.len() - 1);
+        Ok(())
+    }
+
+    /// Removes the operation at an index.
+    pub fn remove_operation(&mut self, place: usize) {
+        if place < self.operations.len() {
+            self.apply_undoable_change(|editor| drop(editor.operations.remove(place)));
+            self.selected = None;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use check::history::Level;
+
+    fn act(by: u8, does: &str, from: u32, to: u32) -> Act {
+        Act { by, does: does.parse().unwrap(), from, to: Some(to) }
+    }
+
+    fn editor() -> HistoryEditor {
+        HistoryEditor::new(Board {
+            id: "b".into(),
+            title: String::new(),
+            number: String::new(),
+            caption: String::new(),
+            processes: vec!["A".into(), "B".into()],
+            acts: vec![act(0, "write x 1", 10, 30), act(0, "read x 1", 50, 70), act(1, "read x nothing", 20, 40)],
+            until: 100,
+            ask: Level::ALL.to_vec(),
+            aim: None,
+        })
+    }
+
+    fn span(editor: &HistoryEditor, place: usize) -> (u32, Option<u32>) {
+        (editor.operations[place].from, editor.operations[place].to)
+    }
+
+    #[test]
+    fn an_operation_moves_as_far_as_its_neighbours_let_it() {
+        let cases = [
+            (0, DragHandle::Whole, 25, (25, Some(45))),
+            (0, DragHandle::Whole, 90, (29, Some(49))),
+            (1, DragHandle::Whole, 0, (31, Some(51))),
+            (1, DragHandle::Whole, 99, (80, Some(100))),
+            (0, DragHandle::To, 90, (10, Some(49))),
+            (0, DragHandle::To, 0, (10, Some(12))),
+            (1, DragHandle::From, 0, (31, Some(70))),
+            (1, DragHandle::From, 99, (68, Some(70))),
+            (2, DragHandle::Whole, 60, (60, Some(80))),
+        ];
+        for (place, grip, to, expected) in cases {
+            let mut editor = editor();
+            editor.drag_operation(place, grip, to);
+            assert_eq!(span(&editor, place), expected, "{place} {grip:?} to {to}");
+        }
+    }
+
+    #[test]
+    fn changes_are_taken_back_one_by_one() {
+        let mut editor = editor();
+        editor.nudge_operation(0, DragHandle::Whole, 1);
+        editor.nudge_operation(0, DragHandle::To, -1);
+        assert_eq!(span(&editor, 0), (12, Some(30)));
+        editor.undo();
+        assert_eq!(span(&editor, 0), (12, Some(32)));
+        editor.undo();
+        assert!(editor.is_unchanged() && !editor.can_undo());
+        editor.nudge_operation(0, DragHandle::Whole, -5);
+        assert_eq!(span(&editor, 0), (0, Some(20)));
+        editor.nudge_operation(0, DragHandle::Whole, -5);
+        editor.reset();
+        editor.undo();
+        assert_eq!(span(&editor, 0), (0, Some(20)), "what changed nothing is not kept");
+    }
+
+    #[test]
+    fn what_is_never_answered_is_the_last_of_its_process() {
+        let mut editor = editor();
+        editor.set_answered(0, false);
+        assert_eq!(span(&editor, 0).1, Some(30), "it goes on");
+        editor.set_answered(1, false);
+        assert_eq!(span(&editor, 1), (50, None));
+        editor.drag_operation(1, DragHandle::Whole, 90);
+        assert_eq!(span(&editor, 1), (90, None));
+        editor.drag_operation(1, DragHandle::To, 95);
+        assert_eq!(span(&editor, 1), (90, Some(95)), "to drag its end is to answer it");
+    }
+
+    #[test]
+    fn a_new_operation_goes_where_there_is_most_room() {
+        let mut editor = editor();
+        editor.add_operation(1, true).unwrap();
+        assert_eq!((span(&editor, 3), editor.operations[3].does.value.as_str()), ((60, Some(80)), "2"));
+        assert_eq!(editor.selected, Some(3));
+        editor.remove_operation(3);
+        assert_eq!((editor.operations.len(), editor.selected), (3, None));
+        while editor.add_operation(1, false).is_ok() {}
+        let mut spans: Vec<_> =
+            editor.operations.iter().filter(|act| act.by == 1).map(|act| (act.from, act.to)).collect();
+        spans.sort_unstable();
+        assert!(spans.windows(2).all(|pair| pair[0].1 < Some(pair[1].0)), "{spans:?}");
+    }
+
+    #[test]
+    fn a_write_writes_something() {
+        let mut editor = editor();
+        editor.set_operation(2, &Does { writes: true, key: "a key that is too long".into(), value: " ".into() });
+        assert_eq!(editor.operations[2].does, Does { writes: true, key: "akeythat".into(), value: "2".into() });
+        editor.set_operation(2, &Does { writes: false, key: String::new(), value: String::new() });
+        assert_eq!(editor.operations[2].does, Does { writes: false, key: "akeythat".into(), value: String::new() });
+    }
+}

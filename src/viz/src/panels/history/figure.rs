@@ -1,0 +1,157 @@
+//! The prerendered history figure, shown before any script runs and in print.
+
+use lesson::board::{self, Aim, Board};
+use maud::{Markup, html};
+
+use super::draw::{HistoryPicture, PictureWidth};
+use super::verdicts::{Verdicts, render_goals, render_verdict_list};
+use crate::dom::icon::icon;
+use crate::stage::words;
+
+/// Renders the figure, with the history encoded in `data-board` for the script that mounts it. If it answers a
+/// `question`, the verdicts are collapsed and the picture doesn't give them away.
+#[must_use]
+pub fn render_history_figure(board: &Board, question: Option<&str>) -> String {
+    let verdicts = Verdicts::judge(board, &board.acts);
+    let told = render_verdict_list(&verdicts, &board.processes);
+    let verdicts = if question.is_some() { verdicts.without_highlights() } else { verdicts };
+    let picture =
+        HistoryPicture { board, operations: &board.acts, verdicts: &verdicts, selected: None, is_editable: false };
+    let plain = Board { title: String::new(), caption: String::new(), ..board.clone() };
+    let id = &board.id;
+    let figure = html! {
+        figure.plate.is-small.board id=(id) data-board-plate=(id) aria-labelledby={ (id) "-title" } data-board=(board::encode(&plain)) tabindex="-1" {
+            div.plate-head {
+                // A history from a reader's file has no number, and no address to link to.
+                @if !board.number.is_empty() { span.plate-no { "Lab " (board.number.replace('-', "·")) } }
+                p.plate-title id={ (id) "-title" } { @if board.number.is_empty() { (board.title) } @else { (words::render_self_link(id, &board.title)) } }
+                div.plate-acts.needs-script {
+                    button.btn.is-quiet type="button" data-do="board-undo" disabled { "Undo" }
+                    button.btn.is-quiet type="button" data-do="board-reset" disabled { (icon("reset")) "Start again" }
+                }
+            }
+            @if let Some(aim) = &board.aim { p.trial { (words::render_caption(&aim.goal)) " " b data-part="board-passed" {} } }
+            div.board-picture data-part="board-picture" {
+                (picture.draw(PictureWidth::Column, "only-wide"))
+                (picture.draw(PictureWidth::Narrow, "only-narrow"))
+            }
+            p.stage-key { span { "Solid: a write" } span { "Hollow: a read" } span { "Arrow: whose write it found" } span { "Pin: where it can take effect" } span { "Framed: no pins fit" } }
+            @let verdicts = html! { ul.board-verdicts data-part="board-verdicts" aria-label="Verdicts" { (told) } };
+            @match question {
+                Some(question) => details.board-judge data-asked=(question) { summary { "The verdicts" } (verdicts) },
+                None => (verdicts),
+            }
+            (render_form_placeholder(board))
+            p.vh role="status" aria-live="polite" data-part="board-heard" {}
+            figcaption { "At the start: " (words::render_caption(&board.caption)) }
+        }
+    };
+    figure.into_string()
+}
+
+/// The disabled form, which holds the place of the one in `app::components::history_editor` so that the page doesn't shift.
+fn render_form_placeholder(board: &Board) -> Markup {
+    let id = &board.id;
+    html! {
+        div.board-tools.needs-script {
+            p.quiet id={ (id) "-keys" } {
+                "Drag a bar or one of its ends, or press it to change it. Arrow keys move it; hold Shift to resize."
+            }
+            div.board-row {
+                label { "Client " select data-field="process" disabled { @for (n, name) in board.processes.iter().enumerate() { option value=(n) { (name) } } } }
+                button.btn type="button" data-do="board-write" disabled { "Add a write" }
+                button.btn type="button" data-do="board-read" disabled { "Add a read" }
+                span.board-said role="status" data-part="board-said" {}
+            }
+            fieldset.board-row data-part="board-form" disabled {
+                legend { "The selected operation" }
+                label { "Type " select data-field="writes" { option value="write" { "write" } option value="read" { "read" } } }
+                label { "Key " select data-field="key" {} }
+                label { "Value " select data-field="value" {} }
+                label { "From " input data-field="from" type="number" min="0" max=(board.until) inputmode="numeric"; }
+                label { "To " input data-field="to" type="number" min="0" max=(board.until) inputmode="numeric"; }
+                label.check { input data-field="answered" type="checkbox"; "Gets a response" }
+                button.btn type="button" data-do="board-remove" { "Delete" }
+            }
+        }
+    }
+}
+
+/// Renders the challenge's goals and hints.
+#[must_use]
+pub fn render_challenge(board: &Board, aim: &Aim, number: &str) -> String {
+    let title = [&*board.id, "-challenge"].concat();
+    let operations = if aim.operations == 1 { "operation" } else { "operations" };
+    let section = html! {
+        section.challenge aria-labelledby=(title) data-challenge=(board.id) {
+            p.challenge-k { "Challenge " (number) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
+            div {
+                h3 id=(title) { a href={ "#" (title) } { (words::render_caption(&aim.goal)) } }
+                ul.goals data-part="goals" { (render_goals(board, &board.acts)) }
+                p.challenge-verdict data-part="verdict" role="status" {}
+                div.challenge-do.needs-script {
+                    a.btn.is-main href={ "#" (board.id) } { "To the lab" }
+                    button.btn.is-quiet type="button" data-do="board-solution" disabled { "Show a solution" }
+                }
+            }
+            div.side {
+                p { "Use at most " (aim.operations) " " (operations) "." }
+                @for (i, hint) in aim.hints.iter().enumerate() {
+                    div.hint { details { summary { "Hint " (i + 1) " of " (aim.hints.len()) } p { (words::render_caption(hint)) } } }
+                }
+            }
+        }
+    };
+    section.into_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use check::history::Level;
+
+    fn board() -> Board {
+        let act = |by, does: &str, from, to| board::Act { by, does: does.parse().unwrap(), from, to };
+        Board {
+            id: "stale-read".into(),
+            title: "A <read>".into(),
+            number: "11-1".into(),
+            caption: "*B* reads nothing.".into(),
+            processes: vec!["A".into(), "B".into()],
+            acts: vec![act(0, "write x 1", 10, Some(40)), act(1, "read x nothing", 55, None)],
+            until: 100,
+            ask: vec![Level::Linearizable, Level::Sequential],
+            aim: None,
+        }
+    }
+
+    #[test]
+    fn the_answer_to_a_question_is_shut_and_not_given_away() {
+        let mut board = board();
+        board.acts[1].to = Some(70);
+        assert!(render_history_figure(&board, None).contains("misfit-op"));
+        let html = render_history_figure(&board, Some("which-model"));
+        assert!(html.contains("<details class=\"board-judge\" data-asked=\"which-model\"><summary>"));
+        assert!(!html.contains("misfit") && !html.contains("can’t be ordered"), "{html}");
+    }
+
+    #[test]
+    fn a_plate_reads_without_a_script_and_holds_its_history() {
+        let html = render_history_figure(&board(), None);
+        if let Ok(dir) = std::env::var("POSTERS") {
+            std::fs::write(format!("{dir}/history.html"), &html).unwrap();
+        }
+        for needed in [
+            "Lab 11·1",
+            "A &lt;read&gt;",
+            "A writes 1 to x, from 10 to 40. B reads x, from 55, never answered.",
+            "data-level=\"linearizable\" data-holds=\"yes\"",
+            "<span class=\"nd\">B</span> reads nothing.",
+        ] {
+            assert!(html.contains(needed), "{needed} is missing in {html}");
+        }
+        assert!(!html.contains("style=") && !html.contains("tabindex=\"0\""), "nothing to focus without a script");
+        let code = html.split("data-board=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
+        assert!(code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_'));
+    }
+}

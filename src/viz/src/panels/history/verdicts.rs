@@ -1,0 +1,165 @@
+//! Each consistency model's verdict on a history, and the operations to highlight.
+
+use check::history::{Level, Verdict};
+use lesson::board::{self, Act, Board};
+use maud::{Markup, html};
+use model::words::join_with_and as spoken;
+
+use crate::dom::icon;
+use crate::stage::words;
+
+/// The verdicts on a history.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Verdicts {
+    /// For each requested model: whether it holds, if known, and why not.
+    pub(crate) rows: Vec<(Level, Option<bool>, String)>,
+    /// The operations that can't be ordered under the explained model: the last that fails before one holds.
+    pub(crate) conflicting_ops: Vec<usize>,
+    /// The time that they cover.
+    pub(crate) conflict_span: Option<(u32, u32)>,
+    /// Whether it is linearizable, in which case pins are drawn.
+    pub(crate) is_linearizable: bool,
+}
+
+/// Returns a model's name.
+pub(crate) const fn consistency_model_name(level: Level) -> &'static str {
+    match level {
+        Level::Linearizable => "Linearizable",
+        Level::Sequential => "Sequential",
+        Level::Causal => "Causal",
+        Level::Pram => "PRAM",
+        Level::ReadYourWrites => "Read your writes",
+        Level::MonotonicReads => "Monotonic reads",
+        Level::MonotonicWrites => "Monotonic writes",
+        Level::WritesFollowReads => "Writes follow reads",
+    }
+}
+
+impl Verdicts {
+    /// Checks `acts` against `board.ask`.
+    pub fn judge(board: &Board, acts: &[Act]) -> Self {
+        let history = board::history(&board.processes, acts);
+        let Some(report) = board::report(&history, &board.ask) else { return Self::default() };
+        let mut found = Self::default();
+        for (level, verdict) in &report.verdicts {
+            let (holds, why) = match verdict {
+                Verdict::Holds => (Some(true), String::new()),
+                Verdict::Fails(witness) => {
+                    if found.rows.iter().all(|(_, holds, _)| *holds != Some(true)) || found.conflicting_ops.is_empty() {
+                        found.conflicting_ops =
+                            witness.core.iter().filter_map(|&op| board::place_of(&history, op)).collect();
+                        // An empty core means all operations.
+                        if witness.core.is_empty() {
+                            found.conflicting_ops.extend(0..acts.len());
+                        }
+                    }
+                    (Some(false), witness.sentence.clone())
+                }
+                _ => (None, "Not judged: it would take too long.".to_owned()),
+            };
+            found.rows.push((*level, holds, why));
+        }
+        let lit = || found.conflicting_ops.iter().map(|&place| &acts[place]);
+        let from = lit().map(|act| act.from).min();
+        let to = lit().map(|act| act.to.unwrap_or(board.until)).max();
+        found.conflict_span = from.zip(to);
+        found.is_linearizable = matches!(report.verdict(Level::Linearizable), Some(Verdict::Holds));
+        found
+    }
+
+    /// Clears everything that the picture would show.
+    pub fn without_highlights(self) -> Self {
+        Self { conflicting_ops: Vec::new(), conflict_span: None, is_linearizable: false, ..self }
+    }
+
+    /// Says which models hold and which don't, for screen readers.
+    pub fn screen_reader_text(&self) -> String {
+        let named = |wanted: bool| {
+            let rows = self.rows.iter().filter(|(_, holds, _)| *holds == Some(wanted));
+            rows.map(|(level, ..)| consistency_model_name(*level).to_lowercase()).collect::<Vec<_>>()
+        };
+        let (yes, no) = (named(true), named(false));
+        let said = |what: &str, models: &[String]| match models {
+            [] => String::new(),
+            models => [what, &spoken(models), ". "].concat(),
+        };
+        [said("Holds: ", &yes), said("Does not hold: ", &no)].concat().trim_end().to_owned()
+    }
+}
+
+/// Renders each consistency model with its verdict.
+pub fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
+    let strongest = verdicts.rows.iter().position(|(level, holds, _)| *holds == Some(true) && *level <= Level::Pram);
+    // Explain the weakest failing model, because its violation breaks the stronger ones too.
+    let telling = verdicts.rows.iter().take_while(|row| row.1 != Some(true)).count().checked_sub(1);
+    html! {
+        @for (nth, (level, holds, why)) in verdicts.rows.iter().enumerate() {
+            li.is-strongest[strongest == Some(nth)] data-level=(level.word()) data-holds=(match holds { Some(true) => "yes", Some(false) => "no", None => "unknown" }) {
+                @match holds {
+                    Some(true) => (icon::icon("ok")),
+                    _ => span.is-not aria-hidden="true" {},
+                }
+                b { (consistency_model_name(*level)) }
+                span.board-says.vh {
+                    @match holds {
+                        Some(true) => "yes",
+                        Some(false) => { "no. " (words::render_with_styled_names(why, names)) }
+                        None => (why),
+                    }
+                }
+            }
+        }
+        li.board-why aria-hidden="true" {
+            @if let Some((level, _, why)) = telling.map(|nth| &verdicts.rows[nth]) {
+                b { (consistency_model_name(*level)) " fails:" } " " (words::render_with_styled_names(why, names))
+            } @else if verdicts.is_linearizable {
+                "The pins fit: from left to right, each read finds the latest write."
+            }
+        }
+    }
+}
+
+/// Lists the challenge's goals, and marks the reached ones.
+pub fn render_goals(board: &Board, acts: &[Act]) -> Markup {
+    html! {
+        @for goal in board.aim.iter().flat_map(|aim| aim.reached(&board.processes, acts)) {
+            li.is-reached[goal.holds] {
+                @if goal.holds { (icon::icon("ok")) } @else { span.todo {} }
+                span { (goal.text) }
+                output { @if goal.holds { "reached" } }
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_window_is_that_of_the_model_that_is_explained() {
+        let act = |by, does: &str, from, to| Act { by, does: does.parse().unwrap(), from, to: Some(to) };
+        let board = Board {
+            id: "b".into(),
+            title: String::new(),
+            number: String::new(),
+            caption: String::new(),
+            processes: vec!["A".into(), "B".into()],
+            acts: vec![act(0, "write x 1", 0, 10), act(1, "read x nothing", 20, 30), act(0, "read x 1", 80, 90)],
+            until: 100,
+            ask: vec![Level::Linearizable, Level::Sequential],
+            aim: None,
+        };
+        let verdicts = Verdicts::judge(&board, &board.acts);
+        assert_eq!((verdicts.conflicting_ops.as_slice(), verdicts.conflict_span), ([0, 1].as_slice(), Some((0, 30))));
+        assert_eq!(verdicts.rows[0].2, "B read nothing after A's write of 1 had returned.");
+        assert_eq!(verdicts.screen_reader_text(), "Holds: sequential. Does not hold: linearizable.");
+        let html = render_verdict_list(&verdicts, &board.processes).into_string();
+        assert!(html.contains("data-level=\"sequential\" data-holds=\"yes\""), "{html}");
+        let fine = Verdicts::judge(&board, &board.acts[..1]);
+        assert_eq!(
+            (fine.conflicting_ops.len(), fine.conflict_span, fine.screen_reader_text().as_str()),
+            (0, None, "Holds: linearizable and sequential.")
+        );
+    }
+}

@@ -1,0 +1,104 @@
+//! The legend of the stage, which the inspector shows while nothing is selected.
+
+use maud::{Markup, PreEscaped, html};
+use model::view::legend::NodeMark;
+use registry::ProtocolConfig;
+
+/// The source of a mark's description.
+enum SymbolMeaning {
+    /// Defined by the protocol.
+    Its(NodeMark),
+    /// The same for all protocols.
+    Always(&'static str),
+}
+
+const CUT_LINK: &str = "a cut link";
+
+/// Each mark's SVG, centred in a square of 36 units.
+const MARKS: [(&str, SymbolMeaning); 15] = [
+    ("<circle r='11' stroke-width='2'/>", SymbolMeaning::Its(NodeMark::ThinRing)),
+    ("<circle r='11' stroke-width='3' stroke-dasharray='5.2 3.4'/>", SymbolMeaning::Its(NodeMark::DashedRing)),
+    ("<circle r='10' stroke-width='6'/>", SymbolMeaning::Its(NodeMark::HeavyRing)),
+    (
+        "<circle class='is-faint' r='11' stroke-width='1.5' stroke-dasharray='1.5 3'/><path class='is-fault' d='m-8-8 16 16m0-16-16 16' stroke-width='2'/>",
+        SymbolMeaning::Always("crashed"),
+    ),
+    (
+        "<circle r='11' stroke-width='2'/><path d='M-3-15V15M3-15V15' stroke-width='2'/>",
+        SymbolMeaning::Always("paused: alive, and takes no step"),
+    ),
+    (
+        "<circle r='9' stroke-width='2'/><path class='is-faint' d='M0-15A15 15 0 1 1-15 0' stroke-width='1.5'/>",
+        SymbolMeaning::Its(NodeMark::CountdownArc),
+    ),
+    (
+        "<circle r='9' stroke-width='5'/><path d='M0-17v3M8.5-14.7 7-12.1M14.7-8.5 12.1-7M17 0H14M14.7 8.5 12.1 7' stroke-width='1.5'/>",
+        SymbolMeaning::Its(NodeMark::CountdownTicks),
+    ),
+    (
+        "<circle r='9' stroke-width='2'/><path d='M0-15A15 15 0 0 1 15 0' stroke-width='3'/>",
+        SymbolMeaning::Its(NodeMark::RingSegment),
+    ),
+    ("<circle class='is-solid' r='5'/>", SymbolMeaning::Its(NodeMark::Dot)),
+    ("<circle r='5' stroke-width='1.5'/>", SymbolMeaning::Its(NodeMark::HollowDotOrSegment)),
+    ("<path d='M-10-10H10V10H-10Z' stroke-width='1.5'/>", SymbolMeaning::Always("a client")),
+    ("<path class='is-solid' d='M-13-8H13V8H-13Z'/>", SymbolMeaning::Its(NodeMark::SolidLogCell)),
+    ("<path d='M-13-8H13V8H-13Z' stroke-width='1.5'/>", SymbolMeaning::Its(NodeMark::HollowLogCell)),
+    (
+        "<path d='M-16 0H-5M5 0H16' class='is-faint' stroke-width='1.5'/><path class='is-fault' d='M-7 5-3-5M3 5 7-5' stroke-width='1.5'/>",
+        SymbolMeaning::Always(CUT_LINK),
+    ),
+    (
+        "<path d='M-15-8V-15H-8M8-15H15V-8M15 8V15H8M-8 15H-15V8' stroke-width='1.75'/>",
+        SymbolMeaning::Always("selected"),
+    ),
+];
+
+/// Returns a mark as the scene of rows draws it, if that differs.
+fn symbol_for_row_layout(means: &SymbolMeaning) -> Option<&'static str> {
+    match means {
+        SymbolMeaning::Its(NodeMark::HeavyRing) => Some("<circle class='is-solid' r='12'/>"),
+        SymbolMeaning::Always(CUT_LINK) => {
+            Some("<path class='is-fault' d='M-16 0H16' stroke-width='1.5' stroke-dasharray='5 4'/>")
+        }
+        _ => None,
+    }
+}
+
+/// Draws the legend of a protocol's marks.
+pub fn render_legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
+    let its = |mark: NodeMark| protocol.legend().iter().find(|(other, _)| *other == mark).map(|(_, means)| *means);
+    let said = |means: &SymbolMeaning| match means {
+        SymbolMeaning::Its(NodeMark::CountdownTicks) if has_rows => None,
+        SymbolMeaning::Its(mark) => its(*mark),
+        SymbolMeaning::Always(means) => Some(*means),
+    };
+    html! {
+        h3 { "What the marks mean" }
+        ul {
+            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((symbol_for_row_layout(means).filter(|_| has_rows).unwrap_or(mark), said(means)?))) {
+                li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (PreEscaped(mark)) } span { (means) } }
+            }
+        }
+        p.quiet { @if let Some(colour) = its(NodeMark::EpochColour) { (colour) " " } "Red marks a fault." }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol_app::AppConfig;
+    use protocol_load::LoadConfig;
+    use protocol_raft::RaftConfig;
+
+    #[test]
+    fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {
+        let raft = render_legend(&ProtocolConfig::Raft(RaftConfig::default()), false).into_string();
+        let others = [ProtocolConfig::Load(LoadConfig::default()), ProtocolConfig::App(AppConfig::default())]
+            .map(|of| render_legend(&of, false));
+        for words in ["asks to lead", "election timer", "heartbeat", "the term"] {
+            assert!(raft.contains(words), "{words}");
+            assert!(others.iter().all(|key| !key.0.contains(words)), "{words}");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! The playground's model: the sentence that describes a scenario, and the map on which distance is delay. See `README.md`.
+
+pub mod map;
+pub mod places;
+#[cfg(feature = "ssr")]
+pub(crate) mod poster;
+pub mod presentation;
+pub mod resize;
+pub mod sentence;
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,133 @@
+//! The prerendered playground, which includes each protocol's preset.
+
+use lesson::Lab;
+use maud::{Markup, html};
+use reactive_graph::prelude::*;
+use registry::Scenario;
+use sim::Time;
+
+use super::map::{self, Map};
+use super::places::Places;
+use super::presentation::{self, ID};
+use super::sentence::Sentence;
+use crate::dom::icon::icon;
+use crate::dom::number::Coord;
+use crate::lab::state::LabState;
+use crate::lab::viewport::Viewport;
+use crate::ssr::poster::POSTER_HOOKS;
+use crate::ssr::rows::{OVER_STAGE, render_figure_body};
+use crate::ssr::skeleton;
+use crate::stage::picture::viewports;
+use crate::stage::scene::{MAP_ARRANGEMENT, Scene};
+
+/// A protocol's default lab in the playground.
+#[derive(Clone, Debug)]
+pub struct ProtocolPreset {
+    /// The lab. Its title names the protocol in the sentence, and its caption describes it.
+    pub lab: Lab,
+    /// The positions, encoded as in a URL; empty unless they are custom.
+    places: String,
+}
+
+impl ProtocolPreset {
+    /// Creates a preset, and sets the lab's link delays from `places`, which is empty, `ring`, or encoded as in a URL.
+    /// Returns `None` if the places don't fit the lab's processes.
+    #[must_use]
+    pub fn new(mut lab: Lab, places: &str) -> Option<Self> {
+        match places {
+            "" => {}
+            "ring" => Places::on_ring(&lab.scenario)?.apply_delays(&mut lab.scenario),
+            own => Places::decode(own, &lab.scenario)?.apply_delays(&mut lab.scenario),
+        }
+        Some(Self { lab, places: places.replace("ring", "") })
+    }
+}
+
+/// Returns a valid scenario's sentence as a caption.
+#[must_use]
+pub fn playground_caption(start: &ProtocolPreset, scenario: &Scenario) -> String {
+    Sentence::of(scenario, &start.lab).caption()
+}
+
+/// Renders the whole figure for a valid scenario at a moment. Returns `None` if its protocol has no preset.
+#[must_use]
+pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, at: Time) -> Option<Markup> {
+    let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name())?;
+    let lab = presentation::build_lab(&start.lab, scenario.clone(), at);
+    let mut run = lab.start();
+    let telling = presentation::drawings_for(&lab, &run);
+    run.seek(at);
+    let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let mut state = LabState::new(lab, run);
+    state.lesson_text = telling;
+    state.hooks.set(Some(&POSTER_HOOKS));
+    crate::stage::illustration::ILLUSTRATE.set(Some(crate::panels::scenes::draw_scene));
+    let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));
+    map::set_current(ring.map(|ring| Map::of(ring, scenario)));
+    let rows = render_figure_body(&state, render_poster_part, "", "");
+    MAP_ARRANGEMENT.set(None);
+    Some(html! {
+        figure.plate.playground id=(ID) data-plate=(ID) aria-labelledby={ (ID) "-title" } data-code=(scenario.protocol.name())
+            data-opener data-telling=(lesson::encode_telling(&state.lesson_text)) data-lab=(code) {
+            (render_header_placeholder(&Sentence::of(scenario, &start.lab), starts))
+            (render_toolbar_placeholder())
+            (rows)
+        }
+    })
+}
+
+fn render_poster_part(state: &LabState, part: &str) -> Markup {
+    if part != OVER_STAGE {
+        return skeleton::render_part(state, part);
+    }
+    let (snapshot, scenario) = (state.snapshot.get(), &state.lab().scenario);
+    html! {
+        div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(scenario, &Scene::of(&snapshot.view, frame), None, which)) } }
+        @if map::current().is_some() { div.map-over.needs-script data-hints { (draw_usage_hints(&Scene::of(&snapshot.view, Viewport::MAP))) } }
+    }
+}
+
+/// Draws hints for first-time readers, each with a line to where it can be tried.
+fn draw_usage_hints(scene: &Scene) -> Markup {
+    let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return html! {} };
+    let link = first.lerp(fifth, 0.5);
+    let inside = html! {
+        text.map-hint x=(Coord(link.x - 50.0)) y=(Coord(link.y + 64.0)) { "drag across links" tspan x=(Coord(link.x - 50.0)) dy="18" { "to cut them" } }
+        path.map-hint-line d={ "M" (Coord(link.x - 6.0)) " " (Coord(link.y + 48.0)) "q-8-20 4-40" } {}
+        text.map-hint x=(Coord(fourth.x + 66.0)) y=(Coord(fourth.y - 92.0)) { "drag a node:" tspan x=(Coord(fourth.x + 66.0)) dy="18" { "the farther, the slower" } }
+        path.map-hint-line d={ "M" (Coord(fourth.x + 58.0)) " " (Coord(fourth.y - 86.0)) "q-28 8-36 38" } {}
+    };
+    map::draw_overlay_svg(Viewport::MAP, "only-wide", &inside)
+}
+
+/// Renders the sentence, the hidden presets, and the playground's buttons.
+fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
+    html! {
+        div.says data-own {
+            h1 id={ (ID) "-title" } data-sentence { (sentence.render_placeholder()) }
+            @for ProtocolPreset { lab, places } in starts {
+                data hidden value=(lab.scenario.protocol.name()) title=(lab.title) data-start-places=(places)
+                    data-start=(lesson::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
+            }
+            div.plate-acts {
+                button.btn.is-quiet type="button" data-do="share" disabled { (icon("share")) "Share" }
+                button.btn.is-quiet type="button" data-open-file { "Open a file" }
+                button.btn.is-quiet type="button" data-again disabled { (icon("reset")) "Start again" }
+                button.btn.is-quiet.is-icon type="button" data-do="full-screen" aria-label="Full screen" title="Full screen" disabled { (icon("full")) }
+            }
+        }
+    }
+}
+
+/// The placeholder for the toolbar of `app::components::playground`.
+fn render_toolbar_placeholder() -> Markup {
+    html! {
+        div.says-note.needs-script data-own {
+            p data-note role="status" {}
+            p.says-hint {
+                span.only-wide { "Click an underlined word to change it. Click a node to crash or move it." }
+                span.only-narrow { "Tap a word to change it, or a node to crash it. Drag a node away to slow its links." }
+            }
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! Chooses the lab and the drawings for a scenario. An encoded run holds no lesson text, so both are derived from the
+//! scenario and its protocol's preset.
+
+use lesson::lab::{Drawing, Holdings, Stake, Telling};
+use lesson::{Lab, Size};
+use model::view::Summary;
+use registry::{Run, Scenario};
+use sim::{Action, By, Time};
+
+use super::sentence::Sentence;
+use crate::stage::picture::fits_rows;
+
+/// The id of the playground's lab, in links.
+pub(crate) const ID: &str = "playground";
+
+/// Builds the lab for a valid scenario.
+pub fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
+    Lab {
+        id: ID.to_owned(),
+        title: "From the playground".to_owned(),
+        number: String::new(),
+        caption: Sentence::of(&scenario, start).caption(),
+        scenario,
+        poster,
+        size: Size::Small,
+        panels: start.panels.clone(),
+        controls: start.controls.clone(),
+        slowed: start.slowed,
+        challenge: None,
+    }
+}
+
+/// Chooses a lab's drawings from its run.
+pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
+    let scenario = &lab.scenario;
+    let mut stake = Stake::default();
+    if let Some(scene) = Drawing::scene_of(run) {
+        stake.holdings = Some(Holdings::Scene(scene));
+    } else if run.summary() != Summary::default() {
+        stake.holdings = Some(Holdings::Figures);
+    } else if scenario.protocol.tier_count() > 0 {
+        stake.picture = Some(if scenario.nodes.len() == 1 { Drawing::Load } else { Drawing::Traffic });
+    } else if fits_rows(lab) {
+        stake.holdings = Some(Holdings::Rows);
+    } else {
+        stake.holdings = sole_requested_key(scenario).map(Holdings::Copies);
+    }
+    Telling { says: Vec::new(), stake }
+}
+
+/// Returns the key that all the lesson's scripted requests use, if there is one and clients send no others.
+fn sole_requested_key(scenario: &Scenario) -> Option<String> {
+    let mut keys = scenario.script.iter().filter(|act| act.by == By::Lesson).filter_map(|act| match &act.action {
+        Action::Request { op, .. } => op.key(),
+        _ => None,
+    });
+    let first = keys.next()?;
+    let is_quiet = scenario.clients.iter().all(|client| client.op_interval.is_none());
+    (is_quiet && keys.all(|key| key == first)).then(|| first.to_owned())
+}

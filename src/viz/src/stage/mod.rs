@@ -1,0 +1,22 @@
+//! The first things a lab shows: the picture, the timeline and the playback controls.
+
+pub mod command;
+pub(crate) mod fingerprint;
+pub mod handle;
+pub mod illustration;
+pub mod key;
+pub(crate) mod message;
+pub(crate) mod name;
+pub mod node;
+mod order;
+pub mod parts;
+pub mod picture;
+pub mod queues;
+pub(crate) mod replicas;
+pub mod scene;
+pub mod sides;
+pub(crate) mod stakes;
+pub(crate) mod stream;
+pub mod timeline;
+pub(crate) mod transport;
+pub mod words;

@@ -1,0 +1,36 @@
+//! The changing parts of a figure. Each is a pure function from the lab's state to markup, which is rerun and patched
+//! into the page when a signal that it read changes.
+//!
+//! Static markup is drawn once, natively, by [`crate::ssr::skeleton`].
+
+use maud::{Markup, html};
+use reactive_graph::prelude::*;
+
+use crate::lab::state::LabState;
+use crate::stage::timeline::line;
+use crate::stage::{key, transport};
+
+/// A changing part: its `data-part` name and its draw function.
+pub type Part = (&'static str, fn(&LabState) -> Markup);
+
+/// The parts of a figure that are drawn while its lab opens.
+pub(crate) const TIMELINE_PARTS: &[Part] = &[("line", line::draw_static_timeline), ("playhead", line::draw_playhead)];
+
+/// The parts that are drawn on mount, because the page writes to some of them until then. All other parts are in
+/// [`crate::live::chunks`].
+pub(crate) const STATUS_PARTS: &[Part] = &[
+    ("now", transport::render_status_line),
+    ("heard", render_live_region),
+    ("alarm", render_violation_alert),
+    ("key", key::render_legend),
+];
+
+/// Draws the screen reader's live region: the run's announcement and the latest notice.
+pub(crate) fn render_live_region(state: &LabState) -> Markup {
+    html! { p { (state.announcement.get()) } p { (state.notice.get()) } }
+}
+
+/// Draws the invariant violation that a screen reader announces at once.
+fn render_violation_alert(state: &LabState) -> Markup {
+    html! { (state.alert.get()) }
+}

@@ -1,0 +1,497 @@
+//! The picture of the cluster at the cursor: links, cuts, nodes, logs, messages and clients.
+//!
+//! It is drawn in layers, each a list of items. An item has a key that identifies it and a fingerprint, and its markup
+//! is built only when the fingerprint changes. A poster draws all items at once.
+
+mod cuts;
+mod links;
+mod sides;
+
+use std::sync::Arc;
+
+use lesson::lab::{Drawing, People, Stake};
+use lesson::{Lab, Size};
+use maud::{Markup, PreEscaped, html};
+use model::View;
+use model::system::ReplicatedData;
+use model::view::{ClientView, NodeView, REPLICAS_MAX};
+use reactive_graph::prelude::*;
+use sim::{ProcessId, Span};
+
+use self::cuts::{cut_keys, draw_cut};
+use self::links::{draw_link, link_keys, unbatched_link_indexes};
+pub use self::sides::describe_availability;
+use self::sides::{draw_side_label, side_keys};
+use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
+use crate::lab::state::{LabState, Selection};
+use crate::lab::viewport::{Layout, Viewport};
+use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::stage::illustration::{self, Illustration, Overlay};
+use crate::stage::replicas::{ReplicaScene, writer_colour_class};
+use crate::stage::scene::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
+use crate::stage::{message, node, stream, words};
+
+/// The input for drawing the stage, derived from the snapshot, selection, picked sides and viewport.
+pub(crate) struct Picture {
+    pub(crate) snapshot: Arc<Snapshot>,
+    /// The layout.
+    pub(crate) scene: Arc<Scene>,
+    /// The aligned logs, if the scene has rows.
+    replicas: Option<ReplicaScene>,
+    /// The illustration's markup and overlay, if the lab has one.
+    illustration: Option<(String, &'static Overlay)>,
+    is_hero: bool,
+    names: Vec<String>,
+    named_clients: People,
+    /// The number of cells drawn per log; 0 if the story is about people rather than logs.
+    log_cell_count: usize,
+    /// Whether the story is about one key.
+    one_key: bool,
+    min_visible_wait: Span,
+    pub(crate) selection: Selection,
+    selected: Option<ProcessId>,
+    sides: Option<Vec<Vec<ProcessId>>>,
+    /// Whether the reader may cut.
+    pub(crate) can_cut: bool,
+    /// Indexes into `scene.links` of the links with their own elements. A crowd batches the rest.
+    individual_links: Vec<usize>,
+    batched_links_fingerprint: u64,
+}
+
+/// One layer of the drawing.
+pub(crate) struct Layer {
+    /// Its CSS class.
+    pub(crate) name: &'static str,
+    /// Returns each item's key and fingerprint.
+    pub(crate) keyed_items: fn(&Picture) -> Vec<(u32, u64)>,
+    /// Draws the item at an index in that list, as one element.
+    pub(crate) draw: fn(&Picture, usize) -> Markup,
+}
+
+/// The index of the nodes in [`LAYERS`].
+pub(crate) const NODES_LAYER: usize = 6;
+
+/// The index of the streams in [`LAYERS`].
+pub(crate) const STREAMS_LAYER: usize = 3;
+
+/// The index of the logs in [`LAYERS`].
+pub(crate) const LOGS_LAYER: usize = 4;
+
+/// The index of the clients in [`LAYERS`].
+pub(crate) const CLIENTS_LAYER: usize = 5;
+
+/// The layers, bottom first. Messages are drawn just above the nodes.
+pub(crate) static LAYERS: [Layer; 9] = [
+    Layer { name: "rows", keyed_items: row_keys, draw: draw_row },
+    Layer { name: "links", keyed_items: link_keys, draw: draw_link },
+    Layer { name: "cuts", keyed_items: cut_keys, draw: draw_cut },
+    Layer { name: "streams", keyed_items: stream_keys, draw: draw_stream },
+    Layer { name: "strips", keyed_items: data_layer_keys, draw: draw_data_layer_item },
+    Layer { name: "clients", keyed_items: client_keys, draw: draw_client },
+    Layer { name: "nodes", keyed_items: node_keys, draw: draw_node },
+    Layer { name: "losses", keyed_items: lost_message_keys, draw: draw_lost_message },
+    Layer { name: "counts", keyed_items: side_keys, draw: draw_side_label },
+];
+
+impl Picture {
+    /// Builds the picture for a viewport. It reuses the layout of `last` if that is unchanged, as it usually is.
+    pub(crate) fn of(state: &LabState, frame: Viewport, last: Option<&Self>) -> Self {
+        let snapshot = state.snapshot.get();
+        if let Some(Illustration { arrangement, markup, overlay, .. }) = illustration::of(state, frame) {
+            let scene = Arc::new((overlay.arrange)(&snapshot.view, frame, arrangement));
+            return Self { illustration: Some((markup, overlay)), ..Self::with_scene(state, snapshot, scene, None) };
+        }
+        let same = last
+            .filter(|last| last.scene.viewport == frame && Scene::has_same_layout(&last.snapshot.view, &snapshot.view));
+        let scene = same.map_or_else(|| Arc::new(Scene::of(&snapshot.view, frame)), |last| Arc::clone(&last.scene));
+        Self::with_scene(state, snapshot, scene, same)
+    }
+
+    /// `same` is the last picture, if it had this scene.
+    fn with_scene(state: &LabState, snapshot: Arc<Snapshot>, scene: Arc<Scene>, same: Option<&Self>) -> Self {
+        let (picked, min_visible_wait) = (state.selection.get(), min_visible_wait(state));
+        // Reuse the last result, because a crowd has thousands of links.
+        let links = same.filter(|last| last.selection == picked);
+        let (apart, mesh) = links.map_or_else(
+            || unbatched_link_indexes(&scene, picked),
+            |last| (last.individual_links.clone(), last.batched_links_fingerprint),
+        );
+        Self {
+            batched_links_fingerprint: mesh,
+            replicas: ReplicaScene::of(state, &snapshot, &scene, min_visible_wait),
+            illustration: None,
+            is_hero: state.lab().size == Size::Hero,
+            names: words::process_names(&snapshot.view),
+            log_cell_count: if state.lesson_text.stake.is_of_machines() {
+                scene.viewport.visible_log_cell_count()
+            } else {
+                0
+            },
+            named_clients: state.lesson_text.stake.people.clone(),
+            one_key: state.lesson_text.stake.copies().is_some(),
+            min_visible_wait,
+            selected: state.selected_process(),
+            sides: state.picked_sides.get(),
+            can_cut: state.allows_cuts(),
+            selection: picked,
+            individual_links: apart,
+            scene,
+            snapshot,
+        }
+    }
+
+    /// Builds a non-interactive picture.
+    fn non_interactive(view: &View, frame: Viewport) -> Self {
+        let scene = Arc::new(Scene::of(view, frame));
+        let (apart, mesh) = unbatched_link_indexes(&scene, Selection::Nothing);
+        Self {
+            batched_links_fingerprint: mesh,
+            replicas: None,
+            illustration: None,
+            is_hero: false,
+            names: words::process_names(view),
+            log_cell_count: frame.visible_log_cell_count(),
+            named_clients: People::default(),
+            one_key: false,
+            min_visible_wait: Span::ZERO,
+            selected: None,
+            sides: None,
+            can_cut: false,
+            selection: Selection::Nothing,
+            individual_links: apart,
+            scene,
+            snapshot: Arc::new(Snapshot::from_view(view.clone())),
+        }
+    }
+
+    /// Returns the servers that are neither hidden nor omitted by the illustration.
+    fn visible_servers(&self) -> impl Iterator<Item = &NodeView> {
+        self.snapshot
+            .view
+            .nodes
+            .iter()
+            .filter(|node| !node.hidden && self.process_area(node.id) != Some(ProcessArea::default()))
+    }
+
+    /// Returns the clients that the illustration doesn't omit.
+    fn visible_clients(&self) -> impl Iterator<Item = &ClientView> {
+        self.snapshot.view.clients.iter().filter(|client| self.process_area(client.id) != Some(ProcessArea::default()))
+    }
+
+    /// Returns the servers that get a label. A phone has room only for those with a caption.
+    fn labelled_servers(&self) -> impl Iterator<Item = &NodeView> {
+        self.visible_servers().filter(|node| {
+            !self.scene.is_crowd() && (!self.scene.viewport.fits_only_rings() || !node.caption.is_empty())
+        })
+    }
+
+    /// Returns the messages in flight that the illustration doesn't omit.
+    pub(crate) fn visible_messages(&self) -> impl Iterator<Item = &model::view::MessageView> {
+        self.snapshot.view.messages.iter().filter(|message| self.scene.shows_message(message))
+    }
+
+    /// Returns the lost messages to draw. Streams show their own losses.
+    fn visible_lost_messages(&self) -> impl Iterator<Item = &model::view::LostMessageView> {
+        let has_streams = self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams);
+        self.snapshot
+            .view
+            .lost_messages
+            .iter()
+            .filter(move |loss| !has_streams && self.scene.shows_message(&loss.message))
+    }
+
+    pub(crate) fn is_message_selected(&self, message: &model::view::MessageView) -> bool {
+        self.selection == Selection::Message(message.id)
+    }
+
+    /// Draws the whole picture, with `which` as an extra class.
+    pub(crate) fn draw_svg(&self, which: &str) -> Markup {
+        let frame = self.scene.viewport;
+        let (width, height) = frame.size();
+        let layer = |layer: &Layer| {
+            let count = (layer.keyed_items)(self).len();
+            html! { @for i in 0..count { ((layer.draw)(self, i)) } }
+        };
+        let view = &self.snapshot.view;
+        // Screen readers get only the focusable layers. A poster's clients aren't focusable.
+        let is_told = |nth: usize| nth == NODES_LAYER || (nth == CLIENTS_LAYER && cfg!(feature = "csr"));
+        html! {
+            svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
+                .is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
+                role="group" aria-label=(words::stage_accessible_name(view)) {
+                @for (i, l) in LAYERS.iter().enumerate() {
+                    g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { (layer(l)) }
+                    @if i == NODES_LAYER {
+                        g.msgs.arrows[self.scene.is_crowd()] aria-hidden="true" {
+                            @if self.scene.is_crowd() {
+                                (message::draw_batched_messages(&view.messages, &self.scene, self.selection, view.at, false))
+                            } @else {
+                                @for m in self.visible_messages() {
+                                    (message::draw_message(m, &self.scene, self.scene.message_position(m, view.at, false), self.is_message_selected(m)))
+                                }
+                            }
+                        }
+                    }
+                }
+                @if self.illustration.is_some() { path.ghost aria-hidden="true" {} }
+                path.blade aria-hidden="true" {}
+            }
+        }
+    }
+
+    fn named_client(&self, client: &ClientView) -> Option<node::NamedClient<'_>> {
+        node::NamedClient::of(client, &self.named_clients, self.snapshot.view.at, self.min_visible_wait)
+    }
+
+    /// Returns a process's area, if an illustration has placed it.
+    fn process_area(&self, id: ProcessId) -> Option<ProcessArea> {
+        self.scene.arrangement.as_ref()?.bodies.get(id.index()).copied()
+    }
+
+    fn picked_side_index(&self, id: ProcessId) -> Option<usize> {
+        self.sides.iter().flatten().position(|side| side.contains(&id))
+    }
+
+    /// Whether a cut link is drawn as two stubs. Without a cut line, that makes the working links stand out.
+    fn is_drawn_as_stubs(&self, l: &LinkGeometry) -> bool {
+        l.ab_cut && l.ba_cut && self.scene.cuts.is_empty()
+    }
+
+    fn crosses_picked_sides(&self, l: &LinkGeometry) -> bool {
+        self.sides.is_some() && !l.is_client_link && self.picked_side_index(l.a) != self.picked_side_index(l.b)
+    }
+
+    fn node_flags(&self, id: ProcessId) -> node::NodeFlags {
+        let stop = self.selected.filter(|id| id.index() < self.snapshot.view.nodes.len()).map_or(0, ProcessId::index);
+        node::NodeFlags {
+            selected: self.selected == Some(id),
+            tab_stop: id.index() == stop,
+            on_side: self.picked_side_index(id).is_some(),
+        }
+    }
+}
+
+/// Prerenders the stage twice, for a wide page and for a phone. The page's width selects one.
+#[cfg(feature = "ssr")]
+#[must_use]
+pub(crate) fn draw_stage(state: &LabState) -> Markup {
+    html! { @for (frame, which) in viewports(state) { (Picture::of(state, frame, None).draw_svg(which)) } }
+}
+
+/// Returns a live lab's layout, for hit testing. It has no links while an illustration is loading.
+pub fn scene_of(state: &LabState) -> Scene {
+    let (snapshot, frame) = (state.snapshot.get_untracked(), state.viewport.get_untracked());
+    match illustration::of(state, frame) {
+        Some(illustration) => (illustration.overlay.arrange)(&snapshot.view, frame, illustration.arrangement),
+        None if illustration::is_loading(state) => Scene { links: Vec::new(), ..Scene::of(&snapshot.view, frame) },
+        None => Scene::of(&snapshot.view, frame),
+    }
+}
+
+/// Returns the viewports to draw, each with its class. A live lab has only the one that fits.
+pub(crate) fn viewports(state: &LabState) -> Vec<(Viewport, &'static str)> {
+    if state.is_live() {
+        return vec![(state.viewport.get(), "is-live")];
+    }
+    vec![(wide_viewport(state), "only-wide"), (narrow_viewport(state), "only-narrow")]
+}
+
+/// Returns a lab's viewport on a wide page.
+#[must_use]
+pub(crate) fn wide_viewport(state: &LabState) -> Viewport {
+    let lab = state.lab();
+    match lab.size {
+        _ if state.lesson_text.stake.has_scene() => Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380),
+        _ if MAP_ARRANGEMENT.get().is_some() => Viewport::MAP,
+        Size::Hero if has_rows(lab) => Viewport::HERO,
+        _ if has_rows(lab) => Viewport::WIDE.with_layout(Layout::Rows, 588, 380),
+        _ if fits_one_line(lab) => Viewport::WIDE.with_layout(Layout::Line, 588, 250),
+        _ => Viewport::WIDE,
+    }
+}
+
+/// Returns a lab's viewport on a phone.
+#[must_use]
+pub(crate) fn narrow_viewport(state: &LabState) -> Viewport {
+    let lab = state.lab();
+    match lab.size {
+        _ if state.lesson_text.stake.has_scene() => Viewport::NARROW.with_layout(Layout::Illustrated, 354, 356),
+        _ if MAP_ARRANGEMENT.get().is_some() => Viewport::MAP_NARROW,
+        Size::Hero if has_rows(lab) => Viewport::NARROW.with_layout(Layout::Rows, 354, 290),
+        _ if has_rows(lab) => Viewport::NARROW.with_layout(Layout::Rows, 354, 330),
+        _ if fits_one_line(lab) => Viewport::NARROW.with_layout(Layout::Line, 354, 330),
+        _ => Viewport::NARROW,
+    }
+}
+
+/// Whether each server gets a row, with its log or its values. The playground's map has the rows beside it instead.
+pub fn has_rows(lab: &Lab) -> bool {
+    fits_rows(lab) && lab.scenario.clients.len() <= 4 && MAP_ARRANGEMENT.get().is_none()
+}
+
+/// Returns how long a request has to be pending before its client is drawn as waiting. Paused rows show every request.
+fn min_visible_wait(state: &LabState) -> Span {
+    if has_rows(state.lab()) && !state.playing.get() {
+        Span::ZERO
+    } else {
+        node::anti_flicker_delay(state.slowdown.get())
+    }
+}
+
+/// Whether the servers replicate data and are few enough for a row each.
+pub(crate) fn fits_rows(lab: &Lab) -> bool {
+    lab.scenario.protocol.replicated_data() != ReplicatedData::None && lab.scenario.nodes.len() <= REPLICAS_MAX
+}
+
+/// Whether the `strip` part appears under the picture. Rows already show a key's copies, so those don't count.
+pub(crate) fn has_strip(lab: &Lab, stake: &Stake) -> bool {
+    let has_stall_total = stake.standstill.is_some() && stake.picture != Some(Drawing::Members);
+    has_stall_total || (stake.holdings.is_some() && !(stake.copies().is_some() && has_rows(lab)))
+}
+
+/// Whether there are few enough processes for a single line.
+fn fits_one_line(lab: &Lab) -> bool {
+    lab.scenario.nodes.len() <= 2 && lab.scenario.clients.len() <= 1
+}
+
+fn row_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    pic.replicas.as_ref().map(ReplicaScene::background_keys).unwrap_or_default()
+}
+
+fn draw_row(pic: &Picture, nth: usize) -> Markup {
+    pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(nth)).unwrap_or_default()
+}
+
+fn stream_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    pic.snapshot
+        .view
+        .message_streams
+        .iter()
+        .filter(|_| pic.illustration.is_none())
+        .map(|s| (stream::stream_key(s), stream::fingerprint_of(s, &pic.scene)))
+        .collect()
+}
+
+fn draw_stream(pic: &Picture, nth: usize) -> Markup {
+    stream::draw(&pic.snapshot.view.message_streams[nth], &pic.scene)
+}
+
+fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    if let Some(replicas) = &pic.replicas {
+        return replicas.data_keys();
+    }
+    if let Some((markup, _)) = &pic.illustration {
+        return vec![(0, hash_text(markup))];
+    }
+    pic.labelled_servers().map(|n| (n.id.0.into(), node::log_fingerprint(n, &pic.scene, pic.log_cell_count))).collect()
+}
+
+fn draw_data_layer_item(pic: &Picture, nth: usize) -> Markup {
+    if let Some(replicas) = &pic.replicas {
+        return replicas.draw_data_item(nth);
+    }
+    if let Some((markup, _)) = &pic.illustration {
+        return PreEscaped(markup.clone());
+    }
+    pic.labelled_servers()
+        .nth(nth)
+        .map_or_else(Markup::default, |node| node::draw_label_and_log(node, &pic.scene, pic.log_cell_count))
+}
+
+fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    let moves = pic.scene.arrangement.as_ref().map_or(0, |arrangement| arrangement.moves.len() as u64);
+    let of = |n: &NodeView| {
+        let election = pic.replicas.as_ref().map_or(0, |replicas| replicas.ring_fingerprint(n));
+        (
+            n.id.0.into(),
+            node::fingerprint_of(n, &pic.scene, pic.node_flags(n.id))
+                ^ election
+                ^ pic.process_area(n.id).map_or(0, |body| hash_point(body.half_size) ^ moves),
+        )
+    };
+    pic.visible_servers().map(of).collect()
+}
+
+fn draw_node(pic: &Picture, nth: usize) -> Markup {
+    let view = &pic.snapshot.view;
+    let draw = |node: &NodeView| {
+        if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
+            return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
+        }
+        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(node));
+        node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), ring)
+    };
+    pic.visible_servers().nth(nth).map_or_else(Markup::default, draw)
+}
+
+fn lost_message_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    let of = |l: &model::view::LostMessageView| (l.message.id.0, hash_point(pic.scene.loss_point(&l.message, l.at)));
+    pic.visible_lost_messages().map(of).collect()
+}
+
+fn draw_lost_message(pic: &Picture, nth: usize) -> Markup {
+    pic.visible_lost_messages().nth(nth).map_or_else(Markup::default, |loss| message::draw_lost(loss, &pic.scene))
+}
+
+fn client_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    let of = |c: &ClientView| {
+        let waits = c.pending_op.as_ref().map_or(0, |(op, since)| fingerprint(&[hash_text(op), since.0]));
+        let state = u64::from(pic.selected == Some(c.id)) << 8 | pic.named_client(c).map_or(0, |who| who.fingerprint());
+        let note = pic.replicas.as_ref().map_or(0, |replicas| replicas.client_note_fingerprint(c));
+        (c.id.0.into(), fingerprint(&[hash_point(pic.scene.position(c.id)), hash_text(&c.name), waits, state, note]))
+    };
+    pic.visible_clients().map(of).collect()
+}
+
+fn draw_client(pic: &Picture, nth: usize) -> Markup {
+    let Some(client) = pic.visible_clients().nth(nth) else { return Markup::default() };
+    let selected = pic.selected == Some(client.id);
+    if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
+        return (overlay.client)(client, body, selected);
+    }
+    let note = pic.replicas.as_ref().map(|replicas| replicas.draw_client_note(client));
+    let mark = match pic.named_client(client) {
+        Some(who) => node::draw_client_as_person(client, who, &pic.scene, pic.snapshot.view.at, selected, note),
+        None => node::draw_client_square(client, &pic.scene, pic.snapshot.view.at, selected, note),
+    };
+    match pic.replicas.as_ref().and_then(|_| writer_colour_class(&pic.snapshot, client.id)) {
+        Some(hue) => html! { g.writer.(hue) { (mark) } },
+        None => mark,
+    }
+}
+
+/// Draws the rows without their network, to go beside the playground's map.
+pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
+    let snapshot = state.snapshot.get();
+    let height = RowLayout::min_picture_height(snapshot.view.nodes.len()).max(300.0);
+    let frame = Viewport::WIDE.with_layout(Layout::Rows, 320, height as u16);
+    let scene = Arc::new(Scene::rows_only(&snapshot.view, frame));
+    let pic = Picture::with_scene(state, snapshot, scene, None);
+    let layers = LAYERS.iter().filter(|layer| matches!(layer.name, "rows" | "strips" | "counts"));
+    html! {
+        svg.table-svg.is-rows.has-logs[pic.snapshot.replication.is_some()] viewBox={ "0 0 320 " (Coord(height)) } width="320" height=(Coord(height)) translate="no" aria-hidden="true" {
+            @for cut in &pic.scene.cuts { path.cut-line d={ "M0 " (Coord(cut.from.y)) "h320" } {} }
+            @for layer in layers { @for nth in 0..(layer.keyed_items)(&pic).len() { ((layer.draw)(&pic, nth)) } }
+        }
+    }
+}
+
+/// Draws a run's stage as a non-interactive image.
+#[must_use]
+pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
+    const LIVE: [(&str, &str); 6] = [
+        ("role=\"button\"", ""),
+        ("role=\"group\"", "role=\"img\""),
+        ("tabindex=\"-1\"", ""),
+        ("data-node=", "data-of="),
+        ("data-process=", "data-id="),
+        ("data-link=", "data-of="),
+    ];
+    let mut marks =
+        Picture::non_interactive(view, frame).draw_svg("is-still").into_string().replace("tabindex=\"0\"", "");
+    for (live, still) in LIVE {
+        marks = marks.replace(live, still);
+    }
+    PreEscaped(marks)
+}

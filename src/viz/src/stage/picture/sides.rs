@@ -1,0 +1,180 @@
+//! Labels that say what each side of a partition can do.
+
+use maud::{Markup, html};
+use model::view::{NodeView, PartitionAvailability, Status};
+
+use super::Picture;
+use crate::dom::number::Coord;
+use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::stage::replicas::ReplicaScene;
+use crate::stage::scene::Side;
+
+pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
+    // On a phone the clients take the corners, and the copies under the picture distinguish the sides.
+    if pic.one_key && pic.scene.viewport.fits_only_rings() {
+        return Vec::new();
+    }
+    let all_able =
+        pic.scene.sides.iter().fold(0, |all, side| fingerprint(&[all, hash_text(capability_text(pic, side))]));
+    let of = |side: &Side| {
+        let key = side.members.first().map_or(0, |id| u32::from(id.0));
+        let count = (running_count(pic, side) as u64) << 1
+            | u64::from(pic.replicas.as_ref().is_some_and(ReplicaScene::needs_leader));
+        let replicas = side.members.iter().filter(|id| pic.replicas.as_ref().is_some_and(|rows| rows.is_replica(**id)));
+        (
+            key,
+            fingerprint(&[
+                hash_point(side.at),
+                count,
+                replicas.count() as u64,
+                all_able,
+                hash_text(&member_names_text(pic, side)),
+            ]),
+        )
+    };
+    pic.scene.sides.iter().map(of).collect()
+}
+
+/// Draws a side's label: how many servers are running, and what they can do.
+pub(super) fn draw_side_label(pic: &Picture, nth: usize) -> Markup {
+    let side = &pic.scene.sides[nth];
+    if pic.scene.rows.is_some() {
+        return draw_label_along_cut(pic, side);
+    }
+    let anchor = if side.anchor_end { "end" } else { "start" };
+    html! {
+        g text-anchor=(anchor) {
+            text.side-n x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
+                (running_count(pic, side)) " of " (pic.snapshot.view.nodes.len())
+                @let roll = member_names_text(pic, side);
+                @if !roll.is_empty() { tspan.side-who dx="7" { (roll) } }
+            }
+            text.side x=(Coord(side.at.x)) y=(Coord(side.at.y + 18.0)) {
+                // Short lines keep clear of the nodes' labels.
+                @for (i, line) in capability_text(pic, side).split(", ").enumerate() {
+                    @if i == 0 { (line) } @else { tspan x=(Coord(side.at.x)) dy="15" { (line) } }
+                }
+            }
+        }
+    }
+}
+
+/// Draws a side's label on one line, along the cut between two rows.
+fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
+    let able = capability_text(pic, side).rsplit(", ").next().unwrap_or_default();
+    let nodes = &pic.snapshot.view.nodes;
+    let is_replica = |node: &NodeView| pic.replicas.as_ref().is_none_or(|rows| rows.is_replica(node.id));
+    // A monitor, a learner and a spare server don't count.
+    let counts = |node: &&NodeView| {
+        let has_data = node.keeps_log || nodes.iter().all(|other| !other.keeps_log);
+        has_data && is_replica(node) && pic.snapshot.is_voter(node.id)
+    };
+    let unit = if nodes.iter().all(is_replica) { "" } else { " replicas" };
+    let logs = nodes.iter().filter(counts);
+    let up = logs.clone().filter(|node| node.status != Status::Down && side.members.contains(&node.id)).count();
+    // Where servers hold values, what a side can do depends on the operation, and on reaching the server that decides.
+    let decider = pic.snapshot.leader().filter(|_| pic.replicas.as_ref().is_some_and(ReplicaScene::has_values));
+    if let Some(decider) = decider {
+        let is_needed = pic.replicas.as_ref().is_some_and(ReplicaScene::needs_leader);
+        let is_cut_off = is_needed && !side.members.contains(&decider.id);
+        let role = decider.role_name.to_ascii_lowercase();
+        return html! {
+            text.side.is-stuck[is_cut_off] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
+                @if is_cut_off { "cannot reach the " (role) } @else if !is_needed {
+                    @if pic.scene.viewport.is_narrow() { "writes on its own" } @else { "this side accepts writes on its own" }
+                }
+            }
+        };
+    }
+    // Two sides that both commit are a split brain.
+    let commits = |side: &Side| side_status(pic, side).0 == "can commit";
+    if commits(side) && pic.scene.sides.iter().filter(|side| commits(side)).count() > 1 {
+        let is_first = pic.scene.sides.iter().find(|side| commits(side)) == Some(side);
+        return html! {
+            text.side.is-stuck x=(Coord(side.at.x)) y=(Coord(side.at.y)) { @if is_first { "this side commits" } @else { "and so does this one" } }
+        };
+    }
+    html! {
+        text.side.is-stuck[has_writes_blocked(pic, side)] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
+            // Without votes, the size of a side doesn't decide what it can do.
+            @if up > 0 && pic.snapshot.view.has_leaders && !pic.snapshot.view.elects_by_vote { @if !able.is_empty() { "this side " (able) } }
+            @else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) { tspan.side-n { (up) " of " (logs.count()) (unit) } " " (able) }
+        }
+    }
+}
+
+/// Whether a side can't accept writes.
+fn has_writes_blocked(pic: &Picture, side: &Side) -> bool {
+    side_status(pic, side).1
+}
+
+fn server_count(pic: &Picture, side: &Side) -> usize {
+    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some()).count()
+}
+
+fn running_count(pic: &Picture, side: &Side) -> usize {
+    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status != Status::Down)).count()
+}
+
+/// Lists up to five members where they aren't obvious: with three or more sides, or with no cut line.
+fn member_names_text(pic: &Picture, side: &Side) -> String {
+    if (pic.scene.sides.len() < 3 && !pic.scene.cuts.is_empty()) || side.members.len() > 5 {
+        return String::new();
+    }
+    let mut out = String::new();
+    for name in side.members.iter().filter_map(|id| pic.names.get(id.index())) {
+        if !out.is_empty() {
+            out.push(' ');
+        }
+        out.push_str(name);
+    }
+    out
+}
+
+/// Describes what a side's servers can do.
+fn capability_text(pic: &Picture, side: &Side) -> &'static str {
+    // On a phone the clients take the right-hand corners.
+    let is_taken = pic.scene.viewport.fits_only_rings() && side.anchor_end && !pic.snapshot.view.clients.is_empty();
+    if is_taken { "" } else { side_status(pic, side).0 }
+}
+
+/// Returns what a side can do (or, if unknown, whether it is a majority), and whether writes are blocked.
+fn side_status(pic: &Picture, side: &Side) -> (&'static str, bool) {
+    let view = &pic.snapshot.view;
+    let is_majority = running_count(pic, side) * 2 > view.nodes.len();
+    let span = pic.snapshot.overview.availability.iter().rev().find(|a| a.from <= view.at && view.at <= a.to);
+    let known = span.and_then(|a| a.sides.iter().find(|s| s.members == side.members));
+    let can_commit = known.map(|side| side.server_able_to_commit.is_some());
+    if view.epoch_word.is_empty() {
+        // A side that can't serve every key may well serve this one.
+        return known
+            .filter(|_| !pic.one_key)
+            .map_or(("", false), |side| (describe_availability(side), can_commit == Some(false)));
+    }
+    if pic.replicas.as_ref().is_some_and(ReplicaScene::has_values) {
+        // What a region can do depends on the operation.
+        return (if is_majority { "are a majority" } else { "are a minority" }, false);
+    }
+    match (view.elects_by_vote, can_commit, is_majority) {
+        (false, Some(true), _) => ("can commit", false),
+        (false, Some(false), _) => ("cannot commit", true),
+        (false, None, _) => ("", false),
+        (true, Some(true), _) => ("can elect, can commit", false),
+        (true, Some(false), true) => ("a majority, cannot commit yet", true),
+        // An ack that a crashed member had already sent can still commit an entry.
+        (true, Some(false), false) if server_count(pic, side) * 2 > view.nodes.len() => ("up: no majority", true),
+        (true, Some(false), false) => ("cannot elect, cannot commit", true),
+        (true, None, true) => ("a majority", false),
+        (true, None, false) => ("no majority", true),
+    }
+}
+
+/// Describes what clients can do on a side, in a leaderless protocol.
+pub fn describe_availability(side: &PartitionAvailability) -> &'static str {
+    match (side.server_able_to_commit.is_some(), side.serves_reads == Some(true)) {
+        (true, true) => "can write, can read",
+        (true, false) => "can write, cannot read",
+        (false, true) => "can read, cannot write",
+        (false, false) => "cannot write, cannot read",
+    }
+}

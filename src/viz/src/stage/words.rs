@@ -1,0 +1,289 @@
+//! Text equivalents of the picture: accessible names, and "This lab in words".
+
+use maud::{Markup, PreEscaped, Render, html};
+use model::View;
+use model::view::{MessageShape, NodeView, Role, Status, StreamView};
+use model::words::{epoch_ring_label, join_with_and};
+use sim::{By, ProcessId};
+
+use crate::dom::number::whole_ms;
+use crate::lab::state::LabState;
+use crate::stage::scene::connected_components;
+
+/// Returns the names of all processes, by id.
+#[must_use]
+pub fn process_names(view: &View) -> Vec<String> {
+    view.nodes.iter().map(|n| n.name.clone()).chain(view.clients.iter().map(|c| c.name.clone())).collect()
+}
+
+/// Returns a node's accessible name: `Node D, term 3: leader. 7 log entries, 4 known committed.` It contains the
+/// visible text verbatim, so that voice control users can say what they see.
+#[must_use]
+pub(crate) fn node_accessible_name(node: &NodeView, epoch_word: &str) -> String {
+    if node.status == Status::Down {
+        return format!("Node {}, down: crashed.{}", node.name, log_summary_text(node));
+    }
+    let paused = if node.status == Status::Paused { ", paused" } else { "" };
+    let role = node.role_name.to_ascii_lowercase();
+    format!("Node {}{}: {role}{paused}.{}", node.name, epoch_suffix(node, epoch_word), log_summary_text(node))
+}
+
+/// Returns `, term 3` if the protocol has epochs, or else the node's timestamp, if any.
+fn epoch_suffix(node: &NodeView, epoch_word: &str) -> String {
+    match (epoch_word, node.latest_timestamp.as_str()) {
+        ("", "") => String::new(),
+        (_, "") if !node.keeps_log && node.epoch == 0 => String::new(),
+        ("", stamp) => [", ", stamp].concat(),
+        (word, _) => [", ", &epoch_ring_label(word, node.epoch)].concat(),
+    }
+}
+
+fn log_summary_text(node: &NodeView) -> String {
+    match usize::try_from(node.log.len()).unwrap_or(usize::MAX) {
+        _ if !node.keeps_log => String::new(),
+        0 => " Empty log.".to_owned(),
+        entries => {
+            format!(" {}, {} known committed.", pluralize(entries, "log entry", "log entries"), node.log.commit_index)
+        }
+    }
+}
+
+fn pluralize(n: usize, one: &str, many: &str) -> String {
+    if n == 1 { format!("1 {one}") } else { format!("{n} {many}") }
+}
+
+/// Spells out a small number to start a sentence.
+fn spelled_number(n: usize) -> String {
+    const WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    WORDS.get(n).map_or_else(|| n.to_string(), |w| (*w).to_owned())
+}
+
+fn visible_servers(view: &View) -> Vec<ProcessId> {
+    view.nodes.iter().filter(|n| !n.hidden).map(|n| n.id).collect()
+}
+
+fn member_names(names: &[String], ids: &[ProcessId]) -> String {
+    let found: Vec<String> = ids.iter().filter_map(|id| names.get(id.index()).cloned()).collect();
+    join_with_and(&found)
+}
+
+/// Returns the stage's accessible name: node count, time and leaders.
+#[must_use]
+pub(crate) fn stage_accessible_name(view: &View) -> String {
+    [&pluralize(visible_servers(view).len(), "node", "nodes"), " at ", &view.moment(view.at), ". ", &leaders_text(view)]
+        .concat()
+        .trim_end()
+        .to_owned()
+}
+
+fn leading_nodes(view: &View) -> impl Iterator<Item = &NodeView> {
+    view.nodes.iter().filter(|n| n.status.is_up_or_paused() && n.role == Role::Leader)
+}
+
+/// Names the leaders in a sentence. It is empty for a leaderless protocol.
+#[must_use]
+pub(crate) fn leaders_text(view: &View) -> String {
+    if !view.has_leaders {
+        return String::new();
+    }
+    let all: Vec<&NodeView> = leading_nodes(view).collect();
+    match all.as_slice() {
+        [] => "No node leads.".to_owned(),
+        [one] => format!("{} leads in {} {}.", one.name, view.epoch_word, one.epoch),
+        many => {
+            let each: Vec<String> =
+                many.iter().map(|n| format!("{} in {} {}", n.name, view.epoch_word, n.epoch)).collect();
+            format!("{} nodes believe that they lead: {}.", spelled_number(many.len()), join_with_and(&each))
+        }
+    }
+}
+
+/// Names the leaders as briefly as possible.
+#[must_use]
+pub(crate) fn short_leaders_text(view: &View) -> String {
+    let each: Vec<String> =
+        leading_nodes(view).map(|n| format!("{} leads in {} {}", n.name, view.epoch_word, n.epoch)).collect();
+    if each.is_empty() { "No node leads.".to_owned() } else { format!("{}.", join_with_and(&each)) }
+}
+
+/// Describes everything on the stage, for the text view.
+#[must_use]
+pub(crate) fn describe_view(view: &View) -> Vec<String> {
+    let names = process_names(view);
+    let all = visible_servers(view);
+    let who = member_names(&names, &all);
+    let there = format!(
+        "At {} there are {}: {who}. {}",
+        view.moment(view.at),
+        pluralize(all.len(), "node", "nodes"),
+        leaders_text(view)
+    );
+    let mut said = vec![there.trim_end().to_owned()];
+    for c in &view.cuts {
+        let by = if c.author == By::Reader { "you cut" } else { "the lesson cut" };
+        let sides: Vec<String> = c.sides.iter().map(|s| member_names(&names, s)).collect();
+        said.push(format!(
+            "At {} ms {by} {}. {} in one direction each are still severed.",
+            whole_ms(c.since),
+            sides.join(" from "),
+            pluralize(c.links.len(), "link", "links")
+        ));
+    }
+    let parts = connected_components(view);
+    if parts.len() > 1 {
+        let sides: Vec<String> = parts.iter().map(|s| member_names(&names, s)).collect();
+        said.push(format!("The network is in {} pieces: {}.", parts.len(), sides.join("; ")));
+    }
+    said.extend(view.nodes.iter().filter(|n| !n.hidden).map(|n| {
+        let timer = n.election_timer.filter(|_| n.heartbeat_timer.is_none() && n.status == Status::Up);
+        let waits = timer.map(|t| format!(" Its timer runs out in {} ms.", t.fires_at.since(view.at).0 / 1_000));
+        format!("{}{}", node_accessible_name(n, view.epoch_word), waits.unwrap_or_default())
+    }));
+    for c in view.clients.iter().filter(|c| c.pending_op.is_some()) {
+        if let Some((op, since)) = &c.pending_op {
+            said.push(format!("Client {} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
+        }
+    }
+    said.push(if view.message_streams.is_empty() { messages_in_flight_text(view) } else { streams_text(view, &names) });
+    let broken: Vec<String> = view
+        .invariants
+        .iter()
+        .filter_map(|p| {
+            p.violation.as_ref().map(|b| format!("{} broke at {} ms: {}.", p.name, whole_ms(b.at), b.description))
+        })
+        .collect();
+    match (broken.is_empty(), view.invariants.is_empty()) {
+        (true, false) => said.push("No promise is broken.".to_owned()),
+        _ => said.extend(broken),
+    }
+    said
+}
+
+/// `Messages a second: from c1 to A 280 (call), from A to c1 276 (answer).`
+fn streams_text(view: &View, names: &[String]) -> String {
+    let name = |id: ProcessId| names.get(id.index()).map_or("", String::as_str);
+    let one =
+        |s: &StreamView| format!("from {} to {} {} ({})", name(s.from), name(s.to), s.messages_per_second, s.kind);
+    let each: Vec<String> = view.message_streams.iter().map(one).collect();
+    format!("Messages a second: {}.", join_with_and(&each))
+}
+
+fn messages_in_flight_text(view: &View) -> String {
+    let mut kinds: Vec<(&str, usize)> = Vec::new();
+    for m in &view.messages {
+        let kind = if matches!(m.shape, MessageShape::Heartbeat) { "heartbeat" } else { m.kind };
+        match kinds.iter_mut().find(|(k, _)| *k == kind) {
+            Some((_, n)) => *n += 1,
+            None => kinds.push((kind, 1)),
+        }
+    }
+    if kinds.is_empty() {
+        return "No message is on its way.".to_owned();
+    }
+    let one = |(kind, n): &(&str, usize)| if *n == 1 { (*kind).to_owned() } else { format!("{kind} ({n})") };
+    let each: Vec<String> = kinds.iter().map(one).collect();
+    format!("{} on the way: {}.", pluralize(view.messages.len(), "message", "messages"), join_with_and(&each))
+}
+
+/// Formats an event with its time, for a screen reader's log.
+#[must_use]
+pub(crate) fn timed_event_text(view: &View, event: &model::view::EventView) -> String {
+    [&view.moment(event.at), ": ", &event.text].concat()
+}
+
+/// Draws a title as a link to its own anchor.
+#[cfg(feature = "ssr")]
+#[must_use]
+pub(crate) fn render_self_link(id: &str, title: &str) -> Markup {
+    html! { a href={ "#" (id) } { (title) } }
+}
+
+/// Styles the process names in a text as in the picture.
+#[must_use]
+pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
+    let mut out = String::new();
+    let mut rest = text;
+    while !rest.is_empty() {
+        let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
+        let (word, tail) = rest.split_at(end);
+        if names.iter().any(|n| n == word) {
+            render_process_name(word).render_to(&mut out);
+        } else {
+            word.render_to(&mut out);
+        }
+        let gap = tail.find(is_name_char).unwrap_or(tail.len());
+        tail[..gap].render_to(&mut out);
+        rest = &tail[gap..];
+    }
+    PreEscaped(out)
+}
+
+/// Renders a sentence about the run, with the lesson's names for its people.
+#[must_use]
+pub fn render_narration(state: &LabState, text: &str, names: &[String]) -> Markup {
+    render_with_styled_names(&state.in_lesson_terms(text, names), names)
+}
+
+/// Whether a character can be part of a name. Unicode's tables would add too much to the WASM.
+const fn is_name_char(c: char) -> bool {
+    c.is_ascii_alphanumeric() || !c.is_ascii()
+}
+
+/// Renders a caption, in which `*A*` marks a node's name and backticks mark code.
+#[must_use]
+pub fn render_caption(text: &str) -> Markup {
+    html! {
+        @for (i, part) in text.split('`').enumerate() {
+            @if i % 2 == 1 {
+                code { (part) }
+            } @else {
+                @for (i, part) in part.split('*').enumerate() {
+                    @if i % 2 == 1 { span.nd { (part) } } @else { (render_with_subscripts(part)) }
+                }
+            }
+        }
+    }
+}
+
+/// Turns subscript digits into `<sub>` elements, because the fonts' Latin subsets lack them.
+fn render_with_subscripts(text: &str) -> Markup {
+    html! {
+        @for c in text.chars() {
+            @if ('₀'..='₉').contains(&c) { sub { (u32::from(c) - u32::from('₀')) } } @else { (c) }
+        }
+    }
+}
+
+/// Splits a name like `c1` into its italic letter and its subscript.
+#[must_use]
+pub(crate) fn split_name(name: &str) -> (&str, &str) {
+    let digits = name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len());
+    name.split_at(digits)
+}
+
+/// Styles a process's name as in the picture. In a live lab it is marked as not to be translated.
+#[must_use]
+pub fn render_process_name(name: &str) -> Markup {
+    let (letter, index) = split_name(name);
+    let translate = cfg!(feature = "csr").then_some("no");
+    html! { span.nd translate=[translate] { (letter) } @if !index.is_empty() { sub { (index) } } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lists_read_as_sentences() {
+        let of = |items: &[&str]| join_with_and(&items.iter().map(|s| (*s).to_owned()).collect::<Vec<_>>());
+        assert_eq!(of(&["A"]), "A");
+        assert_eq!(of(&["A", "B"]), "A and B");
+        assert_eq!(of(&["A", "B", "C"]), "A, B and C");
+    }
+
+    #[test]
+    fn a_caption_sets_names_and_their_figures() {
+        let set = render_caption("*c*₁ reads `x` < *A*").into_string();
+        assert_eq!(set, r#"<span class="nd">c</span><sub>1</sub> reads <code>x</code> &lt; <span class="nd">A</span>"#);
+    }
+}
