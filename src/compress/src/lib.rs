@@ -1,9 +1,12 @@
-//! Compresses with Brotli.
+//! Compresses with Brotli, and orders data for that.
 //!
 //! The encoder is generic, so it gets the optimisation level of the crate that calls it. This crate is optimised in every
 //! profile, while `cutset` is unoptimised when it builds the site.
 
+mod similarity;
+
 use brotli::enc::BrotliEncoderParams;
+pub use similarity::order_by_similarity;
 
 /// Returns the content, compressed.
 #[must_use]

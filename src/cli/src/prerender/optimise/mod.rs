@@ -3,6 +3,7 @@
 mod bundles;
 mod merge;
 mod names;
+mod reorder;
 mod split;
 mod streams;
 
@@ -104,11 +105,11 @@ fn prune(binaryen: &Path, glue: &Path, others: &[String], module: &Path) -> Resu
     files::write(module, &code)
 }
 
-/// Makes WASM smaller, each file in its place, unless the cache has the result.
+/// Makes WASM smaller, each file in its place. Binaryen runs only on those whose result the cache doesn't have.
 fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>, cache: &Cache) -> Result<(), Problem> {
     let version = read(&binaryen.join("package.json"))?;
-    let mut due = Vec::new();
-    for module in modules {
+    let (modules, mut due) = (Vec::from_iter(modules), Vec::new());
+    for &module in &modules {
         let key = Key::new("binaryen", &[&version, SMALLER.as_bytes(), &read(module)?]);
         match cache.get(&key) {
             Some(smaller) => files::write(module, &smaller)?,
@@ -116,7 +117,12 @@ fn shrink<'a>(binaryen: &Path, modules: impl IntoIterator<Item = &'a PathBuf>, c
         }
     }
     run_binaryen(binaryen, due.iter().map(|(module, _)| *module))?;
-    due.iter().try_for_each(|(module, key)| cache.put(key, &read(module)?))
+    due.iter().try_for_each(|(module, key)| cache.put(key, &read(module)?))?;
+    let unreadable = |why| Problem::Shell(format!("Binaryen's output can't be read: {why}"));
+    let reorder = |module: &&PathBuf| {
+        files::write(module, &reorder::similar_functions_together(&read(module)?).map_err(unreadable)?)
+    };
+    files::each(&modules, reorder).map(drop)
 }
 
 const SMALLER: &str = include_str!("smaller.mjs");
