@@ -42,7 +42,7 @@ const switchOf = plate => {
     note(plate.id, { mine: undefined });
     draw();
   };
-  for (const name of ['click', 'input', 'keyup', 'pointerup']) {
+  for (const name of ['click', 'input', 'keyup', 'pointerup', 'landed']) {
     addEventListener(name, () => setTimeout(() => { work = work.then(adopt).catch(console.error); }, SETTLES_MS));
   }
   /** @param {boolean} theirs */
