@@ -58,12 +58,12 @@ split_points! {
     repair_worker: fn(&str, &Function) = worker::attack_script;
 }
 
-const NOT_LOADED: &str = "A part of the page is missing.";
+const NOT_LOADED_MESSAGE: &str = "A part of the page is missing.";
 
 /// Sets the function that fetches chunks by their names, and then calls [`on_chunk_loaded`] or [`on_chunk_failed`].
 #[wasm_bindgen]
 pub fn set_chunk_loader(loader: Function) {
-    chunks::LOADER.set(Some(loader));
+    chunks::CHUNK_LOADER.set(Some(loader));
 }
 
 /// Registers a chunk that has been instantiated.
@@ -160,7 +160,7 @@ pub fn run_changes(figure: &HtmlElement) -> String {
 /// A sentence for the reader.
 #[wasm_bindgen]
 pub fn mount_history(figure: &HtmlElement) -> Result<(), JsValue> {
-    poll_loaded(split::history()).ok_or(NOT_LOADED)?(figure)
+    poll_loaded(split::history()).ok_or(NOT_LOADED_MESSAGE)?(figure)
 }
 
 /// Opens the run in the page's address in the playground. `load_chunks` takes names separated by spaces.

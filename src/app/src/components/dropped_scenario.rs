@@ -12,5 +12,5 @@ pub(super) struct DroppedScenario {
 }
 
 thread_local! {
-    pub(super) static DROPPED: ArcRwSignal<Option<DroppedScenario>> = ArcRwSignal::default();
+    pub(super) static DROPPED_SCENARIO: ArcRwSignal<Option<DroppedScenario>> = ArcRwSignal::default();
 }

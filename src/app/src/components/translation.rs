@@ -24,7 +24,7 @@ fn restore_replaced_text_node(record: &MutationRecord) -> Option<()> {
     let translation: Element = record.added_nodes().get(0).filter(|node| node.node_name() == "FONT")?.unchecked_into();
     let text: Text = record.removed_nodes().get(0)?.dyn_into().ok().filter(|text: &Text| !text.is_connected())?;
     let parent = translation.parent_element()?;
-    // `dom::patch` counts a picture's nodes, and copes with translations itself.
+    // `viz::dom::patch` counts a picture's nodes, and copes with translations itself.
     let owner = parent.closest("[data-component], .menu, [data-picture], .plate").ok()?;
     if owner.is_some_and(|owner| owner.matches("[data-picture], .plate") == Ok(true)) {
         return None;

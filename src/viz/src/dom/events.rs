@@ -41,23 +41,23 @@ impl Drop for Listener {
 
 thread_local! {
     /// The figure whose code is running.
-    static CURRENT: RefCell<Option<HtmlElement>> = const { RefCell::new(None) };
+    static CURRENT_FIGURE: RefCell<Option<HtmlElement>> = const { RefCell::new(None) };
 }
 
 /// Runs `work` for a figure, without tracking signals. After a panic, [`take_failed_figure`] returns that figure.
 pub fn with_current_figure<T>(figure: &HtmlElement, work: impl FnOnce() -> T) -> T {
-    let outer = CURRENT.replace(Some(figure.clone()));
+    let outer = CURRENT_FIGURE.replace(Some(figure.clone()));
     // An effect that panicked stays the current observer, and would track whatever other labs read afterwards.
     #[cfg(feature = "csr")]
     let work = || reactive_graph::graph::untrack(work);
     let done = work();
-    CURRENT.set(outer);
+    CURRENT_FIGURE.set(outer);
     done
 }
 
 /// Returns the figure whose `with_current_figure` call never returned, if any.
 pub(crate) fn take_failed_figure() -> Option<HtmlElement> {
-    CURRENT.take()
+    CURRENT_FIGURE.take()
 }
 
 /// Returns the event's target or its nearest ancestor that matches.

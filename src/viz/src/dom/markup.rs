@@ -27,7 +27,7 @@ pub(crate) struct MarkupNode<'t> {
 }
 
 /// Elements without content or a closing tag.
-const VOID: [&str; 4] = ["input", "br", "img", "hr"];
+const VOID_ELEMENTS: [&str; 4] = ["input", "br", "img", "hr"];
 
 impl MarkupTree {
     /// Parses markup into nodes.
@@ -47,7 +47,7 @@ impl MarkupTree {
             } else {
                 let tag = &markup[from..to];
                 let is_text = !tag.starts_with('<');
-                if !is_text && !tag.ends_with("/>") && !VOID.contains(&parse_tag_name(tag)) {
+                if !is_text && !tag.ends_with("/>") && !VOID_ELEMENTS.contains(&parse_tag_name(tag)) {
                     open.push(pieces.len());
                 }
                 pieces.push(NodeBounds {
@@ -175,11 +175,11 @@ pub(crate) fn count_inserted_at_start(known: &[MarkupNode<'_>], wanted: &[Markup
 
 /// Decodes the HTML entities in a text or an attribute value.
 pub(crate) fn unescape(written: &str) -> String {
-    const MARKS: [(&str, &str); 5] =
+    const HTML_ENTITIES: [(&str, &str); 5] =
         [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&nbsp;", "\u{a0}"), ("&amp;", "&")];
     let mut text = written.to_owned();
     if text.contains('&') {
-        for (mark, meant) in MARKS {
+        for (mark, meant) in HTML_ENTITIES {
             text = text.replace(mark, meant);
         }
     }

@@ -7,8 +7,8 @@ use web_sys::{
 };
 
 thread_local! {
-    static PAGE: Document = document();
-    static CLOCK: Option<Performance> = window().performance();
+    static DOCUMENT: Document = document();
+    static PERFORMANCE: Option<Performance> = window().performance();
 }
 
 /// Returns the window.
@@ -34,12 +34,12 @@ pub fn for_each_match(root: &Element, selector: &str, mut work: impl FnMut(&Elem
 
 /// Whether the page's tab is hidden.
 pub(crate) fn is_tab_hidden() -> bool {
-    PAGE.with(Document::hidden)
+    DOCUMENT.with(Document::hidden)
 }
 
 /// Returns the real time in ms, precise enough to time a render.
 pub(crate) fn now_ms() -> f64 {
-    CLOCK.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
+    PERFORMANCE.with(|clock| clock.as_ref().map_or(0.0, Performance::now))
 }
 
 /// Whether the reader has turned off character shortcuts.

@@ -7,7 +7,7 @@ use crate::stage::scene::connected_components;
 
 /// How many positions beyond those in sight are drawn. The first is a multiple of it, plus 1, so that scrolling seldom
 /// draws anything.
-const MARGIN: u64 = 8;
+const OVERSCAN_COLUMNS: u64 = 8;
 
 /// How many logs are shown. Each costs a frame, and nobody compares more.
 const ROWS_MAX: usize = 16;
@@ -32,8 +32,8 @@ impl Default for LogWindow {
 /// Returns the first and last index to render, of a table that ends at `last`.
 pub fn rendered_column_range(window: &LogWindow, last: u64) -> (u64, u64) {
     let first = window.first_visible.unwrap_or(u64::MAX).min((last + 1).saturating_sub(window.visible_columns).max(1));
-    let from = (first - 1).saturating_sub(MARGIN / 2) / MARGIN * MARGIN + 1;
-    (from, (first + window.visible_columns + MARGIN).min(last))
+    let from = (first - 1).saturating_sub(OVERSCAN_COLUMNS / 2) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS + 1;
+    (from, (first + window.visible_columns + OVERSCAN_COLUMNS).min(last))
 }
 
 /// Returns the servers whose logs are shown, grouped by partition. Leaders and the selected server always are.
@@ -104,7 +104,7 @@ mod tests {
         assert!(from <= 4_991 && from > 4_970 && to == 5_000, "{from} to {to}");
         let (from, to) = rendered_column_range(&window(Some(2_000), 10), 5_000);
         assert!(from <= 1_996 && from > 1_980 && (2_010..2_030).contains(&to), "{from} to {to}");
-        assert_eq!(from % MARGIN, 1, "a little scrolling draws nothing anew");
+        assert_eq!(from % OVERSCAN_COLUMNS, 1, "a little scrolling draws nothing anew");
     }
 
     #[test]

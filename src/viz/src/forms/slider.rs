@@ -6,9 +6,9 @@ use model::settings::text::format_percent_number;
 use sim::{Share, Span};
 
 /// How far the slider reaches: so many times less and more than the value.
-const REACH: u64 = 25;
+const RANGE_FACTOR: u64 = 25;
 /// The shares that a slider offers, in parts of a million.
-const SHARES: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
+const SHARE_STOPS_PPM: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
 
 /// The values in order, as settings take them, and the place of the present one. None where nothing can be more or less.
 #[must_use]
@@ -39,7 +39,7 @@ pub fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>,
             (found.iter().map(ToString::to_string).collect(), value.map(|_| at))
         }
         Dial::Percentage(Share(now)) => {
-            let mut found = SHARES.to_vec();
+            let mut found = SHARE_STOPS_PPM.to_vec();
             if !found.contains(now) {
                 found.push(*now);
                 found.sort_unstable();
@@ -58,7 +58,8 @@ pub fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>,
 
 /// 1, 2, 5, 10 and so on within reach of a value and within its bounds, with the value itself among them.
 fn round_stops_around(value: u64, least: u64, most: u64) -> (Vec<u64>, usize) {
-    let within = |n: &u64| *n >= least.max(value / REACH) && *n <= most.min(value.max(1).saturating_mul(REACH));
+    let within =
+        |n: &u64| *n >= least.max(value / RANGE_FACTOR) && *n <= most.min(value.max(1).saturating_mul(RANGE_FACTOR));
     let round = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power)));
     let mut found: Vec<u64> = round.filter(within).collect();
     if least == 0 {

@@ -143,12 +143,12 @@ impl Comparison {
 
     /// Continues the search for the first difference, as far as both runs are simulated.
     fn search_for_divergence(&self, a: &Run, b: &Run) {
-        const WINDOW: Span = Span::from_millis(100);
+        const SEARCH_WINDOW: Span = Span::from_millis(100);
         let to = a.simulated_until().min(b.simulated_until());
         let mut parted = self.divergence.borrow_mut();
         while parted.is_none() && self.identical_until.get() < to {
             let from = self.identical_until.get();
-            let until = (from + WINDOW).min(to);
+            let until = (from + SEARCH_WINDOW).min(to);
             // The previous window already covered `from`, unless this is the first window.
             let from = if from == Time::ZERO { from } else { from + Span(1) };
             *parted = first_divergence(&a.events(from, until), &b.events(from, until));

@@ -14,8 +14,8 @@ use super::attempt::{ChallengeAttempt, without_reader_actions};
 use super::snapshot::{Snapshot, SnapshotRequest};
 use super::state::{LabState, Selection};
 
-/// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG` of the run: a few pixels.
-const LANES_LAG: u64 = 128;
+/// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
+const LANES_LAG_DIVISOR: u64 = 128;
 
 /// The notice after a change replays the run. The new run's events are described after it.
 pub(crate) const REPLAYED_NOTICE: &str = "Replayed.";
@@ -63,7 +63,7 @@ impl LabState {
         });
         let outdated = self.snapshot.with_untracked(|s| {
             let (now, drawn) = (self.now(), s.overview.simulated_until);
-            now > drawn + Span(drawn.0 / LANES_LAG)
+            now > drawn + Span(drawn.0 / LANES_LAG_DIVISOR)
                 || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
         });
         if happened || outdated {
@@ -481,11 +481,11 @@ impl LabState {
 
     /// Sends a move's request. If the lab is paused, skips ahead so that the request takes effect.
     pub(crate) fn perform_move(&self, it: &Move) {
-        const SETTLING: Span = Span::from_millis(50);
+        const SETTLING_TIME: Span = Span::from_millis(50);
         let is_instant = self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_some());
         let is_done = self.apply_action(Action::Request { to: it.client.into(), op: it.op.clone() });
         if is_done && !is_instant && !self.playing.get_untracked() {
-            self.skip_ahead(SETTLING);
+            self.skip_ahead(SETTLING_TIME);
         }
     }
 

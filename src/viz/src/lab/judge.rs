@@ -87,14 +87,14 @@ impl LabState {
 
     /// Checks the goals at a few moments between the cursor and `to`, since a goal may hold only for a while.
     pub(super) fn judge_at_intervals_until(&self, to: Time) {
-        const STOPS: u64 = 8;
+        const CHECK_COUNT: u64 = 8;
         let (from, is_open) =
             (self.now(), |trial: &ChallengeAttempt| trial.is_checking_goals() && trial.solution.is_none());
-        for nth in 1..STOPS {
+        for nth in 1..CHECK_COUNT {
             if !self.attempt.with_untracked(is_open) {
                 return;
             }
-            self.with_run(|run| run.seek(from + Span(to.since(from).0 * nth / STOPS)));
+            self.with_run(|run| run.seek(from + Span(to.since(from).0 * nth / CHECK_COUNT)));
             self.judge_challenge();
         }
     }

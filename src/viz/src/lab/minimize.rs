@@ -10,7 +10,7 @@ use sim::{Span, Time};
 use super::attempt::{JUDGED_EVERY_US, goals, without_reader_actions};
 
 /// The extra time that a trial gets beyond what the reader's run took to pass.
-const GRACE: Span = Span::from_millis(2_000);
+const TRIAL_EXTRA_TIME: Span = Span::from_millis(2_000);
 /// The maximum number of trial runs.
 const TRIES_MAX: u32 = 40;
 
@@ -39,7 +39,7 @@ enum SliceResult {
 impl SolutionMinimizer {
     pub(super) fn new(run: &Run, acts: &[Scheduled]) -> Self {
         let bare = without_reader_actions(&run.scenario());
-        let until = (run.cursor_time() + GRACE).min(run.end_time());
+        let until = (run.cursor_time() + TRIAL_EXTRA_TIME).min(run.end_time());
         let acts = acts.to_vec();
         Self {
             base_scenario: bare,

@@ -147,7 +147,7 @@ impl Tab {
         }
     }
 
-    /// Returns the text of its button.
+    /// Returns its name, which a listed tab shows on its button.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Results => "Results",

@@ -11,7 +11,7 @@ use registry::Run;
 use sim::{EventId, EventSet, MsgId, ProcessId, Span, Time};
 
 /// A crash up to this time only sets the scene.
-pub(crate) const START: Time = Time(1_000);
+pub(crate) const SETUP_ENDS_AT: Time = Time(1_000);
 
 use super::sheet::{Sheet, Tab};
 
@@ -98,7 +98,7 @@ pub(crate) type ComputeDetails = fn(&Run, &View, SnapshotRequest, Option<&Snapsh
 /// The zoomed span's length until the reader chooses another.
 pub(crate) const DEFAULT_ZOOM_SPAN: Span = Span::from_millis(320);
 /// The number of recent events listed beside the logs.
-pub const RECENT_EVENTS: usize = 6;
+pub const RECENT_EVENTS_SHOWN: usize = 6;
 
 impl Snapshot {
     /// Takes a snapshot at the run's cursor, reusing the valid parts of `known`, the last snapshot.
@@ -200,7 +200,7 @@ impl Snapshot {
     #[must_use]
     pub(crate) fn was_never_up(&self, id: ProcessId, at: Time) -> bool {
         let mut spans = self.overview.server_lanes.get(id.index()).into_iter().flat_map(|lane| &lane.role_spans);
-        spans.find(|span| span.status == Status::Down).is_some_and(|span| span.from <= START && at <= span.to)
+        spans.find(|span| span.status == Status::Down).is_some_and(|span| span.from <= SETUP_ENDS_AT && at <= span.to)
     }
 
     /// Returns the server with this id.
@@ -222,7 +222,7 @@ impl SnapshotRequest {
             // The inspector finds a delivered message in the diagram.
             diagram: tab == Some(Tab::Messages) || (is_machines && matches!(picked, Selection::Message(_))),
             needs_explanation: matches!(tab, Some(Tab::Machines | Tab::Messages | Tab::Results)),
-            event_count: if is_machines { RECENT_EVENTS } else { 1 },
+            event_count: if is_machines { RECENT_EVENTS_SHOWN } else { 1 },
             compute_details: None,
         }
     }
@@ -232,8 +232,8 @@ impl SnapshotRequest {
 /// under the playhead for a while.
 #[must_use]
 pub(crate) fn default_zoom_span(now: Time, end: Time) -> (Time, Time) {
-    const PAGE: u64 = DEFAULT_ZOOM_SPAN.0 / 4;
-    let from = now.0.saturating_sub(DEFAULT_ZOOM_SPAN.0 * 13 / 20) / PAGE * PAGE;
+    const ZOOM_PAGE_US: u64 = DEFAULT_ZOOM_SPAN.0 / 4;
+    let from = now.0.saturating_sub(DEFAULT_ZOOM_SPAN.0 * 13 / 20) / ZOOM_PAGE_US * ZOOM_PAGE_US;
     let from = Time(from.min(end.0.saturating_sub(DEFAULT_ZOOM_SPAN.0)));
     (from, from + DEFAULT_ZOOM_SPAN)
 }

@@ -6,7 +6,7 @@ use sim::Action;
 use super::state::LabState;
 
 /// The maximum number of keys, or values, taken from the run.
-const RECENT: usize = 8;
+const RECENT_SUGGESTIONS_MAX: usize = 8;
 
 impl LabState {
     /// Returns past requests, newest first, then the lesson's scripted ones. Omits settings.
@@ -25,10 +25,10 @@ impl LabState {
 
     /// Returns the keys to offer: the run's word keys, newest first, then letters.
     pub fn suggested_keys(&self) -> Vec<String> {
-        const LETTERS: [&str; 3] = ["x", "y", "z"];
+        const DEFAULT_KEYS: [&str; 3] = ["x", "y", "z"];
         let requests = self.past_and_scripted_ops();
         let used = || requests.iter().filter_map(Op::key);
-        merge_suggestions(&mut used().filter(|key| key.len() > 1).chain(LETTERS).chain(used()), &LETTERS)
+        merge_suggestions(&mut used().filter(|key| key.len() > 1).chain(DEFAULT_KEYS).chain(used()), &DEFAULT_KEYS)
     }
 
     /// Returns the values to offer: an unused number, the run's values, then the digits.
@@ -51,7 +51,9 @@ fn written_value(op: &Op) -> Option<&str> {
 /// Returns the first few `used` words, then the `usual` ones, without duplicates.
 fn merge_suggestions<'a>(used: &mut dyn Iterator<Item = &'a str>, usual: &[&'a str]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
-    for (word, most) in used.map(|word| (word, RECENT)).chain(usual.iter().map(|word| (*word, usize::MAX))) {
+    for (word, most) in
+        used.map(|word| (word, RECENT_SUGGESTIONS_MAX)).chain(usual.iter().map(|word| (*word, usize::MAX)))
+    {
         if all.len() < most && !all.iter().any(|known| known == word) {
             all.push(word.to_owned());
         }

@@ -70,9 +70,9 @@ thread_local! {
     pub static DRAWING_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
     /// The same for the chunk `scenes`.
     pub static SCENE_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
-    static LOADED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+    static LOADED_CHUNKS: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
     /// The function of `boot.js` that fetches chunks.
-    pub static LOADER: RefCell<Option<js_sys::Function>> = const { RefCell::new(None) };
+    pub static CHUNK_LOADER: RefCell<Option<js_sys::Function>> = const { RefCell::new(None) };
 }
 
 /// Returns the chunk `controls`, if it is attached to this lab.
@@ -114,17 +114,17 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
 
 /// Records that a chunk has loaded.
 pub fn mark_loaded(chunk: &str) {
-    LOADED.with_borrow_mut(|loaded| loaded.push(chunk.to_owned()));
+    LOADED_CHUNKS.with_borrow_mut(|loaded| loaded.push(chunk.to_owned()));
 }
 
 /// Whether a chunk has loaded.
 pub fn is_loaded(chunk: &str) -> bool {
-    LOADED.with_borrow(|loaded| loaded.iter().any(|other| other == chunk))
+    LOADED_CHUNKS.with_borrow(|loaded| loaded.iter().any(|other| other == chunk))
 }
 
 /// Fetches `controls` and these other chunks, whose names are separated by spaces.
 pub fn fetch(chunks: &str) {
-    LOADER.with_borrow(|load| load.as_ref().map(|load| load.call1(&JsValue::NULL, &JsValue::from_str(chunks))));
+    CHUNK_LOADER.with_borrow(|load| load.as_ref().map(|load| load.call1(&JsValue::NULL, &JsValue::from_str(chunks))));
 }
 
 /// Fetches `controls` and these other chunks, and keeps a command until they have loaded.

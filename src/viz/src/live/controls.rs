@@ -52,7 +52,7 @@ const SEARCH_MS: f64 = 6.0;
 
 /// Runs the nth query or draws the nth part, only to make the browser compile it.
 fn precompile_step(state: &LabState, nth: usize) -> bool {
-    const ASKED: [fn(&LabState); 6] = [
+    const WARM_UP_QUERIES: [fn(&LabState); 6] = [
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
         |state| drop(state.with_run(|run| run.headline_at(run.cursor_time()))),
         |state| drop(state.full_snapshot()),
@@ -60,8 +60,8 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
         |state| drop(transport::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];
-    match nth.checked_sub(ASKED.len()) {
-        None => ASKED[nth](state),
+    match nth.checked_sub(WARM_UP_QUERIES.len()) {
+        None => WARM_UP_QUERIES[nth](state),
         Some(nth) => {
             let Some((_, draw)) = PARTS.iter().chain(DRAWING_PARTS.get()).chain(SCENE_PARTS.get()).nth(nth) else {
                 return false;
@@ -74,7 +74,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
 
 fn attach(handle: &LabHandle) -> Subscriptions {
     let (figure, state) = (&handle.figure, &handle.state);
-    reset_details_markup(handle);
+    close_details_and_remove_stale_components(handle);
     let mut all = Subscriptions { effects: keep_parts_drawn(figure, state, PARTS), listeners: Vec::new() };
     all.effects.extend(keep_parts_drawn(figure, state, DRAWING_PARTS.get()));
     all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
@@ -117,7 +117,7 @@ fn prefetch_components(handle: &LabHandle, event: &Event) {
 }
 
 /// Hides the no-WASM text view, and removes dead components from a figure that was cloned after a crash.
-fn reset_details_markup(handle: &LabHandle) {
+fn close_details_and_remove_stale_components(handle: &LabHandle) {
     let figure = &handle.figure;
     for_each_match(figure, ":is(.closer, .menu-place) [data-component]", web_sys::Element::remove);
     for_each_match(figure, ".to-closer", |button| drop(button.set_attribute("aria-expanded", "false")));

@@ -50,7 +50,7 @@ struct AnimationLoop {
 }
 
 thread_local! {
-    static LOOP: RefCell<AnimationLoop> = RefCell::default();
+    static ANIMATION_LOOP: RefCell<AnimationLoop> = RefCell::default();
 }
 
 /// Adds a lab to the loop.
@@ -67,19 +67,19 @@ pub(crate) fn register_lab(handle: LabHandle, visible: Rc<Cell<bool>>) {
         subscriptions: complete,
     };
     let place = AnimatedLab { playback: RefCell::new(seat), handle };
-    LOOP.with_borrow_mut(|l| l.labs.push(Rc::new(place)));
+    ANIMATION_LOOP.with_borrow_mut(|l| l.labs.push(Rc::new(place)));
     request_frame();
 }
 
 /// Removes a lab from the loop.
 pub(crate) fn unregister_lab(figure: &HtmlElement) {
-    LOOP.with_borrow_mut(|l| l.labs.retain(|place| &place.handle.figure != figure));
+    ANIMATION_LOOP.with_borrow_mut(|l| l.labs.retain(|place| &place.handle.figure != figure));
 }
 
 /// Removes a lab that panicked, in a frame or outside one, and restarts the loop. Leaks whatever the interrupted frame
 /// may still hold.
 pub(crate) fn abandon_crashed_lab(figure: &HtmlElement) {
-    LOOP.with_borrow_mut(|l| {
+    ANIMATION_LOOP.with_borrow_mut(|l| {
         let (gone, others) = l.labs.drain(..).partition(|place| &place.handle.figure == figure);
         l.labs = others;
         core::mem::forget::<Vec<_>>(gone);
@@ -91,7 +91,7 @@ pub(crate) fn abandon_crashed_lab(figure: &HtmlElement) {
 
 /// Requests an animation frame, unless one is pending.
 pub fn request_frame() {
-    LOOP.with_borrow_mut(|l| {
+    ANIMATION_LOOP.with_borrow_mut(|l| {
         if l.is_frame_requested {
             return;
         }
@@ -100,9 +100,9 @@ pub fn request_frame() {
     });
 }
 
-/// Runs one frame of every lab. `LOOP` isn't borrowed meanwhile, so a panic in one lab can't break the others.
+/// Runs one frame of every lab. `ANIMATION_LOOP` isn't borrowed meanwhile, so a panic in one lab can't break the others.
 fn on_animation_frame(at: f64) {
-    let (places, last) = LOOP.with_borrow_mut(|l| {
+    let (places, last) = ANIMATION_LOOP.with_borrow_mut(|l| {
         l.is_frame_requested = false;
         (l.labs.clone(), l.last_timestamp.replace(at))
     });
@@ -115,7 +115,7 @@ fn on_animation_frame(at: f64) {
     if again {
         request_frame();
     } else {
-        LOOP.with_borrow_mut(|l| l.last_timestamp = None);
+        ANIMATION_LOOP.with_borrow_mut(|l| l.last_timestamp = None);
     }
 }
 
@@ -187,14 +187,14 @@ impl Playback {
     fn idle_speedup_factor(&mut self, state: &LabState, step_ms: f64, slowed: f64) -> f64 {
         const QUIET_MS: f64 = 1_800.0;
         const LEAD_MS: f64 = 500.0;
-        const HASTE: f64 = 4.0;
+        const IDLE_SPEEDUP: f64 = 4.0;
         let last = state.snapshot.with_untracked(|snapshot| snapshot.recent_events.last().map(|event| event.id));
         if last != self.quiet_stretch.0 {
             self.quiet_stretch = (last, 0.0);
         }
         self.quiet_stretch.1 += step_ms;
         let now = state.now();
-        let lead = Span((LEAD_MS * HASTE * 1_000.0 / slowed) as u64);
+        let lead = Span((LEAD_MS * IDLE_SPEEDUP * 1_000.0 / slowed) as u64);
         let soon = || {
             state.with_script(|script| {
                 script.iter().any(|act| act.by == By::Lesson && act.at > now && act.at <= now + lead)
@@ -204,6 +204,6 @@ impl Playback {
             && self.quiet_stretch.1 > QUIET_MS
             && state.slowdown.get_untracked() == state.lab().slowed
             && !soon();
-        if hastens { HASTE } else { 1.0 }
+        if hastens { IDLE_SPEEDUP } else { 1.0 }
     }
 }

@@ -24,7 +24,7 @@ use crate::stage::scene::{Point, line_path};
 use crate::stage::{illustration, message, stream, words};
 
 /// The maximum number of message elements kept for reuse.
-const SPARE: usize = 256;
+const SPARE_MESSAGES_MAX: usize = 256;
 
 /// The stage's DOM elements.
 struct StageElements {
@@ -382,7 +382,7 @@ impl MessageElements {
         for hidden in &self.spare[..visible] {
             let _ = hidden.el.set_attribute("display", "none");
         }
-        while self.spare.len() > SPARE {
+        while self.spare.len() > SPARE_MESSAGES_MAX {
             if let Some(surplus) = self.spare.pop() {
                 surplus.el.remove();
             }
@@ -406,7 +406,7 @@ impl MessageElements {
 }
 
 /// The hit radius of a small mark, in user units.
-const NEAR: f32 = 7.0;
+const HIT_RADIUS: f32 = 7.0;
 
 /// Returns the message at a point in a crowded scene, where messages have no elements to hit-test.
 pub(crate) fn crowd_message_at(state: &LabState, at: Point) -> Option<MsgId> {
@@ -415,7 +415,7 @@ pub(crate) fn crowd_message_at(state: &LabState, at: Point) -> Option<MsgId> {
     let Picture { scene, snapshot, .. } = &stage.as_ref()?.picture;
     let (now, still) = (state.now(), state.reduced_motion.get());
     let all = snapshot.view.messages.iter().map(|m| (m.id, scene.message_position(m, now, still).distance(at)));
-    all.filter(|(_, away)| *away < NEAR).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(id, _)| id)
+    all.filter(|(_, away)| *away < HIT_RADIUS).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(id, _)| id)
 }
 
 /// The elements that each frame updates: the stage, the playhead and the clock.

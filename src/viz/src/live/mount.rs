@@ -39,7 +39,7 @@ struct VisibilityObserver {
 }
 
 thread_local! {
-    static MOUNTED: RefCell<Vec<MountedLab>> = const { RefCell::new(Vec::new()) };
+    static MOUNTED_LABS: RefCell<Vec<MountedLab>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Mounts the lab that is encoded in a figure's `data-lab`.
@@ -52,7 +52,7 @@ pub fn mount_lab(figure: &HtmlElement) -> Result<(), JsValue> {
     with_current_figure(figure, || {
         let mounted = mount(figure)?;
         let (handle, visible) = (mounted.handle.clone(), Rc::clone(&mounted.visibility_observer.visible));
-        MOUNTED.with_borrow_mut(|all| all.push(mounted));
+        MOUNTED_LABS.with_borrow_mut(|all| all.push(mounted));
         frame::register_lab(handle, visible);
         Ok(())
     })
@@ -86,16 +86,16 @@ pub fn mounted_state(figure: &HtmlElement) -> Option<Rc<LabState>> {
 
 /// Returns the handle of a figure's lab, if that is mounted.
 pub fn mounted_handle(figure: &HtmlElement) -> Option<LabHandle> {
-    MOUNTED.with_borrow(|all| all.iter().find(|m| &m.handle.figure == figure).map(|m| m.handle.clone()))
+    MOUNTED_LABS.with_borrow(|all| all.iter().find(|m| &m.handle.figure == figure).map(|m| m.handle.clone()))
 }
 
 /// Returns the states of all mounted labs.
 pub fn mounted_states() -> Vec<Rc<LabState>> {
-    MOUNTED.with_borrow(|all| all.iter().map(|m| Rc::clone(&m.handle.state)).collect())
+    MOUNTED_LABS.with_borrow(|all| all.iter().map(|m| Rc::clone(&m.handle.state)).collect())
 }
 
 fn remove_mounted(figure: &HtmlElement) -> Option<MountedLab> {
-    MOUNTED.with_borrow_mut(|all| {
+    MOUNTED_LABS.with_borrow_mut(|all| {
         let place = all.iter().position(|mounted| &mounted.handle.figure == figure)?;
         Some(all.swap_remove(place))
     })

@@ -26,18 +26,18 @@ use crate::stage::parts::{STATUS_PARTS, TIMELINE_PARTS};
 use crate::stage::picture::{LAYERS, Picture};
 
 /// The number of steps in which a run is simulated up to its poster's time.
-const SLICES: u64 = 64;
+const OPENING_SEEK_STEPS: u64 = 64;
 
 /// A lab with the effects that keep its stage and timeline drawn, or the reason why it can't run.
-pub(super) type OpenedLab = Result<(Rc<LabState>, Vec<ImmediateEffect>), JsValue>;
+pub(super) type OpenLabResult = Result<(Rc<LabState>, Vec<ImmediateEffect>), JsValue>;
 
-type IncrementalMount = Pin<Box<dyn Future<Output = OpenedLab>>>;
+type IncrementalMount = Pin<Box<dyn Future<Output = OpenLabResult>>>;
 
 thread_local! {
-    static BEGUN: RefCell<Vec<(HtmlElement, IncrementalMount)>> = const { RefCell::new(Vec::new()) };
+    static OPENING_LABS: RefCell<Vec<(HtmlElement, IncrementalMount)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Runs the next step of opening an unmounted figure's lab. Returns whether steps remain. [`crate::mount_lab`] runs any
+/// Runs the next step of opening an unmounted figure's lab. Returns whether steps remain. [`super::mount::mount_lab`] runs any
 /// that are left.
 #[wasm_bindgen]
 #[must_use]
@@ -48,12 +48,12 @@ pub fn open_lab(figure: &HtmlElement) -> bool {
     if let Some(opened) = opened {
         opening = Box::pin(core::future::ready(opened));
     }
-    BEGUN.with_borrow_mut(|all| all.push((figure.clone(), opening)));
+    OPENING_LABS.with_borrow_mut(|all| all.push((figure.clone(), opening)));
     more
 }
 
 /// Runs all remaining steps.
-pub(super) fn run_remaining_steps(figure: &HtmlElement) -> OpenedLab {
+pub(super) fn run_remaining_steps(figure: &HtmlElement) -> OpenLabResult {
     let mut opening = take_or_start_opening(figure);
     loop {
         if let Some(opened) = run_next_step(&mut opening) {
@@ -63,11 +63,12 @@ pub(super) fn run_remaining_steps(figure: &HtmlElement) -> OpenedLab {
 }
 
 fn take_or_start_opening(figure: &HtmlElement) -> IncrementalMount {
-    let begun = BEGUN.with_borrow_mut(|all| Some(all.swap_remove(all.iter().position(|(of, _)| of == figure)?).1));
+    let begun =
+        OPENING_LABS.with_borrow_mut(|all| Some(all.swap_remove(all.iter().position(|(of, _)| of == figure)?).1));
     begun.unwrap_or_else(|| Box::pin(open_in_steps(figure.clone())))
 }
 
-fn run_next_step(opening: &mut IncrementalMount) -> Option<OpenedLab> {
+fn run_next_step(opening: &mut IncrementalMount) -> Option<OpenLabResult> {
     match opening.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(opened) => Some(opened),
         Poll::Pending => None,
@@ -80,16 +81,16 @@ fn yield_now() -> impl Future<Output = ()> {
     core::future::poll_fn(move |_| if core::mem::replace(&mut paused, true) { Poll::Ready(()) } else { Poll::Pending })
 }
 
-async fn open_in_steps(figure: HtmlElement) -> OpenedLab {
+async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
     let (mut lab, sealed) = lesson::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
     let caption = figure.query_selector("[data-caption]").ok().flatten();
     lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
     yield_now().await;
     let mut run = lab.start();
-    for slice in 1..=SLICES {
+    for slice in 1..=OPENING_SEEK_STEPS {
         yield_now().await;
-        run.seek(Time(lab.poster.0 * slice / SLICES));
+        run.seek(Time(lab.poster.0 * slice / OPENING_SEEK_STEPS));
     }
     drop(run.brief_view());
     yield_now().await;

@@ -25,7 +25,7 @@ pub(crate) struct Playhead {
 pub(crate) struct ElementCache {
     playhead: Cell<bool>,
     /// The playheads in the sheets.
-    pub(super) sheet_playheads: Cell<bool>,
+    pub(super) sheet_playheads_are_fresh: Cell<bool>,
 }
 
 impl ElementCache {
@@ -34,7 +34,7 @@ impl ElementCache {
         let found = state.extensions.get_or_default::<Self>();
         match part {
             "playhead" => found.playhead.set(false),
-            "over-lanes" | "diagram" => found.sheet_playheads.set(false),
+            "over-lanes" | "diagram" => found.sheet_playheads_are_fresh.set(false),
             _ => {}
         }
     }

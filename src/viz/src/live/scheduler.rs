@@ -18,9 +18,9 @@ const PAUSE_FACTOR: f64 = 200.0;
 /// The longest pause, in ms.
 const RESTS_MAX_MS: f64 = 1_000.0;
 /// A frame is busy if it takes more than this multiple of the typical time.
-const BUSY: f64 = 1.25;
+const BUSY_FRAME_FACTOR: f64 = 1.25;
 /// The number of frames in the moving average of frame times.
-const USUAL_OVER: f64 = 16.0;
+const MOVING_AVERAGE_FRAMES: f64 = 16.0;
 
 /// The parts of a lab that are waiting to be drawn.
 #[derive(Default)]
@@ -74,10 +74,10 @@ struct FrameTimes {
 
 impl FrameTimes {
     /// Whether a frame that has taken `took` ms should skip the queue. Never true twice in a row.
-    fn should_defer(&self, took: f64) -> bool {
+    fn record_and_check_busy(&self, took: f64) -> bool {
         let usual = self.typical_ms.get().unwrap_or(took);
-        self.typical_ms.set(Some(usual + (took - usual) / USUAL_OVER));
-        self.was_deferred.set(!self.was_deferred.get() && took > usual * BUSY);
+        self.typical_ms.set(Some(usual + (took - usual) / MOVING_AVERAGE_FRAMES));
+        self.was_deferred.set(!self.was_deferred.get() && took > usual * BUSY_FRAME_FACTOR);
         self.was_deferred.get()
     }
 }
@@ -85,7 +85,7 @@ impl FrameTimes {
 /// Draws one queued part, unless the frame that began at `since` is already busy. Returns whether any are still queued.
 pub(crate) fn run_next_render_task(state: &LabState, since: f64) -> bool {
     let (begun, queue) = (now_ms(), state.extensions.get_or_default::<RenderQueue>());
-    let next = if queue.frame_times.should_defer(begun - since) {
+    let next = if queue.frame_times.record_and_check_busy(begun - since) {
         None
     } else {
         let mut turns = queue.waiting_tasks.borrow_mut();

@@ -41,7 +41,7 @@ pub fn move_to_current_time(handle: &LabHandle) {
     let state = &handle.state;
     let heads = state.extensions.get_or_default::<RefCell<SheetPlayheads>>();
     let mut heads = heads.borrow_mut();
-    if !state.extensions.get_or_default::<ElementCache>().sheet_playheads.replace(true) {
+    if !state.extensions.get_or_default::<ElementCache>().sheet_playheads_are_fresh.replace(true) {
         *heads = SheetPlayheads::find(state, &handle.figure, &state.snapshot.get_untracked());
     }
     heads.update_position(state.now());

@@ -42,7 +42,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         }
         ToolCommand::Read => state.send_read_request(),
         ToolCommand::RemoveScripted(at) => state.remove_scripted_actions_at(at),
-        ToolCommand::ToggleSidePicker { by_key } => sides::toggle_picker(handle, by_key),
+        ToolCommand::ToggleSidePicker { picks_by_letters } => sides::toggle_side_picker(handle, picks_by_letters),
         ToolCommand::ToggleSide(id) => state.toggle_side(id),
         ToolCommand::AddSide => state.add_side(),
         ToolCommand::SetCutDirection(direction) => state.cut_direction.set(direction),
@@ -58,7 +58,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
             state.select(Selection::Event(event));
             handle.send(DetailsCommand::ShowSheet(Sheet::Machines));
         }
-        ToolCommand::ShowEarlierLines => state.log_line_count.update(|lines| *lines += text_view::LINES),
+        ToolCommand::ShowEarlierLines => state.log_line_count.update(|lines| *lines += text_view::LOG_LINES_PER_PAGE),
         ToolCommand::GoToLine(at, event) => {
             state.pause_at(at);
             // The log is drawn again around the line, which should keep the focus.

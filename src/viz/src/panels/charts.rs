@@ -17,17 +17,17 @@ use crate::stage::timeline::path::Path;
 use crate::stage::timeline::{Axis, chart_widths};
 
 /// The height of the plot area.
-const FIELD: f32 = 104.0;
+const PLOT_HEIGHT: f32 = 104.0;
 /// The top margin, for the highest line's label.
-const TOP: f32 = 8.0;
+const TOP_MARGIN: f32 = 8.0;
 /// The number of distinct line styles. With more series than this, all share one style.
-const TOLD_APART: usize = 6;
+const LINE_STYLE_COUNT: usize = 6;
 /// With too many series, the legend names this many: the largest at the playhead.
-const NAMED: usize = 3;
+const LEGEND_SERIES_MAX: usize = 3;
 /// Points closer than this are merged into their mean.
-const APART: f32 = 1.5;
+const POINT_SPACING_MIN: f32 = 1.5;
 /// The most rows in a data table, apart from rounding.
-const ROWS: i64 = 8;
+const TABLE_ROWS_MAX: i64 = 8;
 
 /// Draws all charts that have data.
 #[must_use]
@@ -63,7 +63,7 @@ fn format_value_or_dash(value: Option<i64>, decimals: u8) -> String {
 /// Draws a table for screen readers, with each series' value at a few round times.
 fn render_data_table(chart: &Chart) -> Markup {
     let whole = i64::try_from(chart.to.0 / 1_000).unwrap_or(i64::MAX);
-    let step = round_up_to_nice(whole / ROWS);
+    let step = round_up_to_nice(whole / TABLE_ROWS_MAX);
     let moments = (1..=whole / step).filter_map(|nth| u64::try_from(nth * step).ok());
     html! {
         div.vh {
@@ -87,10 +87,10 @@ fn render_data_table(chart: &Chart) -> Markup {
 fn render_legend(chart: &Chart, now: Time) -> Markup {
     let mut told: Vec<(usize, &Series, Option<i64>)> =
         chart.series.iter().enumerate().map(|(nth, series)| (nth, series, value_at(series, now))).collect();
-    let bundle = told.len() > TOLD_APART;
+    let bundle = told.len() > LINE_STYLE_COUNT;
     if bundle {
         told.sort_by_key(|(nth, _, value)| (core::cmp::Reverse(*value), *nth));
-        told.truncate(NAMED);
+        told.truncate(LEGEND_SERIES_MAX);
     }
     html! {
         ul.chart-key {
@@ -107,17 +107,17 @@ fn render_legend(chart: &Chart, now: Time) -> Markup {
 }
 
 fn stroke_class(nth: usize, bundle: bool) -> &'static str {
-    const LOOKS: [&str; TOLD_APART] = ["is-0", "is-1", "is-2", "is-3", "is-4", "is-5"];
-    if bundle { "is-many" } else { LOOKS[nth % TOLD_APART] }
+    const LINE_CLASSES: [&str; LINE_STYLE_COUNT] = ["is-0", "is-1", "is-2", "is-3", "is-4", "is-5"];
+    if bundle { "is-many" } else { LINE_CLASSES[nth % LINE_STYLE_COUNT] }
 }
 
 fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &str) -> Markup {
-    let foot = TOP + FIELD;
+    let foot = TOP_MARGIN + PLOT_HEIGHT;
     let most = round_up_to_nice(
         chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0),
     );
     let field = PlotArea { axis, max_value: most, bottom: foot };
-    let bundle = chart.series.len() > TOLD_APART;
+    let bundle = chart.series.len() > LINE_STYLE_COUNT;
     let now = axis.x(snapshot.view.at);
     html! {
         svg class={ "overview-svg chart-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
@@ -133,7 +133,7 @@ fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &s
                 text.chart-n x=(Coord(axis.right)) y=(Coord(field.y_of_value(limit.value) - 4.0)) text-anchor="end" { (limit.label) }
             }
             rect.veil x=(Coord(now)) y="0" width=(Coord((axis.right + 4.0 - now).max(0.0))) height=(Coord(foot - 1.0)) {}
-            text.chart-n x=(Coord(axis.left + 3.0)) y=(Coord(TOP + 11.0)) { (format_value(most, chart.decimal_places)) }
+            text.chart-n x=(Coord(axis.left + 3.0)) y=(Coord(TOP_MARGIN + 11.0)) { (format_value(most, chart.decimal_places)) }
             (draw_ruler(axis, Time::ZERO, foot, 74.0))
             path.cursor-line d={ "M" (Coord(now)) " 0V" (Coord(foot)) } {}
         }
@@ -150,7 +150,7 @@ struct PlotArea {
 
 impl PlotArea {
     fn y_of_value(&self, value: i64) -> f32 {
-        self.bottom - FIELD * (value.clamp(0, self.max_value) as f32 / self.max_value as f32)
+        self.bottom - PLOT_HEIGHT * (value.clamp(0, self.max_value) as f32 / self.max_value as f32)
     }
 
     /// Returns a series' coordinates, with points that are too close merged into their mean.
@@ -160,7 +160,7 @@ impl PlotArea {
         let mut began = f32::MIN;
         for &(at, value) in &series.points {
             let (x, y) = (self.axis.x(at), self.y_of_value(value));
-            match places.last_mut().filter(|_| x - began < APART) {
+            match places.last_mut().filter(|_| x - began < POINT_SPACING_MIN) {
                 Some(place) => {
                     met += 1.0;
                     place.1 += (y - place.1) / met;
@@ -178,7 +178,7 @@ impl PlotArea {
 /// Returns lines at the maximum and at half of it.
 fn grid_lines_path(field: &PlotArea) -> Path {
     let mut path = Path::default();
-    for y in [TOP, TOP + FIELD / 2.0] {
+    for y in [TOP_MARGIN, TOP_MARGIN + PLOT_HEIGHT / 2.0] {
         path.move_to(field.axis.left, y).horizontal_to(field.axis.right);
     }
     path
@@ -188,7 +188,7 @@ fn grid_lines_path(field: &PlotArea) -> Path {
 fn fault_lines_path(snapshot: &Snapshot, field: &PlotArea) -> Path {
     let mut path = Path::default();
     for mark in snapshot.overview.marks.iter().filter(|mark| mark.event.kind == EventKind::Fault) {
-        path.move_to(field.axis.x(mark.event.at), TOP).vertical_to(field.bottom);
+        path.move_to(field.axis.x(mark.event.at), TOP_MARGIN).vertical_to(field.bottom);
     }
     path
 }
@@ -279,11 +279,11 @@ mod tests {
     #[test]
     fn points_too_close_to_tell_apart_are_drawn_as_their_mean() {
         let axis = Axis { left: 0.0, right: 10.0, end_time: Time(1_000_000) };
-        let field = PlotArea { axis, max_value: 10, bottom: FIELD };
+        let field = PlotArea { axis, max_value: 10, bottom: PLOT_HEIGHT };
         let points = (0..10).map(|nth| (Time(nth * 100_000), i64::from(nth % 2 == 0) * 10)).collect();
         let series = Series { name: "x".into(), kind: SeriesKind::Line, node: None, points };
         let places = field.series_points(&series);
         assert_eq!(places.len(), 5);
-        assert!(places.iter().all(|(_, y)| (y - FIELD / 2.0).abs() < 0.01));
+        assert!(places.iter().all(|(_, y)| (y - PLOT_HEIGHT / 2.0).abs() < 0.01));
     }
 }

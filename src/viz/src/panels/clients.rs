@@ -17,14 +17,14 @@ use crate::lab::viewport::ChartWidth;
 use crate::stage::timeline::lanes::draw_ruler;
 use crate::stage::timeline::path::PathsByStyle;
 use crate::stage::timeline::{Axis, chart_widths};
-use crate::stage::words::split_name;
+use crate::stage::words::split_letter_and_subscript;
 
-const FIRST: f32 = 16.0;
-const LANE: f32 = 30.0;
+const FIRST_LANE_Y: f32 = 16.0;
+const LANE_HEIGHT: f32 = 30.0;
 /// Operations narrower than this are drawn as ticks, in shared paths.
-const NARROW: f32 = 7.0;
+const TICK_WIDTH_MAX: f32 = 7.0;
 /// The width of a monospace character.
-const LETTER: f32 = 7.0;
+const CHAR_WIDTH: f32 = 7.0;
 
 /// Draws a lane for each client, and the availability strip.
 #[must_use]
@@ -43,13 +43,13 @@ fn draw_lanes_at_width(
 ) -> Markup {
     let story = &snapshot.overview;
     let axis = width.axis(story.simulated_until, snapshot.end);
-    let strip = FIRST + LANE * story.client_lanes.len() as f32 + 10.0;
+    let strip = FIRST_LANE_Y + LANE_HEIGHT * story.client_lanes.len() as f32 + 10.0;
     let foot = strip + availability::strip_height(story);
     html! {
         svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
             role="img" aria-label="What the clients asked, and what came of it: told in words below" {
             (judged.draw_conflict_window(axis, strip - 4.0))
-            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(client, people, FIRST + LANE * i as f32, axis, story.simulated_until)) }
+            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(client, people, FIRST_LANE_Y + LANE_HEIGHT * i as f32, axis, story.simulated_until)) }
             (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
             (availability::draw_availability_strip(story, axis, strip))
             (draw_future_overlay(axis, snapshot.view.at, foot))
@@ -65,13 +65,13 @@ fn draw_future_overlay(axis: Axis, now: Time, foot: f32) -> Markup {
 }
 
 fn draw_client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier: Time) -> Markup {
-    let (letter, index) = split_name(&view.name);
+    let (letter, index) = split_letter_and_subscript(&view.name);
     let mut narrow = PathsByStyle::default();
     let mut wide = Vec::new();
     let mut last = f32::MIN;
     for op in view.ops.iter_from(0) {
         let (x, end) = (axis.x(op.from), axis.x(op.completion.as_ref().map_or(frontier, |e| e.at)));
-        if end - x >= NARROW {
+        if end - x >= TICK_WIDTH_MAX {
             wide.push(op);
         } else if x - last >= 1.2 {
             last = x;
@@ -106,7 +106,7 @@ fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup
         Some(Verdict::Unknown) => ("is-unknown", true),
         None => ("is-waiting", true),
     };
-    let room = op.label.len() as f32 * LETTER + 22.0 < to - x;
+    let room = op.label.len() as f32 * CHAR_WIDTH + 22.0 < to - x;
     let box_path = if open {
         [
             "M",

@@ -12,27 +12,27 @@ use crate::lab::viewport::TimelineScale;
 use crate::stage::timeline::path::Path;
 
 /// The number of charts shown.
-const SHOWN: usize = 2;
+const CHARTS_SHOWN: usize = 2;
 /// The series that are drawn, as (name, label). The others are only in the sheet.
-const TOLD: [(&str, &str); 4] = [
+const SERIES_SHOWN: [(&str, &str); 4] = [
     ("offered", "Sent"),
     ("answered in time", "served"),
     ("median", "Wait for answer or timeout: median"),
     ("p99", "p99"),
 ];
 /// Request rates are averaged over this many points, to smooth them.
-const LATELY: usize = 10;
+const MOVING_AVERAGE_POINTS: usize = 10;
 /// The `viewBox` size; the SVG stretches to its container.
-const WIDE: f32 = 1_000.0;
-const HIGH: f32 = 40.0;
+const VIEWBOX_WIDTH: f32 = 1_000.0;
+const VIEWBOX_HEIGHT: f32 = 40.0;
 
-/// Renders the charts up to the cursor.
+/// Renders the charts of the run so far, with their values at the cursor.
 #[must_use]
 pub fn render_small_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (span, now) = (TimelineScale::of(state, &snapshot).end, snapshot.view.at);
     state.with_charts(
-        |charts| html! { @for chart in charts.iter().take(SHOWN) { (render_small_chart(chart, span, now)) } },
+        |charts| html! { @for chart in charts.iter().take(CHARTS_SHOWN) { (render_small_chart(chart, span, now)) } },
     )
 }
 
@@ -42,10 +42,14 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
     let limit = chart.reference_lines.first();
     let most = round_up_to_nice(most.max(limit.map_or(0, |limit| limit.value)));
     let place = |at: Time, value: i64| {
-        (at.0 as f32 / span.0.max(1) as f32 * WIDE, HIGH - HIGH * (value as f32 / most.max(1) as f32))
+        (
+            at.0 as f32 / span.0.max(1) as f32 * VIEWBOX_WIDTH,
+            VIEWBOX_HEIGHT - VIEWBOX_HEIGHT * (value as f32 / most.max(1) as f32),
+        )
     };
-    let told =
-        TOLD.iter().filter_map(|(name, words)| Some((*words, chart.series.iter().find(|one| one.name == *name)?)));
+    let told = SERIES_SHOWN
+        .iter()
+        .filter_map(|(name, words)| Some((*words, chart.series.iter().find(|one| one.name == *name)?)));
     html! {
         div.curve role="img" aria-label={ (chart.title) ", " (chart.unit) } {
             p.curve-says {
@@ -54,11 +58,11 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
                 }
             }
             @if has_points { span.curve-top { (format_value(most, chart.decimal_places)) } } @else { span.curve-top.is-empty { (chart.unit.replace("a second", "req/s")) } }
-            svg viewBox={ "0 0 " (WIDE as u32) " " (HIGH as u32) } preserveAspectRatio="none" aria-hidden="true" {
+            svg viewBox={ "0 0 " (VIEWBOX_WIDTH as u32) " " (VIEWBOX_HEIGHT as u32) } preserveAspectRatio="none" aria-hidden="true" {
                 @for (nth, (_, series)) in told.enumerate() { (draw_series(series, nth, &place)) }
                 @if let Some(limit) = limit {
                     @let (_, y) = place(Time::ZERO, limit.value);
-                    line.curve-limit x1="0" x2=(WIDE as u32) y1=(y as i32) y2=(y as i32) {}
+                    line.curve-limit x1="0" x2=(VIEWBOX_WIDTH as u32) y1=(y as i32) y2=(y as i32) {}
                 }
             }
         }
@@ -68,7 +72,7 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
 /// Returns a series' value at `at`; for request rates, the last second's mean.
 fn recent_value(series: &Series, at: Time) -> Option<i64> {
     let until = series.points.partition_point(|(from, _)| *from <= at);
-    let last = &series.points[until.saturating_sub(LATELY)..until];
+    let last = &series.points[until.saturating_sub(MOVING_AVERAGE_POINTS)..until];
     let counted = matches!(&*series.name, "offered" | "answered in time");
     if counted && !last.is_empty() {
         return Some(last.iter().map(|(_, value)| value).sum::<i64>() / i64::try_from(last.len()).unwrap_or(1));
@@ -94,7 +98,7 @@ fn draw_series(series: &Series, nth: usize, place: &dyn Fn(Time, i64) -> (f32, f
     }
     let filled = series.kind == SeriesKind::Area && !path.is_empty();
     if filled {
-        path.line_to(last, HIGH).line_to(0.0, HIGH).push_relative("z");
+        path.line_to(last, VIEWBOX_HEIGHT).line_to(0.0, VIEWBOX_HEIGHT).push_relative("z");
     }
     html! { path.curve-line.is-second[nth > 0].is-filled[filled] d=(path.d_attribute()) {} }
 }

@@ -29,7 +29,7 @@ const MARKED_MAX: usize = 600;
 const DRAWN_MAX: usize = 1_500;
 
 /// The smallest scale at which marks don't overlap, in SVG units per ms.
-const MARKED_FROM: f32 = 0.7;
+const MARKS_SCALE_MIN: f32 = 0.7;
 
 /// The detail in which messages are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,7 +47,7 @@ impl DetailLevel {
     fn for_scale(arrows: usize, more: bool, per_ms: f32) -> Self {
         if more || arrows > DRAWN_MAX {
             Self::None
-        } else if arrows > MARKED_MAX || per_ms < MARKED_FROM {
+        } else if arrows > MARKED_MAX || per_ms < MARKS_SCALE_MIN {
             Self::Lines
         } else {
             Self::Marks

@@ -12,7 +12,7 @@ enum SymbolMeaning {
     Always(&'static str),
 }
 
-const CUT_LINK: &str = "a cut link";
+const CUT_LINK_LABEL: &str = "a cut link";
 
 /// Each mark's SVG, centred in a square of 36 units.
 const MARKS: [(&str, SymbolMeaning); 15] = [
@@ -46,7 +46,7 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
     ("<path d='M-13-8H13V8H-13Z' stroke-width='1.5'/>", SymbolMeaning::Its(NodeMark::HollowLogCell)),
     (
         "<path d='M-16 0H-5M5 0H16' class='is-faint' stroke-width='1.5'/><path class='is-fault' d='M-7 5-3-5M3 5 7-5' stroke-width='1.5'/>",
-        SymbolMeaning::Always(CUT_LINK),
+        SymbolMeaning::Always(CUT_LINK_LABEL),
     ),
     (
         "<path d='M-15-8V-15H-8M8-15H15V-8M15 8V15H8M-8 15H-15V8' stroke-width='1.75'/>",
@@ -58,7 +58,7 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
 fn symbol_for_row_layout(means: &SymbolMeaning) -> Option<&'static str> {
     match means {
         SymbolMeaning::Its(NodeMark::HeavyRing) => Some("<circle class='is-solid' r='12'/>"),
-        SymbolMeaning::Always(CUT_LINK) => {
+        SymbolMeaning::Always(CUT_LINK_LABEL) => {
             Some("<path class='is-fault' d='M-16 0H16' stroke-width='1.5' stroke-dasharray='5 4'/>")
         }
         _ => None,

@@ -19,7 +19,7 @@ use crate::stage::picture::scene_of;
 use crate::stage::words;
 
 /// Matches the elements of the stage that have a menu.
-pub(crate) const TARGETS: &str = "[data-node], [data-client], [data-link], [data-message]";
+pub(crate) const MENU_TARGETS_SELECTOR: &str = "[data-node], [data-client], [data-link], [data-message]";
 
 /// A lab's open menu.
 #[derive(Default)]

@@ -28,7 +28,7 @@ pub(crate) fn render_link_error_template() -> maud::Markup {
 
 thread_local! {
     /// The last opened address, so that restarting a lab doesn't reopen a link that crashed it.
-    static OPENED: RefCell<String> = const { RefCell::new(String::new()) };
+    static LAST_OPENED_ADDRESS: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 /// Opens the run in the figure's `data-run` or in the page's address, at its moment. If a shared run (`data-run-sent`,
@@ -61,7 +61,7 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
     let Some(asked) = link::read(&address).filter(|asked| asked.lab == lab.id && !asked.run.is_empty()) else {
         return;
     };
-    if OPENED.replace(address.clone()) == address && !is_landing {
+    if LAST_OPENED_ADDRESS.replace(address.clone()) == address && !is_landing {
         return;
     }
     match decode_run(lab, &asked.run) {

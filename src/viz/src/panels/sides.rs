@@ -106,7 +106,7 @@ fn render_member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Ma
 }
 
 /// Opens the picker, or closes it.
-pub(crate) fn toggle_picker(handle: &LabHandle, by_key: bool) {
+pub(crate) fn toggle_side_picker(handle: &LabHandle, picks_by_letters: bool) {
     let state = &handle.state;
     let opens = state.picked_sides.with_untracked(Option::is_none);
     menu::close(handle);
@@ -114,7 +114,7 @@ pub(crate) fn toggle_picker(handle: &LabHandle, by_key: bool) {
     state.picked_sides.set(opens.then(Vec::new));
     if opens {
         state.playing.set(false);
-        if by_key {
+        if picks_by_letters {
             state.notice.set("Press the letters of the machines on one side, then Enter.".to_owned());
         } else if let Some(first) = handle.find(".sides button") {
             focus(&first);

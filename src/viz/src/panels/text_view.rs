@@ -18,9 +18,9 @@ use crate::stage::handle::LabHandle;
 use crate::stage::{queues, words};
 
 /// The number of lines that the log shows at first, and that *Earlier* adds.
-pub(crate) const LINES: usize = 50;
+pub(crate) const LOG_LINES_PER_PAGE: usize = 50;
 /// After a rewind, the log keeps this many future lines, from within this span.
-const AHEAD: (usize, Span) = (5, Span::from_millis(1_000));
+const FUTURE_LINES_LIMIT: (usize, Span) = (5, Span::from_millis(1_000));
 /// The time that a typical screen reader takes per letter, in ms of real time.
 const LETTER_MS: f64 = 60.0;
 /// The minimum time between an announcement and a following [`Priority::Routine`] one.
@@ -83,9 +83,9 @@ fn event_log_lines(run: &Run, wanted: usize) -> (Vec<EventView>, bool, Time) {
     found.drain(..surplus);
     let frontier = run.simulated_until();
     if frontier > now {
-        let mut next = run.events(now + Span(1), (now + AHEAD.1).min(frontier));
+        let mut next = run.events(now + Span(1), (now + FUTURE_LINES_LIMIT.1).min(frontier));
         next.retain(|e| e.kind.belongs_in_run_summary());
-        next.truncate(AHEAD.0);
+        next.truncate(FUTURE_LINES_LIMIT.0);
         found.append(&mut next);
     }
     (found, surplus > 0, now)
@@ -273,6 +273,6 @@ pub(crate) fn add_visibility_listeners(handle: &LabHandle) -> Vec<Listener> {
 fn sync_log_visibility(handle: &LabHandle, printed: bool) {
     let read = printed || handle.figure.query_selector("details.alt[open]").is_ok_and(|words| words.is_some());
     if read != (handle.state.log_line_count.get_untracked() > 0) {
-        handle.state.log_line_count.set(if read { LINES } else { 0 });
+        handle.state.log_line_count.set(if read { LOG_LINES_PER_PAGE } else { 0 });
     }
 }

@@ -6,15 +6,15 @@ use maud::{Markup, html};
 use registry::Scenario;
 use sim::{ProcessId, Span};
 
-use super::places::{self, GridPoint, MIDDLE, Places, STEP};
+use super::places::{self, DISTANCE_STEP, GridPoint, MAP_CENTRE, Places};
 use crate::dom::number::Coord;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::scene::{LINK_END_RADIUS, LabelSide, MAP_ARRANGEMENT, Point, Scene, line_path, point};
 
 /// A client's radius, for spacing.
-const CLIENT: f32 = 16.0;
+const CLIENT_RADIUS: f32 = 16.0;
 /// The maximum zoom on a phone.
-const NARROW_ZOOM: f32 = 0.7;
+const PHONE_ZOOM_MAX: f32 = 0.7;
 
 /// The map of the page's lab.
 #[derive(Clone, Debug)]
@@ -28,18 +28,18 @@ pub struct Map {
 }
 
 thread_local! {
-    static SHOWN: RefCell<Option<Map>> = const { RefCell::new(None) };
+    static SHOWN_MAP: RefCell<Option<Map>> = const { RefCell::new(None) };
 }
 
 /// Makes labs use the playground's layout: this map, or with `None` the same as in a lesson.
 pub fn set_current(map: Option<Map>) {
     MAP_ARRANGEMENT.set(Some(place_processes_and_labels));
-    SHOWN.set(map);
+    SHOWN_MAP.set(map);
 }
 
 /// Returns the map that is shown, if any.
 pub fn current() -> Option<Map> {
-    SHOWN.with_borrow(Clone::clone)
+    SHOWN_MAP.with_borrow(Clone::clone)
 }
 
 fn place_processes_and_labels(frame: Viewport, at: &mut [Point], beside: &mut [LabelSide]) {
@@ -109,7 +109,7 @@ pub struct MapTransform {
 impl MapTransform {
     /// Returns the centred, full-size transform.
     fn unscaled(frame: Viewport) -> Self {
-        Self { frame, centre: MIDDLE, zoom: if frame.is_narrow() { NARROW_ZOOM } else { 1.0 } }
+        Self { frame, centre: MAP_CENTRE, zoom: if frame.is_narrow() { PHONE_ZOOM_MAX } else { 1.0 } }
     }
 
     fn to_frame(self, spot: GridPoint) -> Point {
@@ -170,14 +170,14 @@ impl Map {
     }
 
     const fn process_radius(&self, nth: usize) -> f32 {
-        if nth < self.node_count { LINK_END_RADIUS } else { CLIENT }
+        if nth < self.node_count { LINK_END_RADIUS } else { CLIENT_RADIUS }
     }
 
     /// Moves a process to a viewport point, or as near as the others allow, and freezes the transform.
     pub fn drag_process(&mut self, id: ProcessId, frame: Viewport, to: Point) {
         let fit = *self.frozen_transform.insert(self.transform_to_fit(frame));
         // On a phone the map fills the viewport, and zooms out when a node is dropped at the edge.
-        let edge = if frame.is_narrow() { CLIENT } else { self.process_radius(id.index()) };
+        let edge = if frame.is_narrow() { CLIENT_RADIUS } else { self.process_radius(id.index()) };
         let mut to = clamp_to_frame(frame, to, edge);
         for (other, spot) in self.places.points.iter().enumerate().filter(|(other, _)| *other != id.index()) {
             let (there, least) = (fit.to_frame(*spot), self.min_distance(id, other) * fit.zoom + 2.0);
@@ -191,7 +191,7 @@ impl Map {
     /// Moves a process by `steps`, right and down on the screen. Returns whether there was room.
     pub fn nudge_process(&mut self, id: ProcessId, frame: Viewport, steps: Point) -> bool {
         let Some(from) = self.places.points.get(id.index()).map(|spot| spot.point()) else { return false };
-        let ((x, y), step) = (MapTransform::unscaled(frame).to_map_offset(steps), f32::from(STEP));
+        let ((x, y), step) = (MapTransform::unscaled(frame).to_map_offset(steps), f32::from(DISTANCE_STEP));
         self.try_move_process(id, GridPoint::nearest(point(from.x + x * step, from.y + y * step)))
     }
 
@@ -269,9 +269,9 @@ pub(crate) fn draw_overlay_svg(frame: Viewport, which: &str, inside: &Markup) ->
 
 /// Draws the scale at the emptiest edge. The corners are kept for a partition's node counts.
 fn draw_scale_bar(map: &Map, scene: &Scene) -> Markup {
-    const UNITS: u16 = 10 * STEP;
+    const SCALE_BAR_UNITS: u16 = 10 * DISTANCE_STEP;
     let ((width, height), length) =
-        (scene.viewport.size(), f32::from(UNITS) * map.transform_to_fit(scene.viewport).zoom);
+        (scene.viewport.size(), f32::from(SCALE_BAR_UNITS) * map.transform_to_fit(scene.viewport).zoom);
     let (right, low) = (width - length - 1.0, height - 64.0);
     let places = [point(1.0, low), point(1.0, 80.0), point(right, low), point(right, 80.0)];
     let covered = |at: &Point| {
@@ -281,6 +281,6 @@ fn draw_scale_bar(map: &Map, scene: &Scene) -> Markup {
     let at = places.into_iter().min_by_key(covered).unwrap_or(places[0]);
     html! {
         path.map-scale d={ "M" (Coord(at.x)) " " (Coord(at.y - 6.0)) "v6h" (Coord(length)) "v-6" } {}
-        text.map-scale-n x=(Coord(at.x + length / 2.0)) y=(Coord(at.y - 10.0)) data-scale { (map.places.delay_for_units(UNITS.into())) }
+        text.map-scale-n x=(Coord(at.x + length / 2.0)) y=(Coord(at.y - 10.0)) data-scale { (map.places.delay_for_units(SCALE_BAR_UNITS.into())) }
     }
 }

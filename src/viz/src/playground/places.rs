@@ -13,16 +13,16 @@ use crate::dom::number::sin_cos;
 use crate::stage::scene::{DETAILED_NODES_MAX, Point, point};
 
 /// The largest coordinate on both axes; the smallest is 0.
-const EDGE: u16 = 2_000;
-pub(crate) const MIDDLE: Point = point(1_000.0, 1_000.0);
+const COORDINATE_MAX: u16 = 2_000;
+pub(crate) const MAP_CENTRE: Point = point(1_000.0, 1_000.0);
 /// Distances are rounded to multiples of this to get delays.
-pub(crate) const STEP: u16 = 10;
+pub(crate) const DISTANCE_STEP: u16 = 10;
 /// The most µs per unit, chosen so that the longest distance is still a valid link delay.
 const SCALE_MAX: u32 = 100_000;
 /// The most clients on the map. With more, they are drawn at its edges and keep the default latency.
 const CLIENTS_MAX: usize = 6;
 /// The rough distance between neighbours on a ring.
-const USUAL: u64 = 250;
+const NEIGHBOUR_DISTANCE: u64 = 250;
 
 /// A point of the map.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub struct GridPoint(u16, u16);
 impl GridPoint {
     /// Rounds and clamps a point to the grid.
     pub(crate) fn nearest(at: Point) -> Self {
-        let whole = |along: f32| (along + 0.5).clamp(0.0, EDGE.into()) as u16;
+        let whole = |along: f32| (along + 0.5).clamp(0.0, COORDINATE_MAX.into()) as u16;
         Self(whole(at.x), whole(at.y))
     }
 
@@ -64,7 +64,7 @@ pub fn placed_count(scenario: &Scenario) -> usize {
 impl Places {
     /// Chooses a scale at which the delay between neighbours is about the network's default latency.
     pub(crate) fn from_points(scenario: &Scenario, spots: Vec<GridPoint>) -> Self {
-        let wanted = typical_delay(scenario.network.quality.latency).0 / USUAL;
+        let wanted = typical_delay(scenario.network.quality.latency).0 / NEIGHBOUR_DISTANCE;
         let round = [1, 10, 100, 1_000, 10_000].into_iter().flat_map(|tens| [tens, 2 * tens, 5 * tens]);
         let scale = round.min_by_key(|scale: &u32| u64::from(*scale).abs_diff(wanted)).unwrap_or(1);
         Self { micros_per_unit: scale, points: spots }
@@ -72,7 +72,7 @@ impl Places {
 
     /// Puts the nodes on a ring and the clients beside it.
     pub fn on_ring(scenario: &Scenario) -> Option<Self> {
-        const CLIENTS: [(f32, f32); CLIENTS_MAX] =
+        const CLIENT_POSITIONS: [(f32, f32); CLIENTS_MAX] =
             [(-330.0, 0.0), (-330.0, 90.0), (-330.0, -90.0), (370.0, 0.0), (370.0, 90.0), (370.0, -90.0)];
         let (nodes, all) = (scenario.nodes.len(), placed_count(scenario));
         let step = 2.0 * PI / nodes as f32;
@@ -80,8 +80,8 @@ impl Places {
         let (rx, ry) = if nodes > 5 { (245.0, 172.0) } else { (205.0, 165.0) };
         let spot = |nth: usize| {
             let (sin, cos) = sin_cos(first + step * nth as f32);
-            let (x, y) = nth.checked_sub(nodes).map_or((20.0 + rx * cos, ry * sin), |client| CLIENTS[client]);
-            GridPoint::nearest(point(MIDDLE.x + x, MIDDLE.y + y))
+            let (x, y) = nth.checked_sub(nodes).map_or((20.0 + rx * cos, ry * sin), |client| CLIENT_POSITIONS[client]);
+            GridPoint::nearest(point(MAP_CENTRE.x + x, MAP_CENTRE.y + y))
         };
         (all > 0).then(|| Self::from_points(scenario, (0..all).map(spot).collect()))
     }
@@ -90,7 +90,7 @@ impl Places {
     pub fn decode(text: &str, scenario: &Scenario) -> Option<Self> {
         let mut parts = text.split('_');
         let scale = parts.next()?.parse().ok().filter(|scale| (1..=SCALE_MAX).contains(scale))?;
-        let along = |text: &str| text.parse().ok().filter(|along| *along <= EDGE);
+        let along = |text: &str| text.parse().ok().filter(|along| *along <= COORDINATE_MAX);
         let spot = |text: &str| text.split_once('-').and_then(|(x, y)| Some(GridPoint(along(x)?, along(y)?)));
         let spots: Vec<GridPoint> =
             parts.take(DETAILED_NODES_MAX + CLIENTS_MAX + 1).map(spot).collect::<Option<_>>()?;
@@ -105,7 +105,8 @@ impl Places {
 
     /// Returns the delay between two processes, if both are on the map.
     pub(crate) fn delay_between(&self, a: ProcessId, b: ProcessId) -> Option<Span> {
-        let (units, step) = (self.points.get(a.index())?.distance(*self.points.get(b.index())?), u64::from(STEP));
+        let (units, step) =
+            (self.points.get(a.index())?.distance(*self.points.get(b.index())?), u64::from(DISTANCE_STEP));
         Some(self.delay_for_units(((units + step / 2) / step).max(1) * step))
     }
 
@@ -145,7 +146,7 @@ impl Places {
         let place = |(nth, spot): (usize, Option<GridPoint>)| {
             spot.unwrap_or_else(|| {
                 let aside = if nth < scenario.nodes.len() { 0.0 } else { 360.0 };
-                taken.push(free_point_near(&taken, GridPoint::nearest(point(MIDDLE.x - aside, MIDDLE.y))));
+                taken.push(free_point_near(&taken, GridPoint::nearest(point(MAP_CENTRE.x - aside, MAP_CENTRE.y))));
                 taken[taken.len() - 1]
             })
         };
@@ -163,10 +164,12 @@ impl fmt::Display for Places {
 
 /// Returns the point nearest to `wanted` that has room around it.
 fn free_point_near(taken: &[GridPoint], wanted: GridPoint) -> GridPoint {
-    const ROOM: u64 = 150;
+    const ENOUGH_DISTANCE: u64 = 150;
     let grid = (0..37).flat_map(|x| (0..17).map(move |y| GridPoint(640 + 20 * x, 840 + 20 * y)));
-    let room = |spot: GridPoint| taken.iter().map(|other| other.distance(spot)).min().unwrap_or(ROOM).min(ROOM);
-    grid.min_by_key(|spot| (ROOM - room(*spot), spot.distance(wanted))).unwrap_or(wanted)
+    let room = |spot: GridPoint| {
+        taken.iter().map(|other| other.distance(spot)).min().unwrap_or(ENOUGH_DISTANCE).min(ENOUGH_DISTANCE)
+    };
+    grid.min_by_key(|spot| (ENOUGH_DISTANCE - room(*spot), spot.distance(wanted))).unwrap_or(wanted)
 }
 
 /// Gives every link the network's default latency.

@@ -8,14 +8,14 @@ use sim::Time;
 
 use super::map::{self, Map};
 use super::places::Places;
-use super::presentation::{self, ID};
+use super::presentation::{self, PLAYGROUND_LAB_ID};
 use super::sentence::Sentence;
 use crate::dom::icon::icon;
 use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::ssr::poster::POSTER_HOOKS;
-use crate::ssr::rows::{OVER_STAGE, render_figure_body};
+use crate::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
 use crate::ssr::skeleton;
 use crate::stage::picture::viewports;
 use crate::stage::scene::{MAP_ARRANGEMENT, Scene};
@@ -67,7 +67,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let rows = render_figure_body(&state, render_poster_part, "", "");
     MAP_ARRANGEMENT.set(None);
     Some(html! {
-        figure.plate.playground id=(ID) data-plate=(ID) aria-labelledby={ (ID) "-title" } data-code=(scenario.protocol.name())
+        figure.plate.playground id=(PLAYGROUND_LAB_ID) data-plate=(PLAYGROUND_LAB_ID) aria-labelledby={ (PLAYGROUND_LAB_ID) "-title" } data-code=(scenario.protocol.name())
             data-opener data-telling=(lesson::encode_telling(&state.lesson_text)) data-lab=(code) {
             (render_header_placeholder(&Sentence::of(scenario, &start.lab), starts))
             (render_toolbar_placeholder())
@@ -77,7 +77,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
 }
 
 fn render_poster_part(state: &LabState, part: &str) -> Markup {
-    if part != OVER_STAGE {
+    if part != STAGE_OVERLAY_PART {
         return skeleton::render_part(state, part);
     }
     let (snapshot, scenario) = (state.snapshot.get(), &state.lab().scenario);
@@ -104,7 +104,7 @@ fn draw_usage_hints(scene: &Scene) -> Markup {
 fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> Markup {
     html! {
         div.says data-own {
-            h1 id={ (ID) "-title" } data-sentence { (sentence.render_placeholder()) }
+            h1 id={ (PLAYGROUND_LAB_ID) "-title" } data-sentence { (sentence.render_placeholder()) }
             @for ProtocolPreset { lab, places } in starts {
                 data hidden value=(lab.scenario.protocol.name()) title=(lab.title) data-start-places=(places)
                     data-start=(lesson::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }

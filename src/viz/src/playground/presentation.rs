@@ -11,12 +11,12 @@ use super::sentence::Sentence;
 use crate::stage::picture::fits_rows;
 
 /// The id of the playground's lab, in links.
-pub(crate) const ID: &str = "playground";
+pub(crate) const PLAYGROUND_LAB_ID: &str = "playground";
 
 /// Builds the lab for a valid scenario.
 pub fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
     Lab {
-        id: ID.to_owned(),
+        id: PLAYGROUND_LAB_ID.to_owned(),
         title: "From the playground".to_owned(),
         number: String::new(),
         caption: Sentence::of(&scenario, start).caption(),

@@ -112,7 +112,7 @@ fn first_node_group_size(nodes: &[String]) -> usize {
 /// Maps old process ids to new.
 struct IdMap<'a> {
     old_ids: &'a [Option<usize>],
-    new_nodes: Vec<ProcessId>,
+    added_nodes: Vec<ProcessId>,
     /// The old id of the node that new ones copy.
     template_node: usize,
 }
@@ -120,7 +120,7 @@ struct IdMap<'a> {
 /// Rewrites every process id in a scenario, and validates it.
 fn remap_process_ids(mut scenario: Scenario, was: Vec<Option<usize>>, model: usize) -> Result<ResizedScenario, String> {
     let fresh = (0..=u8::MAX).zip(&was).take(scenario.nodes.len()).filter(|(_, was)| was.is_none());
-    let ids = IdMap { new_nodes: fresh.map(|(id, _)| ProcessId(id)).collect(), old_ids: &was, template_node: model };
+    let ids = IdMap { added_nodes: fresh.map(|(id, _)| ProcessId(id)).collect(), old_ids: &was, template_node: model };
     if scenario.protocol.settings().is_some_and(|table| ids.remap_settings(table).is_none()) {
         return Err("That would remove a node that the settings name.".to_owned());
     }
@@ -151,7 +151,7 @@ impl IdMap<'_> {
             FieldRef::Nodes(ids) => {
                 let has_model = ids.iter().any(|id| id.index() == self.template_node);
                 ids.retain_mut(|id| self.remap_process(id).is_some());
-                ids.extend(self.new_nodes.iter().filter(|_| has_model));
+                ids.extend(self.added_nodes.iter().filter(|_| has_model));
                 Some(())
             }
             FieldRef::Table(table) => self.remap_settings(table),
@@ -178,7 +178,7 @@ impl IdMap<'_> {
                     let has_model =
                         side.iter().any(|one| matches!(one, Target::Process(id) if id.index() == self.template_node));
                     side.retain_mut(|one| self.remap_target(one).is_some());
-                    side.extend(self.new_nodes.iter().filter(|_| has_model).map(|id| Target::from(*id)));
+                    side.extend(self.added_nodes.iter().filter(|_| has_model).map(|id| Target::from(*id)));
                 }
                 groups.retain(|side| !side.is_empty());
                 (groups.len() > 1).then_some(())

@@ -19,7 +19,7 @@ use crate::stage::scene::DETAILED_NODES_MAX;
 /// The most settings that are named. Any others are counted.
 const NAMED_MAX: usize = 3;
 /// The maximum total length of the named settings, to keep the sentence readable.
-const NAMED_BYTES: usize = 72;
+const NAMED_SETTINGS_BYTES_MAX: usize = 72;
 
 /// A word of the sentence that opens a list.
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
@@ -142,7 +142,7 @@ impl Sentence {
         let ordered = weights.into_iter().flat_map(|is| known.iter().filter(move |one| is(one)));
         let shown = if known.len() + unknown.len() > NAMED_MAX { NAMED_MAX - 1 } else { NAMED_MAX };
         let mut words: Vec<String> = ordered.take(shown).map(|one| setting_phrase(one)).collect();
-        while words.len() > 1 && words.concat().len() > NAMED_BYTES {
+        while words.len() > 1 && words.concat().len() > NAMED_SETTINGS_BYTES_MAX {
             words.pop();
         }
         match (words.len(), known.len() + unknown.len() - words.len()) {
@@ -353,8 +353,9 @@ pub fn describe_rate(every: Option<Span>) -> String {
 
 /// Spells a number up to ten.
 pub fn spell_number(number: u64) -> String {
-    const WORDS: [&str; 11] = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-    WORDS.get(number as usize).map_or_else(|| with_commas(number), |word| (*word).to_owned())
+    const NUMBER_WORDS: [&str; 11] =
+        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+    NUMBER_WORDS.get(number as usize).map_or_else(|| with_commas(number), |word| (*word).to_owned())
 }
 
 /// `one node`, `five nodes`, `25 nodes`.

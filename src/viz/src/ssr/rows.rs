@@ -15,7 +15,7 @@ use crate::stage::{transport, words};
 pub(crate) type DrawPart = fn(&LabState, &str) -> Markup;
 
 /// The [`DrawPart`] name for any extra overlay on the stage.
-pub const OVER_STAGE: &str = "over";
+pub const STAGE_OVERLAY_PART: &str = "over";
 
 /// Renders all rows. `row` (the lesson's controls) and `leaves_out` (the model's limits) are trusted HTML or empty.
 pub fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str) -> Markup {
@@ -48,7 +48,7 @@ pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
             div.stage-stack {
                 div data-part="stage" { (draw(state, "stage")) }
                 @if works { div.work-over data-part="work" { (draw(state, "work")) } }
-                (draw(state, OVER_STAGE))
+                (draw(state, STAGE_OVERLAY_PART))
             }
             (render_legend(state, draw))
             div.chosen-place data-part="chosen" {}

@@ -38,7 +38,7 @@ pub enum CoreCommand {
     StepForward,
     /// Goes to the previous event.
     StepBack,
-    /// Starts the lesson's run again.
+    /// Goes back to the lesson's run, paused at the poster's moment.
     Reset,
     /// Plays this many times slower than real time.
     SetSlowdown(u32),
@@ -48,7 +48,7 @@ pub enum CoreCommand {
     PlayToAnswer {
         /// That moment.
         at: Time,
-        /// Whether the question stands after the lab. Otherwise playback starts at the poster's moment at the latest.
+        /// Whether the question stands after the lab. If not, a rewind goes back at least to the poster's moment.
         is_after_lab: bool,
     },
     /// Heals every cut.
@@ -76,7 +76,7 @@ pub enum ToolCommand {
     ToggleSelected(ProcessId),
     /// Performs the nth move that the scene offers for the selected process.
     PerformMove(usize),
-    /// Sends a write, or opens the client's menu if it needs a key or a server chosen.
+    /// Sends a write, or opens the client's menu if clients don't target one server or the keys are words.
     Write,
     /// Sends a read.
     Read,
@@ -84,8 +84,8 @@ pub enum ToolCommand {
     RemoveScripted(Time),
     /// Opens or closes the picker for the sides of a cut.
     ToggleSidePicker {
-        /// Whether a key asked for it.
-        by_key: bool,
+        /// Whether the reader will type the machines' letters, and so gets a hint.
+        picks_by_letters: bool,
     },
     /// Adds a process to the side that is being picked, or takes it out.
     ToggleSide(ProcessId),
@@ -159,7 +159,7 @@ pub enum ServerAction {
 /// A command that the `details` chunk handles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DetailsCommand {
-    /// Opens the default sheet, or closes the details.
+    /// Opens the last or default sheet, or closes the details. From an attack, it goes back to that sheet.
     Toggle,
     /// Closes the details.
     Close,
@@ -171,7 +171,7 @@ pub enum DetailsCommand {
     JumpToNext(Landmark),
     /// Seeks to the previous event of a kind.
     JumpToPrevious(Landmark),
-    /// Halves the span of time that is shown.
+    /// Halves the span that the space-time diagram shows.
     ZoomIn,
     /// Doubles it.
     ZoomOut,
@@ -250,7 +250,7 @@ impl Command {
             "write" => Tool::Write.into(),
             "read" => Tool::Read.into(),
             "take-out" => Tool::RemoveScripted(time("data-us")?).into(),
-            "cut" => Tool::ToggleSidePicker { by_key: false }.into(),
+            "cut" => Tool::ToggleSidePicker { picks_by_letters: false }.into(),
             "side" => Tool::ToggleSide(process()?).into(),
             "another-side" => Tool::AddSide.into(),
             "way" => Tool::SetCutDirection(text("data-way")?.parse().ok()?).into(),

@@ -10,12 +10,12 @@ use sim::Time;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::illustration;
-use crate::stage::message::{CROSS, draw_message_shape};
+use crate::stage::message::{CROSS_PATH, draw_message_shape};
 use crate::stage::node::{draw_person_icon, epoch_class, outcome_class};
 use crate::stage::picture::has_rows;
 use crate::stage::replicas::{
-    ARROWHEAD, Relation, VoteStatus, client_colour_number, is_harmful_removal, is_known_committed, is_only_election,
-    late_votes, settled_index, vote_segments_path, vote_status,
+    ARROWHEAD_PATH, Relation, VoteStatus, client_colour_number, is_harmful_removal, is_known_committed,
+    is_only_election, late_votes, settled_index, vote_segments_path, vote_status,
 };
 use crate::stage::scene::{connected_components, linked_majority};
 
@@ -302,7 +302,7 @@ impl LegendSymbol {
 
     fn symbol_and_label(self, snapshot: &Snapshot, has_rows: bool) -> (Markup, &'static str) {
         let view = &snapshot.view;
-        let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD) {} } };
+        let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD_PATH) {} } };
         let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (draw_person_icon()) } };
         let voting = |vote: &'static str, other: &'static str| if view.elects_by_vote { vote } else { other };
         let cell = |class: &str| html! { g class=(class) { rect x="-9" y="-7" width="18" height="14" {} } };
@@ -377,7 +377,7 @@ impl LegendSymbol {
                 if view.has_leaders { "entries sent" } else { "data" },
             ),
             Self::Mismatch => (message(MessageShape::LogMismatch), "log mismatch"),
-            Self::Lost => (html! { path.lost-x d=(CROSS) {} }, "message lost"),
+            Self::Lost => (html! { path.lost-x d=(CROSS_PATH) {} }, "message lost"),
             Self::Heartbeat => (message(MessageShape::Heartbeat), "heartbeat"),
             Self::Ack => (message(MessageShape::Ack), "ack"),
             Self::Request => (message(MessageShape::Request), "request"),

@@ -11,11 +11,11 @@ use crate::stage::node::{epoch_class, selection_brackets_path};
 use crate::stage::scene::{Point, Scene};
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
-const TAG: &str = "M-9-6.5H4L10.5 0 4 6.5H-9Z";
-const ARROWHEAD: &str = "M-3.2-3.6 3.6 0-3.2 3.6Z";
-pub(crate) const CROSS: &str = "M-4.5-4.5 4.5 4.5M4.5-4.5-4.5 4.5";
+const TAG_PATH: &str = "M-9-6.5H4L10.5 0 4 6.5H-9Z";
+const ARROWHEAD_PATH: &str = "M-3.2-3.6 3.6 0-3.2 3.6Z";
+pub(crate) const CROSS_PATH: &str = "M-4.5-4.5 4.5 4.5M4.5-4.5-4.5 4.5";
 /// The most cells drawn on a message. The rest are shown as a count.
-const CELLS: usize = 4;
+const CELLS_MAX: usize = 4;
 
 /// Draws a message in flight at `at`. Its direction never changes, so a frame only has to move it.
 #[must_use]
@@ -34,7 +34,7 @@ pub(crate) fn draw_message(view: &MessageView, scene: &Scene, at: Point, picked:
             }
             (draw_message_shape(&view.shape, heading, is_bare))
             @if !tag {
-                path.msg-head d=(ARROWHEAD) transform={ "rotate(" (Coord(heading)) ") translate(" (Coord(reach + 5.0)) " 0)" } {}
+                path.msg-head d=(ARROWHEAD_PATH) transform={ "rotate(" (Coord(heading)) ") translate(" (Coord(reach + 5.0)) " 0)" } {}
             } @else if !view.label.is_empty() && !is_bare {
                 // Two messages that leave a node together have their labels on opposite sides.
                 @let (sin, cos) = sin_cos(heading.to_radians());
@@ -179,10 +179,10 @@ pub(crate) fn draw_lost(view: &LostMessageView, scene: &Scene) -> Markup {
         g.msg.is-lost.(hue_class(view.message.epoch)).is-beat[view.message.shape == MessageShape::Heartbeat] data-message=(view.message.id.0) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
             circle.hit r="12" {}
             @if !scene.has_ring() {
-                path.lost-x d=(CROSS) {}
+                path.lost-x d=(CROSS_PATH) {}
             } @else {
                 (draw_message_shape(&view.message.shape, heading, false))
-                path.lost-x d=(CROSS) transform={ "translate(" (Coord(15.5 * cos)) " " (Coord(15.5 * sin)) ")" } {}
+                path.lost-x d=(CROSS_PATH) transform={ "translate(" (Coord(15.5 * cos)) " " (Coord(15.5 * sin)) ")" } {}
             }
         }
     }
@@ -198,7 +198,7 @@ fn half_length(shape: &MessageShape, heading: f32) -> f32 {
     let (sin, cos) = sin_cos(heading.to_radians());
     match shape {
         MessageShape::Entries(epochs) => {
-            let half = epochs.len().min(CELLS) as f32 * 7.5 - 1.0;
+            let half = epochs.len().min(CELLS_MAX) as f32 * 7.5 - 1.0;
             (half / cos.abs().max(0.01)).min(6.5 / sin.abs().max(0.01))
         }
         MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::VoteRefused => 8.5,
@@ -227,11 +227,11 @@ pub(crate) fn draw_message_shape(shape: &MessageShape, heading: f32, is_bare: bo
 
 /// Draws a tag that points towards the receiver.
 fn draw_pentagon_tag(class: &'static str, heading: f32) -> Markup {
-    html! { path class=(class) d=(TAG) transform={ "rotate(" (Coord(heading)) ")" } {} }
+    html! { path class=(class) d=(TAG_PATH) transform={ "rotate(" (Coord(heading)) ")" } {} }
 }
 
 fn draw_entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
-    let surplus = epochs.len().saturating_sub(if is_bare { 1 } else { CELLS });
+    let surplus = epochs.len().saturating_sub(if is_bare { 1 } else { CELLS_MAX });
     let shown = &epochs[surplus..];
     html! {
         @for (i, epoch) in shown.iter().enumerate() {

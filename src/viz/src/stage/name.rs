@@ -8,15 +8,15 @@ use crate::dom::number::Coord;
 use crate::stage::scene::Scene;
 
 /// The width of a letter in a label.
-const LETTER: f32 = 6.5;
+const CHAR_WIDTH: f32 = 6.5;
 /// The narrowest that a letter is drawn.
-const CONDENSED_LETTER: f32 = 5.0;
+const CONDENSED_CHAR_WIDTH: f32 = 5.0;
 /// The most letters of a client's name that fit in its square.
-const SQUARE_LETTERS: usize = 4;
+const CLIENT_NAME_CHARS_MAX: usize = 4;
 /// The most letters of a name that a status line mentions in full.
-const SENTENCE_LETTERS: usize = 7;
+const STATUS_NAME_CHARS_MAX: usize = 7;
 /// Names that agree in so many letters of a word are cut within that word.
-const SHARED_LETTERS: usize = 5;
+const SHARED_PREFIX_CHARS: usize = 5;
 
 /// Shortens a name to at most `letters` letters. A number at its end stays, since it tells `kafka-1` from `kafka-2`.
 pub(crate) fn shorten(name: &str, letters: usize) -> String {
@@ -48,7 +48,7 @@ fn trailing_digits(name: &str) -> &str {
 /// Returns the part of a long name that tells it from the others: `replica`, of `postgres-replica` beside
 /// `postgres-primary`. Every mark shortens this same part, whatever its size.
 fn distinctive_part<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str {
-    if name.chars().count() <= SENTENCE_LETTERS {
+    if name.chars().count() <= STATUS_NAME_CHARS_MAX {
         return name;
     }
     let common =
@@ -57,7 +57,7 @@ fn distinctive_part<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str 
     // Names that differ only in their final number are told apart by that.
     let common: usize = all.map(common).filter(|common| *common < stem).max().unwrap_or(0);
     let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
-    &name[if common - word < SHARED_LETTERS { word } else { common }..]
+    &name[if common - word < SHARED_PREFIX_CHARS { word } else { common }..]
 }
 
 /// Returns a name whole if it has at most `letters` letters, and else what fits of the part that tells it from the others.
@@ -68,10 +68,10 @@ pub(crate) fn abbreviate(name: &str, letters: usize, servers: &[NodeView]) -> St
 
 /// Returns what the rings of some servers show of their names, or nothing if each name is short enough for a sentence.
 pub(crate) fn abbreviations(servers: &[NodeView], radius: f32) -> Vec<String> {
-    if servers.iter().all(|server| server.name.chars().count() <= SENTENCE_LETTERS) {
+    if servers.iter().all(|server| server.name.chars().count() <= STATUS_NAME_CHARS_MAX) {
         return Vec::new();
     }
-    let letters = if radius == 0.0 { SENTENCE_LETTERS } else { max_letters_in_ring(radius) };
+    let letters = if radius == 0.0 { STATUS_NAME_CHARS_MAX } else { max_letters_in_ring(radius) };
     servers.iter().map(|server| shorten(distinctive_part(&server.name, server_names(servers)), letters)).collect()
 }
 
@@ -81,11 +81,11 @@ pub(crate) fn server_names(servers: &[NodeView]) -> impl Iterator<Item = &str> {
 
 /// Returns the width that a ring has for a name.
 fn max_width_in_ring(radius: f32) -> f32 {
-    (radius * 1.7).max(CONDENSED_LETTER)
+    (radius * 1.7).max(CONDENSED_CHAR_WIDTH)
 }
 
 pub(crate) fn max_letters_in_ring(radius: f32) -> usize {
-    (max_width_in_ring(radius) / CONDENSED_LETTER) as usize
+    (max_width_in_ring(radius) / CONDENSED_CHAR_WIDTH) as usize
 }
 
 /// Whether a ring shows only part of a name, so that it has to be written beside the ring.
@@ -95,7 +95,7 @@ pub(crate) fn is_too_long_for_ring(name: &str, radius: f32) -> bool {
 
 /// The same, of a client's square.
 pub(crate) fn is_too_long_for_square(name: &str) -> bool {
-    name.chars().count() > SQUARE_LETTERS
+    name.chars().count() > CLIENT_NAME_CHARS_MAX
 }
 
 /// Draws a name in narrow letters, if letters of the usual width would not fit in its ring.
@@ -103,7 +103,7 @@ pub(crate) fn draw_condensed_name(name: &str, radius: f32, usual_letter: f32, y:
     let width = max_width_in_ring(radius);
     (name.chars().count() as f32 * usual_letter > width).then(|| {
         let name = shorten(name, max_letters_in_ring(radius));
-        let width = width.min(name.chars().count() as f32 * LETTER);
+        let width = width.min(name.chars().count() as f32 * CHAR_WIDTH);
         html! { text.pt.is-condensed y=(Coord(y)) textLength=(Coord(width)) lengthAdjust="spacingAndGlyphs" { (name) } }
     })
 }
@@ -113,8 +113,8 @@ pub(crate) fn draw_client_name(name: &str, client: ProcessId, scene: &Scene) -> 
     let (at, width) = (scene.position(client), scene.viewport.size().0);
     let beside = scene.positions.iter().filter(|other| other.x != at.x && (other.y - at.y).abs() < 20.0);
     let room = beside.map(|other| (other.x - at.x).abs()).fold(width, f32::min);
-    let name = shorten(name, (room / LETTER) as usize);
-    let half = name.chars().count() as f32 * LETTER / 2.0;
+    let name = shorten(name, (room / CHAR_WIDTH) as usize);
+    let half = name.chars().count() as f32 * CHAR_WIDTH / 2.0;
     let (x, y) = (at.x.max(half).min(width - half), at.y + scene.client_half_size + 15.0);
     html! { text.role x=(Coord(x)) y=(Coord(y)) text-anchor="middle" { (name) } }
 }

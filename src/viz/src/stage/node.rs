@@ -16,15 +16,15 @@ use crate::lab::viewport::Viewport;
 use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::stage::name;
 use crate::stage::scene::{LabelSide, Point, RING_RADIUS, Scene, TIMER_RADIUS, point};
-use crate::stage::words::{self, split_name};
+use crate::stage::words::{self, split_letter_and_subscript};
 
 /// Returns an epoch's colour class. Six colours repeat, and epoch 0 has none.
 #[must_use]
 pub fn epoch_class(epoch: u64) -> &'static str {
-    const CYCLE: [&str; 6] = ["t1", "t2", "t3", "t4", "t5", "t6"];
+    const EPOCH_CLASSES: [&str; 6] = ["t1", "t2", "t3", "t4", "t5", "t6"];
     match epoch {
         0 => "t0",
-        n => CYCLE[((n - 1) % 6) as usize],
+        n => EPOCH_CLASSES[((n - 1) % 6) as usize],
     }
 }
 
@@ -236,26 +236,27 @@ pub(crate) fn timer_start_path(timer: TimerView) -> String {
 /// Returns the paths of a leader's heartbeat ticks: elapsed, then remaining.
 #[must_use]
 pub(crate) fn heartbeat_tick_paths(timer: TimerView, now: Time) -> (&'static str, &'static str) {
-    let from = BEATS.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
-    BEATS.split_at(from.map_or(BEATS.len(), |(at, _)| at))
+    let from =
+        HEARTBEAT_TICKS_PATH.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
+    HEARTBEAT_TICKS_PATH.split_at(from.map_or(HEARTBEAT_TICKS_PATH.len(), |(at, _)| at))
 }
 
 /// The path of all ticks, clockwise from 12 o'clock.
-static BEATS: LazyLock<String> = LazyLock::new(|| {
+static HEARTBEAT_TICKS_PATH: LazyLock<String> = LazyLock::new(|| {
     let mut path = String::new();
-    for i in 0..TICKS {
-        let (sin, cos) = sin_cos_of_turn(i as f32 / TICKS as f32);
+    for i in 0..TICK_COUNT {
+        let (sin, cos) = sin_cos_of_turn(i as f32 / TICK_COUNT as f32);
         let (a, b) = (TIMER_RADIUS, TIMER_RADIUS + 4.0);
         let _ = write!(path, "M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos));
     }
     path
 });
 
-const TICKS: usize = 20;
+const TICK_COUNT: usize = 20;
 
 pub(crate) fn elapsed_tick_count(timer: TimerView, now: Time) -> usize {
     let full = timer.fires_at.since(timer.set_at).0.max(1) as f32;
-    (now.since(timer.set_at).0 as f32 / full * TICKS as f32) as usize
+    (now.since(timer.set_at).0 as f32 / full * TICK_COUNT as f32) as usize
 }
 
 /// Hashes the label and the log cells beside a node.
@@ -385,7 +386,7 @@ pub(crate) fn draw_client_square(
     let room = half > 12.0 && !small && scene.has_room_above(view.id);
     let is_long = name::is_too_long_for_square(&view.name);
     let short_name = if is_long { name::shorten(&view.name, 2) } else { view.name.clone() };
-    let (letter, index) = split_name(&short_name);
+    let (letter, index) = split_letter_and_subscript(&short_name);
     let live = cfg!(feature = "csr");
     html! {
         g {
@@ -443,9 +444,9 @@ pub(crate) const fn outcome_class(ended: Option<Verdict>) -> &'static str {
 
 /// Returns how long a client must wait before its last outcome gives way to "waiting", so that quick requests don't
 /// flicker. The delay is constant in real time, at any playback speed.
-pub(crate) const fn anti_flicker_delay(slowed: u32) -> Span {
-    const REAL: Span = Span::from_millis(150);
-    if slowed == 0 { Span(REAL.0 * 5) } else { Span(REAL.0 / slowed as u64) }
+pub(crate) const fn waiting_label_delay(slowed: u32) -> Span {
+    const REAL_TIME_DELAY: Span = Span::from_millis(150);
+    if slowed == 0 { Span(REAL_TIME_DELAY.0 * 5) } else { Span(REAL_TIME_DELAY.0 / slowed as u64) }
 }
 
 /// The display state of a client that the lesson has named.
@@ -678,7 +679,7 @@ mod tests {
                 inspector_groups: groups,
                 latest_timestamp: stamp,
             };
-            NamedClient::of(&view, &people, Time(1_000_000), anti_flicker_delay(slowed))
+            NamedClient::of(&view, &people, Time(1_000_000), waiting_label_delay(slowed))
                 .map(|who| (who.last_outcome, who.outcome_text.to_owned()))
         };
         let (open, solid) = (Some((None, String::new())), Some((Some(Verdict::Ok), "has paid".to_owned())));

@@ -19,13 +19,13 @@ use crate::stage::scene::{LabelSide, Point, Scene, point};
 /// The most arcs on a ring. With a larger capacity, each arc represents several requests.
 const ARCS_MAX: u32 = 60;
 /// The number of slots on the ring of a server with no concurrency limit. More requests shrink the arcs.
-const ARCS_ANY: u32 = 16;
+const UNLIMITED_SERVER_SLOTS: u32 = 16;
 /// The maximum spacing between dots.
 const PITCH_MAX: f32 = 28.0;
 /// The maximum size of a dot.
 const DOT_MAX: f32 = 10.0;
 /// The row counts that a queue can have.
-const ROWS: [u32; 5] = [1, 2, 5, 10, 20];
+const QUEUE_ROW_COUNTS: [u32; 5] = [1, 2, 5, 10, 20];
 
 /// Draws the overlay for each viewport.
 #[must_use]
@@ -82,7 +82,7 @@ fn draw_server_requests(one: &ServerRequests, scene: &Scene) -> Markup {
 
 /// Draws an arc for each worker slot or, if concurrency is unlimited, for each active request.
 fn draw_worker_arcs(at_work: RequestCounts, scene: &Scene) -> Markup {
-    let room = at_work.capacity.unwrap_or_else(|| at_work.count.max(ARCS_ANY)).max(at_work.count);
+    let room = at_work.capacity.unwrap_or_else(|| at_work.count.max(UNLIMITED_SERVER_SLOTS)).max(at_work.count);
     let arcs = room.min(ARCS_MAX);
     if arcs == 0 {
         return html! {};
@@ -208,7 +208,7 @@ impl QueueArea {
 /// tenths, like every coordinate.
 fn best_rows_and_spacing(room: u32, width: f32, height: f32) -> (u32, f32) {
     let pitch = |rows: u32| (width / room.div_ceil(rows) as f32).min(height / rows as f32).min(PITCH_MAX);
-    let rows = ROWS.into_iter().fold(1, |best, rows| if pitch(rows) > pitch(best) { rows } else { best });
+    let rows = QUEUE_ROW_COUNTS.into_iter().fold(1, |best, rows| if pitch(rows) > pitch(best) { rows } else { best });
     (rows, (pitch(rows) * 10.0).floor() / 10.0)
 }
 

@@ -55,19 +55,19 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
 /// The most kinds of request that get tally marks. More are drawn side by side, as bars.
 const TALLIES_MAX: usize = 2;
 /// The spacing of tally marks, and the extra gap between groups of five.
-const PITCH: f32 = 4.6;
-const GROUP: f32 = 3.0;
+const TALLY_SPACING: f32 = 4.6;
+const TALLY_GROUP_GAP: f32 = 3.0;
 /// The number of tally marks that fit. Beyond that, each mark represents several requests.
-const ROOM: u32 = 100;
+const TALLY_MARKS_MAX: u32 = 100;
 /// The height of a tally mark, and the slant of one for a refusal.
-const HIGH: f32 = 14.0;
-const LEANS: f32 = 3.0;
+const TALLY_HEIGHT: f32 = 14.0;
+const REFUSAL_SLANT: f32 = 3.0;
 
 /// Returns the power of ten that one mark must represent for every count to fit.
 fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
     let most = counts.max().unwrap_or(0);
     let mut worth = 1;
-    while most.div_ceil(worth) > ROOM {
+    while most.div_ceil(worth) > TALLY_MARKS_MAX {
         worth *= 10;
     }
     worth
@@ -83,7 +83,7 @@ fn render_tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
             (draw_tally_area(&html! { path.is-yes d=(tally_marks_path(0, yes, 0.0)) {} }))
             b { (one.succeeded) }
             span { (render_caption(&words.refused)) }
-            (draw_tally_area(&html! { path.is-no d=(tally_marks_path(0, no, LEANS)) {} path.is-untold d=(tally_marks_path(no, all, 0.0)) {} }))
+            (draw_tally_area(&html! { path.is-no d=(tally_marks_path(0, no, REFUSAL_SLANT)) {} path.is-untold d=(tally_marks_path(no, all, 0.0)) {} }))
             span { (one.refused_or_failed + one.timed_out) }
         }
     }
@@ -104,19 +104,26 @@ fn render_outcome_bar(words: &Tally, one: OutcomeCounts) -> Markup {
 
 /// Wraps tally marks in an SVG that stretches to the available width.
 fn draw_tally_area(strokes: &Markup) -> Markup {
-    html! { svg.strokes viewBox={ "0 0 " (Coord(tally_mark_x(ROOM))) " " (Coord(HIGH)) } preserveAspectRatio="none" { (strokes) } }
+    html! { svg.strokes viewBox={ "0 0 " (Coord(tally_mark_x(TALLY_MARKS_MAX))) " " (Coord(TALLY_HEIGHT)) } preserveAspectRatio="none" { (strokes) } }
 }
 
 /// Returns the x of the nth mark.
 fn tally_mark_x(nth: u32) -> f32 {
-    nth as f32 * PITCH + (nth / 5) as f32 * GROUP + 1.0
+    nth as f32 * TALLY_SPACING + (nth / 5) as f32 * TALLY_GROUP_GAP + 1.0
 }
 
 /// Returns the path of marks `from..to`, in groups of five, slanted by `leans`.
 fn tally_marks_path(from: u32, to: u32, leans: f32) -> String {
     let mut path = String::new();
     for nth in from..to {
-        let _ = write!(path, "M{} {}l{} -{}", Coord(tally_mark_x(nth)), Coord(HIGH), Coord(leans), Coord(HIGH));
+        let _ = write!(
+            path,
+            "M{} {}l{} -{}",
+            Coord(tally_mark_x(nth)),
+            Coord(TALLY_HEIGHT),
+            Coord(leans),
+            Coord(TALLY_HEIGHT)
+        );
     }
     path
 }
@@ -224,7 +231,7 @@ pub(crate) const fn item_icon_path(thing: Thing) -> &'static str {
 // Amounts.
 
 /// The number of rows that fit in each column. Beyond that, the earlier ones collapse into one line.
-const ROWS: usize = 3;
+const ROWS_PER_COLUMN_MAX: usize = 3;
 
 /// Draws the amounts reported to clients beside those that the servers recorded.
 fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time) -> Markup {
@@ -250,7 +257,7 @@ fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
 fn render_ledger_rows(rows: &[LedgerRow], people: &People, end: Time) -> Markup {
     // With several people, a row shows the name. With one, it shows the time.
     let whose = |row: &LedgerRow| people.name_of(row.client).filter(|_| people.named.len() > 1);
-    let shown = if rows.len() > ROWS { ROWS - 1 } else { rows.len() };
+    let shown = if rows.len() > ROWS_PER_COLUMN_MAX { ROWS_PER_COLUMN_MAX - 1 } else { rows.len() };
     let (earlier, rows) = rows.split_at(rows.len() - shown);
     html! {
         ul {
@@ -312,7 +319,7 @@ mod tests {
 
     #[test]
     fn strokes_stand_in_fives_and_stand_for_more_when_there_is_no_room() {
-        assert_eq!(tally_marks_path(3, 6, LEANS), "M14.8 14l3 -14M19.4 14l3 -14M27 14l3 -14");
+        assert_eq!(tally_marks_path(3, 6, REFUSAL_SLANT), "M14.8 14l3 -14M19.4 14l3 -14M27 14l3 -14");
         assert_eq!([0, 100, 101, 1_001].map(|most| units_per_tally_mark([7, most].into_iter())), [1, 1, 10, 100]);
     }
 

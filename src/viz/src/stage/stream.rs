@@ -11,7 +11,7 @@ use crate::stage::scene::{Point, Scene, line_path, point};
 /// The length of a dash plus its gap. All streams share it, so one offset animates them all.
 pub(crate) const DASH_PERIOD: u32 = 12;
 /// A stream's offset from its link. The opposite direction is on the other side.
-const ASIDE: f32 = 6.0;
+const OFFSET_FROM_LINK: f32 = 6.0;
 
 /// Returns a key that identifies a stream within its picture.
 pub(crate) fn stream_key(stream: &StreamView) -> u32 {
@@ -47,7 +47,7 @@ const fn stream_class(shape: &MessageShape) -> &'static str {
 fn stream_ends(stream: &StreamView, scene: &Scene) -> (Point, Point) {
     let (from, to) =
         (scene.point_on_link(stream.from, stream.to, 0.0), scene.point_on_link(stream.from, stream.to, 1.0));
-    let part = ASIDE / from.distance(to).max(1.0);
+    let part = OFFSET_FROM_LINK / from.distance(to).max(1.0);
     let aside = |at: Point| point(at.x - (to.y - from.y) * part, at.y + (to.x - from.x) * part);
     (aside(from), aside(to))
 }

@@ -34,12 +34,12 @@ pub(crate) struct Axis {
     pub end_time: Time,
 }
 
-const FIRST_LANE: f32 = 40.0;
+const FIRST_LANE_Y: f32 = 40.0;
 /// The y of the timeline's ruler.
 pub(crate) const RULER_Y: f32 = 45.0;
 /// The top of the band of leaders or requests.
-const BAND: f32 = 18.0;
-const LANE: f32 = 20.0;
+const BAND_TOP: f32 = 18.0;
+const LANE_HEIGHT: f32 = 20.0;
 
 impl ChartWidth {
     #[must_use]
@@ -111,7 +111,7 @@ pub(crate) struct LanesLayout {
 impl LanesLayout {
     fn of(snapshot: &Snapshot) -> Self {
         let order = lanes::lane_order(&snapshot.overview);
-        let below = FIRST_LANE + LANE * order.len() as f32;
+        let below = FIRST_LANE_Y + LANE_HEIGHT * order.len() as f32;
         let clients_y = (!snapshot.overview.client_lanes.is_empty()).then_some(below - 2.0);
         let foot = if clients_y.is_some() { below + 20.0 } else { below + 8.0 };
         let lines = if snapshot.branches.len() > 1 { 14.0 * snapshot.branches.len() as f32 } else { 0.0 };
@@ -127,7 +127,7 @@ impl LanesLayout {
 
     /// Returns the y of the middle of the lane in `row`.
     pub(crate) fn lane_y(&self, row: usize) -> f32 {
-        FIRST_LANE + LANE * row as f32
+        FIRST_LANE_Y + LANE_HEIGHT * row as f32
     }
 }
 
@@ -166,7 +166,7 @@ pub fn draw_lanes_overlay(state: &LabState) -> Markup {
 
 /// Draws the veil that fades everything after the cursor to 42 %. It moves in every frame.
 fn draw_future_overlay(axis: Axis, plan: &LanesLayout, now: Time) -> Markup {
-    let (top, width) = (plan.lane_y(0) - LANE / 2.0, axis.right - axis.left + 4.0);
+    let (top, width) = (plan.lane_y(0) - LANE_HEIGHT / 2.0, axis.right - axis.left + 4.0);
     let height = plan.ruler_y - top - 1.0;
     html! {
         svg.veil-box x=(Coord(axis.left)) y=(Coord(top)) width=(Coord(width)) height=(Coord(height)) viewBox={ (Coord(axis.left)) " 0 " (Coord(width)) " " (Coord(height)) } {

@@ -10,17 +10,17 @@ use crate::lab::drive::REPLAYED_NOTICE;
 use crate::lab::state::LabState;
 use crate::stage::words;
 
-/// The available slowdowns relative to real time. 0 stands for [`HURRIED`].
+/// The available slowdowns relative to real time. 0 stands for [`FASTEST_SPEED`].
 const SPEEDS: [(u32, &str); 5] =
     [(100, "100× slower"), (20, "20× slower"), (5, "5× slower"), (1, "real time"), (0, "5× faster")];
 
 /// The fastest playback speed, as a multiple of real time.
-const HURRIED: f64 = 5.0;
+const FASTEST_SPEED: f64 = 5.0;
 
 /// Returns the slowdown relative to real time, which is below 1 when sped up.
 pub(crate) fn effective_slowdown(state: &LabState) -> f64 {
     match state.slowdown.get_untracked() {
-        0 => 1.0 / HURRIED,
+        0 => 1.0 / FASTEST_SPEED,
         times => times.into(),
     }
 }

@@ -54,8 +54,8 @@ fn pluralize(n: usize, one: &str, many: &str) -> String {
 
 /// Spells out a small number to start a sentence.
 fn spelled_number(n: usize) -> String {
-    const WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
-    WORDS.get(n).map_or_else(|| n.to_string(), |w| (*w).to_owned())
+    const NUMBER_WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    NUMBER_WORDS.get(n).map_or_else(|| n.to_string(), |w| (*w).to_owned())
 }
 
 fn visible_servers(view: &View) -> Vec<ProcessId> {
@@ -256,7 +256,7 @@ fn render_with_subscripts(text: &str) -> Markup {
 
 /// Splits a name like `c1` into its italic letter and its subscript.
 #[must_use]
-pub(crate) fn split_name(name: &str) -> (&str, &str) {
+pub(crate) fn split_letter_and_subscript(name: &str) -> (&str, &str) {
     let digits = name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len());
     name.split_at(digits)
 }
@@ -264,7 +264,7 @@ pub(crate) fn split_name(name: &str) -> (&str, &str) {
 /// Styles a process's name as in the picture. In a live lab it is marked as not to be translated.
 #[must_use]
 pub fn render_process_name(name: &str) -> Markup {
-    let (letter, index) = split_name(name);
+    let (letter, index) = split_letter_and_subscript(name);
     let translate = cfg!(feature = "csr").then_some("no");
     html! { span.nd translate=[translate] { (letter) } @if !index.is_empty() { sub { (index) } } }
 }

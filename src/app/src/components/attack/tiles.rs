@@ -10,8 +10,8 @@ use web_sys::{Element, KeyboardEvent, MouseEvent};
 use super::{Progress, count_faults, count_with_noun};
 
 /// The distance between tiles, and their size, in the drawing's units.
-const PITCH: u32 = 20;
-const SIZE: u32 = 17;
+const TILE_SPACING: u32 = 20;
+const TILE_SIZE: u32 = 17;
 /// Up to this many tiles are large enough to show their faults.
 const DETAILED_MAX: u32 = 200;
 
@@ -30,7 +30,7 @@ impl Grid {
 
     fn tile_top_left(self, number: u32) -> (u32, u32) {
         let nth = number.saturating_sub(self.first);
-        (nth % self.columns * PITCH + 2, nth / self.columns * PITCH + 2)
+        (nth % self.columns * TILE_SPACING + 2, nth / self.columns * TILE_SPACING + 2)
     }
 
     fn tiles_path(self, numbers: impl Iterator<Item = u32>, shape: &str) -> String {
@@ -72,7 +72,7 @@ pub(crate) fn Tiles(
     });
     let cursor = RwSignal::new(first);
     let judged = move || progress.read().runs.len() as u32;
-    let square = move || format!("h{SIZE}v{SIZE}h-{SIZE}z");
+    let square = move || format!("h{TILE_SIZE}v{TILE_SIZE}h-{TILE_SIZE}z");
     let path_of = move |shape: String, is_shown: fn(&Outcome) -> bool| {
         move || {
             let progress = progress.read();
@@ -127,7 +127,7 @@ pub(crate) fn Tiles(
         <div class="tiles" role="slider" tabindex="0" aria-label="The runs. Enter opens one" aria-valuemin=first aria-valuemax=move || judged().max(first)
             aria-valuenow=cursor aria-valuetext=description title=description on:keydown=on_key on:click=on_click
             on:mousemove=move |event| _ = number_at(&event).map(|number| cursor.set(number))>
-            <svg viewBox=move || format!("0 0 {} {}", grid.get().columns * PITCH + 1, grid.get().row_count() * PITCH + 1) aria-hidden="true">
+            <svg viewBox=move || format!("0 0 {} {}", grid.get().columns * TILE_SPACING + 1, grid.get().row_count() * TILE_SPACING + 1) aria-hidden="true">
                 <path class="tile-empty" d=move || grid.with(|grid| grid.tiles_path(first..first + grid.count, &square()))/>
                 <path class="tile-survived" d=path_of(square(), |outcome| *outcome == Outcome::Survived)/>
                 <path class="tile-specks" d=move || grid.get().fault_dots_path(&progress.read().runs)/>

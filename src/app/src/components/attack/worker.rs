@@ -10,7 +10,7 @@ use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Worker};
 
-const NOT_LOADED: &str =
+const NOT_LOADED_MESSAGE: &str =
     "its code could not be fetched. Check the connection, or allow this site in your ad blocker, and try again";
 
 /// A worker that is started when it is first needed, and kept for the next job. Dropping it stops it.
@@ -53,7 +53,7 @@ impl AttackWorker {
             connection.worker.post_message(&request).ok()
         });
         if posted.is_none() {
-            report_failure(&*self.on_report, NOT_LOADED.to_owned());
+            report_failure(&*self.on_report, NOT_LOADED_MESSAGE.to_owned());
         }
     }
 
@@ -71,13 +71,13 @@ impl AttackWorker {
             let data = event.unchecked_into::<MessageEvent>().data();
             let Some(reports) = data.as_string().and_then(|text| from_text::<Vec<Report>>(&text)) else {
                 let why = Reflect::get(&data, &"why".into()).ok().and_then(|why| why.as_string());
-                return report_failure(&*on_report, why.unwrap_or_else(|| NOT_LOADED.to_owned()));
+                return report_failure(&*on_report, why.unwrap_or_else(|| NOT_LOADED_MESSAGE.to_owned()));
             };
             has_finished.set(matches!(reports.last(), Some(Report::Finished)));
             reports.into_iter().for_each(&*on_report);
         };
         let listeners = [
-            Listener::new(&worker, "error", move |_| report_failure(&*on_error, NOT_LOADED.to_owned())),
+            Listener::new(&worker, "error", move |_| report_failure(&*on_error, NOT_LOADED_MESSAGE.to_owned())),
             Listener::new(&worker, "message", on_message),
         ];
         Some(Connection { worker, is_idle, _listeners: listeners })

@@ -35,7 +35,7 @@ pub(super) fn ActionForms() -> impl IntoView {
     };
     view! {
         <div class="acts needs-script" role="group" aria-label="Acts" data-component>
-            {(servers.len() > 1).then(|| view! { <CutForm servers=servers.clone()/> })}
+            {(servers.len() > 1).then(|| view! { <PartitionForm servers=servers.clone()/> })}
             <form><b>"Machine"</b><ProcessSelect label="Which machine " names=servers.clone() chosen=server/>{server_buttons.collect_view()}</form>
             {(!clients.is_empty()).then(|| view! {
                 <form>
@@ -60,7 +60,7 @@ fn ProcessSelect(label: &'static str, names: Vec<String>, chosen: RwSignal<Proce
 }
 
 #[component]
-fn CutForm(servers: Vec<String>) -> impl IntoView {
+fn PartitionForm(servers: Vec<String>) -> impl IntoView {
     let (lab, is_cut_off) = (use_lab(), RwSignal::new(vec![false; servers.len()]));
     let cut = move |event: SubmitEvent| {
         event.prevent_default();

@@ -1,4 +1,4 @@
-//! The list of keyboard shortcuts, which `live::input::keys` implements, and the page's switches.
+//! The list of keyboard shortcuts, which `viz::live::input::keys` implements, and the page's switches.
 
 use leptos::prelude::*;
 use viz::dom::page::{find_in_page, shortcuts_are_disabled};
@@ -6,7 +6,7 @@ use viz::dom::page::{find_in_page, shortcuts_are_disabled};
 use crate::components::context::use_lab;
 use crate::components::widgets::is_embedded;
 
-const KEYS: [(&str, &str); 29] = [
+const SHORTCUTS: [(&str, &str); 29] = [
     ("Space", "play or pause; on the picture, first select a node"),
     ("Left, Right", "one event back, on; on the picture, to the next node"),
     ("Shift and Left, Right", "ten events back, on"),
@@ -41,7 +41,7 @@ const KEYS: [(&str, &str); 29] = [
 #[component]
 pub(super) fn KeyboardSheet() -> impl IntoView {
     let (is_playground, is_embedded) = (use_lab().handle().figure.has_attribute("data-opener"), is_embedded());
-    let keys = KEYS.into_iter().filter(|(key, _)| !(is_embedded && *key == "J")).map(|(key, does)| {
+    let keys = SHORTCUTS.into_iter().filter(|(key, _)| !(is_embedded && *key == "J")).map(|(key, does)| {
         let does = match key {
             "Ctrl Z" if is_playground => "undo your last change".to_owned(),
             "Escape" if is_embedded => format!("{does}; then give the keys back to the page"),

@@ -16,9 +16,9 @@ use crate::components::context::use_lab;
 use crate::components::widgets::{EventButton, Picture, SeekButton, narration_view, render_plain_label};
 
 /// How many recent operations are listed. As many older ones follow if they have no response.
-const RECENT_OPS: usize = 5;
+const RECENT_OPS_SHOWN: usize = 5;
 /// How many outages are listed, the longest first.
-const LONGEST_OUTAGES: usize = 4;
+const LONGEST_OUTAGES_SHOWN: usize = 4;
 
 #[component]
 pub(super) fn RequestsSheet() -> impl IntoView {
@@ -58,12 +58,16 @@ fn recent_operations_view(state: &LabState) -> AnyView {
         ops.extend(
             newest_first
                 .enumerate()
-                .filter(|(nth, op)| *nth < RECENT_OPS || is_open(op))
+                .filter(|(nth, op)| *nth < RECENT_OPS_SHOWN || is_open(op))
                 .map(|(_, op)| (&*lane.name, op)),
         );
     }
     ops.sort_by_key(|(_, op)| Reverse(op.from));
-    let listed = ops.iter().enumerate().filter(|(nth, (_, op))| *nth < RECENT_OPS || is_open(op)).take(2 * RECENT_OPS);
+    let listed = ops
+        .iter()
+        .enumerate()
+        .filter(|(nth, (_, op))| *nth < RECENT_OPS_SHOWN || is_open(op))
+        .take(2 * RECENT_OPS_SHOWN);
     view! {
         <div>
             <p class="panel-title">"The latest operations"</p>
@@ -118,7 +122,7 @@ fn availability_view(state: &LabState) -> Option<AnyView> {
         (knows_reads && !read_outages.is_empty()).then(|| format!(", nor read for {}", total(&read_outages)));
     let sides = run.availability.iter().rev().find(|span| span.from <= now).into_iter().flat_map(|span| &span.sides);
     outages.sort_by_key(|(from, to)| Reverse(to.since(*from)));
-    let longest = outages.iter().take(LONGEST_OUTAGES).map(|&(at, to)| {
+    let longest = outages.iter().take(LONGEST_OUTAGES_SHOWN).map(|&(at, to)| {
         let outage = format!("Nobody could {verb} for {} ms", whole_ms(Time(to.since(at).0)));
         view! { <li><time>{whole_ms(at).to_string()}</time><span>{outage}</span><SeekButton at label="Show me"/></li> }
     });

@@ -15,7 +15,7 @@ use web_sys::{Element, File, ScrollBehavior, ScrollToOptions};
 
 use self::verdict::{JudgedHistory, heading_and_summary, styled_sentence_view};
 use self::worker::{CheckOptions, WorkerJob};
-use super::dropped_scenario::{DROPPED, DroppedScenario};
+use super::dropped_scenario::{DROPPED_SCENARIO, DroppedScenario};
 use super::mounting::{after_render, listen, mount};
 use super::widgets::Icon;
 
@@ -111,7 +111,8 @@ impl Viewer {
                 {
                     scroll_to_top();
                 }
-                DROPPED.with(|dropped| dropped.set(Some(DroppedScenario { name: opened.file.name(), code, places })));
+                DROPPED_SCENARIO
+                    .with(|dropped| dropped.set(Some(DroppedScenario { name: opened.file.name(), code, places })));
             }
             FileReport::Judged(judged) if self.has_partial_verdict() => self.add_weaker_levels(Ok(judged.levels)),
             _ if self.has_partial_verdict() => self.add_weaker_levels(Err("the check ran out of memory")),

@@ -8,7 +8,9 @@ use sim::{Action, ProcessId};
 use viz::lab::snapshot::Snapshot;
 use viz::stage::words;
 
-use super::entries::{ActionOrInputError, Entry, Field, GONE, Reason, Row, Select, owned_select_options};
+use super::entries::{
+    ActionOrInputError, Entry, Field, Reason, Row, Select, TARGET_GONE_MESSAGE, owned_select_options,
+};
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
 
@@ -75,7 +77,9 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
     // The first value is one that nobody has written, so no key can have it.
     let written_values = move || values.get_value().into_iter().skip(1).chain([String::new()]).collect();
     let [key, value, cas_key, expected, cas_value, read_key, read_mode] = ["?"; 7].map(Field::new);
-    let send = move |op| -> ActionOrInputError { Ok(Action::Request { to: client.get().ok_or(GONE)?.into(), op }) };
+    let send = move |op| -> ActionOrInputError {
+        Ok(Action::Request { to: client.get().ok_or(TARGET_GONE_MESSAGE)?.into(), op })
+    };
     let compare_and_set = move || {
         send(Op::Cas {
             key: required_text(cas_key)?,

@@ -16,7 +16,7 @@ use crate::components::widgets::target_value;
 pub(super) type ActionOrInputError = Result<Action<Op>, &'static str>;
 
 pub(super) const NOT_A_NUMBER: &str = "Fill in the number first: digits, with a point if you like.";
-pub(super) const GONE: &str = "That is not there any more.";
+pub(super) const TARGET_GONE_MESSAGE: &str = "That is not there any more.";
 
 /// The context through which entries show why they were refused.
 #[derive(Clone, Copy)]

@@ -27,8 +27,8 @@ use super::mounting::{Mounted, after_render, mount};
 use super::widgets::{focusable_controls, markup_view, move_focus};
 
 /// How far a menu keeps from the centre of a process, from anything else, and from the window's top, in px.
-const PROCESS_GAP: f64 = 56.0;
-const GAP: f64 = 12.0;
+const MENU_DISTANCE_FROM_PROCESS: f64 = 56.0;
+const MENU_MARGIN: f64 = 12.0;
 const PAGE_BAR_HEIGHT: f64 = 56.0;
 
 /// The last menu that a lab opened.
@@ -137,13 +137,18 @@ fn position_menu(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>, 
     let centre = target_element(handle, target)
         .map(|el| el.get_bounding_client_rect())
         .map(|r| (r.left() + r.width() / 2.0, r.top() + r.height() / 2.0));
-    let (gap, anchor) =
-        if matches!(target, Selection::Process(_)) { (PROCESS_GAP, centre.or(at)) } else { (GAP, at.or(centre)) };
+    let (gap, anchor) = if matches!(target, Selection::Process(_)) {
+        (MENU_DISTANCE_FROM_PROCESS, centre.or(at))
+    } else {
+        (MENU_MARGIN, at.or(centre))
+    };
     let (x, y) = anchor.map_or((stage.width() / 2.0, 0.0), |(x, y)| (x - stage.left(), y - stage.top()));
     let (size, window_height) =
         (menu.get_bounding_client_rect(), window().inner_height().ok().and_then(|px| px.as_f64()).unwrap_or_default());
     let left = if x + gap + size.width() <= stage.width() { x + gap } else { (x - gap - size.width()).max(0.0) };
-    let top = (y - gap / 2.0).min(window_height - GAP - size.height() - stage.top()).max(PAGE_BAR_HEIGHT - stage.top());
+    let top = (y - gap / 2.0)
+        .min(window_height - MENU_MARGIN - size.height() - stage.top())
+        .max(PAGE_BAR_HEIGHT - stage.top());
     for (name, px) in [("--menu-x", left), ("--menu-y", top)] {
         let _ = HtmlElement::style(menu).set_property(name, &format!("{}px", px as i32));
     }

@@ -9,7 +9,8 @@ use viz::stage::command::ToolCommand;
 use viz::stage::words;
 
 use super::entries::{
-    ActionOrInputError, Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select, owned_select_options,
+    ActionOrInputError, Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE,
+    owned_select_options,
 };
 use crate::components::context::use_lab;
 use crate::components::widgets::markup_view;
@@ -157,12 +158,12 @@ pub(super) fn NetworkMenu() -> impl IntoView {
     let clients: Vec<_> = view.clients.iter().map(|client| (client.id.0.to_string(), client.name.clone())).collect();
     let (message, client, delay) = (Field::new(""), Field::new(""), Field::new("50"));
     let message_id = move || message.text().parse().ok().map(MsgId);
-    let pick = move || message_id().map(Pick::Id).ok_or(GONE);
+    let pick = move || message_id().map(Pick::Id).ok_or(TARGET_GONE_MESSAGE);
     view! {
         <Row>
             <span>"Links"</span>
             <span>
-                <button class="btn" type="button" data-do="cut" on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { by_key: false })>"Cut into sides"</button>
+                <button class="btn" type="button" data-do="cut" on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { picks_by_letters: false })>"Cut into sides"</button>
                 <Entry id="heal-all" label="Heal all" when=move || lab.with(|state| state.snapshot.get().view.has_cut_link()) action=|| Ok(Action::HealAll)/>
             </span>
         </Row>

@@ -10,7 +10,7 @@ use viz::lab::state::Selection;
 use viz::stage::words;
 
 use super::client::{RequestRows, client_for_server};
-use super::entries::{Entry, Field, GONE, NumberField, OpenButton, Reason, Row, Select};
+use super::entries::{Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE};
 use crate::components::context::{LabContext, use_lab};
 
 /// A server's current state, for the conditions and labels of its menu.
@@ -73,7 +73,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
                 <Entry id="quick" label="Full speed" when=server.condition_signal(|node| node.machine.slowdown_factor > 0) action=move || Ok(Action::Slow { who: id.into(), times: 0 })/>
             </span>
         </Row>
-        <ClockRows server/>
+        <TimerAndClockRows server/>
         <DiskRows server/>
         <OperatorRows server/>
         <RequestRows client=Signal::derive(move || lab.with(|state| client_for_server(&state.snapshot.get(), id))) is_for_server=true/>
@@ -85,7 +85,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
 }
 
 #[component]
-fn ClockRows(server: ServerState) -> impl IntoView {
+fn TimerAndClockRows(server: ServerState) -> impl IntoView {
     let ServerState { lab, id } = server;
     let (jump, drift) = (Field::new("500"), Field::new("100"));
     let election_timer = move || server.with_node(|node| node.election_timer.map(|timer| timer.name));
@@ -94,7 +94,9 @@ fn ClockRows(server: ServerState) -> impl IntoView {
         move || lab.with(|state| state.snapshot.get().view.nodes.iter().any(|node| node.election_timer.is_some()));
     let has_heartbeat =
         move || heartbeat_timer().is_some_and(|timer| lab.with(|state| state.lab().scenario.protocol.has_timer(timer)));
-    let fire = move |timer: Option<&str>| Ok(Action::Expire { who: id.into(), timer: timer.ok_or(GONE)?.to_owned() });
+    let fire = move |timer: Option<&str>| {
+        Ok(Action::Expire { who: id.into(), timer: timer.ok_or(TARGET_GONE_MESSAGE)?.to_owned() })
+    };
     let set_clock = move |change| Ok(Action::SetClock { who: id.into(), change });
     view! {
         <Row when=has_elections disabled=server.disabled_reason_unless(|node| node.election_timer.is_some(), "It isn’t running.")>
@@ -151,8 +153,9 @@ fn OperatorRows(server: ServerState) -> impl IntoView {
     let supports = move |command| lab.with_untracked(|state| state.with_run(|run| run.supports(&Op::Admin(command))));
     let leader = move || lab.with(|state| state.snapshot.get().leader().map(|leader| leader.id));
     let is_voter = move || lab.with(|state| state.snapshot.get().is_voter(id));
-    let request =
-        |to: Option<ProcessId>, command| Ok(Action::Request { to: to.ok_or(GONE)?.into(), op: Op::Admin(command) });
+    let request = |to: Option<ProcessId>, command| {
+        Ok(Action::Request { to: to.ok_or(TARGET_GONE_MESSAGE)?.into(), op: Op::Admin(command) })
+    };
     view! {
         <Row when=supports(Admin::CompactLog) disabled=server.disabled_reason_unless(|node| node.status != Status::Down, "It’s down.")>
             <span>"Compact its log"<Reason/></span>

@@ -12,7 +12,7 @@ use web_sys::{KeyboardEvent, PointerEvent};
 use super::session::Playground;
 use crate::components::mounting::{listen, listen_in_capture};
 
-const PROCESS: &str = "[data-mounted] .stage-stack [data-process]";
+const PROCESS_SELECTOR: &str = "[data-mounted] .stage-stack [data-process]";
 /// How far a pointer moves before it drags, in px. By then the lab has given up its long press.
 const DRAG_THRESHOLD_PX: i32 = 7;
 
@@ -66,7 +66,7 @@ impl Dragging {
         self.on_pointer_up(Playground::cancel_drag);
         self.swallows_click.set_value(false);
         let (process, lab) = (
-            closest_process(event, PROCESS).filter(|_| event.button() == 0 && event.is_primary())?,
+            closest_process(event, PROCESS_SELECTOR).filter(|_| event.button() == 0 && event.is_primary())?,
             self.playground.lab().ok()?,
         );
         let (at, centre) = (stage_position(&lab, event)?, scene_of(&lab.state).position(process));
@@ -124,7 +124,7 @@ impl Dragging {
             "ArrowDown" => (0.0, 1.0),
             _ => return,
         };
-        let (playground, focused) = (self.playground, closest_process(event, PROCESS));
+        let (playground, focused) = (self.playground, closest_process(event, PROCESS_SELECTOR));
         let is_meant = event.alt_key()
             && closest(event, "[data-playground]").is_some()
             && closest(event, "input, select, textarea").is_none();

@@ -19,22 +19,23 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::future_to_promise;
 
 use self::session::{Playground, SavedRun};
-use super::dropped_scenario::DROPPED;
+use super::dropped_scenario::DROPPED_SCENARIO;
 use super::mounting::{listen, listen_in_capture, replace_placeholder, root_owner};
 use super::widgets::{Icon, ScriptConsent, is_embedded};
 
 /// Opens the run in the address. `boot.js` calls it when the page loads, and when its address changes.
 pub(crate) fn open_run_from_url(load_chunks: Function) -> Promise {
     thread_local! {
-        static MOUNTED: OnceCell<Playground> = const { OnceCell::new() };
+        static MOUNTED_PLAYGROUND: OnceCell<Playground> = const { OnceCell::new() };
     }
     let owner = root_owner();
     future_to_promise(async move {
-        if let Some(playground) = MOUNTED.with(|mounted| mounted.get().copied()) {
+        if let Some(playground) = MOUNTED_PLAYGROUND.with(|mounted| mounted.get().copied()) {
             if let Some(run) = SavedRun::from_page_url() {
                 let opened = playground.open_linked_run(&run).await;
-                let success = if playground.linked_script.read_untracked().is_some() { "" } else { LINK_OPENED };
-                playground.report_open_result(opened, success, LINK_FAILED);
+                let success =
+                    if playground.linked_script.read_untracked().is_some() { "" } else { LINK_OPENED_MESSAGE };
+                playground.report_open_result(opened, success, LINK_FAILED_MESSAGE);
             }
             return Ok(JsValue::NULL);
         }
@@ -42,13 +43,13 @@ pub(crate) fn open_run_from_url(load_chunks: Function) -> Promise {
         open_first_run(playground).await?;
         owner.with(|| mount_components(playground));
         core::mem::forget(owner);
-        MOUNTED.with(|mounted| _ = mounted.set(playground));
+        MOUNTED_PLAYGROUND.with(|mounted| _ = mounted.set(playground));
         Ok(JsValue::NULL)
     })
 }
 
-const LINK_OPENED: &str = "Opened the link’s run.";
-const LINK_FAILED: &str = "This link’s run can’t be opened";
+const LINK_OPENED_MESSAGE: &str = "Opened the link’s run.";
+const LINK_FAILED_MESSAGE: &str = "This link’s run can’t be opened";
 
 /// Opens the run from before a reload, or the one in the address, or else plays the prerendered one.
 async fn open_first_run(playground: Playground) -> Result<(), String> {
@@ -61,7 +62,7 @@ async fn open_first_run(playground: Playground) -> Result<(), String> {
         playground.edit(Playground::mount_prerendered_lab)?;
     }
     match opened {
-        Some(result) => playground.report_open_result(result, "", LINK_FAILED),
+        Some(result) => playground.report_open_result(result, "", LINK_FAILED_MESSAGE),
         None => playground.play_intro(),
     }
     Ok(())
@@ -100,7 +101,7 @@ fn mount_components(playground: Playground) {
         has_details
     });
     Effect::new(move || {
-        let Some(file) = DROPPED.with(|dropped| dropped.get()) else { return };
+        let Some(file) = DROPPED_SCENARIO.with(|dropped| dropped.get()) else { return };
         spawn_local(async move {
             let opened = playground
                 .open_saved_run(&SavedRun { code: file.code, places: file.places })
@@ -177,7 +178,7 @@ fn Toolbar(playground: Playground) -> impl IntoView {
                     let run = run.clone();
                     playground.linked_script.set(None);
                     if agrees {
-                        spawn_local(async move { playground.report_open_result(playground.open_saved_run(&run).await, LINK_OPENED, LINK_FAILED) });
+                        spawn_local(async move { playground.report_open_result(playground.open_saved_run(&run).await, LINK_OPENED_MESSAGE, LINK_FAILED_MESSAGE) });
                     }
                 };
                 view! { <ScriptConsent source answer/> }

@@ -18,7 +18,8 @@ use crate::components::widgets::is_embedded;
 /// Safari allows a page a hundred changes of its address in ten seconds.
 const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);
 /// The protocols whose runs can have a scene beside the map.
-const WITH_SCENES: [&str; 8] = ["load", "fleet", "merge", "coordination", "programs", "commit", "gossip", "consumers"];
+const PROTOCOLS_WITH_SCENES: [&str; 8] =
+    ["load", "fleet", "merge", "coordination", "programs", "commit", "gossip", "consumers"];
 
 impl SavedRun {
     pub(super) fn from_page_url() -> Option<Self> {
@@ -48,7 +49,7 @@ impl Playground {
         let request = self.open_request_count.get_value();
         let names = format!(
             "{protocol} {protocol}_queries drawings{}",
-            if WITH_SCENES.contains(&protocol) { " scenes" } else { "" }
+            if PROTOCOLS_WITH_SCENES.contains(&protocol) { " scenes" } else { "" }
         );
         let loading = self.load_chunks.get_value().call1(&JsValue::NULL, &names.into()).unwrap_or_default();
         let unreachable = "the code for it could not be fetched. Check the connection, or allow this site in your ad blocker, and try again";
@@ -114,7 +115,7 @@ impl Playground {
     }
 
     /// Returns the run as it stands, and its moment in ms.
-    fn current_run(self) -> Option<(SavedRun, String)> {
+    fn current_run_and_ms(self) -> Option<(SavedRun, String)> {
         let lab = self.lab().ok()?;
         let at = lab.state.snapshot.get_untracked().view.at;
         let code = lab.state.scenario.try_with(|scenario| lesson::encode_run(scenario, at))?;
@@ -140,7 +141,7 @@ impl Playground {
     }
 
     fn write_run_to_url(self) -> Option<()> {
-        let (SavedRun { code, places }, ms) = self.current_run()?;
+        let (SavedRun { code, places }, ms) = self.current_run_and_ms()?;
         let address =
             format!("#lab=playground&run={code}{}{places}&ms={ms}", if places.is_empty() { "" } else { "&places=" });
         window().history().ok()?.replace_state_with_url(&JsValue::NULL, "", Some(&address)).ok()
@@ -148,7 +149,7 @@ impl Playground {
 
     /// Stores the address's fragment, and then a line for each run, the current one last.
     fn save_session(self) -> Option<()> {
-        let runs = self.undo_stack.get_untracked().into_iter().chain([self.current_run()?.0]);
+        let runs = self.undo_stack.get_untracked().into_iter().chain([self.current_run_and_ms()?.0]);
         let text = runs.fold(location().hash().ok()?, |text, run| format!("{text}\n{} {}", run.code, run.places));
         window().session_storage().ok()??.set_item(&storage_key(), &text).ok()
     }

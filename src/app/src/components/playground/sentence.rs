@@ -12,7 +12,7 @@ use crate::components::mounting::{listen, listen_in_capture};
 use crate::components::widgets::aria_bool;
 
 /// From how many characters on the sentence is set smaller, so that the lab stays in sight.
-const LONG_SENTENCE: usize = 135;
+const LONG_SENTENCE_CHARS: usize = 135;
 
 #[component]
 pub(super) fn SentenceForm(playground: Playground) -> impl IntoView {
@@ -42,7 +42,7 @@ pub(super) fn SentenceForm(playground: Playground) -> impl IntoView {
     }
     };
     let (open, sentence) = (popover.word, playground.sentence);
-    let is_long = move || sentence.read().caption().chars().filter(|c| *c != '*').count() > LONG_SENTENCE;
+    let is_long = move || sentence.read().caption().chars().filter(|c| *c != '*').count() > LONG_SENTENCE_CHARS;
     view! {
         <h1 id="playground-title" class:is-long=is_long data-sentence>{move || sentence.get().parts.into_iter().map(piece).collect_view()}</h1>
         <div class="says-list" data-list=move || open.get().map_or("", EditableWord::id) data-component role="dialog" tabindex="-1" node_ref=popover.element

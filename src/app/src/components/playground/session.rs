@@ -22,7 +22,7 @@ use viz::playground::places::{self, Places};
 use viz::playground::presentation;
 use viz::playground::resize::{self, ResizedScenario};
 use viz::playground::sentence::{Sentence, capitalize, spell_count_with_noun};
-use viz::ssr::rows::{OVER_STAGE, render_figure_body};
+use viz::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
 use viz::stage::command::DetailsCommand;
 use viz::stage::handle::LabHandle;
 use viz::stage::scene::{Point, Scene, point};
@@ -30,9 +30,9 @@ use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventInit, HtmlElement};
 
-const REPLAYED: &str = "Replayed from 0 with your changes.";
-const STOPPED: &str = "This lab has stopped. Start again to bring it back.";
-const NO_LEADER: &str = "Only a leader can change the membership. Play on until there is one.";
+const REPLAYED_MESSAGE: &str = "Replayed from 0 with your changes.";
+const STOPPED_MESSAGE: &str = "This lab has stopped. Start again to bring it back.";
+const NO_LEADER_MESSAGE: &str = "Only a leader can change the membership. Play on until there is one.";
 const UNDO_MAX: usize = 100;
 /// How long the playground plays by itself at most, in µs of real time.
 const INTRO_US: u64 = 4_800_000;
@@ -111,7 +111,7 @@ impl Playground {
     }
 
     pub(super) fn lab(self) -> Result<LabHandle, &'static str> {
-        self.figure().and_then(|figure| mounted_handle(&figure)).ok_or(STOPPED)
+        self.figure().and_then(|figure| mounted_handle(&figure)).ok_or(STOPPED_MESSAGE)
     }
 
     pub(super) fn scenario_untracked(self) -> Option<Scenario> {
@@ -129,7 +129,7 @@ impl Playground {
 
     /// Makes an edit, updates the sentence and the map, and pushes the old run onto the undo stack if it has changed.
     pub(super) fn edit(self, change: impl FnOnce(Self) -> EditResult) -> EditResult {
-        with_current_figure(&self.figure().ok_or(STOPPED)?, || {
+        with_current_figure(&self.figure().ok_or(STOPPED_MESSAGE)?, || {
             let at = self.lab().map_or(Time::ZERO, |lab| lab.state.now());
             change(self)?;
             self.sync_with_run(at)
@@ -173,7 +173,7 @@ impl Playground {
     /// Replays the run with a spare server, and asks the leader to make it a member.
     pub(super) fn add_server(self) -> EditResult {
         let state = self.lab()?.state;
-        state.snapshot.get_untracked().leader().ok_or(NO_LEADER)?;
+        state.snapshot.get_untracked().leader().ok_or(NO_LEADER_MESSAGE)?;
         let (recast, spare) = resize::with_spare_server(&state.scenario.scenario())?;
         self.replay_with_processes(recast, false)?;
         send_admin_to_leader(&self.lab()?.state, Admin::AddVoter(spare))
@@ -265,7 +265,7 @@ impl Playground {
         sketch.lesson_text = telling;
         let rows = render_figure_body(&sketch, render_map_placeholder, "", "").into_string();
 
-        let figure = &self.figure().ok_or(STOPPED)?;
+        let figure = &self.figure().ok_or(STOPPED_MESSAGE)?;
         unmount_lab(figure);
         for_each_match(figure, ":scope > :not([data-own])", Element::remove);
         append_html(figure, &rows);
@@ -298,7 +298,7 @@ impl Playground {
         self.first_places.set_value(places.clone());
         map::set_current(places.map(|places| Map::of(places, scenario)));
         self.remounted.notify();
-        mount_lab(&self.figure().ok_or(STOPPED)?).map_err(|why| why.as_string().unwrap_or_default())
+        mount_lab(&self.figure().ok_or(STOPPED_MESSAGE)?).map_err(|why| why.as_string().unwrap_or_default())
     }
 
     /// Runs a scenario with the same processes, up to the same moment.
@@ -307,7 +307,7 @@ impl Playground {
         let state = self.lab()?.state;
         if state.scenario.with(|kept| kept != scenario) {
             state.replay_with(scenario);
-            self.set_status(REPLAYED);
+            self.set_status(REPLAYED_MESSAGE);
         }
         Ok(())
     }
@@ -340,10 +340,9 @@ impl Playground {
         }
         self.reopen_at_current_time(&scenario, places)?;
         self.set_status(&match left_out {
-            0 => REPLAYED.to_owned(),
-            acts => {
-                [REPLAYED, " ", &capitalize(&spell_count_with_noun(acts, "action")), " no longer applied."].concat()
-            }
+            0 => REPLAYED_MESSAGE.to_owned(),
+            acts => [REPLAYED_MESSAGE, " ", &capitalize(&spell_count_with_noun(acts, "action")), " no longer applied."]
+                .concat(),
         });
         Ok(())
     }
@@ -418,7 +417,7 @@ impl Playground {
         if scenario == (Scenario { script: scenario.script.clone(), ..before.scenario.clone() }) {
             return self.set_status("");
         }
-        self.set_status(REPLAYED);
+        self.set_status(REPLAYED_MESSAGE);
         let is_map = places.as_ref().is_some_and(|places| places.matches_delays(&scenario));
         if scenario.nodes != state.lab().scenario.nodes {
             // It was valid, and its protocol's code is at hand.
@@ -503,7 +502,7 @@ impl ScenarioWithMap {
 
 /// Gives the leader an operator's command, and plays on.
 fn send_admin_to_leader(state: &LabState, admin: Admin) -> EditResult {
-    let to = state.snapshot.get_untracked().leader().ok_or(NO_LEADER)?.id.into();
+    let to = state.snapshot.get_untracked().leader().ok_or(NO_LEADER_MESSAGE)?.id.into();
     state
         .apply_action(Action::Request { to, op: Op::Admin(admin) })
         .then(|| state.playing.set(true))
@@ -538,7 +537,7 @@ fn show_map(state: &LabState, map: Option<Map>) {
 
 /// Leaves every part to the live lab.
 fn render_map_placeholder(_: &LabState, part: &str) -> Markup {
-    html! { @if part == OVER_STAGE { div.map-over data-map {} } }
+    html! { @if part == STAGE_OVERLAY_PART { div.map-over data-map {} } }
 }
 
 /// Plays for a few seconds, up to the last response that a client gets in them; not for a reader who wants no motion.

@@ -234,7 +234,7 @@ pub(super) struct ProjectedLab {
     pub(super) ms: u64,
     pub(super) plays: bool,
     /// The lesson's sentences that hold its controls.
-    pub(super) controls: Vec<Vec<Piece>>,
+    pub(super) controls: Vec<Vec<ProseSegment>>,
     /// For each [`Choice`] that is a setting or a switch, whether it is on.
     pub(super) on: Vec<Option<bool>>,
 }
@@ -242,7 +242,7 @@ pub(super) struct ProjectedLab {
 /// A part of a sentence.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
-pub(super) enum Piece {
+pub(super) enum ProseSegment {
     Text(String),
     Control(Vec<Choice>),
 }

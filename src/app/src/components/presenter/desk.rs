@@ -15,7 +15,7 @@ use super::{Confirmation, NO_TRACK, Presenter};
 use crate::components::mounting::after_render;
 use crate::components::widgets::{aria_bool, target_value};
 
-const RESETTING: &str = "Resetting…";
+const RESETTING_MESSAGE: &str = "Resetting…";
 
 /// `workshops` is the address of the page for hosts, if the course has one.
 #[component]
@@ -158,14 +158,14 @@ fn Projector(presenter: Presenter) -> impl IntoView {
         presenter.status.set(format!("Sent {} at {} ms. Everyone keeps their own run too.", lab.name, lab.ms));
     };
     let reset = move || {
-        presenter.status.set(RESETTING.to_owned());
+        presenter.status.set(RESETTING_MESSAGE.to_owned());
         presenter.command_projector(ProjectorCommand::Reset, Desk::clear_shown_content);
     };
     let is_reset = is(|room| {
         room.has_screen && room.desk.cue.as_ref().is_some_and(|cue| cue.act == "reset" && cue.id == room.screen.did)
     });
     let status = move || match presenter.status.get() {
-        status if status == RESETTING && is_reset.get() => {
+        status if status == RESETTING_MESSAGE && is_reset.get() => {
             "Every lab and question of the page is as the lesson has it.".to_owned()
         }
         status => status,

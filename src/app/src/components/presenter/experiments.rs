@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use web_sys::Element;
 
 use super::Presenter;
-use super::client::{Choice, Desk, Piece, ProjectedLab, ProjectorCommand};
+use super::client::{Choice, Desk, ProjectedLab, ProjectorCommand, ProseSegment};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
 
@@ -48,12 +48,12 @@ fn Experiments(presenter: Presenter, position: usize, page: String) -> impl Into
         view! { <button class="btn" type="button" aria-pressed=is_on disabled=is_asking on:click=press>{words}</button> }
     };
     let piece = move |piece| match piece {
-        Piece::Text(text) => text.into_any(),
-        Piece::Control(choices) => {
+        ProseSegment::Text(text) => text.into_any(),
+        ProseSegment::Control(choices) => {
             view! { <span class="choices">{choices.into_iter().map(button).collect_view()}</span> }.into_any()
         }
     };
-    let sentence = move |pieces: Vec<Piece>| view! { <li>{pieces.into_iter().map(piece).collect_view()}</li> };
+    let sentence = move |pieces: Vec<ProseSegment>| view! { <li>{pieces.into_iter().map(piece).collect_view()}</li> };
     view! {
         <div class="experiments" hidden=move || sentences.read().is_empty()>
             <b>"Try on the projector"</b>" · "{name}

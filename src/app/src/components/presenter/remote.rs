@@ -7,7 +7,7 @@ use viz::dom::page::{attribute, document, find, find_all};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, EventInit, HtmlElement, HtmlInputElement, Node, Text};
 
-use super::client::{Choice, Piece};
+use super::client::{Choice, ProseSegment};
 
 pub(crate) struct RemoteChunk {
     /// Returns a lab's [`Description`] as JSON.
@@ -21,14 +21,14 @@ pub(crate) static CHUNK: RemoteChunk = RemoteChunk { describe, press };
 /// These keep the projector's record well below what the server takes.
 const SENTENCES_MAX: usize = 30;
 const LETTERS_MAX: usize = 300;
-const ASIDES: &str = ".ref, .def, .vh, aside, ul, ol";
+const ASIDES_SELECTOR: &str = ".ref, .def, .vh, aside, ul, ol";
 /// The attribute of a lab that lists the keys of the settings that the presenter has changed, latest first.
-const CHANGED_KEYS: &str = "data-changed-keys";
+const CHANGED_KEYS_ATTRIBUTE: &str = "data-changed-keys";
 
 /// The fields of [`super::client::ProjectedLab`] that are about its controls.
 #[derive(Serialize)]
 struct Description {
-    controls: Vec<Vec<Piece>>,
+    controls: Vec<Vec<ProseSegment>>,
     on: Vec<Option<bool>>,
 }
 
@@ -92,10 +92,10 @@ fn describe(figure: &Element) -> String {
             blocks.push(block);
         }
     }
-    sentences.retain(|sentence| sentence.iter().any(|piece| matches!(piece, Piece::Control(_))));
+    sentences.retain(|sentence| sentence.iter().any(|piece| matches!(piece, ProseSegment::Control(_))));
     sentences.truncate(SENTENCES_MAX);
     for piece in sentences.iter_mut().flatten() {
-        if let Piece::Text(text) = piece
+        if let ProseSegment::Text(text) = piece
             && let Some((end, _)) = text.char_indices().nth(LETTERS_MAX)
         {
             text.replace_range(end.., "… ");
@@ -106,22 +106,22 @@ fn describe(figure: &Element) -> String {
 }
 
 /// Appends a node's text and controls to the last sentence, and starts new ones.
-fn collect_sentences(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<Piece>>) {
+fn collect_sentences(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<ProseSegment>>) {
     for node in core::iter::successors(parent.first_child(), Node::next_sibling) {
         let own = inputs.iter().enumerate().filter(|(_, input)| *input.control == node);
         let choices: Vec<Choice> = own.map(|(nth, input)| Choice { words: input.words.clone(), nth }).collect();
         let Some(sentence) = sentences.last_mut() else { return };
         if !choices.is_empty() {
-            sentence.push(Piece::Control(choices));
+            sentence.push(ProseSegment::Control(choices));
         } else if let Some(text) = node.dyn_ref::<Text>() {
-            let text = match sentence.pop_if(|last| matches!(last, Piece::Text(_))) {
-                Some(Piece::Text(before)) => before + &text.data(),
+            let text = match sentence.pop_if(|last| matches!(last, ProseSegment::Text(_))) {
+                Some(ProseSegment::Text(before)) => before + &text.data(),
                 _ => text.data(),
             };
-            let mut pieces = split_sentences(&text).into_iter().map(|words| Piece::Text(words.to_owned()));
+            let mut pieces = split_sentences(&text).into_iter().map(|words| ProseSegment::Text(words.to_owned()));
             sentence.extend(pieces.next());
             sentences.extend(pieces.map(|piece| vec![piece]));
-        } else if node.dyn_ref::<Element>().is_some_and(|element| element.matches(ASIDES) == Ok(false)) {
+        } else if node.dyn_ref::<Element>().is_some_and(|element| element.matches(ASIDES_SELECTOR) == Ok(false)) {
             collect_sentences(&node, inputs, sentences);
         }
     }
@@ -146,9 +146,9 @@ fn press(figure: &Element, nth: usize) {
         return;
     };
     if let Some(key) = control.get_attribute("data-key") {
-        let earlier = attribute(figure, CHANGED_KEYS);
+        let earlier = attribute(figure, CHANGED_KEYS_ATTRIBUTE);
         let keys = [&*key].into_iter().chain(earlier.split_whitespace().filter(|other| *other != key));
-        let _ = figure.set_attribute(CHANGED_KEYS, &keys.collect::<Vec<_>>().join(" "));
+        let _ = figure.set_attribute(CHANGED_KEYS_ATTRIBUTE, &keys.collect::<Vec<_>>().join(" "));
     }
     let Some(value) = slider_value else { return element.click() };
     element.unchecked_ref::<HtmlInputElement>().set_value(&value.to_string());
@@ -166,7 +166,8 @@ fn show_changed_settings_in_title(figure: &Element, inputs: &[Input]) -> Option<
         let has_several = inputs.iter().filter(|other| other.control == *control).count() > 1;
         Some(label.filter(|_| has_several).map_or_else(|| words.clone(), |label| format!("{label}: {words}")))
     };
-    let text = figure.get_attribute(CHANGED_KEYS)?.split(' ').filter_map(describe).collect::<Vec<_>>().join(" · ");
+    let text =
+        figure.get_attribute(CHANGED_KEYS_ATTRIBUTE)?.split(' ').filter_map(describe).collect::<Vec<_>>().join(" · ");
     let note = find(figure, ".room-settings").or_else(|| {
         let note = document().create_element("p").ok()?;
         note.set_class_name("room-settings");

@@ -9,7 +9,7 @@ use super::button::DeskButton;
 use super::client::Stopwatch;
 use super::notes::duration_minutes;
 
-const TICK: Duration = Duration::from_millis(500);
+const TICK_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Returns the time since 1970, which the laptop and the phone share.
 pub(super) fn unix_time_ms() -> u64 {
@@ -37,7 +37,7 @@ fn format_clock(seconds: u64) -> String {
 #[component]
 pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
     let (tick, stopwatch) = (Trigger::new(), move || presenter.room.read().desk.time);
-    set_interval(move || tick.notify(), TICK);
+    set_interval(move || tick.notify(), TICK_INTERVAL);
     let seconds = Memo::new(move |_| {
         tick.track();
         stopwatch().elapsed_ms(unix_time_ms()) / 1_000

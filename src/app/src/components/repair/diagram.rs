@@ -11,11 +11,11 @@ use super::workbench::{Cursor, Workbench};
 /// The most changes that a row shows. The state under the diagram has all of them.
 const CHANGES_SHOWN: usize = 2;
 /// The number of colours that requests take in turn.
-const HUES: u32 = 6;
+const REQUEST_COLOUR_COUNT: u32 = 6;
 
 /// Returns the class of the colour of a step's request.
 pub(super) fn request_colour_class(step: &Step) -> String {
-    step.request.map_or_else(|| "is-plain".to_owned(), |nth| format!("t{}", nth % HUES + 1))
+    step.request.map_or_else(|| "is-plain".to_owned(), |nth| format!("t{}", nth % REQUEST_COLOUR_COUNT + 1))
 }
 
 /// Returns the processes that get a lane: the clients that take part, and then all nodes.

@@ -19,13 +19,13 @@ const TYPING_PAUSE: Duration = Duration::from_millis(600);
 /// The most versions that are kept of a script that has been replaced.
 const EARLIER_MAX: usize = 5;
 /// What stands between those versions in their hidden field.
-const SEPARATOR: &str = "\u{c}";
+const VERSION_SEPARATOR: &str = "\u{c}";
 
 /// Follows the reader's edits, and tells the editor which lines to mark.
 pub(super) fn connect_editor(bench: Workbench) {
     let pending = StoredValue::new(None::<TimeoutHandle>);
-    listen(&bench.field.get_value(), ev::input, move |_| {
-        bench.source.set(field_value(&bench.field.read_value()));
+    listen(&bench.script_textarea.get_value(), ev::input, move |_| {
+        bench.source.set(field_value(&bench.script_textarea.read_value()));
         bench.stop_worker();
         pending.write_value().take().inspect(TimeoutHandle::clear);
         let replay_if_idle = move || {
@@ -53,7 +53,7 @@ pub(super) fn connect_editor(bench: Workbench) {
             ("data-error", capitalize(&error.replace('`', ""))),
         ];
         for (name, value) in marks {
-            let _ = bench.field.read_value().set_attribute(name, &value);
+            let _ = bench.script_textarea.read_value().set_attribute(name, &value);
         }
     });
 }
@@ -70,7 +70,7 @@ fn earlier_versions_field() -> Option<Element> {
 /// Returns the versions that have been replaced, the latest first.
 fn earlier_versions() -> Vec<String> {
     let all = earlier_versions_field().map(|field| field_value(&field)).unwrap_or_default();
-    all.split(SEPARATOR).filter(|version| !version.is_empty()).map(str::to_owned).collect()
+    all.split(VERSION_SEPARATOR).filter(|version| !version.is_empty()).map(str::to_owned).collect()
 }
 
 /// Replaces the script, and keeps the reader's own work: as the latest earlier version, or else as the oldest.
@@ -86,9 +86,9 @@ fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
         }
     }
     if let Some(field) = earlier_versions_field() {
-        set_field_and_notify(&field, &earlier.join(SEPARATOR));
+        set_field_and_notify(&field, &earlier.join(VERSION_SEPARATOR));
     }
-    set_field_and_notify(&bench.field.get_value(), new);
+    set_field_and_notify(&bench.script_textarea.get_value(), new);
 }
 
 #[component]

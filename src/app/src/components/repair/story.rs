@@ -11,7 +11,7 @@ use crate::components::attack::{ShrinkRows, inline_code_view};
 use crate::components::saving::copy_to_clipboard;
 
 /// A longer story may not fit, so its outcome comes first as well.
-const SHORT_STORY: usize = 4;
+const SHORT_STORY_STEPS_MAX: usize = 4;
 
 #[component]
 pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
@@ -26,7 +26,7 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 #[component]
 fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
     let (silence, is_error) = (replay.missing_answer_text(), replay.script_error().is_some());
-    let Replay { code, origin, sequence, facts, .. } = replay;
+    let Replay { encoded_run, origin, sequence, facts, .. } = replay;
     let title = match (&facts, origin) {
         (Some(_), _) => "What went wrong",
         (None, Origin::SameFaults) => "This run passes now",
@@ -49,7 +49,7 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
     let (note, link) = (RwSignal::new(""), RwSignal::new(None));
     let copy_link = move |_| {
         let address =
-            format!("{}#run={code}", document().url().unwrap_or_default().split('#').next().unwrap_or_default());
+            format!("{}#run={encoded_run}", document().url().unwrap_or_default().split('#').next().unwrap_or_default());
         let copied = copy_to_clipboard(address.clone(), None);
         spawn_local(async move {
             if copied.await { _ = note.try_set("Copied, with your script.") } else { _ = link.try_set(Some(address)) }
@@ -62,7 +62,7 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             {move || link.get().map(|link| view! { <input readonly aria-label="The link, to copy" value=link/> })}
             <button class="btn is-quiet" type="button" on:click=copy_link>"Copy link"</button>
         </header>
-        {facts.filter(|_| sequence.story.len() > SHORT_STORY).map(|facts| view! { <p class="repair-outcome">{inline_code_view(&(facts + "."))}</p> })}
+        {facts.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|facts| view! { <p class="repair-outcome">{inline_code_view(&(facts + "."))}</p> })}
         <div class="repair-story-text">
             <ol class="story">
                 {sequence.story.iter().enumerate().map(line).collect_view()}

@@ -10,7 +10,7 @@ use web_sys::{Element, Event};
 use crate::components::attack::{AttackWorker, Progress};
 
 /// From this width on, the script, the attack and the run are all in sight.
-const WIDE: &str = "(min-width: 61.01rem)";
+const WIDE_MEDIA_QUERY: &str = "(min-width: 61.01rem)";
 
 /// A part of the page that a tab shows.
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
@@ -48,7 +48,7 @@ pub(super) enum Origin {
 /// A run of the script.
 #[derive(Clone, PartialEq)]
 pub(super) struct Replay {
-    pub(super) code: String,
+    pub(super) encoded_run: String,
     pub(super) source: String,
     pub(super) origin: Origin,
     pub(super) sequence: Sequence,
@@ -89,7 +89,7 @@ impl Replay {
 pub(super) struct Workbench {
     pub(super) exercise: StoredValue<Exercise>,
     /// The `<textarea>` with the script.
-    pub(super) field: StoredValue<Element, LocalStorage>,
+    pub(super) script_textarea: StoredValue<Element, LocalStorage>,
     pub(super) source: RwSignal<String>,
     /// Its line, which is 0 if none is to blame, and its message.
     pub(super) syntax_error: RwSignal<Option<(u32, String)>>,
@@ -116,7 +116,7 @@ impl Workbench {
         let bench = Self {
             exercise: StoredValue::new(from_text(&attribute(root, "data-repair"))?),
             source: RwSignal::new(field_value(&field)),
-            field: StoredValue::new_local(field),
+            script_textarea: StoredValue::new_local(field),
             syntax_error: RwSignal::default(),
             progress: RwSignal::new(Progress { total: lesson::attack::RUN_COUNTS[0], ..Progress::default() }),
             attacked_source: RwSignal::default(),
@@ -124,7 +124,7 @@ impl Workbench {
             growth: RwSignal::default(),
             replay: RwSignal::default(),
             cursor: RwSignal::default(),
-            pane: RwSignal::new(if matches_media(WIDE) { Pane::Run } else { Pane::Script }),
+            pane: RwSignal::new(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { Pane::Script }),
             linked: RwSignal::default(),
             job: StoredValue::default(),
             worker: StoredValue::new_local(None),
@@ -147,7 +147,7 @@ impl Workbench {
 
     /// Shows a pane. On a wide screen, only the run may be out of sight.
     pub(super) fn show_pane(self, pane: Pane) {
-        self.pane.set(if matches_media(WIDE) { Pane::Run } else { pane });
+        self.pane.set(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { pane });
     }
 
     pub(super) fn start_attack(self, runs: u32) {
@@ -189,7 +189,7 @@ impl Workbench {
         let shown =
             self.replay.get_untracked().filter(|it| it.origin != Origin::Example && it.script_error().is_none());
         let example = || (self.exercise.read_value().schedules.example.clone(), Origin::Example);
-        let (code, origin) = shown.map_or_else(example, |replay| (replay.code, Origin::SameFaults));
+        let (code, origin) = shown.map_or_else(example, |replay| (replay.encoded_run, Origin::SameFaults));
         self.stop_worker();
         self.start_worker_task(Task::Replay(code), origin);
     }
@@ -229,7 +229,7 @@ impl Workbench {
                 let is_uneventful = origin == Origin::Example && facts.is_none();
                 let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
                 self.cursor.set(Cursor { step, line: None });
-                self.replay.set(Some(Replay { code, source, origin, sequence, facts }));
+                self.replay.set(Some(Replay { encoded_run: code, source, origin, sequence, facts }));
             }
             (Report::Finished, task) => {
                 self.progress.write().is_running = false;
@@ -245,7 +245,7 @@ impl Workbench {
         if matches!(task, Task::Attack(_)) && self.is_solved() {
             self.syntax_error.set(None);
             if source != self.exercise.read_value().solution {
-                let _ = Event::new("survived").map(|event| self.field.read_value().dispatch_event(&event));
+                let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));
             }
         }
         let is_compiled = self.syntax_error.read().is_none();

@@ -55,7 +55,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     }
     if matches!(key, " " | "Enter")
         && !cutting
-        && let Some(thing) = closest(e, menu::TARGETS)
+        && let Some(thing) = closest(e, menu::MENU_TARGETS_SELECTOR)
         && on_stage_element_key(handle, &thing, key)
     {
         return true;
@@ -109,7 +109,7 @@ fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Comma
         "[" => Tool::Slower.into(),
         "]" => Tool::Faster.into(),
         "z" if with_ctrl => Tool::Undo.into(),
-        "x" => Tool::ToggleSidePicker { by_key: true }.into(),
+        "x" => Tool::ToggleSidePicker { picks_by_letters: true }.into(),
         "Enter" if is_picking_sides => Tool::CutSides.into(),
         "n" | "N" if is_picking_sides => Tool::AddSide.into(),
         "k" | "K" => Tool::OnSelected(ServerAction::Crash).into(),

@@ -105,7 +105,9 @@ pub fn stage_position(handle: &LabHandle, e: &MouseEvent) -> Option<Point> {
 
 /// Returns the item under the pointer, or `Selection::Nothing` for the background.
 fn target_at(handle: &LabHandle, e: &MouseEvent) -> Selection {
-    message_at_position(handle, e).or_else(|| menu::target_of_element(&closest(e, menu::TARGETS)?)).unwrap_or_default()
+    message_at_position(handle, e)
+        .or_else(|| menu::target_of_element(&closest(e, menu::MENU_TARGETS_SELECTOR)?))
+        .unwrap_or_default()
 }
 
 /// Returns the message under the pointer in a crowded scene, where messages share elements.
@@ -149,7 +151,7 @@ fn nearest_link(handle: &LabHandle, e: &Event) -> Option<(ProcessId, ProcessId)>
 fn drawn_target_at(e: &MouseEvent) -> Option<Selection> {
     let (x, y) = client_position(e);
     let there = document().element_from_point(x as f32, y as f32)?;
-    menu::target_of_element(&there.closest(menu::TARGETS).ok().flatten()?)
+    menu::target_of_element(&there.closest(menu::MENU_TARGETS_SELECTOR).ok().flatten()?)
 }
 
 /// Handles a press on a link. A mouse cuts or heals it, one way only at an arrowhead. A finger is less precise, so it
@@ -353,7 +355,7 @@ struct StrokeCut {
 }
 
 /// A stroke shorter than this, in user units, cuts one link unless it makes a partition, even if it crosses more.
-const SHORT: f32 = 90.0;
+const SHORT_STROKE_LENGTH: f32 = 90.0;
 
 fn plan_stroke_cut(handle: &LabHandle, pointer: &PointerState, from: Point, to: Point) -> StrokeCut {
     let to = stroke_end(pointer, from, to);
@@ -363,7 +365,7 @@ fn plan_stroke_cut(handle: &LabHandle, pointer: &PointerState, from: Point, to: 
     if scene.arrangement.as_ref().is_some_and(|arrangement| arrangement.is_mesh) {
         let servers = snapshot.view.nodes.iter().map(|node| node.id);
         let sides: (Vec<_>, Vec<_>) = servers.partition(|id| side_of_line(from, to, scene.position(*id)) > 0.0);
-        let splits = from.distance(to) >= SHORT && !sides.0.is_empty() && !sides.1.is_empty();
+        let splits = from.distance(to) >= SHORT_STROKE_LENGTH && !sides.0.is_empty() && !sides.1.is_empty();
         return StrokeCut { links: Vec::new(), crossed_count: 0, sides: splits.then(|| sides.into()), scene };
     }
     let drawn = || scene.links.iter().filter(|l| !l.ab_cut && !l.ba_cut);
@@ -397,7 +399,7 @@ fn plan_stroke_cut(handle: &LabHandle, pointer: &PointerState, from: Point, to: 
         return StrokeCut { crossed_count: links.len(), links, sides: Some([one, other]), scene };
     }
     let met = crossed.len();
-    if !parts && from.distance(to) < SHORT {
+    if !parts && from.distance(to) < SHORT_STROKE_LENGTH {
         // As with a click, links between servers take priority over a client's.
         crossed.retain(|link| among_servers == 0 || is_server(link.2));
         let off = |part: f32| (part - 0.5).abs();

@@ -19,7 +19,7 @@ use crate::stage::scene::Point;
 use crate::stage::timeline::Axis;
 
 /// The distance that a pointer must move to start panning, in user units.
-const PANS_FROM: f32 = 5.0;
+const PAN_THRESHOLD: f32 = 5.0;
 
 /// The drag in progress.
 #[derive(Clone, Debug)]
@@ -114,7 +114,7 @@ fn on_pointer_move(handle: &LabHandle, e: &PointerEvent, hand: &mut PointerState
         finger.1 = at;
     }
     match &mut hand.drag {
-        Some(Drag::Pan(field, from, started)) if *started || from.distance(at) > PANS_FROM => {
+        Some(Drag::Pan(field, from, started)) if *started || from.distance(at) > PAN_THRESHOLD => {
             // Capture only once panning starts, so that clicks still reach their targets.
             if !*started {
                 let _ = drawing.set_pointer_capture(e.pointer_id());

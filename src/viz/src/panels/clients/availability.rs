@@ -10,12 +10,12 @@ use crate::stage::timeline::lanes::lane_order;
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
 /// The height of a server's row.
-const ROW: f32 = 11.0;
+const ROW_HEIGHT: f32 = 11.0;
 
 /// Returns the strip's height, or 0 if the run has no availability data.
 #[must_use]
 pub(super) fn strip_height(story: &RunOverview) -> f32 {
-    if story.availability.is_empty() { 0.0 } else { ROW * story.server_lanes.len() as f32 + 20.0 }
+    if story.availability.is_empty() { 0.0 } else { ROW_HEIGHT * story.server_lanes.len() as f32 + 20.0 }
 }
 
 /// Draws a row for each server: thick where its side could commit, thin where it could only read, and otherwise dotted,
@@ -38,7 +38,7 @@ pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32)
         for (row, &i) in order.iter().enumerate() {
             let side = side_index(span, story.server_lanes[i].process);
             let Some(able) = side.and_then(|s| span.sides.get(s)) else { continue };
-            let y = top + 6.0 + ROW * row as f32;
+            let y = top + 6.0 + ROW_HEIGHT * row as f32;
             let class = match (able.server_able_to_commit, able.serves_reads) {
                 (Some(_), _) => "able is-commits",
                 (None, Some(true)) => "able is-reads",
@@ -46,7 +46,7 @@ pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32)
             };
             strokes.path_for(class, "").move_to(x, y).horizontal_to(end);
             if before.is_some_and(|b| Some(b) != side) {
-                strokes.path_for("cut-line", "").move_to(x, y - ROW / 2.0).horizontal_to(end);
+                strokes.path_for("cut-line", "").move_to(x, y - ROW_HEIGHT / 2.0).horizontal_to(end);
             }
             before = side;
         }
@@ -56,10 +56,10 @@ pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32)
             @let name = &story.server_lanes[i].name;
             // A long name needs the whole left margin.
             @let (x, anchor) = if name.len() > 2 { (0.0, "start") } else { (axis.left - 8.0, "end") };
-            text.able-k x=(Coord(x)) y=(Coord(top + 9.5 + ROW * row as f32)) text-anchor=(anchor) { (name) }
+            text.able-k x=(Coord(x)) y=(Coord(top + 9.5 + ROW_HEIGHT * row as f32)) text-anchor=(anchor) { (name) }
         }
         (strokes.draw())
-        (draw_commit_outages(story, axis, top + ROW * order.len() as f32 + 8.0))
+        (draw_commit_outages(story, axis, top + ROW_HEIGHT * order.len() as f32 + 8.0))
     }
 }
 
@@ -95,7 +95,7 @@ pub fn can_commit(span: &AvailabilitySpan) -> bool {
     span.sides.iter().any(|s| s.server_able_to_commit.is_some())
 }
 
-/// Whether any side served reads.
+/// Whether any side could serve reads.
 pub fn can_read(span: &AvailabilitySpan) -> bool {
     span.sides.iter().any(|s| s.serves_reads == Some(true))
 }

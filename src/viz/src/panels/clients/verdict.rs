@@ -14,7 +14,7 @@ use model::view::{ClientLane, OpSpan, RunOverview};
 use model::words::join_with_and;
 use sim::{ProcessId, Time};
 
-use super::{FIRST, LANE};
+use super::{FIRST_LANE_Y, LANE_HEIGHT};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -157,5 +157,5 @@ impl ConsistencyVerdict {
 /// Returns the y of a client's lane, and its `nth` operation.
 fn lane_y_and_operation(lanes: &[ClientLane], client: ProcessId, nth: usize) -> Option<(f32, &OpSpan)> {
     let row = lanes.iter().position(|lane| lane.process == client)?;
-    Some((FIRST + LANE * row as f32, lanes[row].ops.get(nth)?))
+    Some((FIRST_LANE_Y + LANE_HEIGHT * row as f32, lanes[row].ops.get(nth)?))
 }

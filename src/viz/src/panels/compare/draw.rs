@@ -77,14 +77,14 @@ fn request_outcomes_text(offered: u32, in_time: u32, slowest: Option<Span>) -> S
 }
 
 const WIDTH: f32 = 560.0;
-const LEFT: f32 = 22.0;
-const LANE: f32 = 15.0;
+const LEFT_MARGIN: f32 = 22.0;
+const LANE_HEIGHT: f32 = 15.0;
 
 /// Draws a run's lanes, on the same scale for both runs, with the playhead and their divergence.
 fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
     let span = pair.runs.iter().map(|s| s.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
-    let x = |at: Time| LEFT + (WIDTH - LEFT) * (at.0 as f32 / span as f32).min(1.0);
-    let height = LANE * side.overview.server_lanes.len() as f32 + 10.0;
+    let x = |at: Time| LEFT_MARGIN + (WIDTH - LEFT_MARGIN) * (at.0 as f32 / span as f32).min(1.0);
+    let height = LANE_HEIGHT * side.overview.server_lanes.len() as f32 + 10.0;
     let down = |at: Time| ["M", &Coord(x(at)).to_string(), " 0V", &Coord(height).to_string()].concat();
     html! {
         svg.compare-lanes translate="no" viewBox={ "0 0 " (Coord(WIDTH)) " " (Coord(height)) } aria-hidden="true" {
@@ -98,7 +98,7 @@ fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
 fn draw_role_bands(story: &RunOverview, x: impl Fn(Time) -> f32) -> Markup {
     html! {
         @for (nth, lane) in story.server_lanes.iter().enumerate() {
-            @let y = LANE * (nth as f32 + 0.5) + 5.0;
+            @let y = LANE_HEIGHT * (nth as f32 + 0.5) + 5.0;
             text.pt.compare-lane x="0" y=(Coord(y + 4.0)) { (lane.name) }
             @for band in &lane.role_spans {
                 @let down = band.status == Status::Down;

@@ -15,14 +15,14 @@ use crate::stage::scene::{Point, point};
 use crate::stage::timeline::path::PathsByStyle;
 
 /// The gap between an arrowhead and its lane.
-const SHORT: f32 = 4.0;
+const ARROWHEAD_GAP: f32 = 4.0;
 /// The most operation labels that are drawn beside marks.
 const NAMED_MAX: usize = 60;
 /// The smallest scale at which operations are labelled, in SVG units per ms.
-const NAMED_FROM: f32 = 3.0;
+const LABELS_SCALE_MIN: f32 = 3.0;
 /// A label's character width and line height.
-const LETTER: f32 = 6.6;
-const LINE: f32 = 13.0;
+const CHAR_WIDTH: f32 = 6.6;
+const LINE_HEIGHT: f32 = 13.0;
 
 /// A message's line in the drawing.
 #[derive(Clone, Copy, Debug)]
@@ -97,7 +97,7 @@ impl LabelPlacer {
     /// Reserves room for a label. Returns `false` if it is taken.
     pub(super) fn try_place(&mut self, at: Point, width: f32) -> bool {
         let over = |&(left, foot, other): &(f32, f32, f32)| {
-            (foot - at.y).abs() < LINE && left < at.x + width && at.x < left + other
+            (foot - at.y).abs() < LINE_HEIGHT && left < at.x + width && at.x < left + other
         };
         let free = !self.0.iter().any(over);
         if free {
@@ -119,7 +119,7 @@ pub(super) fn draw_message_arrows(
     }
     let (mut lines, mut marks, mut past) = (PathsByStyle::default(), PathsByStyle::default(), PathsByStyle::default());
     let mut named = Vec::new();
-    let room = field.units_per_us() * 1_000.0 >= NAMED_FROM && !field.is_vertical;
+    let room = field.units_per_us() * 1_000.0 >= LABELS_SCALE_MIN && !field.is_vertical;
     for arrow in &snapshot.zoomed_span.diagram.arrows {
         let Some(l) = message_line(arrow, snapshot, field) else { continue };
         let in_past = is_cause_of_selection(arrow, snapshot);
@@ -128,7 +128,7 @@ pub(super) fn draw_message_arrows(
             let (at, label) = (l.middle(), arrow.label.as_str());
             message::draw_small_message(&mut marks, &arrow.shape, arrow.epoch, at, (l.from, l.to));
             // A label that starts left of the plot area would be clipped.
-            let width = LETTER * label.len() as f32;
+            let width = CHAR_WIDTH * label.len() as f32;
             let left = point(at.x - width / 2.0, at.y - 9.0);
             let is_named = room && !label.is_empty() && left.x >= field.plot_bounds().0 && named.len() < NAMED_MAX;
             if is_named && words.try_place(left, width) {
@@ -155,7 +155,7 @@ fn draw_message_arrow(to: &mut PathsByStyle, arrow: &Arrow, l: MessageLine, in_p
     let length = l.from.distance(l.to).max(0.1);
     let (ux, uy) = ((l.to.x - l.from.x) / length, (l.to.y - l.from.y) / length);
     let arrived = matches!(arrow.delivery, ArrowEnd::Arrived(..));
-    let tip = if arrived { point(l.to.x - ux * SHORT, l.to.y - uy * SHORT) } else { l.to };
+    let tip = if arrived { point(l.to.x - ux * ARROWHEAD_GAP, l.to.y - uy * ARROWHEAD_GAP) } else { l.to };
     to.path_for(if in_past { "ml is-past" } else { "ml" }, "").move_to(l.from.x, l.from.y).line_to(tip.x, tip.y);
     if matches!(arrow.delivery, ArrowEnd::Lost(..)) {
         to.path_for("lost-x", "").move_to(l.to.x - 3.0, l.to.y - 3.0).push_relative("l6 6m0-6l-6 6");

@@ -12,7 +12,7 @@ use crate::lab::state::{LabState, Selection};
 use crate::stage::scene::{Point, point};
 
 /// The hit radius, in SVG units.
-const NEAR_ENOUGH: f32 = 12.0;
+const HIT_RADIUS: f32 = 12.0;
 
 /// A selectable event in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ fn event_positions(snapshot: &Snapshot, field: &DiagramLayout) -> Vec<EventPosit
 pub(crate) fn hit_test(snapshot: &Snapshot, field: &DiagramLayout, place: Point) -> Option<Selection> {
     let mut best: Option<(f32, Selection)> = None;
     let mut offer = |distance: f32, picked: Selection| {
-        if distance <= NEAR_ENOUGH && best.is_none_or(|(d, _)| distance < d) {
+        if distance <= HIT_RADIUS && best.is_none_or(|(d, _)| distance < d) {
             best = Some((distance, picked));
         }
     };

@@ -11,7 +11,7 @@ use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
 use crate::stage::timeline::lanes::{band_class, cut_side_index};
 use crate::stage::timeline::path::{Path, PathsByStyle};
-use crate::stage::words::split_name;
+use crate::stage::words::split_letter_and_subscript;
 
 /// Draws each lane's line.
 #[must_use]
@@ -107,7 +107,7 @@ pub(super) fn draw_lane_labels(snapshot: &Snapshot, people: &People, field: &Dia
     html! {
         @for lane in &field.lanes {
             @let name = lane_name(snapshot, lane);
-            @let (letter, index) = split_name(name);
+            @let (letter, index) = split_letter_and_subscript(name);
             @let (x, y) = if field.is_vertical { (lane.cross_position, 15.0) } else { (14.0, lane.cross_position + 5.0) };
             @if let Some(person) = people.name_of(lane.process) {
                 text.pt.is-lane.is-long x=(Coord(x - 14.0)) y=(Coord(y)) { (person) }

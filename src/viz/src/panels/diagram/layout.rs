@@ -11,9 +11,9 @@ use crate::stage::timeline::Axis;
 use crate::stage::timeline::lanes::{draw_ruler, lane_order, tick_label, tick_step_us};
 
 /// The first lane's y, below the playhead's label.
-const TOP: f32 = 44.0;
+const FIRST_LANE_Y: f32 = 44.0;
 /// The length of a vertical time axis.
-const DOWN: f32 = 600.0;
+const VERTICAL_AXIS_LENGTH: f32 = 600.0;
 
 /// A diagram's geometry.
 #[derive(Clone, Debug)]
@@ -50,9 +50,9 @@ impl DiagramLayout {
         }
         let turned = width == ChartWidth::Narrow;
         let lanes = lay_out_lanes(snapshot, turned);
-        let last = lanes.last().map_or(TOP, |l| l.cross_position);
+        let last = lanes.last().map_or(FIRST_LANE_Y, |l| l.cross_position);
         let (start, end) = match width {
-            ChartWidth::Narrow => (TOP, TOP + DOWN),
+            ChartWidth::Narrow => (FIRST_LANE_Y, FIRST_LANE_Y + VERTICAL_AXIS_LENGTH),
             ChartWidth::Column => (42.0, width.px() - 10.0),
         };
         let height = if turned { end + 34.0 } else { last + 78.0 };
@@ -161,8 +161,11 @@ fn lay_out_lanes(snapshot: &Snapshot, turned: bool) -> Vec<Lane> {
     let all: Vec<(ProcessId, Option<usize>)> =
         above.into_iter().map(client).chain(servers).chain(below.into_iter().map(client)).collect();
     let count = all.len().max(2) as f32;
-    let (first, gap) =
-        if turned { (66.0, (272.0 / (count - 1.0)).min(46.0)) } else { (TOP, (414.0 / count).clamp(22.0, 46.0)) };
+    let (first, gap) = if turned {
+        (66.0, (272.0 / (count - 1.0)).min(46.0))
+    } else {
+        (FIRST_LANE_Y, (414.0 / count).clamp(22.0, 46.0))
+    };
     let place = |row: usize| first + gap * row as f32;
     all.into_iter()
         .enumerate()

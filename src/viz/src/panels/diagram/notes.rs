@@ -13,7 +13,7 @@ use crate::lab::state::Selection;
 use crate::stage::scene::{Point, point};
 use crate::stage::timeline::path::Path;
 
-const BRACKETS: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
+const SELECTION_BRACKETS_PATH: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
 
 #[must_use]
 pub(super) fn draw_annotations(snapshot: &Snapshot, picked: Selection, field: &DiagramLayout) -> Markup {
@@ -60,12 +60,12 @@ fn draw_selection_marks(event: &EventView, field: &DiagramLayout) -> Markup {
 }
 
 fn draw_selection_brackets(at: Point) -> Markup {
-    html! { path.select d=(BRACKETS) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} }
+    html! { path.select d=(SELECTION_BRACKETS_PATH) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} }
 }
 
 /// The widths of a character and of the prefix "selected: ".
-const LETTER: f32 = 6.6;
-const SELECTED: f32 = 60.0;
+const CHAR_WIDTH: f32 = 6.6;
+const SELECTED_PREFIX_WIDTH: f32 = 60.0;
 
 /// Labels the selection below the diagram, on the side of `at` that has room.
 fn draw_callout(at: Point, field: &DiagramLayout, text: &str) -> Markup {
@@ -75,20 +75,20 @@ fn draw_callout(at: Point, field: &DiagramLayout, text: &str) -> Markup {
         return html! { text.callout-label x="2" y=(Coord(y + height + 20.0)) { (truncate_to_fit(text, edge)) } };
     }
     let row = field.height - 6.0;
-    let needed = text.len() as f32 * LETTER + SELECTED;
+    let needed = text.len() as f32 * CHAR_WIDTH + SELECTED_PREFIX_WIDTH;
     let left = at.x > needed.min(edge / 2.0);
     let room = if left { at.x } else { edge - at.x };
     html! {
         path.callout d={ "M" (Coord(at.x)) " " (Coord(at.y + 15.0)) "V" (Coord(row - 4.0)) } {}
         text.callout-label x=(Coord(if left { at.x - 7.0 } else { at.x + 7.0 })) y=(Coord(row)) text-anchor=(if left { "end" } else { "start" }) {
-            "selected: " (truncate_to_fit(text, room - SELECTED))
+            "selected: " (truncate_to_fit(text, room - SELECTED_PREFIX_WIDTH))
         }
     }
 }
 
 /// Truncates at a word boundary, with an ellipsis.
 fn truncate_to_fit(text: &str, room: f32) -> String {
-    let most = (room / LETTER) as usize;
+    let most = (room / CHAR_WIDTH) as usize;
     if text.len() <= most {
         return text.to_owned();
     }

@@ -11,7 +11,7 @@ use crate::lab::snapshot::Snapshot;
 use crate::stage::scene::point;
 
 /// The width of a timestamp's character.
-const LETTER: f32 = 6.4;
+const CHAR_WIDTH: f32 = 6.4;
 
 /// Draws the zoomed span's timestamps.
 #[must_use]
@@ -33,7 +33,7 @@ pub(super) fn draw_timestamps(snapshot: &Snapshot, field: &DiagramLayout, words:
     );
     all.retain(|(_, at, stamp)| !stamp.is_empty() && field.from <= *at && *at <= field.to);
     all.sort_by_key(|(who, at, _)| (*who, *at));
-    let wide = |stamp: &str| LETTER * stamp.chars().count() as f32 + 5.0;
+    let wide = |stamp: &str| CHAR_WIDTH * stamp.chars().count() as f32 + 5.0;
     let mut shown: Vec<(f32, f32, &str)> = Vec::new();
     for (who, at, stamp) in all {
         let Some(place) = field.position_of_lane(who) else { continue };

@@ -14,7 +14,7 @@ use crate::stage::words::process_names;
 
 const BARS_MAX: usize = 3;
 /// How many of each client's latest requests are searched.
-const DEPTH: usize = 8;
+const REQUESTS_SEARCHED: usize = 8;
 /// The shortest time that a full-length bar represents.
 const SCALE_MIN: Span = Span::from_millis(100);
 
@@ -43,8 +43,10 @@ pub(super) fn render_latency_bars(state: &LabState) -> Markup {
         let (id, client) = (client.id, people.name_of(client.id).unwrap_or(&client.name));
         // Otherwise a busy client would get a new, empty bar with every request.
         let is_busy = lane.latest_ops(now).nth(BARS_MAX).is_some();
-        for op in
-            lane.latest_ops(now).take(DEPTH).filter(|op| !is_busy || verdict(op).is_some() || wait(op) > SCALE_MIN)
+        for op in lane
+            .latest_ops(now)
+            .take(REQUESTS_SEARCHED)
+            .filter(|op| !is_busy || verdict(op).is_some() || wait(op) > SCALE_MIN)
         {
             let label = op_label(people, op);
             if requests.iter().all(|other| (other.client, &other.label) != (client, &label)) {

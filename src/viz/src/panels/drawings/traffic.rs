@@ -9,15 +9,17 @@ use crate::dom::number::Percent;
 use crate::lab::state::LabState;
 
 /// The number of windows in the mean rate.
-const OVER: usize = 20;
+const MOVING_AVERAGE_WINDOWS: usize = 20;
 /// The most machines shown.
-const ROWS: usize = 10;
+const MACHINES_MAX: usize = 10;
 
 pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (measured, work) = (state.with_run(|run| run.metrics()).unwrap_or_default().nodes, state.server_requests());
-    let calls: Vec<u32> =
-        measured.iter().map(|node| rate_per_second(&node.windows, OVER, |window| window.calls_received)).collect();
+    let calls: Vec<u32> = measured
+        .iter()
+        .map(|node| rate_per_second(&node.windows, MOVING_AVERAGE_WINDOWS, |window| window.calls_received))
+        .collect();
     let can: Vec<Option<u32>> =
         state.scenario.with(|run| measured.iter().map(|node| run.protocol.node_capacity_rps(node.id)).collect());
     let most = calls.iter().chain(can.iter().flatten()).max().copied().unwrap_or(0);
@@ -30,7 +32,7 @@ pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
     html! {
         p.drawn-head { b { "Calls each machine gets" } @if can.iter().any(Option::is_some) { " Dashed: its capacity" } }
         ul.traffic.is-many[measured.len() > 4] {
-            @for (nth, node) in snapshot.view.nodes.iter().enumerate().take(ROWS.min(measured.len())) {
+            @for (nth, node) in snapshot.view.nodes.iter().enumerate().take(MACHINES_MAX.min(measured.len())) {
                 @let peers = peers(nth);
                 @let all = peers.iter().map(|peer| calls[*peer]).sum::<u32>().max(1);
                 @let queue = work.iter().find(|one| one.server == node.id).map(|one| one.queued).unwrap_or_default();
@@ -56,6 +58,6 @@ pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
                 }
             }
         }
-        @if measured.len() > ROWS { p.drawn-head { "And " (measured.len() - ROWS) " more machines." } }
+        @if measured.len() > MACHINES_MAX { p.drawn-head { "And " (measured.len() - MACHINES_MAX) " more machines." } }
     }
 }

@@ -8,16 +8,16 @@ use super::pins::linearization_points;
 use super::verdicts::Verdicts;
 use crate::dom::number::Coord;
 use crate::stage::timeline::path::Path;
-use crate::stage::words::split_name;
+use crate::stage::words::split_letter_and_subscript;
 
 /// A lane's height, large enough for touch.
-const LANE: f32 = 58.0;
-const TOP: f32 = 34.0;
+const LANE_HEIGHT: f32 = 58.0;
+const FIRST_LANE_Y: f32 = 34.0;
 /// Half the height of a bar, and of its touch target.
-const HALF: f32 = 15.0;
-const REACH: f32 = 22.0;
+const BAR_HALF_HEIGHT: f32 = 15.0;
+const TOUCH_HALF_HEIGHT: f32 = 22.0;
 /// The width of a monospace character.
-const LETTER: f32 = 7.0;
+const CHAR_WIDTH: f32 = 7.0;
 
 /// The two widths at which a history is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,19 +39,19 @@ impl PictureWidth {
 
     /// Converts a time to an x.
     fn x_at_time(self, until: u32, at: u32) -> f32 {
-        LEFT + (self.px() - LEFT - RIGHT) * at as f32 / until.max(1) as f32
+        LEFT_MARGIN + (self.px() - LEFT_MARGIN - RIGHT_MARGIN) * at as f32 / until.max(1) as f32
     }
 
     /// Converts an x to a time.
     #[cfg(any(feature = "csr", test))]
     pub fn time_at_x(self, until: u32, x: f32) -> u32 {
-        let part = ((x - LEFT) / (self.px() - LEFT - RIGHT)).clamp(0.0, 1.0);
+        let part = ((x - LEFT_MARGIN) / (self.px() - LEFT_MARGIN - RIGHT_MARGIN)).clamp(0.0, 1.0);
         (part * until as f32).round() as u32
     }
 }
 
-const LEFT: f32 = 40.0;
-const RIGHT: f32 = 16.0;
+const LEFT_MARGIN: f32 = 40.0;
+const RIGHT_MARGIN: f32 = 16.0;
 
 /// What a history's picture is drawn from.
 pub struct HistoryPicture<'a> {
@@ -59,7 +59,7 @@ pub struct HistoryPicture<'a> {
     pub board: &'a Board,
     /// The operations, with the reader's changes.
     pub operations: &'a [Act],
-    /// The consistency models that they satisfy.
+    /// Each consistency model's verdict on them.
     pub verdicts: &'a Verdicts,
     /// An index into `operations`.
     pub selected: Option<usize>,
@@ -71,7 +71,7 @@ impl HistoryPicture<'_> {
     /// Draws the SVG. Optional elements are in permanent groups, so patching never replaces a touched or focused one.
     pub fn draw(&self, width: PictureWidth, class: &str) -> Markup {
         let lanes = self.board.processes.len();
-        let foot = TOP + LANE * lanes as f32 - LANE / 2.0 + 8.0;
+        let foot = FIRST_LANE_Y + LANE_HEIGHT * lanes as f32 - LANE_HEIGHT / 2.0 + 8.0;
         let (left, right) = (width.x_at_time(1, 0), width.x_at_time(1, 1));
         let label = if self.is_editable { "Operations" } else { &*self.history_description() };
         html! {
@@ -84,8 +84,8 @@ impl HistoryPicture<'_> {
                     }
                 }
                 @for (row, process) in self.board.processes.iter().enumerate() {
-                    @let y = TOP + LANE * row as f32;
-                    @let (letter, index) = split_name(process);
+                    @let y = FIRST_LANE_Y + LANE_HEIGHT * row as f32;
+                    @let (letter, index) = split_letter_and_subscript(process);
                     text.pt.is-lane.is-named[process.len() > 2] x="14" y=(Coord(y + 6.0)) aria-hidden="true" { (letter) tspan.sub dy="3" { (index) } }
                     path.board-lane d={ "M" (Coord(left)) " " (Coord(y)) "H" (Coord(right)) } {}
                 }
@@ -104,7 +104,7 @@ impl HistoryPicture<'_> {
         let spot = |act: &Act, side: f32| {
             (
                 width.x_at_time(2 * until, act.from + act.to.unwrap_or(until)),
-                TOP + LANE * f32::from(act.by) + side * (HALF + 1.0),
+                FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by) + side * (BAR_HALF_HEIGHT + 1.0),
             )
         };
         let mut path = Path::default();
@@ -134,11 +134,13 @@ impl HistoryPicture<'_> {
         for (place, at) in
             if self.verdicts.is_linearizable { linearization_points(self.operations, until) } else { Vec::new() }
         {
-            let (x, y) =
-                (width.x_at_time(until * 10, (at * 10.0) as u32), TOP + LANE * f32::from(self.operations[place].by));
-            path.circle(x, y - HALF - 8.0, 3.0)
-                .move_to(x, y - HALF - 5.0)
-                .vertical_to(y + HALF + 7.0)
+            let (x, y) = (
+                width.x_at_time(until * 10, (at * 10.0) as u32),
+                FIRST_LANE_Y + LANE_HEIGHT * f32::from(self.operations[place].by),
+            );
+            path.circle(x, y - BAR_HALF_HEIGHT - 8.0, 3.0)
+                .move_to(x, y - BAR_HALF_HEIGHT - 5.0)
+                .vertical_to(y + BAR_HALF_HEIGHT + 7.0)
                 .move_to(x, foot - 4.0)
                 .vertical_to(foot + 4.0);
         }
@@ -147,13 +149,13 @@ impl HistoryPicture<'_> {
 
     fn draw_operation_bar(&self, place: usize, width: PictureWidth) -> Markup {
         let act = &self.operations[place];
-        let y = TOP + LANE * f32::from(act.by);
+        let y = FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by);
         let (x, end) = (
             width.x_at_time(self.board.until, act.from),
             width.x_at_time(self.board.until, act.to.unwrap_or(self.board.until)),
         );
         let several = self.operations.iter().any(|other| other.does.key != self.operations[0].does.key);
-        let fits = |text: &str| text.chars().count() as f32 * LETTER + 10.0 <= end - x;
+        let fits = |text: &str| text.chars().count() as f32 * CHAR_WIDTH + 10.0 <= end - x;
         let text =
             ["nothing", "–"].map(|nothing| bar_label_text(act, several, nothing)).into_iter().find(|text| fits(text));
         // The hollow bar already marks a read.
@@ -167,7 +169,7 @@ impl HistoryPicture<'_> {
                 "M",
                 &format_coord(x),
                 " ",
-                &format_coord(y - HALF),
+                &format_coord(y - BAR_HALF_HEIGHT),
                 "H",
                 &format_coord(end),
                 "v30H",
@@ -179,7 +181,7 @@ impl HistoryPicture<'_> {
                 "M",
                 &format_coord(end),
                 " ",
-                &format_coord(y - HALF),
+                &format_coord(y - BAR_HALF_HEIGHT),
                 "H",
                 &format_coord(x),
                 "v30H",
@@ -195,17 +197,17 @@ impl HistoryPicture<'_> {
             g.hop.is-write[act.does.writes].is-open[act.to.is_none()].is-picked[picked] data-act=(place) tabindex=[self.is_editable.then_some("0")]
                 role=[self.is_editable.then_some("button")] aria-pressed=[self.is_editable.then_some(if picked { "true" } else { "false" })]
                 aria-label=[self.is_editable.then(|| [self.operation_description(place).as_str(), ": ", &text, if act.to.is_none() { " ?" } else { "" }].concat())] {
-                @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - REACH)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * REACH)) {} }
+                @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - TOUCH_HALF_HEIGHT)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * TOUCH_HALF_HEIGHT)) {} }
                 path.hop-box d=(edge) {}
-                g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - HALF - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * HALF + 8.0)) {} } }
-                @let (text_x, text_y) = if room { (x + 6.0, y + 4.5) } else { (x, y - HALF - 6.0) };
+                g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} } }
+                @let (text_x, text_y) = if room { (x + 6.0, y + 4.5) } else { (x, y - BAR_HALF_HEIGHT - 6.0) };
                 text.hop-text.is-above[!room] x=(Coord(text_x)) y=(Coord(text_y)) { (text) }
                 g { @if act.to.is_none() { text.hop-text.is-asking x=(Coord(end - 12.0)) y=(Coord(y + 4.5)) { "?" } } }
                 @if self.is_editable {
-                    rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - HALF - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * HALF + 14.0)) {}
-                    g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - HALF - 7.0, end + 7.0, y + HALF + 7.0)) {} } }
-                    rect.hop-grip data-grip="from" x=(Coord(x - 30.0)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
-                    rect.hop-grip data-grip="to" x=(Coord(end - inner)) y=(Coord(y - REACH)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * REACH)) {}
+                    rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - BAR_HALF_HEIGHT - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 14.0)) {}
+                    g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - BAR_HALF_HEIGHT - 7.0, end + 7.0, y + BAR_HALF_HEIGHT + 7.0)) {} } }
+                    rect.hop-grip data-grip="from" x=(Coord(x - 30.0)) y=(Coord(y - TOUCH_HALF_HEIGHT)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * TOUCH_HALF_HEIGHT)) {}
+                    rect.hop-grip data-grip="to" x=(Coord(end - inner)) y=(Coord(y - TOUCH_HALF_HEIGHT)) width=(Coord(30.0 + inner)) height=(Coord(2.0 * TOUCH_HALF_HEIGHT)) {}
                 }
             }
         }

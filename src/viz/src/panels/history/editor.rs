@@ -4,9 +4,9 @@
 use lesson::board::{ACTS_MAX, Act, Board, Does, WORD_MAX};
 
 /// The minimum duration.
-const SHORTEST: u32 = 2;
+const DURATION_MIN: u32 = 2;
 /// A new operation's duration, if it fits.
-const FRESH: u32 = 20;
+const NEW_OPERATION_DURATION: u32 = 20;
 /// The undo stack's maximum depth.
 const PAST_MAX: usize = 100;
 
@@ -30,7 +30,7 @@ pub struct HistoryEditor {
     pub operations: Vec<Act>,
     /// An index into `operations`.
     pub selected: Option<usize>,
-    /// Whether `operations` is the lesson's solution.
+    /// Whether the solution has been shown since the last undo or reset.
     pub shows_solution: bool,
     undo_stack: Vec<Vec<Act>>,
 }
@@ -156,8 +156,8 @@ impl HistoryEditor {
                 act.from = to.min(high.saturating_sub(length)).max(low);
                 act.to = Some(act.from + length);
             }
-            (DragHandle::Whole | DragHandle::From, _) => act.from = to.min(end.saturating_sub(SHORTEST)).max(low),
-            (DragHandle::To, _) => act.to = Some(to.min(high).max(act.from + SHORTEST)),
+            (DragHandle::Whole | DragHandle::From, _) => act.from = to.min(end.saturating_sub(DURATION_MIN)).max(low),
+            (DragHandle::To, _) => act.to = Some(to.min(high).max(act.from + DURATION_MIN)),
         }
     }
 
@@ -176,7 +176,7 @@ impl HistoryEditor {
         let until = self.board.until;
         let act = &mut self.operations[place];
         act.to = match answered {
-            true => Some(act.to.unwrap_or((act.from + FRESH).min(high))),
+            true => Some(act.to.unwrap_or((act.from + NEW_OPERATION_DURATION).min(high))),
             // Only a process's last operation can be unanswered.
             false if high == until => None,
             false => act.to,
@@ -221,10 +221,10 @@ impl HistoryEditor {
             free = free.max(end + 1);
         }
         let room = widest.1 - widest.0;
-        if room < SHORTEST {
+        if room < DURATION_MIN {
             return Err("This process has no room for another operation: shorten one.");
         }
-        let length = FRESH.min(room);
+        let length = NEW_OPERATION_DURATION.min(room);
         let from = widest.0 + (room - length) / 2;
         let key = self.operations.last().map_or_else(|| "x".to_owned(), |act| act.does.key.clone());
         let value = if writes { self.lowest_unused_value() } else { String::new() };

@@ -6,21 +6,21 @@ use maud::{Markup, html};
 use crate::dom::number::Coord;
 
 /// In px: a lane of the strip, the gap below the strip, an enlarged lane, half a bar, and the right margin.
-const STRIP_LANE: f32 = 10.0;
-const GAP: f32 = 30.0;
-const LANE: f32 = 44.0;
-const HALF_BAR: f32 = 14.0;
-const RIGHT: f32 = 8.0;
+const STRIP_LANE_HEIGHT: f32 = 10.0;
+const GAP_BELOW_STRIP: f32 = 30.0;
+const LANE_HEIGHT: f32 = 44.0;
+const BAR_HALF_HEIGHT: f32 = 14.0;
+const RIGHT_MARGIN: f32 = 8.0;
 /// In px: a letter of a label, a bar's padding, and the least distances between events and between the bars of a lane.
-const LETTER: f32 = 7.0;
-const PADDING: f32 = 12.0;
+const CHAR_WIDTH: f32 = 7.0;
+const BAR_PADDING: f32 = 12.0;
 const EVENT_GAP: f32 = 7.0;
 const BAR_GAP: f32 = 12.0;
 const NAME_MAX: usize = 10;
 /// With this many lanes, none is added for a bar that is only context.
 const LANES_MAX: usize = 6;
 /// The share of the width that bars may fill before stretching, so that overlaps stay visible.
-const FILL: f32 = 0.65;
+const BARS_WIDTH_SHARE: f32 = 0.65;
 
 struct PlacedBar<'a> {
     bar: &'a Bar,
@@ -46,7 +46,7 @@ fn pack_bars(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>,
             .zip(&spans)
             .filter(|(bar, _)| bar.who == bars[nth].who)
             .fold(0.0, |end, (_, span)| f32::max(end, span.1 + BAR_GAP));
-        let label_end = spans[nth].0 + label(bars[nth]).chars().count() as f32 * LETTER + PADDING;
+        let label_end = spans[nth].0 + label(bars[nth]).chars().count() as f32 * CHAR_WIDTH + BAR_PADDING;
         x = (x + EVENT_GAP).max(if is_end { label_end } else { lane_end });
         *(if is_end { &mut spans[nth].1 } else { &mut spans[nth].0 }) = x;
     }
@@ -62,7 +62,7 @@ fn lay_out_bars<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -
             continue;
         }
         bars.push(bar);
-        if bars.len() > 1 && pack_bars(&bars, label).1 > FILL * room {
+        if bars.len() > 1 && pack_bars(&bars, label).1 > BARS_WIDTH_SHARE * room {
             bars.pop();
             break;
         }
@@ -110,12 +110,13 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
         truncate_with_ellipsis(&(key + what), if is_narrow { 18 } else { 44 })
     };
     let left = 18.0 + 8.0 * bars.iter().map(|bar| bar.who.chars().count().min(NAME_MAX)).max().unwrap_or(0) as f32;
-    let strip_width = room - left - RIGHT;
+    let strip_width = room - left - RIGHT_MARGIN;
     let (placed, width) = lay_out_bars(bars, &label, strip_width);
     let names = lane_names(placed.iter().map(|one| one.bar));
-    let (right, foot) = (left + width, STRIP_LANE * (strip.lanes.len() + 1) as f32 + 2.0);
-    let (top, bottom) = (foot + GAP, foot + GAP + 4.0 + LANE * names.len() as f32);
-    let lane_y = |who: &str| top + 2.0 + LANE * (names.iter().position(|name| *name == who).unwrap_or(0) as f32 + 0.5);
+    let (right, foot) = (left + width, STRIP_LANE_HEIGHT * (strip.lanes.len() + 1) as f32 + 2.0);
+    let (top, bottom) = (foot + GAP_BELOW_STRIP, foot + GAP_BELOW_STRIP + 4.0 + LANE_HEIGHT * names.len() as f32);
+    let lane_y =
+        |who: &str| top + 2.0 + LANE_HEIGHT * (names.iter().position(|name| *name == who).unwrap_or(0) as f32 + 0.5);
     let in_strip = |place: Option<u32>| left + strip_width * place.unwrap_or(0) as f32 / strip.places.max(1) as f32;
     let first = in_strip(placed.iter().map(|one| one.bar.from).min());
     let last = in_strip(placed.iter().map(|one| one.bar.to).max()).max(first + 3.0);
@@ -124,11 +125,11 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
     let conflict = conflicting.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)));
     let enlarged = if *core > 0 { "those that can’t be ordered, which are listed below" } else { "the first ones" };
     html! {
-        svg.judged-svg width=(Coord(right + RIGHT)) height=(Coord(bottom + 2.0)) role="img" aria-label={ (size) ". Enlarged: " (enlarged) "." } translate="no" {
+        svg.judged-svg width=(Coord(right + RIGHT_MARGIN)) height=(Coord(bottom + 2.0)) role="img" aria-label={ (size) ". Enlarged: " (enlarged) "." } translate="no" {
             @for (nth, [reads, writes]) in strip.lanes.iter().enumerate() {
                 @for (class, spans) in [("board-lane", &vec![(0, 1_000)]), ("judged-op", reads), ("judged-op is-write", writes)] {
                     @let x = |thousandths: u32| Coord(left + strip_width * thousandths as f32 / 1_000.0);
-                    path class=(class) d={ @for &(from, to) in spans { "M" (x(from)) " " (Coord(STRIP_LANE * (nth + 1) as f32 + 1.0)) "H" (x(to)) } } {}
+                    path class=(class) d={ @for &(from, to) in spans { "M" (x(from)) " " (Coord(STRIP_LANE_HEIGHT * (nth + 1) as f32 + 1.0)) "H" (x(to)) } } {}
                 }
             }
             rect.judged-span x=(Coord(first - 1.0)) y="1" width=(Coord(last - first + 2.0)) height=(Coord(foot - 1.0)) {}
@@ -164,8 +165,8 @@ fn draw_bar(
         g.hop.is-write[bar.writes].is-open[bar.open].is-aside[has_conflict && bar.role == Role::Near] data-role=(role) {
             title { (truncate_with_ellipsis(&format!("Line {}: {} {}", bar.line, bar.who, bar.what), 300)) }
             @if bar.open { path.judged-open d={ "M" (Coord(x + width)) " " (Coord(y)) "H" (Coord(right)) } {} }
-            rect.hop-box x=(Coord(x)) y=(Coord(y - HALF_BAR)) width=(Coord(width)) height=(Coord(2.0 * HALF_BAR)) {}
-            @if bar.role == Role::Core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - HALF_BAR - 4.0)) width=(Coord(width + 8.0)) height=(Coord(2.0 * HALF_BAR + 8.0)) {} }
+            rect.hop-box x=(Coord(x)) y=(Coord(y - BAR_HALF_HEIGHT)) width=(Coord(width)) height=(Coord(2.0 * BAR_HALF_HEIGHT)) {}
+            @if bar.role == Role::Core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(width + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} }
             text.hop-text x=(Coord(x + 6.0)) y=(Coord(y + 4.0)) { (label) }
         }
     }

@@ -4,12 +4,12 @@
 use lesson::board::Act;
 
 /// The most search steps before the pins are left out.
-const TRIES: u32 = 20_000;
+const SEARCH_STEPS_MAX: u32 = 20_000;
 
 /// Returns (index, time) for a point within each operation, such that each read sees the latest write before it.
 /// An unanswered operation may be left out.
 pub(super) fn linearization_points(acts: &[Act], until: u32) -> Vec<(usize, f32)> {
-    let (mut order, mut tries) = (Vec::new(), TRIES);
+    let (mut order, mut tries) = (Vec::new(), SEARCH_STEPS_MAX);
     if !try_complete_order(acts, &mut order, &mut tries) {
         return Vec::new();
     }

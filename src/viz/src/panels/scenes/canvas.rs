@@ -41,9 +41,9 @@ pub(super) enum Fill {
 }
 
 /// The height of a cell.
-pub(super) const CELL: f32 = 18.0;
-pub(super) const CROSS: &str = "M-4-4 4 4M4-4-4 4";
-const ENVELOPE: &str = "M-7-5H7V5H-7ZM-7-5 0 1 7-5";
+pub(super) const CELL_HEIGHT: f32 = 18.0;
+pub(super) const CROSS_PATH: &str = "M-4-4 4 4M4-4-4 4";
+const ENVELOPE_PATH: &str = "M-7-5H7V5H-7ZM-7-5 0 1 7-5";
 
 impl<'a> Canvas<'a> {
     pub(super) fn new(state: &'a LabState, snapshot: &'a Snapshot, frame: Viewport) -> Self {
@@ -116,7 +116,7 @@ impl<'a> Canvas<'a> {
     }
 
     pub(super) fn cross(&mut self, at: Point) {
-        self.symbol("cross", at, CROSS);
+        self.symbol("cross", at, CROSS_PATH);
     }
 
     /// Draws an arrow whose tip is at `to`.
@@ -184,15 +184,15 @@ impl<'a> Canvas<'a> {
         };
         self.rect(
             &[shape, " ", hue].concat(),
-            point(at.x - width / 2.0, at.y - CELL / 2.0),
-            point(at.x + width / 2.0, at.y + CELL / 2.0),
+            point(at.x - width / 2.0, at.y - CELL_HEIGHT / 2.0),
+            point(at.x + width / 2.0, at.y + CELL_HEIGHT / 2.0),
         );
         self.label(&["mid ", words, " ", hue].concat(), at, width, &[text.replace('-', "−")]);
     }
 
     /// Draws the red outline around a cell that has done harm.
     pub(super) fn draw_harm_outline(&mut self, at: Point, width: f32) {
-        let half = point(width / 2.0 + 3.0, CELL / 2.0 + 3.0);
+        let half = point(width / 2.0 + 3.0, CELL_HEIGHT / 2.0 + 3.0);
         self.rect("harm", point(at.x - half.x, at.y - half.y), point(at.x + half.x, at.y + half.y));
     }
 
@@ -206,11 +206,11 @@ impl<'a> Canvas<'a> {
 
     /// Draws an envelope: a state that one replica sends to another.
     pub(super) fn draw_envelope(&mut self, hue: &str, at: Point) {
-        self.symbol(&["envelope ", hue].concat(), at, ENVELOPE);
+        self.symbol(&["envelope ", hue].concat(), at, ENVELOPE_PATH);
     }
 
     pub(super) fn explain_envelope(&mut self, words: &str) {
-        self.add_to_key(html! { path.envelope.t0 d=(ENVELOPE) {} }, words);
+        self.add_to_key(html! { path.envelope.t0 d=(ENVELOPE_PATH) {} }, words);
     }
 
     /// Routes the link between two processes.

@@ -9,11 +9,11 @@ use sim::{Action, By};
 use super::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
-const ROW: f32 = 18.0;
+const ROW_HEIGHT: f32 = 18.0;
 const ROW_MAX: f32 = 30.0;
-const HEADER: f32 = 17.0;
+const HEADER_HEIGHT: f32 = 17.0;
 /// The hues of the parts of a result that has several. The last part is the harm.
-const HUES: [&str; 3] = ["t1", "t2", "is-fault"];
+const RESULT_PART_HUES: [&str; 3] = ["t1", "t2", "is-fault"];
 /// The most designs that are remembered.
 const KEPT_MAX: usize = 8;
 
@@ -34,8 +34,11 @@ pub(super) struct DesignComparison {
 impl DesignComparison {
     /// Returns as many of the latest designs as fit a height as bars.
     pub(super) fn record_and_fit_height(canvas: &Canvas<'_>, designs: &Designs, height: f32) -> Self {
-        let latest = Self::record_and_take_latest(canvas, designs, ((height - HEADER) / ROW) as usize);
-        Self { row_height: ((height - HEADER) / latest.designs.len() as f32).clamp(ROW, ROW_MAX), ..latest }
+        let latest = Self::record_and_take_latest(canvas, designs, ((height - HEADER_HEIGHT) / ROW_HEIGHT) as usize);
+        Self {
+            row_height: ((height - HEADER_HEIGHT) / latest.designs.len() as f32).clamp(ROW_HEIGHT, ROW_MAX),
+            ..latest
+        }
     }
 
     /// Remembers the design in force, and returns it with the latest others, up to `count` in all. A run that the reader
@@ -72,7 +75,7 @@ impl DesignComparison {
         });
         let is_current = |design: &Design| designs.all.last().is_some_and(|last| last.settings == design.settings);
         let current = all.iter().position(is_current).unwrap_or(0);
-        Self { metric: designs.measure.clone(), current, row_height: ROW, designs: all }
+        Self { metric: designs.measure.clone(), current, row_height: ROW_HEIGHT, designs: all }
     }
 
     /// Returns each design, with whether it is the one in force.
@@ -91,7 +94,7 @@ impl DesignComparison {
     }
 
     pub(super) const fn height(&self) -> f32 {
-        HEADER + self.row_height * self.designs.len() as f32
+        HEADER_HEIGHT + self.row_height * self.designs.len() as f32
     }
 
     /// Names a design by the settings in which the designs differ.
@@ -144,13 +147,13 @@ impl DesignComparison {
         let (most, least) = (totals().max().unwrap_or(0).max(1), totals().min().unwrap_or(0));
         let unit = (right - result_width - left) / most as f32;
         self.draw_header(canvas, point(from.x, from.y + 7.0), left, right, parts);
-        let mut is_labelled = [false; HUES.len()];
+        let mut is_labelled = [false; RESULT_PART_HUES.len()];
         for (nth, (design, name)) in self.designs.iter().zip(&names).enumerate() {
-            let (mut x, y) = (left, from.y + HEADER + self.row_height * (nth as f32 + 0.5));
+            let (mut x, y) = (left, from.y + HEADER_HEIGHT + self.row_height * (nth as f32 + 0.5));
             let is_current = nth == self.current;
             canvas.label(if is_current { "strong" } else { "muted" }, point(from.x, y), left - from.x, &[name]);
             let half = self.row_height / 2.0 - 3.0;
-            for (index, (amount, hue)) in design.parts.iter().zip(HUES).enumerate() {
+            for (index, (amount, hue)) in design.parts.iter().zip(RESULT_PART_HUES).enumerate() {
                 let end = x + unit * *amount as f32;
                 let class = ["solid ", if parts.is_empty() { "is-fault" } else { hue }].concat();
                 // A result of nothing is a sliver, but a part of nothing is left out.
@@ -171,7 +174,7 @@ impl DesignComparison {
                 canvas.draw_label_if_fits("strong", point(after, y), right - after, &["cheapest so far", "cheapest"]);
             }
         }
-        for (index, (part, hue)) in parts.iter().zip(HUES).enumerate() {
+        for (index, (part, hue)) in parts.iter().zip(RESULT_PART_HUES).enumerate() {
             let is_drawn = self.designs.iter().any(|design| design.parts.get(index).is_some_and(|amount| *amount > 0));
             if is_drawn && !is_labelled[index] {
                 canvas.explain_cell(&["solid ", hue].concat(), part);
@@ -192,24 +195,24 @@ impl DesignComparison {
 
 /// Marks the room for designs that haven't been tried with an empty row for each that fits.
 pub(super) fn draw_untried_design_slots(canvas: &mut Canvas<'_>, from: Point, to: Point) {
-    const GAP: f32 = 14.0;
+    const ROW_GAP: f32 = 14.0;
     if to.y - from.y < 24.0 {
         return;
     }
-    let rows = ((to.y - from.y + GAP) / 46.0).max(1.0) as u8;
-    let pitch = (to.y - from.y + GAP) / f32::from(rows);
+    let rows = ((to.y - from.y + ROW_GAP) / 46.0).max(1.0) as u8;
+    let pitch = (to.y - from.y + ROW_GAP) / f32::from(rows);
     for row in 0..rows {
         let top = from.y + pitch * f32::from(row);
         canvas.rect(
             if row == 0 { "axis absent" } else { "enclosure absent" },
             point(from.x, top),
-            point(to.x, top + pitch - GAP),
+            point(to.x, top + pitch - ROW_GAP),
         );
     }
     let wordings = ["Try another design, and it appears here for comparison", "Try another design to compare"];
     canvas.label(
         "mid faint",
-        point(from.x.midpoint(to.x), from.y + (pitch - GAP) / 2.0),
+        point(from.x.midpoint(to.x), from.y + (pitch - ROW_GAP) / 2.0),
         to.x - from.x - 8.0,
         &wordings,
     );

@@ -236,13 +236,14 @@ fn is_during_outage(at: Time, outage: &Outage, end: Time) -> bool {
 
 /// Draws the number of rows that wait in the outbox, as an area over the database's line.
 fn draw_outbox_backlog(canvas: &mut Canvas<'_>, chart: Chart, y: f32, queues: &[QueueView]) {
-    const SAMPLES: u64 = 160;
+    const CURVE_SAMPLES: u64 = 160;
     let (axis, now) = (chart.axis, canvas.view.at);
     let waiting = |at: Time| {
         let messages = queues.iter().flat_map(|queue| &queue.messages);
         messages.filter(|it| it.stored_at <= at && it.removed_at.is_none_or(|gone| gone > at)).count()
     };
-    let times = (0..=SAMPLES).map(|nth| Time(axis.span.0 * nth / SAMPLES)).take_while(|at| *at < now).chain([now]);
+    let times =
+        (0..=CURVE_SAMPLES).map(|nth| Time(axis.span.0 * nth / CURVE_SAMPLES)).take_while(|at| *at < now).chain([now]);
     let samples: Vec<(f32, usize)> = times.map(|at| (axis.x_at_time(at), waiting(at))).collect();
     let most = samples.iter().map(|(_, count)| *count).max().unwrap_or(0);
     if most < 2 {

@@ -10,10 +10,10 @@ use crate::stage::name;
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// Half of a person's width and height.
-pub(super) const PERSON: f32 = 13.0;
+pub(super) const PERSON_HALF_SIZE: f32 = 13.0;
 /// The radius of a server of a replicated service.
-pub(super) const REPLICA: f32 = 11.0;
-const FIGURE: &str = "M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z";
+pub(super) const REPLICA_RADIUS: f32 = 11.0;
+const PERSON_PATH: &str = "M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z";
 /// The most letters of a name that are shown.
 const NAME_MAX: usize = 10;
 
@@ -79,10 +79,10 @@ impl Canvas<'_> {
         let is_leader = self.view.nodes[id.index()].role == Role::Leader;
         self.draw_plain_ring(
             id,
-            ProcessArea { at, half_size: point(REPLICA, REPLICA) },
+            ProcessArea { at, half_size: point(REPLICA_RADIUS, REPLICA_RADIUS) },
             if is_leader { "is-plain is-leading" } else { "is-plain" },
         );
-        let letters = (2.0 * REPLICA / self.text_width("mid", "n")).max(2.0) as usize;
+        let letters = (2.0 * REPLICA_RADIUS / self.text_width("mid", "n")).max(2.0) as usize;
         self.text("mid", at, &name::abbreviate(&self.process_name(id), letters, &self.view.nodes));
     }
 
@@ -133,10 +133,13 @@ impl Canvas<'_> {
 
     /// Draws a pipe between two corners. Its open end, where messages leave, is at the right or at the left.
     pub(super) fn draw_pipe(&mut self, id: ProcessId, from: Point, to: Point, opens_right: bool) {
-        const END: f32 = 7.0;
+        const PIPE_END_RADIUS: f32 = 7.0;
         let (at, half) = (from.lerp(to, 0.5), point((to.x - from.x) / 2.0, (to.y - from.y) / 2.0));
-        let (arc, length) = (format!("a{} {} 0 0 1 0 ", Coord(END), Coord(half.y)), Coord(2.0 * (half.x - END)));
-        let (height, x, y) = (Coord(2.0 * half.y), Coord(from.x + END), Coord(from.y));
+        let (arc, length) = (
+            format!("a{} {} 0 0 1 0 ", Coord(PIPE_END_RADIUS), Coord(half.y)),
+            Coord(2.0 * (half.x - PIPE_END_RADIUS)),
+        );
+        let (height, x, y) = (Coord(2.0 * half.y), Coord(from.x + PIPE_END_RADIUS), Coord(from.y));
         let mouth = if opens_right { format!("m{length} {height}{arc}-{height}") } else { format!("{arc}{height}") };
         let d = format!("M{x} {y}h{length}{arc}{height}h-{length}{arc}-{height}{mouth}");
         self.add_markup(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
@@ -150,15 +153,15 @@ impl Canvas<'_> {
         let is_plural = self.process_name(id).ends_with('s') && self.process_name(id).len() > 4;
         if is_regular || is_plural {
             for side in [-9.0, 9.0] {
-                self.add_markup(&html! { path.figure d=(FIGURE) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
+                self.add_markup(&html! { path.figure d=(PERSON_PATH) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
             }
         }
         self.draw_person_icon(at);
-        self.register_area_and_badge(id, ProcessArea { at, half_size: point(PERSON, PERSON) });
+        self.register_area_and_badge(id, ProcessArea { at, half_size: point(PERSON_HALF_SIZE, PERSON_HALF_SIZE) });
     }
 
     pub(super) fn draw_person_icon(&mut self, at: Point) {
-        self.symbol("figure", at, FIGURE);
+        self.symbol("figure", at, PERSON_PATH);
     }
 
     /// Draws a client with its name below it, within the canvas.

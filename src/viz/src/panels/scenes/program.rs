@@ -7,7 +7,7 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::{Point, point};
 
 /// The distance between two lines.
-pub(super) const LINE: f32 = 17.0;
+pub(super) const LINE_HEIGHT: f32 = 17.0;
 
 /// Returns the colour of a version.
 pub(super) fn version_hue(version: u8) -> &'static str {
@@ -32,14 +32,18 @@ impl Canvas<'_> {
         let is_pending = |line: &Option<(_, LineState)>| line.is_some_and(|(_, state)| state != LineState::Done);
         let first = all.iter().position(is_pending).map_or(all.len(), |next| next + 1).saturating_sub(rows.max(1));
         for (nth, line) in (0_u8..).zip(all.into_iter().skip(first).take(rows.max(1))) {
-            let y = at.y + LINE * f32::from(nth);
+            let y = at.y + LINE_HEIGHT * f32::from(nth);
             let Some((line, state)) = line else {
                 self.cross(point(at.x + 5.0, y));
                 self.label("strong is-fault", point(at.x + 16.0, y), width - 16.0, &["crashed here", "crashed"]);
                 continue;
             };
             if line.is_in_transaction {
-                self.rect("wash", point(at.x - 3.0, y - LINE / 2.0), point(at.x + width, y + LINE / 2.0 + 0.5));
+                self.rect(
+                    "wash",
+                    point(at.x - 3.0, y - LINE_HEIGHT / 2.0),
+                    point(at.x + width, y + LINE_HEIGHT / 2.0 + 0.5),
+                );
                 self.explain_cell("wash", "part of the transaction");
             }
             let class = match state {

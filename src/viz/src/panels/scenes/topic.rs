@@ -9,15 +9,15 @@ use super::canvas::Canvas;
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, line_path, point};
 
-const HEADER: f32 = 32.0;
+const HEADER_HEIGHT: f32 = 32.0;
 /// The room between the broker's outline and the partitions' names.
-const INSET: f32 = 6.0;
+const BROKER_PADDING: f32 = 6.0;
 /// The narrowest and the widest that a record is drawn.
-const PITCH: (f32, f32) = (9.0, 26.0);
+const RECORD_WIDTH_RANGE: (f32, f32) = (9.0, 26.0);
 /// The least height of a row that has room for an arrow above its offset.
-const REREAD_ROOM: f32 = 110.0;
-const PARCEL: &str = "M0-7 6.5-4V4L0 7-6.5 4V-4ZM-6.5-4 0-1 6.5-4M0-1V7";
-const POINTER: &str = "M-5-8H5L0-1Z";
+const REREAD_ROW_HEIGHT_MIN: f32 = 110.0;
+const PARCEL_PATH: &str = "M0-7 6.5-4V4L0 7-6.5 4V-4ZM-6.5-4 0-1 6.5-4M0-1V7";
+const OFFSET_POINTER_PATH: &str = "M-5-8H5L0-1Z";
 
 /// The place of one partition's row.
 #[derive(Clone, Copy)]
@@ -66,21 +66,21 @@ impl Row {
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
     let consumers_x = canvas.width - if canvas.width < 440.0 { 80.0 } else { 136.0 };
     let (left, right) = (canvas.desktop_or_phone(52.0, 43.0), consumers_x - canvas.desktop_or_phone(62.0, 46.0));
-    let height = (canvas.height - HEADER) / view.partitions.len().max(1) as f32;
+    let height = (canvas.height - HEADER_HEIGHT) / view.partitions.len().max(1) as f32;
     let longest = view.partitions.iter().map(|partition| partition.records.len()).fold(1, usize::max);
-    let pitch = ((right - left) / longest as f32).clamp(PITCH.0, PITCH.1);
+    let pitch = ((right - left) / longest as f32).clamp(RECORD_WIDTH_RANGE.0, RECORD_WIDTH_RANGE.1);
     let capacity = ((right - left) / pitch + 0.01) as u32;
-    canvas.rect("enclosure", point(0.5, HEADER - 6.0), point(right + 4.0, canvas.height - 0.5));
+    canvas.rect("enclosure", point(0.5, HEADER_HEIGHT - 6.0), point(right + 4.0, canvas.height - 0.5));
     draw_header(canvas, view, consumers_x);
     let above = match height {
-        REREAD_ROOM.. => (height * 0.36).max(50.0),
+        REREAD_ROW_HEIGHT_MIN.. => (height * 0.36).max(50.0),
         70.0.. => 26.0,
         _ => (height * 0.28).min(12.0),
     };
     let cell_height = (height * 0.36).clamp(9.0, if height >= 150.0 { 30.0 } else { 22.0 });
     draw_consumers(canvas, view, consumers_x, above + cell_height / 2.0);
     for (nth, partition) in view.partitions.iter().enumerate() {
-        let top = HEADER + height * nth as f32;
+        let top = HEADER_HEIGHT + height * nth as f32;
         // A long log is shown in pages, so that it holds still.
         let focus = partition.position.unwrap_or(0).max(partition.committed);
         let page = (capacity / 2).max(1);
@@ -90,13 +90,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &TopicView) {
         draw_partition(canvas, nth, partition, row, height);
         draw_parcels(canvas, partition, row);
         draw_line_to_owner(canvas, view, partition, row);
-        if height >= REREAD_ROOM {
+        if height >= REREAD_ROW_HEIGHT_MIN {
             draw_reread_arrow(canvas, partition, row);
         }
     }
     route_non_partition_links(canvas, view);
     if view.partitions.iter().any(|partition| next_offset(partition).is_some()) {
-        canvas.add_to_key(html! { path.solid.t0 d=(POINTER) transform="translate(0 4.5)" {} }, "next up");
+        canvas.add_to_key(html! { path.solid.t0 d=(OFFSET_POINTER_PATH) transform="translate(0 4.5)" {} }, "next up");
     }
     canvas.explain_cell("wash", "an order, by offset");
 }
@@ -137,7 +137,7 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
 
     let (half, y) = (
         canvas.ring_half_width(view.warehouse, 17.0).min(if canvas.width < 440.0 { 32.0 } else { 41.0 }),
-        HEADER.midpoint(canvas.height),
+        HEADER_HEIGHT.midpoint(canvas.height),
     );
     let x = canvas.width - half - 4.0;
     canvas.draw_database(view.warehouse, point(x - half, y - 17.0), point(x + half, y + 17.0));
@@ -148,13 +148,13 @@ fn draw_header(canvas: &mut Canvas<'_>, view: &TopicView, consumers_x: f32) {
 
 /// Draws the consumers, each `middle` below the top of its share of the height if there is room, like a partition.
 fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32) {
-    let height = (canvas.height - HEADER) / view.consumers.len() as f32;
+    let height = (canvas.height - HEADER_HEIGHT) / view.consumers.len() as f32;
     let radius = (height / 2.0 - 4.0).clamp(9.0, canvas.desktop_or_phone(19.0, 15.0));
     for (id, consumer) in (0..).map(ProcessId).zip(&view.consumers) {
         let ConsumerView { status, is_failing, deadline_percent } = consumer;
         let (is_tall, top) = (height >= 2.0 * radius + 28.0, height * id.index() as f32);
         let lowest = height - radius - if is_tall { 22.0 } else { 1.0 };
-        let at = point(x, HEADER + top + middle.min(lowest).max(radius));
+        let at = point(x, HEADER_HEIGHT + top + middle.min(lowest).max(radius));
         let is_idle = !owns_partition(view, id) && !canvas.is_down(id);
         canvas.draw_named_ring(id, at, radius, if is_idle { "is-plain absent is-idle t0" } else { "is-plain t0" });
         if let Some(percent) = deadline_percent.filter(|_| is_tall) {
@@ -173,7 +173,7 @@ fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32
         if is_tall {
             // Away from the line to the warehouse, if there is room.
             let is_above =
-                at.y + radius < canvas.process_area(view.warehouse).at.y && at.y - radius - 22.0 >= HEADER + top;
+                at.y + radius < canvas.process_area(view.warehouse).at.y && at.y - radius - 22.0 >= HEADER_HEIGHT + top;
             let y = if is_above { at.y - radius - 14.0 } else { at.y + radius + 14.0 };
             canvas.label(&["mid ", tone].concat(), point(x, y), canvas.desktop_or_phone(130.0, 70.0), status);
         } else if is_idle && !is_failing {
@@ -191,14 +191,14 @@ fn draw_consumers(canvas: &mut Canvas<'_>, view: &TopicView, x: f32, middle: f32
 }
 
 fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView, row: Row, height: f32) {
-    canvas.text("strong", point(INSET, row.middle_y()), &format!("P{nth}"));
+    canvas.text("strong", point(BROKER_PADDING, row.middle_y()), &format!("P{nth}"));
     let (end, committed) = (partition.records.len() as u32, partition.committed);
     if height >= 38.0 {
         let lag = end.saturating_sub(committed);
         canvas.label(
             "muted",
-            point(INSET, row.middle_y() + 16.0),
-            row.left - INSET,
+            point(BROKER_PADDING, row.middle_y() + 16.0),
+            row.left - BROKER_PADDING,
             &[format!("lag {lag}"), lag.to_string()],
         );
     }
@@ -247,7 +247,7 @@ fn draw_partition(canvas: &mut Canvas<'_>, nth: usize, partition: &PartitionView
         }
     }
     if let Some(position) = next_offset(partition) {
-        canvas.symbol("solid t0", point(row.record_x(position) + row.pitch / 2.0, row.top), POINTER);
+        canvas.symbol("solid t0", point(row.record_x(position) + row.pitch / 2.0, row.top), OFFSET_POINTER_PATH);
     }
 }
 
@@ -263,7 +263,7 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
         }
         for nth in record.parcels..record.parcels.saturating_add(record.skipped_repeats).min(capacity) {
             canvas.draw_parcel("absent is-plain", point(x, row.parcel_y(nth)), scale);
-            canvas.add_to_key(html! { path.parcel.absent.is-plain d=(PARCEL) {} }, "duplicate skipped");
+            canvas.add_to_key(html! { path.parcel.absent.is-plain d=(PARCEL_PATH) {} }, "duplicate skipped");
         }
         let harm = match *record {
             RecordView { is_lost: true, .. } => {
@@ -283,7 +283,7 @@ fn draw_parcels(canvas: &mut Canvas<'_>, partition: &PartitionView, row: Row) {
         });
     }
     if partition.records.iter().any(|record| record.parcels > 0) {
-        canvas.add_to_key(html! { path.parcel.t5 d=(PARCEL) {} }, "a parcel");
+        canvas.add_to_key(html! { path.parcel.t5 d=(PARCEL_PATH) {} }, "a parcel");
     }
     let skipped = row.visible_records(partition).filter(|(_, record)| record.skipped_repeats > 0).last();
     if let Some((last, _)) = skipped.filter(|_| worst.is_none() && capacity > 1) {

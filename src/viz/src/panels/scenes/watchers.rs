@@ -16,23 +16,23 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::{Point, ProcessArea, Route, point};
 
 /// The radius of the service, and of a watcher.
-const SERVICE: f32 = 47.0;
-const WATCHER: f32 = 15.0;
+const SERVICE_RADIUS: f32 = 47.0;
+const WATCHER_RADIUS: f32 = 15.0;
 
 /// The most watchers for which there is room for remarks.
-const FEW: usize = 4;
+const WATCHERS_WITH_REMARKS_MAX: usize = 4;
 
 /// The history shows at least this much time, and grows with the run.
 const SPAN_MIN: Span = Span::from_secs(5);
 
 /// A value that is shown for less than this can hardly be seen in the history.
-const BRIEF: Span = Span::from_millis(250);
+const VISIBLE_DURATION_MIN: Span = Span::from_millis(250);
 
 /// The distance between the lines of a rollout's plan.
-const PLAN_LINE: f32 = 15.0;
+const PLAN_LINE_HEIGHT: f32 = 15.0;
 
 /// The heading of the numbers of items that each watcher has sold for nothing.
-const LOSSES: &str = "given away";
+const LOSSES_HEADING: &str = "given away";
 
 /// Returns a value's colour: by the order in which values first appeared, and red for a price of nothing.
 fn value_colour_class(view: &WatchersView, value: i64) -> &'static str {
@@ -91,7 +91,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
         let outward = match (is_visited, canvas.is_narrow) {
             (true, false) => point(0.2, sin.signum()),
             (true, true) => point(cos.signum(), 0.35),
-            (false, _) if view.watchers.len() <= FEW => point(cos.signum(), 0.0),
+            (false, _) if view.watchers.len() <= WATCHERS_WITH_REMARKS_MAX => point(cos.signum(), 0.0),
             (false, _) => point(cos, sin),
         };
         draw_watcher(canvas, view, watcher, at, outward);
@@ -107,7 +107,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &WatchersView) {
             canvas.text("mid muted halo", label, if canvas.is_narrow { words.trim_end_matches(" ms") } else { &words });
             delays.push(words);
         }
-        if has_slow_link(canvas, watcher.id) && view.watchers.len() <= FEW {
+        if has_slow_link(canvas, watcher.id) && view.watchers.len() <= WATCHERS_WITH_REMARKS_MAX {
             draw_slow_link_label(canvas, watcher.id, at, sin.signum());
         }
     }
@@ -138,14 +138,14 @@ fn explain_values(canvas: &mut Canvas<'_>, view: &WatchersView) {
 
 /// Draws many watchers on a phone: in a column, each beside its row of the history.
 fn draw_watchers_beside_history(canvas: &mut Canvas<'_>, view: &WatchersView) {
-    const COLUMN: f32 = 136.0;
+    const WATCHERS_X: f32 = 136.0;
     explain_values(canvas, view);
-    let rows = draw_value_history(canvas, view, point(COLUMN + 13.0, 0.0));
-    let centre = point(SERVICE + 1.0, rows[0].midpoint(rows[rows.len() - 1]));
+    let rows = draw_value_history(canvas, view, point(WATCHERS_X + 13.0, 0.0));
+    let centre = point(SERVICE_RADIUS + 1.0, rows[0].midpoint(rows[rows.len() - 1]));
     let radius = ((rows[1] - rows[0]) / 2.0 - 1.5).clamp(3.0, 9.0);
     draw_value_source(canvas, view, centre, point(centre.x - 14.0, (centre.y - 96.0).max(34.0)));
     for (watcher, y) in view.watchers.iter().zip(rows) {
-        let (at, value) = (point(COLUMN, y), watcher.values.last().map_or(0, |(_, value)| *value));
+        let (at, value) = (point(WATCHERS_X, y), watcher.values.last().map_or(0, |(_, value)| *value));
         let class =
             [value_colour_class(view, value), if canvas.is_down(watcher.id) { "" } else { " is-filled" }].concat();
         canvas.draw_plain_ring(watcher.id, ProcessArea { at, half_size: point(radius, radius) }, &class);
@@ -162,7 +162,8 @@ fn add_route_to_source(
     from: Point,
     centre: Point,
 ) -> Point {
-    let (callees, reach) = if view.is_pushed { (vec![view.operator], 34.0) } else { (view.servers.clone(), SERVICE) };
+    let (callees, reach) =
+        if view.is_pushed { (vec![view.operator], 34.0) } else { (view.servers.clone(), SERVICE_RADIUS) };
     let to = centre.lerp(from, reach / centre.distance(from).max(reach));
     canvas.arrangement.routes.push(Route { caller, callees, from, to, bend: Point::default() });
     to
@@ -178,14 +179,14 @@ fn propagation_delay_text(view: &WatchersView, watcher: &Watcher) -> Option<Stri
 
 /// Labels a watcher's slow link, above or below its ring, and says what is on the way.
 fn draw_slow_link_label(canvas: &mut Canvas<'_>, id: ProcessId, at: Point, side: f32) {
-    canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER + 10.0) * side), "slow link");
+    canvas.text("mid strong is-fault", point(at.x, at.y + (WATCHER_RADIUS + 10.0) * side), "slow link");
     let words = canvas.view.messages.iter().find_map(|message| match message.shape {
         MessageShape::Request if message.from == id => Some("its read is under way"),
         MessageShape::Reply if message.to == id => Some("news is under way"),
         _ => None,
     });
     if let Some(words) = words.filter(|_| !canvas.is_narrow) {
-        canvas.text("mid muted", point(at.x, at.y + (WATCHER + 24.0) * side), words);
+        canvas.text("mid muted", point(at.x, at.y + (WATCHER_RADIUS + 24.0) * side), words);
     }
 }
 
@@ -206,7 +207,7 @@ fn draw_value_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point
         }
         return canvas.text("mid muted", point(centre.x, centre.y + 14.0), "script");
     }
-    canvas.dot("wash", centre, SERVICE);
+    canvas.dot("wash", centre, SERVICE_RADIUS);
     for (nth, &id) in (0_u8..).zip(&view.servers) {
         let (sin, cos) = sin_cos(TAU * f32::from(nth) / view.servers.len() as f32 - FRAC_PI_2);
         canvas.draw_replica(id, point(centre.x + 33.0 * cos, centre.y + 33.0 * sin));
@@ -222,8 +223,10 @@ fn draw_value_source(canvas: &mut Canvas<'_>, view: &WatchersView, centre: Point
     let name = canvas.process_name(view.operator);
     canvas.draw_client(view.operator, operator);
     canvas.label("mid name", point(operator.x, operator.y - 24.0), 44.0, &[name]);
-    let (from, to) =
-        (canvas.edge_point_facing(view.operator, centre), centre.lerp(operator, SERVICE / centre.distance(operator)));
+    let (from, to) = (
+        canvas.edge_point_facing(view.operator, centre),
+        centre.lerp(operator, SERVICE_RADIUS / centre.distance(operator)),
+    );
     canvas.arrangement.routes.push(Route {
         caller: view.operator,
         callees: view.servers.clone(),
@@ -238,15 +241,15 @@ fn draw_watcher(canvas: &mut Canvas<'_>, view: &WatchersView, watcher: &Watcher,
     let (hue, is_down) = (value_colour_class(view, value), canvas.is_down(watcher.id));
     canvas.draw_plain_ring(
         watcher.id,
-        ProcessArea { at, half_size: point(WATCHER, WATCHER) },
+        ProcessArea { at, half_size: point(WATCHER_RADIUS, WATCHER_RADIUS) },
         &[hue, if is_down { "" } else { " is-filled" }].concat(),
     );
     let style = ["mid ", if is_down { "muted " } else { "on-solid " }, hue].concat();
-    canvas.label(&style, at, 2.0 * WATCHER, &[price_text(value), value.to_string()]);
+    canvas.label(&style, at, 2.0 * WATCHER_RADIUS, &[price_text(value), value.to_string()]);
     let name = canvas.process_name(watcher.id);
     canvas.label(
         "mid muted",
-        point(at.x + outward.x * (WATCHER + 16.0), at.y + outward.y * (WATCHER + 10.0)),
+        point(at.x + outward.x * (WATCHER_RADIUS + 16.0), at.y + outward.y * (WATCHER_RADIUS + 10.0)),
         30.0,
         &[name],
     );
@@ -295,7 +298,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     // On a phone the plan takes the place of the summary.
     let has_summary = mistake.is_some() && !(canvas.is_narrow && plan.is_some());
     let footer = if has_summary { 20.0 } else { 0.0 }
-        + if plan.is_some() { 2.0 * PLAN_LINE + canvas.desktop_or_phone(2.0, 6.0) } else { 0.0 };
+        + if plan.is_some() { 2.0 * PLAN_LINE_HEIGHT + canvas.desktop_or_phone(2.0, 6.0) } else { 0.0 };
     let (room, now) = (canvas.height - corner.y - 38.0 - footer, canvas.view.at);
     let pitch = (room / view.watchers.len() as f32).min(96.0);
     let top = corner.y + 16.0 + (room - pitch * view.watchers.len() as f32) * if canvas.is_narrow { 0.5 } else { 0.9 };
@@ -305,7 +308,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
         right: canvas.width - if has_losses { 28.0 } else { 2.0 },
         span: Time((now.0 + now.0 / 8).max(SPAN_MIN.0).min(canvas.end.0)),
     };
-    let is_roomy = pitch >= 34.0 && view.watchers.len() <= FEW;
+    let is_roomy = pitch >= 34.0 && view.watchers.len() <= WATCHERS_WITH_REMARKS_MAX;
     // Thin rows have no gaps, and form one area.
     let gap = if pitch < 8.0 { -0.3 } else { 2.0 };
     let bar = if is_roomy { (pitch - 20.0).clamp(14.0, 30.0) } else { (pitch - gap).min(20.0) };
@@ -342,7 +345,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
         draw_spread_summary(canvas, view, mistake, point(corner.x, bottom + 10.0));
     }
     if let Some((plan, alarm)) = plan {
-        draw_rollout_plan(canvas, plan, alarm, point(corner.x, bottom + footer - PLAN_LINE - 8.0));
+        draw_rollout_plan(canvas, plan, alarm, point(corner.x, bottom + footer - PLAN_LINE_HEIGHT - 8.0));
         if gap > 0.0 {
             let corner_below = point(axis.right + 1.5, top + 21.0 + pitch * (plan.first_stage - 1) as f32 + bar + 2.5);
             canvas.rect("strand is-plain", point(axis.left - 1.5, top + 20.5), corner_below);
@@ -350,7 +353,7 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
         }
     }
     if has_losses {
-        canvas.text("is-fault end", point(canvas.width, top - 9.0), LOSSES);
+        canvas.text("is-fault end", point(canvas.width, top - 9.0), LOSSES_HEADING);
     }
     (0..view.watchers.len()).map(|nth| row_top(nth) + bar / 2.0).collect()
 }
@@ -403,8 +406,9 @@ fn draw_spread_summary(canvas: &mut Canvas<'_>, view: &WatchersView, (since, val
     let arrivals: Vec<Time> = view.watchers.iter().filter_map(arrival).collect();
     let Some(last) = arrivals.iter().max() else { return };
     let (count, all, time) = (arrivals.len(), view.watchers.len(), format_span(last.since(since)));
-    let is_brief =
-        |pair: &[(Time, i64)]| pair[0].0 >= since && pair[0].1 == value && pair[1].0.since(pair[0].0) < BRIEF;
+    let is_brief = |pair: &[(Time, i64)]| {
+        pair[0].0 >= since && pair[0].1 == value && pair[1].0.since(pair[0].0) < VISIBLE_DURATION_MIN
+    };
     let brief = view.watchers.iter().filter(|watcher| watcher.values.windows(2).any(is_brief)).count();
     let wordings = if (1..count).contains(&brief) {
         [
@@ -428,7 +432,7 @@ fn draw_rollout_plan(canvas: &mut Canvas<'_>, plan: RolloutPlan, alarm: Span, at
         (false, alarm) => ("strong is-fault", format!("too short: the alarm takes {alarm}")),
     };
     canvas.label("strong", at, canvas.width - at.x, &[format!("first stage: {servers}, for {length}")]);
-    canvas.label(class, point(at.x, at.y + PLAN_LINE), canvas.width - at.x, &[verdict]);
+    canvas.label(class, point(at.x, at.y + PLAN_LINE_HEIGHT), canvas.width - at.x, &[verdict]);
 }
 
 fn draw_value_row(

@@ -335,7 +335,7 @@ fn min_visible_wait(state: &LabState) -> Span {
     if has_rows(state.lab()) && !state.playing.get() {
         Span::ZERO
     } else {
-        node::anti_flicker_delay(state.slowdown.get())
+        node::waiting_label_delay(state.slowdown.get())
     }
 }
 
@@ -480,7 +480,7 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
 /// Draws a run's stage as a non-interactive image.
 #[must_use]
 pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
-    const LIVE: [(&str, &str); 6] = [
+    const POSTER_REPLACEMENTS: [(&str, &str); 6] = [
         ("role=\"button\"", ""),
         ("role=\"group\"", "role=\"img\""),
         ("tabindex=\"-1\"", ""),
@@ -490,7 +490,7 @@ pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
     ];
     let mut marks =
         Picture::non_interactive(view, frame).draw_svg("is-still").into_string().replace("tabindex=\"0\"", "");
-    for (live, still) in LIVE {
+    for (live, still) in POSTER_REPLACEMENTS {
         marks = marks.replace(live, still);
     }
     PreEscaped(marks)

@@ -10,10 +10,10 @@ use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
 use crate::stage::fingerprint::hash_value;
 use crate::stage::name;
-use crate::stage::scene::{CLIENT_WORDS, Point, point};
+use crate::stage::scene::{CLIENT_NOTE_HEIGHT, Point, point};
 
 /// Operations are frequent if they are closer together than this.
-const FREQUENT: Span = Span::from_millis(900);
+const FREQUENT_OPS_INTERVAL: Span = Span::from_millis(900);
 
 impl ReplicaScene {
     /// Returns the operation that a client's note shows, and its end unless it is pending. Among frequent operations, a
@@ -24,7 +24,7 @@ impl ReplicaScene {
         let mut ops = lane.latest_ops(now);
         let mut op = ops.next()?;
         if client.pending_op.is_some() && now.since(op.from) < self.min_visible_wait {
-            op = ops.next().filter(|last| op.from.since(last.from) < FREQUENT).unwrap_or(op);
+            op = ops.next().filter(|last| op.from.since(last.from) < FREQUENT_OPS_INTERVAL).unwrap_or(op);
         }
         Some((op, op.completion.as_ref().filter(|end| end.at <= now)))
     }
@@ -55,9 +55,9 @@ impl ReplicaScene {
         let is_free = |side: f32| {
             let is_near = |y: f32, reach: f32| (0.0..reach).contains(&((y - at.y) * side));
             let mut others = self.snapshot.view.clients.iter().filter(|other| other.id != client.id);
-            (0.0..=height).contains(&(at.y + side * CLIENT_WORDS))
-                && !others.any(|other| is_near(self.scene.position(other.id).y, 2.0 * CLIENT_WORDS + 4.0))
-                && !self.scene.cuts.iter().any(|cut| is_near(cut.from.y, CLIENT_WORDS + 2.0))
+            (0.0..=height).contains(&(at.y + side * CLIENT_NOTE_HEIGHT))
+                && !others.any(|other| is_near(self.scene.position(other.id).y, 2.0 * CLIENT_NOTE_HEIGHT + 4.0))
+                && !self.scene.cuts.iter().any(|cut| is_near(cut.from.y, CLIENT_NOTE_HEIGHT + 2.0))
         };
         let start = match at.y < height * 0.6 {
             true if is_free(-1.0) => point(2.0, at.y - 39.0),

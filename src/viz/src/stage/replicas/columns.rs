@@ -1,7 +1,7 @@
 //! The columns that all logs share. The most informative entries get a full cell, and the rest are folded.
 
 /// The width of a folded entry, if there is room.
-const FOLDED: f32 = 5.0;
+const FOLDED_ENTRY_WIDTH: f32 = 5.0;
 /// The minimum width of a run of folded entries.
 const FOLDED_RUN_MIN: f32 = 17.0;
 
@@ -42,7 +42,11 @@ pub(super) fn lay_out(wanted: &[u64], last: u64, cell: f32, left: f32, right: f3
         best = columns;
     }
     let more = |one: &Column| {
-        if one.is_full { 0.0 } else { ((one.last + 1 - one.first).min(5) as f32 * FOLDED - FOLDED_RUN_MIN).max(0.0) }
+        if one.is_full {
+            0.0
+        } else {
+            ((one.last + 1 - one.first).min(5) as f32 * FOLDED_ENTRY_WIDTH - FOLDED_RUN_MIN).max(0.0)
+        }
     };
     let share = ((right - left - needs(&best)) / best.iter().map(more).sum::<f32>().max(1.0)).min(1.0);
     let mut x = left;

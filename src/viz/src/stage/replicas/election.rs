@@ -6,7 +6,7 @@ use model::view::{Decision, ElectionState, NodeView, Role, Status, TimerView};
 use sim::{ProcessId, Time};
 
 use super::ReplicaScene;
-use super::marks::{CellRow, TWO_LINES};
+use super::marks::{CellRow, TWO_LINE_CELL_HEIGHT_MIN};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::name;
@@ -73,7 +73,7 @@ impl ReplicaScene {
                 html! { g.(epoch_class(node.epoch)) { (self.draw_voter_discs(&self.voter_statuses(node), (left, width), band)) } }
             }
             _ if (is_at_risk || self.on_disks.votes && replica.election.voted_for.is_some())
-                && band.height >= TWO_LINES =>
+                && band.height >= TWO_LINE_CELL_HEIGHT_MIN =>
             {
                 let (half, vote) =
                     ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.short_server_name(id)));

@@ -5,22 +5,24 @@ use model::view::{NodeView, ReadLease};
 use sim::Span;
 
 use super::ReplicaScene;
-use super::marks::{CellRow, LOW};
+use super::marks::{CellRow, LOW_CELL_HEIGHT};
 use crate::dom::number::Coord;
 
 /// The widths of the labels before and after a bar.
-const LABEL: f32 = 56.0;
-const LABEL_WIDTH: f32 = 118.0;
+const LABEL_BEFORE_WIDTH: f32 = 56.0;
+const LABEL_AFTER_WIDTH: f32 = 118.0;
 
 impl ReplicaScene {
     /// Draws both bars from `band` down, if the lease is running and there is room. They shrink, and the real-time bar's
     /// track turns red once it has run out.
     pub(super) fn draw_lease_bars(&self, node: &NodeView, lease: ReadLease, band: CellRow) -> Option<Markup> {
         let foot = self.scene.position(node.id).y + self.rows.height / 2.0;
-        let (left, width) =
-            (self.rows.log_left + LABEL, self.rows.log_right - self.rows.log_left - LABEL - LABEL_WIDTH);
+        let (left, width) = (
+            self.rows.log_left + LABEL_BEFORE_WIDTH,
+            self.rows.log_right - self.rows.log_left - LABEL_BEFORE_WIDTH - LABEL_AFTER_WIDTH,
+        );
         let is_slow = (-999_999..0).contains(&node.machine.clock_drift_ppm);
-        if !is_slow || lease.remaining == Span::ZERO || band.top + 2.0 * LOW > foot + 2.0 || width < 40.0 {
+        if !is_slow || lease.remaining == Span::ZERO || band.top + 2.0 * LOW_CELL_HEIGHT > foot + 2.0 || width < 40.0 {
             return None;
         }
         let (whole, by_clock) = (lease.duration.0.max(1) as f32, lease.remaining.0 as f32);
@@ -34,7 +36,7 @@ impl ReplicaScene {
         }
         Some(html! {
             @for (nth, label, remaining) in [(0.0, "its clock", by_clock), (1.0, "real time", whole - age)] {
-                @let line = CellRow { top: band.top + nth * (LOW - 1.0), height: LOW };
+                @let line = CellRow { top: band.top + nth * (LOW_CELL_HEIGHT - 1.0), height: LOW_CELL_HEIGHT };
                 @let bar = |share: f32| format!("M{} {}h{}", Coord(left), Coord(line.middle_y()), Coord(width * share.min(1.0)));
                 @let (is_over, ms) = (remaining < 0.0, (remaining.abs() / 1_000.0).round() as u64);
                 text.log-note x=(Coord(self.rows.log_left)) y=(line.baseline()) { (label) }

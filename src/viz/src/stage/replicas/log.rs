@@ -4,13 +4,16 @@ use maud::{Markup, html};
 use model::view::{LogCell, NodeView, RemovedEntry, ReplicaView, Status};
 
 use super::columns::{Column, entries_x_range};
-use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES, short_label};
+use super::marks::{
+    CellRow, LARGE_CELL_HEIGHT, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, TALL_CELL_HEIGHT, TWO_LINE_CELL_HEIGHT_MIN,
+    short_label,
+};
 use super::{ReplicaScene, VoteStatus, truncate};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
 /// The width of the disk label, left of the logs.
-pub(super) const DISK_LABEL: f32 = 32.0;
+pub(super) const DISK_LABEL_WIDTH: f32 = 32.0;
 
 /// Whether an entry was confirmed, or was lost and not just overwritten.
 pub(crate) const fn is_harmful_removal(removed: &RemovedEntry) -> bool {
@@ -28,18 +31,18 @@ impl ReplicaScene {
         let replica = self.replica(node);
         let room = self.rows.height - 3.0 - STATUS_LINE_HEIGHT;
         // A short row gets a second line only for removed entries, and its cells shrink to make room.
-        let is_tall = room >= TWO_LINES + LOW;
+        let is_tall = room >= TWO_LINE_CELL_HEIGHT_MIN + LOW_CELL_HEIGHT;
         let below = if is_tall {
-            LOW
+            LOW_CELL_HEIGHT
         } else if replica.removed.is_empty() {
             0.0
         } else {
-            (room / 2.0).min(LOW)
+            (room / 2.0).min(LOW_CELL_HEIGHT)
         };
-        let height = if room - below >= LARGE + 18.0 {
-            LARGE
+        let height = if room - below >= LARGE_CELL_HEIGHT + 18.0 {
+            LARGE_CELL_HEIGHT
         } else {
-            (room - below).min(TALL + if room - below >= TALL + 14.0 { 4.0 } else { 0.0 })
+            (room - below).min(TALL_CELL_HEIGHT + if room - below >= TALL_CELL_HEIGHT + 14.0 { 4.0 } else { 0.0 })
         };
         let spacing = ((room - below - height) / 5.0).min(6.0);
         // Where there is room, the cells stay in place when a line appears under them.
@@ -63,8 +66,9 @@ impl ReplicaScene {
 
     /// Draws a tray around the entries that are on disk.
     fn draw_persisted_tray(&self, node: &NodeView, band: CellRow, margin: f32) -> Markup {
-        let (left, right) = (self.entries_left - DISK_LABEL, self.entry_left_edge(self.replica(node).synced_index + 1));
-        let (x, has_icon) = (left + DISK_LABEL / 2.0, band.height >= TALL);
+        let (left, right) =
+            (self.entries_left - DISK_LABEL_WIDTH, self.entry_left_edge(self.replica(node).synced_index + 1));
+        let (x, has_icon) = (left + DISK_LABEL_WIDTH / 2.0, band.height >= TALL_CELL_HEIGHT);
         html! {
             g.disk {
                 rect x=(Coord(left)) y=(Coord(band.top - margin)) width=(Coord(right - left - 0.5)) height=(Coord(band.height + 2.0 * margin)) rx="2" {}
@@ -132,8 +136,9 @@ impl ReplicaScene {
         if self.is_refused_for_short_log(node) && self.columns.iter().any(|it| it.is_full && it.first == last + 1) {
             return slot(self.entry_left_edge(last + 2), true, &["missing", "behind", "–"]);
         }
-        if let Some(newest) =
-            self.awaited_index(node).filter(|_| self.rows.height > STATUS_LINE_HEIGHT + TALL + LOW + 4.0)
+        if let Some(newest) = self
+            .leader_last_index_if_behind(node)
+            .filter(|_| self.rows.height > STATUS_LINE_HEIGHT + TALL_CELL_HEIGHT + LOW_CELL_HEIGHT + 4.0)
         {
             let count = (newest - last).to_string();
             let (long, short) = ([&count, " entries missing"].concat(), [&count, " missing"].concat());
@@ -143,7 +148,7 @@ impl ReplicaScene {
         let is_folded = self.columns.iter().any(|it| (it.first.max(node.log.first_index)..it.last).contains(&last));
         let is_shown = is_folded
             && left + 3.5 + END_WIDTH < self.rows.log_right
-            && (under.height >= LOW || self.log_annotation(node).texts.is_empty());
+            && (under.height >= LOW_CELL_HEIGHT || self.log_annotation(node).texts.is_empty());
         html! { @if is_shown { text.log-note x=(Coord(left + 3.5)) y=(cells.baseline()) { "ends at " (last) } } }
     }
 
@@ -154,7 +159,7 @@ impl ReplicaScene {
     }
 
     /// Returns the last index of a server's leader, if clients are writing and the server's log is shorter.
-    fn awaited_index(&self, node: &NodeView) -> Option<u64> {
+    fn leader_last_index_if_behind(&self, node: &NodeView) -> Option<u64> {
         let leader = self.snapshot.leader().filter(|leader| leader.epoch == node.epoch)?;
         let progress = self.replica(leader).commit_progress.filter(|last| last.servers.contains(node.id))?;
         (progress.index > node.log.last_index).then_some(progress.index)
@@ -186,9 +191,9 @@ impl ReplicaScene {
         html! {
             g.cell.(if is_known { "is-known" } else { "is-held" }).is-settled[is_settled].(epoch_class(entry.epoch)).is-unsynced[is_unsynced].is-doomed[is_doomed] data-entry=(entry.index) {
                 (band.rect(column.left, column.left + column.width))
-                @if !is_known && !is_committed && band.height >= TWO_LINES { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
+                @if !is_known && !is_committed && band.height >= TWO_LINE_CELL_HEIGHT_MIN { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
                 @if is_committed && !is_known { (band.draw_unheard_commit_corner(column.left)) }
-                (band.draw_cell_text(middle, &label, &epoch, band.height >= LARGE && self.longest_label * 5 <= letters * 4))
+                (band.draw_cell_text(middle, &label, &epoch, band.height >= LARGE_CELL_HEIGHT && self.longest_label * 5 <= letters * 4))
             }
         }
     }
@@ -241,7 +246,7 @@ impl ReplicaScene {
         html! {
             @if let Some(text) = texts.iter().find(|text| fits(text, after.max(before))) {
                 @let is_after = fits(text, after);
-                @if is_harm && band.height >= LOW {
+                @if is_harm && band.height >= LOW_CELL_HEIGHT {
                     (self.draw_violation_badge(if is_after { right + 4.0 } else { left - 6.0 - self.badge_width(text) }, band.middle_y(), text))
                     path.badge-tip d={ "M" (Coord(if is_after { right - 2.0 } else { left })) " " (Coord(band.middle_y())) (if is_after { "l8-7v14Z" } else { "l-8-7v14Z" }) } {}
                 } @else {

@@ -8,11 +8,11 @@ use crate::dom::number::Coord;
 /// The height of the status line above a log.
 pub(super) const STATUS_LINE_HEIGHT: f32 = 14.0;
 /// Cell heights: for large text, for two lines, and for one line.
-pub(super) const LARGE: f32 = 42.0;
-pub(super) const TALL: f32 = 30.0;
-pub(super) const LOW: f32 = 16.0;
+pub(super) const LARGE_CELL_HEIGHT: f32 = 42.0;
+pub(super) const TALL_CELL_HEIGHT: f32 = 30.0;
+pub(super) const LOW_CELL_HEIGHT: f32 = 16.0;
 /// The minimum height of a two-line cell.
-pub(super) const TWO_LINES: f32 = 26.0;
+pub(super) const TWO_LINE_CELL_HEIGHT_MIN: f32 = 26.0;
 
 /// The top and the height of a line of cells.
 #[derive(Clone, Copy)]
@@ -49,15 +49,15 @@ impl CellRow {
     /// Draws a cell's value and, if it fits, a detail under it.
     pub(super) fn draw_cell_text(self, middle: f32, value: &str, detail: &str, is_large: bool) -> Markup {
         let centre = self.middle_y();
-        let spread = if self.height >= LARGE {
+        let spread = if self.height >= LARGE_CELL_HEIGHT {
             3.0
-        } else if self.height > TALL {
+        } else if self.height > TALL_CELL_HEIGHT {
             1.5
         } else {
             0.0
         };
         html! {
-            @if self.height >= TWO_LINES && !detail.is_empty() {
+            @if self.height >= TWO_LINE_CELL_HEIGHT_MIN && !detail.is_empty() {
                 text.is-strong.is-large[is_large] x=(Coord(middle)) y=(Coord(centre - 2.0)) { (value) }
                 text x=(Coord(middle)) y=(Coord(centre + 10.0 + spread)) { (detail) }
             } @else {

@@ -32,7 +32,7 @@ pub(crate) use self::client::op_label;
 use self::columns::Column;
 pub(crate) use self::election::{VoteStatus, late_votes, vote_status};
 pub(crate) use self::log::{is_harmful_removal, is_known_committed};
-pub(crate) use self::relation::{ARROWHEAD, Relation};
+pub(crate) use self::relation::{ARROWHEAD_PATH, Relation};
 pub(crate) use self::ring::vote_segments_path;
 use self::status::pending_vote_candidate;
 pub(crate) use self::writers::{client_colour_number, writer_colour_class};
@@ -104,7 +104,7 @@ impl ReplicaScene {
             entries: lessons.entries || logs.acks_unsynced_entries,
             votes: lessons.votes || logs.grants_unsynced_votes,
         };
-        let entries_left = rows.log_left + election_width + if on_disks.entries { log::DISK_LABEL } else { 0.0 };
+        let entries_left = rows.log_left + election_width + if on_disks.entries { log::DISK_LABEL_WIDTH } else { 0.0 };
         let (letter, room) = (letter_width(scene), rows.log_right - entries_left);
         // A short log has room for larger cells.
         let least = if last <= 3 {

@@ -10,10 +10,10 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::TWO_LINE_HEADER;
 
 /// The number of columns that fit.
-const COLUMNS: f32 = 3.0;
+const COLUMNS_MAX: f32 = 3.0;
 /// Half the height of a response, and the margin of the frame around responses that overlap.
-const PILL: f32 = 10.5;
-const MARGIN: f32 = 3.0;
+const RESPONSE_HALF_HEIGHT: f32 = 10.5;
+const OVERLAP_FRAME_MARGIN: f32 = 3.0;
 
 impl ReplicaScene {
     fn quorum_column_width(&self) -> f32 {
@@ -23,7 +23,7 @@ impl ReplicaScene {
     /// Returns where the columns begin.
     pub(super) fn quorum_columns_x(&self, values: &ValuesView) -> f32 {
         self.rows.log_right
-            - if values.replication_factor.is_some() { COLUMNS * self.quorum_column_width() + 2.0 } else { 0.0 }
+            - if values.replication_factor.is_some() { COLUMNS_MAX * self.quorum_column_width() + 2.0 } else { 0.0 }
     }
 
     pub(super) fn draw_quorum_columns(&self, values: &ValuesView) -> Markup {
@@ -33,7 +33,7 @@ impl ReplicaScene {
             let band = self.value_cell_row(node);
             band.top + band.height / 2.0
         };
-        let (nodes, half) = (&self.snapshot.view.nodes, width / 2.0 - MARGIN - 1.0);
+        let (nodes, half) = (&self.snapshot.view.nodes, width / 2.0 - OVERLAP_FRAME_MARGIN - 1.0);
         let write = ops.iter().rposition(|op| op.is_write).unwrap_or(0);
         let last_overlap = |node: &NodeView| {
             ops.iter().rposition(|op| op.response_of(node.id).is_some_and(|response| response.is_overlap))
@@ -41,8 +41,8 @@ impl ReplicaScene {
         html! {
             @for node in nodes {
                 @if let Some(read) = last_overlap(node) {
-                    @let (left, right) = (x(write) - half - MARGIN, x(read) + half + MARGIN);
-                    rect.overlap x=(Coord(left)) y=(Coord(y(node) - PILL - MARGIN)) width=(Coord(right - left)) height=(Coord(2.0 * (PILL + MARGIN))) rx=(Coord(PILL + MARGIN)) {}
+                    @let (left, right) = (x(write) - half - OVERLAP_FRAME_MARGIN, x(read) + half + OVERLAP_FRAME_MARGIN);
+                    rect.overlap x=(Coord(left)) y=(Coord(y(node) - RESPONSE_HALF_HEIGHT - OVERLAP_FRAME_MARGIN)) width=(Coord(right - left)) height=(Coord(2.0 * (RESPONSE_HALF_HEIGHT + OVERLAP_FRAME_MARGIN))) rx=(Coord(RESPONSE_HALF_HEIGHT + OVERLAP_FRAME_MARGIN)) {}
                 }
             }
             @for (nth, op) in ops.iter().enumerate() {
@@ -52,7 +52,7 @@ impl ReplicaScene {
                         @if let Some(response) = op.response_of(node.id) {
                             @let colour = response.versions.last().map_or(0, |version| version.write_number);
                             g.member.(epoch_class(colour)).is-write[op.is_write] data-member=(node.name) {
-                                rect x=(Coord(x(nth) - half)) y=(Coord(y(node) - PILL)) width=(Coord(2.0 * half)) height=(Coord(2.0 * PILL)) rx=(Coord(PILL)) {}
+                                rect x=(Coord(x(nth) - half)) y=(Coord(y(node) - RESPONSE_HALF_HEIGHT)) width=(Coord(2.0 * half)) height=(Coord(2.0 * RESPONSE_HALF_HEIGHT)) rx=(Coord(RESPONSE_HALF_HEIGHT)) {}
                                 text x=(Coord(x(nth))) y=(Coord(y(node) + 4.2)) { (response_label(op, response, self.chars_that_fit(2.0 * half))) }
                             }
                         } @else {

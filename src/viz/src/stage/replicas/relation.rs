@@ -5,7 +5,7 @@ use model::view::{Decision, MessageShape, NodeView, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
 use super::marks::CellRow;
-use super::status::two_obeyed_leaders;
+use super::status::old_and_new_leader_obeyed_by;
 use super::{ReplicaScene, pending_vote_candidate};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
@@ -13,7 +13,7 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::{LinkGeometry, Point, point};
 
 /// The head of an arrow that points right.
-pub(crate) const ARROWHEAD: &str = "M-11-6 1 0-11 6Z";
+pub(crate) const ARROWHEAD_PATH: &str = "M-11-6 1 0-11 6Z";
 
 /// A relation between the two ends of a working link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -66,7 +66,7 @@ impl Relation {
             }
             _ if pending_vote_candidate(node, replica) == Some(to) => Some(Self::Vote { to, epoch: node.epoch }),
             _ if replica.election.leader == Some(to) && other.role == Role::Leader
-                || two_obeyed_leaders(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
+                || old_and_new_leader_obeyed_by(snapshot, node, replica).is_some_and(|both| both.contains(&to)) =>
             {
                 Some(Self::Follows { epoch: other.epoch, latency: replica.latency_to_leader })
             }
@@ -89,7 +89,7 @@ impl Relation {
         let arrowhead = |to, part: f32| {
             let (from, end) = toward(to);
             let at = from.lerp(end, part);
-            html! { path.vote-head d=(ARROWHEAD) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") rotate(" (Coord(from.direction_degrees(end))) ")" } {} }
+            html! { path.vote-head d=(ARROWHEAD_PATH) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ") rotate(" (Coord(from.direction_degrees(end))) ")" } {} }
         };
         match self {
             // At the end of the link, a new leader's first messages would cover it.

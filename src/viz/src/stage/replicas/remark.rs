@@ -4,13 +4,13 @@ use maud::{Markup, html};
 use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
-use super::marks::{CellRow, LOW};
+use super::marks::{CellRow, LOW_CELL_HEIGHT};
 use super::{ReplicaScene, pending_vote_candidate};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
 /// The width of a coloured chip that shows an epoch.
-const CHIP: f32 = 20.0;
+const EPOCH_CHIP_WIDTH: f32 = 20.0;
 
 /// One annotation in several wordings, longest first.
 #[derive(Debug, Default, Hash)]
@@ -60,7 +60,7 @@ impl Gauge {
         match self {
             Self::Copies(progress) => f32::from(progress.servers.len()) * 11.0 + 3.0,
             Self::Lease(_) => room * 0.33,
-            Self::LastEpochs(..) => 2.0 * CHIP + 20.0,
+            Self::LastEpochs(..) => 2.0 * EPOCH_CHIP_WIDTH + 20.0,
         }
     }
 
@@ -73,11 +73,11 @@ impl Gauge {
                 }
             },
             Self::LastEpochs(candidate, voter) => html! {
-                @let band = CellRow { top: y - LOW / 2.0, height: LOW };
-                @for (epoch, x) in [(candidate, left), (voter, left + CHIP + 15.0)] {
-                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(x, x + CHIP + 2.0)) (band.draw_cell_text(x + CHIP / 2.0, &epoch.to_string(), "", false)) }
+                @let band = CellRow { top: y - LOW_CELL_HEIGHT / 2.0, height: LOW_CELL_HEIGHT };
+                @for (epoch, x) in [(candidate, left), (voter, left + EPOCH_CHIP_WIDTH + 15.0)] {
+                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(x, x + EPOCH_CHIP_WIDTH + 2.0)) (band.draw_cell_text(x + EPOCH_CHIP_WIDTH / 2.0, &epoch.to_string(), "", false)) }
                 }
-                text.is-strong x=(Coord(left + CHIP + 3.5)) y=(band.baseline()) { ">" }
+                text.is-strong x=(Coord(left + EPOCH_CHIP_WIDTH + 3.5)) y=(band.baseline()) { ">" }
             },
             Self::Lease(ReadLease { remaining, duration }) => html! {
                 path.gauge-track d=(line(1.0)) {}
@@ -337,7 +337,7 @@ impl ReplicaScene {
         let LogAnnotation { texts, severity, gauge } = self.log_annotation(node);
         let synced = self.replica(node).synced_index;
         let (left, band) = match severity {
-            _ if under.height < LOW => (self.entry_left_edge(node.log.last_index + 1) + 3.0, cells),
+            _ if under.height < LOW_CELL_HEIGHT => (self.entry_left_edge(node.log.last_index + 1) + 3.0, cells),
             Severity::Fault if synced < node.log.last_index => {
                 (self.entry_left_edge(synced + 1).min(self.rows.log_right - 64.0), under)
             }
@@ -355,7 +355,7 @@ impl ReplicaScene {
                 @if let Some(gauge) = gauge { (gauge.draw(left, x - left, band.middle_y())) }
                 @if severity == Severity::Harm {
                     // Keep the badge as close as possible to the write that it describes.
-                    @let doomed = self.replica(node).acked_indexes_that_leader_lacks.iter().min().filter(|_| under.height >= LOW);
+                    @let doomed = self.replica(node).acked_indexes_that_leader_lacks.iter().min().filter(|_| under.height >= LOW_CELL_HEIGHT);
                     (self.draw_violation_badge(doomed.map_or(x, |index| self.entry_left_edge(*index).min(self.rows.log_right - width(text)).max(x)), band.middle_y(), text))
                 } @else {
                     text.log-note.is-fault[severity == Severity::Fault] x=(Coord(x)) y=(band.baseline()) { (text) }

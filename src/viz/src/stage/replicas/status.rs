@@ -31,7 +31,7 @@ pub(crate) fn pending_vote_candidate(node: &NodeView, replica: &ReplicaView) -> 
 }
 
 /// Returns the old and the new leader, if a follower has taken entries from the new one and still obeys the old.
-pub(super) fn two_obeyed_leaders(
+pub(super) fn old_and_new_leader_obeyed_by(
     snapshot: &Snapshot,
     node: &NodeView,
     replica: &ReplicaView,
@@ -213,7 +213,7 @@ impl ReplicaScene {
             Some(Decision::VotedTwice(..) | Decision::ForgotVote(_)) if node.role == Role::Follower => {
                 Default::default()
             }
-            _ if two_obeyed_leaders(&self.snapshot, node, replica).is_some() => Default::default(),
+            _ if old_and_new_leader_obeyed_by(&self.snapshot, node, replica).is_some() => Default::default(),
             _ => (strong, plain, extra),
         };
         let fault = match node.status {
@@ -238,7 +238,7 @@ impl ReplicaScene {
                 self.short_server_name(id),
             ]
             .concat(),
-            Status::Up if let Some([old, new]) = two_obeyed_leaders(&self.snapshot, node, replica) => {
+            Status::Up if let Some([old, new]) = old_and_new_leader_obeyed_by(&self.snapshot, node, replica) => {
                 ["obeys both ", self.short_server_name(old), " and ", self.short_server_name(new)].concat()
             }
             Status::Paused => ", paused".to_owned(),

@@ -5,7 +5,9 @@ use model::view::{LostWrite, NodeView, ReplicaValues, Status, StoredVersion, Val
 use model::words::epoch_ring_label;
 use sim::ProcessId;
 
-use super::marks::{CellRow, LARGE, LOW, STATUS_LINE_HEIGHT, TALL, TWO_LINES};
+use super::marks::{
+    CellRow, LARGE_CELL_HEIGHT, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, TALL_CELL_HEIGHT, TWO_LINE_CELL_HEIGHT_MIN,
+};
 use super::writers::{UNITS_HEIGHT, client_colour_number};
 use super::{ReplicaScene, truncate};
 use crate::dom::number::Coord;
@@ -43,7 +45,7 @@ impl ReplicaScene {
     /// Returns where a row's cells go, leaving room for a status line above them if one is needed.
     pub(super) fn value_cell_row(&self, node: &NodeView) -> CellRow {
         let room = self.rows.height - 4.0 - STATUS_LINE_HEIGHT;
-        let height = if room >= LARGE + 14.0 { LARGE } else { room.min(TALL) };
+        let height = if room >= LARGE_CELL_HEIGHT + 14.0 { LARGE_CELL_HEIGHT } else { room.min(TALL_CELL_HEIGHT) };
         let centre = self.scene.position(node.id).y;
         if node.epoch > 0 && !self.has_status_line(node) {
             return CellRow { top: centre - height / 2.0, height };
@@ -51,7 +53,7 @@ impl ReplicaScene {
         // In a tall row the cells line up with the ring, as long as a line still fits under them.
         let (highest, lowest) = (
             centre - self.rows.height / 2.0 + 2.0 + STATUS_LINE_HEIGHT + ((room - height) / 2.0).min(5.0),
-            centre + self.rows.height / 2.0 - LOW - height,
+            centre + self.rows.height / 2.0 - LOW_CELL_HEIGHT - height,
         );
         CellRow { top: (centre - height / 2.0).min(lowest).max(highest), height }
     }
@@ -143,8 +145,8 @@ impl ReplicaScene {
             Some(lost) => Some(lost).filter(serves).map(|lost| (lost.key_index, &lost.version)),
             None => ignored_write(values, node.id).map(|version| (0, version)),
         };
-        let band = CellRow { top: above.top + above.height + 1.0, height: LOW };
-        let has_room = band.top + LOW <= self.scene.position(node.id).y + self.rows.height / 2.0 + 1.0;
+        let band = CellRow { top: above.top + above.height + 1.0, height: LOW_CELL_HEIGHT };
+        let has_room = band.top + LOW_CELL_HEIGHT <= self.scene.position(node.id).y + self.rows.height / 2.0 + 1.0;
         let Some((key_index, version)) = discarded.filter(|_| has_room) else { return html! {} };
         let ((left, width), is_lost) = (self.key_column_extent(values, key_index), values.lost_write.is_some());
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
@@ -198,10 +200,11 @@ impl ReplicaScene {
         // A negative count means that the system has gone wrong.
         let negative = version.value.strip_prefix('-').map(|digits| ["−", digits].concat());
         let value = truncate(negative.as_ref().unwrap_or(&version.value), letters);
-        let is_large = band.height >= TALL
-            && (detail.is_empty() || band.height >= LARGE)
+        let is_large = band.height >= TALL_CELL_HEIGHT
+            && (detail.is_empty() || band.height >= LARGE_CELL_HEIGHT)
             && value.chars().count() * 5 <= letters * 4;
-        let has_units = shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINES;
+        let has_units =
+            shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINE_CELL_HEIGHT_MIN;
         let words = if has_units { CellRow { height: band.height - UNITS_HEIGHT - 2.0, ..band } } else { band };
         html! {
             g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[matches!(note, Some(Note::Refuses | Note::Unavailable))] {

@@ -13,7 +13,7 @@ use crate::stage::node::epoch_class;
 use crate::stage::stakes::{ITEM_HEIGHT, ITEM_WIDTH, item_icon_path};
 
 /// The spacing of unit marks: the maximum, and the one below which they merge into a bar.
-const PITCH: f32 = 9.0;
+const UNIT_MARK_SPACING_MAX: f32 = 9.0;
 const PITCH_MIN: f32 = 4.0;
 /// The height of those marks.
 pub(super) const UNITS_HEIGHT: f32 = 5.0;
@@ -39,7 +39,7 @@ impl ReplicaScene {
 
     /// Draws a counter's units along the bottom of its cell.
     pub(super) fn draw_counter_units(&self, writers: &[Writer], band: CellRow, (left, width): (f32, f32)) -> Markup {
-        let pitch = ((width - 10.0) / counter_total(writers).max(1.0)).min(PITCH);
+        let pitch = ((width - 10.0) / counter_total(writers).max(1.0)).min(UNIT_MARK_SPACING_MAX);
         let dashes = (pitch >= PITCH_MIN).then(|| format!("{} 1.5", Coord(pitch - 1.5)));
         let start = left + (width - 1.0 - pitch * counter_total(writers)) / 2.0;
         html! {
@@ -54,16 +54,16 @@ impl ReplicaScene {
 
     /// Draws the items that a server knows are sold, from `left`, if `key` is the lesson's stock and they all fit.
     pub(super) fn draw_sold_items(&self, key: &str, writers: &[Writer], band: CellRow, left: f32) -> Option<Markup> {
-        const LABEL: f32 = 38.0;
+        const LABEL_WIDTH: f32 = 38.0;
         let (_, thing) = self.stock_key.as_ref().filter(|(of, _)| of == key)?;
         let scale = (band.height / ITEM_HEIGHT).min(if self.scene.viewport.is_narrow() { 0.55 } else { 1.0 });
         let pitch = ITEM_WIDTH * scale;
         let buyers = writers.iter().flat_map(|writer| (0..writer.amount.unwrap_or(0)).map(|_| writer.client));
-        (left + LABEL + pitch * counter_total(writers) <= self.rows.log_right).then(|| html! {
+        (left + LABEL_WIDTH + pitch * counter_total(writers) <= self.rows.log_right).then(|| html! {
             @if !writers.is_empty() { text.log-note x=(Coord(left + 5.0)) y=(band.baseline()) { "sold:" } }
             @for (nth, buyer) in buyers.enumerate() {
                 path.sold.(epoch_class(client_colour_number(&self.snapshot.view, buyer))) d=(item_icon_path(*thing)) transform={
-                    "translate(" (Coord(left + LABEL + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle_y() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
+                    "translate(" (Coord(left + LABEL_WIDTH + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle_y() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
                 } {}
             }
         })

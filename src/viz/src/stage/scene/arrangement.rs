@@ -9,7 +9,7 @@ use super::{LabelSide, LinkGeometry, Point, Scene, point};
 use crate::lab::viewport::Viewport;
 
 /// Half of the length of a message's mark.
-const MESSAGE_HALF: f32 = 9.0;
+const MESSAGE_HALF_LENGTH: f32 = 9.0;
 
 /// A process's clickable area.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -78,7 +78,7 @@ impl Arrangement {
             return None;
         }
         // It stays clear of the processes at both ends.
-        let margin = (MESSAGE_HALF / route.from.distance(route.to).max(1.0)).min(0.5);
+        let margin = (MESSAGE_HALF_LENGTH / route.from.distance(route.to).max(1.0)).min(0.5);
         let part = margin + part * (1.0 - 2.0 * margin);
         Some(point_on_bent_line(
             route.from,

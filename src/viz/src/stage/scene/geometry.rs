@@ -40,7 +40,7 @@ impl Point {
 
 /// Returns a number whose sign says which side of a line a point is on.
 #[must_use]
-pub fn side_of_line(from: Point, to: Point, at: Point) -> f32 {
+pub(crate) fn side_of_line(from: Point, to: Point, at: Point) -> f32 {
     (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
 }
 
@@ -64,6 +64,6 @@ pub(super) fn intersection_fraction(a: Point, b: Point, c: Point, d: Point) -> O
 
 /// Returns the SVG path of a straight line.
 #[must_use]
-pub fn line_path(from: Point, to: Point) -> String {
+pub(crate) fn line_path(from: Point, to: Point) -> String {
     format!("M{} {}L{} {}", Coord(from.x), Coord(from.y), Coord(to.x), Coord(to.y))
 }

@@ -15,12 +15,13 @@ use sim::{By, Change, EventId, ProcessId, Time};
 
 use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
-pub use self::geometry::{Point, line_path, point, side_of_line};
+pub use self::geometry::{Point, point};
 use self::geometry::{closest_on_segment, intersection_fraction};
+pub(crate) use self::geometry::{line_path, side_of_line};
 pub(crate) use self::partition::connected_components;
 use self::partition::{cut_lines, place_side_labels, separating_line};
 use self::ring::{ClientLayout, place_clients, place_crowd, place_nodes_on_ring};
-pub(crate) use self::rows::{CLIENT_WORDS, RowLayout, TWO_LINE_HEADER};
+pub(crate) use self::rows::{CLIENT_NOTE_HEIGHT, RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
 use crate::lab::viewport::{Layout, Viewport};
 
@@ -451,11 +452,11 @@ impl Scene {
     /// Returns the horizontal link that a stroke runs along, within a finger's width.
     #[must_use]
     pub(crate) fn horizontal_link_along(&self, from: Point, to: Point) -> Option<&LinkGeometry> {
-        const NEAR: f32 = 36.0;
+        const NEAR_LINK_DISTANCE: f32 = 36.0;
         let middle = from.lerp(to, 0.5);
         let is_level = |l: &LinkGeometry| (l.from.y - l.to.y).abs() * 4.0 < (l.from.x - l.to.x).abs();
         self.nearest_link(middle)
-            .filter(|l| is_level(l) && middle.distance(closest_on_segment(middle, l.from, l.to)) < NEAR)
+            .filter(|l| is_level(l) && middle.distance(closest_on_segment(middle, l.from, l.to)) < NEAR_LINK_DISTANCE)
     }
 
     /// Extends a horizontal stroke through the logs across the network beside them, as the reader intends.

@@ -12,7 +12,7 @@ use crate::lab::viewport::Viewport;
 use crate::stage::order::insertion_sort_by_key;
 
 /// The minimum distance from a cut to a client's centre.
-const CLIENT: f32 = 20.0;
+const CUT_TO_CLIENT_DISTANCE_MIN: f32 = 20.0;
 
 /// Groups the servers that can still reach each other, directly or not.
 #[must_use]
@@ -163,7 +163,7 @@ pub(super) fn separating_line(
         let parts = |middle: &f32| {
             clients.iter().all(|(at, mine)| {
                 let before = middle - along(*at);
-                before.abs() > CLIENT && (before > 0.0) == (*mine == is_first)
+                before.abs() > CUT_TO_CLIENT_DISTANCE_MIN && (before > 0.0) == (*mine == is_first)
             })
         };
         let ways = [middle, from + ring + 8.0, to - ring - 8.0];

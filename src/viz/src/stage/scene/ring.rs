@@ -12,7 +12,7 @@ use crate::lab::viewport::Viewport;
 use crate::stage::order::insertion_sort_by_key;
 
 /// The furthest that nodes are pushed down by a row of background nodes.
-const BELOW_ROW: f32 = 284.0;
+const PUSHED_DOWN_Y_MAX: f32 = 284.0;
 
 /// Places a few nodes on a ring, with the background nodes in a row above it so that no link to them passes behind
 /// another node. Only two nodes fit under that row; with more, all go on the ring.
@@ -38,7 +38,7 @@ pub(super) fn place_nodes_on_ring(
     let left = if frame.is_narrow() { 64.0 } else { 110.0 };
     // Clients below the ring need room for their links.
     let height = frame.size().1 - room.reserved_margins().1;
-    let below = BELOW_ROW.min(if room.clients_are_below { height * 0.72 } else { height - ground - 23.0 });
+    let below = PUSHED_DOWN_Y_MAX.min(if room.clients_are_below { height * 0.72 } else { height - ground - 23.0 });
     at.iter_mut().for_each(|at| at.y = at.y.max(below));
     let mut kept = at.into_iter().zip(beside);
     let mut met = 0.0;
@@ -165,7 +165,7 @@ impl ClientLayout {
 }
 
 /// Half of the space reserved for queues under a crowd's lowest servers.
-const QUEUE: f32 = 7.0;
+const QUEUE_HALF_HEIGHT: f32 = 7.0;
 
 /// Places many servers on up to three concentric rings, in id order. Consecutive ids are close together, so a straight
 /// line can separate one half from the other.
@@ -173,8 +173,9 @@ pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> 
     let (width, height) = frame.size();
     let (side, below) = room.reserved_margins();
     let margin = if frame.is_narrow() || frame.is_compact() { 22.0 } else { 34.0 };
-    let (rx, ry) = ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin - QUEUE).max(60.0));
-    let centre = point(width / 2.0, (height - below) / 2.0 - QUEUE);
+    let (rx, ry) =
+        ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin - QUEUE_HALF_HEIGHT).max(60.0));
+    let centre = point(width / 2.0, (height - below) / 2.0 - QUEUE_HALF_HEIGHT);
     // Ramanujan's approximation of an ellipse's perimeter.
     let length = PI * (3.0 * (rx + ry) - ((3.0 * rx + ry) * (rx + 3.0 * ry)).sqrt());
     let enough = if frame.is_narrow() { 13.0 } else { 17.0 };
@@ -202,16 +203,16 @@ pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> 
 
 /// Returns evenly spaced points on an ellipse, clockwise from its lower left, as fractions of its radii.
 fn even_points_on_ellipse(rx: f32, ry: f32) -> Vec<Point> {
-    const FINE: usize = 720;
+    const RING_SAMPLES: usize = 720;
     let turn = |i: usize| {
-        let (sin, cos) = sin_cos(PI * 0.75 + 2.0 * PI * i as f32 / FINE as f32);
+        let (sin, cos) = sin_cos(PI * 0.75 + 2.0 * PI * i as f32 / RING_SAMPLES as f32);
         point(cos, sin)
     };
     let step = |i: usize| point(turn(i).x * rx, turn(i).y * ry).distance(point(turn(i + 1).x * rx, turn(i + 1).y * ry));
-    let whole: f32 = (0..FINE).map(step).sum();
+    let whole: f32 = (0..RING_SAMPLES).map(step).sum();
     let (mut gone, mut even) = (0.0, Vec::new());
-    for i in 0..FINE {
-        while gone >= whole * even.len() as f32 / FINE as f32 && even.len() < FINE {
+    for i in 0..RING_SAMPLES {
+        while gone >= whole * even.len() as f32 / RING_SAMPLES as f32 && even.len() < RING_SAMPLES {
             even.push(turn(i));
         }
         gone += step(i);

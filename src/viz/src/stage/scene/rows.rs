@@ -13,24 +13,24 @@ use super::{CutLine, LabelSide, Point, Scene, Side, point};
 use crate::lab::viewport::Viewport;
 
 /// The height of the line of indexes above the logs.
-const HEADER: f32 = 18.0;
+const HEADER_HEIGHT: f32 = 18.0;
 /// The header's height when each key has a policy under its name, or each quorum its client's name.
 pub(crate) const TWO_LINE_HEADER: f32 = 31.0;
 /// The minimum height of a row that fits its status line and its log.
 const ROW_MIN: f32 = 40.0;
 const ROW_MAX: f32 = 124.0;
 /// The gap between two sides, which holds a label on each side of the cut.
-const GAP: f32 = 32.0;
+const SIDE_GAP: f32 = 32.0;
 /// The gap without labels, used when the rows would get too short.
-const GAP_BARE: f32 = 6.0;
+const SIDE_GAP_WITHOUT_LABELS: f32 = 6.0;
 /// The space that a client's note takes above or below it.
-pub(crate) const CLIENT_WORDS: f32 = 47.0;
+pub(crate) const CLIENT_NOTE_HEIGHT: f32 = 47.0;
 /// The x of each of five rings around a hub, as fractions of the width. No link passes behind the hub.
-const AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
+const X_SHARES_AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
 /// A ring's minimum x, so that a finger can hit the link from a client. Neighbouring rings shift with it.
 const COLUMN_MIN: f32 = 64.0;
 /// The minimum distance between two clients.
-const CLIENT_PITCH: f32 = 46.0;
+const CLIENT_SPACING_MIN: f32 = 46.0;
 
 /// The rows' dimensions. A row is centred on its server's ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -50,7 +50,7 @@ pub struct RowLayout {
 impl RowLayout {
     /// Returns the minimum height of a picture with this many servers and one cut.
     pub(crate) fn min_picture_height(servers: usize) -> f32 {
-        HEADER + ROW_MIN * servers as f32 + GAP
+        HEADER_HEIGHT + ROW_MIN * servers as f32 + SIDE_GAP
     }
 }
 
@@ -61,8 +61,9 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let groups =
         if parts.len() > 1 { parts.clone() } else { incomplete_partition_sides(view).unwrap_or_else(|| parts.clone()) };
     let regions = servers_of_two_regions(view);
-    let has_two_lines = !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER;
-    let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER };
+    let has_two_lines =
+        !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
+    let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER_HEIGHT };
     let regions = regions.filter(|_| groups.len() < 2);
     let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
     // With five servers, the hub goes in the middle.
@@ -73,18 +74,19 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     }
     let gaps = groups.len().saturating_sub(1) as f32;
     let row_height = |gap: f32| ((height - header - gaps * gap) / count.max(1) as f32).min(ROW_MAX);
-    let has_words = parts.len() > 1 && row_height(GAP) >= ROW_MIN - 0.5;
-    let gap = if has_words || has_regions { GAP } else { GAP_BARE };
+    let has_words = parts.len() > 1 && row_height(SIDE_GAP) >= ROW_MIN - 0.5;
+    let gap = if has_words || has_regions { SIDE_GAP } else { SIDE_GAP_WITHOUT_LABELS };
     let row = row_height(gap);
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
     // A cut doesn't change the size of the rings.
-    let ring = ((height - HEADER - GAP) / count.max(1) as f32 * 0.38).min(width * 0.047).clamp(14.0, 29.0).floor();
+    let ring =
+        ((height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32 * 0.38).min(width * 0.047).clamp(14.0, 29.0).floor();
 
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);
     let (mut cuts, mut sides, mut spans) = (Vec::new(), Vec::new(), Vec::new());
     // Without clients, the network takes their room.
-    let x = |nth| match if hub.is_some() { AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
+    let x = |nth| match if hub.is_some() { X_SHARES_AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
         share if view.clients.is_empty() => width * (share - 0.09),
         share if share < 0.4 => width * share + (COLUMN_MIN - width * 0.165).max(0.0),
         share => width * share,
@@ -125,7 +127,7 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let cuts = cuts.into_iter().filter_map(line).collect();
     let clients = place_clients(view, &at, &groups, &spans);
     let (highest, lowest) = if clients.len() <= 2 || clients.len() == 3 && row >= 52.0 {
-        (CLIENT_WORDS, height - CLIENT_WORDS)
+        (CLIENT_NOTE_HEIGHT, height - CLIENT_NOTE_HEIGHT)
     } else {
         (0.0, height - 30.0)
     };
@@ -147,11 +149,11 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
 
 /// Lays out the rows without rings, links and clients.
 pub(super) fn lay_out_rows_only(view: &View, frame: Viewport) -> Scene {
-    const LEFT: f32 = 8.0;
+    const SIDE_LABEL_X: f32 = 8.0;
     let mut scene = lay_out_scene(view, frame);
     scene.positions.iter_mut().for_each(|at| at.x = 0.0);
-    scene.sides.iter_mut().for_each(|side| side.at.x = LEFT);
-    Scene { ring_radius: 0.0, rows: scene.rows.map(|rows| RowLayout { log_left: LEFT, ..rows }), ..scene }
+    scene.sides.iter_mut().for_each(|side| side.at.x = SIDE_LABEL_X);
+    Scene { ring_radius: 0.0, rows: scene.rows.map(|rows| RowLayout { log_left: SIDE_LABEL_X, ..rows }), ..scene }
 }
 
 /// Returns the sides of the latest partition if it doesn't split the network: it is one-way, or partly healed.
@@ -248,7 +250,7 @@ fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], span
             return point(15.0, if fits_one_line { to } else { from });
         }
         let pitch = (to - from) / (count - 1) as f32;
-        if pitch >= CLIENT_PITCH {
+        if pitch >= CLIENT_SPACING_MIN {
             return point(15.0, from + pitch * rank as f32);
         }
         // There are too many for their side, so use two columns.

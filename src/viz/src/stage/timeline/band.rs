@@ -5,7 +5,7 @@ use model::view::{AvailabilitySpan, ClientLane, OpEnd, Role, RunOverview, Verdic
 use sim::{Span, Time};
 
 use super::lanes::is_leader_span;
-use super::{BAND, RULER_Y};
+use super::{BAND_TOP, RULER_Y};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -13,9 +13,9 @@ use crate::lab::viewport::TimelineScale;
 use crate::stage::node::epoch_class;
 
 /// The width of an average letter.
-const LETTER: f32 = 6.2;
+const CHAR_WIDTH: f32 = 6.2;
 /// The class of a period without a leader.
-const GAP: &str = "line-answers is-refused";
+const NO_LEADER_CLASS: &str = "line-answers is-refused";
 
 /// The part of the band's height that a bar takes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,7 +26,7 @@ enum BandLane {
 }
 
 /// A stretch of time in the band.
-struct Bar {
+struct BandSpan {
     from: Time,
     to: Time,
     lane: BandLane,
@@ -50,16 +50,17 @@ pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: Tim
     };
     if snapshot.view.has_leaders && state.lesson_text.stake.scene().is_some() {
         // A scene treats a replicated service as one, so only its outages matter.
-        bars.retain(|bar| bar.class == GAP && bar.from > Time::ZERO);
+        bars.retain(|bar| bar.class == NO_LEADER_CLASS && bar.from > Time::ZERO);
     }
     if state.lesson_text.stake.standstill.is_some() {
         // The stalls replace the gaps between leaders, because they show the cost.
-        bars.retain(|bar| bar.class != GAP);
+        bars.retain(|bar| bar.class != NO_LEADER_CLASS);
         for bar in &mut bars {
             bar.lane = BandLane::Upper;
         }
-        let stall =
-            |(from, to)| Bar::new(from, to, BandLane::Lower, "line-stalled", "on-ink", &["writes stalled", "stalled"]);
+        let stall = |(from, to)| {
+            BandSpan::new(from, to, BandLane::Lower, "line-stalled", "on-ink", &["writes stalled", "stalled"])
+        };
         bars.extend(commit_stalls(&snapshot.overview, snapshot.overview.simulated_until).into_iter().map(stall));
     }
     draw_bars(&bars, scale)
@@ -78,7 +79,7 @@ pub(crate) fn commit_stalls(story: &RunOverview, until: Time) -> Vec<(Time, Time
     stalls
 }
 
-impl Bar {
+impl BandSpan {
     fn new(from: Time, to: Time, lane: BandLane, class: &str, text_class: &str, texts: &[&str]) -> Self {
         let texts = texts.iter().map(|text| (*text).to_owned()).collect();
         Self { from, to, lane, class: class.to_owned(), label_variants: texts, text_class: text_class.to_owned() }
@@ -90,8 +91,8 @@ impl Bar {
 }
 
 /// Returns a bar for each leader, and for each gap between leaders.
-fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
-    let mut bars: Vec<Bar> = Vec::new();
+fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
+    let mut bars: Vec<BandSpan> = Vec::new();
     for lane in &story.server_lanes {
         for span in lane.role_spans.iter().filter(|span| is_leader_span(span)) {
             let (short, colour) = ([&lane.name, " leads"].concat(), epoch_class(span.epoch));
@@ -100,16 +101,23 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
                 Some(last) => last.to = span.to,
                 None => {
                     let (class, on) = (["line-leads ", colour].concat(), ["on-", colour].concat());
-                    bars.push(Bar::new(span.from, span.to, BandLane::Both, &class, &on, &[&long, &short, &lane.name]));
+                    bars.push(BandSpan::new(
+                        span.from,
+                        span.to,
+                        BandLane::Both,
+                        &class,
+                        &on,
+                        &[&long, &short, &lane.name],
+                    ));
                 }
             }
         }
     }
-    let mut ordered: Vec<Bar> = Vec::new();
+    let mut ordered: Vec<BandSpan> = Vec::new();
     for bar in bars {
         ordered.insert(ordered.partition_point(|other| other.from <= bar.from), bar);
     }
-    let (mut all, mut covered): (Vec<Bar>, _) = (Vec::new(), Time::ZERO);
+    let (mut all, mut covered): (Vec<BandSpan>, _) = (Vec::new(), Time::ZERO);
     let gap = |from, to| {
         let spans = story.server_lanes.iter().flat_map(|lane| &lane.role_spans);
         let tried = spans.filter(|span| span.role == Role::Candidate && (from..to).contains(&span.from));
@@ -117,7 +125,7 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
         let long = (first.saturating_add(1) < last)
             .then(|| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
         let texts: Vec<&str> = long.as_deref().into_iter().chain(["no leader"]).collect();
-        Bar::new(from, to, BandLane::Both, GAP, "is-failing", &texts)
+        BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, "is-failing", &texts)
     };
     for mut bar in ordered {
         all.extend((covered < bar.from).then(|| gap(covered, bar.from)));
@@ -137,7 +145,7 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<Bar> {
 
 /// Returns bars for request outcomes: solid for success, red for failure. Requests less than `gap` apart share a bar.
 /// Two named clients get a lane each.
-fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<Bar> {
+fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<BandSpan> {
     let (people, clients) = (&state.lesson_text.stake.people, &snapshot.overview.client_lanes);
     let named: Vec<_> = clients.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
     let [upper, lower] = named[..] else { return lane_outcome_bars(clients, gap, BandLane::Both, None) };
@@ -170,7 +178,7 @@ enum RequestOutcome {
     Succeeded,
 }
 
-fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Option<&str>) -> Vec<Bar> {
+fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Option<&str>) -> Vec<BandSpan> {
     let outcome = |end: &OpEnd| match end.verdict {
         Verdict::Ok if end.is_stale_read => RequestOutcome::Stale,
         Verdict::Ok => RequestOutcome::Succeeded,
@@ -207,26 +215,26 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
             RequestOutcome::Stale => ("line-stalled", "reads are stale", "stale"),
             RequestOutcome::Failed => ("line-stalled", "requests fail", "fail"),
         };
-        let Some(name) = name else { return Bar::new(from, to, lane, class, "on-ink", &[words, word]) };
+        let Some(name) = name else { return BandSpan::new(from, to, lane, class, "on-ink", &[words, word]) };
         // The bare name says whose lane this is, which is needed only once.
         let texts = [&[name, "’s ", words].concat(), &[name, ": ", word].concat(), name];
-        Bar::new(from, to, lane, class, "on-ink", &texts[..if nth == 0 { 3 } else { 2 }])
+        BandSpan::new(from, to, lane, class, "on-ink", &texts[..if nth == 0 { 3 } else { 2 }])
     };
     spans.into_iter().enumerate().map(bar).collect()
 }
 
-fn draw_bars(bars: &[Bar], scale: TimelineScale) -> Markup {
-    let half = (RULER_Y - BAND - 1.0) / 2.0;
-    let place = |bar: &Bar| match bar.lane {
-        BandLane::Both => (BAND + 3.0, 2.0 * half - 3.0),
-        BandLane::Upper => (BAND, half - 0.5),
-        BandLane::Lower => (BAND + half + 0.5, half - 0.5),
+fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Markup {
+    let half = (RULER_Y - BAND_TOP - 1.0) / 2.0;
+    let place = |bar: &BandSpan| match bar.lane {
+        BandLane::Both => (BAND_TOP + 3.0, 2.0 * half - 3.0),
+        BandLane::Upper => (BAND_TOP, half - 0.5),
+        BandLane::Lower => (BAND_TOP + half + 0.5, half - 0.5),
     };
     html! {
         @for bar in bars {
             @let ((top, height), room) = (place(bar), scale.x_px(bar.to) - scale.x_px(bar.from));
             rect class=(bar.class) x=(scale.x_percent(bar.from)) y=(Coord(top)) width=(scale.width_percent(bar.from, bar.to)) height=(Coord(height)) {}
-            @if let Some(text) = bar.label_variants.iter().find(|text| text.chars().count() as f32 * LETTER + 8.0 <= room) {
+            @if let Some(text) = bar.label_variants.iter().find(|text| text.chars().count() as f32 * CHAR_WIDTH + 8.0 <= room) {
                 text.band-n.(bar.text_class) x=(scale.x_percent(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.3)) { (text) }
             }
         }

@@ -12,7 +12,7 @@ use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 
 /// The width of the label beside the letter. It goes on the right, unless the timeline ends there.
-const WORDS: f32 = 74.0;
+const LABEL_WIDTH: f32 = 74.0;
 
 /// Returns the time that the guess is about.
 #[must_use]
@@ -25,7 +25,7 @@ pub(super) fn overlaps_guess(state: &LabState, scale: TimelineScale, from: f32, 
     let Some(x) = guess_time(state).filter(|_| state.is_lesson_run.get()).map(|at| scale.x_px(at)) else {
         return false;
     };
-    let (left, right) = if x + WORDS < scale.width_px { (10.0, WORDS) } else { (WORDS, 10.0) };
+    let (left, right) = if x + LABEL_WIDTH < scale.width_px { (10.0, LABEL_WIDTH) } else { (LABEL_WIDTH, 10.0) };
     from < x + right && x - left < to
 }
 
@@ -38,7 +38,7 @@ pub(super) fn draw_guess(state: &LabState, scale: TimelineScale) -> Markup {
             path.guess-stem d="M0 17V45" {}
             circle.guess-ground cy="8" r="8.5" {}
             text.guess-letter y="12" text-anchor="middle" { (letter) }
-            @if scale.x_px(at) + WORDS < scale.width_px { text.guess-words x="12" y="12" { "your guess" } }
+            @if scale.x_px(at) + LABEL_WIDTH < scale.width_px { text.guess-words x="12" y="12" { "your guess" } }
             @else { text.guess-words x="-12" y="12" text-anchor="end" { "your guess" } }
         }
     }

@@ -5,14 +5,14 @@ use model::view::{Calendar, CutSpan, LaneView, Role, RoleSpan, RunOverview, Stat
 use sim::{ProcessId, Time};
 
 use super::path::{Path, PathsByStyle};
-use super::{Axis, LANE, LanesLayout};
+use super::{Axis, LANE_HEIGHT, LanesLayout};
 use crate::dom::number::Coord;
 use crate::stage::node::{epoch_class, role_class};
 use crate::stage::order::insertion_sort_by_key;
-use crate::stage::words::split_name;
+use crate::stage::words::split_letter_and_subscript;
 
 /// Strokes closer than this fall on one pixel, so only one is drawn.
-const PIXEL: f32 = 0.75;
+const STROKE_SPACING_MIN: f32 = 0.75;
 
 /// Orders the lanes by id, but keeps together each side of the last partition that covered all servers.
 #[must_use]
@@ -69,7 +69,7 @@ fn draw_server_lane(view: &LaneView, y: f32, axis: Axis) -> Markup {
     let mut commits = Path::default();
     let mut last = f32::MIN;
     for x in view.commit_times.iter().map(|&t| axis.x(t)).filter(|&x| x <= axis.right) {
-        if x - last >= 2.0 * PIXEL {
+        if x - last >= 2.0 * STROKE_SPACING_MIN {
             commits.move_to(x, y - 9.0).push_relative("v4");
             last = x;
         }
@@ -96,11 +96,13 @@ pub(crate) fn add_role_bands(
     let mut drawn_to = f32::MIN;
     for b in view.role_spans.iter().filter(|b| b.to > from && b.from < until) {
         let (start, end) = (x(b.from.max(from)), x(b.to.min(until)));
-        if end - start < PIXEL && end - drawn_to < PIXEL {
+        if end - start < STROKE_SPACING_MIN && end - drawn_to < STROKE_SPACING_MIN {
             continue;
         }
         drawn_to = end;
-        to.path_for(band_class(b), epoch_class(b.epoch)).move_to(start, y).horizontal_to(end.max(start + PIXEL));
+        to.path_for(band_class(b), epoch_class(b.epoch))
+            .move_to(start, y)
+            .horizontal_to(end.max(start + STROKE_SPACING_MIN));
         if b.status == Status::Paused {
             to.path_for("stalled", "").move_to(start, y).horizontal_to(end);
             to.path_for("stall-bars", "").move_to(start - 1.5, y - 6.0).push_relative("v12m4 0v-12");
@@ -162,7 +164,10 @@ fn draw_cut_marks(span: &CutSpan, story: &RunOverview, axis: Axis, plan: &LanesL
 pub(super) fn cut_line_ys(span: &CutSpan, story: &RunOverview, plan: &LanesLayout) -> Vec<f32> {
     let side = |row: usize| cut_side_index(span, story.server_lanes[plan.lane_order[row]].process);
     let parted = |row: &usize| matches!((side(*row), side(*row + 1)), (Some(a), Some(b)) if a != b);
-    (0..plan.lane_order.len().saturating_sub(1)).filter(parted).map(|row| plan.lane_y(row) + LANE / 2.0).collect()
+    (0..plan.lane_order.len().saturating_sub(1))
+        .filter(parted)
+        .map(|row| plan.lane_y(row) + LANE_HEIGHT / 2.0)
+        .collect()
 }
 
 /// Draws one row for all clients, with a mark for the outcome of each completed operation.
@@ -172,7 +177,7 @@ fn draw_operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
         let mut last = f32::MIN;
         for end in lane.ops.iter_from(0).filter_map(|op| op.completion.as_ref()) {
             let x = axis.x(end.at);
-            let due = end.verdict != Verdict::Ok || x - last >= 2.0 * PIXEL;
+            let due = end.verdict != Verdict::Ok || x - last >= 2.0 * STROKE_SPACING_MIN;
             if x > axis.right || !due {
                 continue;
             }
@@ -186,7 +191,7 @@ fn draw_operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
     }
     html! {
         @if let Some(first) = story.client_lanes.first() {
-            text.pt.is-lane.is-faint x="14" y=(Coord(y + 4.0)) { (split_name(&first.name).0) }
+            text.pt.is-lane.is-faint x="14" y=(Coord(y + 4.0)) { (split_letter_and_subscript(&first.name).0) }
         }
         path.lane-client d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.x(story.simulated_until))) } {}
         (strokes.draw())

@@ -9,7 +9,7 @@ use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
 use super::band::draw_status_band;
-use super::{BAND, RULER_Y, guess, marks, scripted, zoom};
+use super::{BAND_TOP, RULER_Y, guess, marks, scripted, zoom};
 use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -19,7 +19,7 @@ const HEIGHT: f32 = 72.0;
 /// The minimum span of the timeline, in µs of real time.
 const FIRST_US: u64 = 4_000_000;
 /// The width of the playhead's flag.
-const FLAG: f32 = 92.0;
+const FLAG_WIDTH: f32 = 92.0;
 
 impl TimelineScale {
     /// Returns a lab's current scale. It covers all of the lesson's scripted actions from the start.
@@ -112,7 +112,7 @@ fn draw_ruler(scale: TimelineScale) -> Markup {
 /// Draws the ruler's labels, except those that the flag would overlap.
 fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
     /// Half the width of a label. The first label is to the right of its tick.
-    const HALF: f32 = 15.0;
+    const LABEL_HALF_WIDTH: f32 = 15.0;
     let (each, flag) = (ruler_step_us(scale).max(1), scale.x_px(now) + playhead_flag_offset(scale, now));
     let (unit, word) = if scale.end.0 > 10_000_000 { (1_000_000, " s") } else { (1_000, " ms") };
     let labels: Vec<(Time, String)> = if let Some(calendar) = scale.calendar {
@@ -127,8 +127,8 @@ fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
     html! {
         g.ruler aria-hidden="true" {
             @for (at, label) in labels {
-                @let middle = scale.x_px(at).max(HALF);
-                @if scale.width_px - middle >= HALF && (middle - flag).abs() > FLAG / 2.0 + HALF {
+                @let middle = scale.x_px(at).max(LABEL_HALF_WIDTH);
+                @if scale.width_px - middle >= LABEL_HALF_WIDTH && (middle - flag).abs() > FLAG_WIDTH / 2.0 + LABEL_HALF_WIDTH {
                     text x=(scale.x_percent(at)) y=(Coord(RULER_Y + 21.0)) text-anchor=(if at == Time::ZERO { "start" } else { "middle" }) { (label) }
                 }
             }
@@ -164,11 +164,11 @@ pub(crate) fn draw_playhead(state: &LabState) -> Markup {
     let now = snapshot.view.at;
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="Timeline" {
-            svg.veil-box y=(Coord(BAND)) width="100%" height=(Coord(RULER_Y - BAND - 0.5)) aria-hidden="true" {
+            svg.veil-box y=(Coord(BAND_TOP)) width="100%" height=(Coord(RULER_Y - BAND_TOP - 0.5)) aria-hidden="true" {
                 rect.veil data-veil x=(scale.x_percent(now)) width="100%" height="100%" {}
             }
             svg.line-now data-now x=(scale.x_percent(now)) overflow="visible" {
-                path.cursor-line d={ "M0 " (Coord(BAND - 1.0)) "V" (Coord(RULER_Y)) } aria-hidden="true" {}
+                path.cursor-line d={ "M0 " (Coord(BAND_TOP - 1.0)) "V" (Coord(RULER_Y)) } aria-hidden="true" {}
                 path.cursor-flag d={ "M0 " (Coord(RULER_Y - 5.0)) "l5 5h-10z" } aria-hidden="true" {}
                 g.cursor-tag transform={ "translate(" (Coord(playhead_flag_offset(scale, now))) " " (Coord(RULER_Y)) ")" } { (draw_playhead_handle(&snapshot, scale)) }
             }
@@ -178,12 +178,12 @@ pub(crate) fn draw_playhead(state: &LabState) -> Markup {
 
 /// Draws the flag, with a step button at each end.
 fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
-    let (half, now) = (FLAG / 2.0, snapshot.view.at);
+    let (half, now) = (FLAG_WIDTH / 2.0, snapshot.view.at);
     html! {
         g.cursor data-playhead role="slider" tabindex="0" aria-label="Time" aria-valuemin="0" aria-valuemax=(snapshot.end.0 / 1_000)
             aria-valuenow=(now.0 / 1_000) aria-valuetext={ @if scale.calendar.is_some() { (scale.format_time(now)) } @else { (now.0 / 1_000) " milliseconds" } } {
-            rect.flag-hit x=(Coord(-half)) y="-10" width=(Coord(FLAG)) height="44" {}
-            rect.focus-ring x=(Coord(-half - 4.0)) y="-4" width=(Coord(FLAG + 8.0)) height="32" {}
+            rect.flag-hit x=(Coord(-half)) y="-10" width=(Coord(FLAG_WIDTH)) height="44" {}
+            rect.focus-ring x=(Coord(-half - 4.0)) y="-4" width=(Coord(FLAG_WIDTH + 8.0)) height="32" {}
             path.cursor-flag d={ "M-" (Coord(half)) " 0H" (Coord(half)) "V24H-" (Coord(half)) "Z" } {}
             text.cursor-n y="16" text-anchor="middle" { (scale.format_time(now)) }
         }
@@ -199,7 +199,7 @@ fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
 /// Returns the offset that keeps the flag within the timeline.
 #[must_use]
 pub(crate) fn playhead_flag_offset(scale: TimelineScale, at: Time) -> f32 {
-    let (x, half) = (scale.x_px(at), FLAG / 2.0);
+    let (x, half) = (scale.x_px(at), FLAG_WIDTH / 2.0);
     (half - x).max(0.0) - (x + half - scale.width_px).max(0.0)
 }
 

@@ -11,15 +11,15 @@ use reactive_graph::prelude::*;
 use sim::{Action, By, Target, Time};
 
 use super::lanes::is_leader_span;
-use super::{Axis, BAND, LanesLayout, RULER_Y, guess};
+use super::{Axis, BAND_TOP, LanesLayout, RULER_Y, guess};
 use crate::dom::number::Coord;
-use crate::lab::snapshot::START;
+use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::node::epoch_class;
 
 /// The width of a character in a label.
-const LETTER: f32 = 6.3;
+const CHAR_WIDTH: f32 = 6.3;
 
 /// A moment on the line.
 struct Mark<'a> {
@@ -64,7 +64,8 @@ pub(super) fn draw_timeline_marks(
         .map(|mark| scale.x_px(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
     // Of the marks at one moment, a command comes first and gets the label.
-    let (mut marks, events) = (membership_marks(state, story, now), event_marks(state, story, now));
+    let (mut marks, events) =
+        (membership_marks(state, story, now), fault_repair_and_violation_marks(state, story, now));
     yield_to_reader_faults(state, &mut marks, &events, scale);
     for mark in events {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
@@ -73,7 +74,7 @@ pub(super) fn draw_timeline_marks(
     let drawn = html! {
         @for (nth, mark) in marks.iter().enumerate() {
             @let x = scale.x_px(mark.at);
-            @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * LETTER;
+            @let end = |text: &str| x + 4.0 + text.chars().count() as f32 * CHAR_WIDTH;
             // A label gives way to a later mark of a higher rank. A major one shrinks for the next, if that is enough.
             @let next = marks[nth + 1..].iter().find(|next| next.rank > mark.rank || next.rank == Rank::Major).map(|next| scale.x_px(next.at) - 3.0);
             @let next = next.filter(|next| mark.rank < Rank::Major || end(&mark.short_label) <= *next);
@@ -100,7 +101,7 @@ fn yield_to_reader_faults(state: &LabState, commands: &mut [Mark<'_>], events: &
     let is_readers = |at| state.with_script(|script| script.iter().any(|step| step.by == By::Reader && step.at == at));
     let extent = |mark: &Mark<'_>| {
         let x = scale.x_px(mark.at);
-        (x, x + 14.0 + mark.long_label.chars().count() as f32 * LETTER)
+        (x, x + 14.0 + mark.long_label.chars().count() as f32 * CHAR_WIDTH)
     };
     for command in commands {
         let (left, right) = extent(command);
@@ -114,7 +115,7 @@ fn yield_to_reader_faults(state: &LabState, commands: &mut [Mark<'_>], events: &
 /// Makes room between two major marks that are too close for a label. The first gets its label before it if that is
 /// free. Otherwise a crash, which the picture shows, gives way to a command, and marks of one kind share a label.
 fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
-    let width = |text: &str| 4.0 + text.chars().count() as f32 * LETTER;
+    let width = |text: &str| 4.0 + text.chars().count() as f32 * CHAR_WIDTH;
     let mut free_from = 0.0_f32;
     for nth in 0..marks.len() {
         let (earlier, rest) = marks.split_at_mut(nth);
@@ -164,11 +165,11 @@ fn joined_label(first: &str, second: &str) -> String {
 
 /// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
 /// at the start only set the scene, so neither is marked. Nor are its outages of servers that have nothing to do.
-fn event_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<Mark<'a>> {
+fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<Mark<'a>> {
     let lessons = |at: Time| state.with_script(|script| script.iter().any(|act| act.by == By::Lesson && act.at == at));
     let is_setup = |mark: &TimelineMark| {
         let is_unused = mark.event.process.is_some_and(|id| state.snapshot.get().is_unused(id));
-        is_unused || mark.label == "timeout" || (mark.label == "crash" && mark.event.at <= START)
+        is_unused || mark.label == "timeout" || (mark.label == "crash" && mark.event.at <= SETUP_ENDS_AT)
     };
     let shown = story.marks.iter().filter(|mark| (mark.event.at <= now && !is_setup(mark)) || !lessons(mark.event.at));
     let mark = |mark: &'a TimelineMark| Mark {
@@ -270,7 +271,7 @@ fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Tim
     html! {
         g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
             title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
-            line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND + 1.0)) {}
+            line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND_TOP + 1.0)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
             @if let Some(text) = text { text.mark-name x=(x) dx=(if is_before { -4 } else { 4 }) y="14" text-anchor=[is_before.then_some("end")] { (text) } }
         }

@@ -11,7 +11,7 @@ use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection, branch_letter};
 
 /// The spacing of the lines.
-const LINE: f32 = 14.0;
+const LINE_SPACING: f32 = 14.0;
 
 /// Draws the tree, if the reader has made more than one run.
 #[must_use]
@@ -25,8 +25,8 @@ pub(super) fn draw_branch_tree(snapshot: &Snapshot, axis: Axis, plan: &LanesLayo
 
 fn draw_branch_line(snapshot: &Snapshot, i: usize, axis: Axis, plan: &LanesLayout) -> Markup {
     let branch = &snapshot.branches[i];
-    let y = plan.branch_tree_y + LINE * i as f32;
-    let parent_y = plan.branch_tree_y + LINE * branch.parent as f32;
+    let y = plan.branch_tree_y + LINE_SPACING * i as f32;
+    let parent_y = plan.branch_tree_y + LINE_SPACING * branch.parent as f32;
     let other = i != snapshot.branch;
     let last = if other { branch.last_event_at } else { snapshot.overview.simulated_until };
     let (fork, original) = (axis.x(branch.forked_at), branch.parent == i);

@@ -8,14 +8,14 @@ use sim::{Action, By, ProcessId, Target, Time};
 
 use super::guess;
 use crate::dom::number::Percent;
-use crate::lab::snapshot::START;
+use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 
 /// The width of a character, in px.
-const LETTER: f32 = 6.4;
+const CHAR_WIDTH: f32 = 6.4;
 /// The width of a button that says only "skip".
-const SKIP: f32 = 40.0;
+const SKIP_BUTTON_WIDTH: f32 = 40.0;
 
 /// Returns an action's label, if it changes what the reader sees.
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {
@@ -55,7 +55,7 @@ pub(super) fn last_scripted_time(state: &LabState) -> Time {
 fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessId) -> bool) -> Vec<(Time, String)> {
     let mut all: Vec<(Time, String)> = Vec::new();
     let is_left_out = |act: &Scheduled| match act.action {
-        Action::Crash(_) if act.at <= START => true,
+        Action::Crash(_) if act.at <= SETUP_ENDS_AT => true,
         Action::Crash(Target::Process(id)) | Action::Restart(Target::Process(id)) => is_unused(id),
         _ => false,
     };
@@ -90,9 +90,9 @@ pub(super) fn draw_upcoming_actions(state: &LabState, scale: TimelineScale, now:
     html! {
         @for (at, said) in all.iter().filter(|(at, _)| *at <= scale.end) {
             // If the label doesn't fit, show only the word that skips the action.
-            @let (x, whole) = (scale.x_px(*at), said.len() as f32 * LETTER + 48.0);
+            @let (x, whole) = (scale.x_px(*at), said.len() as f32 * CHAR_WIDTH + 48.0);
             @let fits = |x: f32, room: f32| x > free_from && x + room <= scale.width_px && !guess::overlaps_guess(state, scale, x, x + room - 12.0);
-            @let (text, left, room) = if fits(x, whole) { (&**said, x, whole) } else { ("", if x + SKIP > scale.width_px { x - SKIP } else { x }, SKIP) };
+            @let (text, left, room) = if fits(x, whole) { (&**said, x, whole) } else { ("", if x + SKIP_BUTTON_WIDTH > scale.width_px { x - SKIP_BUTTON_WIDTH } else { x }, SKIP_BUTTON_WIDTH) };
             line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if x > free_from { 4 } else { 18 }) y2="45" aria-hidden="true" {}
             @if fits(left, room) {
                 ({ free_from = left + room; html! {} })

@@ -16,11 +16,11 @@ const SHORTEST_US: u64 = 5_000;
 /// Draws the window and its grips.
 #[must_use]
 pub(super) fn draw_zoom_window(near: &ZoomedSpan, scale: TimelineScale) -> Markup {
-    const TOP: f32 = 18.0;
+    const LENS_TOP: f32 = 18.0;
     let (from, to) = (scale.x_percent(near.from), scale.x_percent(near.to.min(scale.end)));
     let width = Percent((to.0 - from.0).max(0.002));
     html! {
-        rect.lens data-lens x=(from) y=(Coord(TOP)) width=(width) height=(Coord(RULER_Y - TOP)) {}
+        rect.lens data-lens x=(from) y=(Coord(LENS_TOP)) width=(width) height=(Coord(RULER_Y - LENS_TOP)) {}
         (draw_zoom_handle("from", "Start of the enlarged span", from, near.from, (Time::ZERO, near.to)))
         (draw_zoom_handle("to", "End of the enlarged span", to, near.to, (near.from, scale.end)))
     }

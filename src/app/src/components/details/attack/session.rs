@@ -13,7 +13,7 @@ use crate::components::attack::{AttackWorker, Progress};
 use crate::components::context::LabContext;
 use crate::components::mounting::root_owner;
 
-const ATTACKED_RUN: &str = "The run that is attacked";
+const ATTACKED_RUN_NOTICE: &str = "The run that is attacked";
 
 #[derive(Default)]
 struct StoredSession(OnceCell<(Owner, Session)>);
@@ -71,7 +71,7 @@ impl Session {
             model::dials::set(&mut scenario, key, value).expect("it was set when the lesson was read");
         }
         if lab.with_untracked(|state| state.scenario.with(|shown| *shown != scenario)) {
-            self.show_run_in_lab(lab, &scenario, poster, ATTACKED_RUN.to_owned());
+            self.show_run_in_lab(lab, &scenario, poster, ATTACKED_RUN_NOTICE.to_owned());
         }
         self.plan.set(plan);
         self.start_on_scenario(lab, attack::target(&scenario));
@@ -106,7 +106,7 @@ impl Session {
         // The failure of an earlier attack would contradict this one's verdict.
         if self.shown_run.read_untracked().is_some() {
             let poster = lab.with_untracked(|state| state.lab().poster);
-            self.show_run_in_lab(lab, &target, poster.min(target.until), ATTACKED_RUN.to_owned());
+            self.show_run_in_lab(lab, &target, poster.min(target.until), ATTACKED_RUN_NOTICE.to_owned());
         }
         self.target.set(Some(target));
         self.opened_failure.set_value(None);

@@ -22,7 +22,7 @@ use crate::components::context::use_lab;
 use crate::components::widgets::{Picture, SeekButton, markup_view, narration_view, render_narration};
 
 /// How many of the nearest causes are shown. Those between them and the root cause are folded.
-const NEAREST_CAUSES: usize = 2;
+const NEAREST_CAUSES_SHOWN: usize = 2;
 
 /// The parts that aren't in sight when the details open with nothing selected. They are in [`INSPECTOR_CHUNK`].
 struct LazyViews {
@@ -144,7 +144,8 @@ pub(super) fn cause_chain_view(state: &LabState) -> Option<AnyView> {
     let effect = &steps.first()?.event;
     let list = |steps: &[CauseStep]| steps.iter().map(|step| cause_step_view(state, step)).collect_view();
     // To fold a single cause would save nothing.
-    let (nearest, older) = steps.split_at(if steps.len() > NEAREST_CAUSES + 2 { NEAREST_CAUSES } else { steps.len() });
+    let (nearest, older) =
+        steps.split_at(if steps.len() > NEAREST_CAUSES_SHOWN + 2 { NEAREST_CAUSES_SHOWN } else { steps.len() });
     let older = older.split_last().map(|(root, between)| {
         view! {
             <li class="is-gap"><details><summary>{format!("{} more between", between.len())}</summary><ol>{list(between)}</ol></details></li>

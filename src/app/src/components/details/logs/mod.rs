@@ -9,7 +9,7 @@ use model::view::{NodeView, Role, StoreEntry};
 use sim::ProcessId;
 use viz::dom::number::whole_ms;
 use viz::forms::log_window::{LogWindow, shown_servers_by_partition};
-use viz::lab::snapshot::RECENT_EVENTS;
+use viz::lab::snapshot::RECENT_EVENTS_SHOWN;
 use viz::lab::state::{LabState, Selection};
 use viz::stage::words::render_process_name;
 
@@ -129,7 +129,7 @@ fn omitted_logs_view(state: &LabState) -> AnyView {
 
 fn latest_events_view(state: &LabState) -> AnyView {
     let snapshot = state.snapshot.get();
-    let events = &snapshot.recent_events[snapshot.recent_events.len().saturating_sub(RECENT_EVENTS)..];
+    let events = &snapshot.recent_events[snapshot.recent_events.len().saturating_sub(RECENT_EVENTS_SHOWN)..];
     let rows = (1..).zip(events).map(|(count, event)| {
         view! {
             <li aria-current=(count == events.len()).then_some("true")>

@@ -12,7 +12,7 @@ use crate::components::mounting::after_render;
 
 /// The width of a column, as in `logs.css`.
 pub(super) const COLUMN_PX: u64 = 44;
-const STEP: i32 = COLUMN_PX as i32;
+const SCROLL_STEP_PX: i32 = COLUMN_PX as i32;
 
 impl LogTable {
     /// Returns `None` once the sheet has closed.
@@ -73,8 +73,8 @@ impl LogTable {
     fn scroll_by_key(self, scroller: &Element, key: &str) -> Option<()> {
         let (left, page) = (scroller.scroll_left(), scroller.client_width() / 2);
         scroller.set_scroll_left(match key {
-            "ArrowLeft" => left - STEP,
-            "ArrowRight" => left + STEP,
+            "ArrowLeft" => left - SCROLL_STEP_PX,
+            "ArrowRight" => left + SCROLL_STEP_PX,
             "PageUp" => left - page,
             "PageDown" => left + page,
             "Home" => 0,
@@ -107,9 +107,11 @@ impl LogTable {
         };
         let (server, index) = (rows[row].id, index.clamp(rows[row].log.first_index, rows[row].log.last_index));
         // The names and the commit indexes cover a column at each end.
-        let (column, room) =
-            (i32::try_from(index - 1).unwrap_or(0).saturating_mul(STEP), scroller.client_width() - 2 * STEP);
-        scroller.set_scroll_left(scroller.scroll_left().max(column + STEP - room).min(column));
+        let (column, room) = (
+            i32::try_from(index - 1).unwrap_or(0).saturating_mul(SCROLL_STEP_PX),
+            scroller.client_width() - 2 * SCROLL_STEP_PX,
+        );
+        scroller.set_scroll_left(scroller.scroll_left().max(column + SCROLL_STEP_PX - room).min(column));
         self.sync_window_to_scroll();
         after_render(move || {
             if let Some(entry) = find(&scroller, &format!("[data-process=\"{}\"][data-index=\"{index}\"]", server.0)) {

@@ -142,19 +142,19 @@ fn reachability_note(address: &str) -> &'static str {
 /// Returns the origin at which others reach this site. On the host's own machine, `cutset serve` is asked for it, once.
 pub(super) fn use_public_origin() -> ArcRwSignal<String> {
     thread_local! {
-        static ORIGIN: ArcRwSignal<String> = {
+        static PUBLIC_ORIGIN: ArcRwSignal<String> = {
             let own = own_origin();
             if own.starts_with("http:") && is_loopback(&own) {
                 spawn_local(async {
                     if let Some(room) = fetch_room_origin().await {
-                        ORIGIN.with(|origin| origin.set(room));
+                        PUBLIC_ORIGIN.with(|origin| origin.set(room));
                     }
                 });
             }
             ArcRwSignal::new(own)
         };
     }
-    ORIGIN.with(Clone::clone)
+    PUBLIC_ORIGIN.with(Clone::clone)
 }
 
 async fn fetch_room_origin() -> Option<String> {

@@ -3,14 +3,14 @@
 use model::view::LinkView;
 use model::view::scene::{DatabaseView, Instance, LineState, QueueView, ServicesView};
 
-use crate::panels::scenes::canvas::{CELL, Canvas, Fill};
-use crate::panels::scenes::program::LINE;
+use crate::panels::scenes::canvas::{CELL_HEIGHT, Canvas, Fill};
+use crate::panels::scenes::program::LINE_HEIGHT;
 use crate::stage::node::epoch_class;
 use crate::stage::scene::{Point, point};
 
 /// Half the height of the pipe, which has room for two messages.
-const PIPE: f32 = 28.0;
-const MESSAGE: f32 = 54.0;
+const PIPE_HALF_HEIGHT: f32 = 28.0;
+const MESSAGE_WIDTH: f32 = 54.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &DatabaseView) {
     let ([front, .., consumer], Some(queue)) = (&view.instances[..], view.queues.last()) else { return };
@@ -42,7 +42,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
         front,
         listing,
         (right - listing.x - 8.0).min(200.0),
-        ((lower - PIPE - listing.y + 6.0) / LINE) as usize,
+        ((lower - PIPE_HALF_HEIGHT - listing.y + 6.0) / LINE_HEIGHT) as usize,
     );
 
     // With a relay the lower row runs back from right to left.
@@ -52,9 +52,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
         (false, _) => [0.15, 0.41, 0.64],
     }
     .map(|share| width * share);
-    canvas.draw_pipe(queue.store, point(start.min(end), lower - PIPE), point(start.max(end), lower + PIPE), !has_relay);
+    canvas.draw_pipe(
+        queue.store,
+        point(start.min(end), lower - PIPE_HALF_HEIGHT),
+        point(start.max(end), lower + PIPE_HALF_HEIGHT),
+        !has_relay,
+    );
     let name = canvas.process_name(queue.store);
-    canvas.label("mid name", point(start.midpoint(end), lower + PIPE + 11.0), 100.0, &[name]);
+    canvas.label("mid name", point(start.midpoint(end), lower + PIPE_HALF_HEIGHT + 11.0), 100.0, &[name]);
     canvas.draw_service(consumer.id, point(receiver, lower), radius, "is-plain", "");
     canvas.route_straight(queue.store, consumer.id);
     draw_queued_messages(canvas, queue, point(start.midpoint(end), lower));
@@ -75,7 +80,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
             if canvas.is_narrow { point(at.x - 30.0, lower + 42.0) } else { point(at.x + radius + 10.0, lower - 22.0) };
         canvas.draw_program_listing(relay, listing, width - listing.x, 4);
     } else {
-        draw_publish_link(canvas, front, queue, point(shop.x, upper + radius + 3.0), point(shop.x, lower - PIPE - 2.0));
+        draw_publish_link(
+            canvas,
+            front,
+            queue,
+            point(shop.x, upper + radius + 3.0),
+            point(shop.x, lower - PIPE_HALF_HEIGHT - 2.0),
+        );
     }
     draw_flow_arrows(canvas, view, queue, consumer);
 }
@@ -136,20 +147,25 @@ fn draw_tables(
     floor: f32,
 ) {
     let (left, right) = (corner.x + canvas.desktop_or_phone(14.0, 7.0), canvas.width - 6.0);
-    let (x, top) = (left + canvas.desktop_or_phone(56.0, 47.0) + MESSAGE / 2.0, corner.y + 34.0);
-    let (beside, pitch) = (x + MESSAGE / 2.0 + 8.0, (floor - top - 28.0) / 2.0);
+    let (x, top) = (left + canvas.desktop_or_phone(56.0, 47.0) + MESSAGE_WIDTH / 2.0, corner.y + 34.0);
+    let (beside, pitch) = (x + MESSAGE_WIDTH / 2.0 + 8.0, (floor - top - 28.0) / 2.0);
     let [first, second] = [0.5, 1.5].map(|nth| top + pitch * nth);
     if let Some(row) = database.rows.first() {
-        canvas.label("sql muted", point(left, first), x - left - MESSAGE / 2.0, &[&row.name]);
+        canvas.label("sql muted", point(left, first), x - left - MESSAGE_WIDTH / 2.0, &[&row.name]);
         let (fill, value) = row.uncommitted.map_or((Fill::Solid, row.value), |value| (Fill::Hollow, value));
-        canvas.cell("t1", fill, point(x, first), MESSAGE, &value.to_string());
+        canvas.cell("t1", fill, point(x, first), MESSAGE_WIDTH, &value.to_string());
         if fill == Fill::Hollow {
             canvas.explain_cell("hollow t1", "uncommitted");
         }
         match (row.rolled_back, outbox) {
             (Some(value), None) => {
-                canvas.cell("is-fault", Fill::Dashed, point(x, second), MESSAGE, &value.to_string());
-                canvas.label("mid strong is-fault", point(x, second + CELL + 1.0), right - left, &["rolled back"]);
+                canvas.cell("is-fault", Fill::Dashed, point(x, second), MESSAGE_WIDTH, &value.to_string());
+                canvas.label(
+                    "mid strong is-fault",
+                    point(x, second + CELL_HEIGHT + 1.0),
+                    right - left,
+                    &["rolled back"],
+                );
             }
             (Some(_), Some(_)) => {
                 canvas.label("strong is-fault", point(beside, first), right - beside, &["rolled back", "undone"]);
@@ -169,12 +185,12 @@ fn draw_tables(
         }
         (_, Some(first), _) => (Fill::Solid, first.order, format!("{} not marked as sent", unsent.count())),
         (_, _, Some(last)) => (Fill::Tinted, last.order, "marked as sent".to_owned()),
-        (None, None, None) => return canvas.cell("t0", Fill::Dashed, point(x, second), MESSAGE, "empty"),
+        (None, None, None) => return canvas.cell("t0", Fill::Dashed, point(x, second), MESSAGE_WIDTH, "empty"),
     };
-    canvas.cell("t1", fill, point(x, second), MESSAGE, &format!("order {order}"));
+    canvas.cell("t1", fill, point(x, second), MESSAGE_WIDTH, &format!("order {order}"));
     canvas.label(
         if fill == Fill::Solid { "mid strong" } else { "mid muted" },
-        point(left.midpoint(right), second + CELL + 2.0),
+        point(left.midpoint(right), second + CELL_HEIGHT + 2.0),
         right - left,
         &[state],
     );
@@ -220,13 +236,13 @@ fn draw_queued_messages(canvas: &mut Canvas<'_>, queue: &QueueView, at: Point) {
     let shown = &queue.messages[first..];
     for (nth, message) in shown.iter().enumerate() {
         let is_repeat = queue.messages[..first + nth].iter().any(|other| other.order == message.order);
-        let y = at.y + (CELL + 5.0) * (nth as f32 - (shown.len() - 1) as f32 / 2.0);
+        let y = at.y + (CELL_HEIGHT + 5.0) * (nth as f32 - (shown.len() - 1) as f32 / 2.0);
         let fill = if message.removed_at.is_some() { Fill::Tinted } else { Fill::Solid };
         canvas.cell(
             epoch_class(1 + u64::from(is_repeat)),
             fill,
             point(at.x, y),
-            MESSAGE,
+            MESSAGE_WIDTH,
             &format!("order {}", message.order),
         );
         if is_repeat {

@@ -2,14 +2,14 @@
 
 use model::view::scene::{Instance, QueueView, QueuedMessage, ServicesView};
 
-use crate::panels::scenes::canvas::{CELL, Canvas, Fill};
+use crate::panels::scenes::canvas::{CELL_HEIGHT, Canvas, Fill};
 use crate::panels::scenes::program::{version_hue, version_hue_and_name};
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// Half the height of a pipe.
-const PIPE: f32 = 20.0;
+const PIPE_HALF_HEIGHT: f32 = 20.0;
 /// The width of a field, and the most that are shown.
-const FIELD: f32 = 46.0;
+const FIELD_WIDTH: f32 = 46.0;
 const FIELDS_MAX: usize = 2;
 
 /// Draws a producer and a consumer with one topic between them, and the script that deploys them.
@@ -27,13 +27,13 @@ pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends:
         places[0] + radius + canvas.desktop_or_phone(26.0, 14.0),
         places[1] - radius - canvas.desktop_or_phone(30.0, 18.0),
     );
-    canvas.draw_pipe(topic.store, point(left, y - PIPE), point(right, y + PIPE), true);
+    canvas.draw_pipe(topic.store, point(left, y - PIPE_HALF_HEIGHT), point(right, y + PIPE_HALF_HEIGHT), true);
     canvas.route_straight(producer.id, topic.store);
     canvas.route_straight(topic.store, consumer.id);
     canvas.draw_unplaced_clients(producer.id, point(places[0], y + 62.0 + spare * 0.5), point(30.0, 0.0), true);
     let waiting: Vec<&QueuedMessage> = topic.messages.iter().filter(|message| message.removed_at.is_none()).collect();
     let name = canvas.process_name(topic.store);
-    canvas.label("name", point(left + 4.0, y - PIPE - 11.0), 70.0, &[name]);
+    canvas.label("name", point(left + 4.0, y - PIPE_HALF_HEIGHT - 11.0), 70.0, &[name]);
     let head = draw_backlog(canvas, &waiting, left + 8.0, point(right - 18.0, y));
     if let Some(stuck) = waiting.first().filter(|message| message.failures > 0) {
         let times = stuck.failures;
@@ -42,7 +42,7 @@ pub(super) fn draw_one_topic(canvas: &mut Canvas<'_>, view: &ServicesView, ends:
             format!("poison message: failed {times}×"),
             format!("failed {times}×"),
         ];
-        canvas.label("strong is-fault end", point(right, y - PIPE - 11.0), right - left - 54.0, &wordings);
+        canvas.label("strong is-fault end", point(right, y - PIPE_HALF_HEIGHT - 11.0), right - left - 54.0, &wordings);
     }
     if let Some(message) = waiting.first().copied().or(topic.messages.last()) {
         draw_field_comparison(
@@ -141,27 +141,27 @@ fn draw_field_comparison(
     let (x, known) =
         (at.x - canvas.desktop_or_phone(112.0, 96.0), consumer.known_fields.as_deref().unwrap_or_default());
     if let Some(from) = from {
-        canvas.line("axis", point(from.x, from.y + CELL / 2.0 + 3.0), point(x + 16.0, at.y - 9.0));
+        canvas.line("axis", point(from.x, from.y + CELL_HEIGHT / 2.0 + 3.0), point(x + 16.0, at.y - 9.0));
     }
     canvas.text("mid muted", point(x, at.y), &format!("order {} has", message.order));
     canvas.text("mid muted", at, "knows");
     for (nth, field) in (1_u8..).zip(message.fields.iter().take(FIELDS_MAX)) {
-        let (y, is_known) = (at.y + (CELL + 3.0) * f32::from(nth) - 2.0, known.contains(field));
-        canvas.cell(version_hue(message.version), Fill::Solid, point(x, y), FIELD, field);
+        let (y, is_known) = (at.y + (CELL_HEIGHT + 3.0) * f32::from(nth) - 2.0, known.contains(field));
+        canvas.cell(version_hue(message.version), Fill::Solid, point(x, y), FIELD_WIDTH, field);
         let (hue, fill, text) = match is_known {
             true => (version_hue_and_name(consumer).0, Fill::Solid, field.as_str()),
             false if message.failures > 0 => ("is-fault", Fill::Dashed, ""),
             false => ("t0", Fill::Dashed, ""),
         };
-        canvas.cell(hue, fill, point(at.x, y), FIELD, text);
+        canvas.cell(hue, fill, point(at.x, y), FIELD_WIDTH, text);
         canvas.arrow(
             if hue == "is-fault" { hue } else { "t0" },
-            point(x + FIELD / 2.0 + 3.0, y),
-            point(at.x - FIELD / 2.0 - 3.0, y),
+            point(x + FIELD_WIDTH / 2.0 + 3.0, y),
+            point(at.x - FIELD_WIDTH / 2.0 - 3.0, y),
         );
         if hue == "is-fault" {
             canvas.cross(point(at.x, y));
-            canvas.text("strong is-fault end", point(x - FIELD / 2.0 - 7.0, y), "unknown field");
+            canvas.text("strong is-fault end", point(x - FIELD_WIDTH / 2.0 - 7.0, y), "unknown field");
         }
     }
 }
@@ -191,7 +191,12 @@ pub(super) fn draw_two_topics(
     let sent = topics[0].messages.last();
     for (topic, side) in topics.into_iter().zip([-1.0, 1.0]) {
         let (y, is_first) = (centre + side * reach, side < 0.0);
-        canvas.draw_pipe(store, point(left, y - PIPE - 2.0), point(right, y + PIPE + 2.0), is_first);
+        canvas.draw_pipe(
+            store,
+            point(left, y - PIPE_HALF_HEIGHT - 2.0),
+            point(right, y + PIPE_HALF_HEIGHT + 2.0),
+            is_first,
+        );
         let (near, far) = (
             point(left - 2.0, y),
             [point(right + 2.0, y), point(turn.x, y), point(turn.x, centre + side * (radius + 3.0))],
@@ -208,7 +213,7 @@ pub(super) fn draw_two_topics(
             canvas.process_name(store),
             canvas.process_name(if is_first { middle.id } else { consumer.id })
         );
-        canvas.label("mid name", point(left.midpoint(right), y - PIPE - 13.0), right - left, &[title]);
+        canvas.label("mid name", point(left.midpoint(right), y - PIPE_HALF_HEIGHT - 13.0), right - left, &[title]);
         let is_passed_on = topic.messages.last().is_some_and(|last| {
             last.removed_at.is_some() || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
         });
@@ -220,7 +225,7 @@ pub(super) fn draw_two_topics(
     }
     canvas.arrangement.bodies[store.index()] = ProcessArea {
         at: point(left.midpoint(right), centre),
-        half_size: point((right - left) / 2.0, reach + PIPE + 2.0),
+        half_size: point((right - left) / 2.0, reach + PIPE_HALF_HEIGHT + 2.0),
     };
     if let Some(fields) = &middle.known_fields {
         let end = point(turn.x - canvas.process_area(middle.id).half_size.x - 8.0, centre - 8.0);
@@ -239,11 +244,15 @@ pub(super) fn draw_two_topics(
     let last = topics[1].messages.last();
     let dropped = sent.zip(last).and_then(|(sent, last)| sent.fields.iter().find(|field| !last.fields.contains(field)));
     if let Some(field) = dropped {
-        let at = point(turn.x - canvas.process_area(middle.id).half_size.x - FIELD / 2.0 - 26.0, centre + 22.0);
-        canvas.arrow("is-fault", canvas.edge_point_facing(middle.id, at), point(at.x + FIELD / 2.0 + 5.0, at.y - 4.0));
-        canvas.cell(version_hue(1), Fill::Solid, at, FIELD, field);
-        canvas.draw_harm_outline(at, FIELD);
-        canvas.text("strong is-fault end", point(at.x - FIELD / 2.0 - 8.0, at.y), "dropped");
+        let at = point(turn.x - canvas.process_area(middle.id).half_size.x - FIELD_WIDTH / 2.0 - 26.0, centre + 22.0);
+        canvas.arrow(
+            "is-fault",
+            canvas.edge_point_facing(middle.id, at),
+            point(at.x + FIELD_WIDTH / 2.0 + 5.0, at.y - 4.0),
+        );
+        canvas.cell(version_hue(1), Fill::Solid, at, FIELD_WIDTH, field);
+        canvas.draw_harm_outline(at, FIELD_WIDTH);
+        canvas.text("strong is-fault end", point(at.x - FIELD_WIDTH / 2.0 - 8.0, at.y), "dropped");
     }
     draw_parcels(canvas, consumer, point(canvas.desktop_or_phone(20.0, 14.0), centre + reach));
 }
@@ -257,7 +266,8 @@ fn draw_message_fields(
     at: Point,
 ) {
     let Some((message, sent)) = message.zip(sent) else { return canvas.text("mid faint", at, "empty") };
-    let (width, fields) = (canvas.desktop_or_phone(FIELD, 34.0), &sent.fields[..sent.fields.len().min(FIELDS_MAX)]);
+    let (width, fields) =
+        (canvas.desktop_or_phone(FIELD_WIDTH, 34.0), &sent.fields[..sent.fields.len().min(FIELDS_MAX)]);
     let left = at.x - (width + 4.0) * fields.len() as f32 / 2.0 + 25.0;
     canvas.text("muted end", point(left - 3.0, at.y), &format!("order {}", message.order));
     for (nth, field) in (0_u8..).zip(fields) {
@@ -269,7 +279,7 @@ fn draw_message_fields(
             canvas.cross(at);
             canvas.text(
                 "mid strong is-fault",
-                point(at.x, at.y + PIPE + 14.0 * f32::from(nth.max(1))),
+                point(at.x, at.y + PIPE_HALF_HEIGHT + 14.0 * f32::from(nth.max(1))),
                 &format!("{field} is missing"),
             );
         }

@@ -8,7 +8,7 @@ use model::view::MessageShape;
 use model::view::scene::{CommitLane, CommitLayout, CommitView};
 
 use super::canvas::Canvas;
-use super::machines::REPLICA;
+use super::machines::REPLICA_RADIUS;
 use crate::dom::number::Coord;
 use crate::stage::message::draw_message_shape;
 use crate::stage::scene::{Point, Route, point};
@@ -18,8 +18,8 @@ const MACHINES_Y: f32 = 32.0;
 /// The height at which the lanes begin.
 const LANES_TOP: f32 = 54.0;
 /// The distance between two coordinators that stand one above the other.
-const STACK_STEP: f32 = 28.0;
-const PADLOCK: &str = "M-5-1H5V7H-5ZM-3-1V-3.5a3 3 0 0 1 6 0V-1";
+const COORDINATOR_SPACING: f32 = 28.0;
+const PADLOCK_PATH: &str = "M-5-1H5V7H-5ZM-3-1V-3.5a3 3 0 0 1 6 0V-1";
 
 /// The three columns.
 #[derive(Clone, Copy)]
@@ -92,8 +92,8 @@ fn draw_stacked_coordinators(canvas: &mut Canvas<'_>, view: &CommitView, middle:
     for (&id, side) in view.coordinators.iter().zip([-0.5, 0.5]) {
         canvas.draw_named_ring(
             id,
-            point(middle.x, middle.y + side * STACK_STEP),
-            STACK_STEP / 2.0 - 2.0,
+            point(middle.x, middle.y + side * COORDINATOR_SPACING),
+            COORDINATOR_SPACING / 2.0 - 2.0,
             "is-plain t0",
         );
         for database in view.databases {
@@ -105,10 +105,10 @@ fn draw_stacked_coordinators(canvas: &mut Canvas<'_>, view: &CommitView, middle:
 /// Draws the coordinators side by side, with one link to each database for all of them.
 fn draw_coordinator_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes) {
     let count = view.coordinators.len() as f32;
-    let step = (lanes.spread * 1.1 / count).clamp(2.0 * REPLICA + 2.0, 40.0);
+    let step = (lanes.spread * 1.1 / count).clamp(2.0 * REPLICA_RADIUS + 2.0, 40.0);
     if view.is_replicated {
         // The replicas act as one, with one lifeline.
-        let half = point(step * (count - 1.0) / 2.0 + REPLICA + 5.0, REPLICA + 5.0);
+        let half = point(step * (count - 1.0) / 2.0 + REPLICA_RADIUS + 5.0, REPLICA_RADIUS + 5.0);
         canvas.add_markup(&html! {
             rect.tinted.t1 x=(Coord(lanes.middle - half.x)) y=(Coord(MACHINES_Y + 2.0 - half.y)) width=(Coord(2.0 * half.x)) height=(Coord(2.0 * half.y)) rx=(Coord(half.y)) {}
         });
@@ -119,7 +119,7 @@ fn draw_coordinator_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes
         if view.is_replicated {
             canvas.draw_replica(id, at);
         } else {
-            canvas.draw_named_ring(id, at, (step / 2.0 - 3.0).clamp(REPLICA, 17.0), "is-plain t0");
+            canvas.draw_named_ring(id, at, (step / 2.0 - 3.0).clamp(REPLICA_RADIUS, 17.0), "is-plain t0");
         }
     }
     let ends = [view.coordinators[0], view.coordinators[view.coordinators.len() - 1]];
@@ -135,6 +135,6 @@ fn draw_coordinator_row(canvas: &mut Canvas<'_>, view: &CommitView, lanes: Lanes
 }
 
 fn draw_padlock(canvas: &mut Canvas<'_>, at: Point) {
-    canvas.symbol("padlock", at, PADLOCK);
-    canvas.add_to_key(html! { path.padlock d=(PADLOCK) {} }, "account locked");
+    canvas.symbol("padlock", at, PADLOCK_PATH);
+    canvas.add_to_key(html! { path.padlock d=(PADLOCK_PATH) {} }, "account locked");
 }

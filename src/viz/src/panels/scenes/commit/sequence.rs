@@ -7,10 +7,10 @@ use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::point;
 
 /// The least and the most height of a row.
-const ROW: (f32, f32) = (15.0, 46.0);
+const ROW_HEIGHT_RANGE: (f32, f32) = (15.0, 46.0);
 const VERDICT_HEIGHT: f32 = 24.0;
 /// Half of the width of a lock's bar.
-const BAR: f32 = 8.0;
+const LOCK_BAR_HALF_WIDTH: f32 = 8.0;
 
 /// The rows that fit. Those before `first` have scrolled away.
 #[derive(Clone, Copy)]
@@ -34,7 +34,7 @@ impl Rows {
 pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: Lanes) {
     let bottom = canvas.height - VERDICT_HEIGHT;
     let room = bottom - LANES_TOP - 20.0;
-    let height = (room / (sequence.row_count.max(6) - 1) as f32).clamp(ROW.0, ROW.1);
+    let height = (room / (sequence.row_count.max(6) - 1) as f32).clamp(ROW_HEIGHT_RANGE.0, ROW_HEIGHT_RANGE.1);
     let rows = Rows { first: sequence.row_count.saturating_sub((room / height + 1.01) as usize), height, now: bottom };
     let rows = Rows { now: (rows.row_y(sequence.row_count.saturating_sub(1)) + height * 0.6).min(bottom), ..rows };
     draw_balances(canvas, sequence, lanes);
@@ -43,8 +43,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
     }
     for &lock in &sequence.locks {
         let (x, (top, end)) = (lanes.lane_x(lock.lane), rows.span_y_range(lock));
-        canvas.rect("tinted t1", point(x - BAR, top), point(x + BAR, end));
-        canvas.rect("strand t1", point(x - BAR, top), point(x + BAR, end));
+        canvas.rect("tinted t1", point(x - LOCK_BAR_HALF_WIDTH, top), point(x + LOCK_BAR_HALF_WIDTH, end));
+        canvas.rect("strand t1", point(x - LOCK_BAR_HALF_WIDTH, top), point(x + LOCK_BAR_HALF_WIDTH, end));
         draw_padlocks(canvas, sequence, lock, x, rows);
     }
     for &outage in &sequence.outages {
@@ -70,17 +70,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: La
 
 /// Draws a padlock on each stretch of a lock's bar that has room for one, clear of the crosses of its database's crashes.
 fn draw_padlocks(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lock: CommitSpan, x: f32, rows: Rows) {
-    const CROSS: f32 = 5.0;
+    const CROSSING_CLEARANCE: f32 = 5.0;
     let (start, end) = rows.span_y_range(lock);
     let crashes = sequence.outages.iter().filter(|outage| outage.lane == lock.lane && outage.from >= rows.first);
     let crosses = crashes.map(|outage| rows.row_y(outage.from)).filter(|y| (start..=end).contains(y));
     let mut top = start;
-    for cross in crosses.chain([end + CROSS]) {
-        let bottom = cross - CROSS;
+    for cross in crosses.chain([end + CROSSING_CLEARANCE]) {
+        let bottom = cross - CROSSING_CLEARANCE;
         if bottom - top >= 19.0 {
             draw_padlock(canvas, point(x, top.midpoint(bottom) - 1.0));
         }
-        top = cross + CROSS;
+        top = cross + CROSSING_CLEARANCE;
     }
 }
 
@@ -96,7 +96,7 @@ fn draw_balances(canvas: &mut Canvas<'_>, sequence: &CommitSequence, lanes: Lane
 
 fn draw_arrow(canvas: &mut Canvas<'_>, sequence: &CommitSequence, arrow: &CommitArrow, lanes: Lanes, rows: Rows) {
     let side = (lanes.lane_x(arrow.to.0) - lanes.lane_x(arrow.from.0)).signum();
-    let clearance = |lane| if lane == CommitLane::Middle { 4.0 } else { BAR + 2.0 };
+    let clearance = |lane| if lane == CommitLane::Middle { 4.0 } else { LOCK_BAR_HALF_WIDTH + 2.0 };
     // It passes below the coordinator's words when it leaves, and above them when it arrives.
     let has_words =
         |(lane, row)| lane == CommitLane::Middle && sequence.steps.iter().any(|it| (it.lane, it.row) == (lane, row));
@@ -134,11 +134,12 @@ fn draw_step(canvas: &mut Canvas<'_>, step: &CommitStep, lanes: Lanes, rows: Row
         Tone::Warning => "strong",
         Tone::Fault => "strong is-fault",
     };
-    let (x, y, outside) = (lanes.lane_x(step.lane), rows.row_y(step.row), lanes.middle - lanes.spread - BAR - 6.0);
+    let (x, y, outside) =
+        (lanes.lane_x(step.lane), rows.row_y(step.row), lanes.middle - lanes.spread - LOCK_BAR_HALF_WIDTH - 6.0);
     let (anchor, x, room) = match step.lane {
-        CommitLane::Left => ("end ", x - BAR - 6.0, outside),
-        CommitLane::Middle => ("mid halo ", x, 2.0 * (lanes.spread - BAR) - 6.0),
-        CommitLane::Right => ("", x + BAR + 6.0, outside),
+        CommitLane::Left => ("end ", x - LOCK_BAR_HALF_WIDTH - 6.0, outside),
+        CommitLane::Middle => ("mid halo ", x, 2.0 * (lanes.spread - LOCK_BAR_HALF_WIDTH) - 6.0),
+        CommitLane::Right => ("", x + LOCK_BAR_HALF_WIDTH + 6.0, outside),
     };
     if step.lane == CommitLane::Middle {
         canvas.rect("backdrop", point(x - 3.0, y - 8.0), point(x + 3.0, y + 8.0));

@@ -8,10 +8,10 @@ use crate::panels::scenes::canvas::{Canvas, Fill};
 use crate::stage::scene::{Point, point};
 
 /// The number of pairs of accounts.
-const ROWS: f32 = 4.0;
+const ACCOUNT_PAIRS: f32 = 4.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) {
-    let height = (canvas.height - lanes.top) / ROWS;
+    let height = (canvas.height - lanes.top) / ACCOUNT_PAIRS;
     for (nth, row) in rows.iter().enumerate() {
         let (top, y) = (lanes.top + height * nth as f32, lanes.top + height * (nth as f32 + 0.5));
         canvas.line("guide", point(0.0, top + 1.0), point(canvas.width, top + 1.0));

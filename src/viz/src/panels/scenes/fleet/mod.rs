@@ -14,10 +14,10 @@ use crate::stage::scene::{Point, ProcessArea, point};
 /// The axis shows at least this much time, and grows with the run.
 const SPAN_MIN: Span = Span::from_secs(10);
 /// The axis stops growing this long after the last change.
-const AFTERMATH: Span = Span::from_secs(3);
+const AXIS_TIME_AFTER_LAST_CHANGE: Span = Span::from_secs(3);
 
 /// The distance between two instances that have no rows of their own.
-const GROUP_PITCH: f32 = 24.0;
+const GROUPED_INSTANCE_SPACING: f32 = 24.0;
 
 /// One row of the chart.
 #[derive(Clone, Copy)]
@@ -70,7 +70,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         (0..lanes + if by_version { 0 } else { view.instances.len() }).map(row).filter(|row| row.has_heading);
     let headings = headings.map(|row| [row.top - 15.0, row.top]);
     let headings: Vec<_> =
-        headings.chain(by_version.then_some([versions_top, versions_top + versions::HEADING])).collect();
+        headings.chain(by_version.then_some([versions_top, versions_top + versions::HEADING_HEIGHT])).collect();
     steps::draw_step_markers(canvas, &view.deploy_steps, axis, [top - 8.0, canvas.height - 4.0], &headings);
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
     canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
@@ -78,17 +78,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
         draw_column_states(canvas, view, column, row(nth));
     }
     // Beside versions, the instances stand together in a frame, so that no bar is taken for one of theirs.
-    let group_top = versions_top.midpoint(canvas.height) - GROUP_PITCH * view.instances.len() as f32 / 2.0;
+    let group_top = versions_top.midpoint(canvas.height) - GROUPED_INSTANCE_SPACING * view.instances.len() as f32 / 2.0;
     if by_version {
         let half = view.instances.iter().map(|it| canvas.ring_half_width(it.id, 11.0)).fold(0.0, f32::max) + 5.0;
-        let bottom = group_top + GROUP_PITCH * view.instances.len() as f32;
+        let bottom = group_top + GROUPED_INSTANCE_SPACING * view.instances.len() as f32;
         canvas.rect("wash", point(rings - half, group_top - 4.0), point(rings + half, bottom + 4.0));
         canvas.text("mid muted halo", point(rings - 4.0, group_top - 13.0), "instances");
     }
     for (nth, instance) in view.instances.iter().enumerate() {
         let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desktop_or_phone(19.0, 16.0)));
         let (y, radius) = match by_version {
-            true => (group_top + GROUP_PITCH * (nth as f32 + 0.5), 10.5),
+            true => (group_top + GROUPED_INSTANCE_SPACING * (nth as f32 + 0.5), 10.5),
             false => (row.bottom - radius + 2.0, radius),
         };
         canvas.draw_service(
@@ -134,7 +134,7 @@ fn deployment_settled_time(view: &ServicesView) -> Option<Time> {
         let is_news = |pair: &&[RequestResult]| pair[1].succeeded == Some(false) || pair[0].version != pair[1].version;
         Some(instance.results.windows(2).rfind(is_news)?[1].at)
     };
-    Some(view.instances.iter().filter_map(last_change).fold(last_step, Time::max) + AFTERMATH)
+    Some(view.instances.iter().filter_map(last_change).fold(last_step, Time::max) + AXIS_TIME_AFTER_LAST_CHANGE)
 }
 
 /// Draws a column's states over time, and names the instances that it fails.

@@ -3,20 +3,23 @@
 use model::view::scene::DeployStep;
 
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
-use crate::panels::scenes::program::LINE;
+use crate::panels::scenes::program::LINE_HEIGHT;
 use crate::stage::scene::point;
 
 /// Lists the latest steps of the deployment, in one or two columns.
 pub(super) fn draw_step_list(canvas: &mut Canvas<'_>, steps: &[DeployStep], right: f32) {
-    const ROWS: usize = 3;
-    let first = steps.len().saturating_sub(2 * ROWS);
-    let left = if steps.len() > ROWS { 0.0 } else { canvas.desktop_or_phone(172.0, 0.0) };
-    let width = (right - left) / if steps.len() > ROWS { 2.0 } else { 1.0 };
+    const ROWS_PER_COLUMN: usize = 3;
+    let first = steps.len().saturating_sub(2 * ROWS_PER_COLUMN);
+    let left = if steps.len() > ROWS_PER_COLUMN { 0.0 } else { canvas.desktop_or_phone(172.0, 0.0) };
+    let width = (right - left) / if steps.len() > ROWS_PER_COLUMN { 2.0 } else { 1.0 };
     if steps.is_empty() {
         canvas.text("faint end", point(right - 4.0, 17.0), "no steps yet");
     }
     for (nth, step) in steps[first..].iter().enumerate() {
-        let at = point(left + 8.0 + width * (nth / ROWS) as f32, 8.0 + LINE * (nth % ROWS) as f32);
+        let at = point(
+            left + 8.0 + width * (nth / ROWS_PER_COLUMN) as f32,
+            8.0 + LINE_HEIGHT * (nth % ROWS_PER_COLUMN) as f32,
+        );
         let (disc, class) = if step.started_at.is_some() { ("is-plain", "sql") } else { ("t0", "sql faint") };
         canvas.draw_number_badge(disc, at, first + nth + 1);
         canvas.label(class, point(at.x + 12.0, at.y), width - 28.0, &step.text);

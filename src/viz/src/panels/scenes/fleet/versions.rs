@@ -9,7 +9,7 @@ use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::panels::scenes::program::version_hue;
 use crate::stage::scene::point;
 
-pub(super) const HEADING: f32 = 18.0;
+pub(super) const HEADING_HEIGHT: f32 = 18.0;
 /// The number of rows that there is always room for, so that the bars keep their places.
 const ROWS_MIN: usize = 4;
 
@@ -50,8 +50,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, spans: &[VersionSpan<'_>], axis: Tim
     let wordings =
         ["one bar per version: two that overlap must both work", "one bar per version of the code", "versions"];
     canvas.label("strong", point(axis.left, top + 8.0), axis.right - axis.left, &wordings);
-    let pitch = (bottom - top - HEADING) / spans.len().max(ROWS_MIN) as f32;
-    let (half, y) = ((pitch / 2.0 - 4.0).clamp(7.0, 12.0), |nth: usize| top + HEADING + pitch * (nth as f32 + 0.5));
+    let pitch = (bottom - top - HEADING_HEIGHT) / spans.len().max(ROWS_MIN) as f32;
+    let (half, y) =
+        ((pitch / 2.0 - 4.0).clamp(7.0, 12.0), |nth: usize| top + HEADING_HEIGHT + pitch * (nth as f32 + 0.5));
     for (nth, pair) in spans.windows(2).enumerate() {
         let (left, right) = (axis.x_at_time(pair[1].from), axis.x_at_time(pair[0].to.min(pair[1].to)));
         if left < right {

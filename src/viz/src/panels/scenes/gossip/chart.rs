@@ -18,19 +18,20 @@ struct Series {
     words: &'static str,
 }
 
-const SUSPECTING: Series = Series { value: |it| it.suspecting - it.knowing, hue: "t2", words: "suspect it" };
-const KNOWING: Series = Series { value: |it| it.knowing, hue: "t1", words: "know it" };
-const WRONGLY_DEAD: Series =
+const SUSPECTING_SERIES: Series = Series { value: |it| it.suspecting - it.knowing, hue: "t2", words: "suspect it" };
+const KNOWING_SERIES: Series = Series { value: |it| it.knowing, hue: "t1", words: "know it" };
+const WRONGLY_DEAD_SERIES: Series =
     Series { value: |it| it.wrongly_dead, hue: "is-fault", words: "wrongly dead on others’ lists so far" };
-const LISTED: Series = Series { value: |it| it.listed, hue: "t0", words: "members seen by each node, on average" };
+const LISTED_SERIES: Series =
+    Series { value: |it| it.listed, hue: "t0", words: "members seen by each node, on average" };
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     let (count, latest) = (view.nodes.len(), view.history.last().copied().unwrap_or_default());
     let (all, most): (&[Series], _) = match (view.crashed, view.busy) {
-        (Some(_), Some(_)) => (&[SUSPECTING, KNOWING, WRONGLY_DEAD], count),
-        (Some(_), None) => (&[SUSPECTING, KNOWING], count),
-        (None, Some(_)) => (&[WRONGLY_DEAD], (count / 2).max(latest.wrongly_dead.into())),
-        (None, None) => (&[LISTED], count),
+        (Some(_), Some(_)) => (&[SUSPECTING_SERIES, KNOWING_SERIES, WRONGLY_DEAD_SERIES], count),
+        (Some(_), None) => (&[SUSPECTING_SERIES, KNOWING_SERIES], count),
+        (None, Some(_)) => (&[WRONGLY_DEAD_SERIES], (count / 2).max(latest.wrongly_dead.into())),
+        (None, None) => (&[LISTED_SERIES], count),
     };
     let axis = TimeAxis { left: 26.0, right: canvas.width - 2.0, span: canvas.end };
     let has_times = canvas.height - top >= HEIGHT_WITH_TIMES;

@@ -11,7 +11,7 @@ use crate::stage::scene::{Point, line_path, point};
 /// The most cut links that are drawn one by one.
 const SINGLE_CUTS_MAX: usize = 6;
 /// The most that an arrow keeps from the edge of the row or the column that it follows.
-const INSET: f32 = 6.0;
+const ARROW_INSET_MAX: f32 = 6.0;
 
 /// Rows of nodes, in the order of their ids.
 #[derive(Clone, Copy)]
@@ -70,7 +70,7 @@ impl Grid {
         }
         // The edges at which it leaves and arrives, along one axis.
         let edges = |size: f32, from: usize, to: usize| {
-            let reach = size / 2.0 - ((size / 2.0 - self.radius) * 0.35).clamp(0.1, INSET);
+            let reach = size / 2.0 - ((size / 2.0 - self.radius) * 0.35).clamp(0.1, ARROW_INSET_MAX);
             let out = if to > from || from == 0 { reach } else { -reach };
             (out, if from == to { out } else { -out })
         };
@@ -111,7 +111,7 @@ impl Grid {
 
     /// Returns the way between two nodes up to where it first leaves the sender's side, if that direction is cut.
     fn waypoints_to_cut(self, canvas: &Canvas<'_>, sender: ProcessId, receiver: ProcessId) -> Option<Vec<Point>> {
-        const SAMPLES: u8 = 61;
+        const PATH_SAMPLES: u8 = 61;
         let links = canvas.view.links.iter();
         let cut = links.filter(|link| (link.a == sender && link.a_to_b_cut) || (link.b == sender && link.b_to_a_cut));
         let beyond: Members = cut.map(|link| if link.a == sender { link.b } else { link.a }).collect();
@@ -124,11 +124,11 @@ impl Grid {
         };
         // It ends where it meets the border, instead of running along it.
         let is_at_border =
-            |at: &Point| [-1.0, 1.0].iter().any(|side| is_beyond(point(at.x, at.y + side * (INSET + 0.5))));
+            |at: &Point| [-1.0, 1.0].iter().any(|side| is_beyond(point(at.x, at.y + side * (ARROW_INSET_MAX + 0.5))));
         let way = self.waypoints_between(sender, receiver);
         let cut_short = (1..way.len()).find_map(|leg| {
-            let sample = |nth: u8| way[leg - 1].lerp(way[leg], f32::from(nth) / f32::from(SAMPLES));
-            let end = (1..=SAMPLES).map(sample).find(is_at_border)?;
+            let sample = |nth: u8| way[leg - 1].lerp(way[leg], f32::from(nth) / f32::from(PATH_SAMPLES));
+            let end = (1..=PATH_SAMPLES).map(sample).find(is_at_border)?;
             Some([&way[..leg], &[end][..]].concat())
         });
         Some(cut_short.unwrap_or(way))

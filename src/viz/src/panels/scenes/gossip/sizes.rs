@@ -11,8 +11,8 @@ use sim::By;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::point;
 
-const ROW: f32 = 17.0;
-pub(super) const HEIGHT: f32 = 3.0 * ROW + 8.0;
+const ROW_HEIGHT: f32 = 17.0;
+pub(super) const HEIGHT: f32 = 3.0 * ROW_HEIGHT + 8.0;
 const COLUMNS: usize = 3;
 const SIZE_SETTING: &str = "gossip.nodes";
 
@@ -41,7 +41,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView, top: f32) {
     };
     let columns = record_and_list_sizes(canvas, current);
     let pitch = canvas.desktop_or_phone(76.0, 58.0);
-    let (left, y) = (canvas.width - pitch * COLUMNS as f32, |row: f32| top + 7.0 + ROW * (row + 0.5));
+    let (left, y) = (canvas.width - pitch * COLUMNS as f32, |row: f32| top + 7.0 + ROW_HEIGHT * (row + 0.5));
     let titles: [&[&str]; 3] = [
         &["Nodes"],
         &["Packets/s per node, while all is well", "Packets/s per node, all well", "Packets/s per node"],

@@ -15,7 +15,7 @@ use crate::panels::scenes::traffic::{Stream, is_overflowing};
 use crate::stage::scene::{Point, point};
 
 /// The number of dots that stand for all keys.
-const DOTS: u32 = 100;
+const KEY_DOT_COUNT: u32 = 100;
 /// The time that keys take to fly to their new homes, in µs.
 const FLIGHT_US: f32 = 900_000.0;
 const ROW_MIN: f32 = 24.0;
@@ -42,7 +42,7 @@ impl CacheGrid {
     }
 
     fn dot_count(&self, keys: u32) -> usize {
-        ((keys * DOTS + self.all_keys / 2) / self.all_keys) as usize
+        ((keys * KEY_DOT_COUNT + self.all_keys / 2) / self.all_keys) as usize
     }
 
     fn dot_position(&self, row: usize, nth: usize) -> Point {

@@ -4,12 +4,12 @@ use maud::html;
 use model::view::scene::{KeyHome, KeysView};
 
 use super::ring::Ring;
-use super::{FLAME, HOT};
+use super::{FLAME_PATH, HOT_KEY_HUE};
 use crate::panels::scenes::canvas::Canvas;
 use crate::panels::scenes::traffic::{Stream, is_overflowing, rate_text};
 use crate::stage::scene::point;
 
-const HEADER: f32 = 18.0;
+const HEADER_HEIGHT: f32 = 18.0;
 const ROW_MIN: f32 = 23.0;
 
 /// The places of the columns.
@@ -26,10 +26,10 @@ struct ColumnPositions {
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
     let ring = Ring::lay_out(canvas, floor);
-    let (shown, others) = shown_and_hidden_machines(&view.homes, ((floor - HEADER) / ROW_MIN) as usize);
+    let (shown, others) = shown_and_hidden_machines(&view.homes, ((floor - HEADER_HEIGHT) / ROW_MIN) as usize);
     let rows = (shown.len() + usize::from(!others.is_empty())) as f32;
-    let pitch = ((floor - HEADER) / rows).min(64.0);
-    let top = (ring.centre.y - pitch * shown.len() as f32 / 2.0).min(floor - pitch * rows).max(HEADER);
+    let pitch = ((floor - HEADER_HEIGHT) / rows).min(64.0);
+    let top = (ring.centre.y - pitch * shown.len() as f32 / 2.0).min(floor - pitch * rows).max(HEADER_HEIGHT);
     let calls = || view.homes.iter().map(|home| home.load.calls);
     let capacity = view.homes[0].load.capacity;
     let (queue, radius) = (
@@ -56,7 +56,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
         let hue = if canvas.is_down(id) {
             "is-fault"
         } else if home.has_hot_key {
-            HOT
+            HOT_KEY_HUE
         } else {
             "t0"
         };
@@ -83,12 +83,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView, floor: f32) {
         }
     }
     if view.hot_percent > 0 && view.placement.is_some() {
-        canvas.symbol("flame", point(ring.centre.x - ring.radius * 0.6, ring.centre.y + ring.radius * 0.8), FLAME);
+        canvas.symbol("flame", point(ring.centre.x - ring.radius * 0.6, ring.centre.y + ring.radius * 0.8), FLAME_PATH);
     }
     if view.hot_percent > 0 {
         ring.draw_caption(canvas, "strong", 0, "one hot key gets");
         ring.draw_caption(canvas, "strong", 1, &format!("{}% of requests", view.hot_percent));
-        canvas.add_to_key(html! { path.flame d=(FLAME) {} }, "the hot key");
+        canvas.add_to_key(html! { path.flame d=(FLAME_PATH) {} }, "the hot key");
     }
 }
 
@@ -112,7 +112,7 @@ fn draw_machine_row(
     columns: ColumnPositions,
 ) {
     let ColumnPositions { queue, machine, bars, bar_unit, stream_unit, radius } = columns;
-    let (load, hue) = (home.load, if home.has_hot_key { HOT } else { "t0" });
+    let (load, hue) = (home.load, if home.has_hot_key { HOT_KEY_HUE } else { "t0" });
     let half = (stream_unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0)
         .clamp(3.0, (pitch / 2.0 - 3.0).clamp(3.0, 9.0));
     canvas.draw_queue(load, point(queue, y - half), point(machine - radius - 1.0, y + half));
@@ -123,7 +123,7 @@ fn draw_machine_row(
             (pitch * 0.5).min(26.0),
         );
     }
-    canvas.draw_named_ring(load.id, point(machine, y), radius, if home.has_hot_key { HOT } else { "is-plain" });
+    canvas.draw_named_ring(load.id, point(machine, y), radius, if home.has_hot_key { HOT_KEY_HUE } else { "is-plain" });
     if !canvas.is_narrow {
         canvas.text("muted end", point(bars - 7.0, y), &format!("{} keys", home.keys()));
     }
@@ -145,7 +145,7 @@ fn draw_machine_row(
     let rate = rate_text(load.calls);
     let has_flame = home.has_hot_key && !is_lost && served - reads >= 20.0;
     if has_flame {
-        canvas.symbol("flame", point(reads + 11.0, y + 1.0), FLAME);
+        canvas.symbol("flame", point(reads + 11.0, y + 1.0), FLAME_PATH);
     }
     if has_flame && served - reads >= 62.0 {
         canvas.text(&["on-solid ", hue].concat(), point(reads + 22.0, y), &rate);

@@ -13,10 +13,10 @@ use super::traffic::{is_overflowing, rate_text};
 use crate::stage::scene::{Point, point};
 
 /// The hue of the hot key.
-const HOT: &str = "t2";
-const FLAME: &str = "M0-9C1-4 6-3 6 2A6 6 0 0 1-6 2C-6-1-4-2-3.5-4.5-2.5-3-2-2.5-1.5-2.5-1-4-1.5-6.5 0-9Z";
+const HOT_KEY_HUE: &str = "t2";
+const FLAME_PATH: &str = "M0-9C1-4 6-3 6 2A6 6 0 0 1-6 2C-6-1-4-2-3.5-4.5-2.5-3-2-2.5-1.5-2.5-1-4-1.5-6.5 0-9Z";
 /// Half of the width of the database.
-const DATABASE: f32 = 19.0;
+const DATABASE_HALF_WIDTH: f32 = 19.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView) {
     let comparison =
@@ -39,8 +39,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &KeysView) {
 fn draw_database(canvas: &mut Canvas<'_>, load: MachineLoad, y: f32, unit: f32, queue_length: f32) -> Point {
     let right = canvas.width - 1.0;
     let half = (unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0).clamp(4.0, 14.0);
-    let entrance = point(right - 2.0 * DATABASE - 2.0 - queue_length, y - half);
-    canvas.draw_database(load.id, point(right - 2.0 * DATABASE, y - 20.0), point(right, y + 20.0));
+    let entrance = point(right - 2.0 * DATABASE_HALF_WIDTH - 2.0 - queue_length, y - half);
+    canvas.draw_database(load.id, point(right - 2.0 * DATABASE_HALF_WIDTH, y - 20.0), point(right, y + 20.0));
     canvas.draw_queue(load, entrance, point(entrance.x + queue_length, y + half));
     let class = if load.excess() > 0 { "end strong is-fault halo" } else { "end strong halo" };
     canvas.text(class, point(right, y - 45.0), &["load ", &rate_text(load.calls)].concat());

@@ -10,7 +10,7 @@ use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
 /// How far the keys that have moved stand out of the ring.
-const LIFT: f32 = 6.0;
+const MOVED_KEY_OFFSET: f32 = 6.0;
 
 /// The ring's place.
 #[derive(Clone, Copy)]
@@ -25,7 +25,7 @@ impl Ring {
     pub(super) fn lay_out(canvas: &Canvas<'_>, floor: f32) -> Self {
         let radius = (canvas.width * 0.115).min(floor / 2.0 - 44.0).clamp(36.0, 72.0);
         Self {
-            centre: point(radius + LIFT + 7.0, floor / 2.0 + 6.0),
+            centre: point(radius + MOVED_KEY_OFFSET + 7.0, floor / 2.0 + 6.0),
             radius,
             client_half_size: point(20.0, (radius * 0.4).min(25.0)),
         }
@@ -33,7 +33,7 @@ impl Ring {
 
     /// Returns the right edge.
     pub(super) fn right_edge_x(self) -> f32 {
-        self.centre.x + self.radius + LIFT + 5.0
+        self.centre.x + self.radius + MOVED_KEY_OFFSET + 5.0
     }
 
     fn point_at_turn(self, turn: f32, radius: f32) -> Point {
@@ -50,7 +50,7 @@ impl Ring {
         let each = if *has_arcs { 1 } else { 2 };
         for (nth, &(first, now)) in ring.iter().enumerate().step_by(each) {
             let (class, is_lifted) = hue(first, now);
-            let radius = self.radius + if is_lifted { LIFT } else { 0.0 };
+            let radius = self.radius + if is_lifted { MOVED_KEY_OFFSET } else { 0.0 };
             let gap = if *has_arcs && ring.get(nth + 1) == ring.get(nth) { -0.001 } else { 0.0015 * each as f32 };
             let (from, to) =
                 (self.point_at_turn(turn(nth), radius), self.point_at_turn(turn(nth + each) - gap, radius));
@@ -63,7 +63,7 @@ impl Ring {
         for (class, d) in paths {
             canvas.path(&["arc ", &class].concat(), &d);
         }
-        let top = self.centre.y - self.radius - LIFT - 14.0;
+        let top = self.centre.y - self.radius - MOVED_KEY_OFFSET - 14.0;
         for (class, words, y) in [("strong", &title[0], top - 14.0), ("muted", &title[1], top)] {
             let words = canvas.longest_fitting_text(
                 class,
@@ -79,7 +79,7 @@ impl Ring {
         let x = (self.centre.x - canvas.text_width(class, words) / 2.0).max(0.0);
         canvas.text(
             &[class, " halo"].concat(),
-            point(x, self.centre.y + self.radius + LIFT + 14.0 * f32::from(line + 1)),
+            point(x, self.centre.y + self.radius + MOVED_KEY_OFFSET + 14.0 * f32::from(line + 1)),
             words,
         );
     }

@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use model::view::scene::{KeyHome, KeysView, MachineLoad};
 use model::words::count_with_noun;
 
-use super::FLAME;
+use super::FLAME_PATH;
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::panels::scenes::designs::DesignComparison;
@@ -13,12 +13,12 @@ use crate::panels::scenes::traffic::{Stream, rate_text};
 use crate::stage::scene::{Point, point};
 
 /// The width of the stream of all requests.
-const STREAM: f32 = 30.0;
+const TOTAL_STREAM_WIDTH: f32 = 30.0;
 /// The length of a step of the history, in µs.
 const STEP_US: f32 = 100_000.0;
 /// The dots of waiting requests: their distance, and the most in a line and in all.
 const DOT_PITCH: f32 = 5.5;
-const LINE: u32 = 20;
+const DOTS_PER_LINE: u32 = 20;
 const DOTS_MAX: u32 = 100;
 
 pub(super) fn draw(
@@ -30,12 +30,12 @@ pub(super) fn draw(
     floor: f32,
 ) {
     let (id, y, x) = (cache.load.id, (floor * 0.25).max(54.0), canvas.width * 0.42);
-    let (half, unit) = (canvas.ring_half_width(id, 22.0), STREAM / cache.load.calls.max(1) as f32);
+    let (half, unit) = (canvas.ring_half_width(id, 22.0), TOTAL_STREAM_WIDTH / cache.load.calls.max(1) as f32);
     let entrance = super::draw_database(canvas, database, y, unit, canvas.desktop_or_phone(56.0, 34.0));
     let stream = |from, to, width, hue| Stream { from, to, width, is_downward: false, hue };
     let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { "t0" });
-    canvas.draw_stream(client, id, stream(point(46.0, y), point(x - half + 8.0, y), STREAM, hue));
-    let width = (unit * database.calls as f32).min(1.3 * STREAM);
+    canvas.draw_stream(client, id, stream(point(46.0, y), point(x - half + 8.0, y), TOTAL_STREAM_WIDTH, hue));
+    let width = (unit * database.calls as f32).min(1.3 * TOTAL_STREAM_WIDTH);
     let to = point(entrance.x, y.max(entrance.y + width / 2.0));
     canvas.draw_stream(id, database.id, stream(point(x + half - 8.0, y), to, width, "t0"));
     canvas.draw_traffic_source(point(24.0, y), point(22.0, 20.0));
@@ -68,15 +68,15 @@ fn draw_cache_status(canvas: &mut Canvas<'_>, cache: &KeyHome, at: Point) {
         _ => format!("{}% cached", 100 * cached / keys.max(1)),
     };
     let left = at.x - canvas.text_width("", &words) / 2.0;
-    canvas.symbol(if cached == 0 { "flame absent" } else { "flame" }, point(left - 4.0, at.y), FLAME);
+    canvas.symbol(if cached == 0 { "flame absent" } else { "flame" }, point(left - 4.0, at.y), FLAME_PATH);
     canvas.text(if cached == 0 { "strong is-fault" } else { "strong" }, point(left + 8.0, at.y), &words);
 }
 
 fn draw_waiting_requests(canvas: &mut Canvas<'_>, count: u32, top: Point) {
     let mut d = String::new();
     for nth in 0..count.min(DOTS_MAX) {
-        let x = top.x + DOT_PITCH * ((nth % LINE) as f32 - (count.min(LINE) - 1) as f32 / 2.0);
-        let _ = write!(d, "M{} {}h0", Coord(x), Coord(top.y + 12.0 + DOT_PITCH * (nth / LINE) as f32));
+        let x = top.x + DOT_PITCH * ((nth % DOTS_PER_LINE) as f32 - (count.min(DOTS_PER_LINE) - 1) as f32 / 2.0);
+        let _ = write!(d, "M{} {}h0", Coord(x), Coord(top.y + 12.0 + DOT_PITCH * (nth / DOTS_PER_LINE) as f32));
     }
     canvas.path("flow-dots", &d);
     canvas.text("mid muted", top, &(count_with_noun(count.into(), "request") + " waiting"));
@@ -122,8 +122,8 @@ fn draw_load_chart(
         .zip(1..)
         .filter(|(pair, _)| pair[0] as f32 <= capacity && pair[1] as f32 > capacity);
     for (_, nth) in leaps {
-        canvas.symbol("flame absent", point(from.x + step * (nth + 1) as f32, from.y + 14.0), FLAME);
-        canvas.add_to_key(maud::html! { path.flame.absent d=(FLAME) {} }, "key missing: stampede");
+        canvas.symbol("flame absent", point(from.x + step * (nth + 1) as f32, from.y + 14.0), FLAME_PATH);
+        canvas.add_to_key(maud::html! { path.flame.absent d=(FLAME_PATH) {} }, "key missing: stampede");
     }
     canvas.text("faint end", point(from.x - 5.0, from.y + 18.0), &rate_text(most as u32));
     canvas.text(

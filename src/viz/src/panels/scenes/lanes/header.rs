@@ -6,12 +6,12 @@ use sim::ProcessId;
 
 use super::ColumnPositions;
 use crate::panels::scenes::canvas::Canvas;
-use crate::panels::scenes::machines::PERSON;
+use crate::panels::scenes::machines::PERSON_HALF_SIZE;
 use crate::stage::scene::{Point, ProcessArea, Route, point};
 
 const RADIUS: f32 = 17.0;
 /// The radius of a server of the lock service.
-const SERVER: f32 = 7.0;
+const LOCK_SERVER_RADIUS: f32 = 7.0;
 
 /// Draws the header, and returns its lower edge.
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPositions) -> f32 {
@@ -60,11 +60,11 @@ fn draw_clients(canvas: &mut Canvas<'_>, actor: ProcessId, outward: f32) {
     if let [client] = canvas.clients_of(actor)[..]
         && canvas.process_area(client) == ProcessArea::default()
     {
-        let (start, name) = (x + outward * (PERSON + 2.0), canvas.process_name(client));
+        let (start, name) = (x + outward * (PERSON_HALF_SIZE + 2.0), canvas.process_name(client));
         let (class, room) = if outward < 0.0 { ("name end", start) } else { ("name", canvas.width - start) };
         canvas.label(class, point(start, at.y), room, &[name]);
     }
-    canvas.draw_unplaced_clients(actor, point(x, at.y), point(outward * 2.0 * (PERSON + 2.0), 0.0), false);
+    canvas.draw_unplaced_clients(actor, point(x, at.y), point(outward * 2.0 * (PERSON_HALF_SIZE + 2.0), 0.0), false);
 }
 
 /// Draws the servers of the lock service around a point, without their names. The far actor's route passes over the store.
@@ -76,7 +76,7 @@ fn draw_lock_service(canvas: &mut Canvas<'_>, servers: &[ProcessId], [near, far]
     }
     for (&id, at) in servers.iter().zip(places) {
         let class = if canvas.view.nodes[id.index()].role == Role::Leader { "is-plain is-leading" } else { "is-plain" };
-        canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(SERVER, SERVER) }, class);
+        canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(LOCK_SERVER_RADIUS, LOCK_SERVER_RADIUS) }, class);
         canvas.arrangement.bodies[id.index()].half_size = point(10.0, 10.0);
     }
     let (left, top) = (point(at.x - 11.0, at.y - 5.0), point(at.x + 7.0, at.y - 19.0));

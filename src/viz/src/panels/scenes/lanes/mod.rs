@@ -9,13 +9,13 @@ use maud::html;
 use model::view::scene::{Access, Activity, LaneStep, LanesView, RaceWindow, Tone, ValueCell};
 
 use self::rows::Rows;
-use super::canvas::{CELL, CROSS, Canvas, Fill};
+use super::canvas::{CELL_HEIGHT, CROSS_PATH, Canvas, Fill};
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, point};
 
-const PADLOCK: &str = "M-5-1h10v8h-10ZM-3-1v-2.5a3 3 0 0 1 6 0V-1";
+const PADLOCK_PATH: &str = "M-5-1h10v8h-10ZM-3-1v-2.5a3 3 0 0 1 6 0V-1";
 /// The height of a line of words under the lanes.
-const FOOTER_LINE: f32 = 17.0;
+const FOOTER_LINE_HEIGHT: f32 = 17.0;
 
 /// The horizontal places.
 struct ColumnPositions {
@@ -66,7 +66,7 @@ impl ColumnPositions {
 }
 
 /// The steps that are in sight, and the vertical places.
-struct Timeline<'a> {
+struct StepLayout<'a> {
     earlier_steps: &'a [LaneStep],
     steps: Vec<(f32, &'a LaneStep)>,
     top: f32,
@@ -88,9 +88,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     let (verdict, tone) = if view.anomaly.is_empty() { (&view.safeguard, "") } else { (&view.anomaly, "is-fault") };
     let (top, floor) = (names + 19.0, canvas.height - 28.0);
     // The guarantee gives way to a verdict if there is room for only one.
-    let rows_above = |bottom: f32| Rows::new(view, bottom - top - CELL / 2.0);
-    let has_two_lines = rows_above(floor - FOOTER_LINE - 12.0).hidden_step_count == 0;
-    let bottom = floor - if has_two_lines { FOOTER_LINE } else { 0.0 };
+    let rows_above = |bottom: f32| Rows::new(view, bottom - top - CELL_HEIGHT / 2.0);
+    let has_two_lines = rows_above(floor - FOOTER_LINE_HEIGHT - 12.0).hidden_step_count == 0;
+    let bottom = floor - if has_two_lines { FOOTER_LINE_HEIGHT } else { 0.0 };
     let rows = rows_above(bottom);
     let (earlier, shown) = view.steps.split_at(rows.hidden_step_count);
     let steps = rows.step_offsets.iter().map(|y| top + y).zip(shown).collect();
@@ -99,7 +99,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     let now = (top + rows.now_offset + 16.0).min(bottom);
     let last = rows.upcoming_offsets.iter().flatten().map(|y| top + y + 9.0).fold(now, f32::max);
     let end = if verdict.is_empty() { bottom } else { last };
-    let timeline = Timeline {
+    let timeline = StepLayout {
         earlier_steps: earlier,
         steps,
         top,
@@ -147,7 +147,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     let mut at = point(canvas.width / 2.0, end.min(bottom) + 20.0);
     if has_two_lines || verdict.is_empty() {
         canvas.label("mid muted", at, canvas.width, &view.guarantee);
-        at.y += FOOTER_LINE;
+        at.y += FOOTER_LINE_HEIGHT;
     }
     if !verdict.is_empty() {
         canvas.label(&["mid strong is-large ", tone].concat(), at, canvas.width, verdict);
@@ -175,7 +175,7 @@ fn track_name_max_width(canvas: &Canvas<'_>, view: &LanesView, columns: &ColumnP
 }
 
 /// Returns a track's values from the top down. `None` ends the one before it.
-fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &Timeline<'a>) -> Vec<(f32, Option<&'a ValueCell>)> {
+fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &StepLayout<'a>) -> Vec<(f32, Option<&'a ValueCell>)> {
     let stored = |step: &'a LaneStep| {
         step.stored.iter().filter(move |(index, _)| *index == track).map(|(_, cell)| cell.as_ref())
     };
@@ -187,7 +187,7 @@ fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &Timeline<'a>) 
 
 /// Whether the value at `y` was overwritten by the other program, which had never read it, and one of the two writes is
 /// harmful.
-fn is_lost_update(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
+fn is_lost_update(timeline: &StepLayout<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
     let later = values.iter().filter_map(|(at, other)| Some((*at, other.filter(|_| *at > y)?)));
     let Some((written, next)) = later.into_iter().find(|(_, other)| other.writer != cell.writer) else { return false };
     let reads_since = |(at, step): &(f32, &LaneStep)| {
@@ -201,7 +201,7 @@ fn is_lost_update(timeline: &Timeline<'_>, values: &[(f32, Option<&ValueCell>)],
 }
 
 /// Draws the tail of each version, for as long as it is current. That of a lease narrows while its holder is silent.
-fn draw_value_lifetimes(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x: f32, timeline: &Timeline<'_>) {
+fn draw_value_lifetimes(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x: f32, timeline: &StepLayout<'_>) {
     canvas.line("guide", point(x, timeline.top), point(x, timeline.bottom));
     let values = track_values(view, track, timeline);
     for (nth, &(from, cell)) in values.iter().enumerate() {
@@ -234,7 +234,7 @@ fn draw_value_lifetimes(canvas: &mut Canvas<'_>, view: &LanesView, track: usize,
 }
 
 /// Returns each activity of a lane, with its start and its end.
-fn activity_spans(lane: usize, timeline: &Timeline<'_>) -> Vec<(f32, f32, Activity)> {
+fn activity_spans(lane: usize, timeline: &StepLayout<'_>) -> Vec<(f32, f32, Activity)> {
     let of = |step: &LaneStep| step.activity.filter(|_| step.lane == Some(lane));
     let mut spans =
         vec![(timeline.top, timeline.now_y, timeline.earlier_steps.iter().rev().find_map(of).unwrap_or_default())];
@@ -245,7 +245,7 @@ fn activity_spans(lane: usize, timeline: &Timeline<'_>) -> Vec<(f32, f32, Activi
     spans
 }
 
-fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &Timeline<'_>) {
+fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &StepLayout<'_>) {
     canvas.line("guide", point(x, timeline.top - 26.0), point(x, timeline.bottom));
     for (from, to, activity) in activity_spans(lane, timeline) {
         if matches!(activity, Activity::Paused(_)) {
@@ -284,7 +284,7 @@ fn draw_activities(canvas: &mut Canvas<'_>, lane: usize, x: f32, timeline: &Time
 
 /// Shades the window in which things can go wrong. It is labelled in a gap between a lane's steps, or else in the key,
 /// which gets its first wording.
-fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPositions, timeline: &Timeline<'_>) {
+fn shade_race_window(canvas: &mut Canvas<'_>, view: &LanesView, columns: &ColumnPositions, timeline: &StepLayout<'_>) {
     let Some(RaceWindow { text, lane, track }) = &view.window else { return };
     let earlier = timeline.earlier_steps.iter().filter(|step| step.bounds_window).map(|_| timeline.top);
     let mut bounds = earlier.chain(timeline.steps.iter().filter(|(_, step)| step.bounds_window).map(|(y, _)| *y));
@@ -362,8 +362,8 @@ fn draw_access_arrow(
         }
     }
     if matches!(access, Access::Lock | Access::LockingRead) {
-        canvas.symbol("padlock", point(x, y - 1.0), PADLOCK);
-        canvas.add_to_key(html! { path.padlock d=(PADLOCK) {} }, "row lock");
+        canvas.symbol("padlock", point(x, y - 1.0), PADLOCK_PATH);
+        canvas.add_to_key(html! { path.padlock d=(PADLOCK_PATH) {} }, "row lock");
     }
 }
 
@@ -388,9 +388,9 @@ fn draw_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) 
 fn draw_lost_value(canvas: &mut Canvas<'_>, at: Point, width: f32, cell: &ValueCell) {
     canvas.cell(writer_hue(cell.writer), Fill::Tinted, at, width, &cell.text);
     // A cross on its corner leaves the digits readable.
-    canvas.symbol("cross is-lost", point(at.x + width / 2.0 - 1.0, at.y - CELL / 2.0 + 1.0), CROSS);
+    canvas.symbol("cross is-lost", point(at.x + width / 2.0 - 1.0, at.y - CELL_HEIGHT / 2.0 + 1.0), CROSS_PATH);
     canvas.add_to_key(
-        html! { rect.tinted.t0 x="-9" y="-5" width="16" height="12" {} path.cross d=(CROSS) transform="translate(6 -4)" {} },
+        html! { rect.tinted.t0 x="-9" y="-5" width="16" height="12" {} path.cross d=(CROSS_PATH) transform="translate(6 -4)" {} },
         "overwritten",
     );
 }

@@ -3,14 +3,14 @@
 use model::view::scene::{Access, LaneStep, LanesView};
 
 /// The least distances: between two lines of one lane, two arrows, two cells, and an arrow and a cell.
-const LINE: f32 = 16.0;
-const ARROWS: f32 = 8.0;
-const CELLS: f32 = 21.0;
+const LINE_SPACING_MIN: f32 = 16.0;
+const ARROW_SPACING_MIN: f32 = 8.0;
+const CELL_SPACING_MIN: f32 = 21.0;
 const ARROW_TO_CELL: f32 = 14.0;
 /// The room in which a lease is seen to run down.
-const LEASE: f32 = 34.0;
+const LEASE_HEIGHT: f32 = 34.0;
 /// The length of a usual run, so that a short one isn't stretched further with every step.
-const USUAL: f32 = 112.0;
+const USUAL_RUN_LENGTH: f32 = 112.0;
 const STRETCH_MAX: f32 = 2.8;
 
 /// The rows, measured from the initial values.
@@ -29,22 +29,23 @@ impl Rows {
     pub(super) fn new(view: &LanesView, room: f32) -> Self {
         let has_lease = view.tracks.iter().any(|track| track.lease_left.is_some());
         // A lease that has expired gives up its room before any step is left out.
-        let is_roomy = tightest_offsets(&view.steps, LEASE - LINE).0.last().is_none_or(|last| *last <= room);
-        let (mut skipped, before_expiry) = (0, if is_roomy { LEASE - LINE } else { 0.0 });
+        let is_roomy =
+            tightest_offsets(&view.steps, LEASE_HEIGHT - LINE_SPACING_MIN).0.last().is_none_or(|last| *last <= room);
+        let (mut skipped, before_expiry) = (0, if is_roomy { LEASE_HEIGHT - LINE_SPACING_MIN } else { 0.0 });
         let (steps, lanes, now) = loop {
             let (steps, lanes) = tightest_offsets(&view.steps[skipped..], before_expiry);
-            let now = steps.last().copied().unwrap_or_default() + if has_lease { LEASE } else { 0.0 };
+            let now = steps.last().copied().unwrap_or_default() + if has_lease { LEASE_HEIGHT } else { 0.0 };
             if now <= room || skipped == view.steps.len() {
                 break (steps, lanes, now);
             }
             skipped += 1;
         };
         let upcoming = [0, 1].map(|lane| {
-            let first = (lanes[lane] + LINE).max(now + LINE / 2.0);
-            let places = (0_u8..).take(view.upcoming[lane].len()).map(|nth| first + LINE * f32::from(nth));
+            let first = (lanes[lane] + LINE_SPACING_MIN).max(now + LINE_SPACING_MIN / 2.0);
+            let places = (0_u8..).take(view.upcoming[lane].len()).map(|nth| first + LINE_SPACING_MIN * f32::from(nth));
             places.filter(|y| *y <= room).collect::<Vec<_>>()
         });
-        let length = upcoming.iter().flatten().copied().fold(now.max(USUAL), f32::max);
+        let length = upcoming.iter().flatten().copied().fold(now.max(USUAL_RUN_LENGTH), f32::max);
         let stretch = (room / length).clamp(1.0, STRETCH_MAX);
         let stretched = |places: Vec<f32>| places.into_iter().map(|y| y * stretch).collect();
         Self {
@@ -58,26 +59,37 @@ impl Rows {
 
 /// Returns the steps' places when they are as close as they can be, and the last place in each lane.
 fn tightest_offsets(steps: &[LaneStep], before_expiry: f32) -> (Vec<f32>, [f32; 2]) {
-    let (mut lanes, mut held) = ([-LINE; 2], [-CELLS; 2]);
-    let (mut y, mut arrow, mut cell) = (0.0_f32, -ARROWS, 0.0_f32);
+    let (mut lanes, mut held) = ([-LINE_SPACING_MIN; 2], [-CELL_SPACING_MIN; 2]);
+    let (mut y, mut arrow, mut cell) = (0.0_f32, -ARROW_SPACING_MIN, 0.0_f32);
     let mut is_refused = [false; 2];
     let place = |step: &LaneStep| {
         if let Some(lane) = step.lane.filter(|_| step.text.is_empty()) {
-            y = y.max(lanes[lane] + LINE);
+            y = y.max(lanes[lane] + LINE_SPACING_MIN);
             return y;
         }
         let stores = step.unrecorded.is_some() || step.stored.iter().any(|(_, cell)| cell.is_some());
         let takes_room = step.held.is_some() || step.effect.is_some();
         match step.lane {
-            Some(lane) => y = y.max(lanes[lane] + LINE).max(held[lane] + if takes_room { CELLS } else { 0.0 }),
-            None => y = y.max(arrow + ARROW_TO_CELL).max(cell + CELLS).max(lanes[0].max(lanes[1]) + LINE),
+            Some(lane) => {
+                y = y
+                    .max(lanes[lane] + LINE_SPACING_MIN)
+                    .max(held[lane] + if takes_room { CELL_SPACING_MIN } else { 0.0 })
+            }
+            None => {
+                y = y
+                    .max(arrow + ARROW_TO_CELL)
+                    .max(cell + CELL_SPACING_MIN)
+                    .max(lanes[0].max(lanes[1]) + LINE_SPACING_MIN)
+            }
         }
         if let Some((access, _)) = step.access {
-            y = y.max(arrow + if step.takes_snapshot { ARROW_TO_CELL } else { ARROWS }).max(cell + ARROW_TO_CELL)
+            y = y
+                .max(arrow + if step.takes_snapshot { ARROW_TO_CELL } else { ARROW_SPACING_MIN })
+                .max(cell + ARROW_TO_CELL)
                 + if access == Access::Expired { before_expiry } else { 0.0 };
         }
         if stores {
-            y = y.max(cell + CELLS).max(arrow + ARROW_TO_CELL);
+            y = y.max(cell + CELL_SPACING_MIN).max(arrow + ARROW_TO_CELL);
         }
         if stores || step.lane.is_none() {
             cell = y;

@@ -18,7 +18,7 @@ use crate::stage::node::epoch_class;
 use crate::stage::scene::{Point, ProcessArea, point};
 
 /// Said of a server that has been down from the start. A lesson can reword it with `phrases`.
-const NEVER_STARTED: &str = "never started";
+const NEVER_STARTED_LABEL: &str = "never started";
 
 /// The ellipse on which the servers stand, clockwise from the top.
 #[derive(Clone, Copy)]
@@ -80,7 +80,7 @@ fn draw_server(
     let is_absent = snapshot.was_never_up(id, snapshot.view.at);
     let (tone, role) = match server.status {
         _ if !is_voter && !is_learner => ("faint", "not a member"),
-        _ if is_absent => ("strong is-fault", NEVER_STARTED),
+        _ if is_absent => ("strong is-fault", NEVER_STARTED_LABEL),
         Status::Down => ("strong is-fault", "down"),
         Status::Paused => ("strong is-fault", "paused"),
         Status::Up if server.role == Role::Leader => ("strong", "leader"),

@@ -11,7 +11,7 @@ use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
 
 /// A leader learns that a new voter is behind from its first response, which takes at most this long.
-const FIRST_CONTACT: Span = Span::from_millis(500);
+const FIRST_RESPONSE_MAX: Span = Span::from_millis(500);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Change {
@@ -181,7 +181,7 @@ fn mark_voter_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: 
     let (Change::AddVoter(id) | Change::Promote(id)) = steps[first].change else { return };
     let caught_up = Step { at: to, change: Change::CatchesUp(id), ..steps[first] };
     let is_needed = !caught_up.lacks_majority() && Step { behind: Some(id), ..caught_up }.lacks_majority();
-    if !is_needed || from.since(steps[first].at) > FIRST_CONTACT {
+    if !is_needed || from.since(steps[first].at) > FIRST_RESPONSE_MAX {
         return;
     }
     let end = first + 1 + steps[first + 1..].iter().take_while(|step| step.is_refused && step.at <= to).count();

@@ -5,22 +5,22 @@ use model::view::Status;
 use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 
-use super::NEVER_STARTED;
+use super::NEVER_STARTED_LABEL;
 use super::steps::{Change, Step};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::name::abbreviate;
 use crate::stage::scene::{Point, point};
 
-const HEADER: f32 = 20.0;
+const HEADER_HEIGHT: f32 = 20.0;
 const ROW_MIN: f32 = 21.0;
 const ROW_MAX: f32 = 56.0;
 /// The height from which a row has two lines of text.
-const TWO_LINES: f32 = 25.5;
+const TWO_LINE_ROW_HEIGHT_MIN: f32 = 25.5;
 /// The rows that there is room for before any has to shrink.
 const ROWS_MIN: usize = 6;
 /// A shorter stall, such as that of a leadership transfer, isn't worth a warning.
-const NOTICEABLE: Span = Span::from_millis(150);
+const NOTICEABLE_STALL_MIN: Span = Span::from_millis(150);
 
 /// The left edges of the columns, and the sizes within a row.
 struct Columns {
@@ -35,7 +35,7 @@ struct Columns {
 
 /// Draws the latest steps that fit between a corner and the opposite corner of the canvas.
 pub(super) fn draw(canvas: &mut Canvas<'_>, steps: &[Step], corner: Point) {
-    let (width, height) = (canvas.width - corner.x, canvas.height - corner.y - HEADER - 2.0);
+    let (width, height) = (canvas.width - corner.x, canvas.height - corner.y - HEADER_HEIGHT - 2.0);
     let steps = &steps[steps.len().saturating_sub(((height / ROW_MIN) as usize).max(1))..];
     let row_height = (height / steps.len().max(ROWS_MIN) as f32).clamp(ROW_MIN, ROW_MAX);
     let (voters, writes) = (corner.x + width * 0.31, canvas.width - (width * 0.31).max(104.0));
@@ -44,7 +44,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, steps: &[Step], corner: Point) {
     for (x, title) in [(columns.step, "Step"), (voters, "Voters"), (writes, "Writes")] {
         canvas.text("faint", point(x, corner.y + 9.0), title);
     }
-    let top = |row: usize| corner.y + HEADER + row_height * row as f32;
+    let top = |row: usize| corner.y + HEADER_HEIGHT + row_height * row as f32;
     for row in 0..=(height / row_height + 0.01) as usize {
         canvas.line("guide", point(corner.x, top(row)), point(canvas.width, top(row)));
     }
@@ -60,7 +60,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, steps: &[Step], corner: Point) {
 }
 
 fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, verdict: String, is_stalled: bool) {
-    let has_two_lines = columns.row_height >= TWO_LINES;
+    let has_two_lines = columns.row_height >= TWO_LINE_ROW_HEIGHT_MIN;
     let (names, remark) = step_names_and_remark(canvas, step);
     let step_width = columns.voters - columns.step;
     if let Some(remark) = remark.filter(|_| has_two_lines) {
@@ -117,7 +117,7 @@ fn write_availability_verdict(step: &Step) -> (String, bool) {
     match step {
         _ if step.lacks_majority() => (timed("stop", "for"), true),
         Step { is_waiting: true, .. } => (timed("wait", "for"), true),
-        _ if step.stall < NOTICEABLE => ("go on".to_owned(), false),
+        _ if step.stall < NOTICEABLE_STALL_MIN => ("go on".to_owned(), false),
         Step { begins_stalled: true, .. } => (timed("back", "after"), false),
         _ => (timed("stop", "for"), true),
     }
@@ -151,7 +151,7 @@ fn step_names_and_remark(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Opti
         _ if step.is_refused => None,
         _ if step.behind.is_some() => Some("must catch up".to_owned()),
         Change::AddLearner(_) => Some("as learner".to_owned()),
-        Change::AddVoter(_) if is_absent => Some(canvas.in_lesson_terms(NEVER_STARTED)),
+        Change::AddVoter(_) if is_absent => Some(canvas.in_lesson_terms(NEVER_STARTED_LABEL)),
         _ => None,
     };
     (remark.iter().map(|remark| [&name, ", ", remark].concat()).chain([name.clone()]).collect(), remark)

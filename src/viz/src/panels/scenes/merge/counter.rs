@@ -8,13 +8,13 @@ use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
-const HEADER: f32 = 20.0;
+const HEADER_HEIGHT: f32 = 20.0;
 /// The width of the column of totals.
-const TOTALS: f32 = 46.0;
+const TOTALS_COLUMN_WIDTH: f32 = 46.0;
 /// The most figures in a column. If there are more people, a figure stands for several.
 const COLUMN_MAX: u32 = 5;
 /// A person, one unit high, who stands on the origin.
-const PERSON: &str = "M-.34 0-.2-.52H.2L.34 0ZM-.21-.78a.21 .21 0 1 0 .42 0a.21 .21 0 1 0-.42 0Z";
+const PERSON_PATH: &str = "M-.34 0-.2-.52H.2L.34 0ZM-.21-.78a.21 .21 0 1 0 .42 0a.21 .21 0 1 0-.42 0Z";
 
 /// The scale of all rows.
 #[derive(Clone, Copy)]
@@ -44,7 +44,7 @@ impl Scale {
 pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterView) {
     let floor = canvas.height - if view.limit.is_some() { 16.0 } else { 2.0 };
     let crowd_top = floor - (canvas.height * if view.limit.is_some() { 0.22 } else { 0.16 }).max(38.0);
-    let rows = draw_replica_network(canvas, HEADER, crowd_top - 4.0, &view.moves);
+    let rows = draw_replica_network(canvas, HEADER_HEIGHT, crowd_top - 4.0, &view.moves);
     let truth: Vec<u32> = view.replicas.iter().enumerate().map(|(nth, replica)| replica.by_author[nth]).collect();
     let came: u32 = truth.iter().sum();
     let most = view.replicas.iter().map(|replica| replica.by_author.iter().sum()).fold(came, u32::max);
@@ -53,7 +53,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
     while span < most {
         span += span.div_ceil(2);
     }
-    let scale = Scale { left: rows.left, px_per_count: (canvas.width - TOTALS - rows.left) / span as f32 };
+    let scale = Scale { left: rows.left, px_per_count: (canvas.width - TOTALS_COLUMN_WIDTH - rows.left) / span as f32 };
     let has_shares = view.replicas.iter().any(|replica| replica.free.is_some());
     let title = if has_shares {
         ["each one’s share of the limit", "each one’s share"]
@@ -69,7 +69,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
     if let Some(line) = view.limit.or((came > 0).then_some(came)) {
         canvas.line(
             "limit",
-            point(scale.x_at_count(line), if has_shares { crowd_top } else { HEADER - 3.0 }),
+            point(scale.x_at_count(line), if has_shares { crowd_top } else { HEADER_HEIGHT - 3.0 }),
             point(scale.x_at_count(line), floor),
         );
     }
@@ -164,7 +164,7 @@ fn draw_replica_count(
         canvas.rect(
             &["hollow absent ", replica_colour_class(from.index())].concat(),
             start,
-            point(end.x.min(canvas.width - TOTALS), end.y),
+            point(end.x.min(canvas.width - TOTALS_COLUMN_WIDTH), end.y),
         );
     }
     if rows.row_spacing >= 40.0 {
@@ -203,7 +203,7 @@ fn draw_last_merge_note(canvas: &mut Canvas<'_>, replica: &CounterReplica, has_e
     } else {
         "muted halo"
     };
-    canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS, at.y + 8.0));
+    canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS_COLUMN_WIDTH, at.y + 8.0));
     canvas.draw_envelope(replica_colour_class(from.index()), point(at.x + 7.0, at.y));
     let words = format!("{name} {verb} “{said}”{again}");
     canvas.label(class, point(at.x + 19.0, at.y), canvas.width - at.x - 19.0, &[[&*words, &effect].concat(), words]);
@@ -258,7 +258,7 @@ fn draw_escrow_share(
 
 fn draw_person(canvas: &mut Canvas<'_>, class: &str, feet: Point, height: f32) {
     canvas.add_markup(&maud::html! {
-        path class=(class) d=(PERSON) transform={ "translate(" (Coord(feet.x)) " " (Coord(feet.y)) ") scale(" (Coord(height)) ")" } {}
+        path class=(class) d=(PERSON_PATH) transform={ "translate(" (Coord(feet.x)) " " (Coord(feet.y)) ") scale(" (Coord(height)) ")" } {}
     });
 }
 
@@ -274,7 +274,7 @@ fn draw_actual_visitors(
     let (lines, pitch) = (per_column.min(COLUMN_MAX), scale.px_per_count * per_column as f32);
     let (each, size) = (scale.people_per_icon(), ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
     if each > 1 {
-        let symbol = maud::html! { path.solid.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} };
+        let symbol = maud::html! { path.solid.t0 d=(PERSON_PATH) transform="translate(0 7) scale(14)" {} };
         canvas.add_to_key(symbol, &format!("{each} people"));
     }
     if let Some(limit) = limit.filter(|limit| came > *limit) {
@@ -296,7 +296,7 @@ fn draw_actual_visitors(
     }
     if limit.is_some_and(|limit| came < limit) {
         canvas.add_to_key(
-            maud::html! { path.tinted.t0 d=(PERSON) transform="translate(0 7) scale(14)" {} },
+            maud::html! { path.tinted.t0 d=(PERSON_PATH) transform="translate(0 7) scale(14)" {} },
             "free place",
         );
     }

@@ -8,18 +8,18 @@ use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, point};
 
 /// The height of the line with the list that everybody meant.
-const EXPECTED: f32 = 26.0;
+const EXPECTED_LIST_HEIGHT: f32 = 26.0;
 /// The least height of a row that also shows the list that was sent.
-const TALL: f32 = 96.0;
+const TALL_ROW_HEIGHT_MIN: f32 = 96.0;
 
 pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ListView) {
-    let floor = canvas.height - if view.expected.is_some() { EXPECTED } else { 0.0 };
+    let floor = canvas.height - if view.expected.is_some() { EXPECTED_LIST_HEIGHT } else { 0.0 };
     let mut rows = draw_replica_network(canvas, 0.0, floor, &[]);
     // The lists that were sent have their sender's name at their left.
-    rows.left += if rows.row_spacing >= TALL { canvas.desktop_or_phone(58.0, 32.0) } else { 0.0 };
+    rows.left += if rows.row_spacing >= TALL_ROW_HEIGHT_MIN { canvas.desktop_or_phone(58.0, 32.0) } else { 0.0 };
     let columns = view.replicas.iter().map(|replica| replica.cells.len()).fold(3, usize::max);
     let pitch = (canvas.width - rows.left - 4.0) / columns as f32;
-    let is_tall = rows.row_spacing >= TALL;
+    let is_tall = rows.row_spacing >= TALL_ROW_HEIGHT_MIN;
     let half = point(
         pitch / 2.0 - 4.0,
         if is_tall { (rows.row_spacing / 10.0).min(17.0) } else { (rows.row_spacing / 2.0 - 4.0).min(12.0) },

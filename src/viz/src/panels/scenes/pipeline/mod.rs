@@ -17,8 +17,8 @@ use super::canvas::Canvas;
 use crate::dom::number::Coord;
 use crate::stage::scene::{Point, ProcessArea, point};
 
-const DOT: f32 = 4.5;
-const RING: f32 = 13.0;
+const DOT_RADIUS: f32 = 4.5;
+const SERVICE_RADIUS: f32 = 13.0;
 /// The most teams that get a figure each.
 const FIGURES_MAX: u8 = 6;
 
@@ -76,14 +76,14 @@ fn draw_compact_pipelines(canvas: &mut Canvas<'_>, view: &PipelineView) -> f32 {
             );
             continue;
         }
-        canvas.draw_service(id, at, RING - 1.0, "is-plain", "");
+        canvas.draw_service(id, at, SERVICE_RADIUS - 1.0, "is-plain", "");
         if nth > 0 {
-            let [from, to] = [canvas.process_area(front).at, at].map(|it| point(it.x, it.y + RING));
+            let [from, to] = [canvas.process_area(front).at, at].map(|it| point(it.x, it.y + SERVICE_RADIUS));
             canvas.route_link(front, id, from, to, point(0.0, 5.0 + 2.0 * f32::from(nth)));
         }
     }
     canvas.draw_unplaced_clients(front, point(16.0, SERVICES_Y), point(0.0, 26.0), false);
-    SERVICES_Y + RING + 15.0
+    SERVICES_Y + SERVICE_RADIUS + 15.0
 }
 
 /// Returns the name of a design.
@@ -103,7 +103,7 @@ fn draw_pipelines(canvas: &mut Canvas<'_>, view: &PipelineView, corner: Point) -
         draw_change_queue(canvas, view, *lane, point(1.0, y_of(row)), release - 6.0, half);
         canvas.rect("hollow is-plain", point(release, y_of(row) - half), point(end, y_of(row) + half));
         if lane.is_busy {
-            canvas.dot("solid t2", point(release.midpoint(end), y_of(row)), DOT + 1.5);
+            canvas.dot("solid t2", point(release.midpoint(end), y_of(row)), DOT_RADIUS + 1.5);
         }
     }
     let (first, last) = (y_of(0) - half, y_of(view.lanes.len() - 1) + half);
@@ -143,7 +143,7 @@ fn draw_teams(canvas: &mut Canvas<'_>, view: &PipelineView, [from, to]: [Point; 
         let at = point(14.0, 14.0 + 4.0 * f32::from(nth));
         canvas.draw_person_icon(point(at.x + 8.0, at.y));
         canvas.arrangement.bodies[client.index()] =
-            ProcessArea { at: point(at.x + 8.0, at.y), half_size: point(RING, RING) };
+            ProcessArea { at: point(at.x + 8.0, at.y), half_size: point(SERVICE_RADIUS, SERVICE_RADIUS) };
         canvas.route_link(client, view.pipeline, from, to, Point::default());
     }
     canvas.text("name", point(24.0 + 15.0 * f32::from(figures), 14.0), &count_with_noun(count.into(), "team"));
@@ -156,7 +156,7 @@ fn draw_unsplit_service_row(canvas: &mut Canvas<'_>, services: &[ProcessId], fro
     }
     let mut x = end.x;
     for &id in services.iter().rev() {
-        let half = canvas.ring_half_width(id, RING) - 2.0;
+        let half = canvas.ring_half_width(id, SERVICE_RADIUS) - 2.0;
         draw_unsplit_service(canvas, id, point(x - half - 1.0, end.y));
         x -= 2.0 * half + 3.0;
     }
@@ -172,8 +172,8 @@ fn draw_unsplit_service_row(canvas: &mut Canvas<'_>, services: &[ProcessId], fro
 
 /// Draws a service that isn't split off. It has no machine of its own, so a fault there gets no badge.
 fn draw_unsplit_service(canvas: &mut Canvas<'_>, id: ProcessId, at: Point) {
-    let (half, name) = (canvas.ring_half_width(id, RING) - 2.0, canvas.process_name(id));
-    let body = ProcessArea { at, half_size: point(half, RING - 1.0) };
+    let (half, name) = (canvas.ring_half_width(id, SERVICE_RADIUS) - 2.0, canvas.process_name(id));
+    let body = ProcessArea { at, half_size: point(half, SERVICE_RADIUS - 1.0) };
     canvas.draw_ring_outline(id, body, "t0 absent");
     canvas.arrangement.bodies[id.index()] = body;
     canvas.label("mid muted", at, 2.0 * half, &[name]);
@@ -189,11 +189,11 @@ fn draw_change_queue(
     half: f32,
 ) {
     canvas.draw_pipe(view.pipeline, point(start.x, start.y - half), point(right, start.y + half), true);
-    let (pitch, waiting) = (2.0 * DOT + 2.0, lane.waiting as usize);
+    let (pitch, waiting) = (2.0 * DOT_RADIUS + 2.0, lane.waiting as usize);
     let slots = ((right - start.x - 26.0) / pitch) as usize;
     let shown = if waiting > slots { slots.saturating_sub(3) } else { waiting };
     for slot in 0..shown {
-        canvas.dot("solid t2", point(right - 22.0 - pitch * slot as f32, start.y), DOT);
+        canvas.dot("solid t2", point(right - 22.0 - pitch * slot as f32, start.y), DOT_RADIUS);
     }
     if shown < waiting {
         canvas.text("strong", point(start.x + 7.0, start.y), &format!("+{}", waiting - shown));

@@ -7,8 +7,8 @@ use crate::panels::scenes::canvas::Canvas;
 use crate::panels::scenes::traffic::rate_text;
 use crate::stage::scene::point;
 
-const TOP: f32 = 2.0;
-const BOTTOM: f32 = 13.0;
+const BAR_TOP: f32 = 2.0;
+const BAR_BOTTOM: f32 = 13.0;
 
 /// Draws the gauge at the top of the canvas, unless a machine has no limit.
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: f32) {
@@ -20,9 +20,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
     alive.sort_by_key(|machine| !is_serving(machine));
     let serving: u32 = alive.iter().filter(|it| is_serving(it)).filter_map(|it| it.load.capacity).sum();
     let is_short = serving < view.demand;
-    canvas.rect("wash", point(left, TOP), point(right, BOTTOM));
+    canvas.rect("wash", point(left, BAR_TOP), point(right, BAR_BOTTOM));
     if is_short {
-        canvas.rect("solid is-fault", point(x(serving), TOP), point(x(view.demand), BOTTOM));
+        canvas.rect("solid is-fault", point(x(serving), BAR_TOP), point(x(view.demand), BAR_BOTTOM));
     }
     let mut sum = 0;
     for machine in alive {
@@ -32,11 +32,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
             Membership::Ejected => ("queue", 2.0),
             Membership::Starting(_) => ("tinted t1", 2.0),
         };
-        canvas.rect(class, point(from + inset, TOP + inset), point(to - 1.0 - inset / 2.0, BOTTOM - inset));
+        canvas.rect(class, point(from + inset, BAR_TOP + inset), point(to - 1.0 - inset / 2.0, BAR_BOTTOM - inset));
         explain_block(canvas, machine.membership);
         sum += machine.load.capacity.unwrap_or(0);
     }
-    canvas.line("stop is-plain", point(x(view.demand), 0.0), point(x(view.demand), BOTTOM + 2.0));
+    canvas.line("stop is-plain", point(x(view.demand), 0.0), point(x(view.demand), BAR_BOTTOM + 2.0));
     let (has, needs) = (rate_text(serving), view.demand);
     let wordings = [
         format!("capacity {has}, needs {needs}"),
@@ -46,7 +46,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView, left: f32, right: 
     ];
     canvas.label(
         if is_short { "strong is-fault" } else { "muted" },
-        point(left, BOTTOM + 9.0),
+        point(left, BAR_BOTTOM + 9.0),
         right - left,
         &wordings,
     );

@@ -11,7 +11,7 @@ use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::stage::scene::point;
 
 /// The height of the line that names the causes of outages.
-const CAUSES: f32 = 15.0;
+const CAUSES_LINE_HEIGHT: f32 = 15.0;
 const STRIP_MIN: f32 = 13.5;
 const STRIP_MAX: f32 = 26.0;
 const PILE_MIN: f32 = 46.0;
@@ -22,7 +22,7 @@ const MARK_MIN: f32 = 2.0;
 
 /// Returns the height that the chart can make use of.
 pub(super) fn full_height(view: &SitesView, has_pile: bool) -> f32 {
-    let causes = if view.machines.len() > 1 { CAUSES } else { 0.0 };
+    let causes = if view.machines.len() > 1 { CAUSES_LINE_HEIGHT } else { 0.0 };
     causes + STRIP_MAX * view.machines.len() as f32 + if has_pile { PILE_MIN + 14.0 } else { 0.0 }
 }
 
@@ -32,12 +32,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [t
     // Every failure of a single machine is an outage, so none is singled out.
     let named = &outages[..if count > 1 { outages.len().min(BANDS_MAX) } else { 0 }];
     let least = if has_pile { PILE_MIN } else { STRIP_MIN * count as f32 };
-    let has_causes = count > 1 && base - top >= least + CAUSES;
+    let has_causes = count > 1 && base - top >= least + CAUSES_LINE_HEIGHT;
     let survived = survived_power_cuts(view);
     if has_causes {
         draw_outage_cause_labels(canvas, view, named, &survived, axis, top);
     }
-    let top = top + if has_causes { CAUSES } else { 0.0 };
+    let top = top + if has_causes { CAUSES_LINE_HEIGHT } else { 0.0 };
     let pile = if has_pile { ((base - top) / 3.0).max(PILE_MIN) } else { 0.0 };
     let pitch = ((base - top - pile) / count as f32).min(STRIP_MAX);
     let strips = if pitch >= STRIP_MIN { pitch * count as f32 } else { 0.0 };

@@ -14,19 +14,19 @@ use super::designs::{DesignComparison, draw_untried_design_slots};
 use crate::stage::scene::point;
 
 /// The height of the calendar under the charts.
-const AXIS: f32 = 17.0;
+const CALENDAR_HEIGHT: f32 = 17.0;
 /// The least height of the chart of failures.
 const CHART_MIN: f32 = 50.0;
 /// The most designs whose uptime is shown.
 const DESIGNS_MAX: usize = 4;
 /// The height of the service's strip under a bill.
-const STRIP: f32 = 14.0;
+const SERVICE_STRIP_HEIGHT: f32 = 14.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) {
     let below = rooms::draw(canvas, view);
     draw_service_status(canvas, view, below + 15.0);
     let axis = TimeAxis { left: canvas.desktop_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
-    let room = [below + 32.0, canvas.height - AXIS];
+    let room = [below + 32.0, canvas.height - CALENDAR_HEIGHT];
     if view.bill.is_empty() {
         draw_uptimes(canvas, view, axis, room);
     } else {
@@ -37,15 +37,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) {
 
 /// Draws the machines' failures, and under them what they did to each design.
 fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
-    let fitting = ((floor - top - CHART_MIN) / uptime::ROW.0) as usize;
+    let fitting = ((floor - top - CHART_MIN) / uptime::ROW_HEIGHT_RANGE.0) as usize;
     let comparison = DesignComparison::record_and_take_latest(canvas, &view.designs, fitting.min(DESIGNS_MAX));
     let rows = comparison.designs().count() as f32;
     // The pile gives way to many designs, unless it is all that fits.
-    let strips_fit = floor - top - uptime::ROW.0 * rows >= failures::full_height(view, false) * 0.6;
+    let strips_fit = floor - top - uptime::ROW_HEIGHT_RANGE.0 * rows >= failures::full_height(view, false) * 0.6;
     // Where one machine serves, most outages are failovers, which never reach the pile's line.
     let has_pile = view.needed > 1 && (rows <= 2.0 || !strips_fit);
     let spare = floor - top - failures::full_height(view, has_pile);
-    let pitch = (spare / rows).clamp(uptime::ROW.0, uptime::ROW.1);
+    let pitch = (spare / rows).clamp(uptime::ROW_HEIGHT_RANGE.0, uptime::ROW_HEIGHT_RANGE.1);
     let border = floor - if comparison.has_several_designs() { pitch * rows } else { spare.max(pitch) };
     failures::draw(canvas, view, axis, [top, border - 2.0], has_pile);
     uptime::draw(canvas, &comparison, axis, [border, floor], pitch);
@@ -53,10 +53,10 @@ fn draw_uptimes(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top,
 
 /// Draws each design's bill. It is the result, so it comes before the failures that have caused it.
 fn draw_bills(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
-    let room = (floor - top - STRIP - 10.0).min(150.0);
+    let room = (floor - top - SERVICE_STRIP_HEIGHT - 10.0).min(150.0);
     let comparison = DesignComparison::record_and_fit_height(canvas, &view.designs, room);
     comparison.draw(canvas, point(0.0, top), canvas.width, view.bill);
-    let (bars_end, strip) = (top + comparison.height() + 6.0, floor - STRIP);
+    let (bars_end, strip) = (top + comparison.height() + 6.0, floor - SERVICE_STRIP_HEIGHT);
     let lanes_top = (strip - 4.0 - failures::full_height(view, false)).max(bars_end);
     if !comparison.has_several_designs() {
         draw_untried_design_slots(canvas, point(axis.left, bars_end), point(axis.right, lanes_top - 6.0));
@@ -65,7 +65,7 @@ fn draw_bills(canvas: &mut Canvas<'_>, view: &SitesView, axis: TimeAxis, [top, f
     if let Some(design) = view.designs.all.last() {
         uptime::draw_strip(canvas, design, axis, [strip, floor - 1.0]);
     }
-    canvas.text("strong", point(0.0, strip + STRIP / 2.0), "Service");
+    canvas.text("strong", point(0.0, strip + SERVICE_STRIP_HEIGHT / 2.0), "Service");
 }
 
 /// Says whether the service is up.

@@ -8,11 +8,11 @@ use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::Canvas;
 use crate::stage::scene::{Point, ProcessArea, point};
 
-pub(super) const ROOF: f32 = 10.0;
+pub(super) const ROOF_HEIGHT: f32 = 10.0;
 /// The height of the line with a room's name.
-pub(super) const CAPTION: f32 = 22.0;
-pub(super) const GAP: f32 = 7.0;
-const BOLT: &str = "M1.5-7-4.5 1H-.5L-1.5 7 4.5-1H.5Z";
+pub(super) const CAPTION_HEIGHT: f32 = 22.0;
+pub(super) const ROOM_GAP: f32 = 7.0;
+const BOLT_PATH: &str = "M1.5-7-4.5 1H-.5L-1.5 7 4.5-1H.5Z";
 
 /// Draws the rooms at the top of the canvas, and returns their lower edge.
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
@@ -28,23 +28,34 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &SitesView) -> f32 {
     let rooms: Vec<ProcessId> = ids.filter(|id| !view.moves.is_empty() || within(*id).next().is_some()).collect();
     // On a phone, machines that are dragged need two rows to be large enough.
     let is_compact = (fits_one_line && (!canvas.is_narrow || view.moves.is_empty())) || !view.bill.is_empty();
-    let (pitch, bottom) = ((canvas.width - 2.0 + GAP) / rooms.len() as f32, top + if is_compact { 62.0 } else { 88.0 });
+    let (pitch, bottom) =
+        ((canvas.width - 2.0 + ROOM_GAP) / rooms.len() as f32, top + if is_compact { 62.0 } else { 88.0 });
     for (nth, &id) in rooms.iter().enumerate() {
-        let (from, to) = (point(1.0 + pitch * nth as f32, top), point(1.0 + pitch * (nth + 1) as f32 - GAP, bottom));
-        let (is_dark, name, y) = (is_off(canvas, id), canvas.process_name(id), bottom - CAPTION / 2.0);
+        let (from, to) =
+            (point(1.0 + pitch * nth as f32, top), point(1.0 + pitch * (nth + 1) as f32 - ROOM_GAP, bottom));
+        let (is_dark, name, y) = (is_off(canvas, id), canvas.process_name(id), bottom - CAPTION_HEIGHT / 2.0);
         draw_room(canvas, from, to, &name, is_dark);
         let (hue, free) =
             (if is_dark { "on-dark-fault" } else { "muted" }, to.x - from.x - canvas.text_width("name", &name));
-        canvas.symbol(&["bolt ", hue].concat(), point(to.x - 11.0, y), BOLT);
+        canvas.symbol(&["bolt ", hue].concat(), point(to.x - 11.0, y), BOLT_PATH);
         if is_dark && free > 56.0 {
             canvas.label("end strong on-dark-fault", point(to.x - 20.0, y), free - 32.0, &["no power", "off"]);
         }
-        let half = point((to.x - from.x) / 2.0 - 2.0, CAPTION / 2.0 - 1.0);
+        let half = point((to.x - from.x) / 2.0 - 2.0, CAPTION_HEIGHT / 2.0 - 1.0);
         canvas.arrangement.bodies[id.index()] = ProcessArea { at: point(from.x.midpoint(to.x), y), half_size: half };
-        let area = ProcessArea { at: from.lerp(to, 0.5), half_size: point(half.x + GAP, (to.y - from.y) / 2.0 + GAP) };
+        let area = ProcessArea {
+            at: from.lerp(to, 0.5),
+            half_size: point(half.x + ROOM_GAP, (to.y - from.y) / 2.0 + ROOM_GAP),
+        };
         canvas.arrangement.moves.extend(view.moves.iter().filter(|it| it.onto == id).map(|it| (it.clone(), area)));
         let inside: Vec<_> = within(id).collect();
-        draw_machines(canvas, view, &inside, point(from.x + 3.0, top + ROOF), point(to.x - 3.0, bottom - CAPTION));
+        draw_machines(
+            canvas,
+            view,
+            &inside,
+            point(from.x + 3.0, top + ROOF_HEIGHT),
+            point(to.x - 3.0, bottom - CAPTION_HEIGHT),
+        );
         if inside.is_empty() && !is_dark {
             canvas.label(
                 "faint mid",
@@ -63,7 +74,7 @@ fn is_off(canvas: &Canvas<'_>, id: ProcessId) -> bool {
 
 /// Draws a room or a zone between two corners, with its name at the bottom.
 pub(super) fn draw_room(canvas: &mut Canvas<'_>, from: Point, to: Point, name: &str, is_dark: bool) {
-    let (left, right, eaves) = (Coord(from.x), Coord(to.x), Coord(from.y + ROOF));
+    let (left, right, eaves) = (Coord(from.x), Coord(to.x), Coord(from.y + ROOF_HEIGHT));
     let d = format!(
         "M{left} {eaves}L{} {}L{right} {eaves}V{}H{left}Z",
         Coord(from.x.midpoint(to.x)),
@@ -71,7 +82,7 @@ pub(super) fn draw_room(canvas: &mut Canvas<'_>, from: Point, to: Point, name: &
         Coord(to.y)
     );
     canvas.path(if is_dark { "walls is-dark" } else { "walls" }, &d);
-    let at = point(from.x + 7.0, to.y - CAPTION / 2.0);
+    let at = point(from.x + 7.0, to.y - CAPTION_HEIGHT / 2.0);
     canvas.label(if is_dark { "name on-dark" } else { "name" }, at, to.x - from.x - 24.0, &[name]);
 }
 

@@ -12,10 +12,10 @@ use crate::panels::scenes::designs::{DesignComparison, draw_untried_design_slots
 use crate::stage::scene::point;
 
 /// The least and the most height of a design's row, with its heading.
-pub(super) const ROW: (f32, f32) = (29.0, 58.0);
-const HEADING: f32 = 16.0;
+pub(super) const ROW_HEIGHT_RANGE: (f32, f32) = (29.0, 58.0);
+const HEADING_HEIGHT: f32 = 16.0;
 /// The least downtime whose mark has the strip's full height, in minutes.
-const LONG: u32 = 180;
+const LONG_DOWNTIME_MINUTES: u32 = 180;
 /// The least width of a mark, so that the shortest outage can be seen.
 const MARK_MIN: f32 = 1.5;
 const MINUTES_A_YEAR: f32 = 525_600.0;
@@ -30,13 +30,16 @@ pub(super) fn draw(
 ) {
     let mut y = top;
     for (design, is_current) in comparison.designs() {
-        let (class, heading) = (if is_current { "strong" } else { "muted" }, y + HEADING / 2.0 + (pitch - ROW.0) / 4.0);
+        let (class, heading) = (
+            if is_current { "strong" } else { "muted" },
+            y + HEADING_HEIGHT / 2.0 + (pitch - ROW_HEIGHT_RANGE.0) / 4.0,
+        );
         let result = comparison.full_result_text(design);
         let room = axis.right - axis.left - canvas.text_width("", &result) - 8.0;
         let name = comparison.design_name(design);
         canvas.label(class, point(axis.left, heading), room, &[&name, name.trim_end_matches(" a year")]);
         canvas.text(&["end ", class].concat(), point(axis.right, heading), &result);
-        let strip = [heading + HEADING / 2.0, y + pitch - 1.0];
+        let strip = [heading + HEADING_HEIGHT / 2.0, y + pitch - 1.0];
         draw_strip(canvas, design, axis, strip);
         if is_current {
             canvas.text("strong", point(0.0, strip[0].midpoint(strip[1])), "Service");
@@ -57,13 +60,17 @@ pub(super) fn draw_strip(canvas: &mut Canvas<'_>, design: &Design, axis: TimeAxi
     let [mut short, mut long] = [String::new(), String::new()];
     for (nth, &minutes) in design.history.iter().enumerate().filter(|(_, minutes)| **minutes > 0) {
         let (x, width) = (Coord(axis.left + step * nth as f32), Coord((minute * minutes as f32).max(MARK_MIN)));
-        let (d, from) = if minutes < LONG { (&mut short, bottom - (bottom - top) * 0.4) } else { (&mut long, top) };
+        let (d, from) = if minutes < LONG_DOWNTIME_MINUTES {
+            (&mut short, bottom - (bottom - top) * 0.4)
+        } else {
+            (&mut long, top)
+        };
         let _ = write!(d, "M{x} {}h{width}V{}h-{width}Z", Coord(from), Coord(bottom));
     }
     canvas.path("solid is-fault", &[long.as_str(), short.as_str()].concat());
     canvas.add_to_key(html! { rect.solid.is-fault x="-2" y="-7" width="4" height="14" {} }, "outage");
     if !short.is_empty() {
-        let words = format!("under {} h", LONG / 60);
+        let words = format!("under {} h", LONG_DOWNTIME_MINUTES / 60);
         canvas.add_to_key(html! { rect.solid.is-fault x="-2" y="1" width="4" height="6" {} }, &words);
     }
     canvas.explain_cell("tinted t3", "up");

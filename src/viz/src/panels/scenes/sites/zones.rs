@@ -6,21 +6,21 @@ use model::view::scene::{Membership, ZoneMachine, ZoneView, ZonesView};
 use sim::ProcessId;
 
 use super::capacity;
-use super::rooms::{CAPTION, GAP, ROOF, draw_room};
+use super::rooms::{CAPTION_HEIGHT, ROOF_HEIGHT, ROOM_GAP, draw_room};
 use crate::dom::number::Coord;
 use crate::panels::scenes::canvas::{Canvas, TimeAxis};
 use crate::panels::scenes::designs::DesignComparison;
 use crate::panels::scenes::traffic::{Stream, is_overflowing, rate_text};
 use crate::stage::scene::{Point, ProcessArea, point};
 
-const BALANCER: Point = point(34.0, 13.0);
+const BALANCER_HALF_SIZE: Point = point(34.0, 13.0);
 /// The width of all requests together, as they leave the load balancer.
-const OUTLET: f32 = 44.0;
+const TOTAL_STREAM_WIDTH: f32 = 44.0;
 /// The fewest machines that a zone has room for.
 const SLOTS_MIN: usize = 4;
 /// The length of a step of the history, in µs.
 const STEP_US: f32 = 500_000.0;
-const SMALL_CROSS: &str = "M-3-3 3 3M3-3-3 3";
+const SMALL_CROSS_PATH: &str = "M-3-3 3 3M3-3-3 3";
 
 /// The heights at which the parts of each zone stand.
 #[derive(Clone, Copy)]
@@ -44,16 +44,16 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
     let floor = height - if is_stacked && comparison.has_several_designs() { comparison.height() + 2.0 } else { 0.0 };
     let (top, bottom) = ((floor * 0.5 - 104.0).clamp(40.0, 90.0), floor - (floor * 0.27).clamp(64.0, 112.0));
     let slots = |zone: &ZoneView| zone.machines.len().max(SLOTS_MIN) as f32;
-    let pitch =
-        (width - 1.0 - left + GAP - (GAP + 6.0) * view.zones.len() as f32) / view.zones.iter().map(slots).sum::<f32>();
+    let pitch = (width - 1.0 - left + ROOM_GAP - (ROOM_GAP + 6.0) * view.zones.len() as f32)
+        / view.zones.iter().map(slots).sum::<f32>();
     let radius = (pitch / 2.0 - 1.0)
         .min((pitch / 2.0 - 2.0).max(10.0))
         .min(14.0)
-        .min((bottom - top - CAPTION - ROOF - 32.0) / 4.0);
-    let ejected = bottom - CAPTION - radius - 12.0;
+        .min((bottom - top - CAPTION_HEIGHT - ROOF_HEIGHT - 32.0) / 4.0);
+    let ejected = bottom - CAPTION_HEIGHT - radius - 12.0;
     let serving = ejected - 2.0 * radius - ((bottom - top) * 0.2 - 22.0).clamp(2.0, 16.0);
     let rows = Rows {
-        queue_y: (top + ROOF + 4.0).max(serving - radius - 44.0),
+        queue_y: (top + ROOF_HEIGHT + 4.0).max(serving - radius - 44.0),
         serving_y: serving,
         ejected_y: ejected,
         radius,
@@ -68,15 +68,15 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         let is_dark = draw_zone(canvas, zone, control, can_grow, from, to);
         let first = from.x.midpoint(to.x) - pitch * (zone.machines.len() as f32 - 1.0) / 2.0;
         places.extend(zone.machines.iter().enumerate().map(|(nth, it)| (it, first + pitch * nth as f32, is_dark)));
-        x = to.x + GAP;
+        x = to.x + ROOM_GAP;
     }
-    let balancer = canvas.draw_traffic_source(point(centre, BALANCER.y + 1.0), BALANCER);
-    let unit =
-        OUTLET / places.iter().map(|(machine, ..)| machine.load.calls).sum::<u32>().max(view.demand).max(1) as f32;
-    let mut outlet = centre - OUTLET / 2.0;
+    let balancer = canvas.draw_traffic_source(point(centre, BALANCER_HALF_SIZE.y + 1.0), BALANCER_HALF_SIZE);
+    let unit = TOTAL_STREAM_WIDTH
+        / places.iter().map(|(machine, ..)| machine.load.calls).sum::<u32>().max(view.demand).max(1) as f32;
+    let mut outlet = centre - TOTAL_STREAM_WIDTH / 2.0;
     for &(machine, x, _) in &places {
         let (id, width) = (machine.load.id, unit * machine.load.calls as f32);
-        let (from, is_down) = (point(outlet + width / 2.0, 2.0 * BALANCER.y + 2.0), canvas.is_down(id));
+        let (from, is_down) = (point(outlet + width / 2.0, 2.0 * BALANCER_HALF_SIZE.y + 2.0), canvas.is_down(id));
         let (to, hue) = if is_down { (point(x, serving - radius), "is-fault") } else { (point(x, rows.queue_y), "t0") };
         if machine.membership == Membership::InRotation {
             canvas.draw_stream(balancer, id, Stream { from, to, width, is_downward: true, hue });
@@ -92,26 +92,26 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &ZonesView)
         draw_machine(canvas, machine, x, rows, is_dark, unit);
         let is_failing = machine.passed_check == Some(false) && !canvas.is_down(machine.load.id);
         if is_at_limit && is_failing && machine.membership == Membership::InRotation {
-            canvas.symbol("cross", point(x, serving + radius + 7.0), SMALL_CROSS);
-            canvas.add_to_key(html! { path.cross d=(SMALL_CROSS) {} }, "failed a check, but kept");
+            canvas.symbol("cross", point(x, serving + radius + 7.0), SMALL_CROSS_PATH);
+            canvas.add_to_key(html! { path.cross d=(SMALL_CROSS_PATH) {} }, "failed a check, but kept");
         }
     }
-    canvas.text("end strong", point(centre - BALANCER.x - 8.0, 7.0), "load balancer");
-    canvas.text("end muted", point(centre - BALANCER.x - 8.0, 21.0), &format!("{} requests/s", view.demand));
+    canvas.text("end strong", point(centre - BALANCER_HALF_SIZE.x - 8.0, 7.0), "load balancer");
+    canvas.text("end muted", point(centre - BALANCER_HALF_SIZE.x - 8.0, 21.0), &format!("{} requests/s", view.demand));
     let mut gauge_right = width - 2.0;
     if let Some((id, None)) = view.control {
         let half = canvas.ring_half_width(id, 11.0);
         canvas.draw_service(id, point(gauge_right - half, 14.0), 11.0, "t1", "");
         gauge_right -= 2.0 * half + 8.0;
     }
-    capacity::draw(canvas, view, centre + BALANCER.x + canvas.desktop_or_phone(22.0, 8.0), gauge_right);
+    capacity::draw(canvas, view, centre + BALANCER_HALF_SIZE.x + canvas.desktop_or_phone(22.0, 8.0), gauge_right);
     if !canvas.is_narrow {
         canvas.text("muted", point(0.0, serving), "in rotation");
         canvas.text("muted", point(0.0, ejected), "ejected");
         if is_any_starting {
             canvas.text("muted", point(0.0, ejected + 14.0), "or starting");
         }
-        draw_ejection_limit(canvas, view, centre - BALANCER.x - 110.0);
+        draw_ejection_limit(canvas, view, centre - BALANCER_HALF_SIZE.x - 110.0);
     }
     let right = if comparison.has_several_designs() && !is_stacked { width * 0.45 } else { width - 1.0 };
     draw_request_chart(
@@ -164,7 +164,7 @@ fn draw_zone(
     let (idle, starting) = (count(|it| *it == Membership::Ejected), count(|it| matches!(it, Membership::Starting(_))));
     let is_dark = !zone.machines.is_empty() && alive().next().is_none();
     draw_room(canvas, from, to, &zone.name, is_dark);
-    let mut end = point(to.x - 6.0, to.y - CAPTION / 2.0);
+    let mut end = point(to.x - 6.0, to.y - CAPTION_HEIGHT / 2.0);
     if let Some(id) = control {
         let half = canvas.ring_half_width(id, 10.0) - 5.0;
         let body = ProcessArea { at: point(end.x + 3.0 - half, end.y - 1.0), half_size: point(half, 10.0) };
@@ -224,7 +224,7 @@ fn draw_machine(canvas: &mut Canvas<'_>, machine: &ZoneMachine, x: f32, rows: Ro
             if machine.passed_check == Some(true) {
                 canvas.symbol("tick", mark, "M-4 0-1 3 4-3");
             } else {
-                canvas.symbol("cross", mark, SMALL_CROSS);
+                canvas.symbol("cross", mark, SMALL_CROSS_PATH);
             }
             canvas.add_to_key(
                 html! { path.tick d="M-11 0-8 3-2-4" {} path.cross d="M2-4 10 4M10-4 2 4" {} },
