@@ -73,13 +73,13 @@ fn tightest_offsets(steps: &[LaneStep], before_expiry: f32) -> (Vec<f32>, [f32; 
             Some(lane) => {
                 y = y
                     .max(lanes[lane] + LINE_SPACING_MIN)
-                    .max(held[lane] + if takes_room { CELL_SPACING_MIN } else { 0.0 })
+                    .max(held[lane] + if takes_room { CELL_SPACING_MIN } else { 0.0 });
             }
             None => {
                 y = y
                     .max(arrow + ARROW_TO_CELL)
                     .max(cell + CELL_SPACING_MIN)
-                    .max(lanes[0].max(lanes[1]) + LINE_SPACING_MIN)
+                    .max(lanes[0].max(lanes[1]) + LINE_SPACING_MIN);
             }
         }
         if let Some((access, _)) = step.access {
