@@ -7,7 +7,7 @@ use std::path::Path;
 use crate::source::{bare, sources, uses, without_tests};
 
 /// The layers from the ground up, each with those that it may use besides itself.
-const LAYERS: [(&str, &[&str]); 8] = [
+const LAYERS: [(&str, &[&str]); 11] = [
     ("dom", &[]),
     ("lab", &["dom"]),
     ("stage", &["dom", "lab"]),
@@ -16,6 +16,10 @@ const LAYERS: [(&str, &[&str]); 8] = [
     ("ssr", &["dom", "lab", "stage", "panels"]),
     ("forms", &["stage"]),
     ("playground", &["dom", "lab", "stage", "panels", "ssr", "forms"]),
+    // These three are in `app`.
+    ("components", &["dom", "lab", "stage", "panels", "live", "ssr", "forms", "playground"]),
+    ("worker", &[]),
+    ("entry", &["dom", "lab", "stage", "panels", "live", "components", "worker"]),
 ];
 
 /// What a lab must never name: it is the same without a page. Of the ground layer it takes what tells of changes, and
@@ -54,9 +58,9 @@ fn wrong(layer: &str, depth: usize, code: &str) -> Vec<String> {
 
 #[test]
 fn every_arrow_between_the_layers_points_down() {
-    let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/src"));
+    let roots = ["viz", "app"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(name).join("src"));
     let (mut findings, mut met) = (Vec::new(), 0);
-    for path in sources(root) {
+    for (root, path) in roots.iter().flat_map(|root| sources(root).into_iter().map(move |path| (root, path))) {
         let within = path.strip_prefix(root).expect("it lies there");
         let steps: Vec<&str> = within.iter().filter_map(|step| step.to_str()).collect();
         let (layer, file) = (steps[0].trim_end_matches(".rs"), steps[steps.len() - 1]);
@@ -64,7 +68,7 @@ fn every_arrow_between_the_layers_points_down() {
             continue;
         }
         let depth = steps.len() - usize::from(file == "mod.rs");
-        let code = std::fs::read_to_string(&path).expect("it can be read");
+        let code = std::fs::read_to_string(&path).expect("it can be read").replace("viz::", "crate::");
         findings.extend(wrong(layer, depth, &code).into_iter().map(|what| format!("{}: {what}", within.display())));
         met += 1;
     }
