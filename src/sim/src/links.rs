@@ -101,7 +101,7 @@ fn special_at_first(network: &Network) -> Special {
 }
 
 impl Links {
-    pub(crate) fn new(population: u8, network: &Network, linked: impl Fn(ProcessId, ProcessId) -> bool) -> Self {
+    pub(crate) fn new(population: u8, network: &Network, linked: &dyn Fn(ProcessId, ProcessId) -> bool) -> Self {
         let ids = || (0..population).map(ProcessId);
         let links = ids().flat_map(|a| ids().map(move |b| (a, b)));
         let exists = Arc::new(links.map(|(a, b)| a != b && linked(a, b)).collect());
@@ -118,6 +118,10 @@ impl Links {
             special_at_first,
             special,
         }
+    }
+
+    pub(crate) fn population(&self) -> u8 {
+        self.population
     }
 
     fn index(&self, from: ProcessId, to: ProcessId) -> usize {

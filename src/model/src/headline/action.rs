@@ -5,7 +5,7 @@ use sim::{By, Change, ClockChange, Event, EventId, EventKind as Kind, Latency, L
 use super::{Importance, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::op::Op;
 use crate::protocol_view::kind;
-use crate::words::{self, join_with_and};
+use crate::words::{self, Names, join_with_and};
 
 /// Actions within this time of each other share a headline.
 const GROUPING_WINDOW: Span = Span::from_millis(50);
@@ -40,7 +40,8 @@ pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P
     }
     let clauses: Vec<Clause> = groups.iter().filter_map(|group| clause(ctx, group)).collect();
     let last = clauses.last()?;
-    let text = first_fitting_text([sentence(ctx, by, &clauses), sentence(ctx, by, core::slice::from_ref(last))]);
+    let text =
+        first_fitting_text([sentence(ctx.names, by, &clauses), sentence(ctx.names, by, core::slice::from_ref(last))]);
     let text = ctx.append_stale_leader_remark(text, cut_off_leader(ctx, event));
     Some(Narration::new(importance(event, by), text))
 }
@@ -90,17 +91,30 @@ struct Clause {
     predicate: String,
 }
 
+/// The processes that a group of actions was done to.
+struct Targets {
+    names: String,
+    is_plural: bool,
+}
+
+impl Targets {
+    fn new(names: &Names, mut ids: Vec<ProcessId>) -> Self {
+        ids.sort_unstable();
+        ids.dedup();
+        Self { names: names.join_with_and(&ids), is_plural: ids.len() > 1 }
+    }
+
+    /// Takes the reader's phrasing, with `#` for the targets, and the singular and plural predicates.
+    fn clause(&self, active: &str, to_one: &str, to_many: &str) -> Clause {
+        let predicate = if self.is_plural { to_many } else { to_one }.to_owned();
+        Clause { active: active.replace('#', &self.names), subject: self.names.clone(), predicate }
+    }
+}
+
 /// Describes a group of actions of the same kind.
 fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Option<Clause> {
-    let mut targets: Vec<ProcessId> = group.iter().filter_map(|action| action.process).collect();
-    targets.sort_unstable();
-    targets.dedup();
-    let (who, one) = (ctx.names.join_with_and(&targets), targets.len() < 2);
-    // Takes the reader's phrasing, with `#` for the targets, and the singular and plural predicates.
-    let said = |active: &str, to_one: &str, to_many: &str| {
-        let predicate = if one { to_one } else { to_many }.to_owned();
-        Some(Clause { active: active.replace('#', &who), subject: who.clone(), predicate })
-    };
+    let targets = Targets::new(ctx.names, group.iter().filter_map(|action| action.process).collect());
+    let said = |active: &str, to_one: &str, to_many: &str| Some(targets.clause(active, to_one, to_many));
     match &group.last()?.kind {
         Kind::Crashed { .. } => said("crash #", "crashes", "crash"),
         Kind::Restarted { .. } => said("restart #", "restarts", "restart"),
@@ -111,7 +125,7 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
         Kind::Slowed { .. } => said("slow # down", "becomes slow", "become slow"),
         Kind::FsyncSet { lies: true, .. } => said("make fsync lie on #", "has a disk that lies", "have disks that lie"),
         Kind::FsyncSet { .. } => said("fix fsync on #", "has a disk that works", "have disks that work"),
-        Kind::ClockSet { change, .. } => Some(clock(&who, *change)),
+        Kind::ClockSet { change, .. } => Some(clock(&targets.names, *change)),
         Kind::Expired { timer, .. } => {
             let timer = P::timer_name(*timer);
             said(
@@ -120,7 +134,7 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
                 &format!("run out of patience early, by their {timer} timers"),
             )
         }
-        Kind::Cut { sides, links, .. } if group.len() == 1 => cut(ctx, sides, links),
+        Kind::Cut { sides, links, .. } if group.len() == 1 => cut(ctx.names, ctx.protocol.server_count(), sides, links),
         Kind::Cut { .. } => {
             let links = format!("{} links", group.len());
             Some(Clause { active: format!("cut {links}"), subject: links, predicate: "are cut".to_owned() })
@@ -157,34 +171,29 @@ fn clock(who: &str, change: ClockChange) -> Clause {
 }
 
 /// `cut A and B off`, or `the link between A and M is cut`.
-fn cut<P: Narrate>(
-    ctx: &NarrationContext<'_, P>,
-    sides: &[Vec<ProcessId>],
-    links: &[(ProcessId, ProcessId)],
-) -> Option<Clause> {
+fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> Option<Clause> {
     let one_way = !links.iter().any(|&(a, b)| links.contains(&(b, a)));
     if let [from, to] = sides
         && (one_way || from.len() + to.len() == 2)
     {
         if from.len() + to.len() > 2 {
-            let (from, to) = (servers_or_clients(ctx, from), servers_or_clients(ctx, to));
-            let (unheard, subject) = (ctx.names.join_with_and(&from), ctx.names.join_with_and(&to));
+            let (from, to) = (servers_or_clients(server_count, from), servers_or_clients(server_count, to));
+            let (unheard, subject) = (names.join_with_and(&from), names.join_with_and(&to));
             let hear = if to.len() == 1 { "hears" } else { "hear" };
             let active = format!("cut the way from {unheard} to {subject}");
             return Some(Clause { active, subject, predicate: format!("no longer {hear} {unheard}") });
         }
         let (first, second) = if one_way { ("from", "to") } else { ("between", "and") };
-        let subject =
-            format!("the link {first} {} {second} {}", ctx.names.join_with_and(from), ctx.names.join_with_and(to));
+        let subject = format!("the link {first} {} {second} {}", names.join_with_and(from), names.join_with_and(to));
         return Some(Clause { active: format!("cut {subject}"), subject, predicate: "is cut".to_owned() });
     }
-    let mut sides: Vec<Vec<ProcessId>> = sides.iter().map(|side| servers_or_clients(ctx, side)).collect();
+    let mut sides: Vec<Vec<ProcessId>> = sides.iter().map(|side| servers_or_clients(server_count, side)).collect();
     sides.sort_by_key(Vec::len);
     let (smallest, rest) = sides.split_first()?;
-    let subject = ctx.names.join_with_and(smallest);
+    let subject = names.join_with_and(smallest);
     let off = match rest {
         [other] if other.len() > smallest.len() => "off".to_owned(),
-        [other] => format!("off from {}", ctx.names.join_with_and(other)),
+        [other] => format!("off from {}", names.join_with_and(other)),
         _ => {
             let (active, subject) = ("cut the network in pieces".to_owned(), "the network".to_owned());
             return Some(Clause { active, subject, predicate: "is cut in pieces".to_owned() });
@@ -195,8 +204,8 @@ fn cut<P: Narrate>(
 }
 
 /// Returns the servers of a side, or its clients if it has no servers.
-fn servers_or_clients<P: Narrate>(ctx: &NarrationContext<'_, P>, side: &[ProcessId]) -> Vec<ProcessId> {
-    let servers: Vec<_> = side.iter().copied().filter(|id| id.0 < ctx.protocol.server_count()).collect();
+fn servers_or_clients(server_count: u8, side: &[ProcessId]) -> Vec<ProcessId> {
+    let servers: Vec<_> = side.iter().copied().filter(|id| id.0 < server_count).collect();
     if servers.is_empty() { side.to_vec() } else { servers }
 }
 
@@ -242,13 +251,14 @@ fn cut_off_leader<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -
     let Kind::Cut { sides, .. } = &event.kind else { return None };
     let leader = ctx.claimed_leaders_at(event.at).pop()?;
     let side = sides.iter().find(|side| side.contains(&leader))?;
-    let few = servers_or_clients(ctx, side).len() * 2 <= usize::from(ctx.protocol.server_count());
+    let few =
+        servers_or_clients(ctx.protocol.server_count(), side).len() * 2 <= usize::from(ctx.protocol.server_count());
     let parts = sides.iter().map(Vec::len).sum::<usize>() > 2;
     (few && parts).then_some(leader)
 }
 
 /// Joins clauses into a sentence, without capitalizing a process's name.
-fn sentence<P: Narrate>(ctx: &NarrationContext<'_, P>, by: By, clauses: &[Clause]) -> String {
+fn sentence(names: &Names, by: By, clauses: &[Clause]) -> String {
     if by == By::Reader {
         let active: Vec<&str> = clauses.iter().map(|clause| clause.active.as_str()).collect();
         return format!("You {}.", join_with_and(&active));
@@ -268,7 +278,7 @@ fn sentence<P: Narrate>(ctx: &NarrationContext<'_, P>, by: By, clauses: &[Clause
     };
     let first = said.split([' ', ',']).next().unwrap_or_default();
     let mut letters = said.chars();
-    match letters.next().filter(|_| !ctx.names.has(first)) {
+    match letters.next().filter(|_| !names.has(first)) {
         Some(letter) => format!("{}{}.", letter.to_uppercase(), letters.as_str()),
         None => format!("{said}."),
     }

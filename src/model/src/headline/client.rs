@@ -4,6 +4,7 @@ use sim::{Event, EventId, EventKind, Time};
 
 use super::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::op::{Op, OpRecord, Outcome};
+use crate::record::Record;
 use crate::words::{describe_setting_change, join_with_and};
 
 /// The headline while nothing goes wrong.
@@ -33,7 +34,7 @@ pub fn narrate_completion<P: Narrate>(
                 .map(|narration| narration.with_explaining_event(Some(action)))
         }
         outcome if ctx.was_user_requested(completion.op) => {
-            let Some(write) = missed_write(ctx, completion) else {
+            let Some(write) = missed_write(ctx.record, completion) else {
                 return Narration::turning_point(outcome_sentence(me, op, outcome));
             };
             Narration::turning_point(format!("{} was accepted, but {me} reads {}.", write.op, value(outcome)))
@@ -59,18 +60,14 @@ pub fn latest_fault_repair<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Ev
 
 /// Returns the latest write of a key that was acknowledged by the time `by`.
 pub fn latest_acked_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, key: &str, by: Time) -> Option<&'a OpRecord> {
-    let accepted = |write: &&OpRecord| {
-        let done = matches!(write.completion, Some((at, Outcome::Written)) if at <= by);
-        done && write.op.key() == Some(key)
-    };
-    ctx.record.history.iter().filter(accepted).max_by_key(|write| write.completion_event)
+    ctx.record.latest_acked_write(key, by)
 }
 
 /// Returns the latest acknowledged write, if a read saw neither it nor a later one.
-fn missed_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, read: &CompletedOp<'_>) -> Option<&'a OpRecord> {
+fn missed_write<'a>(record: &'a Record, read: &CompletedOp<'_>) -> Option<&'a OpRecord> {
     let Outcome::Value(found) = read.outcome else { return None };
     let key = read.op.op.key()?;
-    let latest = latest_acked_write(ctx, key, read.op.invoked_at)?;
+    let latest = record.latest_acked_write(key, read.op.invoked_at)?;
     let found: Vec<&str> = found.iter().flat_map(|found| found.split(" | ")).collect();
     // The read may have seen any write that overlaps or follows that one, or that is not a plain put.
     let may_be_source = |write: &OpRecord| {
@@ -82,7 +79,7 @@ fn missed_write<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, read: &CompletedO
         };
         wrote && !before && write.op.key() == Some(key) && write.invoke_event < read.op.invoke_event
     };
-    (!ctx.record.history.iter().any(may_be_source)).then_some(latest)
+    (!record.history.iter().any(may_be_source)).then_some(latest)
 }
 
 fn value(outcome: &Outcome) -> &str {

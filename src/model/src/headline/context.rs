@@ -7,7 +7,7 @@ use crate::op::{OpRecord, Outcome};
 use crate::past::PastEvents;
 use crate::protocol_view::ProtocolView;
 use crate::record::Record;
-use crate::view::{CutSpan, Role, RoleSpan, Status};
+use crate::view::{CutSpan, RoleSpan};
 use crate::words::Names;
 
 /// The run so far, for narrating and explaining its events.
@@ -103,15 +103,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
             EventKind::Cut { .. } => "The network is cut".to_owned(),
             _ => self.describe_active_fault(EventId(fault.id.0 + 1))?,
         };
-        let is_stuck =
-            |id: &ProcessId| self.pending_op(*id, now).is_some_and(|op| now.since(op.invoked_at) >= STALE_AFTER);
-        let clients = self.protocol.server_count()..self.protocol.population();
-        let stuck: Vec<ProcessId> = clients.map(ProcessId).filter(is_stuck).collect();
-        let waits = match stuck[..] {
-            [] => return None,
-            [client] => format!("the request from {} is", self.name(client)),
-            _ => format!("{} clients are", stuck.len()),
-        };
+        let waits = stuck_clients(self.record, self.names, now)?;
         Some(format!("{description}, and {waits} still waiting for an answer."))
     }
 
@@ -136,14 +128,12 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
 
     /// Returns the band with a server's role at a given time.
     pub fn role_at(&self, who: ProcessId, at: Time) -> Option<RoleSpan> {
-        let bands = &self.record.lanes.get(who.index())?.bands;
-        bands[..bands.partition_point(|band| band.from <= at)].last().copied()
+        self.record.roles_until(who, at).last().copied()
     }
 
     /// Returns the band before the one that [`Self::role_at`] returns.
     pub fn previous_role_span(&self, who: ProcessId, at: Time) -> Option<RoleSpan> {
-        let bands = &self.record.lanes.get(who.index())?.bands;
-        bands[..bands.partition_point(|band| band.from <= at)].iter().nth_back(1).copied()
+        self.record.roles_until(who, at).iter().nth_back(1).copied()
     }
 
     /// Returns the operation in the log entry with this index and epoch.
@@ -184,13 +174,7 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
 
     /// Returns the servers that considered themselves leader at a given time, in order of epoch.
     pub fn claimed_leaders_at(&self, at: Time) -> Vec<ProcessId> {
-        let leads = |who: ProcessId| {
-            let band_now = self.role_at(who, at).filter(|band| band.role == Role::Leader)?;
-            (band_now.status == Status::Up).then_some((band_now.epoch, who))
-        };
-        let mut leaders: Vec<_> = (0..self.protocol.server_count()).map(ProcessId).filter_map(leads).collect();
-        leaders.sort_unstable();
-        leaders.into_iter().map(|(_, who)| who).collect()
+        self.record.claimed_leaders_at(at)
     }
 
     /// Appends that `old` still thinks it leads, if that fits in a headline.
@@ -198,5 +182,16 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
         let Some(old) = old else { return text };
         let both = format!("{text} {} still thinks it leads.", self.name(old));
         if both.chars().count() <= HEADLINE_CHARS_MAX { both } else { text }
+    }
+}
+
+/// Returns the subject and the verb of a sentence about the clients that have waited for long, if there are any.
+fn stuck_clients(record: &Record, names: &Names, now: Time) -> Option<String> {
+    let is_stuck = |id: &ProcessId| record.pending(*id, now).is_some_and(|op| now.since(op.invoked_at) >= STALE_AFTER);
+    let stuck: Vec<ProcessId> = record.clients().filter(is_stuck).collect();
+    match stuck[..] {
+        [] => None,
+        [client] => Some(format!("the request from {} is", names.of(client))),
+        _ => Some(format!("{} clients are", stuck.len())),
     }
 }

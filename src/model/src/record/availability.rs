@@ -41,16 +41,22 @@ pub(crate) struct AvailabilityTracker {
 
 impl AvailabilityTracker {
     pub(crate) fn new<P: ProtocolView>(protocol: &P) -> Self {
-        let servers = usize::from(protocol.server_count());
-        let ids = || (0..protocol.server_count()).map(ProcessId);
+        let quorums = protocol.quorums();
+        Self {
+            who_serves_reads: quorums.who_serves_reads(),
+            coordinator: quorums.coordinator_quorums(),
+            ..Self::of_cluster(protocol.server_count(), &|a, b| protocol.linked(a, b), quorums.initial_quorum())
+        }
+    }
+
+    fn of_cluster(server_count: u8, linked: &dyn Fn(ProcessId, ProcessId) -> bool, initial_quorum: QuorumRule) -> Self {
+        let servers = usize::from(server_count);
+        let ids = || (0..server_count).map(ProcessId);
         let mut working = Vec::with_capacity(servers * servers);
         for a in ids() {
-            working.extend(ids().map(|b| protocol.linked(a, b)));
+            working.extend(ids().map(|b| linked(a, b)));
         }
-        let initial_quorum = protocol.quorums().initial_quorum();
         let mut availability = Self {
-            who_serves_reads: protocol.quorums().who_serves_reads(),
-            coordinator: protocol.quorums().coordinator_quorums(),
             servers,
             working,
             quorums: vec![initial_quorum.clone(); servers],
@@ -204,7 +210,7 @@ impl AvailabilityTracker {
     }
 
     fn find_sides(&self) -> Vec<Vec<ProcessId>> {
-        sides(u8::try_from(self.servers).unwrap_or(u8::MAX), |a, b| self.link_works(a, b))
+        sides(u8::try_from(self.servers).unwrap_or(u8::MAX), &|a, b| self.link_works(a, b))
     }
 
     fn set_quorum(&mut self, who: Option<ProcessId>, quorum: QuorumRule) {
@@ -216,7 +222,7 @@ impl AvailabilityTracker {
 
 /// Groups the servers into sides: the connected components over links that work both ways. Sides and members are in
 /// order of id.
-pub(crate) fn sides(servers: u8, link_works: impl Fn(ProcessId, ProcessId) -> bool) -> Vec<Vec<ProcessId>> {
+pub(crate) fn sides(servers: u8, link_works: &dyn Fn(ProcessId, ProcessId) -> bool) -> Vec<Vec<ProcessId>> {
     let ids = || (0..servers).map(ProcessId);
     let mut seen = vec![false; usize::from(servers)];
     let mut sides: Vec<Vec<ProcessId>> = Vec::new();

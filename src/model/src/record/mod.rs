@@ -80,13 +80,17 @@ impl LogRemoval {
 
 impl Record {
     pub(crate) fn new<P: ProtocolView>(protocol: &P) -> Self {
-        let servers = protocol.server_count();
+        let availability = AvailabilityTracker::new(protocol);
+        Self::empty(protocol.server_count(), protocol.population(), P::INVARIANTS.len(), availability)
+    }
+
+    fn empty(servers: u8, population: u8, invariants: usize, availability: AvailabilityTracker) -> Self {
         Self {
             lanes: vec![Lane::default(); usize::from(servers)],
-            spans: vec![ChunkedVec::default(); usize::from(protocol.population() - servers)],
-            ops: vec![LiteMap::new(); usize::from(protocol.population())],
-            availability: AvailabilityTracker::new(protocol),
-            violations: vec![None; P::INVARIANTS.len()],
+            spans: vec![ChunkedVec::default(); usize::from(population - servers)],
+            ops: vec![LiteMap::new(); usize::from(population)],
+            availability,
+            violations: vec![None; invariants],
             ..Self::default()
         }
     }
@@ -139,10 +143,52 @@ impl Record {
         self.ops.get(id.client.index())?.get(&id.seq).copied()
     }
 
+    /// Returns the operations that had begun by a moment, in order.
+    pub(crate) fn invoked_by(&self, at: Time) -> &[OpRecord] {
+        &self.history[..self.history.partition_point(|record| record.invoked_at <= at)]
+    }
+
+    /// Returns the latest write of a key that was acknowledged by a moment.
+    pub(crate) fn latest_acked_write(&self, key: &str, by: Time) -> Option<&OpRecord> {
+        let accepted = |write: &&OpRecord| {
+            let done = matches!(write.completion, Some((at, Outcome::Written)) if at <= by);
+            done && write.op.key() == Some(key)
+        };
+        self.history.iter().filter(accepted).max_by_key(|write| write.completion_event)
+    }
+
+    /// Returns a server's roles up to a moment, oldest first.
+    pub(crate) fn roles_until(&self, who: ProcessId, at: Time) -> &[RoleSpan] {
+        let Some(Lane { bands, .. }) = self.lanes.get(who.index()) else { return &[] };
+        &bands[..bands.partition_point(|band| band.from <= at)]
+    }
+
+    /// Returns the running servers that considered themselves leader at a moment, in order of epoch.
+    pub(crate) fn claimed_leaders_at(&self, at: Time) -> Vec<ProcessId> {
+        let leads = |who: ProcessId| {
+            let band_now = self.roles_until(who, at).last().filter(|band| band.role == Role::Leader)?;
+            (band_now.status == Status::Up).then_some((band_now.epoch, who))
+        };
+        let mut leaders: Vec<_> = self.servers().filter_map(leads).collect();
+        leaders.sort_unstable();
+        leaders.into_iter().map(|(_, who)| who).collect()
+    }
+
+    pub(crate) fn servers(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (0..self.server_count()).map(ProcessId)
+    }
+
+    pub(crate) fn server_count(&self) -> u8 {
+        u8::try_from(self.lanes.len()).expect("processes are numbered by a u8")
+    }
+
+    pub(crate) fn clients(&self) -> impl Iterator<Item = ProcessId> + use<> {
+        (self.server_count()..).take(self.spans.len()).map(ProcessId)
+    }
+
     /// The last operation that a client had begun by a moment.
     fn latest(&self, client: ProcessId, at: Time) -> Option<&OpRecord> {
-        let begun = self.history.partition_point(|record| record.invoked_at <= at);
-        self.history[..begun].iter().rev().find(|record| record.id.client == client)
+        self.invoked_by(at).iter().rev().find(|record| record.id.client == client)
     }
 
     /// The operation that a client waits for at a moment.
@@ -155,8 +201,7 @@ impl Record {
     /// Returns a client's latest outcome as of `at`. Its latest write takes precedence over later reads, unless the
     /// last read failed.
     pub(crate) fn last_outcome(&self, client: ProcessId, at: Time) -> Option<&Outcome> {
-        let begun = self.history.partition_point(|record| record.invoked_at <= at);
-        let own = self.history[..begun].iter().rev().filter(|record| record.id.client == client);
+        let own = self.invoked_by(at).iter().rev().filter(|record| record.id.client == client);
         let mut ended = own.filter_map(|record| {
             let (end, outcome) = record.completion.as_ref()?;
             (*end <= at).then_some((record.op.is_write(), outcome))
@@ -199,21 +244,21 @@ impl Record {
     }
 
     fn process_event<P: ProtocolView>(&mut self, event: &Event<P>) {
-        let at = event.at;
+        let (who, at) = (event.process, event.at);
         match &event.kind {
-            EventKind::Started => self.change_band(event, |_| (Status::Up, Role::Follower, 0)),
-            EventKind::Crashed { .. } => self.change_band(event, |band| (Status::Down, band.role, band.epoch)),
-            EventKind::Restarted { .. } => self.change_band(event, |band| (Status::Up, Role::Follower, band.epoch)),
-            EventKind::Paused { .. } => self.change_band(event, |band| (Status::Paused, band.role, band.epoch)),
-            EventKind::Resumed { .. } => self.change_band(event, |band| (Status::Up, band.role, band.epoch)),
-            EventKind::Wiped { .. } => self.change_band(event, |band| (band.status, band.role, 0)),
+            EventKind::Started => self.change_band(who, at, &|_| (Status::Up, Role::Follower, 0)),
+            EventKind::Crashed { .. } => self.change_band(who, at, &|band| (Status::Down, band.role, band.epoch)),
+            EventKind::Restarted { .. } => self.change_band(who, at, &|band| (Status::Up, Role::Follower, band.epoch)),
+            EventKind::Paused { .. } => self.change_band(who, at, &|band| (Status::Paused, band.role, band.epoch)),
+            EventKind::Resumed { .. } => self.change_band(who, at, &|band| (Status::Up, band.role, band.epoch)),
+            EventKind::Wiped { .. } => self.change_band(who, at, &|band| (band.status, band.role, 0)),
             EventKind::Noted(note) => match event.process.and_then(|who| P::timeline_change(who, note)) {
                 Some(TimelineChange::RoleChanged(role, epoch)) => {
                     let lane = event.process.and_then(|who| self.lanes.get(who.index()));
                     if lane.and_then(|lane| lane.bands.last()).is_some_and(|last| last.epoch < epoch) {
                         self.epochs.push((event.id, epoch));
                     }
-                    self.change_band(event, |_| (Status::Up, role, epoch));
+                    self.change_band(who, at, &|_| (Status::Up, role, epoch));
                 }
                 Some(TimelineChange::Committed) => self.record_commit(event.process, at),
                 Some(TimelineChange::Appended { id, index, epoch }) => {
@@ -228,24 +273,9 @@ impl Record {
                 self.open.push(links.clone());
             }
             EventKind::Healed { links, .. } => self.heal(at, links),
-            EventKind::Invoked { id, op } => {
-                self.ops[id.client.index()].insert(id.seq, self.history.len());
-                self.history.push(OpRecord::invoked(*id, op.clone(), at, event.id));
-                if let Some(spans) = self.spans_of(event.process) {
-                    spans.push(OpSpan { label: P::op_label(op), from: at, invoke_event: event.id, completion: None });
-                }
-            }
+            EventKind::Invoked { id, op } => self.invoke(who, *id, op, P::op_label(op), at, event.id),
             EventKind::Completed { id, outcome } => {
-                if let Some(record) = self.op_mut(*id) {
-                    record.completion = Some((at, outcome.clone()));
-                    record.completion_event = Some(event.id);
-                }
-                let is_stale_read = P::DESCRIPTOR.is_plain_store && self.is_stale_read(*id);
-                // A client has only one pending operation.
-                if let Some(span) = self.spans_of(event.process).and_then(ChunkedVec::last_mut) {
-                    let (verdict, text) = words::verdict(outcome);
-                    span.completion = Some(OpEnd { at, event: event.id, verdict, result_label: text, is_stale_read });
-                }
+                self.complete(who, *id, outcome, at, event.id, P::DESCRIPTOR.is_plain_store);
             }
             EventKind::Violated(violation) => {
                 self.violations[violation.invariant_index()].get_or_insert((at, event.id));
@@ -266,10 +296,38 @@ impl Record {
         }
     }
 
+    fn invoke(&mut self, who: Option<ProcessId>, id: OpId, op: &Op, label: String, at: Time, event: EventId) {
+        self.ops[id.client.index()].insert(id.seq, self.history.len());
+        self.history.push(OpRecord::invoked(id, op.clone(), at, event));
+        if let Some(spans) = self.spans_of(who) {
+            spans.push(OpSpan { label, from: at, invoke_event: event, completion: None });
+        }
+    }
+
+    fn complete(
+        &mut self,
+        who: Option<ProcessId>,
+        id: OpId,
+        outcome: &Outcome,
+        at: Time,
+        event: EventId,
+        is_plain_store: bool,
+    ) {
+        if let Some(record) = self.op_mut(id) {
+            record.completion = Some((at, outcome.clone()));
+            record.completion_event = Some(event);
+        }
+        let is_stale_read = is_plain_store && self.is_stale_read(id);
+        // A client has only one pending operation.
+        if let Some(span) = self.spans_of(who).and_then(ChunkedVec::last_mut) {
+            let (verdict, text) = words::verdict(outcome);
+            span.completion = Some(OpEnd { at, event, verdict, result_label: text, is_stale_read });
+        }
+    }
+
     /// Ends a server's band and begins the next. Of several simultaneous changes, the last wins.
-    fn change_band<P: ProtocolView>(&mut self, event: &Event<P>, next: impl Fn(RoleSpan) -> (Status, Role, u64)) {
-        let Some(lane) = event.process.and_then(|who| self.lanes.get_mut(who.index())) else { return };
-        let at = event.at;
+    fn change_band(&mut self, who: Option<ProcessId>, at: Time, next: &dyn Fn(RoleSpan) -> (Status, Role, u64)) {
+        let Some(lane) = who.and_then(|who| self.lanes.get_mut(who.index())) else { return };
         let fresh = RoleSpan { from: at, to: at, status: Status::Up, role: Role::Follower, epoch: 0 };
         let last = lane.bands.last().copied().unwrap_or(fresh);
         let (status, role, epoch) = next(last);

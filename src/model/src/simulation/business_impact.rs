@@ -5,11 +5,11 @@ use core::ops::Range;
 
 use sim::{EventKind as Kind, OpId, ProcessId, Time};
 
-use super::Simulation;
+use super::{Simulation, ViewBuilder};
 use crate::headline::Narrate;
 use crate::op::{Op, OpKind, OpRecord, Outcome};
 use crate::protocol_view::{
-    AggregatedTraffic as _, FiguresAndScenes as _, ReplicatedLog as _, ServerState, TimelineChange,
+    AggregatedTraffic as _, FiguresAndScenes as _, ReplicatedLog as _, ServerDisplay, TimelineChange,
 };
 use crate::record::availability::sides;
 use crate::view::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, Role, StockView, Verdict};
@@ -17,6 +17,70 @@ use crate::words;
 
 impl<P: Narrate> Simulation<P> {
     pub(super) fn compute_stakes(&self, of: &ImpactQuery) -> BusinessImpact {
+        self.builder::<dyn Service>(self).impact(of)
+    }
+}
+
+/// The state of the clients and the servers at the cursor.
+trait Service {
+    fn has_leaders(&self) -> bool;
+    fn applies_duplicates(&self) -> bool;
+    fn initial_stock(&self, key: &str) -> Option<u32>;
+    fn outcome_counts(&self, client: ProcessId) -> Option<OutcomeCounts>;
+    fn reaches(&self, from: ProcessId, to: ProcessId) -> bool;
+    fn brief_server(&self, id: ProcessId) -> ServerDisplay;
+    fn running_server(&self, id: ProcessId) -> Option<ServerDisplay>;
+    fn log_holds(&self, id: ProcessId, index: u64, epoch: u64) -> bool;
+    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<(Time, OpId)>;
+}
+
+impl<P: Narrate> Service for Simulation<P> {
+    fn has_leaders(&self) -> bool {
+        P::DESCRIPTOR.has_leaders
+    }
+
+    fn applies_duplicates(&self) -> bool {
+        self.timeline.protocol().log().applies_duplicates()
+    }
+
+    fn initial_stock(&self, key: &str) -> Option<u32> {
+        self.timeline.protocol().figures().initial_stock(key)
+    }
+
+    fn outcome_counts(&self, client: ProcessId) -> Option<OutcomeCounts> {
+        self.timeline.protocol().traffic().outcome_counts(self.timeline.world().process(client)?)
+    }
+
+    fn reaches(&self, from: ProcessId, to: ProcessId) -> bool {
+        self.timeline.protocol().linked(from, to) && !self.timeline.world().is_cut(from, to)
+    }
+
+    fn brief_server(&self, id: ProcessId) -> ServerDisplay {
+        self.timeline.protocol().brief_server_display(id, self.state(id))
+    }
+
+    fn running_server(&self, id: ProcessId) -> Option<ServerDisplay> {
+        self.timeline.world().process(id).map(|_| self.timeline.protocol().server_display(id, self.state(id)))
+    }
+
+    fn log_holds(&self, id: ProcessId, index: u64, epoch: u64) -> bool {
+        self.timeline.protocol().log().slot_at(self.state(id), index).holds(epoch)
+    }
+
+    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<(Time, OpId)> {
+        let appended = self.timeline.trace().until(self.timeline.now()).filter_map(|event| {
+            let Kind::Noted(note) = &event.kind else { return None };
+            match P::timeline_change(event.process?, note)? {
+                TimelineChange::Appended { id, index, epoch } if holds(index, epoch) => Some((event.at, id)),
+                _ => None,
+            }
+        });
+        appended.collect()
+    }
+}
+
+impl ViewBuilder<'_, dyn Service> {
+    fn impact(&self, of: &ImpactQuery) -> BusinessImpact {
         BusinessImpact {
             outcome_counts: of.op_kinds_to_count.iter().map(|kind| self.tally(*kind, of.period.as_ref())).collect(),
             stock_per_partition: of.stock_level_key.as_ref().map_or_else(Vec::new, |key| self.stock(key)),
@@ -25,20 +89,8 @@ impl<P: Narrate> Simulation<P> {
         }
     }
 
-    fn clients(&self) -> impl Iterator<Item = ProcessId> + use<P> {
-        self.everyone().skip(usize::from(self.timeline.protocol().server_count()))
-    }
-
-    /// The operations that had begun by now, in order.
-    pub(super) fn invoked_ops(&self) -> &[OpRecord] {
-        let history = &self.record().history;
-        &history[..history.partition_point(|record| record.invoked_at <= self.timeline.now())]
-    }
-
     fn tally(&self, kind: Option<OpKind>, period: Option<&Range<Time>>) -> OutcomeCounts {
-        let (world, protocol) = (self.timeline.world(), self.timeline.protocol());
-        let counted: Vec<OutcomeCounts> =
-            self.clients().filter_map(|id| protocol.traffic().outcome_counts(world.process(id)?)).collect();
+        let counted: Vec<OutcomeCounts> = self.record.clients().filter_map(|id| self.run.outcome_counts(id)).collect();
         if !counted.is_empty() {
             return counted.iter().fold(OutcomeCounts::default(), |all, one| OutcomeCounts {
                 succeeded: all.succeeded + one.succeeded,
@@ -49,7 +101,7 @@ impl<P: Narrate> Simulation<P> {
         let mut tally = OutcomeCounts::default();
         let records = self.invoked_ops().iter().filter(|record| kind.is_none() || record.op.kind() == kind);
         for record in records.filter(|record| period.is_none_or(|period| period.contains(&record.invoked_at))) {
-            let Some((_, outcome)) = ended(record, self.timeline.now()) else { continue };
+            let Some((_, outcome)) = ended(record, self.now) else { continue };
             match words::verdict(outcome).0 {
                 Verdict::Ok => tally.succeeded += 1,
                 Verdict::Failed => tally.refused_or_failed += 1,
@@ -61,10 +113,8 @@ impl<P: Narrate> Simulation<P> {
 
     /// Returns the stock of a key on each side of the partition that holds a number for it.
     fn stock(&self, key: &str) -> Vec<StockView> {
-        let (world, protocol) = (self.timeline.world(), self.timeline.protocol());
-        let first = protocol.figures().initial_stock(key).or_else(|| self.first_written(key)).unwrap_or(0);
-        let reaches = |a, b| protocol.linked(a, b) && !world.is_cut(a, b);
-        let sides = sides(protocol.server_count(), reaches);
+        let first = self.run.initial_stock(key).or_else(|| self.first_written(key)).unwrap_or(0);
+        let sides = sides(self.record.server_count(), &|a, b| self.run.reaches(a, b));
         let view = |members: Vec<ProcessId>| {
             let number = self.number(&members, key)?;
             let (in_stock, oversold) = (count(number), count(-number));
@@ -74,7 +124,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn items_sold(&self, stock_key: &str) -> u32 {
-        let sold = |record: &OpRecord| match (&record.op, ended(record, self.timeline.now())?) {
+        let sold = |record: &OpRecord| match (&record.op, ended(record, self.now)?) {
             (Op::Take { key, count }, (_, outcome)) if key == stock_key => {
                 (words::verdict(outcome).0 == Verdict::Ok).then_some(*count)
             }
@@ -86,8 +136,7 @@ impl<P: Narrate> Simulation<P> {
     /// Returns the number that the most up-to-date of these servers holds for a key.
     fn number(&self, members: &[ProcessId], key: &str) -> Option<i64> {
         let held = members.iter().filter_map(|&id| {
-            let ServerState::Up(_) = self.state(id) else { return None };
-            let snapshot = self.timeline.protocol().server_display(id, self.state(id));
+            let snapshot = self.run.running_server(id)?;
             let pair = snapshot.kv_entries.iter().find(|pair| pair.key == key)?;
             Some((
                 (snapshot.log.commit_index, snapshot.log.last_index),
@@ -99,10 +148,8 @@ impl<P: Narrate> Simulation<P> {
 
     /// The first number that was written to a key.
     fn first_written(&self, key: &str) -> Option<u32> {
-        let written = self
-            .invoked_ops()
-            .iter()
-            .filter(|record| matches!(ended(record, self.timeline.now()), Some((_, Outcome::Written))));
+        let written =
+            self.invoked_ops().iter().filter(|record| matches!(ended(record, self.now), Some((_, Outcome::Written))));
         let mut numbers = written.filter_map(|record| match &record.op {
             Op::Put { key: to, value } if to == key => value.parse().ok(),
             _ => None,
@@ -111,7 +158,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn ledger(&self, key: &str) -> LedgerView {
-        let now = self.timeline.now();
+        let now = self.now;
         let amounts: Vec<(&OpRecord, String)> = self
             .invoked_ops()
             .iter()
@@ -137,7 +184,7 @@ impl<P: Narrate> Simulation<P> {
         for (at, id) in self.recorded() {
             let Some((_, amount)) = amounts.iter().find(|(record, _)| record.id == id) else { continue };
             let is_duplicate = seen.contains(&id);
-            if !is_duplicate || self.timeline.protocol().log().applies_duplicates() {
+            if !is_duplicate || self.run.applies_duplicates() {
                 recorded.push(LedgerRow {
                     at,
                     client: id.client,
@@ -154,31 +201,22 @@ impl<P: Narrate> Simulation<P> {
     /// Returns the operations that servers appended and still have, with their times. One appended twice is listed
     /// twice.
     fn recorded(&self) -> Vec<(Time, OpId)> {
-        let protocol = self.timeline.protocol();
         let authoritative_logs = self.authoritative_logs();
         let holds = |index, epoch| {
-            authoritative_logs.iter().any(|(id, committed)| {
-                index <= *committed && protocol.log().slot_at(self.state(*id), index).holds(epoch)
-            })
+            authoritative_logs
+                .iter()
+                .any(|(id, committed)| index <= *committed && self.run.log_holds(*id, index, epoch))
         };
-        let appended = self.timeline.trace().until(self.timeline.now()).filter_map(|event| {
-            let Kind::Noted(note) = &event.kind else { return None };
-            match P::timeline_change(event.process?, note)? {
-                TimelineChange::Appended { id, index, epoch } if holds(index, epoch) => Some((event.at, id)),
-                _ => None,
-            }
-        });
-        appended.collect()
+        self.run.appended_ops(&holds)
     }
 
     /// Returns the servers whose logs count, each with the last index that does: the newest leader up to its commit
     /// index or, in a protocol without leaders, every server's whole log.
     fn authoritative_logs(&self) -> Vec<(ProcessId, u64)> {
-        let protocol = self.timeline.protocol();
-        if !P::DESCRIPTOR.has_leaders {
-            return self.servers().map(|id| (id, u64::MAX)).collect();
+        if !self.run.has_leaders() {
+            return self.record.servers().map(|id| (id, u64::MAX)).collect();
         }
-        let snapshots = self.servers().map(|id| (id, protocol.brief_server_display(id, self.state(id))));
+        let snapshots = self.record.servers().map(|id| (id, self.run.brief_server(id)));
         let leading = snapshots.filter(|(_, snapshot)| snapshot.role == Role::Leader);
         let newest = leading.max_by_key(|(_, snapshot)| snapshot.epoch);
         newest.map(|(id, snapshot)| (id, snapshot.log.commit_index)).into_iter().collect()

@@ -7,6 +7,7 @@ mod causes;
 mod diagram;
 mod entry;
 mod events;
+mod overview;
 mod picture;
 mod queries;
 mod replication;
@@ -17,20 +18,14 @@ use core::cell::RefCell;
 use sim::{Action, EventId, OpId, ProcessId, Target, Time, Timeline};
 
 use crate::background_faults::without;
-use crate::collections::chunked::ChunkedVec;
 use crate::headline::{Headlines, Narrate, NarrationContext};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::playback::{Refusal, SeekableRun};
-use crate::protocol_view::{
-    AutoHiddenNodes as _, BackgroundFaults as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
-};
+use crate::protocol_view::{BackgroundFaults as _, ProtocolView, ReplicatedLog as _, ServerState, kind};
 use crate::record::Record;
 use crate::scenario::Scenario;
 use crate::system::ReplicatedData;
-use crate::view::{
-    BranchView, ClientLane, EventView, LaneView, OpSpan, REPLICAS_MAX, ReplicationView, RoleSpan, RunOverview, Status,
-    View,
-};
+use crate::view::{BranchView, EventView, REPLICAS_MAX, ReplicationView, RunOverview, View};
 use crate::words::{self, Names};
 
 pub use causes::CAUSE_CHAIN_MAX;
@@ -50,6 +45,20 @@ pub struct Simulation<P: ProtocolView> {
     headlines: Vec<RefCell<Headlines>>,
     /// Whether the timeline's script has more than the scenario's and the reader's actions.
     has_background_faults: bool,
+}
+
+/// Builds a view from a branch's record, and from the run behind a trait object, so that the code is compiled once for all
+/// protocols. Each view has its own trait, because a WASM chunk holds every method of the trait objects that it makes.
+struct ViewBuilder<'a, R: ?Sized> {
+    run: &'a R,
+    record: &'a Record,
+    now: Time,
+}
+
+impl<R: ?Sized> ViewBuilder<'_, R> {
+    fn invoked_ops(&self) -> &[OpRecord] {
+        self.record.invoked_by(self.now)
+    }
 }
 
 impl<P: Narrate> Simulation<P> {
@@ -94,6 +103,10 @@ impl<P: Narrate> Simulation<P> {
         &self.records[self.timeline.current()]
     }
 
+    fn builder<'a, R: ?Sized>(&'a self, run: &'a R) -> ViewBuilder<'a, R> {
+        ViewBuilder { run, record: self.record(), now: self.timeline.now() }
+    }
+
     fn narration_context(&self) -> NarrationContext<'_, P> {
         NarrationContext {
             names: &self.names,
@@ -114,49 +127,36 @@ impl<P: Narrate> Simulation<P> {
     fn state(&self, id: ProcessId) -> ServerState<'_, P> {
         state_in(self.timeline.world(), id)
     }
+}
 
-    /// Returns whether a background server and its links stayed untouched up to the frontier.
-    fn stayed_hidden(&self, id: ProcessId) -> bool {
-        let record = self.record();
-        self.timeline.protocol().auto_hidden_nodes().is_hidden_while_healthy(id)
-            && record.lanes[id.index()].bands.iter().all(|band| band.status == Status::Up)
-            && !record.cuts.iter().any(|cut| cut.sides.iter().any(|side| side.as_slice() == [id]))
-            && !record
-                .marks
-                .iter()
-                .any(|&event| self.timeline.trace().get(event).is_some_and(|e| e.process == Some(id)))
-    }
-
-    /// Rejects actions that the kernel allows but that make no sense for their target.
-    fn refuse(&self, action: &Action<Op>) -> Option<Refusal> {
-        let servers = self.timeline.protocol().server_count();
-        let known = |id: &ProcessId| id.0 < self.timeline.protocol().population();
-        let process = |target: &Target| if let Target::Process(id) = target { Some(*id).filter(known) } else { None };
-        let refused = match action {
-            Action::Crash(target) | Action::Restart(target) | Action::CrashTorn { who: target, .. } => {
-                let client = process(target).filter(|id| id.0 >= servers)?;
-                format!("{} is a client: only servers crash", self.names.of(client))
-            }
-            Action::Wipe(target) | Action::SetFsync { who: target, .. } => {
-                let client = process(target).filter(|id| id.0 >= servers)?;
-                format!("{} is a client: only servers have a disk", self.names.of(client))
-            }
-            Action::Request { to, op: Op::Admin(_) } => {
-                let client = process(to).filter(|id| id.0 >= servers)?;
-                format!("{} is a client: ask a server", self.names.of(client))
-            }
-            Action::Request { to, .. } => {
-                let server = process(to).filter(|id| id.0 < servers)?;
-                format!("{} is a server: ask a client", self.names.of(server))
-            }
-            Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) => return None,
-            Action::Cut { .. } | Action::Heal { .. } | Action::HealAll | Action::Shape { .. } => return None,
-            Action::DropMessage(_) | Action::DelayMessage { .. } | Action::DuplicateMessage(_) => return None,
-            Action::Pause(_) | Action::Resume(_) | Action::Slow { .. } => return None,
-            Action::SetClock { .. } | Action::Expire { .. } => return None,
-        };
-        Some(Refusal(format!("This can't be done: {refused}")))
-    }
+/// Rejects actions that the kernel allows but that make no sense for their target.
+fn refuse(names: &Names, servers: u8, population: u8, action: &Action<Op>) -> Option<Refusal> {
+    let known = |id: &ProcessId| id.0 < population;
+    let process = |target: &Target| if let Target::Process(id) = target { Some(*id).filter(known) } else { None };
+    let refused = match action {
+        Action::Crash(target) | Action::Restart(target) | Action::CrashTorn { who: target, .. } => {
+            let client = process(target).filter(|id| id.0 >= servers)?;
+            format!("{} is a client: only servers crash", names.of(client))
+        }
+        Action::Wipe(target) | Action::SetFsync { who: target, .. } => {
+            let client = process(target).filter(|id| id.0 >= servers)?;
+            format!("{} is a client: only servers have a disk", names.of(client))
+        }
+        Action::Request { to, op: Op::Admin(_) } => {
+            let client = process(to).filter(|id| id.0 >= servers)?;
+            format!("{} is a client: ask a server", names.of(client))
+        }
+        Action::Request { to, .. } => {
+            let server = process(to).filter(|id| id.0 < servers)?;
+            format!("{} is a server: ask a client", names.of(server))
+        }
+        Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) => return None,
+        Action::Cut { .. } | Action::Heal { .. } | Action::HealAll | Action::Shape { .. } => return None,
+        Action::DropMessage(_) | Action::DelayMessage { .. } | Action::DuplicateMessage(_) => return None,
+        Action::Pause(_) | Action::Resume(_) | Action::Slow { .. } => return None,
+        Action::SetClock { .. } | Action::Expire { .. } => return None,
+    };
+    Some(Refusal(format!("This can't be done: {refused}")))
 }
 
 fn state_in<P: Narrate>(world: &sim::World<P>, id: ProcessId) -> ServerState<'_, P> {
@@ -189,7 +189,8 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
     }
 
     fn act(&mut self, action: Action<Op>) -> Result<(), Refusal> {
-        if let Some(refusal) = self.refuse(&action) {
+        let protocol = self.timeline.protocol();
+        if let Some(refusal) = refuse(&self.names, protocol.server_count(), protocol.population(), &action) {
             return Err(refusal);
         }
         self.timeline.act(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
@@ -222,10 +223,9 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
 
     fn brief_view(&self) -> View {
         let protocol = self.timeline.protocol();
-        self.picture(
-            |id| protocol.brief_server_display(id, self.state(id)),
-            |message| protocol.brief_message_display(message),
-        )
+        self.picture(&|id| protocol.brief_server_display(id, self.state(id)), &|message| {
+            protocol.brief_message_display(message)
+        })
     }
 
     fn replication(&self, view: &View) -> Option<ReplicationView> {
@@ -251,39 +251,7 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
     }
 
     fn overview(&self) -> RunOverview {
-        let (record, frontier) = (self.record(), self.simulated_until());
-        let lane = |process: ProcessId| {
-            let lane = &record.lanes[process.index()];
-            let mut bands: Vec<RoleSpan> = lane.bands.clone();
-            if let Some(last) = bands.last_mut() {
-                last.to = frontier;
-            }
-            LaneView {
-                process,
-                name: self.names.of(process).to_owned(),
-                role_spans: bands,
-                commit_times: lane.commits.clone(),
-                is_unused: self.timeline.protocol().is_unused(process),
-            }
-        };
-        let client = |(process, ops): (ProcessId, &ChunkedVec<OpSpan>)| ClientLane {
-            process,
-            name: self.names.of(process).to_owned(),
-            ops: ops.clone(),
-        };
-        let mut availability = record.availability.spans.clone();
-        if let Some(last) = availability.last_mut() {
-            last.to = frontier;
-        }
-        RunOverview {
-            simulated_until: frontier,
-            server_lanes: self.servers().filter(|id| !self.stayed_hidden(*id)).map(lane).collect(),
-            cuts: record.cuts.clone(),
-            marks: record.marks.iter().filter_map(|&id| self.mark(id)).collect(),
-            client_lanes: self.everyone().skip(record.lanes.len()).zip(&record.spans).map(client).collect(),
-            availability,
-            voters: record.availability.voters.clone(),
-        }
+        self.overview_until(self.simulated_until())
     }
 
     fn events(&self, from: Time, to: Time) -> Vec<EventView> {

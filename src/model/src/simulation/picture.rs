@@ -1,6 +1,6 @@
 //! Builds the [`View`] of a run at its cursor: servers, clients, links and messages.
 
-use sim::{Event, EventId, EventKind as Kind, InFlight, MsgOf, ProcessId, Time};
+use sim::{Cut, Event, EventId, EventKind as Kind, InFlight, MsgOf, ProcessId, Span, Time};
 
 use super::Simulation;
 use crate::headline::Narrate;
@@ -20,19 +20,12 @@ impl<P: Narrate> Simulation<P> {
     /// Builds the view, using these functions to show servers and messages.
     pub(super) fn picture(
         &self,
-        server: impl Fn(ProcessId) -> ServerDisplay,
-        message: impl Fn(&MsgOf<P>) -> MessageDisplay + Copy,
+        server: &dyn Fn(ProcessId) -> ServerDisplay,
+        message: &dyn Fn(&MsgOf<P>) -> MessageDisplay,
     ) -> View {
         let world = self.timeline.world();
         let now = self.timeline.now();
         let servers = self.timeline.protocol().server_count();
-        let cuts = world.cuts().iter().map(|cut| CutView {
-            event: cut.event,
-            since: cut.since,
-            author: cut.by,
-            sides: cut.sides.clone(),
-            links: cut.links.clone(),
-        });
         let nodes: Vec<NodeView> = self.servers().map(|id| self.node(id, server(id))).collect();
         let drawn =
             |a: ProcessId, b: ProcessId| [a, b].iter().all(|id| nodes.get(id.index()).is_none_or(|node| !node.hidden));
@@ -58,7 +51,7 @@ impl<P: Narrate> Simulation<P> {
             messages,
             message_streams: streams,
             lost_messages: losses,
-            cuts: cuts.collect(),
+            cuts: cut_views(world.cuts()),
             invariants: self.invariants(),
             nodes,
         }
@@ -133,38 +126,7 @@ impl<P: Narrate> Simulation<P> {
 
     /// Returns the inspector's rows for anything unusual about a server's machine.
     pub(super) fn machine_group(&self, id: ProcessId) -> Option<RowGroup> {
-        let MachineView {
-            slowdown_factor: slowdown,
-            fsync_lies,
-            clock_drift_ppm: drift,
-            clock_offset_us: clock_offset,
-            unsynced_writes: unsynced,
-            queued_inputs,
-        } = self.machine_view(id);
-        let mut rows: Vec<Row> = Vec::new();
-        let mut row = |key, value: String| rows.push(Row { key, value: RowValue::Text(value) });
-        if self.timeline.world().is_paused(id) {
-            row("runs", "paused".to_owned());
-        }
-        if slowdown != 0 {
-            row("each input takes", words::work(slowdown).to_string());
-        }
-        if queued_inputs != 0 {
-            row("inputs that wait", queued_inputs.to_string());
-        }
-        if clock_offset != 0 {
-            row("clock", words::clock_off(clock_offset));
-        }
-        if drift != 0 {
-            row("clock speed", words::drift(drift));
-        }
-        if fsync_lies {
-            row("fsync", "lies".to_owned());
-        }
-        if unsynced != 0 {
-            row("writes without fsync", unsynced.to_string());
-        }
-        (!rows.is_empty()).then_some(RowGroup { title: "The machine", remark: "what is unusual about it", rows })
+        machine_rows(self.machine_view(id), self.timeline.world().is_paused(id))
     }
 
     fn client(&self, id: ProcessId) -> ClientView {
@@ -211,11 +173,7 @@ impl<P: Narrate> Simulation<P> {
         links
     }
 
-    pub(super) fn message(
-        &self,
-        flight: &InFlight<MsgOf<P>>,
-        snapshot: impl Fn(&MsgOf<P>) -> MessageDisplay,
-    ) -> MessageView {
+    fn message(&self, flight: &InFlight<MsgOf<P>>, snapshot: &dyn Fn(&MsgOf<P>) -> MessageDisplay) -> MessageView {
         let snapshot = snapshot(&flight.message);
         MessageView {
             id: flight.id,
@@ -233,7 +191,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Rebuilds a lost message from its `Sent` event.
-    fn loss(&self, event: &Event<P>, snapshot: impl Fn(&MsgOf<P>) -> MessageDisplay) -> Option<LostMessageView> {
+    fn loss(&self, event: &Event<P>, snapshot: &dyn Fn(&MsgOf<P>) -> MessageDisplay) -> Option<LostMessageView> {
         let Kind::Dropped { id, from, to, sent, .. } = event.kind else { return None };
         let event_of_sending = self.timeline.trace().get(sent)?;
         let Kind::Sent { due, message, .. } = &event_of_sending.kind else { return None };
@@ -249,48 +207,25 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Groups recently sent messages by sender, receiver and kind, in that order.
-    fn streams(&self, snapshot: impl Fn(&MsgOf<P>) -> MessageDisplay) -> Vec<StreamView> {
+    fn streams(&self, snapshot: &dyn Fn(&MsgOf<P>) -> MessageDisplay) -> Vec<StreamView> {
         let (now, trace) = (self.timeline.now(), self.timeline.trace());
         let enough =
             trace.between(now - STREAM_RATE_WINDOW, now).nth_back(STREAM_EVENTS).filter(|event| event.at < now);
         let since = enough.map_or(now - STREAM_RATE_WINDOW, |event| event.at);
-        let seen = now.since(since).0.max(1);
-        let count = self.everyone().count();
-        let mut ways: Vec<Vec<StreamView>> = Vec::new();
-        ways.resize_with(count * count, Vec::new);
+        let mut streams = StreamCounter::new(usize::from(self.timeline.protocol().population()));
         for event in trace.between(since, now) {
-            let (Some(from), Kind::Sent { to, message, .. }) = (event.process, &event.kind) else { continue };
-            let (kind, way) = (P::kind(message), &mut ways[from.index() * count + to.index()]);
-            // Equal kinds nearly always share a pointer, which is faster to compare.
-            match way.iter_mut().find(|other| core::ptr::eq(other.kind, kind) || other.kind == kind) {
-                Some(stream) => stream.messages_per_second += 1,
-                None => {
-                    let snapshot = snapshot(message);
-                    let stream = StreamView {
-                        from,
-                        to: *to,
-                        shape: snapshot.shape,
-                        kind,
-                        epoch: snapshot.epoch,
-                        messages_per_second: 1,
-                    };
-                    way.insert(way.iter().filter(|other| other.kind < kind).count(), stream);
-                }
+            if let (Some(from), Kind::Sent { to, message, .. }) = (event.process, &event.kind) {
+                streams.count(from, *to, P::kind(message), &|| snapshot(message));
             }
         }
-        let mut streams = Vec::new();
-        for stream in ways.into_iter().flatten() {
-            let a_second = u64::from(stream.messages_per_second) * 1_000_000 / seen;
-            streams.push(StreamView { messages_per_second: u32::try_from(a_second).unwrap_or(u32::MAX), ..stream });
-        }
-        streams
+        streams.into_rates(now.since(since))
     }
 
     /// Returns the latest loss in each direction of each link.
     fn latest_losses<'e>(
         &self,
         lost: impl DoubleEndedIterator<Item = &'e Event<P>>,
-        snapshot: impl Fn(&MsgOf<P>) -> MessageDisplay + Copy,
+        snapshot: &dyn Fn(&MsgOf<P>) -> MessageDisplay,
     ) -> Vec<LostMessageView> {
         let mut ways: Vec<(ProcessId, ProcessId)> = Vec::new();
         let latest = lost.rev().filter(|event| match event.kind {
@@ -325,5 +260,82 @@ impl<P: Narrate> Simulation<P> {
             _ => String::new(),
         };
         Violation { at, event, description: facts }
+    }
+}
+
+fn cut_views(cuts: &[Cut]) -> Vec<CutView> {
+    let view = |Cut { event, since, by, sides, links }| CutView { event, since, author: by, sides, links };
+    cuts.iter().cloned().map(view).collect()
+}
+
+fn machine_rows(machine: MachineView, is_paused: bool) -> Option<RowGroup> {
+    let MachineView {
+        slowdown_factor: slowdown,
+        fsync_lies,
+        clock_drift_ppm: drift,
+        clock_offset_us: clock_offset,
+        unsynced_writes: unsynced,
+        queued_inputs,
+    } = machine;
+    let mut rows: Vec<Row> = Vec::new();
+    let mut row = |key, value: String| rows.push(Row { key, value: RowValue::Text(value) });
+    if is_paused {
+        row("runs", "paused".to_owned());
+    }
+    if slowdown != 0 {
+        row("each input takes", words::work(slowdown).to_string());
+    }
+    if queued_inputs != 0 {
+        row("inputs that wait", queued_inputs.to_string());
+    }
+    if clock_offset != 0 {
+        row("clock", words::clock_off(clock_offset));
+    }
+    if drift != 0 {
+        row("clock speed", words::drift(drift));
+    }
+    if fsync_lies {
+        row("fsync", "lies".to_owned());
+    }
+    if unsynced != 0 {
+        row("writes without fsync", unsynced.to_string());
+    }
+    (!rows.is_empty()).then_some(RowGroup { title: "The machine", remark: "what is unusual about it", rows })
+}
+
+/// Counts messages by sender, receiver and kind.
+struct StreamCounter {
+    population: usize,
+    /// The streams of each direction of each link, with counts in place of rates.
+    ways: Vec<Vec<StreamView>>,
+}
+
+impl StreamCounter {
+    fn new(population: usize) -> Self {
+        let mut ways = Vec::new();
+        ways.resize_with(population * population, Vec::new);
+        Self { population, ways }
+    }
+
+    fn count(&mut self, from: ProcessId, to: ProcessId, kind: &'static str, display: &dyn Fn() -> MessageDisplay) {
+        let way = &mut self.ways[from.index() * self.population + to.index()];
+        // Equal kinds nearly always share a pointer, which is faster to compare.
+        match way.iter_mut().find(|other| core::ptr::eq(other.kind, kind) || other.kind == kind) {
+            Some(stream) => stream.messages_per_second += 1,
+            None => {
+                let MessageDisplay { shape, epoch, .. } = display();
+                let stream = StreamView { from, to, shape, kind, epoch, messages_per_second: 1 };
+                way.insert(way.iter().filter(|other| other.kind < kind).count(), stream);
+            }
+        }
+    }
+
+    fn into_rates(self, counted_for: Span) -> Vec<StreamView> {
+        let mut streams = Vec::new();
+        for stream in self.ways.into_iter().flatten() {
+            let a_second = u64::from(stream.messages_per_second) * 1_000_000 / counted_for.0.max(1);
+            streams.push(StreamView { messages_per_second: u32::try_from(a_second).unwrap_or(u32::MAX), ..stream });
+        }
+        streams
     }
 }

@@ -71,7 +71,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
             snapshot.inspector_groups.extend(self.machine_group(id));
             snapshot
         };
-        let mut view = self.picture(server, |message| protocol.message_display(message));
+        let mut view = self.picture(&server, &|message| protocol.message_display(message));
         for client in &mut view.clients {
             let process = self.timeline.world().process(client.id);
             client.inspector_groups =

@@ -2,14 +2,14 @@
 
 use sim::{EventId, Latency, ProcessId, Span, Time};
 
-use super::{Simulation, state_in};
+use super::{Simulation, ViewBuilder, state_in};
 use crate::headline::Narrate;
 use crate::op::{OpRecord, Outcome};
 use crate::protocol_view::{LogSlot, ReplicatedLog as _, ServerState};
 use crate::record::LogRemoval;
 use crate::view::{
-    CommitProgress, Decision, ElectionState, LOG_CELLS_SHOWN, LogCell, NodeView, Refusal, RemovedEntry, ReplicaView,
-    ReplicationView, Role, Status, View,
+    CommitProgress, Decision, ElectionState, LOG_CELLS_SHOWN, LogCell, NodeView, ReadLease, Refusal, RemovedEntry,
+    ReplicaView, ReplicationView, Role, Status, View,
 };
 
 /// The most indexes whose entries are listed.
@@ -32,6 +32,98 @@ struct MissingWrite {
 
 impl<P: Narrate> Simulation<P> {
     pub(super) fn replication_view(&self, view: &View) -> ReplicationView {
+        let log = self.timeline.protocol().log();
+        let mut replication = self.builder::<dyn Logs>(self).replication(view);
+        replication.commit_rule = log.describe_commit_rule();
+        replication.acks_unsynced_entries |= log.acks_before_fsync();
+        replication.grants_unsynced_votes = log.keeps_votes_in_memory();
+        replication
+    }
+
+    fn entries(&self, state: ServerState<'_, P>, from: u64, to: u64) -> Vec<LogCell> {
+        self.timeline.protocol().log().cells_in_range(state, from, to)
+    }
+
+    /// Compares labels too: a leader that has lost entries can reuse their indexes within its epoch.
+    fn holds(&self, state: ServerState<'_, P>, entry: &LogCell) -> bool {
+        let is_same = |held: &LogCell| (held.epoch, &held.label) == (entry.epoch, &entry.label);
+        self.timeline.protocol().log().slot_at(state, entry.index) == LogSlot::Snapshot
+            || self.entries(state, entry.index, entry.index).iter().any(is_same)
+    }
+}
+
+/// The servers' logs and elections at the cursor. See [`crate::protocol_view::ReplicatedLog`].
+trait Logs {
+    fn slot(&self, id: ProcessId, index: u64) -> LogSlot;
+    fn slot_on_disk(&self, id: ProcessId, index: u64) -> LogSlot;
+    fn cells_at(&self, id: ProcessId, index: u64) -> Vec<LogCell>;
+    fn has_entry(&self, id: ProcessId, entry: &LogCell) -> bool;
+    fn election_state(&self, id: ProcessId) -> ElectionState;
+    fn vote_on_disk(&self, id: ProcessId) -> Option<ProcessId>;
+    fn probed_index(&self, leader: ProcessId, follower: ProcessId) -> Option<u64>;
+    fn read_lease(&self, id: ProcessId) -> Option<ReadLease>;
+    fn is_confirming_read(&self, id: ProcessId) -> bool;
+    fn latency(&self, from: ProcessId, to: ProcessId) -> Latency;
+    fn replay_removal(&self, removal: &LogRemoval) -> Vec<LogCell>;
+}
+
+impl<P: Narrate> Logs for Simulation<P> {
+    fn slot(&self, id: ProcessId, index: u64) -> LogSlot {
+        self.timeline.protocol().log().slot_at(self.state(id), index)
+    }
+
+    fn slot_on_disk(&self, id: ProcessId, index: u64) -> LogSlot {
+        self.timeline.protocol().log().slot_at(ServerState::Down(self.timeline.world().disk(id)), index)
+    }
+
+    fn cells_at(&self, id: ProcessId, index: u64) -> Vec<LogCell> {
+        self.entries(self.state(id), index, index)
+    }
+
+    fn has_entry(&self, id: ProcessId, entry: &LogCell) -> bool {
+        self.holds(self.state(id), entry)
+    }
+
+    fn election_state(&self, id: ProcessId) -> ElectionState {
+        self.timeline.protocol().log().election_state(self.state(id))
+    }
+
+    fn vote_on_disk(&self, id: ProcessId) -> Option<ProcessId> {
+        self.timeline.protocol().log().election_state(ServerState::Down(self.timeline.world().disk(id))).voted_for
+    }
+
+    fn probed_index(&self, leader: ProcessId, follower: ProcessId) -> Option<u64> {
+        self.timeline.protocol().log().probed_index(self.state(leader), follower)
+    }
+
+    fn read_lease(&self, id: ProcessId) -> Option<ReadLease> {
+        self.timeline.protocol().log().read_lease(self.state(id), self.timeline.world().clock(id))
+    }
+
+    fn is_confirming_read(&self, id: ProcessId) -> bool {
+        self.timeline.protocol().log().is_confirming_read(self.state(id))
+    }
+
+    fn latency(&self, from: ProcessId, to: ProcessId) -> Latency {
+        self.timeline.world().quality(from, to).latency
+    }
+
+    /// Finds what a removal took, by comparing the log just before it with the log just after. The trace doesn't say.
+    fn replay_removal(&self, removal: &LogRemoval) -> Vec<LogCell> {
+        let [before, after] = self.timeline.worlds_around(removal.event, removal.at);
+        let (before, after) = (state_in(&before, removal.server), state_in(&after, removal.server));
+        let log = self.timeline.protocol().brief_server_display(removal.server, before).log;
+        if log.is_empty() {
+            return Vec::new();
+        }
+        let mut entries = self.entries(before, log.last_index.saturating_sub(LOG_CELLS_SHOWN) + 1, log.last_index);
+        entries.retain(|entry| !self.holds(after, entry));
+        entries
+    }
+}
+
+impl ViewBuilder<'_, dyn Logs> {
+    fn replication(&self, view: &View) -> ReplicationView {
         let longest = view.nodes.iter().map(|node| node.log.last_index).max().unwrap_or(0);
         let leader = view.newest_leader();
         let mut replicas: Vec<_> = view.nodes.iter().map(|node| self.replica(node, leader, longest)).collect();
@@ -45,15 +137,15 @@ impl<P: Narrate> Simulation<P> {
             for RemovedEntry { entry, was_acked, lost_acked_write, .. } in &mut replica.removed {
                 let write = missing.iter().find(|write| (write.index, write.epoch) == (entry.index, entry.epoch));
                 *lost_acked_write = write.map(|write| write.invoke_event);
-                *was_acked = write.is_some()
-                    || self.acked_places(self.timeline.now()).any(|place| place == (entry.index, entry.epoch));
+                *was_acked =
+                    write.is_some() || self.acked_places(self.now).any(|place| place == (entry.index, entry.epoch));
             }
         }
         let key_indexes = self.key_indexes(view, &replicas, longest);
         let known_commits: Vec<_> =
             view.nodes.iter().map(|node| (node.id, node.log.commit_index.max(self.last_acked_index(node)))).collect();
         for (replica, node) in replicas.iter_mut().zip(&view.nodes).filter(|(_, node)| node.keeps_log) {
-            let entries = key_indexes.iter().flat_map(|&index| self.entries(self.state(node.id), index, index));
+            let entries = key_indexes.iter().flat_map(|&index| self.run.cells_at(node.id, index));
             replica.key_entries = entries.collect();
             replica.committed_anywhere = last_where(node.log.commit_index, node.log.last_index, |index| {
                 let own = self.slot(node.id, index);
@@ -61,20 +153,14 @@ impl<P: Narrate> Simulation<P> {
                 own == LogSlot::Snapshot || known_commits.iter().any(knows)
             });
         }
-        let log = self.timeline.protocol().log();
-        ReplicationView {
-            key_indexes,
-            replicas,
-            commit_rule: log.describe_commit_rule(),
-            acks_unsynced_entries: log.acks_before_fsync() || view.nodes.iter().any(|node| node.machine.fsync_lies),
-            grants_unsynced_votes: log.keeps_votes_in_memory(),
-        }
+        let acks_unsynced_entries = view.nodes.iter().any(|node| node.machine.fsync_lies);
+        ReplicationView { key_indexes, replicas, acks_unsynced_entries, ..ReplicationView::default() }
     }
 
     /// Returns the index and epoch of the acknowledged writes among the last operations invoked by `until`, newest
     /// first. A write that was retried into several entries doesn't say which of them counted, so it is left out.
     fn acked_places(&self, until: Time) -> impl Iterator<Item = (u64, u64)> {
-        let (ops, now) = (self.invoked_ops(), self.timeline.now());
+        let (ops, now) = (self.invoked_ops(), self.now);
         let place = move |op: &OpRecord| match (&op.completion, &op.log_indexes_and_epochs[..]) {
             (Some((at, Outcome::Written)), &[place]) if *at <= now => Some(place),
             _ => None,
@@ -85,7 +171,7 @@ impl<P: Narrate> Simulation<P> {
     /// Returns the last index at which a server holds an acknowledged write. That was committed, even if all that knew
     /// it have since crashed or compacted their logs.
     fn last_acked_index(&self, node: &NodeView) -> u64 {
-        let until = if node.status == Status::Down { node.role_since } else { self.timeline.now() };
+        let until = if node.status == Status::Down { node.role_since } else { self.now };
         let is_held = |&(index, epoch): &(u64, u64)| self.slot(node.id, index) == LogSlot::Entry(epoch);
         self.acked_places(until).find(is_held).map_or(0, |(index, _)| index)
     }
@@ -94,7 +180,7 @@ impl<P: Narrate> Simulation<P> {
     fn missing_writes(&self, view: &View, leader: Option<&NodeView>) -> Vec<MissingWrite> {
         let holders = || view.nodes.iter().filter(|node| leader.is_none_or(|leader| leader.id == node.id));
         let missing = |op: &OpRecord| {
-            let is_acked = matches!(op.completion, Some((at, Outcome::Written)) if at <= self.timeline.now());
+            let is_acked = matches!(op.completion, Some((at, Outcome::Written)) if at <= self.now);
             let places = &op.log_indexes_and_epochs;
             let &(index, epoch) = places.last().filter(|_| is_acked)?;
             // A deposed leader that hasn't heard of its successor's writes has lost nothing.
@@ -109,12 +195,12 @@ impl<P: Narrate> Simulation<P> {
 
     /// Returns a server's decisions up to the cursor.
     fn decisions(&self, id: ProcessId) -> &[(Time, Decision)] {
-        let all = &self.record().lanes[id.index()].decisions;
-        &all[..all.partition_point(|(at, _)| *at <= self.timeline.now())]
+        let all = &self.record.lanes[id.index()].decisions;
+        &all[..all.partition_point(|(at, _)| *at <= self.now)]
     }
 
     fn decision(&self, node: &NodeView, election: ElectionState) -> Option<Decision> {
-        let (past, now) = (self.decisions(node.id), self.timeline.now());
+        let (past, now) = (self.decisions(node.id), self.now);
         let mut votes = past.iter().rev().take(SEARCH_DEPTH).filter_map(|(_, decision)| match *decision {
             Decision::Voted { candidate, epoch } if epoch >= node.epoch => Some((candidate, epoch)),
             _ => None,
@@ -136,7 +222,7 @@ impl<P: Narrate> Simulation<P> {
 
     fn latency_to_leader(&self, view: &View, node: &NodeView, election: ElectionState) -> Option<Span> {
         let leader = election.leader.filter(|leader| *leader != node.id)?;
-        let latency = |to: &NodeView| self.timeline.world().quality(leader, to.id).latency;
+        let latency = |to: &NodeView| self.run.latency(leader, to.id);
         let ElectionState { voters, learners, .. } = election;
         let is_member = |id| voters.is_empty() || voters.contains(id) || learners.contains(id);
         let mut followers =
@@ -161,20 +247,15 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn slot(&self, id: ProcessId, index: u64) -> LogSlot {
-        self.timeline.protocol().log().slot_at(self.state(id), index)
-    }
-
-    fn entries(&self, state: ServerState<'_, P>, from: u64, to: u64) -> Vec<LogCell> {
-        self.timeline.protocol().log().cells_in_range(state, from, to)
+        self.run.slot(id, index)
     }
 
     fn replica(&self, node: &NodeView, leader: Option<&NodeView>, longest: u64) -> ReplicaView {
         if !node.keeps_log {
             return ReplicaView::default();
         }
-        let (log, id, last) = (self.timeline.protocol().log(), node.id, node.log.last_index);
-        let disk = ServerState::Down(self.timeline.world().disk(id));
-        let mut election = log.election_state(self.state(id));
+        let (id, last) = (node.id, node.log.last_index);
+        let mut election = self.run.election_state(id);
         if node.role == Role::Leader
             && let Some((_, Decision::Elected(votes))) =
                 self.decisions(id).iter().rfind(|(_, decision)| matches!(decision, Decision::Elected(_)))
@@ -187,37 +268,38 @@ impl<P: Narrate> Simulation<P> {
             epoch_starts.push((start, epoch));
             start = last_where(start, last, |index| self.slot(id, index) == slot) + 1;
         }
-        let is_synced = |index| index < node.log.first_index || log.slot_at(disk, index) == self.slot(id, index);
+        let is_synced =
+            |index| index < node.log.first_index || self.run.slot_on_disk(id, index) == self.slot(id, index);
         // A leader probes every follower after its election. That is only worth showing if the probe can fail.
         let probed_index = leader.and_then(|leader| {
-            let next = log.probed_index(self.state(leader.id), id)?;
+            let next = self.run.probed_index(leader.id, id)?;
             let is_in_step = last + 1 >= next && self.slot(id, last) == self.slot(leader.id, last);
             (!is_in_step && node.role != Role::Leader && node.epoch == leader.epoch && node.status != Status::Down)
                 .then_some(next)
         });
         ReplicaView {
             election,
-            is_vote_unsynced: election.voted_for.is_some() && log.election_state(disk).voted_for != election.voted_for,
+            is_vote_unsynced: election.voted_for.is_some() && self.run.vote_on_disk(id) != election.voted_for,
             epoch_starts,
             synced_index: last_where(0, last, is_synced),
             removed: self.removed_entries(id, longest),
             probed_index,
-            lease: log.read_lease(self.state(id), self.timeline.world().clock(id)),
-            is_confirming_read: log.is_confirming_read(self.state(id)),
+            lease: self.run.read_lease(id),
+            is_confirming_read: self.run.is_confirming_read(id),
             ..ReplicaView::default()
         }
     }
 
     /// Returns the entries that a server has lost by now and not got back, in order of index.
     fn removed_entries(&self, id: ProcessId, longest: u64) -> Vec<RemovedEntry> {
-        let now = self.timeline.now();
-        let removals = self.record().log_removals.iter().rev().filter(|one| one.server == id && one.at <= now);
+        let now = self.now;
+        let removals = self.record.log_removals.iter().rev().filter(|one| one.server == id && one.at <= now);
         let mut removed: Vec<RemovedEntry> = Vec::new();
         for removal in removals.take(REMOVALS_MAX) {
-            for entry in removal.entries.get_or_init(|| self.replay_removal(removal)) {
+            for entry in removal.entries.get_or_init(|| self.run.replay_removal(removal)) {
                 let place = removed.partition_point(|other| other.entry.index < entry.index);
                 let is_new = removed.get(place).is_none_or(|other| other.entry.index != entry.index);
-                if is_new && entry.index + REMOVED_SHOWN_FOR > longest && !self.holds(self.state(id), entry) {
+                if is_new && entry.index + REMOVED_SHOWN_FOR > longest && !self.run.has_entry(id, entry) {
                     removed.insert(
                         place,
                         RemovedEntry {
@@ -231,26 +313,6 @@ impl<P: Narrate> Simulation<P> {
             }
         }
         removed
-    }
-
-    /// Finds what a removal took, by comparing the log just before it with the log just after. The trace doesn't say.
-    fn replay_removal(&self, removal: &LogRemoval) -> Vec<LogCell> {
-        let [before, after] = self.timeline.worlds_around(removal.event, removal.at);
-        let (before, after) = (state_in(&before, removal.server), state_in(&after, removal.server));
-        let log = self.timeline.protocol().brief_server_display(removal.server, before).log;
-        if log.is_empty() {
-            return Vec::new();
-        }
-        let mut entries = self.entries(before, log.last_index.saturating_sub(LOG_CELLS_SHOWN) + 1, log.last_index);
-        entries.retain(|entry| !self.holds(after, entry));
-        entries
-    }
-
-    /// Compares labels too: a leader that has lost entries can reuse their indexes within its epoch.
-    fn holds(&self, state: ServerState<'_, P>, entry: &LogCell) -> bool {
-        let is_same = |held: &LogCell| (held.epoch, &held.label) == (entry.epoch, &entry.label);
-        self.timeline.protocol().log().slot_at(state, entry.index) == LogSlot::Snapshot
-            || self.entries(state, entry.index, entry.index).iter().any(is_same)
     }
 
     fn key_indexes(&self, view: &View, replicas: &[ReplicaView], longest: u64) -> Vec<u64> {

@@ -105,7 +105,7 @@ impl<P: Protocol> World<P> {
             now: Time::ZERO,
             processes: (0..population).map(boot).collect(),
             in_flight: Flights::default(),
-            links: Links::new(population, &setup.network, |a, b| setup.protocol.linked(a, b)),
+            links: Links::new(population, &setup.network, &|a, b| setup.protocol.linked(a, b)),
             queue: Queue::default(),
             monitor: setup.protocol.monitor(),
             halted: None,

@@ -2,8 +2,9 @@
 
 use super::{DRIFT_MAX, STEP_MAX, Setup, World};
 use crate::action::{Action, ClockChange, Pick, Target};
+use crate::flight::InFlight;
 use crate::id::{MsgId, ProcessId};
-use crate::links::Direction;
+use crate::links::{Direction, Links};
 use crate::network::Change;
 use crate::process::{OpOf, Protocol};
 use crate::refused::Refused;
@@ -33,63 +34,35 @@ impl<P: Protocol> World<P> {
     /// Finds out whom an action means and whether it can be done.
     pub(super) fn resolve(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<ResolvedAction, Refused> {
         let find = |target: &Target| self.find(setup, target);
+        let resolver = Resolver {
+            links: &self.links,
+            find: &find,
+            machine: &|who| self.machine(who),
+            in_flight: &|| self.envelopes(),
+        };
         match action {
-            Action::Partition { groups } => self.partition(self.sides(setup, groups)?, |a, b| a != b),
-            Action::PartitionOneWay { groups } => self.partition(self.sides(setup, groups)?, |a, b| a < b),
-            Action::Isolate(target) => {
-                let alone = find(target)?;
-                let rest = self.ids().filter(|&id| id != alone).collect();
-                self.partition(vec![vec![alone], rest], |a, b| a != b)
-            }
-            Action::Cut { from, to, both } => {
-                let (from, to) = (find(from)?, find(to)?);
-                let links = self.directions(from, to, *both, false)?;
-                if links.is_empty() {
-                    Err(Refused::NothingToCut)
-                } else {
-                    Ok(ResolvedAction::Cut { sides: vec![vec![from], vec![to]], links })
-                }
-            }
-            Action::Heal { from, to, both } => {
-                let links = self.directions(find(from)?, find(to)?, *both, true)?;
-                if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
-            }
-            Action::HealAll => {
-                let links: Vec<_> = self.links.cuts().iter().flat_map(|cut| cut.links.iter().copied()).collect();
-                if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
-            }
-            Action::Shape { from, to, both, change } => self.shape(setup, from.as_ref(), to.as_ref(), *both, *change),
-            Action::DropMessage(pick) => self.pick(setup, pick).map(ResolvedAction::Drop),
-            Action::DelayMessage { pick, by } => self.pick(setup, pick).map(|id| ResolvedAction::Delay(id, *by)),
-            Action::DuplicateMessage(pick) => self.pick(setup, pick).map(ResolvedAction::Duplicate),
-            Action::Crash(target) => self.running(find(target)?).map(|who| ResolvedAction::Crash { who, kept: 0 }),
-            Action::CrashTorn { who, kept } => {
-                let who = self.running(find(who)?)?;
-                let unsynced = u32::try_from(self.unsynced(who).len()).unwrap_or(u32::MAX);
-                Ok(ResolvedAction::Crash { who, kept: unsynced.min(*kept) })
-            }
-            Action::Restart(target) => self.down(find(target)?).map(ResolvedAction::Restart),
-            Action::Wipe(target) => self.down(find(target)?).map(ResolvedAction::Wipe),
-            Action::SetFsync { who, lies } => {
-                let who = find(who)?;
-                Self::change(who, self.lies(who), *lies).map(|()| ResolvedAction::SetFsync { who, lies: *lies })
-            }
-            Action::Pause(target) => {
-                let who = self.running(find(target)?)?;
-                if self.is_paused(who) { Err(Refused::Paused(who)) } else { Ok(ResolvedAction::Pause(who)) }
-            }
-            Action::Resume(target) => {
-                let who = self.running(find(target)?)?;
-                if self.is_paused(who) { Ok(ResolvedAction::Resume(who)) } else { Err(Refused::NotPaused(who)) }
-            }
-            Action::Slow { who, times } => {
-                let who = find(who)?;
-                Self::change(who, self.slowness(who), *times).map(|()| ResolvedAction::Slow { who, times: *times })
-            }
-            Action::SetClock { who, change } => self.clock_change(find(who)?, *change),
+            Action::Partition { groups } => resolver.partition(groups, true),
+            Action::PartitionOneWay { groups } => resolver.partition(groups, false),
+            Action::Isolate(target) => resolver.isolate(target),
+            Action::Cut { from, to, both } => resolver.cut(from, to, *both),
+            Action::Heal { from, to, both } => resolver.heal(from, to, *both),
+            Action::HealAll => resolver.heal_all(),
+            Action::Shape { from, to, both, change } => resolver.shape(from.as_ref(), to.as_ref(), *both, *change),
+            Action::DropMessage(pick) => resolver.pick(pick).map(ResolvedAction::Drop),
+            Action::DelayMessage { pick, by } => resolver.pick(pick).map(|id| ResolvedAction::Delay(id, *by)),
+            Action::DuplicateMessage(pick) => resolver.pick(pick).map(ResolvedAction::Duplicate),
+            Action::Crash(target) => resolver.crash(target, 0),
+            Action::CrashTorn { who, kept } => resolver.crash(who, *kept),
+            Action::Restart(target) => resolver.down(target).map(ResolvedAction::Restart),
+            Action::Wipe(target) => resolver.down(target).map(ResolvedAction::Wipe),
+            Action::SetFsync { who, lies } => resolver.set_fsync(who, *lies),
+            Action::Pause(target) => resolver.pause(target),
+            Action::Resume(target) => resolver.resume(target),
+            Action::Slow { who, times } => resolver.slow(who, *times),
+            Action::SetClock { who, change } => resolver.set_clock(who, *change),
             Action::Expire { who, timer } => self.expiry(find(who)?, timer),
             Action::Request { to, op } => {
-                P::meant(op, &find).and_then(|_| self.running(find(to)?)).map(ResolvedAction::Request)
+                P::meant(op, &find).and_then(|_| resolver.running(to)).map(ResolvedAction::Request)
             }
         }
     }
@@ -106,12 +79,107 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn running(&self, who: ProcessId) -> Result<ProcessId, Refused> {
-        if self.process(who).is_some() { Ok(who) } else { Err(Refused::Down(who)) }
+    fn machine(&self, who: ProcessId) -> Machine {
+        Machine {
+            is_up: self.process(who).is_some(),
+            is_paused: self.is_paused(who),
+            fsync_lies: self.lies(who),
+            slowness: self.slowness(who),
+            drift_ppm: self.drift(who),
+            unsynced_writes: self.unsynced(who).len(),
+        }
     }
 
-    fn down(&self, who: ProcessId) -> Result<ProcessId, Refused> {
-        if self.process(who).is_some() { Err(Refused::Up(who)) } else { Ok(who) }
+    fn envelopes(&self) -> Vec<Envelope> {
+        let mut envelopes = Vec::new();
+        for &InFlight { id, from, to, ref message, .. } in self.in_flight.iter() {
+            envelopes.push(Envelope { id, from, to, kind: P::kind(message) });
+        }
+        envelopes
+    }
+
+    fn expiry(&self, who: ProcessId, word: &str) -> Result<ResolvedAction, Refused> {
+        let timer = P::timer_named(word).ok_or_else(|| Refused::NoSuchTimer(word.to_owned()))?;
+        self.process(who).ok_or(Refused::Down(who))?;
+        let slot = &self.slots[who.index()];
+        let set = slot.timer_place(timer).filter(|&place| slot.timers[place].armed.is_some());
+        let place = set.ok_or_else(|| Refused::TimerNotSet { who, timer: word.to_owned() })?;
+        Ok(ResolvedAction::Expire { who, place })
+    }
+}
+
+/// The state of a process that decides which faults are possible.
+struct Machine {
+    is_up: bool,
+    is_paused: bool,
+    fsync_lies: bool,
+    slowness: u16,
+    drift_ppm: i32,
+    unsynced_writes: usize,
+}
+
+/// A message in flight, without its content.
+struct Envelope {
+    id: MsgId,
+    from: ProcessId,
+    to: ProcessId,
+    kind: &'static str,
+}
+
+/// The rules for faults. It isn't generic, so they are compiled once for all protocols.
+struct Resolver<'a> {
+    links: &'a Links,
+    find: &'a dyn Fn(&Target) -> Result<ProcessId, Refused>,
+    machine: &'a dyn Fn(ProcessId) -> Machine,
+    in_flight: &'a dyn Fn() -> Vec<Envelope>,
+}
+
+impl Resolver<'_> {
+    fn running(&self, target: &Target) -> Result<ProcessId, Refused> {
+        let who = (self.find)(target)?;
+        if (self.machine)(who).is_up { Ok(who) } else { Err(Refused::Down(who)) }
+    }
+
+    fn down(&self, target: &Target) -> Result<ProcessId, Refused> {
+        let who = (self.find)(target)?;
+        if (self.machine)(who).is_up { Err(Refused::Up(who)) } else { Ok(who) }
+    }
+
+    fn crash(&self, target: &Target, kept: u32) -> Result<ResolvedAction, Refused> {
+        let who = self.running(target)?;
+        let unsynced = u32::try_from((self.machine)(who).unsynced_writes).unwrap_or(u32::MAX);
+        Ok(ResolvedAction::Crash { who, kept: unsynced.min(kept) })
+    }
+
+    fn pause(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+        let who = self.running(target)?;
+        if (self.machine)(who).is_paused { Err(Refused::Paused(who)) } else { Ok(ResolvedAction::Pause(who)) }
+    }
+
+    fn resume(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+        let who = self.running(target)?;
+        if (self.machine)(who).is_paused { Ok(ResolvedAction::Resume(who)) } else { Err(Refused::NotPaused(who)) }
+    }
+
+    fn set_fsync(&self, target: &Target, lies: bool) -> Result<ResolvedAction, Refused> {
+        let who = (self.find)(target)?;
+        Self::change(who, (self.machine)(who).fsync_lies, lies).map(|()| ResolvedAction::SetFsync { who, lies })
+    }
+
+    fn slow(&self, target: &Target, times: u16) -> Result<ResolvedAction, Refused> {
+        let who = (self.find)(target)?;
+        Self::change(who, (self.machine)(who).slowness, times).map(|()| ResolvedAction::Slow { who, times })
+    }
+
+    fn set_clock(&self, target: &Target, change: ClockChange) -> Result<ResolvedAction, Refused> {
+        let who = (self.find)(target)?;
+        match change {
+            ClockChange::Step(by) if by.unsigned_abs() > STEP_MAX.unsigned_abs() => Err(Refused::TooFarAStep(by)),
+            ClockChange::Drift(ppm) if ppm.unsigned_abs() > DRIFT_MAX.unsigned_abs() => Err(Refused::TooMuchDrift(ppm)),
+            ClockChange::Step(by) => Self::change(who, 0, by),
+            ClockChange::Drift(ppm) => Self::change(who, (self.machine)(who).drift_ppm, ppm),
+        }
+        .map(|()| ResolvedAction::SetClock { who, change })
     }
 
     /// Refuses what would change nothing.
@@ -119,34 +187,17 @@ impl<P: Protocol> World<P> {
         if is == will_be { Err(Refused::AsItIs(who)) } else { Ok(()) }
     }
 
-    fn clock_change(&self, who: ProcessId, change: ClockChange) -> Result<ResolvedAction, Refused> {
-        match change {
-            ClockChange::Step(by) if by.unsigned_abs() > STEP_MAX.unsigned_abs() => Err(Refused::TooFarAStep(by)),
-            ClockChange::Drift(ppm) if ppm.unsigned_abs() > DRIFT_MAX.unsigned_abs() => Err(Refused::TooMuchDrift(ppm)),
-            ClockChange::Step(by) => Self::change(who, 0, by),
-            ClockChange::Drift(ppm) => Self::change(who, self.drift(who), ppm),
-        }
-        .map(|()| ResolvedAction::SetClock { who, change })
-    }
-
-    fn expiry(&self, who: ProcessId, word: &str) -> Result<ResolvedAction, Refused> {
-        let timer = P::timer_named(word).ok_or_else(|| Refused::NoSuchTimer(word.to_owned()))?;
-        let slot = &self.slots[self.running(who)?.index()];
-        let set = slot.timer_place(timer).filter(|&place| slot.timers[place].armed.is_some());
-        let place = set.ok_or_else(|| Refused::TimerNotSet { who, timer: word.to_owned() })?;
-        Ok(ResolvedAction::Expire { who, place })
-    }
-
     /// The message that is meant.
-    fn pick(&self, setup: &Setup<P>, pick: &Pick) -> Result<MsgId, Refused> {
+    fn pick(&self, pick: &Pick) -> Result<MsgId, Refused> {
+        let mut in_flight = (self.in_flight)().into_iter();
         match pick {
-            &Pick::Id(id) => self.in_flight.get(id).map(|flight| flight.id).ok_or(Refused::NoSuchMessage(id)),
+            &Pick::Id(id) => in_flight.any(|flight| flight.id == id).then_some(id).ok_or(Refused::NoSuchMessage(id)),
             Pick::Fitting { kind, from, to, nth } => {
-                let (from, to) = (self.find_some(setup, from.as_ref())?, self.find_some(setup, to.as_ref())?);
-                let mut fitting = self.in_flight.iter().filter(|flight| {
+                let (from, to) = (self.find_some(from.as_ref())?, self.find_some(to.as_ref())?);
+                let mut fitting = in_flight.filter(|flight| {
                     from.is_none_or(|from| from == flight.from)
                         && to.is_none_or(|to| to == flight.to)
-                        && kind.as_deref().is_none_or(|kind| kind == P::kind(&flight.message))
+                        && kind.as_deref().is_none_or(|kind| kind == flight.kind)
                 });
                 let found = fitting.nth(usize::from(*nth));
                 found.map(|flight| flight.id).ok_or(Refused::NoMessageFits { nth: *nth })
@@ -157,13 +208,12 @@ impl<P: Protocol> World<P> {
     /// The links that a shaping means, in order.
     fn shape(
         &self,
-        setup: &Setup<P>,
         from: Option<&Target>,
         to: Option<&Target>,
         both: bool,
         change: Option<Change>,
     ) -> Result<ResolvedAction, Refused> {
-        let (from, to) = (self.find_some(setup, from)?, self.find_some(setup, to)?);
+        let (from, to) = (self.find_some(from)?, self.find_some(to)?);
         let fits = |a, b| from.is_none_or(|from| from == a) && to.is_none_or(|to| to == b);
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
         let meant = pairs.filter(|&(a, b)| self.links.exists(a, b) && (fits(a, b) || both && fits(b, a)));
@@ -177,17 +227,28 @@ impl<P: Protocol> World<P> {
         Ok(ResolvedAction::Shape { links, change })
     }
 
-    fn find_some(&self, setup: &Setup<P>, target: Option<&Target>) -> Result<Option<ProcessId>, Refused> {
-        target.map(|target| self.find(setup, target)).transpose()
+    fn find_some(&self, target: Option<&Target>) -> Result<Option<ProcessId>, Refused> {
+        target.map(self.find).transpose()
     }
 
-    fn sides(&self, setup: &Setup<P>, groups: &[Vec<Target>]) -> Result<Vec<Vec<ProcessId>>, Refused> {
-        groups.iter().map(|group| group.iter().map(|target| self.find(setup, target)).collect()).collect()
+    fn ids(&self) -> impl ExactSizeIterator<Item = ProcessId> + use<> {
+        (0..self.links.population()).map(ProcessId)
     }
 
-    fn ids(&self) -> impl Iterator<Item = ProcessId> + use<P> {
-        let count = u8::try_from(self.processes.len()).expect("processes are numbered by a u8");
-        (0..count).map(ProcessId)
+    fn cut(&self, from: &Target, to: &Target, both: bool) -> Result<ResolvedAction, Refused> {
+        let (from, to) = ((self.find)(from)?, (self.find)(to)?);
+        let (sides, links) = (vec![vec![from], vec![to]], self.directions(from, to, both, false)?);
+        if links.is_empty() { Err(Refused::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
+    }
+
+    fn heal(&self, from: &Target, to: &Target, both: bool) -> Result<ResolvedAction, Refused> {
+        let links = self.directions((self.find)(from)?, (self.find)(to)?, both, true)?;
+        if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
+    }
+
+    fn heal_all(&self) -> Result<ResolvedAction, Refused> {
+        let links: Vec<_> = self.links.cuts().iter().flat_map(|cut| cut.links.iter().copied()).collect();
+        if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
     }
 
     /// The directions of a link that are cut, or those that are whole.
@@ -199,14 +260,19 @@ impl<P: Protocol> World<P> {
         Ok(directions.into_iter().flatten().filter(|&(a, b)| self.links.cut_by(a, b).is_some() == cut).collect())
     }
 
-    /// Cuts whatever is whole from processes of one side to those of another, if the sides are `apart` in that
-    /// direction.
-    fn partition(
-        &self,
-        sides: Vec<Vec<ProcessId>>,
-        apart: fn(usize, usize) -> bool,
-    ) -> Result<ResolvedAction, Refused> {
-        let mut side_of = vec![None; self.processes.len()];
+    fn partition(&self, groups: &[Vec<Target>], both: bool) -> Result<ResolvedAction, Refused> {
+        let sides = groups.iter().map(|group| group.iter().map(self.find).collect());
+        self.separate(sides.collect::<Result<_, _>>()?, both)
+    }
+
+    fn isolate(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+        let alone = (self.find)(target)?;
+        self.separate(vec![vec![alone], self.ids().filter(|&id| id != alone).collect()], true)
+    }
+
+    /// Cuts the working links from each side to the later sides, and with `both` also the way back.
+    fn separate(&self, sides: Vec<Vec<ProcessId>>, both: bool) -> Result<ResolvedAction, Refused> {
+        let mut side_of = vec![None; self.ids().len()];
         for (number, side) in sides.iter().enumerate() {
             for &who in side {
                 if side_of[who.index()].replace(number).is_some_and(|other| other != number) {
@@ -218,7 +284,7 @@ impl<P: Protocol> World<P> {
             return Err(Refused::TooFewSides);
         }
         let is_apart = |a: ProcessId, b: ProcessId| match (side_of[a.index()], side_of[b.index()]) {
-            (Some(a), Some(b)) => apart(a, b),
+            (Some(a), Some(b)) => a < b || both && a > b,
             _ => false,
         };
         let whole = |a, b| self.links.exists(a, b) && self.links.cut_by(a, b).is_none();
