@@ -1,5 +1,5 @@
 // Holds styles and scripts to the oldest browsers that the course promises to run in: Chrome 108, Firefox 110, Safari 16.4.
-// Scripts also follow ESLint's recommended rules, which catch a missing import. `specs/older-browsers.test.js` runs it.
+// Scripts and tests also follow ESLint's recommended rules, which catch a missing import. `specs/lint.test.js` runs it.
 
 import css from '@eslint/css';
 import js from '@eslint/js';
@@ -37,4 +37,15 @@ export default [
   },
   { files: ['src/page/**/*.js'], ...js.configs.recommended, languageOptions: { globals: globals.browser } },
   { files: ['src/page/sw*.js'], languageOptions: { globals: { ...globals.serviceworker, kept: 'readonly' } } },
+  {
+    files: ['tests/**/*.{js,mjs}'],
+    // Scripts that are older than this check, and don't pass it.
+    ignores: [
+      'tests/browser/earlier/**', 'tests/browser/specs/{clients-in-a-cut,long/challenge,long/gestures}.test.js',
+      'tests/hosting/hosts.test.js',
+    ],
+    ...js.configs.recommended,
+    // Tests run in Node, and send functions to the page.
+    languageOptions: { globals: { ...globals.node, ...globals.browser } },
+  },
 ];

@@ -25,6 +25,8 @@ export async function openRepair(browser, site, id, options = {}, hash = '') {
   return visited;
 }
 
+export const attack = (page) => page.locator('[data-attack-go]').click();
+export const story = (page) => page.locator('.story li').allTextContents();
 export const source = (page) => page.locator('textarea[data-source]').inputValue();
 
 /** Replaces the script as a reader would: in the editor, or in the text box where there is none. */
@@ -32,6 +34,6 @@ export async function write(page, text) {
   const field = page.locator('textarea[data-source]');
   if (await field.isVisible()) return field.fill(text);
   await page.locator('.cm-content').click();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   return page.keyboard.insertText(text);
 }

@@ -7,6 +7,8 @@ const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe
 
 const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
+const sticky = '.bar, .beside > .place';
+
 /**
  * What axe finds wrong with the page as it stands, or with a part of it: one line for each rule, with the first elements
  * that break it.
@@ -14,7 +16,7 @@ const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-prac
 export async function findings(page, part = 'html') {
   await page.evaluate(source);
   // The bar and the labs stay in sight while the page scrolls: what happens to lie half under them now is no fault of the page.
-  await page.evaluate(() => { for (const one of document.querySelectorAll('.bar, .beside > .place')) one.style.setProperty('position', 'relative'); });
+  await page.evaluate((selector) => { for (const one of document.querySelectorAll(selector)) one.style.setProperty('position', 'relative'); }, sticky);
   const { violations } = await page.evaluate(([selector, values]) => window.axe.run(selector, {
     runOnly: { type: 'tag', values },
     resultTypes: ['violations'],
@@ -25,3 +27,6 @@ export async function findings(page, part = 'html') {
     return `${id}, ${nodes.length} times: ${help}. ${why} ${where}`;
   });
 }
+
+/** Makes the bar and the labs sticky again after `findings`. */
+export const restoreSticky = (page) => page.locator(sticky).evaluateAll((all) => { for (const one of all) one.style.removeProperty('position'); });

@@ -233,6 +233,15 @@ export class Plate {
   /** Waits for a state of this kind to come about. */
   until = (what, good) => until(what, () => this.state(), good);
 
+  /** Plays until time has passed, then pauses. A lab that opens at its end plays from its start. */
+  async playBriefly() {
+    const { us } = await this.state();
+    await this.press('play');
+    const end = 1_000 * Number(await this.playhead().getAttribute('aria-valuemax'));
+    await this.until('time to pass', (state) => state.us > us || (us >= end && state.us > 0 && state.us < us));
+    await this.press('play');
+  }
+
   /** Plays on until the state is as wanted, then pauses. A second of the run takes a second. */
   async playUntil(what, good) {
     await this.speed(1);

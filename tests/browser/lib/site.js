@@ -1,4 +1,4 @@
-// The site under test: the release build, served by the project's own `cutset serve`.
+// The site under test: the optimised build or a draft, served by the project's own `cutset serve`.
 //
 //   CUTSET_DIST  the built site; `dist/` of the project unless set
 //   CUTSET   the `cutset` command; the newest of target/{release,debug}/cutset unless set
@@ -12,6 +12,9 @@ export const fromRoot = (path) => fileURLToPath(new URL(`../../../${path}`, impo
 
 /** The folder that holds the built site. */
 export const dist = process.env.CUTSET_DIST ?? fromRoot('dist');
+
+/** The options of a test that needs the optimised site: a draft isn't split, compressed, or kept for reading offline. */
+export const releaseOnly = { skip: existsSync(`${dist}/code/app.js`) && 'needs the optimised site: add --release' };
 
 /** Pages by name, as paths below the base. */
 export const pages = { home: '', lesson: 'agreement/electing-a-leader/' };

@@ -5,27 +5,11 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { findings } from '../lib/axe.js';
 import { launch, phone, places, until, visit, wide } from '../lib/browser.js';
-import { lessons, pages, serve } from '../lib/site.js';
+import { outOfSight, rows } from '../lib/layout.js';
+import { pages, serve } from '../lib/site.js';
 import { mount, tabs } from '../lib/plate.js';
 
-/** The rows of a lab, from top to bottom. */
-const rows = ['.plate-head', '.stage', '.now', '.play', '.row', '.plate-foot'];
 const screens = [[1440, 900], [1280, 720], [1024, 768], [390, 844]];
-
-/** In the page: which rows of the plate are not in the window, below its bar, when the plate is scrolled to. */
-const outOfSight = (plate, selectors) => {
-  plate.closest('.place').scrollIntoView({ block: 'start', behavior: 'instant' });
-  const bar = document.querySelector('.bar').getBoundingClientRect().bottom;
-  return selectors.filter((selector) => {
-    const { top, bottom, height } = plate.querySelector(selector).getBoundingClientRect();
-    // What is at stake stands last in the picture's row, and must not run into the sentence.
-    if (selector === '.stage' && plate.querySelector('.stakes-place').getBoundingClientRect().bottom > bottom + 1) return true;
-    return height === 0 || top < bar - 1 || bottom > innerHeight + 1;
-  });
-};
-
-/** In the page: each lab's id, with what `measure` finds in it. */
-const measureEachLab = ([measure, selectors]) => [...document.querySelectorAll('figure.plate[data-lab]')].map((plate) => [plate.id, measure(plate, selectors)]);
 
 describe('a lab beside its text', () => {
   let site, browser;
@@ -37,30 +21,8 @@ describe('a lab beside its text', () => {
     return { ...visited, plate: await mount(visited.page, lab) };
   }
 
-  for (const [place, options, sizes] of [['a desk', {}, screens.slice(0, -1)], ['a phone', phone, screens.slice(-1)]]) {
-    test(`is whole in the window of ${place}, in every lesson`, { timeout: 300_000 }, async () => {
-      const { page, context } = await visit(browser, 'about:blank', options);
-      const wrong = [];
-      let seen = 0;
-      for (const lesson of lessons()) {
-        await page.goto(site.at(lesson));
-        await page.evaluate(() => document.fonts.ready);
-        const measure = await page.evaluateHandle(`(${outOfSight})`);
-        for (const [width, height] of sizes) {
-          await page.setViewportSize({ width, height });
-          const labs = await page.evaluate(measureEachLab, [measure, rows]);
-          seen += labs.length;
-          for (const [lab, away] of labs) if (away.length > 0) wrong.push(`${lesson}#${lab} at ${width} by ${height}: ${away.join(', ')}`);
-        }
-      }
-      assert.ok(seen > 40 * sizes.length, `${seen} labs`);
-      assert.deepEqual(wrong, []);
-      await context.close();
-    });
-  }
-
   for (const [width, height] of screens) {
-    test(`is whole there while it runs and tells what happens, at ${width} by ${height}`, async () => {
+    test(`is whole in the window while it runs and tells what happens, at ${width} by ${height}`, async () => {
       const { plate, context } = await open('two-leaders', { ...(width < 500 && phone), viewport: { width, height } });
       assert.deepEqual(await plate.root.evaluate(outOfSight, rows), []);
       for (const ms of [2_100, 5_500, 9_000]) {

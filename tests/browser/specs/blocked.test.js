@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, visit } from '../lib/browser.js';
-import { serve } from '../lib/site.js';
+import { releaseOnly, serve } from '../lib/site.js';
 
 /** Pages that have every kind of control between them, and the plate that is brought to life there. */
 const places = [
@@ -83,7 +83,7 @@ const pressAll = async ([shown, known]) => {
   }
 };
 
-describe('with a script blocked', () => {
+describe('with a script blocked', releaseOnly, () => {
   let site, browser;
   before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
   after(async () => { await browser?.close(); await site?.close(); });

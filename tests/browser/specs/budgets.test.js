@@ -2,26 +2,14 @@
 // a commit that says why may raise a ceiling, as long as `cargo xtask bench --only visit` meets its goals for text and labs.
 
 import assert from 'node:assert/strict';
-import http from 'node:http';
 import { after, before, describe, test } from 'node:test';
 import { launch, visit } from '../lib/browser.js';
-import { pages, serve } from '../lib/site.js';
+import { pages, releaseOnly, serve } from '../lib/site.js';
 import { mountAll } from '../lib/plate.js';
 import { openPlayground } from '../lib/playground.js';
+import { KB, transfer, within } from '../lib/transfer.js';
 
-const KB = 1000;
-
-/** Fetches an address as a browser with brotli would; counts the bytes of the body as they cross the wire. */
-const transfer = (url) => new Promise((resolve, reject) => {
-  http.get(url, { headers: { 'accept-encoding': 'br' } }, (response) => {
-    let bytes = 0;
-    response.on('data', (chunk) => { bytes += chunk.length; });
-    response.on('end', () => resolve({ url, status: response.statusCode, encoding: response.headers['content-encoding'], bytes }));
-    response.on('error', reject);
-  }).on('error', reject);
-});
-
-describe('the first lesson over the wire, with brotli', () => {
+describe('the first lesson over the wire, with brotli', releaseOnly, () => {
   let site, browser, documents, styles, paper, code, details, fonts, preloaded;
   before(async () => {
     [site, browser] = await Promise.all([serve(), launch()]);
@@ -51,16 +39,6 @@ describe('the first lesson over the wire, with brotli', () => {
   });
   after(async () => { await browser?.close(); await site?.close(); });
 
-  /** Holds the files to a ceiling, and prints what they weigh. */
-  function within(context, limit, files) {
-    const sum = files.reduce((all, { bytes }) => all + bytes, 0);
-    for (const { url, bytes, encoding } of files) context.diagnostic(`${String(bytes).padStart(7)} B ${encoding ?? 'as is'} ${new URL(url).pathname}`);
-    context.diagnostic(`${String(sum).padStart(7)} B of ${limit}`);
-    assert.ok(files.length > 0);
-    assert.deepEqual(files.filter(({ status }) => status !== 200), []);
-    assert.ok(sum <= limit, `${sum} B is over the ceiling of ${limit} B`);
-  }
-
   test('text comes compressed', () => {
     for (const { url, encoding } of [...documents, ...styles, ...code]) assert.equal(encoding, 'br', url);
   });
@@ -70,29 +48,6 @@ describe('the first lesson over the wire, with brotli', () => {
     const first = code.filter(({ url }) => /\/(app|app-opt|boot)-[0-9a-f]+\.(wasm|js)$/.test(url));
     assert.equal(first.length, 3);
     within(t, 250 * KB, first);
-  });
-  test('what makes a lab of any protocol live stays within 310 KB: the same, and the parts that its plate asks for', async (t) => {
-    const html = async (url) => (await fetch(url)).text();
-    const home = await html(site.at(pages.home));
-    const lessons = [...new Set([...home.matchAll(/<a[^>]*data-lesson[^>]*>/g)].map(([link]) => /href="([^"]+)"/.exec(link)[1]))];
-    const heaviest = {};
-    for (const lesson of lessons) {
-      const url = new URL(lesson, site.at(pages.home));
-      const text = await html(url);
-      const metas = (name) => new RegExp(`<meta name="app-${name}" content="([^"]*)"`).exec(text)?.[1].split(' ') ?? [];
-      for (const [, code] of text.matchAll(/<figure[^>]* data-code="([a-z]+)"/g)) {
-        const boot = /src="([^"]*\/boot-[^"]+)"/.exec(text)[1];
-        const named = [boot, ...metas('js'), ...metas('wasm'), ...metas(code)].map((name) => new URL(name, url).href);
-        const key = named.join(' ');
-        heaviest[code] ??= {};
-        heaviest[code][key] ??= named;
-      }
-    }
-    assert.ok(Object.keys(heaviest).length >= 11, `labs of ${Object.keys(heaviest).join(', ')}`);
-    for (const [code, sets] of Object.entries(heaviest)) {
-      t.diagnostic(code);
-      for (const named of Object.values(sets)) within(t, 310 * KB, await Promise.all(named.map(transfer)));
-    }
   });
   test('the modules of the WASM that come unasked, the glue and the scripts stay within 515 KB', (t) => {
     assert.equal(code.filter(({ url }) => url.endsWith('.wasm')).length, 4);

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { findings } from '../lib/axe.js';
 import { launch, until, visit } from '../lib/browser.js';
-import { binary, dist, fromRoot, labs, pages, serve } from '../lib/site.js';
+import { binary, dist, fromRoot, labs, pages, releaseOnly, serve } from '../lib/site.js';
 
-describe('a site that is still being built', () => {
+describe('a site that is still being built', releaseOnly, () => {
   let browser, folder;
   const tell = (draft, status) => {
     const whole = { step: '', labs: false, reader: false, failed: false, revision: null, ...status };

@@ -6,7 +6,7 @@ import { findings } from '../lib/axe.js';
 import { launch, phone, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
 import { readOn } from '../lib/questions.js';
-import { lessons, pages, serve } from '../lib/site.js';
+import { pages, serve } from '../lib/site.js';
 import { sizes } from '../lib/sizes.js';
 
 describe('following the text', () => {
@@ -170,22 +170,6 @@ describe('following the text', () => {
     assert.ok(lab.y >= 0 && lab.y + lab.height <= words.y && words.y < 900, 'the lab and the words are both in sight');
     await plate.root.locator('.undock').click();
     assert.ok((await plate.root.boundingBox()).y < 0, 'it is back in its place');
-    await context.close();
-  });
-
-  test('each lab that is asked about shows its answer within twenty seconds', async () => {
-    const { page, context } = await visit(browser, 'about:blank', { javaScriptEnabled: false });
-    const waits = [];
-    for (const lesson of lessons()) {
-      await page.goto(site.at(lesson));
-      waits.push(...await page.locator('.text:not(.is-after) [data-asks]').evaluateAll((all) => all.map(({ dataset }) => {
-        const lab = document.getElementById(dataset.evidence);
-        const slowed = Number(lab.querySelector('.speed').value) || 1 / 5;
-        return [lab.id, (dataset.asks - lab.querySelector('[data-clock]').dataset.us) * slowed / 1e6];
-      })));
-    }
-    assert.ok(waits.length > 20, `${waits.length} questions`);
-    assert.deepEqual(waits.filter(([, seconds]) => !(seconds > 0 && seconds <= 20)), []);
     await context.close();
   });
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, until, visit } from '../lib/browser.js';
-import { lessons, serve } from '../lib/site.js';
+import { serve } from '../lib/site.js';
 import { mount } from '../lib/plate.js';
 import { readOn } from '../lib/questions.js';
 
@@ -48,53 +48,6 @@ describe('in a lab', () => {
     await plate.to('B', 'crash');
     assert.match(await able(), /cannot commit/);
     assert.equal(await crashes(), 1, 'the timeline has it, too');
-    await context.close();
-  });
-
-  test('clients stand on the side of the cut that they are on', { timeout: 300_000 }, async () => {
-    const { page, context } = await visit(browser, site.at());
-    // What a lesson will do stands on the timeline of each lab.
-    const cuts = await page.evaluate(async (all) => {
-      const found = [];
-      for (const lesson of all) {
-        const text = await (await fetch(lesson)).text();
-        for (const plate of new DOMParser().parseFromString(text, 'text/html').querySelectorAll('figure.plate[data-lab]')) {
-          if (!plate.querySelector('[data-client]')) continue;
-          for (const cut of plate.querySelectorAll('.coming')) if (/cut/.test(cut.textContent)) found.push([lesson, plate.id, Number(cut.dataset.us)]);
-        }
-      }
-      return found;
-    }, lessons().map((lesson) => site.at(lesson)));
-    const [seen, wrong] = [[], []];
-    for (const [lesson, lab, us] of cuts) {
-      if (page.url() !== lesson) await page.goto(lesson);
-      const plate = await mount(page, lab);
-      await plate.goTo(us / 1_000 + 1);
-      await plate.open('words');
-      const parted = await plate.root.evaluate((root) => {
-        const all = [...root.querySelectorAll('.alt-lines li')].map((line) => / cut (.+)\. \d+ links? in/.exec(line.textContent)?.[1].split(' from ')).filter(Boolean);
-        const sides = all.length === 1 ? all[0].map((names) => names.split(/, | and /)) : [];
-        const lines = root.querySelectorAll('.stage-svg .cut');
-        const ends = lines.length === 1 && /^M(\S+) (\S+)L(\S+) (\S+)$/.exec(lines[0].querySelector('.cut-line').getAttribute('d'));
-        if (!ends || sides.length !== 2) return [];
-        const [x1, y1, x2, y2] = ends.slice(1).map(Number);
-        const hand = (thing) => {
-          const [, x, y] = /translate\((\S+) (\S+)\)/.exec(thing.getAttribute('transform')).map(Number);
-          return Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1));
-        };
-        const find = (kind, name) => root.querySelector(`.stage-svg [data-${kind}="${name}"]`);
-        return sides.flatMap((names) => {
-          const home = hand(names.map((name) => find('node', name)).find(Boolean));
-          return names.map((name) => [name, find('client', name)]).filter(([, client]) => client).map(([name, client]) => [name, hand(client) === home]);
-        });
-      });
-      for (const [name, right] of parted) {
-        seen.push(name);
-        if (!right) wrong.push(`${name} in ${lesson}#${lab}`);
-      }
-    }
-    assert.ok(seen.length >= 10, `${seen.length} clients were parted`);
-    assert.deepEqual(wrong, []);
     await context.close();
   });
 

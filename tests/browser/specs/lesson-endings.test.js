@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { launch, phone, until, visit } from '../lib/browser.js';
-import { lessons, serve } from '../lib/site.js';
+import { launch, until, visit } from '../lib/browser.js';
+import { serve } from '../lib/site.js';
 
 describe('the end of a lesson', () => {
   let site, browser;
@@ -25,16 +25,6 @@ describe('the end of a lesson', () => {
       await context.close();
     });
   }
-
-  test('names real systems, and its box and its code fit a phone', async () => {
-    const { page, context } = await visit(browser, 'about:blank', { ...phone, javaScriptEnabled: false });
-    for (const lesson of lessons()) {
-      await page.goto(site.at(lesson));
-      const fits = await page.locator('.real, .code pre').evaluateAll((all) => all.map((one) => one.scrollWidth <= one.clientWidth));
-      assert.ok(fits.length >= 2 && fits.every(Boolean), lesson);
-    }
-    await context.close();
-  });
 
   test('optional practice comes after the takeaways, and has minutes of its own', async () => {
     const { page, context } = await visit(browser, site.at('consistency/quorums/'));

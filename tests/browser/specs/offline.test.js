@@ -12,7 +12,7 @@ import { extname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { launch, until, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
-import { dist, fromRoot, pages, serve } from '../lib/site.js';
+import { dist, fromRoot, pages, releaseOnly, serve } from '../lib/site.js';
 
 const foot = (page) => page.locator('.foot');
 /** Waits until the page says that all is there. */
@@ -53,7 +53,7 @@ const look = (page) => page.evaluate(async () => {
   return worker?.state;
 });
 
-describe('without a network', () => {
+describe('without a network', releaseOnly, () => {
   let browser;
   before(async () => { browser = await launch(); });
   after(() => browser?.close());

@@ -5,10 +5,9 @@
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { ESLint } from 'eslint';
 import { launch, places, until, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
-import { fromRoot, pages, serve } from '../lib/site.js';
+import { pages, serve } from '../lib/site.js';
 
 const lab = 'hold-two-leaders';
 
@@ -40,13 +39,6 @@ function differing([seen, wanted]) {
   assert.ok(shown.length > 300, `${shown.length} elements`);
   return shown.filter(([one, other]) => one !== other).slice(0, 5);
 }
-
-test('styles and scripts ask for nothing that these browsers lack', async () => {
-  const linter = new ESLint({ cwd: fromRoot(''), overrideConfigFile: fromRoot('tests/browser/eslint.config.js') });
-  const results = await linter.lintFiles(['style/**/*.css', 'src/page/**/*.js']);
-  assert.ok(results.length > 30);
-  assert.deepEqual(results.flatMap(({ filePath, messages }) => messages.map(({ line, message }) => `${filePath}:${line}: ${message}`)), []);
-});
 
 for (const [place, options] of places) {
   describe(`an old browser, ${place}`, () => {

@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { launch as launchChrome } from 'chrome-launcher';
 import lighthouse from 'lighthouse';
 import { chromiumPath, flags } from '../../lib/browser.js';
-import { pages, serve } from '../../lib/site.js';
+import { pages, releaseOnly, serve } from '../../lib/site.js';
 
 /** Lighthouse's scores, of 100. */
 const wanted = { accessibility: 100, 'best-practices': 100, seo: 100 };
@@ -29,7 +29,7 @@ const lost = (report, category) => report.categories[category].auditRefs
     return [`${id}: ${title}`, displayValue, ...found].filter(Boolean).join('; ');
   });
 
-describe('Lighthouse on a phone', () => {
+describe('Lighthouse on a phone', releaseOnly, () => {
   let site, chrome;
   before(async () => {
     site = await serve();

@@ -39,7 +39,7 @@ const hands = {
     },
     async fill(plate, field, value) {
       await reach(plate, field);
-      await plate.page.keyboard.press('Control+a');
+      await plate.page.keyboard.press('ControlOrMeta+a');
       if (value) await plate.page.keyboard.type(value);
       else await plate.page.keyboard.press('Delete');
     },

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, until, visit } from '../../lib/browser.js';
 import { mount, mountAll } from '../../lib/plate.js';
-import { labs, pages, serve } from '../../lib/site.js';
+import { labs, pages, releaseOnly, serve } from '../../lib/site.js';
 
 /** So often each lab is mounted; what the first ones leave behind is kept for those to come. */
 const MOUNTS = 200;
@@ -135,7 +135,7 @@ describe('labs', () => {
     await context.close();
   });
 
-  test('of a page share one module, one fetch of each of its parts and one loop', async () => {
+  test('of a page share one module, one fetch of each of its parts and one loop', releaseOnly, async () => {
     const { page, context, record } = await open(4_500);
     const plates = await mountAll(page);
     assert.equal(plates.length, labs.length);

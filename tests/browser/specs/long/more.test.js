@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, narrow, until, visit } from '../../lib/browser.js';
 import { bringToLife } from '../../lib/plate.js';
-import { pages, serve } from '../../lib/site.js';
+import { pages, releaseOnly, serve } from '../../lib/site.js';
 
 const second = '**/part-controls-*.wasm';
 
-describe('the second half of a lab', () => {
+describe('the second half of a lab', releaseOnly, () => {
   let site, browser;
   before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
   after(async () => { await browser?.close(); await site?.close(); });

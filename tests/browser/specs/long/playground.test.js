@@ -203,7 +203,7 @@ describe('links and the way back', () => {
     await play.press('share');
     const [saved] = await Promise.all([play.page.waitForEvent('download'), play.sheet('share').locator('[data-share="file"]').click()]);
     await play.shut();
-    await play.page.keyboard.press('Control+z');
+    await play.page.keyboard.press('ControlOrMeta+z');
     await play.says(FIRST);
     await choose(play.page, await saved.path());
     await play.says(moved[0]);

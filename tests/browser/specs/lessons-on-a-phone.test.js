@@ -1,0 +1,24 @@
+// One visit to each lesson on a phone.
+
+import assert from 'node:assert/strict';
+import { phone } from '../lib/browser.js';
+import { visitEachLesson } from '../lib/each-lesson.js';
+
+/** In the page: whether each element holds its content. Text that waits for an answer is shown while it is measured. */
+const holdTheirContent = (all) => all.map((one) => {
+  const waiting = one.closest('[data-later]');
+  waiting?.style.setProperty('display', 'block');
+  const fits = one.clientWidth > 0 && one.scrollWidth <= one.clientWidth;
+  waiting?.style.removeProperty('display');
+  return fits;
+});
+
+visitEachLesson('a phone', {
+  options: phone,
+  windows: [[390, 844]],
+  leastLabelPx: 11,
+  checkMore: (t, page) => t.test('it names real systems, and their box and its code fit', async () => {
+    const fits = await page.locator('.real, .code pre').evaluateAll(holdTheirContent);
+    assert.ok(fits.length >= 2 && fits.every(Boolean), String(fits));
+  }),
+});
