@@ -10,11 +10,20 @@ const ORDER: [&str; 12] =
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
 /// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.
-const NAME_PROTOCOLS: [&str; 3] = ["registry", "lesson", "wasm-tests"];
+const NAME_PROTOCOLS: [&str; 3] = ["registry", "lesson", "bench"];
 
 /// Crates beside the order, with how many of its crates they may use: the tasks and the packer handle the others
 /// from outside, the tests in WASM take what the page takes, and so does the playground's worker.
-const BESIDE: [(&str, usize); 4] = [("xtask", 0), ("pack", 0), ("wasm-tests", 7), ("dropped", 7)];
+const BESIDE: [(&str, usize); 8] = [
+    ("xtask", 0),
+    ("bindgen", 0),
+    ("workspace-hack", 0),
+    ("model-checking", 3),
+    ("bench", 7),
+    ("pack", 0),
+    ("wasm-tests", 7),
+    ("dropped", 7),
+];
 
 /// The crates that decide what a run is, and all that they may use besides each other. No clock, no chance of the
 /// system's, no page.
@@ -22,8 +31,14 @@ const PURE: [&str; 5] = ["sim", "model", PROTOCOL, "registry", "check"];
 /// Formats, plain collections, and what marks the points where the page's code is parted (`registry::chunks`):
 /// `litemap` is a sorted list used as a map, a fraction of a B-tree's code.
 const PURE_MAY_USE: [&str; 4] = ["litemap", "postcard", "serde", "wasm_split_helpers"];
-/// The one exception. It is built without floats and clocks, and `tests/wasm` shows that its runs are the same everywhere.
-const INTERPRETER: (&str, &str) = ("protocol-scripts", "rhai");
+const EXCEPTIONS: [(&str, &str); 3] = [
+    // Built without floats and clocks, and `tests/wasm` shows that its runs are the same everywhere.
+    ("protocol-scripts", "rhai"),
+    // It has no code.
+    ("sim", "workspace-hack"),
+    // A benchmark opens a lab of the golden file.
+    ("bench", "wasm-tests"),
+];
 
 /// One arrow of the workspace.
 struct Arrow<'a> {
@@ -37,7 +52,7 @@ struct Arrow<'a> {
 fn wrong(arrow: &Arrow<'_>) -> Option<String> {
     let [from, to] = &[arrow.from, arrow.to].map(|name| if name.starts_with(PROTOCOL) { PROTOCOL } else { name });
     let test = arrow.test;
-    if *to == PROTOCOL && *from == PROTOCOL || (arrow.from, arrow.to) == INTERPRETER {
+    if *to == PROTOCOL && *from == PROTOCOL || EXCEPTIONS.contains(&(arrow.from, arrow.to)) {
         return None;
     }
     if *to == PROTOCOL && !test && !NAME_PROTOCOLS.contains(from) {

@@ -6,21 +6,41 @@ use std::process::Command;
 /// Returns a line for each crate that these arguments of cargo compile, with its features.
 fn crates(args: &str) -> BTreeSet<String> {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["tree", "--locked", "--prefix", "none", "--format", "{p} [{f}]"]).args(args.split(' '));
+    cargo.args(["tree", "--locked", "--prefix", "none", "--format", "{p} [{f}]"]).args(args.split_whitespace());
+    cargo.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
     let output = cargo.output().expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
 }
 
+/// Asserts that the crates of `part` have the same features in `whole`, except for the named ones.
+#[track_caller]
+fn assert_shared(part: &str, whole: &str, except: &str) {
+    let (alone, together) = (crates(&format!("{part} --edges no-dev")), crates(whole));
+    let is_excepted = |line: &str| except.split(' ').any(|name| line.starts_with(&format!("{name} ")));
+    let different: Vec<_> = alone.difference(&together).filter(|line| !is_excepted(line)).collect();
+    assert!(
+        different.is_empty(),
+        "`cargo tree {whole}` turns on more features than `{part}`. Add them to src/workspace-hack: {different:#?}"
+    );
+}
+
 #[test]
 fn the_programs_share_their_builds_with_the_tests() {
-    let wasm = "--target wasm32-unknown-unknown --package dropped";
-    for (program, tests) in [
-        ("--package cutset --edges no-dev", "--workspace --exclude pack"),
-        (&*format!("{wasm} --edges no-dev"), &*format!("{wasm} --package wasm-tests")),
-    ] {
-        let (alone, with_tests) = (crates(program), crates(tests));
-        let different: Vec<_> = alone.difference(&with_tests).collect();
-        assert!(different.is_empty(), "`cargo tree {tests}` turns on more features of {different:#?}");
+    assert_shared("--package cutset", "", "");
+    let reader = "--target wasm32-unknown-unknown --package dropped";
+    assert_shared(reader, &format!("{reader} --package wasm-tests"), "");
+}
+
+#[test]
+fn serve_shares_its_build_with_the_tests() {
+    // Pagefind asks more of clap, which only the program itself uses.
+    assert_shared("--package cutset --no-default-features", "", "cutset clap clap_builder");
+}
+
+#[test]
+fn testing_one_package_does_not_compile_the_crates_below_it_again() {
+    for package in ["protocol-raft", "check", "lesson --features read", "viz --features ssr,lesson/read"] {
+        assert_shared(&format!("--package {package}"), "", "");
     }
 }

@@ -40,6 +40,8 @@ fn every_dependency_of_a_crate_is_used_by_its_code() {
         let code: String = folders.iter().filter(|folder| !is_shared(folder)).map(|folder| sources(folder)).collect();
         let code = package.roots.iter().fold(code, |code, root| code + &sources(root));
         let names = package.dependencies.iter().map(|dependency| &dependency.name);
+        // That crate exists only to turn on features.
+        let names = names.filter(|name| ![&package.name, name].iter().any(|end| *end == "workspace-hack"));
         unused.extend(
             names.filter(|name| !uses(&code, name)).map(|name| format!("{} does not use {name}", package.name)),
         );

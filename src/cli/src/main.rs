@@ -19,14 +19,7 @@ mod stock;
 
 use std::process::ExitCode;
 
-// Named only for their features: see the workspace's manifest.
-#[cfg(feature = "finish")]
-use ahash as _;
 use clap::Parser;
-#[cfg(feature = "finish")]
-use getrandom_for_ahash as _;
-#[cfg(feature = "finish")]
-use zerocopy as _;
 
 use problem::Problem;
 

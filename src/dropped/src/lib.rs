@@ -8,9 +8,6 @@ mod history;
 mod scenario;
 mod shown;
 
-// Named only for its features: see the workspace's manifest.
-#[cfg(target_arch = "wasm32")]
-use num_traits as _;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 pub use history::Given;

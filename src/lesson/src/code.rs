@@ -457,7 +457,7 @@ mod tests {
 
     #[test]
     fn a_run_of_twenty_actions_survives_within_two_kilobytes() {
-        for number in 0..1_000 {
+        for number in model::testing::seeds(1_000) {
             let scenario = random::scenario("raft", number);
             assert_eq!(scenario.script.len(), 20);
             let moment = Time(number);

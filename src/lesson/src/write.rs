@@ -462,7 +462,9 @@ mod tests {
 
     #[test]
     fn every_scenario_reads_back_as_it_was() {
-        for (name, number) in ProtocolConfig::NAMES.iter().flat_map(|name| (0..1_000).map(move |n| (name, n))) {
+        for (name, number) in
+            ProtocolConfig::NAMES.iter().flat_map(|name| model::testing::seeds(1_000).map(move |n| (name, n)))
+        {
             let scenario = random::scenario(name, number);
             assert_eq!(scenario.validate(), Ok(()), "{name} {number} can be run");
             let toml = lab_toml(&scenario, &HEADING);

@@ -1,6 +1,7 @@
 //! Support for a protocol's own tests: drives one process without a network, or runs a cluster without the registry.
 
 use core::any::Any;
+use core::ops::Range;
 
 use sim::{Action, By, Chance, Context, Disk, Effect, EffectOf, Network, Process, ProcessId, Protocol, Span, Time};
 
@@ -21,6 +22,17 @@ pub const C: ProcessId = ProcessId(2);
 pub const D: ProcessId = ProcessId(3);
 /// The fifth node.
 pub const E: ProcessId = ProcessId(4);
+
+/// Returns the seeds for a randomised test: `0..full` in `cargo xtask test --full`, and otherwise the share of them that
+/// `CUTSET_SEEDS_PERCENT` gives. `.cargo/config.toml` has its default.
+///
+/// # Panics
+/// Panics if that variable isn't a positive number.
+pub fn seeds(full: u64) -> Range<u64> {
+    let percent = std::env::var("CUTSET_SEEDS_PERCENT").map_or(100, |text| text.parse().unwrap_or(0));
+    assert!(percent > 0, "CUTSET_SEEDS_PERCENT has to be a whole number above 0");
+    0..(full * percent).div_ceil(100)
+}
 
 /// Returns the nodes with these letters, such as `"ABD"`.
 pub fn members(letters: &str) -> Members {

@@ -1,6 +1,6 @@
 //! Readers' scripts, for the code that edits them or has to ask before it runs one.
 
-pub use protocol_scripts::{IS_AVAILABLE, NO_ERRORS, ScriptError, Service, check_syntax, limits};
+pub use protocol_scripts::{NO_ERRORS, ScriptError, Service, check_syntax, limits};
 use protocol_scripts::{ScriptsConfig, Source};
 
 use crate::ProtocolConfig;

@@ -3,6 +3,7 @@
 //! They are the system's own packages. They are installed for root, and anyone else is told the command.
 
 use std::path::PathBuf;
+use std::process::Command;
 use std::sync::Mutex;
 
 use crate::problem::Problem;
@@ -20,6 +21,7 @@ const CHROMIUM_ARCHIVE: &str = "ppa:xtradeb/apps";
 const FIREFOX_ARCHIVE: &str = "ppa:mozillateam/ppa";
 
 /// A program of the system's.
+#[derive(Clone, Copy)]
 pub(crate) struct Needed {
     /// What it is, as a person calls it.
     pub(crate) what: &'static str,
@@ -27,47 +29,68 @@ pub(crate) struct Needed {
     programs: &'static [&'static str],
     /// What brings it.
     package: Package,
+    /// The environment variable in which a user can give its path, and in which the tests get it.
+    variable: Option<&'static str>,
 }
 
 const fn needed(what: &'static str, programs: &'static [&'static str], package: Package) -> Needed {
-    Needed { what, programs, package }
+    Needed { what, programs, package, variable: None }
 }
 
-/// All that nothing is tested without.
-pub(crate) const NEEDED: [Needed; 7] = [
-    needed(
-        "Chromium",
-        &["chromium", "chromium-browser", "google-chrome"],
-        Package::new("chromium", "chromium", "chromium").on_ubuntu_from(CHROMIUM_ARCHIVE),
-    ),
-    needed(
-        "ChromeDriver",
-        &["chromedriver"],
-        Package::new("chromium-driver", "chromedriver", "chromium").on_ubuntu_from(CHROMIUM_ARCHIVE),
-    ),
-    needed(
-        "Firefox",
-        &["firefox-esr", "firefox"],
-        Package::new("firefox-esr", "firefox", "firefox").on_ubuntu_from(FIREFOX_ARCHIVE),
-    ),
+const CHROMIUM: Needed = needed(
+    "Chromium",
+    &[
+        "chromium",
+        "chromium-browser",
+        "google-chrome",
+        "/Applications/Chromium.app/Contents/MacOS/Chromium",
+        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
+    ],
+    Package::new("chromium", "chromium", "chromium").on_ubuntu_from(CHROMIUM_ARCHIVE),
+)
+.named_by("CHROMIUM");
+
+/// All that the quick tier needs.
+pub(crate) const QUICK: [Needed; 3] = [
+    CHROMIUM,
     needed("Node", &["node"], Package::new("nodejs", "nodejs", "nodejs")),
     needed("npm", &["npm"], Package::new("npm", "nodejs-npm", "npm")),
-    needed("Python", &["python3"], Package::new("python3", "python3", "python")),
-    needed("nginx", &["nginx", "/usr/sbin/nginx"], Package::new("nginx", "nginx", "nginx")),
 ];
+
+/// The web servers that hosts use.
+pub(crate) const SERVERS: [Needed; 2] = [
+    needed("Python", &["python3"], Package::new("python3", "python3", "python")),
+    needed("nginx", &["nginx", "/usr/sbin/nginx"], Package::new("nginx", "nginx", "nginx")).named_by("NGINX"),
+];
+
+pub(crate) const CHROMEDRIVER: Needed = needed(
+    "ChromeDriver",
+    &["chromedriver"],
+    Package::new("chromium-driver", "chromedriver", "chromium").on_ubuntu_from(CHROMIUM_ARCHIVE),
+)
+.named_by("CHROMEDRIVER");
+
+pub(crate) const FIREFOX: Needed = needed(
+    "Firefox",
+    &["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"],
+    Package::new("firefox-esr", "firefox", "firefox").on_ubuntu_from(FIREFOX_ARCHIVE),
+)
+.named_by("FIREFOX");
 
 /// What only the tests in WebKit need. Where it is missing, they are left out.
 pub(crate) const WEBKIT: [Needed; 2] = [
-    needed("WebKitWebDriver", &["WebKitWebDriver"], Package::new("webkit2gtk-driver", "webkitgtk6.0", "webkitgtk-6.0")),
-    needed("Xvfb", &["Xvfb"], Package::new("xvfb", "xorg-x11-server-Xvfb", "xorg-server-xvfb")),
+    needed("WebKitWebDriver", &["WebKitWebDriver"], Package::new("webkit2gtk-driver", "webkitgtk6.0", "webkitgtk-6.0"))
+        .named_by("WEBKIT"),
+    needed("Xvfb", &["Xvfb"], Package::new("xvfb", "xorg-x11-server-Xvfb", "xorg-server-xvfb")).named_by("XVFB"),
 ];
 
 /// Chromium's engine without the browser around it, in which the browser tests take half as long. Only Debian has it so.
 const SHELL: Needed =
-    needed("Chromium's headless shell", &["chromium-headless-shell"], Package::new("chromium-headless-shell", "", ""));
+    needed("Chromium's headless shell", &["chromium-headless-shell"], Package::new("chromium-headless-shell", "", ""))
+        .named_by("CHROMIUM_SHELL");
 
 /// What the coordination service and the database are compared with. The test looks for ZooKeeper where Debian puts it.
-const REAL: [Needed; 8] = [
+pub(crate) const REAL: [Needed; 8] = [
     needed("etcd", &["etcd"], Package::new("etcd-server", "etcd", "etcd")),
     needed("etcdctl", &["etcdctl"], Package::new("etcd-client", "etcd", "etcd")),
     needed("HAProxy", &["haproxy"], Package::new("haproxy", "haproxy", "haproxy")),
@@ -84,22 +107,38 @@ pub(crate) const COMPILER: Needed =
     needed("C compiler", &["cc", "gcc", "clang", "cl"], Package::new("gcc libc6-dev", "gcc", "gcc"));
 
 impl Needed {
+    const fn named_by(self, variable: &'static str) -> Self {
+        Self { variable: Some(variable), ..self }
+    }
+
     /// Where it is, if it is there.
     pub(crate) fn find(&self, project: &Project) -> Option<PathBuf> {
-        self.programs.iter().filter_map(|program| project.find(program)).find(|program| !system::is_snap(program))
+        let given = self.variable.and_then(|variable| project.find(&std::env::var(variable).ok()?));
+        let mut usual = self.programs.iter().filter_map(|program| project.find(program));
+        given.or_else(|| usual.find(|program| !system::is_snap(program)))
     }
 }
 
-/// Sees to it that all is there that nothing is tested without.
-pub(crate) fn ready(project: &Project) -> Result<(), Problem> {
-    install(project, &NEEDED)?;
+/// Installs what the quick tier needs, and `more`.
+pub(crate) fn ready(project: &Project, more: &[Needed]) -> Result<(), Problem> {
+    install(project, &[&QUICK, more].concat())?;
     node_is_new_enough(project)
 }
 
-/// Sees to it that the real systems can be started.
-pub(crate) fn ready_real(project: &Project) -> Result<(), Problem> {
-    ready(project)?;
-    install(project, &REAL)
+/// Returns the environment variables that give tests the paths of the browsers and servers.
+pub(crate) fn paths(project: &Project) -> Vec<(&'static str, PathBuf)> {
+    let all = [CHROMIUM, CHROMEDRIVER, FIREFOX].into_iter().chain(SERVERS).chain(WEBKIT);
+    all.filter_map(|needed| Some((needed.variable?, needed.find(project)?))).collect()
+}
+
+/// Sets up a cargo command to run its WASM in Chromium.
+pub(crate) fn with_wasm_runner<'a>(project: &Project, cargo: &'a mut Command) -> Result<&'a mut Command, Problem> {
+    tools::rustup::ready_target(project, tools::WASM)?;
+    tools::WASM_TEST_RUNNER.ready(project)?;
+    ready(project, &[CHROMEDRIVER])?;
+    cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools::WASM_TEST_RUNNER.pinned.program);
+    // In seconds. All labs of the course are run in one go, which takes longer than the usual 20.
+    Ok(cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "600").envs(paths(project)))
 }
 
 /// Sees to it that WebKit can be tested. Where it can't be, the rest still is, and this says so.
@@ -120,6 +159,7 @@ pub(crate) fn headless_shell(project: &Project) -> Option<PathBuf> {
 
 /// The libraries that drive browsers.
 pub(crate) fn install_drivers(project: &Project) -> Result<(), Problem> {
+    let _lock = project.lock("drivers")?;
     let tests = project.at("tests/browser");
     let modified = |file| std::fs::metadata(tests.join(file)).and_then(|about| about.modified()).ok();
     // npm writes this file last.
@@ -151,12 +191,6 @@ fn install(project: &Project, all: &[Needed]) -> Result<(), Problem> {
     let are_snaps = system == Some(System::Ubuntu) && wanted.iter().any(|needed| !needed.package.archive.is_empty());
     let snaps = if are_snaps { " (a snap can't read the tests' files)" } else { "" };
     Err(Problem::new(format!("{why}missing: {names}{snaps}\n{}", how(system, &wanted))))
-}
-
-/// Where the one with this name is, for whoever is told it by a variable.
-pub(crate) fn place_of(project: &Project, what: &str) -> PathBuf {
-    let mut all = NEEDED.iter().chain(&WEBKIT);
-    all.find(|needed| needed.what == what).and_then(|needed| needed.find(project)).unwrap_or_default()
 }
 
 /// How a person gets programs on a system.
@@ -211,7 +245,7 @@ mod tests {
 
     #[test]
     fn homebrew_has_all_that_the_tests_need() {
-        let command = homebrew(&NEEDED.each_ref());
-        assert_eq!(command.as_deref(), Some("brew install chromium chromedriver firefox node python nginx"));
+        let command = homebrew(&QUICK.iter().chain(&SERVERS).chain(&[CHROMEDRIVER, FIREFOX]).collect::<Vec<_>>());
+        assert_eq!(command.as_deref(), Some("brew install chromium node python nginx chromedriver firefox"));
     }
 }

@@ -11,9 +11,6 @@ use crate::{shell, tools};
 /// The cargo profile, which `src/index.html` also names for Trunk.
 pub(crate) const PROFILE: &str = "wasm-release";
 
-/// The variable that holds the compiler's flags for WASM.
-pub(crate) const FLAGS: &str = "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS";
-
 /// The settings that the app is compiled with.
 pub(crate) struct Code {
     /// To be parted and made small.
@@ -42,18 +39,9 @@ impl Code {
         cargo
     }
 
-    /// Returns the command that lints the app. It shares the release's build of the macros, which takes a minute.
-    pub(crate) fn cargo_clippy(&self, project: &Project) -> Command {
-        let mut cargo = project.cargo();
-        cargo.args(["clippy", "--locked", "--package", "app", "--features", "csr", "--target", tools::WASM]);
-        // Build scripts watch this variable. With another value, they and all that follows would be compiled again.
-        cargo.args(["--profile", PROFILE]).envs(self.own_std.then_some(BOOTSTRAP));
-        cargo
-    }
-
     /// Gives a command the variables with which cargo finds the code compiled.
     pub(crate) fn give<'a>(&self, command: &'a mut Command) -> &'a mut Command {
-        command.env(FLAGS, flags(self.small, self.own_std));
+        set_wasm_flags(command, &flags(self.small, self.own_std));
         if self.own_std { command.envs(OWN_STD) } else { command }
     }
 }
@@ -62,12 +50,17 @@ impl Code {
 /// whole. A panic is a trap then, which the page catches as it catches any other (`viz::live::guard`). The pinned compiler
 /// calls this unstable; where it can't be done, the page's code is larger, and that is all.
 const OWN_STD: [(&str, &str); 3] = [
-    BOOTSTRAP,
+    ("RUSTC_BOOTSTRAP", "1"),
     ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
     ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
 ];
 
-const BOOTSTRAP: (&str, &str) = ("RUSTC_BOOTSTRAP", "1");
+/// Adds compiler flags for WASM to those of `.cargo/config.toml`. Cargo ignores both if the environment has flags for all
+/// targets, even empty ones, so those are removed.
+pub(crate) fn set_wasm_flags<'a>(command: &'a mut Command, flags: &str) -> &'a mut Command {
+    command.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
+    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
+}
 
 /// The compiler's flags for the page's code.
 fn flags(small: bool, own_std: bool) -> String {
@@ -101,6 +94,18 @@ pub(crate) fn without_local_paths() -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn flags_in_the_environment_do_not_replace_those_of_the_split_build() {
+        for variable in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS"] {
+            let mut cargo = Project::here().cargo();
+            cargo.args(["rustc", "-Zunstable-options", "--print", "cfg", "--target", tools::WASM]);
+            cargo.env("RUSTC_BOOTSTRAP", "1").env(variable, "-Dwarnings");
+            let output = shell::hear(Code { small: true, own_std: false }.give(&mut cargo)).unwrap();
+            let cfgs: Vec<_> = output.lines().collect();
+            assert!(cfgs.contains(&"split") && cfgs.contains(&"erase_components"), "{variable}: {output}");
+        }
+    }
 
     #[test]
     fn trunk_asks_for_what_was_compiled() {

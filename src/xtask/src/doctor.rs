@@ -21,13 +21,16 @@ pub(crate) fn run(project: &Project) -> Result<(), Problem> {
         line(tool.package, found, "cargo xtask build (for those of npm, where npm is there)");
     }
 
-    println!("\nFor `cargo xtask test` only, which installs them for root where the system has them:");
-    for needed in &browser::NEEDED {
-        program(project, needed);
-    }
-    println!("\nFor its tests in WebKit, which are left out without:");
-    for needed in &browser::WEBKIT {
-        program(project, needed);
+    for (heading, programs) in [
+        ("For `cargo xtask test`, which installs them for root where the system has them", &browser::QUICK[..]),
+        ("For `test --only release` as well", &browser::SERVERS),
+        ("For `test --full` as well", &[browser::CHROMEDRIVER, browser::FIREFOX]),
+        ("For its tests in WebKit, which are left out without", &browser::WEBKIT),
+    ] {
+        println!("\n{heading}:");
+        for needed in programs {
+            program(project, needed);
+        }
     }
     if missing == 0 { Ok(()) } else { Err(Problem::new("\nSomething is missing that nothing works without")) }
 }

@@ -1,66 +1,51 @@
-//! Compiles the programs of a draft, without optimisation: `cutset`, the app, and the playground's file reader.
+//! Compiles the programs of a draft: `cutset`, the app, and the playground's file reader. `serve`, `serve --watch`, Trunk
+//! and the tests all use the same settings, so they share the results.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
-use crate::{bindgen, publish, reader, shell, tools};
+use crate::{bindgen, code, editor, publish, reader, shell, site, tools};
 
-/// The cargo profile, which `src/index.html` also names for Trunk.
+/// The cargo profile of the WASM, which `src/index.html` also names for Trunk.
 pub(crate) const PROFILE: &str = "draft";
 
-/// The wait that a draft is compiled for.
+/// Whether the WASM keeps its functions' names. They make stack traces readable, and the file much larger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Tuning {
-    /// Without incremental compilation or function names, which only pay off later, and without the
-    /// interpreter, which no lab waits for.
-    FirstBuild,
-    /// The profile as it is, to share the result with Trunk's own build.
-    Trunk,
-    /// The WASM's simulator is optimised for size. That takes a minute once, and each edit then links and binds much less code.
-    Edits,
-}
-
-impl Tuning {
-    fn cargo_build(self, project: &Project, priority: Priority) -> Command {
-        let mut cargo = project.cargo_at(priority);
-        cargo.args(["build", "--locked", "--profile", PROFILE]);
-        cargo.envs((self == Self::FirstBuild).then_some(("CARGO_INCREMENTAL", "0")));
-        cargo
-    }
+pub(crate) enum FunctionNames {
+    Keep,
+    Strip,
 }
 
 /// Builds `cutset` without what only a release needs, and returns its path.
-pub(crate) fn cutset(project: &Project, tuning: Tuning) -> Result<PathBuf, Problem> {
-    let mut cargo = tuning.cargo_build(project, Priority::Normal);
-    cargo.args(["--package", "cutset", "--no-default-features"]);
-    cargo.args((tuning != Tuning::FirstBuild).then_some("--features=interpreter"));
-    shell::run(cargo.arg("--target-dir").arg(native_target(project)))?;
+pub(crate) fn cutset(project: &Project) -> Result<PathBuf, Problem> {
+    let mut cargo = project.cargo_into(&native_target(project));
+    shell::run(cargo.args(["build", "--locked", "--package", "cutset", "--no-default-features"]))?;
     Ok(cutset_program(project))
 }
 
 /// Returns the path that [`cutset`] builds.
 pub(crate) fn cutset_program(project: &Project) -> PathBuf {
-    native_target(project).join(PROFILE).join(format!("cutset{}", std::env::consts::EXE_SUFFIX))
+    site::cutset_in(&native_target(project).join("debug"))
 }
 
-/// A target folder of its own, so that cargo builds the program in parallel with the WASM.
 fn native_target(project: &Project) -> PathBuf {
     project.target().join("native")
 }
 
-/// Compiles the app.
-pub(crate) fn compile_app(project: &Project, tuning: Tuning, priority: Priority) -> Result<(), Problem> {
-    tools::rustup::ready_target(project, tools::WASM)?;
-    shell::run(&mut cargo_for_wasm(project, tuning, priority))
+/// Returns the command that compiles the app.
+pub(crate) fn compile_app(project: &Project, priority: Priority) -> Result<Command, Problem> {
+    cargo_for_wasm(project, "build", priority)
 }
 
 /// Puts the compiled app into a draft.
-pub(crate) fn publish_app(project: &Project, tuning: Tuning, site: &Path) -> Result<(), Problem> {
+pub(crate) fn publish_app(project: &Project, names: FunctionNames, site: &Path) -> Result<(), Problem> {
+    // Tests may run beside `serve --watch`.
+    let _lock = project.lock("draft-app")?;
     let linked = bindgen::linked(project, PROFILE);
     let (mut args, out) = (vec!["--target", "web"], linked.join("app-bound"));
-    if tuning == Tuning::FirstBuild {
+    if names == FunctionNames::Strip {
         args.extend(["--no-demangle", "--remove-name-section"]);
     }
     bindgen::bind(project, &linked.join("app.wasm"), &out, &args)?;
@@ -68,9 +53,10 @@ pub(crate) fn publish_app(project: &Project, tuning: Tuning, site: &Path) -> Res
 }
 
 /// Builds the file reader, and returns its folder.
-pub(crate) fn reader(project: &Project, tuning: Tuning) -> Result<PathBuf, Problem> {
+pub(crate) fn reader(project: &Project) -> Result<PathBuf, Problem> {
+    let _lock = project.lock("draft-reader")?;
     // With the app selected too, the crates that both use have the same features, and are not compiled again.
-    shell::hear(cargo_for_wasm(project, tuning, Priority::Normal).args(["--package", "dropped", "--bins"]))?;
+    shell::hear(compile_app(project, Priority::Normal)?.args(["--package", "dropped", "--bins"]))?;
     reader::bind(project, PROFILE)
 }
 
@@ -79,13 +65,23 @@ pub(crate) fn publish(bound: &Path, site: &Path) -> Result<(), Problem> {
     publish::overlay(bound, &site.join("code"))
 }
 
-fn cargo_for_wasm(project: &Project, tuning: Tuning, priority: Priority) -> Command {
-    let mut cargo = tuning.cargo_build(project, priority);
-    cargo.args(["--package", "app", "--features", "app/csr", "--target", tools::WASM]);
-    cargo.args((tuning == Tuning::FirstBuild).then_some("--no-default-features"));
-    if tuning == Tuning::Edits {
-        // `Cargo.toml` exempts `app`, `viz` and all dependencies, which leaves the model, the protocols and `check`.
-        cargo.arg("--config").arg(format!("profile.{PROFILE}.opt-level='z'"));
-    }
-    cargo
+/// Returns the command that writes a draft's pages.
+pub(crate) fn prerender(project: &Project, cutset: &Path, site: &Path, pagefind: Option<&Path>) -> Command {
+    let mut command = site::prerender(project, cutset, site, pagefind);
+    command.args(["--quick", "--early", "."]);
+    command
+}
+
+/// Whether npm has brought the search and the editor. A draft without them isn't kept, because the network may come back.
+pub(crate) fn has_npm_tools(project: &Project) -> bool {
+    project.find(tools::npm::PAGEFIND.program).is_some() && editor::bundled(project).is_some()
+}
+
+/// Returns a cargo command for the app, such as `build` or `clippy`.
+pub(crate) fn cargo_for_wasm(project: &Project, subcommand: &str, priority: Priority) -> Result<Command, Problem> {
+    tools::rustup::ready_target(project, tools::WASM)?;
+    let mut cargo = project.cargo_at(priority);
+    cargo.args([subcommand, "--locked", "--profile", PROFILE, "--target", tools::WASM]);
+    code::set_wasm_flags(&mut cargo, "").args(["--package", "app", "--features", "app/csr"]);
+    Ok(cargo)
 }

@@ -23,13 +23,8 @@ pub(crate) fn post_build(project: &Project) -> Result<(), Problem> {
     let release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     println!("Building cutset and the playground's file reader");
     let (cutset, reader) = thread::scope(|scope| {
-        let reader = scope
-            .spawn(|| if release { reader::release(project) } else { draft::reader(project, draft::Tuning::Trunk) });
-        let cutset = if release {
-            site::cutset(project, Priority::Normal)
-        } else {
-            draft::cutset(project, draft::Tuning::Trunk)
-        };
+        let reader = scope.spawn(|| if release { reader::release(project) } else { draft::reader(project) });
+        let cutset = if release { site::cutset(project, Priority::Normal) } else { draft::cutset(project) };
         Ok::<_, Problem>((cutset?, shell::join(reader)?))
     })?;
     // `trunk serve` reloads pages with an inline script, which the security policy forbids. A draft has its own way.

@@ -22,10 +22,9 @@ mod shell;
 mod site;
 mod snapshot;
 mod status;
-mod steps;
 mod system;
-mod tally;
 mod test;
+mod ticker;
 mod tools;
 
 use std::net::{IpAddr, Ipv4Addr};
@@ -35,17 +34,21 @@ use lexopt::{Arg, Parser, ValueExt};
 
 use problem::Problem;
 use project::Project;
+use test::Selection;
 
 const HELP: &str = "\
 cargo xtask <task>
 
-  serve [--port 8080] [--bind 127.0.0.1] [--watch]
-          set up, and serve the site while it is built; with --watch, stay with the quick draft, rebuild it when a file
-          changes, and reload its pages
-  test [--only STEP]
-          everything that has to hold; ends with `N passed, N failed`. Only `--only long` runs the longest browser
-          tests, `--only luck` judges what the lessons claim with thirty other seeds, `--only real` compares with etcd,
-          ZooKeeper and PostgreSQL, and `--only install` installs the program from git
+  serve [--port 8080] [--bind 127.0.0.1] [--watch | --release]
+          set up, build a draft of the site, and serve it from its first page on. --watch rebuilds the draft when a file
+          changes, and reloads its pages. --release goes on to build the optimised site; so does --bind with an address
+          that other machines can reach, unless --watch is given
+  test [--full | --only STEP]
+          the quick tier: format, lints, native tests, claims, short hunts, and the draft in Chromium. `--only release`
+          tests the optimised site, and --full adds all seeds, model checking and three browsers. A run ends by naming
+          what it skipped; `test --list` names every step
+  test (--lesson ID | --spec NAME) [--release]
+          one lesson's claims and labs, or one file of tests/browser/specs, against the draft or the optimised site
   build [--url https://example.org/course/] [--fast] [--cutset PROGRAM]
           the site in dist/, ready to be hosted; the address is for the sitemap, for previews of links, and for the
           page for what is not found; --fast leaves out what only makes the site smaller, and --cutset names the
@@ -63,9 +66,7 @@ cargo xtask <task>
 
 enum Task {
     Serve(serve::Options),
-    Test {
-        only: Option<String>,
-    },
+    Test(test::Options),
     Build(site::Options),
     Package(package::Options),
     Bench(bench::Options),
@@ -93,7 +94,7 @@ fn main() -> ExitCode {
 fn run(task: Task) -> Result<bool, Problem> {
     let project = Project::here();
     match task {
-        Task::Test { only } => return test::run(&project, only.as_deref()),
+        Task::Test(options) => return test::run(&project, &options),
         Task::Serve(options) => serve::run(&project, &options)?,
         Task::Build(options) => site::build(&project, &options)?,
         Task::Package(options) => package::run(&project, &options)?,
@@ -110,8 +111,13 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
     let mut task = match parser.next()? {
         None | Some(Arg::Short('h') | Arg::Long("help")) => return Ok(Task::Help),
         Some(Arg::Value(word)) => match word.string()?.as_str() {
-            "serve" => Task::Serve(serve::Options { bind: IpAddr::V4(Ipv4Addr::LOCALHOST), port: 8080, watch: false }),
-            "test" => Task::Test { only: None },
+            "serve" => Task::Serve(serve::Options {
+                bind: IpAddr::V4(Ipv4Addr::LOCALHOST),
+                port: 8080,
+                watch: false,
+                release: false,
+            }),
+            "test" => Task::Test(test::Options::default()),
             "build" => Task::Build(site::Options::default()),
             "package" => Task::Package(package::Options { url: None, target: None, keep: None }),
             "bench" => Task::Bench(bench::Options::default()),
@@ -129,7 +135,15 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (Task::Serve(options), Arg::Long("port")) => options.port = parser.value()?.parse()?,
             (Task::Serve(options), Arg::Long("bind")) => options.bind = parser.value()?.parse()?,
             (Task::Serve(options), Arg::Long("watch")) => options.watch = true,
-            (Task::Test { only }, Arg::Long("only")) => *only = Some(parser.value()?.string()?),
+            (Task::Serve(options), Arg::Long("release")) => options.release = true,
+            (Task::Test(options), Arg::Long("full")) => options.select(Selection::Only("full".into()))?,
+            (Task::Test(options), Arg::Long("only")) => options.select(Selection::Only(parser.value()?.string()?))?,
+            (Task::Test(options), Arg::Long("lesson")) => {
+                options.select(Selection::Lesson(parser.value()?.string()?))?;
+            }
+            (Task::Test(options), Arg::Long("spec")) => options.select(Selection::Spec(parser.value()?.string()?))?,
+            (Task::Test(options), Arg::Long("list")) => options.select(Selection::List)?,
+            (Task::Test(options), Arg::Long("release")) => options.release = true,
             (Task::Bench(options), Arg::Long("frames")) => options.only = Some("frames".into()),
             (Task::Bench(options), Arg::Long("only")) => options.only = Some(parser.value()?.string()?),
             (Task::Bench(options), Arg::Long("beside")) => options.beside = Some(parser.value()?.string()?),
@@ -142,7 +156,15 @@ fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (_, other) => return Err(other.unexpected()),
         }
     }
-    Ok(task)
+    match task {
+        Task::Serve(serve::Options { watch: true, release: true, .. }) => {
+            Err("--watch rebuilds only the draft, so it can't be combined with --release".into())
+        }
+        Task::Test(test::Options { selection: None | Some(Selection::Only(_)), release: true }) => {
+            Err("--release goes with --lesson or --spec. To test the whole optimised site, use `--only release`".into())
+        }
+        task => Ok(task),
+    }
 }
 
 #[cfg(test)]
@@ -159,6 +181,20 @@ mod tests {
             panic!("`serve` was not understood");
         };
         assert_eq!((options.port, options.bind.to_string().as_str(), options.watch), (9000, "0.0.0.0", true));
+    }
+
+    #[test]
+    fn serve_stops_at_the_draft_unless_it_is_asked_for_more_or_serves_a_room() {
+        for (words, expected) in [
+            ("serve", false),
+            ("serve --bind ::1", false),
+            ("serve --bind 0.0.0.0 --watch", false),
+            ("serve --release", true),
+            ("serve --bind 0.0.0.0", true),
+            ("serve --bind 192.168.1.5", true),
+        ] {
+            assert!(matches!(read(words), Ok(Task::Serve(options)) if options.builds_release() == expected), "{words}");
+        }
     }
 
     #[test]
@@ -194,9 +230,18 @@ mod tests {
 
     #[test]
     fn what_is_not_understood_is_refused() {
-        for words in
-            ["sevre", "serve --prot 9", "build --watch", "serve --port many", "serve --bind here", "test --frames"]
-        {
+        for words in [
+            "sevre",
+            "serve --prot 9",
+            "build --watch",
+            "serve --port many",
+            "serve --bind here",
+            "test --frames",
+            "serve --watch --release",
+            "test --release",
+            "test --full --only hunt",
+            "test --lesson a --spec b",
+        ] {
             assert!(read(words).is_err(), "`{words}` was accepted");
         }
     }

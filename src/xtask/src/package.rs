@@ -41,7 +41,7 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
     thread::scope(|scope| {
         // The program's last crate leaves a processor idle. If this fails, running the packer says why.
         scope.spawn(|| shell::hear(project.cargo_at(Priority::Idle).args(["build", "--locked", "--package", "pack"])));
-        shell::run(&mut program(project, &how))
+        shell::run(&mut program(project.cargo(), &how))
     })?;
     built.push(PROFILE);
     pack(project, &built, &out)?;
@@ -55,14 +55,13 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
 /// Builds the site and the program for this machine, as hosts get it, and returns its path.
 pub(crate) fn build_program(project: &Project) -> Result<PathBuf, Problem> {
     site::build(project, &site::Options::default())?;
-    shell::run(&mut program(project, &["--profile", PROFILE]))?;
+    shell::run(&mut program(project.cargo(), &["--profile", PROFILE]))?;
     Ok(project.target().join(PROFILE).join("cutset"))
 }
 
 /// Compiles the program with the site inside. It is linked statically: one file that runs on any Linux of its kind of
 /// machine, and in a container with nothing else.
-pub(crate) fn program(project: &Project, how: &[&str]) -> Command {
-    let mut cargo = project.cargo();
+pub(crate) fn program(mut cargo: Command, how: &[&str]) -> Command {
     cargo.args(["rustc", "--locked", "--package", "cutset", "--features", "embed"]).args(how);
     cargo.args(["--", "-Ctarget-feature=+crt-static"]);
     cargo

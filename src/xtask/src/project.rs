@@ -81,6 +81,15 @@ impl Project {
         command
     }
 
+    /// Like [`Self::cargo`], but the finished programs go below `folder`. So a `cutset` with other features shares the
+    /// compiled crates without replacing the program that tests may be running.
+    pub(crate) fn cargo_into(&self, folder: &Path) -> Command {
+        let mut cargo = self.cargo();
+        let shared = env::var_os("CARGO_BUILD_BUILD_DIR").unwrap_or_else(|| self.target().into());
+        cargo.env("CARGO_BUILD_BUILD_DIR", shared).env("CARGO_TARGET_DIR", folder);
+        cargo
+    }
+
     /// Waits for an exclusive lock with this name, across threads and processes. It is held until the file is dropped.
     pub(crate) fn lock(&self, name: &str) -> Result<File, Problem> {
         let path = self.tools().join(format!("{name}.lock"));
@@ -88,9 +97,10 @@ impl Project {
         file.and_then(|file| file.lock().map(|()| file)).map_err(Problem::at(&path))
     }
 
-    /// Moves a program among the project's tools.
-    pub(crate) fn move_tool(&self, program: &Path) -> Result<(), Problem> {
-        fs::rename(program, self.vacate(program)?).map_err(Problem::at(program))
+    /// Moves a program among the project's tools, under this name.
+    pub(crate) fn move_tool(&self, program: &Path, name: &str) -> Result<(), Problem> {
+        fs::rename(program, self.vacate(&Path::new(name).with_extension(env::consts::EXE_EXTENSION))?)
+            .map_err(Problem::at(program))
     }
 
     /// Links a program among the project's tools.

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::code::{FLAGS, without_local_paths};
+use crate::code::{set_wasm_flags, without_local_paths};
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::{bindgen, shell, tools};
@@ -21,7 +21,7 @@ pub(crate) fn release(project: &Project) -> Result<PathBuf, Problem> {
 /// the protocols, which takes minutes.
 pub(crate) fn select(cargo: &mut Command) -> &mut Command {
     cargo.args(["--locked", "--package", "dropped", "--target", tools::WASM, "--profile", PROFILE]);
-    cargo.env(FLAGS, without_local_paths())
+    set_wasm_flags(cargo, &without_local_paths())
 }
 
 /// Has wasm-bindgen make a worker's script and WASM of each program. Returns their folder.

@@ -9,6 +9,7 @@ use crate::code::{self, Code};
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::snapshot::Stamp;
+use crate::ticker::Ticker;
 use crate::tools::{self, npm, rustup};
 use crate::{bindgen, editor, publish, reader, shell};
 
@@ -41,7 +42,8 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<(), Problem>
         println!("dist/ is up to date");
         return Ok(());
     }
-    println!("Building the page's code, with cutset and the playground's file reader in the background");
+    println!("Step 1 of 2: compiling the page's code, with cutset and the playground's file reader in the background");
+    let _ticker = Ticker::start(|minutes| println!("Still building dist/, {minutes} min so far"));
     let (Compiled { code, reader, binaryen }, cutset) = thread::scope(|scope| {
         let cutset = scope.spawn(|| match &options.cutset {
             Some(program) => program.canonicalize().map_err(Problem::at(program)),
@@ -50,7 +52,7 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<(), Problem>
         Ok::<_, Problem>((compile(project, options, shell::run)?, shell::join(cutset)?))
     })?;
 
-    println!("Writing the site");
+    println!("Step 2 of 2: writing the pages, and splitting, shrinking and compressing the code");
     let staging = project.target().join("staging");
     trunk(project, &code, &staging)?;
     let mut prerender = prerender(project, &cutset, &staging, None);
@@ -102,7 +104,12 @@ pub(crate) fn compile<T>(
 /// Builds the native `cutset` with all that a release needs, and returns its path.
 pub(crate) fn cutset(project: &Project, priority: Priority) -> Result<PathBuf, Problem> {
     shell::hear(project.cargo_at(priority).args(["build", "--locked", "--package", "cutset"]))?;
-    Ok(project.target().join("debug").join(format!("cutset{}", std::env::consts::EXE_SUFFIX)))
+    Ok(cutset_in(&project.target().join("debug")))
+}
+
+/// Returns the path of `cutset` in a profile's folder.
+pub(crate) fn cutset_in(folder: &Path) -> PathBuf {
+    folder.join(format!("cutset{}", std::env::consts::EXE_SUFFIX))
 }
 
 /// Returns the command that writes the pages into `out`.

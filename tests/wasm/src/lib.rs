@@ -5,7 +5,6 @@
 
 pub mod edition;
 pub mod golden;
-pub mod speed;
 
 use registry::{Run, Scenario};
 

@@ -67,7 +67,10 @@ fn with_careful_settings_nothing_breaks_and_the_cluster_recovers() {
     for config in careful() {
         breaks_nothing(
             config,
-            &options(100, Judge { promise: None, live: Some(Span::from_secs(5)), consistency: None }),
+            &options(
+                testing::seeds(100).end,
+                Judge { promise: None, live: Some(Span::from_secs(5)), consistency: None },
+            ),
         );
     }
 }
@@ -116,7 +119,7 @@ fn each_broken_rule_breaks_its_promise() {
 #[test]
 fn whatever_is_done_to_it_no_run_panics() {
     let judge = Judge { promise: Some(judge::NEVER_PANICS.to_owned()), live: None, consistency: None };
-    let options = Options { mix: Mix::of(Kind::all()), faults: 100, ..options(120, judge) };
+    let options = Options { mix: Mix::of(Kind::all()), faults: 100, ..options(testing::seeds(120).end, judge) };
     let rules = BrokenBackupRules {
         ack_before_replication: true,
         promote_stalest_server: true,

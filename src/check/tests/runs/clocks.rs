@@ -95,7 +95,7 @@ fn with_the_rules_kept_nothing_breaks_whatever_fails_that_may() {
         using(StampKind::Hybrid),
         ClocksConfig { max_hybrid_clock_lead: Span::from_millis(50), ..using(StampKind::Hybrid) },
     ] {
-        let found = found(config.clone(), None, Mix::default(), 60);
+        let found = found(config.clone(), None, Mix::default(), testing::seeds(60).end);
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "{config:?}");
     }
 }

@@ -221,7 +221,8 @@ fn each_broken_rule_breaks_its_promise_within_so_many_seeds() {
 #[test]
 fn with_the_rules_kept_the_same_seeds_break_nothing() {
     for case in CASES {
-        let options = Options { judge: Judge { live: case.live, ..Judge::default() }, ..case.options() };
+        let seeds = testing::seeds(case.options().seeds.end);
+        let options = Options { seeds, judge: Judge { live: case.live, ..Judge::default() }, ..case.options() };
         let found = found(&case.scenario(false), &options);
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "where {} is broken", case.rule);
     }
@@ -231,7 +232,7 @@ fn with_the_rules_kept_the_same_seeds_break_nothing() {
 fn with_all_that_the_protocol_claims_to_survive_nothing_breaks_and_the_cluster_recovers() {
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let options = Options { seeds: 0..100, judge, jobs: 2, ..Options::default() };
+    let options = Options { seeds: testing::seeds(100), judge, jobs: 2, ..Options::default() };
     let found = found(&cluster("ABCDE", config), &options);
     assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None);
 }
@@ -388,7 +389,13 @@ fn two_servers_whose_members_change_recover() {
     let base = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     for changes in [MembershipAlgorithm::OneByOne, MembershipAlgorithm::Joint] {
         let config = RaftConfig { membership_change_method: changes, ..base.clone() };
-        let options = Options { seeds: 0..200, mix: mix.clone(), judge: judge.clone(), jobs: 2, ..Options::default() };
+        let options = Options {
+            seeds: testing::seeds(200),
+            mix: mix.clone(),
+            judge: judge.clone(),
+            jobs: 2,
+            ..Options::default()
+        };
         let found = found(&cluster("AB", config), &options);
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "{changes:?}");
     }

@@ -74,7 +74,8 @@ fn retries_without_keys_break_at_most_once_and_nothing_else_ever_does() {
 fn with_the_rules_kept_nothing_breaks_and_the_application_recovers() {
     let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
     for pool in [1, 4] {
-        let options = Options { judge: judge.clone(), seeds: 0..150, until: Time(30_000_000), ..options(None) };
+        let options =
+            Options { judge: judge.clone(), seeds: testing::seeds(150), until: Time(30_000_000), ..options(None) };
         let found = found(&shop(AppConfig { connection_pool_size: pool, ..AppConfig::default() }), &options);
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "with {pool} connections");
     }

@@ -181,7 +181,7 @@ fn options(seeds: u64, promise: Option<&str>) -> Options {
 #[test]
 fn with_all_rules_kept_no_promise_is_broken() {
     for config in ways() {
-        let found = found(&busy("ABCDE", config.clone()), &options(40, None));
+        let found = found(&busy("ABCDE", config.clone()), &options(testing::seeds(40).end, None));
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "{config:?}");
     }
 }

@@ -61,7 +61,7 @@ fn with_the_rules_kept_nothing_breaks_under_any_fault() {
         ("refusing, with tokens", relaying(SessionMode::CausalToken, refusing())),
         ("read at home", RegionsConfig { home_node_override: Some(ProcessId(0)), ..read_at_home(serving()) }),
     ] {
-        let found = found(config, 40, Mix::default());
+        let found = found(config, testing::seeds(40).end, Mix::default());
         assert_eq!(found.map(|found| (found.seed, found.shrunk_broken, found.shrunk.script)), None, "{name}");
     }
 }

@@ -2,14 +2,7 @@
 
 use maud::html;
 
-#[cfg(feature = "finish")]
 use super::highlight::tokens;
-
-/// A draft shows its code plain.
-#[cfg(not(feature = "finish"))]
-fn tokens(_language: &str, _code: &str) -> Option<maud::Markup> {
-    None
-}
 
 /// Returns the prose with each fenced block that names its language highlighted. An unknown language stays plain.
 pub(super) fn render(prose: &str) -> String {

@@ -22,7 +22,6 @@ mod embed_page;
 mod files;
 mod glossary_page;
 mod glyph;
-#[cfg(feature = "finish")]
 mod highlight;
 mod home_page;
 mod lesson_page;

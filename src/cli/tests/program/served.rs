@@ -76,7 +76,8 @@ impl Server {
 
     /// Ends it as a system does, and returns whether it ended well, and what it complained of.
     pub(crate) fn end(mut self) -> io::Result<(bool, String)> {
-        Command::new("kill").arg(self.child.id().to_string()).status()?;
+        // The shell has `kill` built in; the program of that name may not be installed.
+        Command::new("sh").args(["-c", &format!("kill {}", self.child.id())]).status()?;
         let well = self.child.wait()?.success();
         let mut said = String::new();
         self.child.stderr.take().expect("it is piped").read_to_string(&mut said)?;

@@ -14,6 +14,9 @@ use crate::past::PastEvents;
 #[cfg(split)]
 type DescribeEvent<P> = for<'a> fn(&Names, &PastEvents<'_, P>, &Event<P>, &dyn Fn(OpId) -> Option<&'a Op>) -> String;
 
+#[cfg(split)]
+type DescribeRefusal = fn(&Names, &Refused) -> String;
+
 /// The functions that describe a protocol's events and violations.
 #[cfg(split)]
 struct Sentences<P: Describe> {
@@ -26,7 +29,7 @@ thread_local! {
     /// The [`Sentences`] of each loaded protocol.
     static INSTALLED: core::cell::RefCell<Vec<Box<dyn Any>>> = const { core::cell::RefCell::new(Vec::new()) };
     /// The function that describes refusals, once it is loaded.
-    static REFUSAL: core::cell::Cell<Option<fn(&Names, &Refused) -> String>> = const { core::cell::Cell::new(None) };
+    static REFUSAL: core::cell::Cell<Option<DescribeRefusal>> = const { core::cell::Cell::new(None) };
 }
 
 /// Installs the sentences about refused actions. The caller's WASM module then contains them.

@@ -35,7 +35,6 @@ pub struct Client {
 }
 
 /// Returns the position among the clients of the one that made a request id, such as `b7`.
-#[cfg(feature = "interpreter")]
 pub(crate) fn position_in_id(id: &str) -> Option<u8> {
     let (letter, number) = id.split_at_checked(1)?;
     number.parse::<u32>().ok().and(letter.bytes().next()?.checked_sub(b'a'))

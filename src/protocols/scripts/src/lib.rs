@@ -28,7 +28,7 @@ use self::invariants::{InvariantMonitor, Violation};
 use self::node::{DiskState, Handled, Node};
 use self::value::Value;
 pub use config::{ScriptsConfig, Source};
-pub use interpreter::{IS_AVAILABLE, ScriptError, check_syntax};
+pub use interpreter::{ScriptError, check_syntax};
 pub use invariants::NO_ERRORS;
 pub use service::Service;
 
@@ -137,5 +137,5 @@ model::impl_process!(
 
 model::chunks!(Scripts);
 
-#[cfg(all(test, feature = "interpreter"))]
+#[cfg(test)]
 mod tests;

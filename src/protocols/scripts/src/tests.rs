@@ -219,7 +219,9 @@ fn random_source(seed: u64) -> String {
 #[test]
 fn random_scripts_end_within_the_limits_and_always_alike() {
     let (mut finished, mut failed) = (0, 0);
-    for seed in 0..20_000 {
+    let seeds = testing::seeds(20_000);
+    let tenth = seeds.end / 10;
+    for seed in seeds {
         let source = random_source(seed);
         let run = |is_traced| std::panic::catch_unwind(|| execute(&source, is_traced)).expect(&source);
         let (first, again) = (run(false), run(true));
@@ -237,5 +239,5 @@ fn random_scripts_end_within_the_limits_and_always_alike() {
             }
         }
     }
-    assert!(finished > 2_000 && failed > 2_000, "{finished} finished, and {failed} failed");
+    assert!(finished > tenth && failed > tenth, "{finished} finished, and {failed} failed");
 }

@@ -48,7 +48,9 @@ fn it_sends_the_kinds_and_draws_the_shapes_that_it_declares() {
 #[test]
 fn whatever_happens_is_told_in_sentences_and_a_breach_has_reasons() {
     let odd = ["{", "}", "Some(", "None", "?", "  ", "ProcessId", "()"];
-    for (name, number) in ProtocolConfig::NAMES.iter().flat_map(|name| (0..30).map(move |number| (name, number))) {
+    for (name, number) in
+        ProtocolConfig::NAMES.iter().flat_map(|name| model::testing::seeds(30).map(move |number| (name, number)))
+    {
         let mut run = random::scenario(name, number).start().unwrap();
         run.seek(run.end_time());
         for event in run.events(Time::ZERO, run.end_time()) {

@@ -9,14 +9,14 @@ use crate::{browser, shell, site};
 
 /// Runs one of them and prints its table. Returns the goals that it misses.
 pub(super) fn run(project: &Project, bench: &str) -> Result<Vec<String>, Problem> {
-    browser::ready(project)?;
+    browser::ready(project, &[])?;
     site::build(project, &site::Options::default())?;
     browser::install_drivers(project)?;
     println!("Measuring in Chromium, a minute or two");
     let mut node = project.command("node");
     node.arg(format!("bench/{bench}.mjs"))
         .current_dir(project.at("tests/browser"))
-        .env("CHROMIUM", browser::place_of(project, "Chromium"))
+        .envs(browser::paths(project))
         .env("CUTSET", site::cutset(project, Priority::Normal)?)
         .stderr(Stdio::inherit());
     let ran =

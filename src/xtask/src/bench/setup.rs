@@ -19,14 +19,15 @@ type Wait<'a> = (&'a str, Duration, Option<Duration>);
 
 /// Measures a clone with nothing built or installed: `serve`, `serve` again, `package`, and in another such clone, CI.
 pub(super) fn new_machine(project: &Project) -> Result<Vec<String>, Problem> {
-    println!("Measuring a new machine, about 80 minutes");
+    println!("Measuring a new machine, about 100 minutes");
     let clone = cloned(project)?;
-    let (started, mut server) = (Instant::now(), Serve::start(&clone, &[])?);
+    let (started, mut server) = (Instant::now(), Serve::start(&clone, &["--release"])?);
     let mut missed = Vec::new();
     for (what, line, goal) in [
         ("a new machine: `serve` to the text", serve::TEXT_READY, Some(3 * MINUTE)),
-        ("a new machine: `serve` to live labs", serve::LABS_READY, Some(6 * MINUTE)),
-        ("a new machine: `serve` to the optimised site", serve::SITE_READY, None),
+        ("a new machine: `serve` to live labs", serve::LABS_READY, Some(8 * MINUTE)),
+        ("a new machine: `serve` to the whole draft", serve::DRAFT_READY, Some(12 * MINUTE)),
+        ("a new machine: `serve --release` to the optimised site", serve::SITE_READY, None),
     ] {
         missed.extend(report((what, server.wait_for(line, started)?, goal)));
     }
@@ -43,7 +44,7 @@ pub(super) fn new_machine(project: &Project) -> Result<Vec<String>, Problem> {
     let clone = cloned(project)?;
     let started = Instant::now();
     shell::run(clone.command("bash").arg(".ci/run"))?;
-    missed.extend(report(("`.ci/run` on a clean clone", started.elapsed(), Some(28 * MINUTE))));
+    missed.extend(report(("`.ci/run` on a clean clone", started.elapsed(), Some(60 * MINUTE))));
     publish::clear(&clone.root).map(|()| missed)
 }
 

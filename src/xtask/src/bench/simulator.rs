@@ -3,7 +3,7 @@
 use super::{Options, peer_ms};
 use crate::problem::Problem;
 use crate::project::Project;
-use crate::{browser, shell, tools};
+use crate::{browser, code, shell, tools};
 
 /// What one measurement found, in nanoseconds.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,17 +25,9 @@ pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, P
     let native_output = shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?;
     let peer = options.beside.as_deref().map(|command| beside(project, command)).transpose()?;
     println!("Measuring in WASM, built as for the page, in Chromium");
-    tools::rustup::ready_target(project, tools::WASM)?;
-    tools::WASM_BINDGEN.ready(project)?;
-    browser::ready(project)?;
-    let driver = project.find("chromedriver").unwrap_or_default();
-    let wasm_output = shell::hear(
-        bench(project, "wasm-release")
-            .args(["--target", tools::WASM])
-            .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner")
-            .env("WASM_BINDGEN_TEST_TIMEOUT", "600")
-            .env("CHROMEDRIVER", driver),
-    )?;
+    let mut in_wasm = bench(project, code::PROFILE);
+    code::set_wasm_flags(&mut in_wasm, "").args(["--target", tools::WASM]);
+    let wasm_output = shell::hear(browser::with_wasm_runner(project, &mut in_wasm)?)?;
     let (native, wasm) = (read(&native_output), read(&wasm_output));
     print!("{}", table(&native, &wasm));
     let mut missed = misses([&native, &wasm])?;
@@ -91,7 +83,7 @@ fn misses(both: [&[Measured]; 2]) -> Result<Vec<String>, Problem> {
 
 fn bench(project: &Project, profile: &str) -> std::process::Command {
     let mut cargo = project.cargo();
-    cargo.args(["bench", "--locked", "--package", "wasm-tests", "--bench", "speed", "--profile", profile]);
+    cargo.args(["bench", "--locked", "--package", "bench", "--bench", "speed", "--profile", profile]);
     cargo
 }
 

@@ -1,5 +1,5 @@
-//! Serves the site while it is built: first the text, then live labs, then the playground's file reader, and last the
-//! optimised site. With `--watch` the last step is left out, and the draft is kept up to date.
+//! Serves the site while it is built: first the text, then live labs, then the playground's file reader. That is the draft.
+//! `--watch` then keeps it up to date, and `--release` replaces it with the optimised site.
 //!
 //! One server runs throughout, on one folder, so open pages and an open room survive each step.
 
@@ -7,13 +7,13 @@ mod pages;
 mod progress;
 mod watch;
 
-use std::net::{IpAddr, TcpListener};
+use std::net::{IpAddr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::process::{Child, Command};
 use std::thread;
 use std::time::Instant;
 
-use crate::draft::Tuning;
+use crate::draft::FunctionNames;
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::snapshot::Stamp;
@@ -26,6 +26,7 @@ use progress::Progress;
 /// The beginnings of the lines that report each milestone. The benchmarks wait for them.
 pub(crate) const TEXT_READY: &str = "The text is ready";
 pub(crate) const LABS_READY: &str = "The labs are live";
+pub(crate) const DRAFT_READY: &str = "The draft is complete";
 pub(crate) const SITE_READY: &str = "The site is finished";
 pub(crate) const FAILED: &str = "The build failed";
 pub(crate) use watch::{CHECKED, UPDATED, WATCHING};
@@ -39,6 +40,15 @@ pub(crate) struct Options {
     pub(crate) port: u16,
     /// Whether the site is built again when a file changes.
     pub(crate) watch: bool,
+    /// Whether the optimised site was asked for.
+    pub(crate) release: bool,
+}
+
+impl Options {
+    /// Whether the optimised site follows the draft. A room needs it, because the draft's WASM is too large for its Wi-Fi.
+    pub(crate) fn builds_release(&self) -> bool {
+        self.release || !self.watch && !self.bind.to_canonical().is_loopback()
+    }
 }
 
 /// Builds and serves, until it is interrupted.
@@ -66,7 +76,10 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
     }
     let Draft { mut server, progress, pages, .. } = draft;
     drop(pages);
-    if let Err(problem) = release(project, &folder, &progress) {
+    if !options.builds_release() {
+        let address = SocketAddr::new(options.bind, options.port);
+        println!("Serving it at http://{address}/. For smaller, faster code and offline reading, add --release");
+    } else if let Err(problem) = release(project, &folder, &progress) {
         eprintln!("{problem}");
         println!("{FAILED}, so the draft stays up");
         progress.set_failed(true);
@@ -86,9 +99,9 @@ struct Draft<'a> {
 impl<'a> Draft<'a> {
     /// Builds the draft unless it is up to date, and serves it as soon as it has its text.
     fn serve(project: &'a Project, folder: &'a Path, options: &Options) -> Result<Self, Problem> {
-        let (tuning, next) =
-            if options.watch { (Tuning::Edits, Stage::Done) } else { (Tuning::FirstBuild, Stage::Release) };
-        let (started, stamp) = (Instant::now(), Stamp::new(project, folder.to_owned(), format!("{tuning:?}")));
+        let names = if options.watch { FunctionNames::Keep } else { FunctionNames::Strip };
+        let next = if options.builds_release() { Stage::Release } else { Stage::Done };
+        let (started, stamp) = (Instant::now(), Stamp::new(project, folder.to_owned(), format!("{names:?}")));
         let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
         let cutset = draft::cutset_program(project);
         let start = |pages, stage| {
@@ -97,7 +110,7 @@ impl<'a> Draft<'a> {
             Ok::<_, Problem>(Self { project, folder, server, pages, progress })
         };
         if stamp.is_current() && cutset.is_file() {
-            report(LABS_READY);
+            report(DRAFT_READY);
             return start(Pages::new(project, folder, project.find(npm::PAGEFIND.program).as_deref()), next);
         }
         publish::clear(folder)?;
@@ -105,28 +118,31 @@ impl<'a> Draft<'a> {
         drop(Progress::start(folder, Stage::Labs, options.watch));
         let draft = thread::scope(|scope| {
             // The text has priority. The rest takes what it leaves of the processor.
-            let app = scope.spawn(|| draft::compile_app(project, tuning, Priority::Low));
+            let app = scope.spawn(|| shell::run(&mut draft::compile_app(project, Priority::Low)?));
             let bindgen = scope.spawn(|| tools::WASM_BINDGEN.ready(project));
             let pagefind = scope.spawn(|| npm::install_pagefind(project));
             let editor = scope.spawn(|| crate::editor::bundle(project));
-            draft::cutset(project, tuning)?;
+            draft::cutset(project)?;
             shell::join(editor);
             let mut pages = Pages::new(project, folder, shell::join(pagefind).as_deref());
             pages.write()?;
             report(TEXT_READY);
             let mut draft = start(pages, Stage::Labs)?;
             shell::join(app).and(shell::join(bindgen))?;
-            draft::publish_app(project, tuning, folder)?;
+            draft::publish_app(project, names, folder)?;
             draft.pages.write()?;
             Ok::<_, Problem>(draft)
         });
         let mut draft = draft?;
         draft.progress.set_stage(Stage::Reader);
         report(LABS_READY);
-        draft::publish(&draft::reader(project, tuning)?, folder)?;
+        draft::publish(&draft::reader(project)?, folder)?;
         draft.pages.wait_until_checked()?;
         draft.progress.set_stage(next);
-        stamp.save()?;
+        if draft::has_npm_tools(project) {
+            stamp.save()?;
+        }
+        report(DRAFT_READY);
         Ok(draft)
     }
 }
@@ -135,7 +151,7 @@ impl<'a> Draft<'a> {
 fn release(project: &Project, folder: &Path, progress: &Progress) -> Result<(), Problem> {
     println!("Building the optimised site in the background; it replaces the draft when it is done");
     let started = Instant::now();
-    shell::hear(project.cargo_at(Priority::Low).args(["xtask", "build"]))?;
+    shell::run(project.cargo_at(Priority::Low).args(["xtask", "build"]))?;
     publish::overlay(&project.dist(), folder)?;
     progress.set_stage(Stage::Done);
     println!("{SITE_READY} after another {}", shell::spoken(started.elapsed()));

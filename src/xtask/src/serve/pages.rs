@@ -4,9 +4,9 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
 use std::process::{Child, ChildStdout, Command, Stdio};
 
+use crate::draft;
 use crate::problem::Problem;
 use crate::project::Project;
-use crate::{draft, site};
 
 /// The writer of a draft's pages. Its process starts on first use, and ends when this is dropped.
 pub(super) struct Pages {
@@ -23,8 +23,8 @@ struct Running {
 
 impl Pages {
     pub(super) fn new(project: &Project, folder: &Path, pagefind: Option<&Path>) -> Self {
-        let mut command = site::prerender(project, &draft::cutset_program(project), folder, pagefind);
-        command.args(["--quick", "--early", ".", "--resident"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut command = draft::prerender(project, &draft::cutset_program(project), folder, pagefind);
+        command.arg("--resident").stdin(Stdio::piped()).stdout(Stdio::piped());
         Self { command, running: None }
     }
 

@@ -7,11 +7,11 @@ use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
 use super::{Draft, FAILED};
-use crate::draft::Tuning;
+use crate::draft::FunctionNames;
 use crate::problem::Problem;
 use crate::project::{Priority, Project};
 use crate::snapshot::{self, Snapshot};
-use crate::{draft, shell, tools};
+use crate::{draft, shell};
 
 /// The beginnings of the lines that report each milestone.
 pub(crate) const WATCHING: &str = "Watching for changes";
@@ -48,7 +48,7 @@ fn need(path: &Path) -> Need {
     // Editors keep their state in hidden files and in backups.
     let is_editors = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(['.', '#']))
         || path.to_string_lossy().ends_with('~');
-    if is_editors || path.starts_with("src/xtask") || path.starts_with("src/pack") {
+    if is_editors || ["src/xtask", "src/pack", "src/bindgen"].iter().any(|tool| path.starts_with(tool)) {
         Need::Nothing
     } else if snapshot::TEXT.iter().any(|folder| path.starts_with(folder)) {
         Need::Pages
@@ -74,15 +74,9 @@ impl Watcher {
 
     /// Rebuilds on each change until the server ends. What fails is reported, and tried again at the next change.
     pub(super) fn run(mut self, draft: &mut Draft<'_>) -> Result<(), Problem> {
-        let project = draft.project.clone();
         // A draft that was up to date has not been rendered by this process, and the first edit should be fast too.
         let mut owed = if draft.pages.write().is_ok() { Need::Nothing } else { Need::Pages };
-        thread::spawn(move || {
-            if let Err(problem) = tools::optimise(&project, &tools::WASM_BINDGEN) {
-                eprintln!("{problem}\nEdits of the app stay slow");
-            }
-            println!("{WATCHING}");
-        });
+        println!("{WATCHING}");
         for nth in (0..POLLS_PER_CODE_POLL).cycle() {
             if !draft.server.is_running() {
                 break;
@@ -137,8 +131,8 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     let started = Instant::now();
     let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
     let app = || {
-        draft::compile_app(project, Tuning::Edits, Priority::Normal)
-            .and_then(|()| draft::publish_app(project, Tuning::Edits, folder))
+        shell::run(&mut draft::compile_app(project, Priority::Normal)?)
+            .and_then(|()| draft::publish_app(project, FunctionNames::Keep, folder))
     };
     match need {
         Need::Nothing | Need::Pages => drop(pages.write()?),
@@ -146,7 +140,7 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
         Need::All => {
             thread::scope(|scope| {
                 let app = scope.spawn(app);
-                draft::cutset(project, Tuning::Edits).and(shell::join(app))
+                draft::cutset(project).and(shell::join(app))
             })?;
             pages.restart();
             pages.write()?;
@@ -155,14 +149,14 @@ fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
     progress.reload_pages();
     report(UPDATED);
     if matches!(need, Need::Viz | Need::Protocol) {
-        draft::cutset(project, Tuning::Edits)?;
+        draft::cutset(project)?;
         pages.restart();
         if pages.write()? > 0 {
             progress.reload_pages();
         }
     }
     if need >= Need::Protocol {
-        draft::publish(&draft::reader(project, Tuning::Edits)?, folder)?;
+        draft::publish(&draft::reader(project)?, folder)?;
     }
     pages.wait_until_checked()?;
     report(CHECKED);

@@ -24,7 +24,7 @@ const IMPATIENT: [(&str, &str); 5] = [
 const TIME_LIMIT: Duration = Duration::from_secs(120);
 
 pub(super) fn install(project: &Project, tool: &RustTool) -> Result<(), Problem> {
-    let Pinned { package, version, .. } = tool.pinned;
+    let Pinned { package, program, version } = tool.pinned;
     if !tool.is_on_conda_forge {
         return Err(Problem::new("it has no package there"));
     }
@@ -42,5 +42,5 @@ pub(super) fn install(project: &Project, tool: &RustTool) -> Result<(), Problem>
     create.env("CONDA_PKGS_DIRS", &packages).env("CONDA_REGISTER_ENVS", "false");
     shell::hear_within(&mut create, TIME_LIMIT)?;
     // Linked, not copied: the programs find their libraries relative to their real place.
-    tool.programs.iter().try_for_each(|program| project.link_tool(&prefix.join("bin").join(program)))
+    project.link_tool(&prefix.join("bin").join(program))
 }

@@ -15,7 +15,6 @@ use crate::problem::Problem;
 use crate::project::Project;
 use crate::shell;
 
-pub(crate) use compile::optimise;
 use release::Release;
 
 /// The target of the page's code.
@@ -24,7 +23,7 @@ pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 /// Builds the site. The newest that works with this project's Rust.
 pub(crate) const TRUNK: RustTool = RustTool {
     pinned: Pinned { package: "trunk", program: "trunk", version: "0.21.14" },
-    programs: &["trunk"],
+    substitute: None,
     is_on_conda_forge: true,
     // From `.github/workflows/release.yaml` of trunk-rs/trunk.
     release: Release {
@@ -35,10 +34,10 @@ pub(crate) const TRUNK: RustTool = RustTool {
     },
 };
 
-/// Makes the WASM's glue, and runs its tests. Must be the version of the library in `Cargo.toml`.
+/// Makes the WASM's glue. Must be the version of the library in `Cargo.toml`.
 pub(crate) const WASM_BINDGEN: RustTool = RustTool {
     pinned: Pinned { package: "wasm-bindgen-cli", program: "wasm-bindgen", version: "0.2.130" },
-    programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
+    substitute: Some("bindgen"),
     is_on_conda_forge: false,
     // From `.github/workflows/main.yml` of wasm-bindgen/wasm-bindgen.
     release: Release {
@@ -49,12 +48,19 @@ pub(crate) const WASM_BINDGEN: RustTool = RustTool {
     },
 };
 
+/// Runs tests and benchmarks in WASM.
+pub(crate) const WASM_TEST_RUNNER: RustTool = RustTool {
+    pinned: Pinned { program: "wasm-bindgen-test-runner", ..WASM_BINDGEN.pinned },
+    substitute: None,
+    ..WASM_BINDGEN
+};
+
 /// A tool in its version.
 #[derive(Clone, Copy)]
 pub(crate) struct Pinned {
     /// The name of its package.
     pub(crate) package: &'static str,
-    /// The program that reports its version.
+    /// The program that is used.
     pub(crate) program: &'static str,
     /// The one version that is used.
     pub(crate) version: &'static str,
@@ -74,8 +80,8 @@ impl Pinned {
 #[derive(Clone, Copy)]
 pub(crate) struct RustTool {
     pub(crate) pinned: Pinned,
-    /// The programs of its package that the project runs.
-    programs: &'static [&'static str],
+    /// A package of this workspace that does the same work and compiles faster. Its profile has the same name.
+    substitute: Option<&'static str>,
     is_on_conda_forge: bool,
     release: Release,
 }
@@ -94,8 +100,7 @@ impl RustTool {
     }
 
     fn ready_from(&self, project: &Project, sources: &[Source<'_>]) -> Result<(), Problem> {
-        let is_ready =
-            || self.pinned.is_ready(project) && self.programs.iter().all(|name| project.find(name).is_some());
+        let is_ready = || self.pinned.is_ready(project);
         if is_ready() {
             return Ok(());
         }
@@ -104,12 +109,12 @@ impl RustTool {
         if is_ready() {
             return Ok(());
         }
-        let Pinned { package, version, .. } = self.pinned;
+        let Pinned { program, version, .. } = self.pinned;
         let (started, mut reasons) = (Instant::now(), String::new());
         for (source, install) in sources {
             match install(project, self) {
                 Ok(()) if is_ready() => {
-                    println!("Installed {package} {version} from {source} in {}", shell::spoken(started.elapsed()));
+                    println!("Installed {program} {version} from {source} in {}", shell::spoken(started.elapsed()));
                     return Ok(());
                 }
                 Ok(()) => reasons += &format!("- from {source}: the program does not run on this machine\n"),
@@ -117,9 +122,8 @@ impl RustTool {
             }
         }
         Err(Problem::new(format!(
-            "{package} {version} could not be installed\n{reasons}\
-             Check the network and try again, or put that version of {} on the PATH",
-            self.programs.join(" and ")
+            "{program} {version} could not be installed\n{reasons}\
+             Check the network and try again, or put that version of {program} on the PATH"
         )))
     }
 }

@@ -48,9 +48,8 @@ pub(super) fn install_from(project: &Project, tool: &RustTool, origin: &str, tar
     fs::create_dir_all(&work).map_err(Problem::at(&work))?;
     let fill = |pattern: &str| pattern.replace("{version}", tool.pinned.version).replace("{target}", target);
     let Release { archive, checksum_suffix, folder, .. } = tool.release;
-    let installed = unpack(project, &format!("{origin}/{}", fill(archive)), checksum_suffix, &work).and_then(|()| {
-        tool.programs.iter().try_for_each(|program| project.move_tool(&work.join(fill(folder)).join(program)))
-    });
+    let installed = unpack(project, &format!("{origin}/{}", fill(archive)), checksum_suffix, &work)
+        .and_then(|()| project.move_tool(&work.join(fill(folder)).join(tool.pinned.program), tool.pinned.program));
     // If it stays, nothing is lost but space.
     let _ = fs::remove_dir_all(&work);
     installed

@@ -21,7 +21,7 @@ fn empty_project() -> (TempDir, Project) {
 
 /// A real tool's layout, with a program that no machine has.
 fn like(real: &RustTool) -> RustTool {
-    RustTool { pinned: Pinned { program: "made-up", version: "1.2.3", ..real.pinned }, programs: &["made-up"], ..*real }
+    RustTool { pinned: Pinned { program: "made-up", version: "1.2.3", ..real.pinned }, ..*real }
 }
 
 /// Writes a shell script through `sh`. If this process wrote it, a child of another test could inherit the open file,
@@ -65,6 +65,7 @@ fn download(project: &Project, tool: &RustTool, origin: &str) -> Result<(), Prob
 const TRUNK_ARCHIVE: &str = "/releases/download/v1.2.3/trunk-x86_64-unknown-linux-musl.tar.gz";
 
 #[test]
+#[ignore = "needs curl and tar: `cargo xtask test --only downloads`"]
 fn a_release_laid_out_like_trunks_is_installed() {
     let (bytes, digest) = archive("made-up");
     let origin =
@@ -76,6 +77,7 @@ fn a_release_laid_out_like_trunks_is_installed() {
 }
 
 #[test]
+#[ignore = "needs curl and tar: `cargo xtask test --only downloads`"]
 fn a_release_laid_out_like_wasm_bindgens_is_installed() {
     let name = "wasm-bindgen-1.2.3-x86_64-unknown-linux-musl";
     let (bytes, digest) = archive(&format!("{name}/made-up"));
@@ -88,6 +90,7 @@ fn a_release_laid_out_like_wasm_bindgens_is_installed() {
 }
 
 #[test]
+#[ignore = "needs curl and tar: `cargo xtask test --only downloads`"]
 fn an_archive_without_a_matching_checksum_is_never_installed() {
     let (bytes, _) = archive("made-up");
     let mismatch = "does not match its published checksum";
@@ -104,6 +107,7 @@ fn an_archive_without_a_matching_checksum_is_never_installed() {
 }
 
 #[test]
+#[ignore = "needs curl and tar: `cargo xtask test --only downloads`"]
 fn a_server_that_never_answers_is_given_up() {
     let silent = TcpListener::bind("127.0.0.1:0").unwrap();
     let (_folder, project) = empty_project();

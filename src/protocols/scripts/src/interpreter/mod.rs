@@ -1,12 +1,8 @@
 //! Runs one handler of a script: a pure function from a node's state and an input to its next state and its outputs.
 
-#[cfg(feature = "interpreter")]
 mod convert;
-#[cfg(feature = "interpreter")]
 mod engine;
-#[cfg(feature = "interpreter")]
 mod errors;
-#[cfg(feature = "interpreter")]
 mod habits;
 
 use core::fmt;
@@ -15,9 +11,7 @@ use std::rc::Rc;
 use sim::{ProcessId, Span};
 
 use crate::{Cluster, Value};
-
-/// Whether this build can run scripts.
-pub const IS_AVAILABLE: bool = cfg!(feature = "interpreter");
+pub(crate) use engine::execute;
 
 /// The reason why a handler is called.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -50,7 +44,6 @@ pub(crate) struct Call {
 }
 
 /// Something that a handler asks for.
-#[cfg_attr(not(feature = "interpreter"), expect(dead_code, reason = "only scripts ask for anything"))]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Output {
     Send(ProcessId, Value),
@@ -106,22 +99,11 @@ pub fn check_syntax(source: &str) -> Result<(), ScriptError> {
     if source.len() > limit {
         return Err(ScriptError::new(0, format!("the script has {} bytes, and the limit is {limit}", source.len())));
     }
-    #[cfg(feature = "interpreter")]
     engine::compiled(source)?;
     Ok(())
 }
 
-#[cfg(feature = "interpreter")]
-pub(crate) use engine::execute;
-
-#[cfg(not(feature = "interpreter"))]
-pub(crate) fn execute(_cluster: &Cluster, _me: ProcessId, _call: &Call, _is_traced: bool) -> Execution {
-    let this = Err(ScriptError::new(0, "this draft can't run scripts; the optimised site can"));
-    Execution { this, outputs: Vec::new(), steps: 0, lines: Vec::new(), printed: Vec::new() }
-}
-
 /// The node that a handler runs on.
-#[cfg(feature = "interpreter")]
 #[derive(Clone, Copy, Default)]
 struct Place {
     me: u8,
@@ -129,7 +111,6 @@ struct Place {
     client_count: u8,
 }
 
-#[cfg(feature = "interpreter")]
 impl Place {
     const fn of(cluster: &Cluster, me: ProcessId) -> Self {
         Self { me: me.0, node_count: cluster.node_count, client_count: cluster.client_count }

@@ -6,18 +6,18 @@
 #[cfg(target_arch = "wasm32")]
 use core::{mem, time::Duration};
 
+use bench::{a_lab, busy, crowd, first_frame, gossip, in_frames, played, shards, steady, year};
 #[cfg(not(target_arch = "wasm32"))]
 use criterion::{Criterion, criterion_group, criterion_main};
 use registry::Run;
 use sim::Time;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::{Criterion, console_log as println, wasm_bindgen_bench, wasm_bindgen_test_configure};
-use wasm_tests::speed::{a_lab, busy, crowd, first_frame, gossip, in_frames, played, shards, steady, year};
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test_configure!(run_in_browser);
 
-const GOLDEN: &str = include_str!("../golden.txt");
+const GOLDEN: &str = include_str!("../../wasm/golden.txt");
 
 /// Short in the browser: a page that does not answer for half a minute is given up.
 #[cfg(target_arch = "wasm32")]

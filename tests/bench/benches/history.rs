@@ -1,12 +1,12 @@
-//! How fast histories are judged: `cargo bench -p check`.
+//! How fast histories are judged: `cargo bench -p bench --bench history`.
 //!
 //! The histories are those of a correct server under a random scheduler, so that about as many operations overlap as
 //! there are clients. Values are few, so that it is the general search that is measured; `distinct` says where not.
 //! Transactions come from a simulated store at each isolation level.
 
-#[path = "../tests/history/chance.rs"]
+#[path = "../../../src/check/tests/history/chance.rs"]
 mod chance;
-#[path = "../tests/history/transactions/store.rs"]
+#[path = "../../../src/check/tests/history/transactions/store.rs"]
 mod store;
 
 use std::hint::black_box;

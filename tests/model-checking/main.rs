@@ -2,7 +2,7 @@
 //! paper, and each rule that is broken on purpose leads to a state that does not.
 //!
 //! See [`cluster`] for how a model checker sees Raft, and [`invariants`] for what it looks for. To read the figures:
-//! `cargo test -p protocol-raft --test exhaustive -- --nocapture`.
+//! `cargo test -p model-checking -- --nocapture`.
 
 mod cluster;
 mod invariants;
@@ -100,7 +100,7 @@ fn all_invariants_hold_through_two_writes_and_a_crash() {
 }
 
 /// The same with a heartbeat for the crash, or with a pipeline: 12 million states, some minutes and gigabytes. `cargo
-/// test -p protocol-raft --test exhaustive -- --ignored --nocapture --test-threads 1`.
+/// test -p model-checking -- --ignored --nocapture --test-threads 1`.
 #[test]
 #[ignore = "takes minutes"]
 fn all_invariants_hold_through_more() {

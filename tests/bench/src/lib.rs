@@ -10,9 +10,8 @@ use protocol_load::{CallConfig, KeyDistribution, KeyPlacement, LoadConfig, Popul
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, Network, ProcessId, Span, Time};
-
-use crate::golden::Line;
-use crate::started;
+use wasm_tests::golden::Line;
+use wasm_tests::started;
 
 /// Five servers and a client that writes each 100 ms, for so long.
 #[must_use]

@@ -1,0 +1,44 @@
+//! The tests of what hosts get, in `tests/hosting`.
+
+use std::path::PathBuf;
+
+use super::specs::Site;
+use crate::problem::Problem;
+use crate::project::{Priority, Project};
+use crate::shell::hear;
+use crate::{browser, package, site, tools};
+
+pub(super) fn packaged(project: &Project) -> Result<String, Problem> {
+    run(project, &["hosts", "servers", "load", "own-course"])
+}
+
+pub(super) fn installed(project: &Project) -> Result<String, Problem> {
+    tools::TRUNK.ready(project).and_then(|()| tools::WASM_BINDGEN.ready(project))?;
+    // Cargo takes what it installs from git for any revision that it compiled there before, so our crates are removed.
+    hear(project.cargo().args(["clean", "--workspace", "--target-dir"]).arg(install_target(project)))?;
+    run(project, &["install"])
+}
+
+fn install_target(project: &Project) -> PathBuf {
+    project.target().join("installed")
+}
+
+fn run(project: &Project, tests: &[&str]) -> Result<String, Problem> {
+    Site::Release.ready(project)?;
+    browser::ready(project, &browser::SERVERS)?;
+    browser::install_drivers(project)?;
+    let [built, packaged] = ["embedded", "packaged-for-tests"].map(|name| project.target().join(name));
+    // As it is released but for its speed: a release build would take minutes.
+    hear(&mut package::program(project.cargo_into(&built), &[]))?;
+    package::pack(project, &built.join("debug"), &packaged)?;
+    hear(
+        project
+            .command("node")
+            .args(["--test", "--test-concurrency=1", "--test-reporter=spec"])
+            .args(tests.iter().map(|name| format!("tests/hosting/{name}.test.js")))
+            .envs(browser::paths(project))
+            .env("CUTSET", site::cutset(project, Priority::Normal)?)
+            .env("CUTSET_PACKAGED", packaged)
+            .env("CUTSET_INSTALL_TARGET", install_target(project)),
+    )
+}
