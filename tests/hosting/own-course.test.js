@@ -55,13 +55,14 @@ test('a page follows each save, and shows all errors over the last good version'
     return firstHit(page, 'zeppelin').catch(() => '');
   };
   await until('the search', finds, (hit) => hit.endsWith('lessons/our-database/#a-confirmed-order'), 60_000);
+  // Before the next edit: closing a page while it reloads can hang.
+  await context.close();
 
   course.edit('course.toml', '"our-database",', '"quorums",');
   const status = async (path) => (await fetch(server.at(path))).status;
   await until('the old page to go', () => status('lessons/our-database/'), (seen) => seen === 404);
   assert.equal(await status('lessons/quorums/'), 200);
 
-  await context.close();
   await server.stop();
   assert.deepEqual(readdirSync(course.at('tmp')), [], 'the server leaves nothing behind');
 });
