@@ -30,8 +30,19 @@ const SMOKE: [&str; 9] = [
 /// The specs that visit every lesson.
 const LESSONS: [&str; 2] = ["lessons-on-a-laptop", "lessons-on-a-phone"];
 /// The other specs of the release tier.
-const RELEASE: [&str; 9] =
-    ["attack", "budgets", "dropped", "first-repair", "lab-mounts", "looks", "offline", "playground", "projector"];
+const RELEASE: [&str; 11] = [
+    "attack",
+    "budgets",
+    "drawings",
+    "dropped",
+    "first-repair",
+    "lab-mounts",
+    "looks",
+    "offline",
+    "playground",
+    "projector",
+    "scenes",
+];
 
 /// A site to test.
 #[derive(Clone, Copy)]

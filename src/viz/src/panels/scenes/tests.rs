@@ -532,6 +532,17 @@ fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
 }
 
 #[test]
+fn a_cut_that_is_wholly_healed_keeps_its_row_and_no_longer_counts() {
+    let state = membership_lab("remove-first");
+    state.seek(ms(3_000));
+    assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
+    state.seek(ms(3_500));
+    assert!(state.apply_action(Action::HealAll));
+    let said = words(&state, 4_900);
+    assert!(said.contains("|A is cut off|B|A|") && !said.contains("|A|cut off|"), "{said}");
+}
+
+#[test]
 fn a_guess_at_the_deadline_is_called_one_even_if_it_does_no_harm() {
     let verdict = |policy| words(&lab("the-deadline", &[("commit.in_doubt", policy)]), 4_000).contains("only by luck");
     assert_eq!(["commit", "abort", "ask"].map(verdict), [true, false, false]);
