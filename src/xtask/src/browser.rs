@@ -137,6 +137,7 @@ pub(crate) fn with_wasm_runner<'a>(project: &Project, cargo: &'a mut Command) ->
     tools::WASM_TEST_RUNNER.ready(project)?;
     ready(project, &[CHROMEDRIVER])?;
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tools::WASM_TEST_RUNNER.pinned.program);
+    cargo.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", project.at("tests/wasm/webdriver.json"));
     // In seconds. All labs of the course are run in one go, which takes longer than the usual 20.
     Ok(cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "600").envs(paths(project)))
 }
