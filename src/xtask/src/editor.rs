@@ -31,7 +31,8 @@ pub(crate) fn bundle(project: &Project) {
     }
 }
 
-fn try_bundle(project: &Project) -> Result<(), Problem> {
+/// Installs CodeMirror and makes the bundle, unless it is current.
+pub(crate) fn try_bundle(project: &Project) -> Result<(), Problem> {
     let _lock = project.lock("editor")?;
     if bundled(project).is_some() {
         return Ok(());

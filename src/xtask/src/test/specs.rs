@@ -112,7 +112,10 @@ pub(super) fn wasm(project: &Project) -> Result<String, Problem> {
 }
 
 pub(super) fn scripts(project: &Project) -> Result<String, Problem> {
-    hear(npm_run(project, "specs")?.args(files(&SCRIPTS)))
+    let mut npm = npm_run(project, "specs")?;
+    // The editor is checked against CodeMirror's types.
+    editor::try_bundle(project)?;
+    hear(npm.args(files(&SCRIPTS)))
 }
 
 pub(super) fn smoke(project: &Project) -> Result<String, Problem> {
