@@ -39,6 +39,7 @@ impl<P: Protocol> World<P> {
             find: &find,
             machine: &|who| self.machine(who),
             in_flight: &|| self.envelopes(),
+            is_in_flight: &|id| self.in_flight.get(id).is_some(),
         };
         match action {
             Action::Partition { groups } => resolver.partition(groups, true),
@@ -132,6 +133,7 @@ struct Resolver<'a> {
     find: &'a dyn Fn(&Target) -> Result<ProcessId, Refused>,
     machine: &'a dyn Fn(ProcessId) -> Machine,
     in_flight: &'a dyn Fn() -> Vec<Envelope>,
+    is_in_flight: &'a dyn Fn(MsgId) -> bool,
 }
 
 impl Resolver<'_> {
@@ -189,12 +191,11 @@ impl Resolver<'_> {
 
     /// The message that is meant.
     fn pick(&self, pick: &Pick) -> Result<MsgId, Refused> {
-        let mut in_flight = (self.in_flight)().into_iter();
         match pick {
-            &Pick::Id(id) => in_flight.any(|flight| flight.id == id).then_some(id).ok_or(Refused::NoSuchMessage(id)),
+            &Pick::Id(id) => (self.is_in_flight)(id).then_some(id).ok_or(Refused::NoSuchMessage(id)),
             Pick::Fitting { kind, from, to, nth } => {
                 let (from, to) = (self.find_some(from.as_ref())?, self.find_some(to.as_ref())?);
-                let mut fitting = in_flight.filter(|flight| {
+                let mut fitting = (self.in_flight)().into_iter().filter(|flight| {
                     from.is_none_or(|from| from == flight.from)
                         && to.is_none_or(|to| to == flight.to)
                         && kind.as_deref().is_none_or(|kind| kind == flight.kind)
