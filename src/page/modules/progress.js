@@ -38,9 +38,28 @@ const parse = text => {
 };
 /** The projector's window starts afresh with each page, and keeps nothing: a rehearsal leaves no trace. */
 const isShown = () => Reflect.get(globalThis, 'name') === 'cutset-room';
-const load = () => (!isShown() && parse(store.get('progress') ?? '')) || empty();
+
+/** The course's path on its origin. The page's script is at the top of the site. */
+const base = new URL('.', /** @type {HTMLScriptElement | undefined} */ (globalThis.document?.currentScript)?.src || 'file:///').pathname;
+/** The key of a course at the origin's root. Released sites also use it for every other course, so its record can be anybody's. */
+const ROOT_KEY = 'progress';
+/** That record before the root's course first changed it. Each other course starts from it. */
+const SHARED_KEY = 'progress.shared';
+const ownKey = base === '/' ? ROOT_KEY : `${ROOT_KEY} ${base}`;
+const inherited = () => ownKey === ROOT_KEY ? null : store.get(SHARED_KEY) ?? store.get(ROOT_KEY);
+/** @param {string | null} text */
+const write = text => {
+  if (ownKey === ROOT_KEY && store.get(SHARED_KEY) === null) store.set(SHARED_KEY, store.get(ROOT_KEY) ?? '');
+  return store.set(ownKey, text);
+};
+const load = () => (!isShown() && parse(store.get(ownKey) ?? inherited() ?? '')) || empty();
 /** @param {Progress} all */
-const save = all => !isShown() && store.set('progress', JSON.stringify(all));
+const save = all => !isShown() && write(JSON.stringify(all));
+/** Adds to a repair's earlier versions. @param {Record<string, string>} scripts @param {string} key @param {string} text */
+const keepAsEarlier = (scripts, key, text) => {
+  const earlier = `${key.split('/')[0]}/earlier`;
+  scripts[earlier] = [...new Set(`${scripts[earlier] ?? ''}\f${text}`.split('\f'))].filter(Boolean).join('\f');
+};
 
 export const progress = {
   load, parse,
@@ -55,10 +74,15 @@ export const progress = {
   },
   /** @param {string} key */
   script: key => { const all = load().scripts ?? {}; return Object.hasOwn(all, key) ? all[key] : undefined; },
-  /** Returns whether it is stored. @param {string} key @param {string} text */
-  putScript(key, text) {
+  /**
+   * Returns whether it is stored.
+   * @param {string} key @param {string} text @param {string} [unseen] Another tab's text, which becomes an earlier version.
+   */
+  putScript(key, text, unseen) {
     const all = load();
-    return save({ ...all, scripts: { ...all.scripts, [key]: text } });
+    const scripts = { ...all.scripts, [key]: text };
+    if (unseen) keepAsEarlier(scripts, key, unseen);
+    return save({ ...all, scripts });
   },
   /** Merges imported progress; existing entries win, and a script that loses becomes an earlier version. Returns whether there was room. @param {Progress} more */
   add(more) {
@@ -67,12 +91,10 @@ export const progress = {
     const own = all.scripts ?? {};
     if (more.scripts) all.scripts = { ...more.scripts, ...own };
     for (const [key, text] of Object.entries(more.scripts ?? {})) {
-      if (!all.scripts || !Object.hasOwn(own, key) || own[key] === text) continue;
-      const earlier = `${key.split('/')[0]}/earlier`;
-      all.scripts[earlier] = [...new Set(`${all.scripts[earlier] ?? ''}\f${text}`.split('\f'))].filter(Boolean).join('\f');
+      if (all.scripts && Object.hasOwn(own, key) && own[key] !== text) keepAsEarlier(all.scripts, key, text);
     }
     return JSON.stringify(all).length <= BROUGHT_MAX && save(all);
   },
-  erase: () => store.set('progress', null),
+  erase: () => write(inherited() ? '' : null),
   count: () => { const all = load(); return Object.fromEntries(kinds.map(kind => [kind, Object.keys(all[kind]).length])); },
 };
