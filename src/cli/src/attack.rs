@@ -20,17 +20,20 @@ pub(crate) struct Options {
     runs: u32,
 }
 
-/// Prints the verdict, and the smallest failure as a story.
+/// Prints the verdict, and the first failure as a story.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     let repair = find(&options.repair)?;
     let source = match &options.script {
         Some(path) => lesson::saved::text(path).map_err(|problem| Problem(problem.to_string()))?,
         None => repair.exercise.script.clone(),
     };
-    let result = repair.attack_with_runs(&source, options.runs);
-    let runs = result.outcomes.len();
+    let result = repair.attack_and_warn(&source, options.runs, &mut |warning| match warning.line {
+        0 => out::line(format_args!("Warning: {}.", warning.message)),
+        line => out::line(format_args!("Warning, line {line}: {}.", warning.message)),
+    });
+    let runs = model::words::count_with_noun(result.outcomes.len() as u64, "run");
     if result.has_survived() {
-        out::line(format_args!("Survived {runs} runs."));
+        out::line(format_args!("Survived {runs}."));
         return Ok(());
     }
     for (title, _) in repair.exercise.trap_titles.iter().zip(&result.outcomes).filter(|(_, it)| **it == Outcome::Broken)
@@ -38,7 +41,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
         out::line(format_args!("Failed the trap: {title}"));
     }
     if !result.story.is_empty() {
-        out::line(format_args!("Broken in {} of {runs} runs. The smallest failure:", result.count(&Outcome::Broken)));
+        out::line(format_args!("Broken in {} of {runs}. The first failure, shrunk:", result.count(&Outcome::Broken)));
         (1..).zip(&result.story).for_each(|(number, line)| out::line(format_args!("{number:3}. {line}")));
     }
     let undecided = result.outcomes.into_iter().find_map(|outcome| match outcome {

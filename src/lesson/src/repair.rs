@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use model::view::sequence::Warning;
+
 use crate::attack::repair::{self, Exercise, Task};
 use crate::attack::{Outcome, RUN_COUNTS, Report};
 use crate::problem::Problem;
@@ -33,12 +35,14 @@ pub struct Repair {
 pub struct AttackResult {
     /// The outcome of each run, the traps first.
     pub outcomes: Vec<Outcome>,
-    /// The smallest failure as a story, or why the script can't be run; empty if no run failed.
+    /// The first failure, shrunk, as a story, or why the script can't be run; empty if no run failed.
     pub story: Vec<String>,
     /// What went wrong in that failure.
     pub facts: Option<String>,
     /// The code of its run.
     pub code: Option<String>,
+    /// Likely mistakes in the script.
+    pub warnings: Vec<Warning>,
 }
 
 impl AttackResult {
@@ -74,6 +78,11 @@ impl Repair {
     /// Attacks a script with another number of runs.
     #[must_use]
     pub fn attack_with_runs(&self, source: &str, runs: u32) -> AttackResult {
+        self.attack_and_warn(source, runs, &mut |_| {})
+    }
+
+    /// Attacks a script, and passes each warning on as soon as it is known.
+    pub fn attack_and_warn(&self, source: &str, runs: u32, warn: &mut dyn FnMut(Warning)) -> AttackResult {
         let mut result = AttackResult::default();
         let failure = repair::run(&self.exercise.schedules, source, &Task::Attack(runs), &mut |report| match report {
             Report::Run(run) => result.outcomes.push(run.outcome),
@@ -82,6 +91,7 @@ impl Repair {
                 (result.code, result.facts) = (Some(code), facts);
             }
             Report::SyntaxError { line, message, .. } => result.facts = Some(format!("line {line}: {message}")),
+            Report::Warnings(more) => repair::add_warnings(&mut result.warnings, more).into_iter().for_each(&mut *warn),
             _ => {}
         });
         result.facts = failure.err().or(result.facts);

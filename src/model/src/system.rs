@@ -161,7 +161,7 @@ pub struct FaultSearchProfile {
 /// request, and clients retry until they are answered, so every hunt also requires progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// The requests to choose from, each with its client's position among the clients. Each is sent at most once.
+    /// The requests to choose from, each with its client's position among the clients.
     pub requests: Vec<(u8, Op)>,
     /// The requests that end every run, once everything is repaired.
     pub final_requests: Vec<(u8, Op)>,

@@ -1,6 +1,6 @@
 //! Readers' scripts, for the code that edits them or has to ask before it runs one.
 
-pub use protocol_scripts::{NO_ERRORS, ScriptError, Service, check_syntax, limits};
+pub use protocol_scripts::{HandlerCache, NO_ERRORS, ScriptError, Service, check_syntax, limits, schedules};
 use protocol_scripts::{ScriptsConfig, Source};
 
 use crate::ProtocolConfig;
@@ -16,6 +16,12 @@ impl ProtocolConfig {
     #[must_use]
     pub fn script_source(&self) -> Option<&str> {
         if let Self::Scripts(config) = self { Some(&config.source.0) } else { None }
+    }
+
+    /// Returns the settings of nodes that run a script, if its nodes do.
+    #[must_use]
+    pub const fn script_config(&self) -> Option<&ScriptsConfig> {
+        if let Self::Scripts(config) = self { Some(config) } else { None }
     }
 
     /// Replaces the script that its nodes run, if they run one.

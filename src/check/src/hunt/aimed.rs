@@ -11,6 +11,8 @@ use super::schedule::{Fault, SeededRng, Shape, Stage, mend_all};
 
 /// The most faults of a run. More would mostly hide each other.
 const FAULTS_MAX: u32 = 14;
+/// The most requests of a run, besides the final ones.
+const REQUESTS_MAX: u64 = 12;
 /// About how long a request keeps the nodes busy, in ms.
 const BUSY_MS: u64 = 70;
 /// The time after which clients usually ask again, in ms.
@@ -26,13 +28,19 @@ pub(super) fn schedule(seed: u64, shape: &Shape, workload: &Workload) -> Vec<Sch
             .then(|| Action::Request { to: ProcessId(shape.servers + client).into(), op: op.clone() })
     };
     let can_partition = workload.tolerated_crashes > 0 && shape.faults > 0 && shape.mix.has(Kind::Partition);
-    let keeps_partitioning = can_partition && dice.one_in(2);
-    let gaps_ms: &[u64] = if keeps_partitioning { &[150] } else { &[40, 400, 400, 2_500] };
+    let keeps_partitioning = can_partition && dice.one_in(3);
+    let gaps_ms: &[u64] = if keeps_partitioning {
+        &[150]
+    } else if dice.one_in(4) {
+        &[5, 30]
+    } else {
+        &[40, 400, 400, 2_500]
+    };
     let (mut script, mut at) = (Script::new(), Time::ZERO + Span::from_millis(100));
-    let skips_one_in = if keeps_partitioning { 8 } else { dice.within(2, 4) };
-    for action in workload.requests.iter().filter_map(request) {
-        if !dice.one_in(skips_one_in) && at < shape.quiet_from {
-            script.push((at, action));
+    let choices: Vec<Action<Op>> = workload.requests.iter().filter_map(request).collect();
+    for _ in 0..dice.within(if keeps_partitioning { 9 } else { 3 }, REQUESTS_MAX) {
+        if let Some(action) = choices.get(dice.below(choices.len() as u64) as usize).filter(|_| at < shape.quiet_from) {
+            script.push((at, action.clone()));
             let longest_ms = dice.one_of(gaps_ms);
             at += Span::from_millis(dice.within(if keeps_partitioning { BUSY_MS } else { 0 }, longest_ms));
         }
@@ -45,8 +53,25 @@ pub(super) fn schedule(seed: u64, shape: &Shape, workload: &Workload) -> Vec<Sch
     script.extend(faults.into_iter().filter(|(at, _)| *at < shape.quiet_from));
     let last = mend_all(shape, &used).into_iter().chain(workload.final_requests.iter().filter_map(request));
     script.extend(last.map(|action| (shape.quiet_from, action)));
+    if shape.faults > 0 && shape.mix.has(Kind::Crash) && !keeps_partitioning && dice.one_in(2) {
+        for _ in 0..workload.tolerated_crashes {
+            let from = if dice.one_in(3) { Time::ZERO } else { Time(dice.below(at.min(shape.quiet_from).0)) };
+            crash_for_good(&mut script, ProcessId(dice.below(shape.servers.into()) as u8), from);
+        }
+    }
     script.sort_by_key(|(at, _)| *at);
     script.into_iter().map(|(at, action)| Scheduled { at, by: By::Lesson, action }).collect()
+}
+
+fn crash_for_good(script: &mut Script, node: ProcessId, from: Time) {
+    script.retain(|(at, action)| *at < from || *action != Action::Restart(node.into()));
+    for (_, action) in script.iter_mut() {
+        // The judge excuses only a plain crash.
+        if matches!(action, Action::CrashTorn { who, .. } if *who == node.into()) {
+            *action = Action::Crash(node.into());
+        }
+    }
+    script.push((from, Action::Crash(node.into())));
 }
 
 /// Returns faults of the shape's kinds around these moments, and the kinds that were drawn.
@@ -87,7 +112,7 @@ fn partitions(requests: &Script, shape: &Shape, dice: &mut SeededRng) -> Script 
     script
 }
 
-/// From 5 ms to 40 s, which outlasts any timer.
+/// From 5 ms to 40 s.
 fn outage(dice: &mut SeededRng) -> Span {
     let least = 5 << dice.below(13);
     Span::from_millis(dice.within(least, 2 * least))

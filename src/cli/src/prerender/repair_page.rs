@@ -33,9 +33,13 @@ const API: [(&str, &str); 12] = [
 ];
 
 /// As much of the language as the repairs need.
-const LANGUAGE: [(&str, &str); 10] = [
+const LANGUAGE: [(&str, &str); 11] = [
     ("let n = 1;", "A variable. Values are integers, strings, booleans, arrays and maps."),
-    ("()", "Nothing. A field that isn't set reads as `()`, and `a ?? b` is `b` if `a` is."),
+    ("const N = 2;", "A constant. Outside the functions, it is visible in all of them."),
+    (
+        "()",
+        "Nothing. A field that isn't set reads as `()`, and `a ?? b` is `b` if `a` is. It is neither less nor greater than any number.",
+    ),
     ("#{ id: 7 }", "A map. Its keys are strings: `map.id`, `map[key]`, `map[key] = value`."),
     ("key in map", "Whether a map has a key, or an array an item. The opposite is `!in`."),
     ("map.remove(key)", "Also `map.keys()`, `map.values()`, `map.len()` and `map.is_empty()`."),
@@ -52,6 +56,13 @@ fn address(context: &Context, repair: &Repair) -> String {
 
 fn styles(context: &Context) -> Markup {
     html! { @for file in ["repair.css", "sequence.css"] { link rel="stylesheet" href=(BUNDLE.at(context, file)); } }
+}
+
+fn storage_note(context: &Context) -> Markup {
+    html! {
+        "Your scripts are stored only in this browser, and Safari erases them after seven days of use without a visit. To keep them, "
+        a href=(context.links.to("contents/#progress-title")) { "save your progress as a file" } "."
+    }
 }
 
 /// The page that lists them.
@@ -73,8 +84,7 @@ pub(super) fn list(context: &Context) -> String {
                 }
             }
             p.see-also {
-                "There is nothing to install, and the language takes five minutes. Your scripts stay in this browser, and are part of "
-                a href=(context.links.to("contents/#progress-title")) { "the progress that you can save as a file" } "."
+                "There is nothing to install, and the language takes five minutes. " (storage_note(context))
             }
         }
         (chrome::foot(context))
@@ -117,7 +127,7 @@ pub(super) fn render(context: &Context, nth: usize) -> String {
                 }
             }
             (hints(repair))
-            (reference(repair))
+            (reference(context, repair))
         }
         (chrome::foot(context))
     };
@@ -169,7 +179,7 @@ fn hints(repair: &Repair) -> Markup {
     }
 }
 
-fn reference(repair: &Repair) -> Markup {
+fn reference(context: &Context, repair: &Repair) -> Markup {
     let table = |rows: &[(&str, &str)]| {
         html! { dl { @for (name, meaning) in rows { dt { code { (name) } } dd { (named(meaning)) } } } }
     };
@@ -187,8 +197,10 @@ fn reference(repair: &Repair) -> Markup {
             p {
                 "A script has up to " (limits::SOURCE_BYTES / 1_000) " KB. A handler takes up to " (model::words::with_commas(limits::STEPS_PER_HANDLER.into()))
                 " steps, and sends up to " (limits::OUTPUTS_PER_HANDLER) " messages. A node keeps up to " (model::words::with_commas(limits::ENTRIES as u64))
-                " entries, and a timer lasts up to " (limits::TIMER_MS / 1_000) " s. There are no floats and no closures."
+                " entries, and a timer lasts up to " (limits::TIMER_MS / 1_000) " s. There are no floats, and a function such as " code { "|x| x > 1" } " can’t use the variables around it."
             }
+            h2 { "Saving" }
+            p { (storage_note(context)) }
         }
     }
 }

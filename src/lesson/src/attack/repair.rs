@@ -1,20 +1,26 @@
-//! Attacks on a reader's script: first the schedules that defeat known wrong fixes, then random ones.
+//! Attacks on a reader's script: first the schedules that defeat known wrong fixes, then generated ones.
+
+mod runs;
 
 use check::hunt::judge::{ANSWERS, mended_at};
-use check::hunt::{Broken, Judge, stage};
+use check::hunt::{Broken, Judge, shrink_actions};
 use model::scenario::Scheduled;
-use model::view::sequence::Sequence;
+use model::view::sequence::{Sequence, Warning};
 use registry::Scenario;
-use registry::scripts::check_syntax;
+use registry::scripts::{HandlerCache, NO_ERRORS, check_syntax, limits, schedules};
 use serde::{Deserialize, Serialize};
-use sim::{Action, By, ProcessId, Target, Time};
+use sim::{Action, By, ProcessId, Span, Target, Time};
 
-use super::{FaultGroup, Plan, Report, UNREADABLE_JOB, counterexample, from_text, judge_and_report, shrink_and_report};
+use self::runs::Runs;
+use super::{FaultGroup, Mark, Outcome, Report, RunReport, SHRINK_RUNS, UNREADABLE_JOB, counterexample, from_text};
 use crate::{decode_run, encode_run};
 
-/// The length of a run: 30 s with faults, which outlasts any timer, and 20 s to answer what is left.
+/// The length of most runs: 30 s with faults, and 20 s to answer what is left.
 pub const RUN_LENGTH: Time = Time(50_000_000);
 const FAULTS_END: Time = Time(30_000_000);
+/// The most that shrinking may cost, and the runs after a failure, as [`HandlerCache::cost`] counts.
+const SHRINK_COST: u64 = 5_000_000;
+const COST_AFTER_FAILURE: u64 = 10_000_000;
 
 /// The runs of a repair, as codes. Their scripts are empty: each job brings its own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,10 +49,10 @@ pub struct Exercise {
 /// Something to do with a script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
-    /// Judges the runs with the numbers from 1 up to this one, and then shrinks and replays the smallest failure.
+    /// Judges the runs with the numbers from 1 up to this one. The first failure is shrunk and replayed at once.
     Attack(u32),
-    /// Replays the run with this number, shrunk if it fails.
-    Open(u32),
+    /// Replays the run with this number and code, shrunk if it fails.
+    Open(u32, String),
     /// Replays the run with this code.
     Replay(String),
     /// Reports the script in this code, without running it.
@@ -71,13 +77,10 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
         report(Report::SyntaxError { line: error.line, column: error.column, message: error.message });
         return Ok(());
     }
-    let example = with_source(&schedules.example, source)?;
-    let traps = schedules.traps.iter().map(|code| with_source(code, source)).collect::<Result<Vec<_>, _>>()?;
-    let options = Plan { faults: schedules.faults.clone(), ..Plan::default() }.options(&example);
-    let numbered = |number: u32| {
-        let random = || stage(&Scenario { script: Vec::new(), ..example.clone() }, number.into(), &options);
-        traps.get(number.saturating_sub(1) as usize).cloned().unwrap_or_else(random)
-    };
+    let (example, cache) = (with_source(&schedules.example, source)?, HandlerCache::enable());
+    if !matches!(task, Task::ReadLink(_)) {
+        report(Report::Warnings(judge_and_draw(&example)?.1.warnings));
+    }
     let of_this_repair = |code: &str, source: &str| {
         let scenario = with_source(code, source)?;
         let fits = scenario.protocol == with_source(&schedules.example, source)?.protocol
@@ -85,10 +88,10 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
         if fits { Ok(scenario) } else { Err("it is a run of another repair".to_owned()) }
     };
     match task {
-        Task::Attack(runs) => attack(*runs, &numbered, report),
-        Task::Open(number) => open(*number, &numbered(*number), report),
+        Task::Attack(runs) => attack(*runs, Runs::new(schedules, source, &cache)?, &cache, report),
+        Task::Open(number, code) => open(*number, &with_source(code, source)?, &cache, report),
         Task::Replay(code) => {
-            let scenario = Scenario { until: RUN_LENGTH, ..of_this_repair(code, source)? };
+            let scenario = with_time_to_answer(of_this_repair(code, source)?);
             replay(&if judge(&scenario)?.is_some() { scenario } else { with_faults_repaired(scenario) }, report)
         }
         Task::ReadLink(code) => {
@@ -98,6 +101,13 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
             Ok(())
         }
     }
+}
+
+/// Adds the warnings about lines that have none yet, and returns them.
+pub fn add_warnings(known: &mut Vec<Warning>, mut more: Vec<Warning>) -> Vec<Warning> {
+    more.retain(|warning| known.iter().all(|other| other.line != warning.line));
+    known.extend(more.iter().cloned());
+    more
 }
 
 /// Shrinking drops the repairs that a wrong answer doesn't need. Without them, a script that waits forever would pass.
@@ -115,7 +125,11 @@ fn with_faults_repaired(mut scenario: Scenario) -> Scenario {
         let needed: Vec<_> = repairs.map(|action| Scheduled { at, by: By::Lesson, action }).filter(is_needed).collect();
         scenario.script.extend(needed);
     }
-    scenario
+    with_time_to_answer(scenario)
+}
+
+fn with_time_to_answer(scenario: Scenario) -> Scenario {
+    Scenario { until: schedules::deadline(&scenario.script).clamp(RUN_LENGTH, limits::RUN_END), ..scenario }
 }
 
 fn with_source(code: &str, source: &str) -> Result<Scenario, String> {
@@ -124,49 +138,94 @@ fn with_source(code: &str, source: &str) -> Result<Scenario, String> {
     Ok(scenario)
 }
 
-fn attack(runs: u32, numbered: &dyn Fn(u32) -> Scenario, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    // A wrong answer is easier to follow than a missing one, and a short schedule than a long one.
-    let mut smallest: Option<((bool, usize), u32)> = None;
-    for number in 1..=runs {
-        let staged = numbered(number);
-        let judged = judge_and_report(&Judge::default(), &staged, number, report);
-        let Some(broken) = judged.map_err(|invalid| invalid.to_string())? else { continue };
+fn attack(count: u32, mut runs: Runs<'_>, cache: &HandlerCache, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    let (mut failures, mut cost_max, mut last) = (Vec::new(), None, None);
+    let (mut longest_outage, mut most_requests) = (Span::ZERO, 0);
+    for number in 1..=count {
+        let (staged, verdict) = runs.judge(number, cost_max.is_none())?;
+        let outcome = match (&verdict.broken, verdict.stopped) {
+            (Some(_), _) => Outcome::Broken,
+            (None, Some(stop)) => {
+                Outcome::Undecided(format!("the script causes a flood of timers or messages, and {}", stop.why))
+            }
+            (None, None) => Outcome::Survived,
+        };
         // A script that fails outright may be slow to do so, and would fail most runs.
-        if broken.promise == registry::scripts::NO_ERRORS {
-            return open(number, &staged, report);
+        let is_error = verdict.broken.as_ref().is_some_and(|broken| broken.promise == NO_ERRORS);
+        let is_last = is_error && cost_max.is_none() || matches!(outcome, Outcome::Undecided(_)) || number == count;
+        let marks = Mark::all_of(&staged);
+        most_requests = most_requests.max(marks.iter().filter(|mark| mark.group.is_none()).count() as u32);
+        longest_outage =
+            staged.script.windows(2).map(|pair| pair[1].at.since(pair[0].at)).fold(longest_outage, Span::max);
+        report(Report::Run(RunReport { number, outcome: outcome.clone(), marks }));
+        report(Report::Schedule(code_without_source(&staged)));
+        if let Some(broken) = verdict.broken.filter(|_| cost_max.is_none()) {
+            // Among the traps, a wrong answer is easier to follow than a missing one, and a short schedule than a long one.
+            failures.push(((!is_error, broken.promise == ANSWERS, staged.script.len()), number, staged.clone()));
         }
-        let failure = ((broken.promise == ANSWERS, staged.script.len()), number);
-        smallest = Some(smallest.map_or(failure, |smallest| smallest.min(failure)));
+        if (is_last || number >= runs.trap_count())
+            && let Some((_, number, failure)) = failures.drain(..).min_by_key(|(rank, ..)| *rank)
+        {
+            open(number, &failure, cache, report)?;
+            cost_max = Some(cache.cost() + COST_AFTER_FAILURE);
+        }
+        last = (outcome == Outcome::Survived && cost_max.is_none()).then_some(staged);
+        if is_last || cost_max.is_some_and(|max| cache.cost() > max) {
+            break;
+        }
     }
-    if let Some((_, number)) = smallest {
-        return open(number, &numbered(number), report);
-    }
-    if let Some((field, entries)) = sequence_until(&numbered(runs), RUN_LENGTH)?.growing_field {
-        report(Report::Growth(field, entries));
+    if let Some(last) = last {
+        report(Report::Extent(longest_outage, most_requests));
+        let sequence = judge_and_draw(&last)?.1;
+        report(Report::Warnings(sequence.warnings));
+        if let Some((field, entries)) = sequence.growing_field {
+            report(Report::Growth(field, entries));
+        }
     }
     Ok(())
 }
 
-fn open(number: u32, staged: &Scenario, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+fn code_without_source(scenario: &Scenario) -> String {
+    let mut scenario = scenario.clone();
+    scenario.protocol.set_script_source("");
+    encode_run(&scenario, Time::ZERO)
+}
+
+fn open(number: u32, staged: &Scenario, cache: &HandlerCache, report: &mut dyn FnMut(Report)) -> Result<(), String> {
     let Some(broken) = judge(staged)? else { return replay(staged, report) };
-    let (shrunk, broken) = shrink_and_report(&Judge::default(), staged, broken, report);
+    let (mut broken, mut fewest, cost_max) = (broken, usize::MAX, cache.cost() + SHRINK_COST);
+    let shrunk = shrink_actions(staged, SHRINK_RUNS, &mut |candidate| {
+        if cache.cost() > cost_max {
+            return None;
+        }
+        broken =
+            judge(&with_time_to_answer(candidate.clone())).ok()?.filter(|again| again.promise == broken.promise)?;
+        let marks = Mark::all_of(candidate);
+        if marks.len() < fewest {
+            fewest = marks.len();
+            report(Report::Smaller { marks, code: encode_run(candidate, broken.at.min(candidate.until)) });
+        }
+        Some(broken.at)
+    })
+    .scenario;
     report(Report::Shrunk(counterexample(number, &shrunk, broken)));
-    replay(&Scenario { until: RUN_LENGTH, ..shrunk }, report)
+    replay(&with_time_to_answer(shrunk), report)
 }
 
 fn judge(scenario: &Scenario) -> Result<Option<Broken>, String> {
     Ok(Judge::default().judge(scenario).map_err(|invalid| invalid.to_string())?.broken)
 }
 
-fn sequence_until(scenario: &Scenario, end: Time) -> Result<Sequence, String> {
-    let mut run = scenario.start().map_err(|invalid| invalid.to_string())?;
-    run.seek(end);
-    Ok(run.sequence().unwrap_or_default())
+/// Returns the promise that a run breaks, if any, and its steps up to there.
+fn judge_and_draw(scenario: &Scenario) -> Result<(Option<Broken>, Sequence), String> {
+    let (broken, mut run) = (judge(scenario)?, scenario.start().map_err(|invalid| invalid.to_string())?);
+    run.seek(broken.as_ref().map_or(scenario.until, |broken| broken.at));
+    Ok((broken, run.sequence().unwrap_or_default()))
 }
 
 fn replay(scenario: &Scenario, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let broken = judge(scenario)?;
-    let sequence = sequence_until(scenario, broken.as_ref().map_or(scenario.until, |broken| broken.at))?;
+    let (broken, mut sequence) = judge_and_draw(scenario)?;
+    report(Report::Warnings(core::mem::take(&mut sequence.warnings)));
     let moment = sequence.steps.last().map_or(Time::ZERO, |step| step.at);
     report(Report::Replayed { code: encode_run(scenario, moment), sequence, facts: broken.map(|broken| broken.facts) });
     Ok(())

@@ -1,6 +1,6 @@
 //! What an attack tells as it goes.
 
-use model::view::sequence::Sequence;
+use model::view::sequence::{Sequence, Warning};
 use registry::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::{Action, Pick, ProcessId, Target, Targets, Time};
@@ -30,6 +30,12 @@ pub enum Report {
         /// What went wrong in it, if anything did.
         facts: Option<String>,
     },
+    /// The code of a repair's run that has just been judged, without the script.
+    Schedule(String),
+    /// Likely mistakes in a repair's script. They add to those that have been reported.
+    Warnings(Vec<Warning>),
+    /// The longest outage and the most requests among the runs that a script has survived.
+    Extent(sim::Span, u32),
     /// A script has survived, and in its last run this collection on a disk grew to so many entries and never shrank.
     Growth(String, u32),
     /// A repair's script can't be compiled.

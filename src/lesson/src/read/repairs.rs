@@ -1,10 +1,11 @@
 //! Reads the repairs of a course: `repairs/ID.toml`.
 
 use model::scenario::ClientConfig;
+use registry::scripts::schedules::LATENCY;
 use registry::scripts::{Service, check_syntax};
 use registry::{ProtocolConfig, Scenario};
 use serde::Deserialize;
-use sim::{Network, Span, Time};
+use sim::{Network, Time};
 use toml::Spanned;
 
 use super::attack::fault_group;
@@ -18,8 +19,6 @@ use crate::encode_run;
 use crate::problem::{Problem, Problems, suggest};
 use crate::repair::Repair;
 
-/// Every message takes this long, so that a trap hits the message that it is meant for.
-const LATENCY: Span = Span::from_millis(10);
 const TRAPS_MAX: usize = 12;
 const USUAL_FAULTS: [FaultGroup; 4] = [FaultGroup::Crashes, FaultGroup::Cuts, FaultGroup::Pauses, FaultGroup::Messages];
 

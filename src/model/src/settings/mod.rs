@@ -28,6 +28,11 @@ pub trait Settings: Table {
     where
         Self: Sized;
 
+    /// Returns the latest end of a run.
+    fn run_end_max(&self) -> sim::Time {
+        crate::scenario::RUN_END_MAX
+    }
+
     /// Takes out dials that would do nothing in this scenario, and adds any that are not in the table.
     fn adjust_settings_controls(&self, _scenario: &Scenario, _dials: &mut Vec<Setting>) {}
 

@@ -8,9 +8,8 @@ use sim::{Action, Change, ClockChange, Network, Pick, ProcessId, Quality, Share,
 use crate::op::{Admin, AdminKind, Op};
 use crate::scenario::{
     CLIENT_OP_KINDS_MAX, CLIENTS_MAX, CLOCK_DRIFT_PPM_MAX, CheckResult, ClientConfig, KEY_VALUE_BYTES_MAX, LATENCY_MIN,
-    LINK_OVERRIDES_MAX, LinkPredicate, NAME_BYTES_MAX, NODES_MAX, RUN_END_MAX, SCRIPT_ACTIONS_MAX,
-    SCRIPT_NODE_REFERENCES_MAX, SHARE_MAX, SLOWDOWN_MAX, SPAN_MAX, Scenario, TIMER_INTERVAL_MIN, TORN_WRITES_MAX,
-    ValidationError,
+    LINK_OVERRIDES_MAX, LinkPredicate, NAME_BYTES_MAX, NODES_MAX, SCRIPT_ACTIONS_MAX, SCRIPT_NODE_REFERENCES_MAX,
+    SHARE_MAX, SLOWDOWN_MAX, SPAN_MAX, Scenario, TIMER_INTERVAL_MIN, TORN_WRITES_MAX, ValidationError,
 };
 use crate::settings::{Settings, latency_bounds};
 
@@ -45,8 +44,9 @@ pub(crate) fn check(
     settings.check(scenario)?;
     let checker = ActionChecker { scenario, vocabulary, linked: links() };
     check_network(&checker, &scenario.network).map_err(|error| error.prefix_path("network"))?;
-    ensure(scenario.until.0 > 0 && scenario.until <= RUN_END_MAX, "until", || {
-        format!("a run lasts more than 0 ms and no more than {RUN_END_MAX}; this one lasts {}", scenario.until)
+    let end_max = settings.run_end_max();
+    ensure(scenario.until.0 > 0 && scenario.until <= end_max, "until", || {
+        format!("a run lasts more than 0 ms and no more than {end_max}; this one lasts {}", scenario.until)
     })?;
     check_script(&checker)
 }

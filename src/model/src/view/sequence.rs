@@ -16,6 +16,17 @@ pub struct Sequence {
     pub story: Vec<(u32, String)>,
     /// The largest collection on a disk that never shrank, with its size.
     pub growing_field: Option<(String, u32)>,
+    /// The script's likely mistakes, in the order of their lines.
+    pub warnings: Vec<Warning>,
+}
+
+/// Code that runs, but hardly does what its author meant.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Warning {
+    /// The line, from 1; 0 if no line is to blame.
+    pub line: u32,
+    /// The mistake and its fix, without a full stop.
+    pub message: String,
 }
 
 /// A row of the diagram.

@@ -10,6 +10,7 @@ use model::scenario::ClientConfig;
 use sim::{OpId, ProcessId};
 
 use crate::service::{ABORTED, Request};
+use crate::value::missing_items;
 use crate::{Cluster, Ctx, Member, Message, Note, Service, Timer, Value};
 
 /// The state of a client.
@@ -29,7 +30,9 @@ pub struct Client {
     pub(crate) answered: (u32, Value),
     /// A request that was answered, but not to its satisfaction. It is sent anew after a pause.
     pub(crate) unsatisfied: Option<Request>,
-    /// Its acknowledged orders that it hasn't seen listed.
+    /// The items of its acknowledged orders.
+    pub(crate) ordered_items: Vec<Value>,
+    /// Those that it hasn't seen listed.
     pub(crate) unlisted_items: Vec<Value>,
     queue: VecDeque<Request>,
 }
@@ -57,6 +60,7 @@ impl Client {
             pending: None,
             answered: (0, Value::Unit),
             unsatisfied: None,
+            ordered_items: Vec::new(),
             unlisted_items: Vec::new(),
             queue: VecDeque::new(),
         }
@@ -75,7 +79,7 @@ impl Client {
         self.letter() + &self.started.to_string()
     }
 
-    const fn is_busy(&self) -> bool {
+    pub(crate) const fn is_busy(&self) -> bool {
         self.pending.is_some() || self.unsatisfied.is_some()
     }
 
@@ -106,11 +110,15 @@ impl Client {
         match (request, answer) {
             (Request::Transfer(_), _) => answer.as_text() != Some(ABORTED),
             (Request::Order(item), _) => {
+                self.ordered_items.push(item.clone());
                 self.unlisted_items.push(item.clone());
                 true
             }
             (Request::List, Value::List(items)) => {
-                self.unlisted_items.retain(|item| !items.contains(item));
+                self.unlisted_items = missing_items(&self.ordered_items, items)
+                    .into_iter()
+                    .filter(|item| self.unlisted_items.contains(item))
+                    .collect();
                 self.unlisted_items.is_empty()
             }
             _ => true,

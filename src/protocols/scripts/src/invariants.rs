@@ -9,6 +9,7 @@ use sim::{Monitor, ProcessId, Time};
 use crate::interpreter::ScriptError;
 use crate::limits::CLIENTS;
 use crate::service::Request;
+use crate::value::missing_items;
 use crate::{Client, Cluster, Member, Value};
 
 /// A broken invariant.
@@ -31,6 +32,8 @@ pub enum ListMistake {
     Repeated,
     /// An earlier list had it.
     Vanished,
+    /// An earlier list had it more often.
+    Fewer,
 }
 
 model::invariants! {
@@ -144,11 +147,15 @@ impl InvariantMonitor {
             match count(&self.ordered_items, item) {
                 0 => return Err((item.clone(), ListMistake::NeverOrdered)),
                 ordered if count(items, item) > ordered => return Err((item.clone(), ListMistake::Repeated)),
-                _ => add_new(&mut self.listed_items, item.clone()),
+                _ => {}
             }
         }
-        let vanished = self.clients[client].listed_before.iter().find(|item| !items.contains(item));
-        vanished.map_or(Ok(()), |item| Err((item.clone(), ListMistake::Vanished)))
+        self.listed_items.extend(missing_items(items, &self.listed_items));
+        match missing_items(&self.clients[client].listed_before, items).into_iter().next() {
+            Some(item) if items.contains(&item) => Err((item, ListMistake::Fewer)),
+            Some(item) => Err((item, ListMistake::Vanished)),
+            None => Ok(()),
+        }
     }
 }
 

@@ -6,10 +6,12 @@
 
 mod client;
 mod config;
+mod flood;
 mod interpreter;
 mod invariants;
 pub mod limits;
 mod node;
+pub mod schedules;
 mod service;
 mod settings;
 mod system;
@@ -28,7 +30,7 @@ use self::invariants::{InvariantMonitor, Violation};
 use self::node::{DiskState, Handled, Node};
 use self::value::Value;
 pub use config::{ScriptsConfig, Source};
-pub use interpreter::{ScriptError, check_syntax};
+pub use interpreter::{HandlerCache, ScriptError, check_syntax};
 pub use invariants::NO_ERRORS;
 pub use service::Service;
 

@@ -37,4 +37,11 @@ pub const LOOPBACK_MESSAGES: usize = 100;
 /// The timers of one node that are set at once.
 pub const TIMERS: usize = 200;
 /// The longest timer, in ms.
-pub const TIMER_MS: i64 = 10_000;
+pub const TIMER_MS: i64 = 60_000;
+
+/// The firings of one timer in a second.
+pub const FIRINGS_PER_SECOND: u32 = 400;
+/// The messages and timers of one node in a second. A handler's first answer to another process isn't counted.
+pub const OUTPUTS_PER_SECOND: u32 = 2_000;
+/// The length of a run. Nodes are idle between requests, so it can be longer than for other protocols.
+pub const RUN_END: sim::Time = sim::Time(2 * 3_600_000_000);

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use model::process::RoleHandler;
 use sim::{Disk, ProcessId, Span};
 
+use crate::flood::FloodDetector;
 use crate::interpreter::{self, Call, Input, Output, ScriptError};
 use crate::{Cluster, Ctx, Member, Message, Note, Timer, Value, limits};
 
@@ -64,6 +65,7 @@ pub struct Node {
     /// The name of the timer in each slot, while it is set.
     timers: Vec<Option<Rc<str>>>,
     loopback: VecDeque<Value>,
+    flood: FloodDetector,
     /// After an error, the node does nothing more.
     pub(crate) error: Option<ScriptError>,
 }
@@ -71,7 +73,15 @@ pub struct Node {
 impl Node {
     pub(crate) fn new(cluster: Cluster, disk: &DiskState) -> Self {
         let (this, steps) = (disk.initial_this(), disk.steps);
-        Self { cluster, this, steps, timers: Vec::new(), loopback: VecDeque::new(), error: None }
+        Self {
+            cluster,
+            this,
+            steps,
+            timers: Vec::new(),
+            loopback: VecDeque::new(),
+            flood: FloodDetector::default(),
+            error: None,
+        }
     }
 
     fn handle(&mut self, input: Input, ctx: &mut Ctx<'_>) {
@@ -87,7 +97,8 @@ impl Node {
             return Err(ScriptError::new(0, message));
         }
         let call = Call { input, this: self.this.clone(), seed: ctx.random_span(Span::ZERO, Span(u64::MAX >> 1)).0 };
-        let execution = interpreter::execute(&self.cluster, ctx.id(), &call, false);
+        let execution = interpreter::execute_cached(&self.cluster, ctx.id(), &call);
+        let flood = self.flood.count(ctx.id(), ctx.clock(), &call.input, &execution);
         self.steps += limits::STEPS_PER_CALL + execution.steps;
         // Keeping an unchanged state lets the trace share it.
         if let Some(changed) = execution.this.as_ref().ok().filter(|this| **this != self.this) {
@@ -98,8 +109,8 @@ impl Node {
         ctx.note(Note::Handled(Rc::new(Handled { call, result: self.this.clone(), timers })));
         ctx.write((self.this.get("disk").cloned().unwrap_or_default(), self.steps));
         ctx.fsync();
-        execution.this?;
-        execution.outputs.into_iter().try_for_each(|output| self.carry_out(output, ctx))
+        execution.this.clone().and(flood)?;
+        execution.outputs.iter().cloned().try_for_each(|output| self.carry_out(output, ctx))
     }
 
     fn carry_out(&mut self, output: Output, ctx: &mut Ctx<'_>) -> Result<(), ScriptError> {

@@ -11,8 +11,11 @@ use crate::Value;
 const OPENING_BALANCE: i64 = 500;
 pub(crate) const COMMITTED: &str = "committed";
 pub(crate) const ABORTED: &str = "aborted";
-/// Twice the longest timer, so that a script can afford to miss one.
-const ANSWER_WITHIN: Span = Span::from_secs(20);
+/// Arguments, in no order. Twelve of the largest amount don't overdraw the payer.
+const NUMBERS: [i64; 6] = [7, 3, 30, 10, 25, 1];
+const ITEMS: [&str; 6] = ["lamp", "vase", "rug", "sofa", "desk", "mug"];
+/// The time after the last fault by which every request needs an answer.
+pub(crate) const ANSWER_WITHIN: Span = Span::from_secs(20);
 
 model::named_enum! {
     /// What the nodes offer together.
@@ -81,7 +84,7 @@ impl Service {
             ],
             Self::Orders => &[
                 "`\"order\"`, with `req.item`, goes to node 0: any reply acknowledges it.",
-                "`\"list\"` goes to node 1: reply with an array of items. Every acknowledged order has to show up once, and stay.",
+                "`\"list\"` goes to node 1: reply with an array of items. Every acknowledged order has to show up once, and stay. Two orders can be for the same item.",
             ],
             Self::Transfer => &[
                 "`\"transfer\"`, with `req.amount`, goes to node 0: reply `\"committed\"` or `\"aborted\"`. After an abort, the client tries again with a new id.",
@@ -117,38 +120,58 @@ impl Service {
         if matches!(self, Self::Counter | Self::Transfer) { Value::Int(0) } else { Value::Unit }
     }
 
-    pub(crate) fn workload(self, nodes: u8) -> Workload {
-        let (payer, payee) = (Request::Balance { of_payer: true }, Request::Balance { of_payer: false });
-        let items = ["lamp", "vase", "rug", "sofa", "desk", "mug", "bowl", "fan", "kite", "pen", "bed", "cup"];
-        let amounts = [30, 10, 7, 20, 10, 45, 30, 5, 60, 8, 25, 14];
-        let request = |nth: u8| {
-            let (is_update, index) = (nth % 4 < 2, usize::from(nth));
-            let (number, client) = (Value::Int(i64::from(nth) + 1), nth % 2);
-            match (self, is_update) {
-                (Self::Register, _) if nth.is_multiple_of(3) => (0, Request::Write(number)),
-                (Self::Register, _) => (nth % 3, Request::Read),
-                (Self::Counter, true) => (client, Request::Deposit(amounts[index])),
-                (Self::Counter, false) => (client, Request::Read),
-                (Self::Orders, _) if nth % 4 == 3 => (client, Request::List),
-                (Self::Orders, _) => (client, Request::Order(Value::text(items[index]))),
-                (Self::Transfer, true) => (client, Request::Transfer(amounts[index])),
-                (Self::Transfer, false) => (client, if nth.is_multiple_of(3) { payer.clone() } else { payee.clone() }),
-                (Self::Consensus, _) => (nth % 3, Request::Propose(number)),
-            }
+    /// Returns the number of nodes that may stay down.
+    pub(crate) const fn tolerated_crashes(self, nodes: u8) -> u8 {
+        if self.nodes_min() == 1 { nodes.saturating_sub(1) / 2 } else { 0 }
+    }
+
+    /// Returns a client's update with one of a few arguments, or its query if it never updates.
+    pub(crate) fn update(self, client: u8, nth: usize) -> Request {
+        let number = NUMBERS[nth % NUMBERS.len()];
+        match self {
+            Self::Register if client > 0 => Request::Read,
+            // 30 becomes 0, which a script may mistake for no value.
+            Self::Register => Request::Write(Value::Int(number % 30)),
+            Self::Counter => Request::Deposit(number),
+            Self::Orders => Request::Order(Value::text(ITEMS[nth % ITEMS.len()])),
+            Self::Transfer => Request::Transfer(number),
+            Self::Consensus => Request::Propose(Value::Int(number)),
+        }
+    }
+
+    /// Returns one of its queries. Consensus has only proposals.
+    pub(crate) fn query(self, nth: usize) -> Request {
+        match self {
+            Self::Register | Self::Counter => Request::Read,
+            Self::Orders => Request::List,
+            Self::Transfer => Request::Balance { of_payer: nth.is_multiple_of(2) },
+            Self::Consensus => self.update(0, nth),
+        }
+    }
+
+    /// Returns the requests that reveal the state at the end of a run, each with its client.
+    pub(crate) fn final_requests(self) -> impl Iterator<Item = (u8, Request)> {
+        let clients: &[u8] = match self {
+            Self::Counter => &[1],
+            Self::Register => &[1, 2],
+            Self::Orders => &[0, 1],
+            Self::Transfer => &[1, 1],
+            Self::Consensus => &[0, 1, 2],
         };
-        let last = match self {
-            Self::Counter => vec![(1, Request::Read)],
-            Self::Register => vec![(1, Request::Read), (2, Request::Read)],
-            Self::Orders => vec![(0, Request::List), (1, Request::List)],
-            Self::Transfer => vec![(1, payer.clone()), (1, payee.clone())],
-            Self::Consensus => (0..3).map(|nth| (nth, Request::Propose(Value::Int(21 + i64::from(nth))))).collect(),
+        clients.iter().enumerate().map(move |(nth, client)| (*client, self.query(nth)))
+    }
+
+    pub(crate) fn workload(self, nodes: u8) -> Workload {
+        let of_client = |client: u8| {
+            let updates = (0..NUMBERS.len()).map(move |nth| self.update(client, nth));
+            updates.chain([self.query(0), self.query(1)]).map(move |request| (client, request))
         };
         let encode = |(client, request): (u8, Request)| (client, request.to_op());
         Workload {
-            requests: (0..12).map(request).map(encode).collect(),
-            final_requests: last.into_iter().map(encode).collect(),
+            requests: (0..).take(self.client_names().len()).flat_map(of_client).map(encode).collect(),
+            final_requests: self.final_requests().map(encode).collect(),
             answer_within: ANSWER_WITHIN,
-            tolerated_crashes: if self.nodes_min() == 1 { nodes.saturating_sub(1) / 2 } else { 0 },
+            tolerated_crashes: self.tolerated_crashes(nodes),
         }
     }
 }

@@ -49,6 +49,10 @@ impl Settings for ScriptsConfig {
         })
     }
 
+    fn run_end_max(&self) -> sim::Time {
+        limits::RUN_END
+    }
+
     fn warnings(&self, _scenario: &Scenario) -> Vec<String> {
         Vec::new()
     }

@@ -57,6 +57,15 @@ impl Value {
         if let Self::List(items) = self { items.len() } else { self.entries().len() }
     }
 
+    /// Returns its size, as [`crate::limits::LIVE_DATA`] counts it.
+    pub(crate) fn size(&self) -> usize {
+        1 + match self {
+            Self::List(items) => items.iter().map(Self::size).sum(),
+            Self::Text(text) => text.len() / 8,
+            _ => self.entries().iter().map(|(key, value)| key.len() / 8 + value.size()).sum(),
+        }
+    }
+
     /// Returns the start of it, as a script would write it: `#{a1: true}`.
     pub(crate) fn literal(&self) -> String {
         shortened(self.to_string())
@@ -74,6 +83,17 @@ impl Value {
             Self::Bool(_) | Self::Int(_) => self.to_string(),
         })
     }
+}
+
+/// Returns the items of `wanted` that `found` lacks. An item that is wanted twice has to be found twice.
+pub(crate) fn missing_items(wanted: &[Value], found: &[Value]) -> Vec<Value> {
+    let mut missing = wanted.to_vec();
+    for item in found {
+        if let Some(index) = missing.iter().position(|other| other == item) {
+            missing.remove(index);
+        }
+    }
+    missing
 }
 
 /// Returns entries for a sentence: `id a1, amount 30`.

@@ -39,6 +39,7 @@ impl Describe for Scripts {
                         format!("{who} gets a list that has {item} more often than it was ordered")
                     }
                     ListMistake::Vanished => format!("{who} gets a list without {item}, which was listed before"),
+                    ListMistake::Fewer => format!("{who} gets a list that has {item} less often than an earlier one"),
                 }
             }
             Violation::Error { node, error } if error.line == 0 => format!("{} stops: {error}", names.of(*node)),
@@ -103,7 +104,11 @@ impl Describe for Scripts {
             let was_just_answered = client.answered.0 + 1 >= client.started;
             Some(match (request, client.unlisted_items.first()) {
                 (Request::List, Some(item)) if was_just_answered => {
-                    format!("{who}'s order for {} was acknowledged, but still isn't listed", quoted(item))
+                    let count = |items: &[Value]| items.iter().filter(|other| *other == item).count();
+                    match (count(&client.ordered_items), count(&client.unlisted_items), quoted(item)) {
+                        (1, _, item) => format!("{who}'s order for {item} was acknowledged, but still isn't listed"),
+                        (all, lacking, item) => format!("{who}'s {all} orders for {item} were acknowledged, but the list still lacks {lacking} of them"),
+                    }
                 }
                 _ if client.unsatisfied.is_some() => format!("{who}'s attempts to {task} are still all aborted"),
                 _ => format!("{who}'s request to {task} ({}) still has no answer", client.request_id()),

@@ -9,7 +9,8 @@ use rhai::packages::{
     LogicPackage, MoreStringPackage, Package as _,
 };
 use rhai::{
-    AST, ASTNode, Array, CallFnOptions, Dynamic, Engine, EvalAltResult, EvalContext, Expr, Position, Scope, Stmt,
+    AST, ASTFlags, ASTNode, Array, CallFnOptions, Dynamic, Engine, EvalAltResult, EvalContext, Expr, Position, Scope,
+    Stmt,
 };
 use sim::{Chance, ProcessId, Purpose, Span, Time, draw};
 
@@ -18,7 +19,7 @@ use super::{Call, Execution, Input, Output, Place, ScriptError, errors, habits};
 use crate::{Cluster, Value, client, limits};
 
 /// Each handler with its parameters.
-const HANDLERS: [(&str, &[&str]); 4] =
+pub(super) const HANDLERS: [(&str, &[&str]); 4] =
     [("on_start", &[]), ("on_request", &["req"]), ("on_message", &["from", "msg"]), ("on_timer", &["name"])];
 /// The most lines and printed texts that are kept of a traced handler.
 const TRACED_LINES: usize = 60;
@@ -37,6 +38,8 @@ struct Host {
     steps: u32,
     line: u32,
     outputs: Vec<Output>,
+    output_lines: Vec<u32>,
+    constants: Scope<'static>,
     is_traced: bool,
     lines: Vec<(u32, Value)>,
     printed: Vec<String>,
@@ -54,16 +57,36 @@ pub(super) fn compiled(source: &str) -> Result<Rc<AST>, ScriptError> {
     if let Some(ast) = cached {
         return Ok(ast);
     }
-    let ast = Rc::new(ENGINE.with(|engine| engine.compile(source)).map_err(|error| errors::of_parser(&error, source))?);
+    let compile = |constants: &[&str]| {
+        let scope: Scope = constants.iter().map(|name| (*name, true, Dynamic::UNIT)).collect();
+        ENGINE
+            .with(|engine| engine.compile_with_scope(&scope, source))
+            .map_err(|error| errors::of_parser(&error, source))
+    };
+    // The parser has to be told which constants functions can see, and only it can tell which are at the top level.
+    let declared: Vec<&str> = habits::constant_names(source).collect();
+    let mut ast = compile(&declared)?;
+    if !declared.is_empty() {
+        ast = compile(&ast.statements().iter().filter_map(constant_name).collect::<Vec<_>>())?;
+    }
+    let ast = Rc::new(ast);
     check_structure(&ast, source)?;
     COMPILED.set(Some((source.to_owned(), Rc::clone(&ast))));
     Ok(ast)
 }
 
+fn constant_name(statement: &Stmt) -> Option<&str> {
+    let Stmt::Var(variable, flags, _) = statement else { return None };
+    flags.contains(ASTFlags::CONSTANT).then(|| variable.0.as_str())
+}
+
 /// Refuses code that would silently not do what it seems to.
 fn check_structure(ast: &AST, source: &str) -> Result<(), ScriptError> {
-    if let Some(statement) = ast.statements().iter().find(|statement| !statement.is_noop()) {
-        let message = "code outside a function never runs. Move it into a handler, such as on_start";
+    if let Some(statement) =
+        ast.statements().iter().find(|statement| !statement.is_noop() && constant_name(statement).is_none())
+    {
+        let message =
+            "code outside a function never runs. Move it into a handler, such as on_start, or make it a `const`";
         return Err(ScriptError::new(errors::line_of(statement.position()), message));
     }
     if let Some(line) = habits::line_with_empty_block(source) {
@@ -72,22 +95,32 @@ fn check_structure(ast: &AST, source: &str) -> Result<(), ScriptError> {
     for (name, parameters) in HANDLERS {
         let counts = || ast.iter_functions().filter(|function| function.name == name).map(|it| it.params.len());
         if counts().next().is_some() && counts().all(|count| count != parameters.len()) {
-            let line = (1..).zip(source.lines()).find(|(_, line)| line.contains("fn ") && line.contains(name));
             let message = format!("this handler is written `fn {name}({})`", parameters.join(", "));
-            return Err(ScriptError::new(line.map_or(0, |(number, _)| number), message));
+            return Err(ScriptError::new(habits::line_of_function(source, name), message));
         }
     }
     Ok(())
 }
 
 pub(crate) fn execute(cluster: &Cluster, me: ProcessId, call: &Call, is_traced: bool) -> Execution {
-    HOST.set(Host { place: Place::of(cluster, me), seed: call.seed, is_traced, ..Host::default() });
-    let this = compiled(&cluster.config.source.0).and_then(|ast| call_handler(&ast, call, &cluster.config.source.0));
-    let Host { outputs, steps, lines, printed, .. } = HOST.take();
-    Execution { this, outputs, steps, lines, printed }
+    ENGINE.with(|engine| execute_with(engine, cluster, me, call, is_traced))
 }
 
-fn call_handler(ast: &AST, call: &Call, source: &str) -> Result<Value, ScriptError> {
+pub(super) fn execute_with(
+    engine: &Engine,
+    cluster: &Cluster,
+    me: ProcessId,
+    call: &Call,
+    is_traced: bool,
+) -> Execution {
+    HOST.set(Host { place: Place::of(cluster, me), seed: call.seed, is_traced, ..Host::default() });
+    let this =
+        compiled(&cluster.config.source.0).and_then(|ast| call_handler(engine, &ast, call, &cluster.config.source.0));
+    let Host { outputs, output_lines, draws, steps, lines, printed, .. } = HOST.take();
+    Execution { this, outputs, output_lines, is_random: draws > 0, steps, lines, printed }
+}
+
+fn call_handler(engine: &Engine, ast: &AST, call: &Call, source: &str) -> Result<Value, ScriptError> {
     let name = call.input.handler();
     if !ast.iter_fn_def().any(|function| function.name == name) {
         return Ok(call.this.clone());
@@ -99,7 +132,7 @@ fn call_handler(ast: &AST, call: &Call, source: &str) -> Result<Value, ScriptErr
         Input::Timer(name) => vec![(&**name).into()],
     };
     let mut this = to_rhai(&call.this);
-    let result = ENGINE.with(|engine| {
+    let result = define_constants(engine, ast).and_then(|()| {
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
         drop(engine.call_fn_with_options::<Dynamic>(options, &mut Scope::new(), ast, name, arguments)?);
         engine.ensure_data_size_within_limits(&this)?;
@@ -107,7 +140,34 @@ fn call_handler(ast: &AST, call: &Call, source: &str) -> Result<Value, ScriptErr
         let is_intact = matches!(this.get("disk"), Some(Value::Map(_)));
         if is_intact { Ok(this) } else { Err(fatal("`this.disk` has to stay a map")) }
     });
-    result.map_err(|error| errors::of_runtime(&error, source, HOST.with_borrow(|host| host.line)))
+    result.map_err(|error| errors::of_runtime(&error, source, current_line()))
+}
+
+/// Evaluates the constants at the top level. They can depend on `me()` and `nodes()`.
+fn define_constants(engine: &Engine, ast: &AST) -> Fallible {
+    if ast.statements().iter().all(Stmt::is_noop) {
+        return Ok(());
+    }
+    let mut constants = Scope::new();
+    engine.run_ast_with_scope(&mut constants, ast)?;
+    HOST.with_borrow_mut(|host| {
+        host.constants = constants;
+        let is_pure = host.draws == 0 && host.outputs.is_empty();
+        if is_pure {
+            Ok(())
+        } else {
+            Err(fatal("a constant can't call `random`, `send`, `reply` or `set_timer`. Call it in a handler"))
+        }
+    })
+}
+
+/// Looks a variable up among those constants, unless the parser has given it the index of a local one.
+fn constant(name: &str, index: usize) -> Option<Dynamic> {
+    if index == 0 { HOST.with_borrow(|host| host.constants.get(name).cloned()) } else { None }
+}
+
+pub(super) fn current_line() -> u32 {
+    HOST.with_borrow(|host| host.line)
 }
 
 /// An error that `try` can't catch.
@@ -122,7 +182,7 @@ fn checked(value: &Dynamic, limit: u32, what: &str) -> Fallible<Value> {
     }
 }
 
-fn engine() -> Engine {
+pub(super) fn engine() -> Engine {
     // No package here reads a clock, sleeps, or looks into the interpreter.
     let mut engine = Engine::new_raw();
     ArithmeticPackage::new().register_into_engine(&mut engine);
@@ -145,6 +205,7 @@ fn engine() -> Engine {
         .disable_symbol("curry")
         .on_progress(|_| (!charge(1)).then_some(Dynamic::UNIT))
         .on_print(print)
+        .on_var(|name, index, _| Ok(constant(name, index)))
         .register_fn("me", || i64::from(place().me))
         .register_fn("nodes", || (0..place().node_count).map(|id| i64::from(id).into()).collect::<Array>())
         .register_fn("random", random)
@@ -235,6 +296,7 @@ fn output(output: Output) -> Fallible {
             return Err(fatal(format!("a handler can send, reply and set timers at most {limit} times")));
         }
         host.outputs.push(output);
+        host.output_lines.push(host.line);
         Ok(())
     })
 }

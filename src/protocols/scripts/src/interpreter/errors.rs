@@ -3,13 +3,15 @@
 use rhai::{EvalAltResult as Error, ParseError, ParseErrorType, Position};
 
 use super::ScriptError;
-use super::habits::advice;
+use super::habits::{advice, constant_names, has_anonymous_function};
 use crate::limits::{CALL_DEPTH, ENTRIES, EXPRESSION_DEPTH, STEPS_PER_HANDLER, TEXT_BYTES};
 
 const UNSET: &str =
     "a value here isn't set yet. Give it a starting value, such as `0` or `#{}`, in on_start, or test it with `== ()`";
 const NO_BOOLEAN: &str =
     "a condition has to be true or false. To test whether a value is set, write `!= ()` or `== ()`";
+const NUMBER_AS_KEY: &str = "a map's keys are strings. Convert the number, as in `map[from.to_string()]`";
+const CONSTANT: &str = "a constant can't be changed. Keep state that changes in `this`";
 /// The most characters of a message, which can quote the script's own text.
 const MESSAGE_CHARS: usize = 200;
 
@@ -22,13 +24,29 @@ pub(super) fn of_parser(error: &ParseError, source: &str) -> ScriptError {
         ParseErrorType::Reserved(word) => match word.as_str() {
             "null" | "nil" | "void" => format!("there is no `{word}`. An unset value is written `()`"),
             "var" => "there is no `var`. Declare a variable with `let`".to_owned(),
-            "match" | "case" => format!("there is no `{word}`. Write `switch x {{ 1 => …, _ => … }}`"),
-            _ => format!("`{word}` is reserved in this language, so it can't be used here"),
+            "match" | "case" if !source.contains(&format!(".{word}")) => {
+                format!("there is no `{word}`. Write `switch x {{ 1 => …, _ => … }}`")
+            }
+            _ => format!(
+                "`{word}` is reserved in this language, so it can't be used here. If it is your own name, choose another"
+            ),
         },
         ParseErrorType::VariableUndefined(name) => match name.as_str() {
             "None" | "undefined" => format!("there is no `{name}`. An unset value is written `()`"),
+            _ if constant_names(source).any(|constant| constant == name) => {
+                format!("the constant `{name}` is out of sight here. Declare it outside the functions")
+            }
+            _ if has_anonymous_function(source, line_of(error.1)) => {
+                format!(
+                    "there is no variable `{name}` here. A function such as `|x| …` can't use the variables around it, but a `for` loop can"
+                )
+            }
             _ => format!("there is no variable `{name}` here. Declare it with `let`, or write `this.{name}`"),
         },
+        ParseErrorType::AssignmentToConstant(_) => CONSTANT.to_owned(),
+        ParseErrorType::ExprExpected(what) if what.contains("literal") => {
+            "the cases of a `switch` have to be written out. To compare with a name, use `if` and `else if`".to_owned()
+        }
         ParseErrorType::ExprTooDeep => format!("this is nested more than {EXPRESSION_DEPTH} deep; split it up"),
         other => clause(&other.to_string()),
     };
@@ -44,7 +62,9 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
     }
     let message = match error.unwrap_inner() {
         Error::ErrorTerminated(why, _) if why.is_unit() => {
-            format!("this handler hasn't ended after {STEPS_PER_HANDLER} steps. Look for an endless loop")
+            format!(
+                "this handler hasn't ended after {STEPS_PER_HANDLER} steps. Look for an endless loop, or a long one over a lot of data"
+            )
         }
         Error::ErrorTerminated(why, _) => why.to_string(),
         Error::ErrorRuntime(why, _) => clause(&why.to_string()),
@@ -60,6 +80,17 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
         Error::ErrorFunctionNotFound(call, _) if call.starts_with("! ") => NO_BOOLEAN.to_owned(),
         Error::ErrorMismatchDataType(wanted, ..) if wanted == "bool" => NO_BOOLEAN.to_owned(),
         Error::ErrorFunctionNotFound(call, _) if call.contains("(()") || call.contains(", ()") => UNSET.to_owned(),
+        Error::ErrorFunctionNotFound(call, _)
+            if ["contains", "remove", "get", "set"]
+                .iter()
+                .any(|name| call.starts_with(&format!("{name} (map, i64"))) =>
+        {
+            NUMBER_AS_KEY.to_owned()
+        }
+        Error::ErrorMismatchDataType(wanted, found, _) if wanted == "string" && found == "i64" => {
+            NUMBER_AS_KEY.to_owned()
+        }
+        Error::ErrorAssignmentToConstant(..) | Error::ErrorNonPureMethodCallOnConstant(..) => CONSTANT.to_owned(),
         Error::ErrorFunctionNotFound(call, _) => {
             let call = call.replace("&str | ImmutableString | String", "string").replace("i64", "number");
             clause(&format!("there is no function or operator `{call}`"))

@@ -1,7 +1,7 @@
 //! Advice for a line that is written as in JavaScript or Python. It replaces the message of an error on that line.
 
 /// What a line has, and what to write instead.
-const HABITS: [(&[&str], &str); 24] = [
+const HABITS: [(&[&str], &str); 26] = [
     (&["function ", "def "], "a function is written `fn name(a, b) { … }`"),
     (&["===", "!=="], "compare with `==` and `!=`"),
     (&["??=", "||="], "write `a = a ?? b`"),
@@ -21,7 +21,9 @@ const HABITS: [(&[&str], &str); 24] = [
     (&["True", "False"], "write `true` and `false`"),
     (&["# "], "a comment starts with `//`"),
     (&[".add(", ".append("], "add to an array with `list.push(item)`, and to a map with `map[key] = value`"),
-    (&[".forEach(", ".filter(", ".map(", ".find(", ".some("], "there are no closures here. Use a `for` loop"),
+    (&[".forEach(", "lambda "], "use a `for` loop"),
+    (&[".slice("], "write `list.extract(start..end)`"),
+    (&["Math."], "write `max(a, b)`, `min(a, b)` or `random(n)`"),
     (&["setTimeout", "setInterval"], "call `set_timer(name, ms)`, and handle it in `fn on_timer(name)`"),
     (&["console."], "write `print(value)`"),
     (&["self."], "write `this.` in place of `self.`"),
@@ -29,6 +31,7 @@ const HABITS: [(&[&str], &str); 24] = [
 ];
 
 pub(super) const EMPTY_BLOCK: &str = "`{}` is an empty block. An empty map is written `#{}`";
+const ARROW: &str = "a function as an argument is written `|x| x > 1`";
 const MAP: &str = "a map is written with a `#` before it: `#{ key: value }`";
 
 /// Returns a line without its comment and the contents of its strings.
@@ -49,8 +52,34 @@ pub(super) fn line_with_empty_block(source: &str) -> Option<u32> {
     (1..).zip(source.lines()).find(|(_, line)| has_one(line)).map(|(number, _)| number)
 }
 
+/// Returns each word that follows a keyword.
+fn words_after<'a>(text: &'a str, keyword: &str) -> impl Iterator<Item = &'a str> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_').filter(|word| !word.is_empty());
+    words.clone().zip(words.skip(1)).filter(move |(first, _)| *first == keyword).map(|(_, name)| name)
+}
+
+/// Returns the names that seem to be declared as constants, at any level.
+pub(super) fn constant_names(source: &str) -> impl Iterator<Item = &str> {
+    words_after(source, "const")
+}
+
+/// Returns the line on which a function is declared, or 0.
+pub(super) fn line_of_function(source: &str, name: &str) -> u32 {
+    let declares = |line: &str| words_after(&code_of(line), "fn").any(|word| word == name);
+    (1..).zip(source.lines()).find(|(_, line)| declares(line)).map_or(0, |(number, _)| number)
+}
+
+/// Whether a line has the `|x|` of an anonymous function.
+pub(super) fn has_anonymous_function(source: &str, line: u32) -> bool {
+    (1..)
+        .zip(source.lines())
+        .any(|(number, text)| number == line && code_of(text).replace("||", "").matches('|').count() >= 2)
+}
+
 pub(super) fn advice(source: &str, line: u32) -> Option<&'static str> {
     let code = code_of(source.lines().nth(line.checked_sub(1)? as usize)?);
     let habit = HABITS.iter().find(|(signs, _)| signs.iter().any(|sign| code.contains(sign)));
-    habit.map(|(_, advice)| *advice).or_else(|| after_bare_braces(&code).next().map(|_| MAP))
+    let arguments = [".filter(", ".map(", ".find(", ".some("].into_iter().find_map(|call| code.split_once(call));
+    let arrow = arguments.filter(|(_, rest)| !rest.starts_with('|') && rest.contains("=>")).map(|_| ARROW);
+    habit.map(|(_, advice)| *advice).or(arrow).or_else(|| after_bare_braces(&code).next().map(|_| MAP))
 }

@@ -1,9 +1,11 @@
 //! Runs one handler of a script: a pure function from a node's state and an input to its next state and its outputs.
 
+mod cache;
 mod convert;
 mod engine;
 mod errors;
 mod habits;
+mod lint;
 
 use core::fmt;
 use std::rc::Rc;
@@ -11,7 +13,10 @@ use std::rc::Rc;
 use sim::{ProcessId, Span};
 
 use crate::{Cluster, Value};
+pub use cache::HandlerCache;
+pub(crate) use cache::execute_cached;
 pub(crate) use engine::execute;
+pub(crate) use lint::warnings;
 
 /// The reason why a handler is called.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -57,6 +62,10 @@ pub(crate) struct Execution {
     /// The next state, or why there is none.
     pub(crate) this: Result<Value, ScriptError>,
     pub(crate) outputs: Vec<Output>,
+    /// The line of each output.
+    pub(crate) output_lines: Vec<u32>,
+    /// Whether it has called `random`.
+    pub(crate) is_random: bool,
     pub(crate) steps: u32,
     /// If it was traced: the first lines that ran, each with the state before it.
     pub(crate) lines: Vec<(u32, Value)>,

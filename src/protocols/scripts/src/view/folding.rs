@@ -88,6 +88,12 @@ fn is_unchanged(state: &StateChange) -> bool {
     state.fields.iter().all(|field| !field.has_changed)
 }
 
+/// Returns a sentence on the time between two steps, if that is minutes.
+fn long_wait(previous: Option<&Step>, step: &Step) -> Option<String> {
+    let minutes = (step.at.since(previous?.at).0 + 30_000_000) / 60_000_000;
+    (minutes >= 2).then(|| format!("{minutes} minutes pass. "))
+}
+
 /// Returns the story: the sentences of the important steps, with their indexes.
 pub(super) fn story<H>(drafts: &[Draft<H>]) -> Vec<(u32, String)> {
     let lines_from = |least: Importance| {
@@ -112,7 +118,7 @@ pub(super) fn story<H>(drafts: &[Draft<H>]) -> Vec<(u32, String)> {
                     *last = (index, step.sentence.clone());
                 }
                 Some((_, line)) if *line == step.sentence => {}
-                _ => lines.push((index, step.sentence.clone())),
+                _ => lines.push((index, long_wait(previous, step).unwrap_or_default() + &step.sentence)),
             }
             previous = Some(step);
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use model::headline::format_span;
-use model::view::sequence::{LineStep, Sequence, StateChange, Step, StepKind};
+use model::view::sequence::{LineStep, Sequence, StateChange, Step, StepKind, Warning};
 use model::words::{Describe as _, Names, join_with_and};
 use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol as _, Span, Trace};
 
@@ -18,6 +18,11 @@ use crate::{Message, Note, Scripts, Value};
 const LATE: Span = Span::from_millis(100);
 /// A collection on disk is worth a remark from this size on.
 const GROWING_FROM: usize = 3;
+/// A run that lasts this long, at this rate, gets a warning.
+const BUSY_SECONDS: u64 = 20;
+const BUSY_HANDLERS_PER_SECOND: u64 = 90;
+const BUSY: &str = "a steady flood of timers or messages keeps the nodes busy, which makes the attack slow. \
+    Look for a very short timer, or for messages that answer each other for ever";
 
 type Row = Draft<(ProcessId, Rc<Handled>)>;
 
@@ -33,6 +38,8 @@ struct Builder<'a> {
     states: Vec<Value>,
     /// The fields on disk that have shrunk.
     shrunk: Vec<Rc<str>>,
+    /// The nodes that have ever crashed.
+    crashed: Vec<ProcessId>,
     /// The timers that are set.
     timers: Vec<(ProcessId, Rc<str>)>,
     /// For each event, the number of rows before it.
@@ -52,6 +59,7 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
         origins: Vec::new(),
         states,
         shrunk: Vec::new(),
+        crashed: Vec::new(),
         timers: Vec::new(),
         rows_before: Vec::new(),
         sending_row: None,
@@ -63,9 +71,17 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
         }
     }
     let growing_field = builder.growing_field();
+    let handler_count = builder.rows.iter().filter(|row| row.handler.is_some()).count() as u64;
+    let seconds = builder.rows.last().map_or(0, |row| row.step.at.0 / 1_000_000);
     let mut rows = folding::fold(builder.rows);
     rows.iter_mut().for_each(|row| add_lines(protocol, row));
+    let calls = rows.iter().filter_map(|row| row.handler.as_ref()).map(|(node, handled)| (*node, &handled.call));
+    let mut warnings = interpreter::warnings(&protocol.cluster, calls);
+    if seconds >= BUSY_SECONDS && handler_count / seconds >= BUSY_HANDLERS_PER_SECOND {
+        warnings.insert(0, Warning { line: 0, message: BUSY.to_owned() });
+    }
     Sequence {
+        warnings,
         names: (0..protocol.population()).map(|id| names.of(ProcessId(id)).to_owned()).collect(),
         node_count,
         story: folding::story(&rows),
@@ -198,7 +214,7 @@ impl Builder<'_> {
                 let is_repeat = reached.is_some_and(|reached| core::mem::replace(reached, true));
                 let again = if is_repeat && !is_copy { " again" } else { "" };
                 label += again;
-                let follows_crash = self.rows.iter().any(|row| row.step.kind == StepKind::Crash(to));
+                let follows_crash = self.crashed.contains(&to);
                 let (task, is_routine) = (describe_request(request), is_repeat && manner.is_empty() && !follows_crash);
                 let sentence = format!("{sender}'s request to {task} ({id}) reaches {receiver}{again}{manner}.");
                 (sentence, if is_routine { Importance::Detail } else { Importance::Essential })
@@ -288,6 +304,7 @@ impl Builder<'_> {
 
     fn add_crash(&mut self, event: &Event<Scripts>, node: ProcessId) {
         let Some(before) = self.states.get(node.index()) else { return };
+        self.crashed.push(node);
         let fields = compare(before, &Value::map([("disk", before.get("disk").cloned().unwrap_or_default())]));
         let lost: Vec<_> = fields.iter().filter(|it| it.has_changed).map(|it| format!("`{}`", it.name)).collect();
         let timers = self.timers.extract_if(.., |(of, _)| *of == node).map(|(_, name)| quoted(&Value::Text(name)));

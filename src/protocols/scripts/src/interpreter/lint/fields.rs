@@ -1,0 +1,115 @@
+//! Fields that are read but never set, and so are always `()`.
+
+use model::view::sequence::Warning;
+use rhai::{AST, ASTNode, Expr, Position, Stmt};
+
+use super::unset::BUILT_IN_PROPERTIES;
+use super::{chain, similar, warning};
+use crate::{Service, client};
+
+/// The fields of every request, and the values of `req.client`, which scripts use as keys.
+const GIVEN: [&str; 9] = ["disk", "client", "id", "op", "seq", "a", "b", "c", "d"];
+
+/// The map that a field belongs to.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Owner {
+    Memory,
+    Disk,
+    Other,
+}
+
+/// The fields that a script's text names.
+pub(super) struct Fields {
+    read: Vec<(String, Owner, Position)>,
+    set: Vec<(String, Owner)>,
+    /// Its strings, any of which may be used as a key.
+    strings: Vec<String>,
+    /// Whether it replaces `this` or `this.disk` as a whole.
+    replaces_state: bool,
+}
+
+impl Fields {
+    pub(super) fn of(ast: &AST, service: Service) -> Self {
+        let argument = service.update(0, 0).parts().1.map(|(name, _)| name);
+        let set = GIVEN.into_iter().chain(argument).map(|name| (name.to_owned(), Owner::Other)).collect();
+        let mut fields = Self { read: Vec::new(), set, strings: Vec::new(), replaces_state: false };
+        ast.walk(&mut |path| {
+            path.last().inspect(|node| fields.visit(node));
+            true
+        });
+        fields
+    }
+
+    fn visit(&mut self, node: &ASTNode) {
+        match node {
+            ASTNode::Stmt(Stmt::Assignment(assignment)) => {
+                let target = chain(&assignment.1.lhs);
+                self.replaces_state |= owner(&target) != Owner::Other;
+                if let [before @ .., Expr::Property(name, _)] = &target[..] {
+                    self.set.push((name.2.to_string(), owner(before)));
+                }
+            }
+            ASTNode::Expr(expression @ (Expr::Dot(..) | Expr::Index(..))) => {
+                let parts = chain(expression);
+                for (index, part) in parts.iter().enumerate().skip(1) {
+                    match part {
+                        Expr::Property(name, at) => self.read.push((name.2.to_string(), owner(&parts[..index]), *at)),
+                        Expr::MethodCall(call, _) => {
+                            self.replaces_state |= call.name == "mixin" || call.name == "fill_with"
+                        }
+                        _ => {}
+                    }
+                }
+            }
+            ASTNode::Expr(Expr::Map(map, _)) => {
+                self.set.extend(map.0.iter().map(|(key, _)| (key.name.to_string(), Owner::Other)))
+            }
+            ASTNode::Expr(Expr::StringConstant(text, _)) => self.strings.push(text.to_string()),
+            _ => {}
+        }
+    }
+
+    /// Whether any map may have a field with this name.
+    pub(super) fn is_set(&self, name: &str) -> bool {
+        self.set.iter().any(|(other, _)| other == name) || self.may_be_key(name)
+    }
+
+    fn may_be_key(&self, name: &str) -> bool {
+        self.strings.iter().any(|text| text == name) || client::position_in_id(name).is_some()
+    }
+
+    pub(super) fn warnings(&self) -> Vec<Warning> {
+        self.read.iter().filter_map(|(name, owner, at)| Some(warning(*at, self.mistake(name, *owner)?))).collect()
+    }
+
+    fn mistake(&self, name: &str, owner: Owner) -> Option<String> {
+        if !self.is_set(name) && !BUILT_IN_PROPERTIES.contains(&name) {
+            let fix = match (name, similar(name, self.set.iter().map(|(other, _)| &**other))) {
+                ("size" | "length" | "count", _) if owner == Owner::Other => {
+                    "To count entries, write `.len()`".to_owned()
+                }
+                ("keys" | "values", _) if owner == Owner::Other => format!("Write `.{name}()`"),
+                (_, Some(meant)) => format!("You may mean `{meant}`"),
+                (_, None) => "Check its name, or set it first".to_owned(),
+            };
+            return Some(format!("nothing sets the field `{name}`, so it is always `()`. {fix}"));
+        }
+        let (other, written, meant) = match owner {
+            Owner::Memory => (Owner::Disk, "this", "this.disk"),
+            Owner::Disk => (Owner::Memory, "this.disk", "this"),
+            Owner::Other => return None,
+        };
+        let is_set_in = |owner| self.set.iter().any(|field| field.0 == name && field.1 == owner);
+        (!self.replaces_state && !is_set_in(owner) && is_set_in(other))
+            .then(|| format!("nothing sets `{written}.{name}`, so it is always `()`. You may mean `{meant}.{name}`"))
+    }
+}
+
+/// Returns the map that the start of a chain names.
+fn owner(parts: &[&Expr]) -> Owner {
+    match parts {
+        [Expr::ThisPtr(_)] => Owner::Memory,
+        [Expr::ThisPtr(_), Expr::Property(name, _)] if name.2 == "disk" => Owner::Disk,
+        _ => Owner::Other,
+    }
+}

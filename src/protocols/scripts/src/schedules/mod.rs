@@ -1,0 +1,74 @@
+//! Schedules for the attack on a repair, which reach what faults at random moments hardly ever do.
+//!
+//! [`Target::outage`] outlasts a script's patience or its memory. [`Target::search`] plays the network against it.
+
+mod adversary;
+mod network;
+mod outages;
+mod playout;
+
+use std::sync::Arc;
+
+use model::scenario::{Scenario, Scheduled};
+use sim::{Action, ProcessId, Span, Time};
+
+use crate::service::{ANSWER_WITHIN, Request};
+use crate::{Cluster, Scripts, ScriptsConfig, Service};
+pub use outages::Outage;
+
+/// The time that every message of a repair takes, so that a fault hits the message that it is meant for.
+pub const LATENCY: Span = Span::from_millis(10);
+/// The time of a run's first request.
+const START: Time = Time(100_000);
+
+/// The faults that a repair has to survive.
+#[derive(Clone, Copy, Debug)]
+pub struct Faults {
+    /// Whether nodes crash.
+    pub crashes: bool,
+    /// Whether links fail, and lose messages.
+    pub losses: bool,
+    /// Whether messages arrive late, or twice.
+    pub delays: bool,
+}
+
+/// A script under attack.
+#[derive(Debug)]
+pub struct Target {
+    protocol: Scripts,
+    faults: Faults,
+}
+
+impl Target {
+    /// Takes the nodes and clients from a repair's scenario.
+    #[must_use]
+    pub fn new<C>(scenario: &Scenario<C>, config: &ScriptsConfig, faults: Faults) -> Self {
+        let (node_count, client_count) = (scenario.nodes.len() as u8, scenario.clients.len() as u8);
+        let cluster = Cluster { node_count, client_count, config: Arc::new(config.clone()) };
+        Self { protocol: Scripts { cluster, clients: scenario.clients.clone() }, faults }
+    }
+
+    fn service(&self) -> Service {
+        self.protocol.cluster.config.service
+    }
+
+    const fn node_count(&self) -> u8 {
+        self.protocol.cluster.node_count
+    }
+
+    const fn client(&self, position: u8) -> ProcessId {
+        ProcessId(self.node_count() + position)
+    }
+
+    fn request(&self, client: u8, request: &Request) -> Action<model::Op> {
+        Action::Request { to: self.client(client).into(), op: request.to_op() }
+    }
+}
+
+/// Returns the time by which all requests of a schedule need an answer. A burst gets longer, since its requests queue up.
+#[must_use]
+pub fn deadline(script: &[Scheduled]) -> Time {
+    let requests = script.iter().filter(|it| matches!(it.action, Action::Request { .. })).count();
+    let is_burst = requests > model::client::QUEUED_REQUESTS_MAX;
+    script.last().map_or(Time::ZERO, |last| last.at) + Span(ANSWER_WITHIN.0 * if is_burst { 5 } else { 1 })
+}
