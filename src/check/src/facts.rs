@@ -5,6 +5,7 @@ mod gauges;
 mod leaders;
 mod logs;
 mod quotes;
+mod stock;
 
 use std::collections::BinaryHeap;
 
@@ -83,6 +84,8 @@ pub(crate) struct Facts {
     measures: Option<Metrics>,
     /// The protocol's figures.
     figures: Vec<Figure>,
+    /// Whether each key that a predicate asks about is oversold.
+    oversold: Vec<(Finding, String)>,
     /// What the clients' history comes to, if a predicate asks for it; or why it is not judged.
     judged: Result<Report, String>,
 }
@@ -136,7 +139,7 @@ impl Facts {
         for predicate in predicates {
             predicate.ask(&mut asked);
         }
-        let Asked { quotes, headline, measures, models } = asked;
+        let Asked { quotes, headline, measures, models, stock_keys } = asked;
         quoted_events.update(run, &quotes);
         let measures = if measures { run.metrics() } else { None };
         let (view, figures) = (run.view(), run.summary().figures);
@@ -149,6 +152,7 @@ impl Facts {
             headline: headline.then(|| run.headline()).flatten().map(|headline| headline.text),
             measures,
             figures,
+            oversold: stock_keys.into_iter().map(|key| (stock::oversold(run, &key), key)).collect(),
             judged: Err(String::new()),
         };
         if !facts.view.is_plain_store {
@@ -201,6 +205,10 @@ impl Facts {
                 Some(text) => told(has_words(text, words), text.clone()),
                 None => told(false, "nothing has happened yet".to_owned()),
             },
+            Predicate::Oversold(key) => {
+                let counted = self.oversold.iter().find(|(_, of)| of == key);
+                counted.map_or_else(|| unknown(format!("{key} isn't counted")), |(finding, _)| finding.clone())
+            }
             Predicate::Breaks(promise) => self.breaks(promise),
             Predicate::Goodput(_)
             | Predicate::Offered(_)

@@ -276,6 +276,8 @@ pub enum Predicate {
     },
     /// The run's own sentence under the picture contains these words.
     Headline(String),
+    /// More of the stock under this key has been sold than there was, on all sides of a partition together.
+    Oversold(String),
 }
 
 const fn yes() -> bool {
@@ -428,6 +430,8 @@ pub(crate) struct Asked {
     pub(crate) measures: bool,
     /// The consistency models that the clients' history is judged by.
     pub(crate) models: Vec<Level>,
+    /// The keys whose stock is counted.
+    pub(crate) stock_keys: Vec<String>,
 }
 
 impl Predicate {
@@ -436,6 +440,7 @@ impl Predicate {
         match self {
             Self::Tells { words, .. } => asked.quotes.push(words.clone()),
             Self::Headline(_) => asked.headline = true,
+            Self::Oversold(key) => asked.stock_keys.push(key.clone()),
             Self::Goodput(_)
             | Self::Offered(_)
             | Self::Extra(_)

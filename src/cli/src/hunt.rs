@@ -8,8 +8,9 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use check::history::Level;
-use check::hunt::{Found, Judge, Kind, Mix, Outcome, Shape, Stopped, Tally, hunt, judge};
+use check::hunt::{Found, Judge, Kind, Mix, Outcome, Shape, Stopped, Tally, as_it_stands, hunt, judge};
 use lesson::Lab;
+use lesson::attack::{DeclaredPromise, Target};
 use lesson::problem::suggest;
 use lesson::write::{Heading, lab_toml};
 use registry::Scenario;
@@ -17,7 +18,7 @@ use sim::{Span, Time};
 
 use crate::out;
 use crate::problem::Problem;
-use crate::run::find;
+use crate::run::{find, find_told};
 use crate::seeds::Seeds;
 
 /// Which lab, how long, and what happens to it.
@@ -50,6 +51,9 @@ pub(crate) struct Options {
     /// What clients saw also has to satisfy this model, such as linearizable or read-your-writes
     #[arg(long)]
     consistency: Option<Level>,
+    /// Do what "Attack it" does in the page: check the lab's own promise, first in its own run
+    #[arg(long, conflicts_with_all = ["promise", "live", "length"])]
+    attack: bool,
     /// Where to write the smallest scenario that breaks the promise; hunt-SEED.toml unless given
     #[arg(long)]
     out: Option<PathBuf>,
@@ -81,18 +85,35 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     }
     let cores = || thread::available_parallelism().map_or(1, |cores| u32::try_from(cores.get()).unwrap_or(u32::MAX));
     let mix = if options.kinds.is_empty() { Mix::default() } else { Mix::of(options.kinds.iter().copied()) };
-    let how = check::hunt::Options {
+    let mut how = check::hunt::Options {
         seeds: options.seeds.into(),
         faults: options.faults,
         mix,
         until: Time(options.length.0),
-        judge: Judge { promise: options.promise.clone(), live: options.live, consistency: options.consistency },
+        judge: Judge {
+            promise: options.promise.clone(),
+            live: options.live,
+            consistency: options.consistency,
+            lab: None,
+        },
         jobs: options.jobs.unwrap_or_else(cores),
         ..check::hunt::Options::default()
     };
-    warn(&Scenario { until: how.until, ..lab.scenario.clone() }, options);
+    let mut own_failure = None;
+    if options.attack {
+        let in_file = || DeclaredPromise::of_file(&lesson::saved::text(Path::new(&options.lab)).ok()?);
+        let declared = DeclaredPromise::of(&find_told(&options.lab)?.1.attack).or_else(in_file);
+        own_failure = aim(&mut how, &Target { run: lab.scenario.clone(), declared }, options)
+            .map_err(|why| Problem(format!("lab {}: {why}", lab.id)))?;
+    } else {
+        warn(&Scenario { until: how.until, ..lab.scenario.clone() }, options);
+    }
     let mut progress = Progress::new(options.seeds.end - options.seeds.start);
-    let outcome = hunt(&lab.scenario, &how, |tally| progress.tell(tally));
+    let is_own_run = own_failure.is_some();
+    let outcome = match own_failure {
+        Some(found) => Ok(Outcome::Found(Box::new(found))),
+        None => hunt(&lab.scenario, &how, |tally| progress.tell(tally)),
+    };
     progress.end();
     match outcome.map_err(|invalid| Problem(format!("lab {}: {invalid}", lab.id)))? {
         Outcome::Clean(tally) => {
@@ -104,12 +125,28 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
             let out = options.out.clone().unwrap_or_else(|| PathBuf::from(format!("hunt-{}.toml", found.seed)));
             std::fs::write(&out, toml(&found))
                 .map_err(|error| Problem(format!("{} can't be written: {error}", out.display())))?;
-            out::print(account(&found, &out));
+            out::print(account(&found, is_own_run, &out));
             out::line(format_args!("Tried: {}", amount(&found.tally, progress.start.elapsed())));
             out::print(unjudged(&found.tally));
             Err(Problem(format!("a promise was broken; `cutset run {}` replays how", out.display())))
         }
     }
+}
+
+/// Aims the hunt at a lab's promise, and names it. Returns the failure of the lab's own run, if that breaks it.
+fn aim(how: &mut check::hunt::Options, target: &Target, options: &Options) -> Result<Option<Found>, String> {
+    target.check()?;
+    let (attack, promise) = (target.options(&target.default_plan()), target.promise());
+    (how.until, how.judge.lab) = (attack.until, attack.judge.lab);
+    if options.kinds.is_empty() {
+        how.mix = attack.mix;
+    }
+    let checked: Vec<_> = promise.checked.into_iter().chain(options.consistency.map(judge::history_promise)).collect();
+    out::line(format_args!("Checked: {}", checked.join("; ")));
+    if !promise.waived.is_empty() {
+        out::line(format_args!("Not promised with these settings: {}", promise.waived.join("; ")));
+    }
+    as_it_stands(&target.own_run(), how).map_err(|invalid| invalid.to_string())
 }
 
 /// A promise that the lab does not make would never be broken.
@@ -152,11 +189,11 @@ fn unjudged(tally: &Tally) -> String {
 }
 
 /// What was found, in words.
-fn account(found: &Found, out: &Path) -> String {
+fn account(found: &Found, is_own_run: bool, out: &Path) -> String {
+    let run = if is_own_run { "The lab's own run".to_owned() } else { format!("Seed {}", found.seed) };
     let (broken, small) = (&found.broken, &found.shrunk_broken);
     format!(
-        "Seed {} breaks a promise at {}: {}: {}\nOf its {} actions {} are left after {} runs. With them, at {}: {}\nWritten to {}\n",
-        found.seed,
+        "{run} breaks a promise at {}: {}: {}\nOf its {} actions {} are left after {} runs. With them, at {}: {}\nWritten to {}\n",
         broken.at,
         broken.promise,
         broken.facts,
@@ -265,6 +302,7 @@ mod tests {
             promise: Some("Election safety".to_owned()),
             live: None,
             consistency: None,
+            attack: false,
             out: Some(out.to_owned()),
         }
     }
@@ -279,6 +317,17 @@ mod tests {
         let found = find(out.to_str().unwrap()).unwrap();
         let verdict = Judge::default().judge(&found.scenario).unwrap();
         assert_eq!(verdict.broken.map(|broken| broken.promise).as_deref(), Some("Election safety"));
+    }
+
+    #[test]
+    fn an_attack_judges_by_the_promise_in_the_file() {
+        let folder = tempfile::tempdir().unwrap();
+        let (lab, out) = (folder.path().join("lab.toml"), folder.path().join("found.toml"));
+        let promise = "[promise]\ntext = 'Nobody leads'\nthat = { leaders = 0 }";
+        std::fs::write(&lab, FILE.replace("= true", "= false") + promise).unwrap();
+        run(&Options { attack: true, promise: None, ..options(&lab, &out) }).unwrap_err();
+        let found = find(out.to_str().unwrap()).unwrap();
+        assert_eq!((&*found.title, found.scenario.seed), ("Nobody leads", 7));
     }
 
     #[test]

@@ -5,6 +5,7 @@
 mod plan;
 pub mod repair;
 mod report;
+mod target;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -15,61 +16,48 @@ use model::words::{Names, describe_action};
 use registry::Scenario;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sim::{Span, Time};
+use sim::Span;
 
 use crate::{decode_run, encode_run};
 pub use plan::{FaultGroup, Plan, Preset, RUN_COUNTS};
 pub use report::{Counterexample, Mark, Outcome, Report, RunReport};
+pub use target::{DeclaredPromise, Target};
 
-/// The length of a run, unless the lab's own actions need longer.
-const RUN_LENGTH: Time = Time(10_000_000);
-/// How long a run goes on after its lab's last action.
-const SETTLING: Span = Span::from_secs(5);
 /// How long a counterexample goes on after its violation.
 const AFTERMATH: Span = Span::from_secs(2);
 /// The most runs that shrinking takes.
 const SHRINK_RUNS: u32 = 1_500;
 const UNREADABLE_JOB: &str = "the page and its worker are of different versions. Reload the page";
 
-/// Returns what is attacked of a lab: its run, for as long as something is done to it.
-#[must_use]
-pub fn target(lab: &Scenario) -> Scenario {
-    let last_action = lab.script.last().map_or(Time::ZERO, |scheduled| scheduled.at);
-    let until = match lab.protocol.script_source() {
-        Some(_) => repair::RUN_LENGTH,
-        None => RUN_LENGTH.max((last_action + SETTLING).min(lab.until)),
-    };
-    let mut target = Scenario { until, ..lab.clone() };
-    target.script.retain(|scheduled| scheduled.at <= until);
-    target
-}
-
-/// Returns one run of an attack on a [`target`].
-#[must_use]
-pub fn staged_run(target: &Scenario, plan: &Plan, seed: u32) -> Scenario {
-    stage(target, seed.into(), &plan.options(target))
-}
-
-/// Carries out what a page has sent to its worker: the code of a [`target`] and a [`Plan`], in [`to_text`].
+/// Carries out what a page has sent to its worker: a [`Target`]'s code and promise, and a [`Plan`], in [`to_text`].
 ///
 /// # Errors
 /// Why it can't be run, as a clause.
 pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (code, plan): (String, Plan) = from_text(job).ok_or(UNREADABLE_JOB)?;
-    let (target, _) = decode_run(&code).map_err(|bad| bad.to_string())?;
-    run(&target, &plan, report).map_err(|invalid| invalid.to_string())
+    let (code, declared, plan): (String, _, Plan) = from_text(job).ok_or(UNREADABLE_JOB)?;
+    let (scenario, _) = decode_run(&code).map_err(|bad| bad.to_string())?;
+    run(&Target { run: scenario, declared }, &plan, report)
 }
 
-/// Tries the plan's seeds in order, and shrinks the first run that breaks a promise.
+/// Tries the plan's seeds in order, and shrinks the first run that breaks the promise.
+///
+/// If the lab's own run breaks it, that is run 1, because other seeds and faults could hide what the reader sees.
 ///
 /// # Errors
-/// Why the scenario can't be run.
-pub fn run(target: &Scenario, plan: &Plan, report: &mut dyn FnMut(Report)) -> Result<(), ValidationError> {
-    let judge = plan.options(target).judge;
+/// Why the attack can't be run, as a clause.
+pub fn run(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    target.check()?;
+    try_seeds(target, plan, report).map_err(|invalid| invalid.to_string())
+}
+
+fn try_seeds(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Result<(), ValidationError> {
+    let (options, own_run) = (target.options(plan), target.own_run());
+    let judge = &options.judge;
     for seed in plan.seeds() {
-        let staged = staged_run(target, plan, seed);
-        if let Some(broken) = judge_and_report(&judge, &staged, seed, report)? {
-            let (mut shrunk, broken) = shrink_and_report(&judge, &staged, broken, report);
+        let is_own = seed == 1 && judge.judge(&own_run)?.broken.is_some();
+        let staged = if is_own { own_run.clone() } else { stage(&target.run, seed.into(), &options) };
+        if let Some(broken) = judge_and_report(judge, &staged, seed, report)? {
+            let (mut shrunk, broken) = shrink_and_report(judge, &staged, broken, report);
             shrunk.until = shrunk.until.max((broken.at + AFTERMATH).min(staged.until));
             report(Report::Shrunk(counterexample(seed, &shrunk, broken)));
             break;

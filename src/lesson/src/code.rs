@@ -404,6 +404,7 @@ mod tests {
                 tallies: vec![Tally { of: Some(OpKind::Append), accepted: "Yes".into(), refused: "No".into() }],
                 ..Stake::default()
             },
+            ..Telling::default()
         };
         let bytes = |text: String| URL_SAFE_NO_PAD.decode(text).unwrap();
         assert_eq!(decode_telling(&bytes(encode_telling(&telling))), Ok(telling));

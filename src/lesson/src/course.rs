@@ -8,7 +8,7 @@ use check::hunt::Mix;
 use registry::Scenario;
 use sim::{By, Span, Time};
 
-use crate::attack::Preset;
+use crate::attack::{Preset, Target};
 use crate::board::Board;
 use crate::lab::{Claim, Lab, Telling, pace};
 use crate::problem::Problem;
@@ -242,7 +242,7 @@ pub struct AttackClaim {
     /// The lab's id.
     pub lab: String,
     /// The lab's scenario, with the preset's settings.
-    pub scenario: Scenario,
+    pub target: Target,
     /// What the page is told.
     pub preset: Preset,
     /// How it ends, if the author says.

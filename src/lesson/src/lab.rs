@@ -7,7 +7,7 @@ use registry::{Run, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::{Span, Time};
 
-pub use telling::{Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling, Thing};
+pub use telling::{Attack, Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling, Thing};
 
 mod telling;
 

@@ -2,6 +2,7 @@
 
 pub mod chunks;
 mod config;
+pub mod invariants;
 pub mod random;
 pub mod scripts;
 

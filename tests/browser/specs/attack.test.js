@@ -15,13 +15,23 @@ import { binary, serve } from '../lib/site.js';
 const LESSON = 'operating-it/finding-the-bug/';
 const clock = async (root) => Number(await root.locator('[data-clock]').getAttribute('data-us'));
 
+/** Saves the lab's file, runs the command that the page offers, and returns its output. */
+async function onCommandLine(page, root, lab) {
+  await root.getByText('The same runs on the command line').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(root, `Save ${lab}.toml`).click()]);
+  const cwd = mkdtempSync(`${tmpdir()}/attack-`);
+  await download.saveAs(`${cwd}/${lab}.toml`);
+  const { stdout, stderr } = spawnSync(binary(), (await root.locator('.attack-command pre').innerText()).split(' ').slice(1), { cwd, encoding: 'utf8' });
+  return stdout + stderr;
+}
+
 describe('an attack', () => {
   let site, browser;
   before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
   after(async () => { await browser?.close(); await site?.close(); });
 
-  async function open(lab, options = {}) {
-    const visited = await visit(browser, site.at(LESSON), options);
+  async function open(lab, options = {}, lesson = LESSON) {
+    const visited = await visit(browser, site.at(lesson), options);
     await readOn(visited.page);
     return { ...visited, root: (await mount(visited.page, lab)).root };
   }
@@ -38,12 +48,7 @@ describe('an attack', () => {
     assert.deepEqual(await findings(page, '[data-sheet="attack"]'), []);
     assert.deepEqual(record.requests.filter((url) => /part-scripts/.test(url)), [], 'a lab needs no interpreter');
 
-    await root.getByText('The same runs on the command line').click();
-    const [download] = await Promise.all([page.waitForEvent('download'), button(root, 'Save green-suite.toml').click()]);
-    const cwd = mkdtempSync(`${tmpdir()}/attack-`);
-    await download.saveAs(`${cwd}/green-suite.toml`);
-    const { stdout, stderr } = spawnSync(binary(), (await root.locator('.attack-command pre').innerText()).split(' ').slice(1), { cwd, encoding: 'utf8' });
-    assert.match(stdout + stderr, new RegExp(`hunt-${seed}\\.toml`));
+    assert.match(await onCommandLine(page, root, 'green-suite'), new RegExp(`hunt-${seed}\\.toml`));
 
     await button(root, 'Copy link to this run').click();
     await root.getByText('Copied.').waitFor();
@@ -83,6 +88,27 @@ describe('an attack', () => {
     await context.close();
   });
 
+  test('breaks the lab’s own promise and names it, and the fix survives until the reader acts', async () => {
+    const { page, context, record, root } = await open('oversold', {}, 'consistency/partition/');
+    const checked = () => root.locator('.attack-checked').innerText();
+    await button(root, 'Attack it').click();
+    assert.match(await verdict(root), /^Broken in run 1 /);
+    assert.equal(await checked(), 'Checked: The shop never sells more lamps than it has.');
+    assert.match(await onCommandLine(page, root, 'oversold'), /own run breaks .* never sells more lamps/);
+
+    await root.locator('.control[data-key="regions.stock"] button').last().click();
+    await verdict(root, /changed the lab/);
+    await button(root, 'Attack again').click();
+    assert.equal(await verdict(root, /^Survived/), 'Survived 200 runs. That’s evidence, not proof.');
+    assert.equal(await checked(), 'Checked: The shop never sells more lamps than it has.');
+
+    await root.locator('.control:not([data-key="regions.stock"]) button[aria-pressed="false"]').first().click();
+    await verdict(root, /changed the lab/);
+    assert.equal(await page.locator('#one-edit .to-attack').count(), 0);
+    assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
   test('passes no challenge for the reader', async () => {
     const { page, context, root } = await open('aim-one-fault');
     await button(root, 'Attack it').click();
@@ -101,6 +127,7 @@ describe('an attack', () => {
     await context.unroute('**/attack-*/worker.js');
     await button(root, 'Keep hunting').click();
     await verdict(root, /^Survived 200 runs/);
+    assert.match(await root.locator('.attack-checked').innerText(), /^Checked: Election safety; /);
     await context.close();
   });
 });

@@ -149,8 +149,8 @@ impl Facts {
         let percent = ended.1.saturating_mul(100) / ended.0.max(1);
         let above = low.is_none_or(|low| percent >= u64::from(low));
         let below = high.is_none_or(|high| percent <= u64::from(high));
-        let found =
-            format!("{} of {} that ended in the last {lasting} were answered: {percent} percent", ended.1, ended.0);
+        let (all, span) = (count_of(ended.0, "request", "requests"), model::headline::format_span(lasting));
+        let found = format!("{} of {all} succeeded in the last {span}: {percent} percent", ended.1);
         let known = ended.0 > 0 && self.at().0 >= lasting.0;
         Finding { known, ..told(known && above && below, found) }
     }

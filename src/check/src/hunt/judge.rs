@@ -1,5 +1,6 @@
 //! Judging one run: did it break a promise, and do its clients' operations make sense?
 
+mod lab;
 #[cfg(not(split))]
 mod recovery;
 
@@ -12,6 +13,7 @@ use model::words::Names;
 use registry::Scenario;
 use sim::{Action, Span, Target, Time};
 
+use super::promise::LabPromise;
 use crate::ClientHistory;
 use crate::history::{self, Level, Limits};
 use crate::stop::Stop;
@@ -43,6 +45,8 @@ pub struct Judge {
     pub live: Option<Span>,
     /// If set, what the clients saw has to satisfy this model. That is the promise [`history_promise`].
     pub consistency: Option<Level>,
+    /// If set, only this and `consistency` count.
+    pub lab: Option<LabPromise>,
 }
 
 /// Returns the name of the promise that the clients' history satisfies a model.
@@ -84,6 +88,9 @@ impl Judge {
     /// # Errors
     /// Why it can't be run.
     pub fn judge(&self, scenario: &Scenario) -> Result<Verdict, ValidationError> {
+        if let Some(lab) = &self.lab {
+            return lab.judge(scenario, self.consistency);
+        }
         // Only a traced run can be asked things on the way, or tell when it panicked.
         #[cfg(not(split))]
         match self.live.is_none().then(|| super::panics::caught(|| self.judge_untraced(scenario))) {

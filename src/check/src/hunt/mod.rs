@@ -10,6 +10,7 @@ pub mod judge;
 pub mod mix;
 #[cfg(not(split))]
 mod panics;
+mod promise;
 pub mod schedule;
 pub mod shrink;
 mod simpler;
@@ -26,6 +27,7 @@ use sim::Time;
 pub use crate::stop::Stop;
 pub use judge::{Broken, Judge, Verdict};
 pub use mix::{Kind, Mix};
+pub use promise::{LabPromise, Promise};
 pub use schedule::Shape;
 pub use shrink::{Shrunk, shrink, shrink_actions};
 
@@ -143,10 +145,40 @@ pub fn schedule(seed: u64, shape: &Shape) -> Vec<model::scenario::Scheduled> {
 pub fn stage(scenario: &Scenario, seed: u64, options: &Options) -> Scenario {
     let mut staged = Scenario { seed, until: options.until, ..scenario.clone() };
     staged.script.retain(|scheduled| scheduled.at <= staged.until);
+    if let Some(lab) = &options.judge.lab {
+        return stage_for(&lab.promise, staged, options);
+    }
     let shape = Shape::of(&staged, options.faults, &options.mix).leaving(options.judge.live, staged.until);
     staged.script.extend(schedule(seed, &shape));
     staged.script.sort_by_key(|scheduled| scheduled.at);
     staged
+}
+
+/// Adds the faults that a lab's promise is meant to survive.
+fn stage_for(promise: &Promise, mut staged: Scenario, options: &Options) -> Scenario {
+    let mut shape = Shape::of(&staged, options.faults, &options.mix);
+    let delay = promise.from.since(Time::ZERO);
+    shape.quiet_from = promise.to.map_or(shape.quiet_from, |to| to.min(staged.until) - delay);
+    // A predicate measures the lab's own requests.
+    shape.mix.weights.retain(|(kind, _)| *kind != Kind::Request || promise.that.is_none());
+    for mut scheduled in schedule(staged.seed, &shape) {
+        scheduled.at = Time(scheduled.at.0 + delay.0);
+        if scheduled.at <= staged.until && promise.allows(&scheduled.action, &staged.nodes) {
+            staged.script.push(scheduled);
+        }
+    }
+    staged.script.sort_by_key(|scheduled| scheduled.at);
+    promise.with_time_to_recover(staged)
+}
+
+/// Judges a scenario with its own seed and without further faults, and shrinks it if it breaks a promise.
+///
+/// # Errors
+/// Why the scenario can't be run.
+pub fn as_it_stands(scenario: &Scenario, options: &Options) -> Result<Option<Found>, ValidationError> {
+    let (verdict, mut tally) = (options.judge.judge(scenario)?, Tally::default());
+    tally.add(scenario.seed, &verdict);
+    Ok(verdict.broken.map(|broken| found(scenario.clone(), broken, options, tally)))
 }
 
 /// Tries each seed until one breaks a promise. Says after each how much has been tried.
@@ -212,6 +244,8 @@ fn found(staged: Scenario, broken: Broken, options: &Options, tally: Tally) -> F
         let again = verdict.broken.filter(|again| again.promise == broken.promise)?;
         Some((again, verdict.asked))
     };
+    // A lab's promise is made for its own nodes.
+    let shrink = if options.judge.lab.is_some() { shrink_actions } else { shrink };
     let small = shrink(&staged, options.shrink_runs, &mut |candidate| same(candidate).map(|(again, _)| again.at));
     let (shrunk_broken, asked) = same(&small.scenario).unwrap_or_else(|| (broken.clone(), None));
     Found {

@@ -46,6 +46,7 @@ impl Predicate {
             Self::Answered { key, since: _, to: _, at_least: _, at_most: _ } => {
                 key.iter().map(|key| Name::Key(key)).collect()
             }
+            Self::Oversold(key) => vec![Name::Key(key)],
             Self::Breaks(promise) => vec![Name::Promise(promise)],
             Self::Figure { name, at_least: _, at_most: _ } => vec![Name::Figure(name)],
             Self::All(inner) | Self::Any(inner) => inner.iter().flat_map(Self::names).collect(),

@@ -64,6 +64,7 @@ impl fmt::Display for Predicate {
                 write!(f, "{name}: ")?;
                 bounds(f, at_least.map(u64::from), at_most.map(u64::from))
             }
+            Self::Oversold(key) => write!(f, "{key} is oversold"),
             Self::Headline(words) => write!(f, "the headline says \"{words}\""),
             Self::NoCommitFor(lasting) => write!(f, "no commit for {}", lasting.0),
             Self::Answered { since, to, key, at_least, at_most } => {

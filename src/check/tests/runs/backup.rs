@@ -37,7 +37,7 @@ fn breaks_nothing(config: PrimaryBackupConfig, options: &Options) {
 #[track_caller]
 fn breaks(promise: &str, seeds: u64, config: PrimaryBackupConfig) {
     let told = format!("{config:?}");
-    let judge = Judge { promise: Some(promise.to_owned()), live: None, consistency: None };
+    let judge = Judge { promise: Some(promise.to_owned()), ..Judge::default() };
     let found = found(&cluster(config), &options(seeds, judge.clone()));
     let found = found.unwrap_or_else(|| panic!("{promise}: nothing in {seeds} seeds: {told}"));
     println!("{promise}: seed {}, {} actions", found.seed, found.shrunk.script.len());
@@ -67,10 +67,7 @@ fn with_careful_settings_nothing_breaks_and_the_cluster_recovers() {
     for config in careful() {
         breaks_nothing(
             config,
-            &options(
-                testing::seeds(100).end,
-                Judge { promise: None, live: Some(Span::from_secs(5)), consistency: None },
-            ),
+            &options(testing::seeds(100).end, Judge { live: Some(Span::from_secs(5)), ..Judge::default() }),
         );
     }
 }
@@ -118,7 +115,7 @@ fn each_broken_rule_breaks_its_promise() {
 /// Disks that forget and lie, no fencing, and every rule broken: promises break, and nothing else does.
 #[test]
 fn whatever_is_done_to_it_no_run_panics() {
-    let judge = Judge { promise: Some(judge::NEVER_PANICS.to_owned()), live: None, consistency: None };
+    let judge = Judge { promise: Some(judge::NEVER_PANICS.to_owned()), ..Judge::default() };
     let options = Options { mix: Mix::of(Kind::all()), faults: 100, ..options(testing::seeds(120).end, judge) };
     let rules = BrokenBackupRules {
         ack_before_replication: true,

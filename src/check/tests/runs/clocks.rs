@@ -27,7 +27,7 @@ fn cluster(config: ClocksConfig) -> Scenario {
 }
 
 fn found(config: ClocksConfig, promise: Option<&str>, mix: Mix, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: None, consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..Options::default() };
     crate::common::found(&cluster(config), &options)
 }

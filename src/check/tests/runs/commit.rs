@@ -18,7 +18,7 @@ fn found(nodes: &str, change: Change, seeds: u64) -> Option<Found> {
     let client = |name, every| ClientConfig { op_kinds: vec![OpKind::Append], ..writer(name, every, 3_000) };
     let clients = vec![client("c1", 210), client("c2", 370)];
     let scenario = testing::scenario(ProtocolConfig::Commit(config), nodes.chars(), clients, END);
-    let judge = Judge { promise: None, live: Some(Span::from_secs(8)), consistency: None };
+    let judge = Judge { live: Some(Span::from_secs(8)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario, &options)
 }

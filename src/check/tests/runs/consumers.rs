@@ -21,7 +21,7 @@ fn found(change: Change, seeds: u64) -> Option<Found> {
     change(&mut config);
     let clients = vec![writer("c1", 230, 2_000)];
     let scenario = testing::scenario(ProtocolConfig::Consumers(config), "ABCKW".chars(), clients, END);
-    let judge = Judge { promise: None, live: Some(Span::from_secs(20)), consistency: None };
+    let judge = Judge { live: Some(Span::from_secs(20)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario, &options)
 }

@@ -31,7 +31,7 @@ fn scenario(change: fn(&mut CoordinationConfig)) -> Scenario {
 }
 
 fn found(change: fn(&mut CoordinationConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(7)), consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(7)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario(change), &options)
 }
@@ -81,10 +81,8 @@ fn whatever_disks_are_lost_the_till_is_counted_and_a_wrong_book_is_noticed() {
 
 #[test]
 fn shrinking_leaves_each_name_its_role() {
-    let (mix, judge) = (
-        Mix::of([Kind::Crash, Kind::Wipe]),
-        Judge { promise: Some("Book and till".to_owned()), live: None, consistency: None },
-    );
+    let (mix, judge) =
+        (Mix::of([Kind::Crash, Kind::Wipe]), Judge { promise: Some("Book and till".to_owned()), ..Judge::default() });
     let options = Options { mix, judge, seeds: 0..50, until: END, shrink_runs: 300, ..Options::default() };
     let found = crate::common::found(&scenario(|_| ()), &options).expect("a wiped book is wrong");
     assert!(found.shrunk.nodes.len() < 8, "a server can go");

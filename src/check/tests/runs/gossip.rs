@@ -12,7 +12,7 @@ fn found(change: fn(&mut GossipConfig), seeds: u64) -> Option<Found> {
     let mut config = GossipConfig { lifeguard: false, ..GossipConfig::default() };
     change(&mut config);
     let scenario = testing::scenario(ProtocolConfig::Gossip(config), "ABCDE".chars(), Vec::new(), END);
-    let judge = Judge { promise: None, live: Some(Span::from_secs(90)), consistency: None };
+    let judge = Judge { live: Some(Span::from_secs(90)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario, &options)
 }

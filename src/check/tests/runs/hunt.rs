@@ -191,7 +191,7 @@ impl Case {
 
     fn options(&self) -> Options {
         let mix = if self.kinds.is_empty() { Mix::default() } else { Mix::of(self.kinds.iter().copied()) };
-        let judge = Judge { promise: Some(self.promise.to_owned()), live: self.live, consistency: None };
+        let judge = Judge { promise: Some(self.promise.to_owned()), live: self.live, ..Judge::default() };
         Options {
             judge,
             seeds: 0..self.seeds,

@@ -41,7 +41,7 @@ const CASES: [Case; 7] = [
 ];
 
 fn options(promise: Option<&str>) -> Options {
-    let judge = Judge { promise: promise.map(str::to_owned), live: None, consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
     Options { judge, seeds: 0..100, faults: 60, until: Time(20_000_000), jobs: 2, ..Options::default() }
 }
 

@@ -82,7 +82,7 @@ fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
 }
 
 fn options(seeds: u64, promise: Option<&str>) -> Options {
-    let judge = Judge { promise: promise.map(str::to_owned), live: None, consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
     Options { seeds: 0..seeds, until: Time(30_000_000), jobs: 1, shrink_runs: 60, judge, ..Options::default() }
 }
 

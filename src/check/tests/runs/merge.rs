@@ -27,7 +27,7 @@ fn scenario(change: fn(&mut MergeConfig)) -> Scenario {
 }
 
 fn found(change: fn(&mut MergeConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(4)), consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(4)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario(change), &options)
 }

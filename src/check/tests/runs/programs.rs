@@ -55,7 +55,7 @@ fn scenario(change: fn(&mut ProgramsConfig)) -> Scenario {
 }
 
 fn found(change: fn(&mut ProgramsConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(6)), consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(6)), ..Judge::default() };
     let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
     crate::common::found(&scenario(change), &options)
 }

@@ -174,7 +174,7 @@ fn ways() -> Vec<QuorumConfig> {
 }
 
 fn options(seeds: u64, promise: Option<&str>) -> Options {
-    let judge = Judge { promise: promise.map(str::to_owned), live: None, consistency: None };
+    let judge = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
     Options { seeds: 0..seeds, until: ms(15_000), judge, jobs: 2, ..Options::default() }
 }
 

@@ -112,11 +112,11 @@ impl Plan {
 
     /// Returns the flags with which `cutset hunt` tries the same runs.
     #[must_use]
-    pub fn hunt_flags(&self, target: &Scenario) -> String {
-        let (Range { start, end }, ms) = (self.seeds(), target.until.0 / 1_000);
+    pub fn hunt_flags(&self) -> String {
+        let Range { start, end } = self.seeds();
         let kinds = self.kinds().map(Kind::word).collect::<Vec<_>>().join(",");
         let judge = if self.judges_clients { " --consistency linearizable" } else { "" };
-        format!("--seeds {start}..{end} --for {ms}ms --kinds {kinds}{judge}")
+        format!("--attack --seeds {start}..{end} --kinds {kinds}{judge}")
     }
 }
 

@@ -9,7 +9,7 @@ use crate::repair::Repair;
 pub(super) fn replay(file: &str, claim: &AttackClaim) -> Option<Result<(), Failure>> {
     let expected = claim.expected?;
     let mut first_other = None;
-    let result = attack::run(&attack::target(&claim.scenario), &claim.preset.plan, &mut |report| {
+    let result = attack::run(&claim.target, &claim.preset.plan, &mut |report| {
         if let Report::Run(run) = report
             && run.outcome != Outcome::Survived
         {
@@ -17,7 +17,7 @@ pub(super) fn replay(file: &str, claim: &AttackClaim) -> Option<Result<(), Failu
         }
     });
     let found = match (result, first_other, expected) {
-        (Err(invalid), ..) => invalid.to_string(),
+        (Err(why), ..) => why,
         (_, None, Expected::Survives) => return Some(Ok(())),
         (_, Some((number, Outcome::Broken)), Expected::BreaksWithin(runs)) if number <= runs => return Some(Ok(())),
         (_, None, _) => format!("it survives {} runs", claim.preset.plan.runs),

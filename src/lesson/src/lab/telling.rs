@@ -2,7 +2,7 @@
 
 use model::op::OpKind;
 use model::view::scene::SceneKind;
-use model::view::{EventView, ImpactQuery, Verdict};
+use model::view::{EventView, ImpactQuery, Verdict, View};
 use registry::Run;
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Time};
@@ -18,6 +18,32 @@ pub struct Telling {
     pub says: Vec<Said>,
     /// What is at stake.
     pub stake: Stake,
+    /// The aim of *Attack it*.
+    pub attack: Attack,
+}
+
+/// The aim of a lab's *Attack it* button.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Attack {
+    /// The protocol's invariants.
+    #[default]
+    Invariants,
+    /// The lab's own promise. It stays encoded, so that only an attack needs the code that reads it.
+    Promise(String),
+    /// There is no button.
+    Off,
+}
+
+impl Attack {
+    /// Whether a lab with this view has the button.
+    #[must_use]
+    pub fn is_offered(&self, view: &View) -> bool {
+        match self {
+            Self::Invariants => !view.invariants.is_empty(),
+            Self::Promise(_) => true,
+            Self::Off => false,
+        }
+    }
 }
 
 /// A sentence that holds from its moment on, until the next.

@@ -2,18 +2,22 @@
 
 use model::dials;
 
-use crate::attack::{FaultGroup, Preset, RUN_COUNTS};
-use crate::course::{AttackClaim, Expected};
-use crate::lab::Lab;
+use crate::attack::{DeclaredPromise, FaultGroup, Preset, RUN_COUNTS, Target};
+use crate::course::{AttackClaim, Expected, LabBlock};
 use crate::problem::suggest;
 
 const STEPS: [&str; 6] = ["runs", "faults", "judge", "set", "survives", "breaks"];
 
 /// An error is what is wrong, and what to do.
-pub(super) fn read(text: &str, lab: &Lab, line: usize) -> Result<AttackClaim, (String, String)> {
-    let (mut preset, mut expected, mut scenario) = (Preset::default(), None, lab.scenario.clone());
-    if lab.start().brief_view().invariants.is_empty() {
-        return Err((format!("lab `{}` makes no promise that an attack could break", lab.id), String::new()));
+pub(super) fn read(text: &str, block: &LabBlock, line: usize) -> Result<AttackClaim, (String, String)> {
+    let lab = &block.lab;
+    let mut target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&block.telling.attack) };
+    let (mut preset, mut expected) = (Preset { plan: target.default_plan(), settings: Vec::new() }, None);
+    if !block.telling.attack.is_offered(&lab.start().brief_view()) {
+        return Err((
+            format!("lab `{}` makes no promise that an attack could break", lab.id),
+            "give it a [promise]".to_owned(),
+        ));
     }
     for step in text.split(';').map(str::trim).filter(|step| !step.is_empty()) {
         let wrong = |help: &str| (format!("`{step}` can't be read"), help.to_owned());
@@ -30,7 +34,7 @@ pub(super) fn read(text: &str, lab: &Lab, line: usize) -> Result<AttackClaim, (S
             ("judge", _) => return Err(wrong("write `judge clients`")),
             ("set", setting) => {
                 let (key, value) = setting.split_once('=').ok_or_else(|| wrong("write `set KEY = VALUE`"))?;
-                dials::set(&mut scenario, key.trim(), value.trim()).map_err(|refusal| (refusal.0, String::new()))?;
+                dials::set(&mut target.run, key.trim(), value.trim()).map_err(|refusal| (refusal.0, String::new()))?;
                 preset.settings.push((key.trim().to_owned(), value.trim().to_owned()));
             }
             ("survives", "") => expected = Some(Expected::Survives),
@@ -41,7 +45,7 @@ pub(super) fn read(text: &str, lab: &Lab, line: usize) -> Result<AttackClaim, (S
             (word, _) => return Err(wrong(&suggest(word, STEPS))),
         }
     }
-    Ok(AttackClaim { lab: lab.id.clone(), scenario, preset, expected, line })
+    Ok(AttackClaim { lab: lab.id.clone(), target, preset, expected, line })
 }
 
 pub(super) fn fault_group(word: &str) -> Result<FaultGroup, (String, String)> {

@@ -19,13 +19,13 @@ use super::prevented;
 use super::settings::Reader;
 use super::spec::{
     AtSpec, BySpec, CasSpec, ChallengeSpec, ClaimSpec, ClientsSpec, ClockSpec, DelaySpec, DeleteSpec, DoSpec, EndsSpec,
-    GoalSpec, LabSpec, LatencyText, NetworkSpec, PickSpec, ReadSpec, ReconfigureSpec, ServerSpec, ShareText, TakeSpec,
-    TransferSpec, WriteSpec,
+    GoalSpec, LabSpec, LatencyText, NetworkSpec, PickSpec, PromiseSpec, ReadSpec, ReconfigureSpec, ServerSpec,
+    ShareText, TakeSpec, TransferSpec, WriteSpec,
 };
 use super::telling::Told;
 use super::toml_text::TomlText;
 use crate::course::{Prevented, SolutionWhy};
-use crate::lab::{Challenge, Claim, Lab, NamedGoal};
+use crate::lab::{Attack, Challenge, Claim, Lab, NamedGoal};
 use crate::problem::{Problems, near, suggest};
 
 /// How much slower than life a lab may play at first; 0 is five times faster.
@@ -186,7 +186,7 @@ impl Builder<'_, '_, '_> {
         mut lines: Vec<(String, usize)>,
         default_client: Option<ClientConfig>,
     ) -> Option<Built> {
-        let told = Told::of(&mut spec);
+        let mut told = Told::of(&mut spec);
         check_id(spec.id.get_ref(), self.toml.line(&spec.id.span()), self.problems);
         let poster = self.moment(spec.poster.get_ref().0, &spec.poster.span(), "the poster");
         if !SLOWED.contains(spec.slowed.get_ref()) {
@@ -270,6 +270,7 @@ impl Builder<'_, '_, '_> {
             let goals = challenge.goals.iter().map(|named| named.goal.predicate());
             names::check(&solved, goal_lines.into_iter().zip(goals), self.problems);
         }
+        told.attack = self.attack(spec.attack, spec.promise, &lab.scenario);
         let prevented = prevented.and_then(|spec| {
             prevented::prevented(
                 self.toml,
@@ -289,6 +290,20 @@ impl Builder<'_, '_, '_> {
             solution_why,
             prevented,
         })
+    }
+
+    fn attack(&mut self, button: Option<Spanned<bool>>, promise: Option<PromiseSpec>, lab: &Scenario) -> Attack {
+        if let Some(off) = button.filter(|button| !button.get_ref()) {
+            if promise.is_some() {
+                self.wrong(&off.span(), "with `attack = false`, nothing checks the promise", "remove one of the two");
+            }
+            return Attack::Off;
+        }
+        let Some(promise) = promise else { return Attack::Invariants };
+        if let Some(that) = &promise.that {
+            self.names.check(that.get_ref(), self.toml.line(&that.span()), self.problems);
+        }
+        Attack::Promise(crate::attack::to_text(&promise.read(self.toml, lab, self.problems)))
     }
 
     fn clients(&mut self, spec: &ClientsSpec) -> Vec<ClientConfig> {

@@ -92,6 +92,7 @@ fn all_names() -> Vec<String> {
         keys::<WorkshopsSpec>(),
         keys::<TrackSpec>(),
         keys::<LabSpec>(),
+        keys::<super::spec::PromiseSpec>(),
         keys::<SaidSpec>(),
         keys::<StakeSpec>(),
         keys::<TallySpec>(),

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use super::build;
 use super::toml_text::TomlText;
+use crate::attack::DeclaredPromise;
 use crate::lab::{Claim, Lab};
 use crate::problem::{Problem, Problems};
 use crate::saved;
@@ -35,5 +36,14 @@ impl Lab {
             Some(built) if found.is_empty() => Ok((built.lab, built.claims)),
             _ => Err(found),
         }
+    }
+}
+
+impl DeclaredPromise {
+    /// Returns the promise in the text of a lab file that [`Lab::parse`] accepts, if it has one.
+    #[must_use]
+    pub fn of_file(text: &str) -> Option<Self> {
+        let built = build::lab_with_defaults(TomlText { text, first_line: 1 }, DEFAULTS, &mut Problems::of(""))?;
+        Self::of(&built.told.attack)
     }
 }

@@ -20,6 +20,7 @@ mod names;
 mod numbers;
 mod page;
 mod prevented;
+mod promise;
 mod prose;
 mod prose_controls;
 mod real_systems;

@@ -334,7 +334,7 @@ impl<'a> Reader<'a, '_, '_> {
         let (line, page) = (toml.line(&text.span()), &self.prose.page);
         let read = match page.lab(id) {
             Some(_) if spec.at.is_some() => Err(("an attack has no moment".to_owned(), "leave `at` out".to_owned())),
-            Some(block) => attack::read(text.get_ref(), &block.lab, line),
+            Some(block) => attack::read(text.get_ref(), block, line),
             None => {
                 Err((format!("there is no lab `{id}` on this page"), suggest(id, page.labs().map(|it| &*it.lab.id))))
             }

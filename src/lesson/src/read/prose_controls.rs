@@ -145,7 +145,7 @@ fn control(wished: &Wished, page: &mut Page, problems: &mut Problems<'_>) -> Res
     if kind != "attack" {
         return control_of(block, kind, what, wished, problems);
     }
-    let claim = attack::read(what, &block.lab, wished.line)?;
+    let claim = attack::read(what, block, wished.line)?;
     let button = button("attack", &crate::attack::to_text(&claim.preset), "", &wished.words);
     page.attacks.push(claim);
     Ok(format!("<span class=\"control\" data-evidence=\"{id}\">{button}</span>"))

@@ -4,6 +4,7 @@
 
 mod history;
 pub(crate) mod page;
+mod promise;
 mod telling;
 
 use core::fmt;
@@ -20,6 +21,7 @@ use crate::lab::{Control, Panel, Size};
 
 pub(crate) use history::{AimSpec, HistorySpec, OperationSpec};
 pub(crate) use page::{GlossarySpec, IncidentSpec, NotesSpec, PreventedSpec, RealSystemsSpec, RecallSpec};
+pub(crate) use promise::PromiseSpec;
 pub(crate) use telling::{LedgerSpec, SaidSpec, ShelfSpec, StakeSpec, TallySpec};
 
 /// `content/course.toml`.
@@ -180,6 +182,8 @@ pub(crate) struct LabSpec {
     #[serde(default)]
     pub(crate) claim: Vec<ClaimSpec>,
     pub(crate) challenge: Option<ChallengeSpec>,
+    pub(crate) promise: Option<PromiseSpec>,
+    pub(crate) attack: Option<Spanned<bool>>,
 }
 
 fn slowed_by_default() -> Spanned<u32> {

@@ -13,7 +13,7 @@ use super::names::{self, process};
 use super::spec::{LabSpec, LedgerSpec, SaidSpec, ShelfSpec, StakeSpec, TallySpec};
 use super::toml_text::TomlText;
 use crate::course::Page;
-use crate::lab::{Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling};
+use crate::lab::{Attack, Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling};
 use crate::problem::{Problems, suggest};
 
 /// The most tallies that there is room for under a picture.
@@ -24,6 +24,7 @@ const TALLIES_MAX: usize = 4;
 pub(crate) struct Told {
     says: Vec<SaidSpec>,
     stake: StakeSpec,
+    pub(crate) attack: Attack,
     /// The controls in the lab's own row.
     pub(crate) row: Vec<Spanned<String>>,
 }
@@ -31,7 +32,12 @@ pub(crate) struct Told {
 impl Told {
     /// Takes it out of the block.
     pub(crate) fn of(spec: &mut LabSpec) -> Self {
-        Self { says: mem::take(&mut spec.says), stake: mem::take(&mut spec.stake), row: mem::take(&mut spec.row) }
+        Self {
+            says: mem::take(&mut spec.says),
+            stake: mem::take(&mut spec.stake),
+            row: mem::take(&mut spec.row),
+            attack: Attack::default(),
+        }
     }
 
     /// Reads it, and gives the line of each sentence. Values in them are filled in when the page's labs are known.
@@ -44,7 +50,7 @@ impl Told {
         let mut reader = Reader { toml, scenario, problems };
         let says = reader.says(&self.says);
         let lines = self.says.iter().map(|said| toml.line(&said.text.span())).collect();
-        (Telling { says, stake: reader.stake(&self.stake) }, lines)
+        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone() }, lines)
     }
 }
 

@@ -1,18 +1,17 @@
 //! Attacks on labs: what they report, and how a lesson asks for them.
 
 use check::hunt::{self, Judge, Options};
-use lesson::attack::{self, FaultGroup, Outcome, Plan, Report};
+use lesson::attack::{self, FaultGroup, Outcome, Plan, Report, Target};
 use registry::Scenario;
 
 use crate::common::{COURSE, HOME, map, read};
 
-fn target(lab: &str) -> Scenario {
-    attack::target(
-        &COURSE.lesson("finding-the-bug").and_then(|it| it.page.lab(lab)).expect("the lesson has it").lab.scenario,
-    )
+fn target(lab: &str) -> Target {
+    let block = COURSE.lesson("finding-the-bug").and_then(|it| it.page.lab(lab)).expect("the lesson has it");
+    Target { run: block.lab.scenario.clone(), declared: None }
 }
 
-fn reports(target: &Scenario, plan: &Plan) -> Vec<Report> {
+fn reports(target: &Target, plan: &Plan) -> Vec<Report> {
     let mut all = Vec::new();
     attack::run(target, plan, &mut |report| all.push(report)).expect("it can be run");
     all
@@ -22,14 +21,14 @@ fn reports(target: &Scenario, plan: &Plan) -> Vec<Report> {
 fn it_stops_at_the_seed_that_a_hunt_finds_and_its_counterexample_replays() {
     let (target, plan) = (target("second-bug"), Plan { runs: 2_000, ..Plan::default() });
     let Some(Report::Shrunk(found)) = reports(&target, &plan).pop() else { panic!("nothing was found") };
-    let options = Options { seeds: 1..2_001, until: target.until, jobs: 2, ..Options::default() };
-    let hunt::Outcome::Found(hunted) = hunt::hunt(&target, &options, |_| {}).unwrap() else {
+    let options = Options { seeds: 1..2_001, until: target.run.until, jobs: 2, ..Options::default() };
+    let hunt::Outcome::Found(hunted) = hunt::hunt(&target.run, &options, |_| {}).unwrap() else {
         panic!("nor by the hunt")
     };
-    assert_eq!((hunted.seed, &hunted.staged), (found.number.into(), &attack::staged_run(&target, &plan, found.number)));
+    assert_eq!((hunted.seed, &hunted.staged), (found.number.into(), &target.staged_run(&plan, found.number)));
 
     let (shrunk, at) = lesson::decode_run(&found.code).unwrap();
-    assert!(shrunk.nodes == target.nodes && shrunk.script.len() < hunted.staged.script.len());
+    assert!(shrunk.nodes == target.run.nodes && shrunk.script.len() < hunted.staged.script.len());
     let broken = Judge::default().judge(&shrunk).unwrap().broken.unwrap();
     assert_eq!((broken.promise, broken.at, broken.facts), (found.promise, at, found.facts));
 }
@@ -38,7 +37,7 @@ fn it_stops_at_the_seed_that_a_hunt_finds_and_its_counterexample_replays() {
 fn only_the_chosen_faults_are_injected() {
     for group in FaultGroup::ALL {
         let all = reports(
-            &Scenario { script: Vec::new(), ..target("two-judges") },
+            &Target { run: Scenario { script: Vec::new(), ..target("two-judges").run }, declared: None },
             &Plan { runs: 20, faults: vec![group], ..Plan::default() },
         );
         let marks = all.iter().flat_map(|report| if let Report::Run(run) = report { &run.marks[..] } else { &[] });
@@ -56,7 +55,7 @@ fn a_history_that_cannot_be_judged_does_not_survive() {
     let text = format!("id = \"a\"\ntitle = \"T\"\ncaption = \"C\"\nseed = 1\nuntil = \"9s\"\nposter = \"1s\"\n{lab}");
     let (lab, _) = lesson::Lab::parse("a.toml", &text).unwrap();
     let plan = Plan { runs: 1, faults: Vec::new(), judges_clients: true, ..Plan::default() };
-    let first = reports(&attack::target(&lab.scenario), &plan).swap_remove(0);
+    let first = reports(&Target { run: lab.scenario, declared: None }, &plan).swap_remove(0);
     assert!(matches!(&first, Report::Run(run) if matches!(run.outcome, Outcome::Undecided(_))), "{first:?}");
 }
 

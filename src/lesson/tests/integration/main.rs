@@ -12,6 +12,7 @@ mod own_course;
 mod parts;
 mod predictions;
 mod problems;
+mod promises;
 mod repairs;
 mod replay;
 mod routes;

@@ -45,7 +45,7 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
     } else {
         stake.holdings = sole_requested_key(scenario).map(Holdings::Copies);
     }
-    Telling { says: Vec::new(), stake }
+    Telling { stake, ..Telling::default() }
 }
 
 /// Returns the key that all the lesson's scripted requests use, if there is one and clients send no others.

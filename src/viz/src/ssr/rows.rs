@@ -133,7 +133,7 @@ fn render_footer(state: &LabState) -> Markup {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
             }
             (transport::render_speed_select(state))
-            @if !state.snapshot.get().view.invariants.is_empty() && state.lab().size != Size::Hero {
+            @if state.lesson_text.attack.is_offered(&state.snapshot.get().view) && state.lab().size != Size::Hero {
                 button.btn.to-attack type="button" data-do="attack" disabled { "Attack it" }
             }
         }

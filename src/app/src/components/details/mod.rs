@@ -101,7 +101,8 @@ fn has_sheet(state: &LabState, sheet: Sheet) -> bool {
     match sheet {
         Sheet::Charts => has_metrics,
         Sheet::Requests => !view.clients.is_empty() && !has_metrics,
-        Sheet::Invariants | Sheet::Attack => !view.invariants.is_empty(),
+        Sheet::Invariants => !view.invariants.is_empty(),
+        Sheet::Attack => state.lesson_text.attack.is_offered(view),
         Sheet::Logs => view.nodes.iter().any(|node| node.keeps_log),
         _ => true,
     }

@@ -3,13 +3,16 @@
 mod options;
 mod session;
 
+use check::history::Level;
+use check::hunt::judge::history_promise;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use lesson::attack::{Counterexample, Outcome};
+use lesson::attack::{Counterexample, DeclaredPromise, Outcome};
 use lesson::write::{Heading, lab_toml};
 use model::view::InvariantView;
 use sim::Time;
 use viz::dom::page::{focus, matches_media};
+use viz::lab::state::LabState;
 use viz::live::chunks::share_link_or_url;
 use viz::stage::command::DetailsCommand;
 
@@ -54,12 +57,25 @@ pub(super) fn AttackSheet() -> impl IntoView {
     };
     let can_judge_clients = lab.with_untracked(|state| {
         let scenario = &state.lab().scenario;
-        scenario.protocol.is_plain_store() && !scenario.clients.is_empty()
+        let promised = DeclaredPromise::of(&state.lesson_text.attack).and_then(|it| it.promise.consistency);
+        scenario.protocol.is_plain_store() && !scenario.clients.is_empty() && promised != Some(Level::Linearizable)
     });
-    let verdict = Memo::new(move |_| match verdict_badge_and_text(&progress.read()) {
-        _ if session.is_outdated(lab) => (None, "You’ve changed the lab’s settings since this attack.".to_owned()),
+    let is_own_run = move || {
+        session
+            .target
+            .read()
+            .as_ref()
+            .zip(progress.read().runs.last())
+            .is_some_and(|(target, last)| target.is_own_run(last))
+    };
+    let has_only_invariants = move || session.promise.read().as_ref().is_some_and(|it| !it.promise.has_checks());
+    let verdict = Memo::new(move |_| match verdict_badge_and_text(&progress.read(), is_own_run()) {
+        _ if session.is_outdated(lab) => (None, "You’ve changed the lab since this attack.".to_owned()),
         (None, sentence)
-            if progress.read().has_survived() && can_judge_clients && !session.plan.read().judges_clients =>
+            if progress.read().has_survived()
+                && can_judge_clients
+                && has_only_invariants()
+                && !session.plan.read().judges_clients =>
         {
             (None, sentence + " What clients saw wasn’t checked.")
         }
@@ -77,12 +93,15 @@ pub(super) fn AttackSheet() -> impl IntoView {
                 <span>{faults}" injected"</span></p>
             <ShrinkRows progress open=open_version/>
             {move || found.get().map(|found| view! { <Explanation found/> })}
-            <Promises/>
+            <Invariants session/>
             <CommandLine session/>
             <div class="attack-foot">
-                <p class="attack-verdict" role="status">
-                    {move || verdict.get().0.map(|badge| view! { <b class="verdict-badge">{badge}</b>" " })}{move || verdict.get().1}
-                </p>
+                <div role="status">
+                    <p class="attack-verdict">
+                        {move || verdict.get().0.map(|badge| view! { <b class="verdict-badge">{badge}</b>" " })}{move || verdict.get().1}
+                    </p>
+                    <Checked session/>
+                </div>
                 <Buttons session/>
             </div>
         </div>
@@ -90,7 +109,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
 }
 
 /// Returns the verdict's red badge, if it has one, and its sentence.
-fn verdict_badge_and_text(progress: &Progress) -> (Option<String>, String) {
+fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<String>, String) {
     let (judged, broken) = (progress.runs.len(), progress.outcome_count(&Outcome::Broken));
     let badge = Some(format!("Broken in run {judged}"));
     if let Some(why) = &progress.failure {
@@ -101,6 +120,8 @@ fn verdict_badge_and_text(progress: &Progress) -> (Option<String>, String) {
         let sentence = match progress.found.as_ref().map(|found| count_faults(&found.marks)) {
             None if progress.is_running => "Shrinking it…".to_owned(),
             None => "Stopped before it was shrunk.".to_owned(),
+            Some(0) if had == 0 => "It takes no fault: the lab’s settings and requests are enough.".to_owned(),
+            Some(_) if is_own_run => "The lab’s own run breaks it, with no faults added.".to_owned(),
             Some(0) => "It needs none of them: the lab’s settings and requests are enough.".to_owned(),
             Some(needed) if needed >= had => format!("It takes {}.", count_with_noun(needed, "fault")),
             Some(1) => format!("It had {had} faults, but one is enough."),
@@ -131,7 +152,7 @@ fn Explanation(found: Counterexample) -> impl IntoView {
         let actions = found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
         view! {
             <div class="attack-found">
-                <p><b>{format!("Broken promise, “{}”: ", state.in_lesson_terms(&found.promise, &[]))}</b>{narration_view(state, &found.facts)}"."</p>
+                <p><b>{format!("Broken promise, “{}”: ", promise_name(state, &found.promise))}</b>{narration_view(state, &found.facts)}"."</p>
                 <details open={found.actions.len() <= ACTIONS_SHOWN} hidden=found.actions.is_empty()>
                     <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
                     <ol>{actions}</ol>
@@ -179,14 +200,42 @@ fn Buttons(session: Session) -> impl IntoView {
     }
 }
 
-/// What the runs are judged by.
+/// Returns a promise's name in the story's words. A lab's own promise is already in them.
+fn promise_name(state: &LabState, name: &str) -> String {
+    let is_own = DeclaredPromise::of(&state.lesson_text.attack).is_some_and(|it| it.promise.text == name);
+    if is_own { name.replace('\'', "’") } else { state.in_lesson_terms(name, &[]) }
+}
+
+/// The promises that the verdict is about: the broken one, or else all that are checked.
 #[component]
-fn Promises() -> impl IntoView {
-    use_lab().with_untracked(|state| {
-        let promise = |it: &InvariantView| view! { <li><b>{state.in_lesson_terms(it.name, &[])}": "</b>{it.description}"."</li> };
-        let promises = state.snapshot.get().view.invariants.iter().map(promise).collect_view();
-        view! { <details class="attack-promises"><summary>"What counts as broken"</summary><ul>{promises}</ul></details> }
-    })
+fn Checked(session: Session) -> impl IntoView {
+    let lab = use_lab();
+    let list = move |names: Vec<String>| {
+        lab.with_untracked(|state| names.iter().map(|name| promise_name(state, name)).collect::<Vec<_>>().join("; "))
+    };
+    let broken = Memo::new(move |_| session.progress.read().found.as_ref().map(|found| found.promise.clone()));
+    move || {
+        let mut promise = session.promise.get()?;
+        promise.checked.extend(session.plan.read().judges_clients.then(|| history_promise(Level::Linearizable)));
+        let (checked, waived) = broken.get().map_or((promise.checked, promise.waived), |name| (vec![name], Vec::new()));
+        let checked = (!checked.is_empty()).then(|| view! { "Checked: "<b>{list(checked)}"."</b> });
+        let waived = (!waived.is_empty()).then(|| format!(" Not promised with these settings: {}.", list(waived)));
+        Some(view! { <p class="attack-checked">{checked}{waived}</p> })
+    }
+}
+
+/// The meaning of each invariant that counts.
+#[component]
+fn Invariants(session: Session) -> impl IntoView {
+    let lab = use_lab();
+    move || {
+        let counted = session.promise.get().map(|it| it.invariants).filter(|all| !all.is_empty())?;
+        Some(lab.with_untracked(|state| {
+            let item = |it: &InvariantView| view! { <li><b>{state.in_lesson_terms(it.name, &[])}": "</b>{it.description}"."</li> };
+            let items = state.snapshot.get().view.invariants.iter().filter(|it| counted.contains(&it.name)).map(item).collect_view();
+            view! { <details class="attack-promises"><summary>"The invariants in detail"</summary><ul>{items}</ul></details> }
+        }))
+    }
 }
 
 /// The same attack for `cutset hunt`.
@@ -194,13 +243,11 @@ fn Promises() -> impl IntoView {
 fn CommandLine(session: Session) -> impl IntoView {
     let (lab, note) = (use_lab(), RwSignal::new(String::new()));
     let file = move || lab.with_untracked(|state| format!("{}.toml", state.lab().id));
-    let command = move || {
-        Some(format!("cutset hunt {} {}", file(), session.plan.read().hunt_flags(session.target.read().as_ref()?)))
-    };
+    let command = move || format!("cutset hunt {} {}", file(), session.plan.read().hunt_flags());
     let save = move |_| {
         let Some(target) = session.target.get_untracked() else { return };
         let text = lab.with_untracked(|state| {
-            let (lab, remark) = (state.lab(), untrack(command).unwrap_or_default());
+            let (lab, remark) = (state.lab(), untrack(command));
             let heading = Heading {
                 id: &lab.id,
                 title: &lab.title,
@@ -208,7 +255,7 @@ fn CommandLine(session: Session) -> impl IntoView {
                 poster: Time::ZERO,
                 remark: &remark,
             };
-            lab_toml(&target, &heading)
+            lab_toml(&target.run, &heading) + target.declared.as_ref().map_or("", |it| &it.toml)
         });
         note.set(download(&file(), "application/toml", &text));
     };

@@ -1,10 +1,11 @@
 //! The choices of an attack. Changing one starts it again.
 
+use check::hunt::LabPromise;
 use leptos::prelude::*;
 use lesson::attack::{FaultGroup, Plan, RUN_COUNTS};
 use model::headline::format_span;
-use model::words::with_commas;
-use sim::Span;
+use model::words::{join_with_and, with_commas};
+use sim::{Span, Time};
 
 use super::session::Session;
 use crate::components::attack::{MarkIcon, count_with_noun};
@@ -22,14 +23,20 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
         view! { <option value=runs prop:selected=move || plan.read().runs == runs>{count_with_noun(runs as usize, "run")}</option> }
     });
     let set_runs = move |event| change(&|plan| plan.runs = target_value(&event).parse().unwrap_or(plan.runs));
-    let length = move || session.target.read().as_ref().map(|target| format_span(Span(target.until.0)));
-    let promises: Vec<String> = lab.with_untracked(|state| {
-        state.snapshot.get().view.invariants.iter().map(|it| state.in_lesson_terms(it.name, &[])).collect()
-    });
-    let has_own_faults = move || session.target.read().iter().flat_map(|it| &it.script).any(|it| it.action.does_harm());
-    let goal = match &promises[..] {
-        [only] => format!("“{only}”"),
-        all => format!("any of the lab’s {} promises", all.len()),
+    let has_own_faults =
+        move || session.target.read().iter().flat_map(|it| &it.run.script).any(|it| it.action.does_harm());
+    let goal = move || {
+        let LabPromise { promise, checked, .. } = session.promise.get()?;
+        let goal = if checked.len() > 1 {
+            format!("any of the lab’s {} promises", checked.len())
+        } else {
+            "the lab’s promise".to_owned()
+        };
+        let moment = |at: Time| format_span(Span(at.0));
+        let on = (!promise.on.is_empty()).then(|| format!(" on {}", join_with_and(&promise.on)));
+        let between = promise.to.map(|to| format!(" between {} and {}", moment(promise.from), moment(to)));
+        let scope: String = on.into_iter().chain(between).collect();
+        Some(if scope.is_empty() { goal } else { format!("{goal}, with faults{scope}") })
     };
     let fault_switch = move |group: FaultGroup| {
         let is_on = move || plan.read().faults.contains(&group);
@@ -50,7 +57,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
     view! {
         <p class="attack-plan">
             "Try " <select aria-label="Number of runs" on:change=set_runs>{counts.into_iter().collect_view()}</select>
-            " of " {length} " to break " {goal} "."
+            " to break " {goal} "."
         </p>
         <div class="attack-faults" role="group" aria-label="Kinds of fault">
             <span>{move || if has_own_faults() { "Besides its own faults:" } else { "With:" }}</span>

@@ -2,8 +2,9 @@
 
 use core::cell::OnceCell;
 
+use check::hunt::LabPromise;
 use leptos::prelude::*;
-use lesson::attack::{self, Plan, Preset, from_text, to_text};
+use lesson::attack::{DeclaredPromise, Plan, Preset, Target, from_text, to_text};
 use registry::Scenario;
 use sim::Time;
 use viz::lab::drive::SetAsideRun;
@@ -23,9 +24,13 @@ pub(super) struct Session {
     pub(super) plan: RwSignal<Plan>,
     pub(super) progress: RwSignal<Progress>,
     /// What is being attacked.
-    pub(super) target: RwSignal<Option<Scenario>>,
+    pub(super) target: RwSignal<Option<Target>>,
+    /// The target's promise.
+    pub(super) promise: RwSignal<Option<LabPromise>>,
     /// The name of the run that the lab shows in place of the reader's.
     pub(super) shown_run: RwSignal<Option<String>>,
+    /// That run as it was opened, before the reader acted on it.
+    shown_scenario: RwSignal<Option<Scenario>>,
     /// The number of the last counterexample that opened by itself.
     pub(super) opened_failure: StoredValue<Option<u32>>,
     own_run: StoredValue<Option<SetAsideRun>, LocalStorage>,
@@ -38,9 +43,11 @@ impl Session {
             let (progress, protocol) = (RwSignal::<Progress>::default(), state.lab().scenario.protocol.name());
             let chunks = format!("attack_worker {protocol} {protocol}_queries");
             Self {
-                plan: RwSignal::default(),
+                plan: RwSignal::new(target_of(state, state.lab().scenario.clone()).default_plan()),
                 progress,
                 target: RwSignal::default(),
+                promise: RwSignal::default(),
+                shown_scenario: RwSignal::default(),
                 shown_run: RwSignal::default(),
                 opened_failure: StoredValue::default(),
                 own_run: StoredValue::new_local(None),
@@ -61,7 +68,7 @@ impl Session {
     /// Starts a lesson's attack. Without a preset, attacks the lab as it stands, unless that has been done.
     pub(super) fn start_requested_attack(self, lab: LabContext, preset: &str) {
         let Some(Preset { plan, settings }) = from_text(preset) else {
-            if self.target.get_untracked() != Some(self.scenario_to_attack(lab)) {
+            if self.target.read_untracked().is_none() || self.has_lab_changed(lab) {
                 self.start(lab);
             }
             return;
@@ -74,40 +81,47 @@ impl Session {
             self.show_run_in_lab(lab, &scenario, poster, ATTACKED_RUN_NOTICE.to_owned());
         }
         self.plan.set(plan);
-        self.start_on_scenario(lab, attack::target(&scenario));
+        self.start_on_scenario(lab, scenario);
     }
 
-    /// Returns the lab's current settings, with the actions of the reader's own run.
+    /// Returns the lab's run. If that is one of the attack's, and the reader hasn't acted on it, only its settings count.
     fn scenario_to_attack(self, lab: LabContext) -> Scenario {
-        let (current, is_lesson_run) =
-            lab.with_untracked(|state| (state.scenario.scenario(), state.is_lesson_run.get()));
-        match self.target.get_untracked().filter(|_| self.shown_run.read_untracked().is_some() && !is_lesson_run) {
-            Some(Scenario { script, until, seed, .. }) => Scenario { script, until, seed, ..current },
-            None => attack::target(&current),
+        let current = lab.with(|state| state.scenario.with(Clone::clone));
+        let is_current =
+            |it: &Scenario| (&it.script, it.seed, it.until) == (&current.script, current.seed, current.until);
+        match self.target.get().filter(|_| self.shown_scenario.read().as_ref().is_some_and(is_current)) {
+            Some(Target { run: Scenario { script, until, seed, .. }, .. }) => {
+                Scenario { script, until, seed, ..current }
+            }
+            None => current,
         }
     }
 
-    /// Whether the lab's settings are no longer those that were attacked.
+    fn has_lab_changed(self, lab: LabContext) -> bool {
+        let current = self.scenario_to_attack(lab);
+        self.target.read().as_ref().is_some_and(|target| target.run != current)
+    }
+
+    /// Whether the lab's settings or actions are no longer those that were attacked.
     pub(super) fn is_outdated(self, lab: LabContext) -> bool {
-        let (target, is_running) = (self.target.read(), self.progress.read().is_running);
-        let differs = |now: &Scenario| {
-            target.as_ref().is_some_and(|it| {
-                (&it.protocol, &it.network, &it.clients) != (&now.protocol, &now.network, &now.clients)
-            })
-        };
-        lab.with(|state| state.scenario.with(differs)) && !is_running
+        !self.progress.read().is_running && self.has_lab_changed(lab)
     }
 
     pub(super) fn start(self, lab: LabContext) {
-        self.start_on_scenario(lab, self.scenario_to_attack(lab));
+        let run = untrack(|| self.scenario_to_attack(lab));
+        // The earlier actions may name a node that the new settings have removed.
+        let run = if run.validate().is_ok() { run } else { lab.with_untracked(|state| state.scenario.scenario()) };
+        self.start_on_scenario(lab, run);
     }
 
-    fn start_on_scenario(self, lab: LabContext, target: Scenario) {
+    fn start_on_scenario(self, lab: LabContext, run: Scenario) {
         // The failure of an earlier attack would contradict this one's verdict.
         if self.shown_run.read_untracked().is_some() {
             let poster = lab.with_untracked(|state| state.lab().poster);
-            self.show_run_in_lab(lab, &target, poster.min(target.until), ATTACKED_RUN_NOTICE.to_owned());
+            self.show_run_in_lab(lab, &run, poster.min(run.until), ATTACKED_RUN_NOTICE.to_owned());
         }
+        let target = lab.with_untracked(|state| target_of(state, run));
+        self.promise.set(Some(target.promise()));
         self.target.set(Some(target));
         self.opened_failure.set_value(None);
         self.progress.set(Progress::started(self.plan.read_untracked().runs));
@@ -123,7 +137,11 @@ impl Session {
             progress.forget_failure();
             progress.is_running = true;
         });
-        self.worker.write_value().start_job(&to_text(&(lesson::encode_run(&target, Time::ZERO), rest)));
+        self.worker.write_value().start_job(&to_text(&(
+            lesson::encode_run(&target.run, Time::ZERO),
+            target.declared,
+            rest,
+        )));
     }
 
     pub(super) fn stop(self) {
@@ -138,12 +156,9 @@ impl Session {
         if let Some((_, code)) = progress.smaller.first().filter(|_| progress.runs.len() == number as usize) {
             self.open_encoded_run(lab, code, name);
         } else if let Some(target) = self.target.get_untracked() {
-            self.show_run_in_lab(
-                lab,
-                &attack::staged_run(&target, &self.plan.get_untracked(), number),
-                target.until,
-                name,
-            );
+            let is_own = number == 1 && progress.runs.first().is_some_and(|first| target.is_own_run(first));
+            let run = if is_own { target.own_run() } else { target.staged_run(&self.plan.get_untracked(), number) };
+            self.show_run_in_lab(lab, &run, run.until, name);
         }
     }
 
@@ -155,6 +170,7 @@ impl Session {
 
     fn show_run_in_lab(self, lab: LabContext, scenario: &Scenario, at: Time, name: String) {
         let Ok(run) = scenario.start() else { return };
+        self.shown_scenario.set(Some(run.scenario()));
         let replaced = lab.update(|state| state.show_other_run(run, at));
         self.own_run.write_value().get_or_insert(replaced);
         self.shown_run.set(Some(name));
@@ -163,8 +179,13 @@ impl Session {
     pub(super) fn restore_own_run(self, lab: LabContext) {
         let own = self.own_run.write_value().take();
         self.shown_run.set(None);
+        self.shown_scenario.set(None);
         if let Some(own) = own {
             lab.update(|state| state.restore_run(own));
         }
     }
+}
+
+fn target_of(state: &LabState, run: Scenario) -> Target {
+    Target { run, declared: DeclaredPromise::of(&state.lesson_text.attack) }
 }

@@ -1,0 +1,146 @@
+//! A lab's own promise: what it checks, and which faults it is meant to survive.
+
+use model::Op;
+use model::headline::format_span;
+use model::op::POLICY_KEY_PREFIX;
+use model::scenario::{RUN_END_MAX, Scheduled};
+use registry::{Scenario, invariants};
+use serde::{Deserialize, Serialize};
+use sim::{Action, Pick, Span, Target, Targets, Time};
+
+use crate::history::Level;
+use crate::predicate::{Gauge, Predicate, SpanText};
+
+/// How soon services under load have to recover, unless their lab promises something else.
+const DEFAULT_RECOVERY: Span = Span::from_secs(10);
+
+/// A promise as a lab declares it. One without any check stands for all of the protocol's invariants.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Promise {
+    /// The promise in the story's words.
+    pub text: String,
+    /// The invariants that have to hold.
+    pub invariants: Vec<String>,
+    /// The model that the clients' history has to satisfy.
+    pub consistency: Option<Level>,
+    /// The predicate that has to hold.
+    pub that: Option<Predicate>,
+    /// If set, the predicate only has to hold from this long after a fault or a request until the next.
+    pub within: Option<Span>,
+    /// The nodes that random faults strike; all if empty.
+    pub on: Vec<String>,
+    /// The start of the random faults.
+    pub from: Time,
+    /// The moment by which they are all repaired, if not the usual one.
+    pub to: Option<Time>,
+}
+
+impl Promise {
+    /// Whether it has checks of its own.
+    #[must_use]
+    pub const fn has_checks(&self) -> bool {
+        !self.invariants.is_empty() || self.consistency.is_some() || self.that.is_some()
+    }
+
+    fn of_services_under_load() -> Self {
+        let most = Gauge { since: None, lasting: SpanText(Span::from_secs(2)), at_least: Some(50), at_most: None };
+        Self {
+            text: format!("Most requests succeed within {} of the last fault", format_span(DEFAULT_RECOVERY)),
+            that: Some(Predicate::Goodput(most)),
+            within: Some(DEFAULT_RECOVERY),
+            ..Self::default()
+        }
+    }
+
+    /// Whether an action of a random schedule stays on the nodes that it may strike.
+    pub(super) fn allows(&self, action: &Action<Op>, nodes: &[String]) -> bool {
+        let is_named = |target: &Target| matches!(target, Target::Process(id) if nodes.get(id.index()).is_some_and(|name| self.on.contains(name)));
+        match action.targets() {
+            _ if self.on.is_empty() || matches!(action, Action::Request { .. }) => true,
+            Targets::Process(who) => is_named(who),
+            Targets::Links(None, None) => !action.does_harm(),
+            Targets::Links(from, to) => from.into_iter().chain(to).any(is_named),
+            Targets::Message(Pick::Fitting { from, to, .. }) => from.iter().chain(to).any(is_named),
+            Targets::Message(Pick::Id(_)) => false,
+            Targets::Sides(sides) => sides.iter().filter(|side| !side.iter().all(is_named)).count() <= 1,
+        }
+    }
+
+    /// Lengthens a run, if it ends before the promise is due.
+    #[must_use]
+    pub fn with_time_to_recover(&self, mut run: Scenario) -> Scenario {
+        if let Some(within) = self.within {
+            let last = run.script.iter().rfind(|it| !changes_setting(&run, it)).map_or(Time::ZERO, |it| it.at);
+            run.until = run.until.max((last + within).min(RUN_END_MAX));
+        }
+        run
+    }
+}
+
+/// A promise applied to a lab's current settings and actions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LabPromise {
+    /// The declared promise, or the default.
+    pub promise: Promise,
+    /// The invariants that count.
+    pub invariants: Vec<&'static str>,
+    /// The names of what is checked. It is empty if the promise doesn't apply.
+    pub checked: Vec<String>,
+    /// The names of what isn't checked because it doesn't apply.
+    pub waived: Vec<String>,
+    /// The lab's changes of settings during the run.
+    settings: Vec<Scheduled>,
+    /// The faults that the lab itself never repairs.
+    lasting_faults: Vec<Action<Op>>,
+}
+
+impl LabPromise {
+    /// Applies a promise to a valid scenario. The default is the protocol's invariants, and recovery under load.
+    #[must_use]
+    pub fn new(lab: &Scenario, declared: Option<&Promise>) -> Self {
+        let listed = lab.start_unchecked().brief_view().invariants.into_iter().map(|it| it.name);
+        let unmet = invariants::waived(lab);
+        let mut invariants: Vec<_> = listed.filter(|name| !unmet.contains(name)).collect();
+        let promise = match declared {
+            Some(promise) => promise.clone(),
+            None if lab.protocol.tier_count() > 0 => Promise::of_services_under_load(),
+            None => Promise::default(),
+        };
+        let (mut checked, mut waived) = (Vec::new(), Vec::new());
+        if declared.is_some_and(Promise::has_checks) {
+            invariants.retain(|name| promise.invariants.iter().any(|it| it == name));
+            let applies = promise.invariants.iter().all(|name| invariants.contains(&name.as_str()));
+            if applies { &mut checked } else { &mut waived }.push(promise.text.clone());
+        } else {
+            invariants.retain(|name| !invariants::bookkeeping(&lab.protocol).contains(name));
+            checked.extend((!promise.text.is_empty()).then(|| promise.text.clone()));
+            if declared.is_none() {
+                checked.extend(invariants.iter().map(|name| (*name).to_owned()));
+            }
+            waived.extend(unmet.into_iter().map(str::to_owned));
+        }
+        let settings = lab.script.iter().filter(|it| changes_setting(lab, it)).cloned().collect();
+        let lasting_faults = unrepaired(lab, lab.script.len()).map(|nth| lab.script[nth].action.clone()).collect();
+        Self { promise, invariants, checked, waived, settings, lasting_faults }
+    }
+
+    /// Whether a run is a fair test of the lab. Shrinking could otherwise break any promise, by undoing the reader's
+    /// settings or by leaving a machine down for good.
+    pub(super) fn is_fair(&self, run: &Scenario) -> bool {
+        let is_lasting = |nth: usize| self.lasting_faults.contains(&run.script[nth].action);
+        self.settings.iter().all(|it| it.at > run.until || run.script.contains(it))
+            && (self.promise.within.is_none() || unrepaired(run, run.script.len()).all(is_lasting))
+    }
+}
+
+/// Whether an action is a write that changes a setting.
+pub(super) fn changes_setting(run: &Scenario, scheduled: &Scheduled) -> bool {
+    let Action::Request { op: Op::Put { key, .. }, .. } = &scheduled.action else { return false };
+    key.starts_with(POLICY_KEY_PREFIX) || run.protocol.live_settings().iter().any(|setting| setting.key == key)
+}
+
+/// Returns the indexes of the faults that are still in effect after the first `count` actions.
+pub(super) fn unrepaired(run: &Scenario, count: usize) -> impl Iterator<Item = usize> {
+    let servers = u8::try_from(run.nodes.len()).unwrap_or(u8::MAX);
+    (0..count).filter(move |nth| !run.script[*nth].action.is_repaired_by(&run.script[nth + 1..count], servers))
+}
