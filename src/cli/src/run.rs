@@ -175,15 +175,22 @@ pub(crate) fn find(name: &str) -> Result<Lab, Problem> {
     look_up(name).map(|found| found.lab)
 }
 
-/// The same with the lesson's own words for it; a lab in a file of its own has none.
+/// The same with the lesson's own words for it; a lab in a file of its own has only its `[stake]`.
 pub(crate) fn find_told(name: &str) -> Result<(Lab, Telling), Problem> {
-    look_up(name).map(|found| (found.lab, found.telling))
+    if lesson_and_id(name).is_some() {
+        return look_up(name).map(|found| (found.lab, found.telling));
+    }
+    let (lab, stake) = Lab::read_with_stake(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
+    Ok((lab, Telling { stake, ..Telling::default() }))
+}
+
+/// Splits the name of a lesson's lab. The id is empty if only the lesson is named.
+fn lesson_and_id(name: &str) -> Option<(&str, &str)> {
+    name.split_once('#').or_else(|| name.ends_with(".md").then_some((name, "")))
 }
 
 fn look_up(name: &str) -> Result<Found, Problem> {
-    // A lesson has several labs: which it has is told below.
-    let of_lesson = name.split_once('#').or_else(|| name.ends_with(".md").then_some((name, "")));
-    let Some((file, id)) = of_lesson else {
+    let Some((file, id)) = lesson_and_id(name) else {
         let (lab, claims) = Lab::read(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
         return Ok(Found { lab, telling: Telling::default(), claims, file: name.to_owned(), line: 1 });
     };
@@ -271,6 +278,20 @@ mod tests {
     fn a_file_that_is_wrong_is_told_with_its_place_and_the_nearest_key() {
         let problem = lab(&FILE.replace("seed =", "sede =")).unwrap_err().to_string();
         assert!(problem.contains("lab.toml:7: ") && problem.contains("`seed`"), "{problem}");
+    }
+
+    #[test]
+    fn a_files_picture_is_read_and_its_broker_isnt_called_empty() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("lab.toml");
+        let read = |picture: &str| {
+            let text = format!("protocol = 'consumers'\nnodes = ['A', 'B', 'C']\nstake.picture = '{picture}'");
+            std::fs::write(&path, text).unwrap();
+            find_told(path.to_str().unwrap())
+        };
+        let (lab, telling) = read("topic").unwrap();
+        assert!(telling.stake.has_scene() && read("gossip").is_err());
+        assert!(Account::of(&lab, None).unwrap().in_words().contains("B is a broker.\n"));
     }
 
     #[test]

@@ -58,7 +58,7 @@ impl Transcript {
 /// How each node stands, and which clients wait, as sentences.
 #[must_use]
 pub fn state(view: &View) -> Vec<String> {
-    let nodes = view.nodes.iter().map(|node| sentence(node, view.epoch_word, view.has_leaders));
+    let nodes = view.nodes.iter().map(|node| sentence(node, view));
     let clients = view.clients.iter().filter_map(|client| {
         let (what, since) = client.pending_op.as_ref().filter(|(_, since)| *since < view.at)?;
         Some(format!("{} has waited for an answer to {what} for {}.", client.name, view.at.since(*since)))
@@ -66,13 +66,13 @@ pub fn state(view: &View) -> Vec<String> {
     nodes.chain(clients).collect()
 }
 
-fn sentence(node: &NodeView, epoch_word: &str, elects: bool) -> String {
-    let name = &node.name;
+fn sentence(node: &NodeView, view: &View) -> String {
+    let (name, epoch_word, elects) = (&node.name, view.epoch_word, view.has_leaders);
     if node.status == Status::Down {
         return format!("{name} is down.");
     }
     if epoch_word.is_empty() {
-        return without_epoch(node);
+        return without_epoch(node, view.is_plain_store);
     }
     let part = match node.role {
         _ if (!node.keeps_log || !elects) && node.epoch > 0 => {
@@ -99,14 +99,18 @@ fn sentence(node: &NodeView, epoch_word: &str, elects: bool) -> String {
 }
 
 /// A node of a protocol without epochs: what it is, what it holds, and when it did something last.
-fn without_epoch(node: &NodeView) -> String {
+fn without_epoch(node: &NodeView, is_plain_store: bool) -> String {
     let (name, role) = (&node.name, node.role_name.to_lowercase());
     let paused = if node.status == Status::Paused { ", and is paused" } else { "" };
     let value = |pair: &StoreEntry| pair.value.as_ref().map(|value| format!("{} = {value}", pair.key));
     let values: Vec<String> = node.kv_entries.iter().filter_map(value).collect();
-    let holds =
-        if values.is_empty() { "it holds nothing".to_owned() } else { format!("it holds {}", join_with_and(&values)) };
+    let holds = match values[..] {
+        [] if is_plain_store => "; it holds nothing".to_owned(),
+        // Other nodes hold more than keys, such as a topic or a list of members.
+        [] => String::new(),
+        _ => format!("; it holds {}", join_with_and(&values)),
+    };
     let latest = &node.latest_timestamp;
     let stamp = if latest.is_empty() { String::new() } else { format!("; its latest stamp is {latest}") };
-    format!("{name} is a {role}{paused}; {holds}{stamp}.")
+    format!("{name} is a {role}{paused}{holds}{stamp}.")
 }

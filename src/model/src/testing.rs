@@ -1,5 +1,7 @@
 //! Support for a protocol's own tests: drives one process without a network, or runs a cluster without the registry.
 
+mod outages;
+
 use core::any::Any;
 use core::ops::Range;
 
@@ -11,6 +13,8 @@ use crate::headline::Narrate;
 use crate::op::Op;
 use crate::run::Run;
 use crate::scenario::{ClientConfig, Scenario, Scheduled};
+
+pub use outages::random_outages;
 
 /// The first node.
 pub const A: ProcessId = ProcessId(0);

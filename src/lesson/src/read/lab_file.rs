@@ -5,7 +5,7 @@ use std::path::Path;
 use super::build;
 use super::toml_text::TomlText;
 use crate::attack::DeclaredPromise;
-use crate::lab::{Claim, Lab};
+use crate::lab::{Claim, Lab, Stake};
 use crate::problem::{Problem, Problems};
 use crate::saved;
 
@@ -28,14 +28,19 @@ impl Lab {
     /// # Errors
     /// Everything that is wrong with it, ordered by line.
     pub fn parse(file: &str, text: &str) -> Result<(Self, Vec<Claim>), Vec<Problem>> {
-        let mut problems = Problems::of(file);
-        let built = build::lab_with_defaults(TomlText { text, first_line: 1 }, DEFAULTS, &mut problems);
-        let mut found = problems.into_vec();
-        found.sort();
-        match built {
-            Some(built) if found.is_empty() => Ok((built.lab, built.claims)),
-            _ => Err(found),
-        }
+        parse_with(file, text, |built, _, _| (built.lab, built.claims))
+    }
+
+    /// Reads such a file's lab with its `[stake]`, which says how it is drawn.
+    ///
+    /// # Errors
+    /// Everything that is wrong with the file, ordered by line.
+    pub fn read_with_stake(path: &Path) -> Result<(Self, Stake), Vec<Problem>> {
+        let text = saved::text(path).map_err(|problem| vec![problem])?;
+        parse_with(&path.display().to_string(), &text, |built, toml, problems| {
+            let stake = built.told.read_stake(toml, &built.lab.scenario, problems);
+            (built.lab, stake)
+        })
     }
 }
 
@@ -46,4 +51,16 @@ impl DeclaredPromise {
         let built = build::lab_with_defaults(TomlText { text, first_line: 1 }, DEFAULTS, &mut Problems::of(""))?;
         Self::of(&built.told.attack)
     }
+}
+
+fn parse_with<T>(
+    file: &str,
+    text: &str,
+    finish: impl FnOnce(build::Built, TomlText<'_>, &mut Problems<'_>) -> T,
+) -> Result<T, Vec<Problem>> {
+    let (toml, mut problems) = (TomlText { text, first_line: 1 }, Problems::of(file));
+    let read = build::lab_with_defaults(toml, DEFAULTS, &mut problems).map(|built| finish(built, toml, &mut problems));
+    let mut found = problems.into_vec();
+    found.sort();
+    read.filter(|_| found.is_empty()).ok_or(found)
 }

@@ -40,6 +40,11 @@ impl Told {
         }
     }
 
+    /// Reads `[stake]` alone, which needs no page.
+    pub(crate) fn read_stake(&self, toml: TomlText<'_>, scenario: &Scenario, problems: &mut Problems<'_>) -> Stake {
+        Reader { toml, scenario, problems }.stake(&self.stake)
+    }
+
     /// Reads it, and gives the line of each sentence. Values in them are filled in when the page's labs are known.
     pub(crate) fn read(
         &self,

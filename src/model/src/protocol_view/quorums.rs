@@ -1,6 +1,8 @@
 //! The quorums of a protocol, from which the timeline derives which side of a partition is available.
 
+use crate::collections::members::Members;
 use crate::op::LogIndex;
+use crate::view::{JointVoters, MembershipView};
 use sim::{NoteOf, ProcessId, Protocol};
 
 /// A protocol whose availability follows from who is up, who leads and which links work.
@@ -38,10 +40,27 @@ impl<P: Protocol> QuorumAvailability<P> for () {
 }
 
 /// A quorum, as groups of servers with the number needed from each. A server counts itself if it is a member.
+///
+/// In joint consensus the new voters come before the old ones. Learners are a group from which none is needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct QuorumRule(pub Vec<(Vec<ProcessId>, u8)>);
 
 impl QuorumRule {
+    /// Returns the configuration that a leader's quorum stands for.
+    pub(crate) fn membership(&self) -> MembershipView {
+        let mut view = MembershipView::default();
+        for (members, needed) in &self.0 {
+            let members: Members = members.iter().copied().collect();
+            if *needed == 0 {
+                view.learners = members;
+            } else {
+                view.joint = (!view.voters.is_empty()).then_some(JointVoters { old: members, new: view.voters });
+                view.voters = view.voters.union(members);
+            }
+        }
+        view
+    }
+
     /// Returns whether the servers for which `holds` is true form a quorum.
     #[must_use]
     pub fn is_met(&self, holds: impl Fn(ProcessId) -> bool) -> bool {

@@ -9,15 +9,15 @@ use crate::collections::members::Members;
 use crate::protocol_view::{
     CoordinatorQuorums, ProtocolView, QuorumAvailability as _, QuorumChange, QuorumRule, TimelineChange, WhoServesReads,
 };
-use crate::view::{AvailabilitySpan, PartitionAvailability, Role, Status};
+use crate::view::{AvailabilitySpan, MembershipView, PartitionAvailability, Role, Status};
 
 /// Derives availability from the state of the servers and their links.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AvailabilityTracker {
     /// The spans so far. The last one is still open, so its end equals its start.
     pub(crate) spans: Vec<AvailabilitySpan>,
-    /// The voters of the latest leader, each set from its time on.
-    pub(crate) voters: Vec<(Time, Vec<ProcessId>)>,
+    /// The configurations of the latest leader, each from its time on.
+    pub(crate) memberships: Vec<(Time, MembershipView)>,
     who_serves_reads: WhoServesReads,
     /// The quorums of a coordinator, if the protocol has no leader.
     coordinator: Option<CoordinatorQuorums>,
@@ -128,7 +128,7 @@ impl AvailabilityTracker {
     /// Updates `spans` with the pending changes.
     pub(crate) fn flush(&mut self, lanes: &[Lane]) {
         let Some(at) = self.changed_at.take() else { return };
-        self.record_voters(at, lanes);
+        self.record_membership(at, lanes);
         let sides: Vec<PartitionAvailability> = self.sides.iter().map(|side| self.side(side, lanes)).collect();
         if self.spans.last().is_some_and(|last| last.from == at) {
             self.spans.pop();
@@ -142,13 +142,13 @@ impl AvailabilityTracker {
         self.spans.push(AvailabilitySpan { from: at, to: at, sides });
     }
 
-    fn record_voters(&mut self, at: Time, lanes: &[Lane]) {
+    fn record_membership(&mut self, at: Time, lanes: &[Lane]) {
         let bands = lanes.iter().zip(&self.quorums).filter_map(|(lane, quorum)| Some((lane.bands.last()?, quorum)));
         let leaders = bands.filter(|(band, _)| band.role == Role::Leader && band.status != Status::Down);
         let Some((_, quorum)) = leaders.max_by_key(|(band, _)| band.epoch) else { return };
-        let voters: Members = quorum.0.iter().flat_map(|(members, _)| members).copied().collect();
-        if self.voters.last().is_none_or(|(_, last)| !voters.iter().eq(last.iter().copied())) {
-            self.voters.push((at, voters.iter().collect()));
+        let membership = quorum.membership();
+        if self.memberships.last().is_none_or(|(_, last)| *last != membership) {
+            self.memberships.push((at, membership));
         }
     }
 

@@ -70,7 +70,7 @@ impl ViewBuilder<'_, dyn Lanes> {
             marks,
             client_lanes: record.clients().zip(&record.spans).map(client).collect(),
             availability,
-            voters: record.availability.voters.clone(),
+            memberships: record.availability.memberships.clone(),
         }
     }
 

@@ -239,10 +239,11 @@ impl ViewBuilder<'_, dyn Logs> {
         }
         let index = leader.log.last_index;
         let LogSlot::Entry(epoch) = self.slot(leader.id, index) else { return None };
-        let counts =
-            |node: &&NodeView| node.keeps_log && (election.voters.is_empty() || election.voters.contains(node.id));
+        let has_copy = |node: &&NodeView| node.keeps_log && self.slot(node.id, index).holds(epoch);
+        let voters = election.deciding_voters(view.nodes.iter().filter(has_copy).map(|node| node.id).collect());
+        let counts = |node: &&NodeView| node.keeps_log && (voters.is_empty() || voters.contains(node.id));
         let servers = || view.nodes.iter().filter(counts);
-        let copies = servers().filter(|node| self.slot(node.id, index).holds(epoch)).map(|node| node.id).collect();
+        let copies = servers().filter(has_copy).map(|node| node.id).collect();
         Some(CommitProgress { index, epoch, copies, servers: servers().map(|node| node.id).collect() })
     }
 

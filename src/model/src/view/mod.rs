@@ -37,8 +37,8 @@ pub use overview::{
     RunOverview, TimelineMark,
 };
 pub use replication::{
-    CommitProgress, Decision, ElectionState, REPLICAS_MAX, ReadLease, Refusal, RemovedEntry, ReplicaView,
-    ReplicationView,
+    CommitProgress, Decision, ElectionState, JointVoters, MembershipView, REPLICAS_MAX, ReadLease, Refusal,
+    RemovedEntry, ReplicaView, ReplicationView,
 };
 pub use summary::{Emphasis, Figure, LivenessGoal, Summary, SummaryItem, SummaryLine};
 pub use values::{LostWrite, QuorumOp, QuorumResponse, ReplicaValues, StoredVersion, ValuesView, Writer};

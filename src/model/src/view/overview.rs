@@ -2,7 +2,7 @@
 
 use sim::{By, EventId, ProcessId, Time};
 
-use super::{EventView, Role, Status, Verdict};
+use super::{EventView, MembershipView, Role, Status, Verdict};
 use crate::collections::chunked::ChunkedVec;
 
 /// A process's whole run so far, for the timeline.
@@ -78,8 +78,8 @@ pub struct RunOverview {
     pub client_lanes: Vec<ClientLane>,
     /// Availability over time, without gaps; empty if it can't be determined.
     pub availability: Vec<AvailabilitySpan>,
-    /// The voters as the latest leader knew them, each set from its time on; empty before the first leader.
-    pub voters: Vec<(Time, Vec<ProcessId>)>,
+    /// The configurations of the latest leader, each from its time on; empty before the first leader.
+    pub memberships: Vec<(Time, MembershipView)>,
 }
 
 /// A client's operations so far.

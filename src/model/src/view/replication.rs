@@ -133,7 +133,7 @@ pub struct CommitProgress {
     pub epoch: u64,
     /// The servers that have it, whether or not the leader knows that yet.
     pub copies: Members,
-    /// The voters, or else the servers with a log.
+    /// The voters that decide about it, or else the servers with a log.
     pub servers: Members,
 }
 
@@ -150,6 +150,45 @@ pub struct ElectionState {
     pub voters: Members,
     /// The servers that get the log without a vote, as far as it knows.
     pub learners: Members,
+    /// The two lists that make up `voters` during joint consensus.
+    pub joint: Option<JointVoters>,
+}
+
+/// The voters during joint consensus. A decision needs a majority of each list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct JointVoters {
+    /// The voters before the change.
+    pub old: Members,
+    /// The voters after it.
+    pub new: Members,
+}
+
+impl JointVoters {
+    /// Returns the list in which `supporters` do worst against its majority, and its name: `old` or `new`.
+    #[must_use]
+    pub fn deciding_list(self, supporters: Members) -> (Members, &'static str) {
+        let margin = |list: Members| i16::from(list.intersection(supporters).len()) - i16::from(list.len() / 2);
+        if margin(self.old) < margin(self.new) { (self.old, "old") } else { (self.new, "new") }
+    }
+}
+
+impl ElectionState {
+    /// Returns the voters among which `supporters` have a majority only if they are a quorum.
+    #[must_use]
+    pub fn deciding_voters(self, supporters: Members) -> Members {
+        self.joint.map_or(self.voters, |joint| joint.deciding_list(supporters).0)
+    }
+}
+
+/// A cluster's configuration.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MembershipView {
+    /// All servers that vote.
+    pub voters: Members,
+    /// The servers that get the log without a vote.
+    pub learners: Members,
+    /// The two lists that make up `voters` during joint consensus.
+    pub joint: Option<JointVoters>,
 }
 
 /// An entry that is no longer in a log.

@@ -1,7 +1,8 @@
 //! Lab files name an event by quoting a part of its sentence. A quote of a released wording still names that event.
 
 /// Today's words, each with the released words that they have replaced.
-const EARLIER_WORDS: [(&str, &str); 23] = [
+const EARLIER_WORDS: [(&str, &str); 24] = [
+    (": that would change nothing", ": it is so already"),
     ("repair ticket", "call-out"),
     ("gets a watch event: ", "is told that "),
     ("with sequence number ", "with number "),

@@ -27,6 +27,7 @@ pub struct Coordinator {
     applied_index: u64,
     /// The first transfer that it was asked for, which is the one that a [`CrashPoint`] applies to.
     first_transfer: Option<OpId>,
+    has_restarted: bool,
     cluster: Arc<Cluster>,
 }
 
@@ -44,7 +45,16 @@ pub(crate) struct OpenTransfer {
 impl Coordinator {
     pub(crate) fn new(raft_member: raft::Member, cluster: Arc<Cluster>) -> Self {
         let (logged, open, decided_this_step) = Default::default();
-        Self { raft_member, logged, open, decided_this_step, applied_index: 0, first_transfer: None, cluster }
+        Self {
+            raft_member,
+            logged,
+            open,
+            decided_this_step,
+            applied_index: 0,
+            first_transfer: None,
+            has_restarted: false,
+            cluster,
+        }
     }
 
     pub(crate) fn raft(&self) -> &raft::Server {
@@ -187,7 +197,7 @@ impl Coordinator {
 
     /// Crashes, if the settings ask for that at this point. Returns whether it did.
     fn failpoint(&self, point: CrashPoint, payment: Payment, ctx: &mut Ctx<'_>) -> bool {
-        let is_first = ctx.id() == ProcessId(0) && self.raft().persistent.term == 1;
+        let is_first = ctx.id() == ProcessId(0) && !self.has_restarted && self.raft().persistent.term == 1;
         let crashes = self.cluster.config.crash_point == point && is_first && self.first_transfer == Some(payment.id);
         if crashes {
             ctx.crash();
@@ -204,8 +214,9 @@ fn reply(payment: Payment, commits: bool, ctx: &mut Ctx<'_>) {
 impl RoleHandler<Member> for Coordinator {
     /// A lone coordinator leads at once, and so does the first replica of a new cluster.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
+        self.has_restarted = ctx.clock() > Time::ZERO;
         self.step_raft(&mut |member, ctx| member.start(ctx), ctx);
-        if !self.cluster.is_replicated() || (ctx.id() == ProcessId(0) && ctx.clock() == Time::ZERO) {
+        if !self.cluster.is_replicated() || (ctx.id() == ProcessId(0) && !self.has_restarted) {
             self.step_raft(&mut |member, ctx| member.on_timer(raft::Timer::Election, ctx), ctx);
         }
     }

@@ -51,16 +51,25 @@ impl Database {
             Some(Command::ReadBalance(account)) => {
                 Outcome::Value(Some(self.ledger.balances[account.row()].to_string()))
             }
-            Some(Command::Resolve { account, commits }) => match self.ledger.locks[account.row()] {
-                Some(payment) => {
-                    self.finish(payment, commits, Authority::Operator, ctx);
-                    Outcome::Written
-                }
-                None => Outcome::ConditionFailed(None),
-            },
+            Some(Command::Resolve { account, commits }) => self.resolve(id, account.row(), commits, ctx),
             Some(Command::Transfer { .. }) | None => Outcome::Refused,
         };
         ctx.fsync_and_send(id.client, Message::Reply { id, outcome });
+    }
+
+    /// Ends the transaction that was prepared on an account when a command first arrived. A repeat leaves the next alone.
+    fn resolve(&mut self, id: OpId, row: usize, commits: bool, ctx: &mut Ctx<'_>) -> Outcome {
+        let (holder, known) = (self.ledger.locks[row], self.ledger.commands.iter().rfind(|it| it.0 == id).copied());
+        let target = known.map_or(holder, |(_, target)| target);
+        if known.is_none() {
+            self.ledger.commands.push((id, target));
+            ctx.write(DiskWrite::Command { id, target });
+        }
+        let Some(payment) = target else { return Outcome::ConditionFailed(None) };
+        if target == holder {
+            self.finish(payment, commits, Authority::Operator, ctx);
+        }
+        Outcome::Written
     }
 
     /// Does its part of a payment once the account is free, and answers. A repeated request gets the same answer.
@@ -76,7 +85,7 @@ impl Database {
                 ctx.note(Note::Prepared(payment));
                 self.begin_doubt(row, ctx);
             } else {
-                self.finish(payment, can_pay, Authority::Own, ctx);
+                self.finish(payment, can_pay, if can_pay { Authority::Own } else { Authority::Overdraft }, ctx);
             }
         }
         let (id, is_yes) = (payment.id, self.ledger.state_of(payment.id) != Some(LocalState::Aborted));

@@ -22,6 +22,8 @@ pub struct Ledger {
     pub locks: [Option<Payment>; ROWS],
     /// Every transaction that it has taken part in, sorted by id.
     states: Vec<(OpId, LocalState)>,
+    /// Every operator's command, with the transaction that it named.
+    pub commands: Vec<(OpId, Option<Payment>)>,
 }
 
 /// A transaction's state in one database.
@@ -37,11 +39,12 @@ pub enum LocalState {
 pub enum DiskWrite {
     Raft(raft::DiskWrite),
     Transaction { payment: Payment, side: u8, state: LocalState },
+    Command { id: OpId, target: Option<Payment> },
 }
 
 impl Default for Ledger {
     fn default() -> Self {
-        Self { balances: [OPENING_BALANCE; ROWS], locks: [None; ROWS], states: Vec::new() }
+        Self { balances: [OPENING_BALANCE; ROWS], locks: [None; ROWS], states: Vec::new(), commands: Vec::new() }
     }
 }
 
@@ -65,7 +68,7 @@ impl Ledger {
     }
 
     pub(crate) fn bytes(&self) -> usize {
-        size_of_val(self.states.as_slice())
+        size_of_val(self.states.as_slice()) + size_of_val(self.commands.as_slice())
     }
 }
 
@@ -76,6 +79,7 @@ impl Disk for DiskState {
         match *write {
             DiskWrite::Raft(ref write) => self.raft.apply(write),
             DiskWrite::Transaction { payment, side, state } => self.ledger.record(payment, side.into(), state),
+            DiskWrite::Command { id, target } => self.ledger.commands.push((id, target)),
         }
     }
 

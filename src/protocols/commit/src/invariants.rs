@@ -5,6 +5,7 @@ use std::sync::Arc;
 use model::client::Client;
 use sim::{Monitor, OpId, ProcessId, Span, Time};
 
+use crate::disk::Ledger;
 use crate::{Cluster, Database, LocalState, Member, Method, Payment};
 
 model::invariants! {
@@ -29,8 +30,10 @@ pub(crate) struct Transfer {
     /// The time at which a database or a log first had it.
     pub first_seen: Time,
     pub states: [Option<LocalState>; 2],
-    /// The time at which each database prepared it.
+    /// The time at which each database last took its lock.
     pub prepared_at: [Option<Time>; 2],
+    /// Whether each database has ever had it.
+    was_stored: [bool; 2],
     decision: Option<bool>,
     is_acked: bool,
 }
@@ -42,13 +45,36 @@ impl Transfer {
         committed.map(|side| self.payment.change_at(side)).sum()
     }
 
+    /// Returns whether a database has lost its half.
+    pub(crate) fn is_lost_at(&self, side: usize) -> bool {
+        self.was_stored[side] && self.states[side].is_none()
+    }
+
+    /// Returns how long it has held its lock in a database; zero if it holds none.
+    pub(crate) fn lock_age(&self, side: usize, now: Time) -> Span {
+        let since = self.prepared_at[side].filter(|_| self.states[side] == Some(LocalState::Prepared));
+        since.map_or(Span::ZERO, |since| now.since(since))
+    }
+
+    /// Changes its state in a database. Returns how long it had held its lock there.
+    fn set_state(&mut self, side: usize, state: Option<LocalState>, at: Time) -> Span {
+        let held = self.lock_age(side, at);
+        if core::mem::replace(&mut self.states[side], state) != state && state == Some(LocalState::Prepared) {
+            self.prepared_at[side] = Some(at);
+        }
+        self.was_stored[side] |= state.is_some();
+        held
+    }
+
     /// Returns the first invariant that it breaks.
     pub(crate) fn broken_invariant(&self, method: Method) -> Option<Invariant> {
         let has = |state, decision| self.states.contains(&Some(state)) || self.decision == Some(decision);
         let (is_committed, is_aborted) = (has(LocalState::Committed, true), has(LocalState::Aborted, false));
+        let is_half_lost =
+            self.states.contains(&Some(LocalState::Committed)) && (0..2).any(|side| self.is_lost_at(side));
         if self.is_acked && self.states.iter().any(|state| matches!(state, None | Some(LocalState::Aborted))) {
             Some(Invariant::Durability)
-        } else if is_committed && is_aborted {
+        } else if (is_committed && is_aborted) || is_half_lost {
             Some(Invariant::OneOutcome)
         } else {
             (is_committed && method == Method::TwoPhase && self.prepared_at.contains(&None))
@@ -66,16 +92,17 @@ pub struct InvariantMonitor {
     pub(crate) longest_lock: Span,
     /// For each client, its pending operation and its number of successes.
     clients: Vec<(Option<OpId>, u32)>,
-    is_down: [bool; 2],
+    /// The time of each database's crash, while it is down.
+    down_since: [Option<Time>; 2],
     cluster: Arc<Cluster>,
     reported: [bool; Invariant::ALL.len()],
 }
 
 impl InvariantMonitor {
     pub(crate) fn new(cluster: Arc<Cluster>) -> Self {
-        let (transfers, is_down, reported) = Default::default();
+        let (transfers, down_since, reported) = Default::default();
         let clients = vec![(None, 0); cluster.clients.len()];
-        Self { transfers, longest_lock: Span::ZERO, clients, is_down, cluster, reported }
+        Self { transfers, longest_lock: Span::ZERO, clients, down_since, cluster, reported }
     }
 
     fn place_of(&self, id: OpId) -> Result<usize, usize> {
@@ -84,8 +111,9 @@ impl InvariantMonitor {
 
     fn place_or_insert(&mut self, payment: Payment, first_seen: Time) -> usize {
         self.place_of(payment.id).unwrap_or_else(|place| {
-            let (states, prepared_at, decision, is_acked) = Default::default();
-            self.transfers.insert(place, Transfer { payment, first_seen, states, prepared_at, decision, is_acked });
+            let (states, prepared_at, was_stored, decision, is_acked) = Default::default();
+            self.transfers
+                .insert(place, Transfer { payment, first_seen, states, prepared_at, was_stored, decision, is_acked });
             place
         })
     }
@@ -99,24 +127,23 @@ impl InvariantMonitor {
         }
     }
 
+    /// Adopts what a crashed database has left on its disk, as of the crash. Returns `false` if it hasn't crashed.
+    pub(crate) fn recover(&mut self, side: usize, ledger: &Ledger) -> bool {
+        let Some(crashed_at) = self.down_since[side].take() else { return false };
+        for transfer in &mut self.transfers {
+            let held = transfer.set_state(side, ledger.state_of(transfer.payment.id), crashed_at);
+            self.longest_lock = self.longest_lock.max(held);
+        }
+        true
+    }
+
     fn observe_database(&mut self, at: Time, side: usize, database: &Database, violations: &mut Vec<Violation>) {
-        // A crash may have lost anything.
-        if core::mem::take(&mut self.is_down[side]) {
-            for place in 0..self.transfers.len() {
-                let transfer = &mut self.transfers[place];
-                transfer.states[side] = database.ledger.state_of(transfer.payment.id);
-                self.check(place, violations);
-            }
+        if self.recover(side, &database.ledger) {
+            (0..self.transfers.len()).for_each(|place| self.check(place, violations));
         }
         for &(payment, state) in database.changed_this_step.iter().filter(|(payment, _)| payment.is_transfer) {
             let place = self.place_or_insert(payment, at);
-            let transfer = &mut self.transfers[place];
-            transfer.states[side] = Some(state);
-            if state == LocalState::Prepared {
-                transfer.prepared_at[side] = Some(at);
-            } else if let Some(since) = transfer.prepared_at[side] {
-                self.longest_lock = self.longest_lock.max(at.since(since));
-            }
+            self.longest_lock = self.longest_lock.max(self.transfers[place].set_state(side, Some(state), at));
             self.check(place, violations);
         }
     }
@@ -140,7 +167,7 @@ impl Monitor<Member> for InvariantMonitor {
     fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
         match (&processes[who.index()], self.cluster.side_of(who)) {
             (Some(Member::Database(database)), Some(side)) => self.observe_database(at, side, database, violations),
-            (None, Some(side)) => self.is_down[side] = true,
+            (None, Some(side)) => self.down_since[side] = Some(at),
             (Some(Member::Client(client)), _) => self.observe_client(who, client, violations),
             (Some(Member::Coordinator(coordinator)), _) => {
                 for &(payment, commits) in &coordinator.decided_this_step {

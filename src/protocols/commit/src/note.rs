@@ -80,4 +80,6 @@ pub enum Authority {
     Operator,
     /// It is told to commit a transaction that it has lost.
     Forgotten,
+    /// The payer has too little money.
+    Overdraft,
 }

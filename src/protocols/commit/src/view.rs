@@ -4,6 +4,8 @@ mod scene;
 mod sequence;
 mod why;
 
+use std::borrow::Cow;
+
 use model::op::Op;
 use model::protocol_view::{
     ClientDisplay, FiguresAndScenes, MessageDisplay, ProtocolView, ServerDisplay, ServerState, TimelineChange,
@@ -16,7 +18,7 @@ use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 use crate::command::Command;
 use crate::disk::Ledger;
 use crate::words::describe_payment;
-use crate::{Account, Commit, Invariant, LocalState, Member, Message, Method, Note, Payment};
+use crate::{Account, Commit, Invariant, InvariantMonitor, LocalState, Member, Message, Method, Note, Payment};
 
 impl ProtocolView for Commit {
     model::capabilities!(figures);
@@ -117,14 +119,15 @@ impl ProtocolView for Commit {
 
 impl FiguresAndScenes<Self> for Commit {
     fn summary(&self, names: &Names, world: &World<Self>) -> Summary {
-        let (monitor, method) = (world.monitor(), self.cluster.config.method);
+        let (monitor, method) = (current_monitor(self, world), self.cluster.config.method);
         let transfers = || monitor.transfers.iter();
         let in_doubt = || transfers().filter(|transfer| transfer.states.contains(&Some(LocalState::Prepared)));
-        let held = in_doubt().flat_map(|transfer| transfer.prepared_at).flatten().map(|at| world.now().since(at));
+        let held = in_doubt().flat_map(|transfer| [0, 1].map(|side| transfer.lock_age(side, world.now())));
         let Span(longest_lock) = held.fold(monitor.longest_lock, Span::max);
         let is_broken = transfers().any(|it| it.imbalance() != 0 && it.broken_invariant(method).is_some());
+        let is_in_transit = transfers().any(|it| it.imbalance() != 0 && it.broken_invariant(method).is_none());
         let unaccounted = Figure {
-            label: Some(if is_broken { "€ lost or created" } else { "€ in transit" }),
+            label: if is_broken { (!is_in_transit).then_some("€ lost or created") } else { Some("€ in transit") },
             ..Figure::new("€ unaccounted for", transfers().map(|transfer| transfer.imbalance().abs()).sum())
         };
         let figures = vec![
@@ -162,6 +165,17 @@ impl FiguresAndScenes<Self> for Commit {
             current_count: oldest.unwrap_or(world.now()).0,
         }]
     }
+}
+
+/// Returns the monitor, corrected for what a database that is still down has lost from its disk.
+pub(crate) fn current_monitor<'a>(system: &Commit, world: &'a World<Commit>) -> Cow<'a, InvariantMonitor> {
+    let mut monitor = Cow::Borrowed(world.monitor());
+    for (side, id) in system.cluster.databases().into_iter().enumerate() {
+        if world.process(id).is_none() {
+            monitor.to_mut().recover(side, ledger(world, id));
+        }
+    }
+    monitor
 }
 
 /// Returns a database's accounts, whether it is up or down.

@@ -10,8 +10,9 @@ use model::words::{Describe, Names};
 use protocol_raft::Raft;
 use sim::{ProcessId, Protocol as _, Span};
 
+use crate::LocalState::{Aborted, Committed};
 use crate::command::Command;
-use crate::{Authority, Commit, Invariant, LocalState, Message, Note, Payment, Timer, Violation};
+use crate::{Authority, Commit, Invariant, Message, Note, Payment, Timer, Violation};
 
 impl Describe for Commit {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
@@ -33,8 +34,11 @@ impl Describe for Commit {
             Note::WaitsForLock { holder, .. } => {
                 format!("makes {it} wait: {} holds the lock", describe_payment(holder))
             }
-            Note::Finished { commits, authority, .. } => {
+            Note::Finished { payment, commits, authority } => {
                 let reason = match authority {
+                    Authority::Overdraft if payment.is_transfer => ", and votes no: there isn't enough money",
+                    Authority::Overdraft => ": there isn't enough money",
+                    Authority::Own if !commits => ": it is asked for the outcome before it has voted",
                     Authority::Own | Authority::Coordinator => "",
                     Authority::Peer => ", as the other database has",
                     Authority::Deadline => " on its own: its deadline has passed",
@@ -93,10 +97,24 @@ impl Describe for Commit {
     fn describe_violation(_names: &Names, violation: &Violation) -> String {
         let Violation { invariant, payment, states } = *violation;
         let (payer, payee, amount) = (payment.payer.owner(), payment.payer.partner().owner(), payment.amount);
-        let is_committed = |side: usize| states[side] == Some(LocalState::Committed);
-        match (invariant, is_committed(payment.payer.side()), is_committed(1 - payment.payer.side())) {
-            (_, true, false) => format!("{payer} has paid €{amount}, but {payee} won't get it"),
-            (_, false, true) => format!("{payee} has got €{amount}, but {payer} won't pay it"),
+        match (invariant, states[payment.payer.side()], states[1 - payment.payer.side()]) {
+            (_, Some(Committed), Some(Aborted)) => format!("{payer} has paid €{amount}, but {payee} won't get it"),
+            (_, Some(Aborted), Some(Committed)) => format!("{payee} has got €{amount}, but {payer} won't pay it"),
+            (Invariant::Unanimity, Some(Committed), _) => {
+                format!("{payer} has paid €{amount}, but {payee}'s database hasn't voted")
+            }
+            (Invariant::Unanimity, _, Some(Committed)) => {
+                format!("{payee} has got €{amount}, but {payer}'s database hasn't voted")
+            }
+            (_, Some(Committed), None) => {
+                format!("{payer} has paid €{amount}, but {payee}'s database has no record of it")
+            }
+            (_, None, Some(Committed)) => {
+                format!("{payee} has got €{amount}, but {payer}'s database has no record of it")
+            }
+            (Invariant::Durability, ..) if states.contains(&None) => {
+                format!("{payer} was told that {payee} has the money, but a database has lost the transfer")
+            }
             (Invariant::Durability, ..) => {
                 format!("{payer} was told that {payee} has the money, but it is being undone")
             }

@@ -50,12 +50,13 @@ impl Broker {
             Some(Command::Order { .. })
                 if self.disk.latest_produced.iter().any(|done| done.client == id.client && done.seq >= id.seq) => {}
             Some(Command::Order { customer }) => {
+                let Some(order) = self.disk.order_ids.for_request(id) else { return Outcome::Written };
                 let partition = if self.config.broken_rules.random_partition {
                     ctx.random_span(Span::ZERO, Span((count - 1).into())).0 as u8
                 } else {
                     customer % count
                 };
-                let record = Record { order: self.disk.record_count() + 1, customer };
+                let record = Record { order, customer };
                 let offset = self.disk.logs[usize::from(partition)].len() as u32;
                 self.write(DiskWrite::Append { partition, record, producer: Some(id) }, ctx);
                 ctx.note(Note::Appended { partition, offset, record });
@@ -105,11 +106,14 @@ impl RoleHandler<Member> for Broker {
         if self.disk.logs.is_empty() {
             self.write(DiskWrite::GrowTopic(self.config.partitions as u8), ctx);
         }
+        self.load_group(ctx);
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
-            Message::Request { number, request: Request::Join } => self.on_join(from, number, ctx),
+            Message::Request { number, request: request @ (Request::Join | Request::JoinAfterRestart) } => {
+                self.on_join(from, number, request == Request::JoinAfterRestart, ctx);
+            }
             Message::Request { number, request: Request::Fetch(positions) } => {
                 ctx.send(from, Message::Response { number, response: self.fetch(&positions) });
             }

@@ -27,6 +27,7 @@ pub struct Consumer {
     /// Whether it has missed the poll deadline.
     pub(crate) has_left: bool,
     must_rejoin: bool,
+    has_restarted: bool,
     has_uncommitted_work: bool,
     next_auto_commit: Time,
     latest_request: u64,
@@ -43,19 +44,13 @@ impl Consumer {
             pending: None,
             has_left: false,
             must_rejoin: true,
+            has_restarted: false,
             has_uncommitted_work: false,
             next_auto_commit: Time::ZERO,
             latest_request: 0,
             layout,
             config,
         }
-    }
-
-    /// Returns whether a record is in its batch.
-    pub(crate) fn holds(&self, partition: u8, offset: u32) -> bool {
-        let is_in_batch =
-            |&(own, next): &(u8, u32)| own == partition && (next..next + self.batch_len()).contains(&offset);
-        self.positions.last().is_some_and(is_in_batch)
     }
 
     fn batch_len(&self) -> u32 {
@@ -74,7 +69,8 @@ impl Consumer {
         } else if self.must_rejoin {
             self.positions.clear();
             ctx.cancel_timer(Timer::Heartbeat);
-            self.request(Request::Join, ctx);
+            let is_new = core::mem::take(&mut self.has_restarted);
+            self.request(if is_new { Request::JoinAfterRestart } else { Request::Join }, ctx);
         } else if self.positions.is_empty() {
             ctx.set_timer(Timer::Poll, BACKOFF);
         } else {
@@ -164,6 +160,7 @@ impl Consumer {
 
 impl RoleHandler<Member> for Consumer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
+        self.has_restarted = ctx.clock() > Time::ZERO;
         self.poll(ctx);
     }
 

@@ -11,10 +11,8 @@ use crate::{Broker, Ctx, DiskWrite, Message, Note, Response, Timer};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Group {
-    /// The members, by id.
+    /// The members, by id. During a rebalance, a restarted consumer follows the member that it was before.
     pub members: Vec<GroupMember>,
-    /// The owner of each partition in the current generation.
-    pub owners: Vec<ProcessId>,
     pub state: GroupState,
 }
 
@@ -45,9 +43,24 @@ impl Group {
 }
 
 impl Broker {
-    pub(crate) fn on_join(&mut self, id: ProcessId, join_number: u64, ctx: &mut Ctx<'_>) {
+    /// Restores the latest generation from disk, and gives each member a whole session, as Kafka's `onGroupLoaded` does.
+    pub(crate) fn load_group(&mut self, ctx: &mut Ctx<'_>) {
+        if self.disk.members.is_empty() {
+            return;
+        }
+        let session_deadline = ctx.clock() + SESSION_TIMEOUT;
+        let member = |&(id, join_number)| GroupMember { id, session_deadline, join_number, is_waiting: false };
+        self.group = Group { members: self.disk.members.iter().map(member).collect(), state: GroupState::Stable };
+        self.set_session_timer(ctx);
+        if self.disk.owners.len() < self.disk.logs.len() {
+            self.begin_rebalance(RebalanceReason::TopicGrew, ctx);
+        }
+    }
+
+    pub(crate) fn on_join(&mut self, id: ProcessId, join_number: u64, has_restarted: bool, ctx: &mut Ctx<'_>) {
         let members = &mut self.group.members;
-        let known = members.iter().find(|member| member.id == id).map(|member| member.join_number);
+        let place = members.iter().rposition(|member| member.id == id);
+        let known = place.map(|place| members[place].join_number);
         if known > Some(join_number) {
             return;
         }
@@ -55,13 +68,22 @@ impl Broker {
         let is_retry = known == Some(join_number) && self.group.state == GroupState::Stable;
         let session_deadline = ctx.clock() + SESSION_TIMEOUT;
         let member = GroupMember { id, session_deadline, join_number, is_waiting: !is_retry };
-        members.retain(|other| other.id != id);
-        members.insert(members.partition_point(|other| other.id < id), member);
+        let mut reason = RebalanceReason::Joined(id);
+        match place {
+            // The old member will never join again, so the rebalance waits for its session to run out.
+            Some(place) if has_restarted && known < Some(join_number) => {
+                members[place].is_waiting = false;
+                members.insert(place + 1, member);
+                reason = RebalanceReason::Restarted(id);
+            }
+            Some(place) => members[place] = member,
+            None => members.insert(members.partition_point(|other| other.id < id), member),
+        }
         self.set_session_timer(ctx);
         if is_retry {
             self.send_assignment(member, ctx);
         } else {
-            self.begin_rebalance(RebalanceReason::Joined(id), ctx);
+            self.begin_rebalance(reason, ctx);
         }
     }
 
@@ -78,22 +100,30 @@ impl Broker {
     }
 
     pub(crate) fn on_leave(&mut self, id: ProcessId, generation: u32, ctx: &mut Ctx<'_>) {
-        let is_member = self.group.members.iter().any(|member| member.id == id && !member.is_waiting);
-        if is_member && generation == self.disk.generation {
-            self.remove(id, RebalanceReason::Left(id), ctx);
+        let place = self.group.members.iter().position(|member| member.id == id && !member.is_waiting);
+        if let Some(place) = place
+            && generation == self.disk.generation
+        {
+            self.group.members.remove(place);
+            self.rebalance_after_removal(RebalanceReason::Left(id), ctx);
         }
     }
 
     pub(crate) fn expire_sessions(&mut self, ctx: &mut Ctx<'_>) {
         let now = ctx.clock();
-        while let Some(&GroupMember { id, .. }) = self.group.members.iter().find(|it| it.session_deadline <= now) {
-            self.remove(id, RebalanceReason::SessionExpired(id), ctx);
+        while let Some(place) = self.group.members.iter().position(|it| it.session_deadline <= now) {
+            let id = self.group.members.remove(place).id;
+            let reason = if self.group.has_member(id) {
+                RebalanceReason::OldSessionExpired(id)
+            } else {
+                RebalanceReason::SessionExpired(id)
+            };
+            self.rebalance_after_removal(reason, ctx);
         }
         self.set_session_timer(ctx);
     }
 
-    fn remove(&mut self, id: ProcessId, reason: RebalanceReason, ctx: &mut Ctx<'_>) {
-        self.group.members.retain(|member| member.id != id);
+    fn rebalance_after_removal(&mut self, reason: RebalanceReason, ctx: &mut Ctx<'_>) {
         if self.group.state != GroupState::Stable {
             ctx.note(Note::RebalanceBegins(reason));
         }
@@ -121,20 +151,25 @@ impl Broker {
     pub(crate) fn finish_rebalance(&mut self, ctx: &mut Ctx<'_>) {
         ctx.cancel_timer(Timer::Rebalance);
         let (generation, partitions) = (self.disk.generation + 1, self.disk.logs.len());
-        self.write(DiskWrite::Generation(generation), ctx);
-        let Group { members, owners, state } = &mut self.group;
-        members.retain_mut(|member| core::mem::take(&mut member.is_waiting));
-        *owners = members.iter().map(|member| member.id).cycle().take(partitions).collect();
+        let Group { members, state } = &mut self.group;
+        let mut late: Vec<ProcessId> =
+            members.extract_if(.., |it| !core::mem::take(&mut it.is_waiting)).map(|it| it.id).collect();
+        late.retain(|id| members.iter().all(|member| member.id != *id));
         *state = if members.is_empty() { GroupState::Empty } else { GroupState::Stable };
         let (member_count, idle_count) = (members.len() as u8, members.len().saturating_sub(partitions) as u8);
+        let members = members.iter().map(|member| (member.id, member.join_number)).collect();
+        self.write(DiskWrite::Generation { generation, members }, ctx);
         ctx.note(Note::RebalanceEnds { generation, member_count, idle_count });
+        for id in late {
+            ctx.note(Note::MemberDropped(id));
+        }
         for member in &self.group.members {
             self.send_assignment(*member, ctx);
         }
     }
 
     fn send_assignment(&self, member: GroupMember, ctx: &mut Ctx<'_>) {
-        let owned = (0..).zip(&self.group.owners).filter(|(_, owner)| **owner == member.id);
+        let owned = (0..).zip(&self.disk.owners).filter(|(_, owner)| **owner == member.id);
         let offsets = owned.map(|(partition, _): (u8, _)| (partition, self.disk.offsets[usize::from(partition)]));
         let response = Response::Assignment { generation: self.disk.generation, offsets: offsets.collect() };
         ctx.send(member.id, Message::Response { number: member.join_number, response });

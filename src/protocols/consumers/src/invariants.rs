@@ -31,10 +31,13 @@ pub enum Violation {
 /// Watches assignments, commits and shipments.
 #[derive(Clone, Debug)]
 pub struct InvariantMonitor {
-    /// For each partition, by offset, what has become of its records.
-    fates: [Vec<RecordView>; PARTITIONS],
+    /// The shipments of each order, by its id. Which orders are lost depends on the disks, so the view adds that.
+    fates: Vec<RecordView>,
+    /// The order at each offset of each partition, as of the broker's latest step.
+    topic: [Vec<u32>; PARTITIONS],
+    is_broker_down: bool,
     /// The offsets at which a new owner would start.
-    pub(crate) committed: [u32; PARTITIONS],
+    committed: [u32; PARTITIONS],
     /// For each partition, the offset below which every record is shipped or lost.
     settled: [u32; PARTITIONS],
     /// The highest order id that was shipped to each customer.
@@ -46,23 +49,32 @@ pub struct InvariantMonitor {
 
 impl InvariantMonitor {
     pub(crate) fn new(layout: Layout, config: Arc<ConsumersConfig>) -> Self {
-        let (fates, committed, settled, latest_orders, reported) = Default::default();
-        Self { fates, committed, settled, latest_orders, layout, config, reported }
+        let (fates, topic, is_broker_down, committed, settled, latest_orders, reported) = Default::default();
+        Self { fates, topic, is_broker_down, committed, settled, latest_orders, layout, config, reported }
     }
 
-    pub(crate) fn fate(&self, partition: usize, offset: u32) -> RecordView {
-        self.fates[partition].get(offset as usize).copied().unwrap_or(UNTOUCHED)
+    pub(crate) fn fate(&self, order: u32) -> RecordView {
+        self.fates.get(order as usize).copied().unwrap_or(UNTOUCHED)
     }
 
     /// Sums a number over the records that anything has happened to.
     pub(crate) fn count(&self, of: fn(&RecordView) -> u16) -> i64 {
-        self.fates.iter().flatten().map(|fate| i64::from(of(fate))).sum()
+        self.fates.iter().map(|fate| i64::from(of(fate))).sum()
     }
 
-    fn fate_mut(&mut self, partition: u8, offset: u32) -> &mut RecordView {
-        let fates = &mut self.fates[usize::from(partition)];
-        fates.resize(fates.len().max(offset as usize + 1), UNTOUCHED);
-        &mut fates[offset as usize]
+    fn fate_mut(&mut self, order: u32) -> &mut RecordView {
+        self.fates.resize(self.fates.len().max(order as usize + 1), UNTOUCHED);
+        &mut self.fates[order as usize]
+    }
+
+    fn observe_topic(&mut self, logs: &[Vec<Record>]) {
+        // A crash may have lost records, whose offsets are then used again.
+        if core::mem::take(&mut self.is_broker_down) {
+            (self.topic, self.settled) = Default::default();
+        }
+        for (orders, log) in self.topic.iter_mut().zip(logs) {
+            orders.extend(log[orders.len()..].iter().map(|record| record.order));
+        }
     }
 
     fn report(&mut self, violation: Violation, violations: &mut Vec<Violation>) {
@@ -88,11 +100,11 @@ impl InvariantMonitor {
         }
     }
 
-    fn observe_shipment(&mut self, (partition, offset, record): (u8, u32, Record), violations: &mut Vec<Violation>) {
+    fn observe_shipment(&mut self, record: Record, violations: &mut Vec<Violation>) {
         let latest = &mut self.latest_orders[usize::from(record.customer)];
         let by_order = core::mem::replace(latest, record.order.max(*latest));
-        let fate = self.fate_mut(partition, offset);
-        (fate.parcels, fate.is_lost) = (fate.parcels.saturating_add(1), false);
+        let fate = self.fate_mut(record.order);
+        fate.parcels = fate.parcels.saturating_add(1);
         if fate.parcels == 1 && by_order > record.order {
             fate.is_overtaken = true;
             self.report(Violation::Overtaken { record, by_order }, violations);
@@ -113,15 +125,19 @@ impl Monitor<Member> for InvariantMonitor {
                     self.report(violation, violations);
                 }
             }
-            Some(Member::Broker(broker)) if !warehouse_keeps_offsets => {
-                self.observe_offsets(broker.disk.offsets, violations);
+            Some(Member::Broker(broker)) => {
+                self.observe_topic(&broker.disk.logs);
+                if !warehouse_keeps_offsets {
+                    self.observe_offsets(broker.disk.offsets, violations);
+                }
             }
+            None if who == self.layout.broker() => self.is_broker_down = true,
             Some(Member::Warehouse(warehouse)) => {
                 if let Some(shipment) = warehouse.shipped_this_step {
                     self.observe_shipment(shipment, violations);
                 }
-                if let Some((partition, offset)) = warehouse.skipped_this_step {
-                    let fate = self.fate_mut(partition, offset);
+                if let Some(record) = warehouse.skipped_this_step {
+                    let fate = self.fate_mut(record.order);
                     fate.skipped_repeats = fate.skipped_repeats.saturating_add(1);
                 }
                 if warehouse_keeps_offsets {
@@ -143,19 +159,14 @@ impl Monitor<Member> for InvariantMonitor {
         if self.settled.iter().zip(self.committed).all(|(settled, committed)| *settled >= committed) {
             return;
         }
-        let shipping = undelivered.filter_map(|message| match message {
-            Message::Request { request: Request::Ship { partition, offset, .. }, .. } => Some((*partition, *offset)),
-            _ => None,
-        });
-        let shipping: Vec<(u8, u32)> = shipping.collect();
+        let in_progress = orders_in_progress(processes, undelivered);
         for (nth, partition) in (0..PARTITIONS).zip(0..) {
-            for offset in self.settled[nth]..self.committed[nth] {
-                if self.fate(nth, offset).parcels == 0 {
-                    let mut consumers = processes.iter().flatten().filter_map(Member::consumer);
-                    if consumers.any(|it| it.holds(partition, offset)) || shipping.contains(&(partition, offset)) {
+            for offset in self.settled[nth]..self.committed[nth].min(self.topic[nth].len() as u32) {
+                let order = self.topic[nth][offset as usize];
+                if self.fate(order).parcels == 0 {
+                    if in_progress.contains(&order) {
                         break;
                     }
-                    self.fate_mut(partition, offset).is_lost = true;
                     self.report(Violation::Skipped { partition, offset }, violations);
                 }
                 self.settled[nth] = offset + 1;
@@ -164,6 +175,21 @@ impl Monitor<Member> for InvariantMonitor {
     }
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + self.fates.iter().map(|fates| size_of_val(fates.as_slice())).sum::<usize>()
+        size_of::<Self>()
+            + size_of_val(self.fates.as_slice())
+            + self.topic.iter().map(|orders| size_of_val(orders.as_slice())).sum::<usize>()
     }
+}
+
+/// Returns the orders that are in a consumer's batch, or on their way to the warehouse.
+pub(crate) fn orders_in_progress<'m>(
+    processes: &[Option<Member>],
+    undelivered: impl Iterator<Item = &'m Message>,
+) -> Vec<u32> {
+    let shipping = undelivered.filter_map(|message| match message {
+        Message::Request { request: Request::Ship { record, .. }, .. } => Some(record.order),
+        _ => None,
+    });
+    let polled = processes.iter().flatten().filter_map(Member::consumer).flat_map(|consumer| &consumer.batch);
+    polled.map(|record| record.order).chain(shipping).collect()
 }

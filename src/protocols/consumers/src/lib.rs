@@ -5,7 +5,7 @@
 //! broker, then the warehouse.
 //!
 //! It differs from Kafka in these ways:
-//! - There is one broker, which fsyncs every write, keeps every record, and forgets the group's members in a crash.
+//! - There is one broker, which fsyncs every write and keeps every record.
 //! - The broker assigns the partitions, round robin. In Kafka's classic protocol one of the consumers does.
 //! - A batch comes from one partition.
 //! - The timeouts are shorter: see `config`.
@@ -171,7 +171,7 @@ impl Protocol for Consumers {
     fn kind(message: &Message) -> &'static str {
         match message {
             Message::Request { request, .. } => match request {
-                Request::Join => "join",
+                Request::Join | Request::JoinAfterRestart => "join",
                 Request::ReadOffsets => "read offsets",
                 Request::Fetch(_) => "fetch",
                 Request::Ship { .. } => "ship",

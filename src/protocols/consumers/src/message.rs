@@ -56,6 +56,8 @@ pub enum Request {
         generation: u32,
         offsets: Offsets,
     },
+    /// A join by a consumer that has lost its member id in a crash, and so is a new member.
+    JoinAfterRestart,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -52,6 +52,12 @@ pub enum Note {
     },
     ProducerRetries,
     ProducerQueueFull,
+    /// A rebalance has timed out, and ends without this member.
+    MemberDropped(ProcessId),
+    /// The warehouse skips an order that it hasn't shipped, because the broker has reused an offset.
+    SkippedBelowOffset {
+        record: Record,
+    },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -60,4 +66,8 @@ pub enum RebalanceReason {
     Left(ProcessId),
     SessionExpired(ProcessId),
     TopicGrew,
+    /// A consumer joins as a new member, while its session from before a crash still runs.
+    Restarted(ProcessId),
+    /// That session has run out.
+    OldSessionExpired(ProcessId),
 }

@@ -1,5 +1,6 @@
 //! The broker, the consumers and the warehouse as the UI shows them.
 
+mod progress;
 mod scene;
 mod why;
 
@@ -10,6 +11,8 @@ use model::view::{EventKind, Figure, MessageShape, Row, RowGroup, RowValue, Summ
 use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
+pub(crate) use self::progress::{broker_disk, committed_offsets, lost_orders};
+pub(crate) use self::why::reassignment;
 use crate::command::Command;
 use crate::words::describe_offsets;
 use crate::{Consumers, DiskState, Invariant, Member, Message, Note, Request, Response};
@@ -36,8 +39,12 @@ impl ProtocolView for Consumers {
                 rows::number("batch", consumer.batch.len() as u64),
             ])],
             ServerState::Up(Member::Broker(broker)) => {
-                let members = RowValue::Nodes(broker.group.members.iter().map(|member| member.id).collect());
-                vec![on_disk(topic_rows(&broker.disk)), in_memory(vec![Row { key: "members", value: members }])]
+                let members = broker.group.members.iter().map(|member| member.id).collect();
+                let rows = vec![Row { key: "members", value: RowValue::Nodes(members) }];
+                vec![
+                    on_disk(topic_rows(&broker.disk)),
+                    RowGroup { title: "The group", remark: "stored with each generation", rows },
+                ]
             }
             ServerState::Up(Member::Warehouse(warehouse)) => vec![on_disk(vec![parcels(&warehouse.disk)])],
             ServerState::Down(disk) if id == self.layout.broker() => vec![on_disk(topic_rows(disk))],
@@ -105,7 +112,7 @@ impl FiguresAndScenes<Self> for Consumers {
         let mut figures = vec![
             Figure::new("Orders shipped", monitor.count(|record| record.parcels.min(1))),
             harm("Duplicate parcels", monitor.count(|record| record.parcels.saturating_sub(1))),
-            harm("Orders lost", monitor.count(|record| record.is_lost.into())),
+            harm("Orders lost", (lost_orders(self, world).len() as u32).into()),
         ];
         // Only new orders can overtake others.
         if !self.clients.is_empty() {
@@ -113,7 +120,8 @@ impl FiguresAndScenes<Self> for Consumers {
         }
         let partitions = scene::partitions(self, world).into_iter().enumerate();
         let items = partitions.map(|(nth, partition)| {
-            let progress = format!("{} of {} committed", partition.committed, partition.records.len());
+            let all = partition.records.len();
+            let progress = format!("{} of {all} committed", all.min(partition.committed as usize));
             let owner = partition.owner.map_or("nobody", |owner| names.of(owner));
             SummaryItem::new(&format!("Partition {nth}"), progress, ["read by ", owner].concat())
         });
@@ -126,7 +134,7 @@ impl FiguresAndScenes<Self> for Consumers {
 
     #[cfg(not(split))]
     fn liveness_goals(&self, world: &World<Self>) -> Vec<model::view::LivenessGoal> {
-        let (logs, committed) = (&broker_disk(self, world).logs, world.monitor().committed);
+        let (logs, committed) = (&broker_disk(self, world).logs, committed_offsets(self, world));
         let goal = |nth: usize| model::view::LivenessGoal {
             description: "the group commits every order",
             target_count: logs.get(nth).map_or(0, |log| log.len() as u64),
@@ -143,12 +151,6 @@ fn topic_rows(disk: &DiskState) -> Vec<Row> {
         rows::number("generation", disk.generation.into()),
         rows::text("ends", describe_offsets(&ends)),
         rows::text("committed", describe_offsets(&committed)),
-        rows::number("lag", disk.record_count().saturating_sub(disk.offsets.iter().sum()).into()),
+        rows::number("lag", disk.lag(&disk.offsets).into()),
     ]
-}
-
-/// Returns the topic, whether the broker is up or down.
-fn broker_disk<'a>(system: &Consumers, world: &'a World<Consumers>) -> &'a DiskState {
-    let broker = system.layout.broker();
-    world.process(broker).and_then(Member::broker).map_or_else(|| world.disk(broker), |broker| &broker.disk)
 }

@@ -11,10 +11,10 @@ use crate::{CommitMode, ConsumersConfig, Ctx, DiskState, DiskWrite, Member, Mess
 #[derive(Clone, Debug)]
 pub struct Warehouse {
     pub(crate) disk: DiskState,
-    /// The partition, offset and record that it shipped in its latest step, for the monitor.
-    pub(crate) shipped_this_step: Option<(u8, u32, Record)>,
-    /// The partition and offset of the duplicate that it skipped in that step.
-    pub(crate) skipped_this_step: Option<(u8, u32)>,
+    /// The record that it shipped in its latest step, for the monitor.
+    pub(crate) shipped_this_step: Option<Record>,
+    /// The duplicate that it skipped in that step.
+    pub(crate) skipped_this_step: Option<Record>,
     config: Arc<ConsumersConfig>,
 }
 
@@ -29,15 +29,19 @@ impl Warehouse {
         if (self.config.has_unique_order_ids && is_repeat)
             || (self.config.commit_mode == CommitMode::WithResult && is_behind)
         {
-            self.skipped_this_step = Some((partition, offset));
-            return ctx.note(Note::SkippedRepeat { by, record });
+            self.skipped_this_step = is_repeat.then_some(record);
+            return ctx.note(if is_repeat {
+                Note::SkippedRepeat { by, record }
+            } else {
+                Note::SkippedBelowOffset { record }
+            });
         }
         let write = DiskWrite::Shipment { by, request, partition, offset, order: record.order };
         self.disk.apply(&write);
         ctx.write(write);
         ctx.fsync();
         ctx.note(Note::Shipped { by, partition, offset, record, is_repeat });
-        self.shipped_this_step = Some((partition, offset, record));
+        self.shipped_this_step = Some(record);
     }
 }
 
@@ -53,7 +57,7 @@ impl RoleHandler<Member> for Warehouse {
                 Response::Shipped
             }
             Request::ReadOffsets => Response::Offsets(self.disk.offsets.into()),
-            Request::Join | Request::Fetch(_) | Request::Commit { .. } => return,
+            Request::Join | Request::JoinAfterRestart | Request::Fetch(_) | Request::Commit { .. } => return,
         };
         ctx.send(from, Message::Response { number, response });
     }

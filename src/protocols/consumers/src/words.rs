@@ -48,6 +48,10 @@ impl Describe for Consumers {
             Note::SkippedRepeat { by, record } => {
                 format!("skips order {} from {}: it has been shipped", record.order, names.of(*by))
             }
+            Note::SkippedBelowOffset { record } => {
+                format!("skips order {}: its offset is below the stored one", record.order)
+            }
+            Note::MemberDropped(id) => format!("drops {} from the group: it didn't rejoin in time", names.of(*id)),
             Note::ProducerRetries => "has no answer, and sends its request again".to_owned(),
             Note::ProducerQueueFull => format!("drops an order: {QUEUED_REQUESTS_MAX} are already waiting"),
         };
@@ -107,6 +111,8 @@ fn describe_reason(names: &Names, reason: RebalanceReason) -> String {
         RebalanceReason::Joined(id) => format!("{} has joined", names.of(id)),
         RebalanceReason::Left(id) => format!("{} has left", names.of(id)),
         RebalanceReason::SessionExpired(id) => format!("{}'s heartbeats have stopped", names.of(id)),
+        RebalanceReason::Restarted(id) => format!("{} has joined as a new member", names.of(id)),
+        RebalanceReason::OldSessionExpired(id) => format!("{}'s old session has expired", names.of(id)),
         RebalanceReason::TopicGrew => "there are new partitions".to_owned(),
     }
 }

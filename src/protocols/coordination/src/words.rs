@@ -24,10 +24,12 @@ impl Describe for Coordination {
             Note::Committed(index, proposal) => {
                 format!("commits entry {index} for {}: {}", name(&proposal.client), call(&proposal.call))
             }
-            Note::ExpiringSession { client, silent_for, bypasses_log } => {
-                let how =
-                    if *bypasses_log { "ends its session without the log" } else { "proposes to end its session" };
-                format!("has heard nothing from {} for {}, and {how}", name(client), format_span_rounded(*silent_for))
+            Note::ExpiringSession { client, bypasses_log: true, .. } => {
+                format!("finds {0} overdue, going by {0}'s clock, and ends its session without the log", name(client))
+            }
+            Note::ExpiringSession { client, silent_for, .. } => {
+                let silence = format_span_rounded(*silent_for);
+                format!("has heard nothing from {} for {silence}, and proposes to end its session", name(client))
             }
             Note::IgnoredClientWithNewerState(client) => {
                 format!("does not answer {}, which has seen more of the log", name(client))

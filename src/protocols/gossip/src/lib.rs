@@ -21,6 +21,7 @@ mod node;
 mod note;
 mod probe;
 mod settings;
+mod stats;
 mod system;
 mod view;
 mod words;

@@ -7,6 +7,7 @@ use model::view::scene::Belief;
 use sim::{ProcessId, Span, Time};
 
 use crate::node::Node;
+use crate::probe::Probe;
 use crate::{Ctx, Note, Timer};
 
 /// A belief about one incarnation of a node. The greater of two is the newer.
@@ -83,13 +84,14 @@ impl Node {
     }
 
     /// Acts on a probe that has failed.
-    pub(crate) fn accuse(&mut self, node: ProcessId, incarnation: u32, ctx: &mut Ctx<'_>) {
+    pub(crate) fn accuse(&mut self, probe: &Probe, ctx: &mut Ctx<'_>) {
+        let Probe { target: node, incarnation, began, .. } = *probe;
         let known = self.status_of(node);
         if known.incarnation > incarnation || known.belief == Belief::Dead {
             return;
         }
         ctx.note(Note::Suspects(node));
-        self.accused_this_step = Some(node);
+        self.accused_this_step = Some((node, ctx.clock().since(began)));
         if self.config.broken_rules.skip_suspicion {
             return self.declare_dead(node, Span::ZERO, ctx);
         }

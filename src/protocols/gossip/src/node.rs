@@ -39,7 +39,8 @@ pub struct Node {
     pub(crate) stall: Option<Stall>,
     pub(crate) changes_this_step: Vec<Change>,
     pub(crate) packets_this_step: u32,
-    pub(crate) accused_this_step: Option<ProcessId>,
+    /// The target of the probe that has just failed, and how long that probe took.
+    pub(crate) accused_this_step: Option<(ProcessId, Span)>,
     broadcasts: BroadcastQueue,
     is_gossiping: bool,
 }

@@ -13,8 +13,9 @@ use crate::{Body, Ctx, Note, Packet, Timer};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Probe {
     pub target: ProcessId,
+    pub began: Time,
     /// The target's incarnation when the probe began. A later one disproves a failure.
-    incarnation: u32,
+    pub incarnation: u32,
     sequence: u32,
     pub helpers: Members,
     /// The helpers that have said that they got no answer either.
@@ -39,13 +40,22 @@ impl Node {
             // Silent helpers suggest that the fault is here.
             let missing_nacks = if probe.helpers.is_empty() { 1 } else { probe.helpers.len() - probe.nacked.len() };
             self.adjust_health_score(missing_nacks.cast_signed());
-            self.accuse(probe.target, probe.incarnation, ctx);
+            self.accuse(&probe, ctx);
         }
         ctx.set_timer(Timer::Probe, Span(self.config.probe_interval.0 * u64::from(self.health_score + 1)));
         let Some(target) = self.next_target(ctx) else { return };
         let (status, sequence, none) = (self.status_of(target), self.next_sequence(), Members::EMPTY);
         let (incarnation, is_overdue, is_acked) = (status.incarnation, false, false);
-        self.probe = Some(Probe { target, incarnation, sequence, helpers: none, nacked: none, is_overdue, is_acked });
+        self.probe = Some(Probe {
+            target,
+            began: ctx.clock(),
+            incarnation,
+            sequence,
+            helpers: none,
+            nacked: none,
+            is_overdue,
+            is_acked,
+        });
         ctx.set_timer(Timer::ProbeTimeout, self.config.probe_timeout());
         if self.config.lifeguard && status.belief == Belief::Suspect {
             // The buddy system: a suspect is told at once, so that it can object.

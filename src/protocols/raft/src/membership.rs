@@ -3,6 +3,7 @@
 //! This module is independent of the log and of messages.
 
 use model::collections::members::Members;
+use model::view::JointVoters;
 
 /// A configuration: the servers that vote and those that only receive the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -26,6 +27,11 @@ impl Membership {
     #[must_use]
     pub fn is_joint(self) -> bool {
         !self.old_voters.is_empty()
+    }
+
+    /// Both lists of voters, if the configuration is joint.
+    pub(crate) fn joint_voters(self) -> Option<JointVoters> {
+        self.is_joint().then_some(JointVoters { old: self.old_voters, new: self.voters })
     }
 
     /// The voters of both the old and the new configuration.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::op::{Admin, Op, ReadMode};
+use model::view::JointVoters;
 use sim::{OpId, ProcessId, Span};
 
 use crate::log::LogPosition;
@@ -297,6 +298,15 @@ pub enum Note {
         /// The dropped operation.
         op: Op,
     },
+    /// As [`Self::LosesQuorum`], during joint consensus.
+    LosesJointQuorum {
+        /// The term.
+        term: u64,
+        /// The voters it has heard from.
+        heard_from: Members,
+        /// The two lists, in at least one of which they are no majority.
+        voters: Arc<JointVoters>,
+    },
 }
 
 /// The reason for refusing a vote.
@@ -334,6 +344,8 @@ pub enum AdminRefusalReason {
     WouldRemoveLastVoter,
     /// There is nothing to drop: nothing was applied since the last snapshot.
     NothingToCompact,
+    /// The server to be added as a learner is a voter.
+    AlreadyVoter,
 }
 
 /// The reason a leader temporarily rejects operations.

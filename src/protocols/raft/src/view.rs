@@ -3,6 +3,7 @@
 //! It reads the servers and never changes them.
 
 pub(super) mod candidacy;
+pub(super) mod configuration;
 mod state;
 mod why;
 
@@ -124,6 +125,7 @@ impl ProtocolView for Raft {
             | Note::StartsPreVote { .. }
             | Note::BecomesLeader { .. }
             | Note::LosesQuorum { .. }
+            | Note::LosesJointQuorum { .. }
             | Note::StepsDownAfterRemoval { .. }
             | Note::StepsDown { .. }
             | Note::AdoptsHigherTerm { .. }
@@ -147,9 +149,9 @@ impl ProtocolView for Raft {
             Note::RefusesVote { candidate, term, .. } if candidate == who => {
                 Some(TimelineChange::RoleChanged(Role::Follower, term.saturating_sub(1)))
             }
-            Note::LosesQuorum { term, .. } | Note::StepsDownAfterRemoval { term } => {
-                Some(TimelineChange::RoleChanged(Role::Follower, term))
-            }
+            Note::LosesQuorum { term, .. }
+            | Note::LosesJointQuorum { term, .. }
+            | Note::StepsDownAfterRemoval { term } => Some(TimelineChange::RoleChanged(Role::Follower, term)),
             Note::StartsElection { term, .. } => Some(TimelineChange::RoleChanged(Role::Candidate, term)),
             Note::BecomesLeader { term, .. } => Some(TimelineChange::RoleChanged(Role::Leader, term)),
             Note::StepsDown { term, .. } | Note::AdoptsHigherTerm { term, .. } => {
@@ -219,7 +221,7 @@ impl ReplicatedLog<Self> for Raft {
             }
             Note::BecomesLeader { votes, .. } => Decision::Elected(votes),
             Note::StepsDown { was_leader: true, learned_from, .. } => Decision::SteppedDown(learned_from),
-            Note::LosesQuorum { .. } => Decision::LostQuorum,
+            Note::LosesQuorum { .. } | Note::LosesJointQuorum { .. } => Decision::LostQuorum,
             Note::RefusesAdminRequest { why: AdminRefusalReason::MembershipChangePending { index }, .. } => {
                 Decision::RefusedCommand { pending_change: Some(index) }
             }
@@ -286,6 +288,9 @@ impl Raft {
         let mut halves = vec![half(membership.voters)];
         if membership.is_joint() {
             halves.push(half(membership.old_voters));
+        }
+        if !membership.learners.is_empty() {
+            halves.push((membership.learners.iter().collect(), 0));
         }
         QuorumRule(halves)
     }

@@ -5,6 +5,7 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
 use model::op::ReadMode;
+use model::view::JointVoters;
 use model::words::{Describe, Names, count_with_noun, describe_admin, entry_range, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
@@ -99,6 +100,10 @@ impl Describe for Raft {
             Note::LosesQuorum { term, heard_from, voter_count: of } => {
                 let heard_from = heard_from.len();
                 format!("{me} steps down in term {term}: it has heard from only {heard_from} of {of}, too few to lead")
+            }
+            Note::LosesJointQuorum { term, heard_from, voters } => {
+                let share = share_of_deciding_list(**voters, *heard_from);
+                format!("{me} steps down in term {term}: it has heard from {share}, too few to lead")
             }
             Note::StepsDownAfterRemoval { term } => {
                 format!("{me} steps down in term {term}: the configuration without it is committed")
@@ -256,6 +261,15 @@ impl Describe for Raft {
     }
 }
 
+/// `only 1 of 3 old voters`, or `no new voter`.
+fn share_of_deciding_list(voters: JointVoters, supporters: Members) -> String {
+    let (list, name) = voters.deciding_list(supporters);
+    match list.intersection(supporters).len() {
+        0 => format!("no {name} voter"),
+        count => format!("only {count} of {} {name} voters", list.len()),
+    }
+}
+
 /// `entry 7, term 2`.
 fn entry(at: LogPosition) -> String {
     format!("entry {}, term {}", at.index, at.term)
@@ -300,7 +314,8 @@ fn admin_refused(names: &Names, why: AdminRefusalReason) -> String {
     match why {
         AdminRefusalReason::NotLeader { leader: Some(leader) } => format!("{} leads", names.of(leader)),
         AdminRefusalReason::NotLeader { leader: None } => "it does not lead, and knows no leader".to_owned(),
-        AdminRefusalReason::WouldChangeNothing => "it is so already".to_owned(),
+        AdminRefusalReason::WouldChangeNothing => "that would change nothing".to_owned(),
+        AdminRefusalReason::AlreadyVoter => "that server is already a voter".to_owned(),
         AdminRefusalReason::MembershipChangePending { index } => format!("the change of entry {index} is under way"),
         AdminRefusalReason::NoCommitInCurrentTerm => "nothing of its own term is committed yet".to_owned(),
         AdminRefusalReason::TransferringLeadership { to } => format!("it is handing over to {}", names.of(to)),

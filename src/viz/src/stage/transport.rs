@@ -79,7 +79,11 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
             (say(&headline.text))
         } @else if last.is_some_and(|last| last.text.is_empty()) {
         } @else if last.is_some_and(is_startup) {
-            "Everything is up and running."
+            @if snapshot.view.elects_by_vote && snapshot.leader().is_none() {
+                "The servers are up, but they haven’t elected a leader yet."
+            } @else {
+                "Everything is up and running."
+            }
         } @else if let Some(last) = last {
             (say(&last.text)) "."
         } @else {
@@ -113,4 +117,16 @@ pub(crate) fn shift_speed(state: &LabState, by: isize) {
     let (slowed, label) = SPEEDS[current.saturating_add_signed(by).min(last)];
     state.set_slowdown(slowed);
     state.notice.set(["Speed: ", label].concat());
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::lab::fixture::{two_leaders_lab, unscripted_lab};
+
+    #[test]
+    fn a_cluster_without_a_leader_isnt_called_running() {
+        let state = unscripted_lab(two_leaders_lab(lesson::Size::Small));
+        state.seek(model::testing::ms(50));
+        assert!(super::render_status_line(&state).into_string().contains("haven’t elected a leader"));
+    }
 }

@@ -7,7 +7,7 @@ use sim::{ProcessId, Span};
 pub struct GossipView {
     /// The nodes, by id.
     pub nodes: Vec<GossipNode>,
-    /// The node that crashed last, if it is still down.
+    /// Of the nodes that are down, the one that crashed last.
     pub crashed: Option<ProcessId>,
     /// How long it took until all healthy nodes knew of that crash, once they do.
     pub time_to_spread: Option<Span>,

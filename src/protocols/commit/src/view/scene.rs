@@ -5,7 +5,7 @@ use model::view::scene::{AccountState, CommitLayout, CommitView, Label, LocalOut
 use model::words::Names;
 use sim::{ProcessId, Timeline, World};
 
-use super::{ledger, sequence};
+use super::{current_monitor, ledger, sequence};
 use crate::coordinator::first_decision;
 use crate::invariants::Transfer;
 use crate::payment::ROWS;
@@ -15,7 +15,11 @@ use crate::{Account, Commit, InDoubtPolicy, Invariant, LocalState, Member};
 pub(super) fn view(system: &Commit, names: &Names, timeline: &Timeline<Commit>) -> CommitView {
     let (cluster, world) = (&system.cluster, timeline.world());
     let layout = if system.has_several_pairs {
-        CommitLayout::Table(latest_transfers(world).map(|transfer| row(system, world, transfer)).collect())
+        CommitLayout::Table(
+            latest_transfers(&current_monitor(system, world).transfers)
+                .map(|transfer| row(system, world, transfer))
+                .collect(),
+        )
     } else {
         CommitLayout::Sequence(Box::new(sequence::sequence(system, names, timeline)))
     };
@@ -36,13 +40,13 @@ pub(super) fn summarize_logs(system: &Commit, names: &Names, world: &World<Commi
         let title = format!("{}'s log:", names.of(coordinator));
         SummaryItem::new(&title, record.to_owned(), ["for ", &describe_payment(transfer.payment)].concat())
     };
-    latest_transfers(world).filter(|_| system.has_several_pairs).map(item).collect()
+    latest_transfers(&current_monitor(system, world).transfers).filter(|_| system.has_several_pairs).map(item).collect()
 }
 
 /// Returns the latest transfer between each pair of accounts.
-fn latest_transfers(world: &World<Commit>) -> impl Iterator<Item = &Transfer> {
+fn latest_transfers(all: &[Transfer]) -> impl Iterator<Item = &Transfer> {
     (0..ROWS).filter_map(|row| {
-        let transfers = world.monitor().transfers.iter().filter(|transfer| transfer.payment.payer.row() == row);
+        let transfers = all.iter().filter(|transfer| transfer.payment.payer.row() == row);
         transfers.max_by_key(|transfer| transfer.first_seen)
     })
 }

@@ -7,10 +7,11 @@ use model::view::scene::{CommitArrow, CommitLane, CommitSequence, CommitSpan, Co
 use model::words::Names;
 use sim::{Event, EventId, EventKind as Kind, ProcessId, Span, Time, Timeline};
 
+use super::current_monitor;
 use super::scene::{account_state, harm};
 use crate::config::RETRY_INTERVAL;
 use crate::invariants::Transfer;
-use crate::{Account, Authority, Commit, LocalState, Message, Method, Note, Payment};
+use crate::{Account, Authority, Commit, LocalState, Member, Message, Method, Note, Payment};
 
 /// The most events that are searched for a transfer, and then read.
 const EVENTS_MAX: usize = 30_000;
@@ -35,12 +36,17 @@ struct Builder<'a> {
     blocked: Vec<Payment>,
     /// Whether a database has decided alone at its deadline.
     has_guess: bool,
+    /// The coordinator that is in charge of the transfer.
+    coordinator: Option<ProcessId>,
+    /// The lane, the row and the time of each crash after which a database hasn't found its lock again.
+    unrecovered: Vec<(CommitLane, usize, Time)>,
 }
 
 /// Shows the transfer that has been in doubt for longest, or else the latest.
 pub(super) fn sequence(system: &Commit, names: &Names, timeline: &Timeline<Commit>) -> CommitSequence {
     let (world, trace) = (timeline.world(), timeline.trace());
-    let transfers = || world.monitor().transfers.iter();
+    let monitor = current_monitor(system, world);
+    let transfers = || monitor.transfers.iter();
     let in_doubt = transfers().filter(|transfer| transfer.states.contains(&Some(LocalState::Prepared)));
     let stuck = in_doubt.min_by_key(|transfer| transfer.first_seen);
     let start =
@@ -66,11 +72,20 @@ pub(super) fn sequence(system: &Commit, names: &Names, timeline: &Timeline<Commi
         lock_times,
         blocked,
         has_guess: false,
+        coordinator: begin.process,
+        unrecovered: Vec::new(),
     };
+    for id in system.cluster.databases() {
+        let earlier = trace.until(begin.at).rev().take(EVENTS_MAX).filter(|event| event.id < begin.id);
+        builder.show_earlier_fault(id, earlier.filter(|event| event.process == Some(id)), begin.at);
+    }
     let events = trace.since(begin.id.0 as usize).take_while(|event| event.at <= timeline.now());
     events.take(EVENTS_MAX).for_each(|event| builder.read(event, begin.at));
     if let Some(transfer) = transfers().find(|transfer| transfer.payment == payment) {
-        builder.conclude(transfer, timeline.now());
+        let is_queued = system.cluster.databases().map(|id| {
+            world.process(id).and_then(Member::database).is_some_and(|it| it.waiting.iter().any(|it| it.0 == payment))
+        });
+        builder.conclude(transfer, is_queued, timeline.now());
     }
     builder.label_locks();
     builder.sequence
@@ -145,6 +160,9 @@ impl Builder<'_> {
                 self.lane_of(to).into_iter().for_each(|to| self.arrive(at, sent, to, true));
             }
             (Kind::Crashed { .. } | Kind::Restarted { .. }, Some(lane)) => self.read_fault(event, lane),
+            (Kind::Paused { .. }, Some(lane)) => self.named_step(event, lane, Tone::Fault, "is paused", "paused"),
+            (Kind::Resumed { .. }, Some(lane)) => self.named_step(event, lane, Tone::Remark, "resumes", "resumes"),
+            (Kind::Wiped { .. }, Some(lane)) => self.named_step(event, lane, Tone::Fault, "loses its data", "erased"),
             (Kind::Completed { id, outcome: outcome @ (Outcome::Written | Outcome::Refused) }, _)
                 if *id == self.payment.id =>
             {
@@ -187,9 +205,66 @@ impl Builder<'_> {
         self.sequence.arrows.push(arrow);
     }
 
+    /// Adds a step that names the event's process, if there is room for that.
+    fn named_step(&mut self, event: &Event<Commit>, lane: CommitLane, tone: Tone, does: &str, short: &str) {
+        let name = event.process.map_or("", |id| self.names.of(id));
+        self.step(event.at, lane, tone, vec![format!("{name} {does}"), short.to_owned()]);
+    }
+
+    /// Shows that a database is already down or paused as the transfer begins, given its earlier events, newest first.
+    fn show_earlier_fault<'e>(
+        &mut self,
+        id: ProcessId,
+        mut earlier: impl Iterator<Item = &'e Event<Commit>>,
+        at: Time,
+    ) {
+        let state = earlier.find_map(|event| match event.kind {
+            Kind::Crashed { .. } => Some(Some("down")),
+            Kind::Paused { .. } => Some(Some("paused")),
+            Kind::Restarted { .. } | Kind::Resumed { .. } | Kind::Noted(_) => Some(None),
+            _ => None,
+        });
+        if let Some((state, lane)) = state.flatten().zip(self.lane_of(id)) {
+            self.step(at, lane, Tone::Fault, vec![format!("{} is {state}", self.names.of(id)), state.to_owned()]);
+        }
+    }
+
+    fn begin_lock(&mut self, lane: CommitLane, from: usize, at: Time) {
+        self.sequence.locks.push(CommitSpan { lane, from, to: None });
+        self.lock_times.push((at, None));
+    }
+
+    fn has_lock(&self, lane: CommitLane) -> bool {
+        self.sequence.locks.iter().any(|lock| lock.lane == lane && lock.to.is_none())
+    }
+
+    fn end_lock(&mut self, lane: CommitLane, row: usize, at: Time) {
+        end_span(&mut self.sequence.locks, lane, row);
+        for (_, (_, end)) in self.sequence.locks.iter().zip(&mut self.lock_times).filter(|(lock, _)| lock.lane == lane)
+        {
+            end.get_or_insert(at);
+        }
+    }
+
+    /// Ends a lock at the crash that it didn't survive, if there was one.
+    fn end_lost_lock(&mut self, lane: CommitLane) {
+        if let Some(&(_, row, at)) = self.unrecovered.iter().find(|crash| crash.0 == lane) {
+            self.end_lock(lane, row, at);
+        }
+        self.unrecovered.retain(|crash| crash.0 != lane);
+    }
+
     fn read_fault(&mut self, event: &Event<Commit>, lane: CommitLane) {
         let name = event.process.map_or("", |id| self.names.of(id));
-        let is_one_of_several = lane == CommitLane::Middle && self.system.cluster.coordinator_count > 1;
+        if lane == CommitLane::Middle && event.process != self.coordinator {
+            let (tone, does) = if matches!(event.kind, Kind::Crashed { .. }) {
+                (Tone::Fault, "crashes")
+            } else {
+                (Tone::Remark, "restarts")
+            };
+            return self.named_step(event, lane, tone, does, does);
+        }
+        let is_one_of_several = lane == CommitLane::Middle && self.system.cluster.is_replicated();
         if matches!(event.kind, Kind::Crashed { .. }) {
             let is_decided = self.sequence.steps.iter().any(|step| step.lane == lane && step.tone == Tone::Statement);
             let is_undecided = lane == CommitLane::Middle && !is_decided;
@@ -199,6 +274,7 @@ impl Builder<'_> {
             let from = self.step(event.at, lane, Tone::Fault, text);
             self.crashed_at = Some(event.at).filter(|_| lane == CommitLane::Middle).or(self.crashed_at);
             self.sequence.outages.push(CommitSpan { lane, from, to: None });
+            self.unrecovered.push((lane, from, event.at));
         } else {
             let mut text = vec![format!("{name} restarts"), "restarts".to_owned()];
             if lane == CommitLane::Middle && !is_one_of_several {
@@ -238,6 +314,7 @@ impl Builder<'_> {
         let (at, name) = (event.at, event.process.map_or("", |id| self.names.of(id)));
         match *note {
             Note::RoleChanged(Role::Leader, _) => {
+                self.coordinator = event.process;
                 let mut text = vec![format!("{name} takes over")];
                 self.add_outage_length(&mut text, at);
                 let row = self.step(at, lane, Tone::Warning, text);
@@ -268,11 +345,15 @@ impl Builder<'_> {
             }
             Note::Prepared(_) => {
                 let from = self.step(at, lane, Tone::Statement, label(&["PREPARE TRANSACTION", "PREPARE"]));
-                self.sequence.locks.push(CommitSpan { lane, from, to: None });
-                self.lock_times.push((at, None));
+                self.end_lost_lock(lane);
+                self.begin_lock(lane, from, at);
             }
             Note::Recovered(_) => {
-                _ = self.step(at, lane, Tone::Warning, label(&["still prepared, still locked", "still locked"]));
+                let row = self.step(at, lane, Tone::Warning, label(&["still prepared, still locked", "still locked"]));
+                self.unrecovered.retain(|crash| crash.0 != lane);
+                if !self.has_lock(lane) {
+                    self.begin_lock(lane, row, at);
+                }
             }
             Note::VoteTimedOut(_) => _ = self.step(at, lane, Tone::Remark, label(&["a vote is missing"])),
             Note::PresumesAbort(_) => _ = self.step(at, lane, Tone::Remark, label(&["finds no decision"])),
@@ -290,7 +371,8 @@ impl Builder<'_> {
     }
 
     fn read_finish(&mut self, at: Time, lane: CommitLane, commits: bool, authority: Authority) {
-        let was_prepared = self.sequence.locks.iter().any(|lock| lock.lane == lane);
+        self.end_lost_lock(lane);
+        let was_prepared = self.has_lock(lane);
         match authority {
             Authority::Deadline => {
                 self.has_guess = true;
@@ -300,6 +382,7 @@ impl Builder<'_> {
             Authority::Forgotten => {
                 _ = self.step(at, lane, Tone::Fault, label(&["has lost its promise", "has forgotten"]));
             }
+            Authority::Overdraft => _ = self.step(at, lane, Tone::Warning, label(&["not enough money", "overdraft"])),
             Authority::Own | Authority::Coordinator | Authority::Peer => {}
         }
         let text: &[&str] = match (commits, was_prepared) {
@@ -309,28 +392,33 @@ impl Builder<'_> {
             (false, false) => &["ROLLBACK"],
         };
         let row = self.step(at, lane, Tone::Statement, label(text));
-        end_span(&mut self.sequence.locks, lane, row);
-        for (_, (_, end)) in self.sequence.locks.iter().zip(&mut self.lock_times).filter(|(lock, _)| lock.lane == lane)
-        {
-            end.get_or_insert(at);
-        }
+        self.end_lock(lane, row, at);
     }
 
     /// Adds the state of the databases that haven't finished, and the verdict.
-    fn conclude(&mut self, transfer: &Transfer, now: Time) {
+    fn conclude(&mut self, transfer: &Transfer, is_queued: [bool; 2], now: Time) {
         let harm = harm(self.system, transfer);
         let is_blocked = |side: usize| transfer.prepared_at[side].is_some_and(|at| now.since(at) >= RETRY_INTERVAL);
         for (side, lane) in [CommitLane::Left, CommitLane::Right].into_iter().enumerate() {
             // A row of its own, after everything that has happened.
             let at = now + Span(1);
+            if transfer.states[side] != Some(LocalState::Prepared) {
+                self.end_lost_lock(lane);
+            }
             match transfer.states[side] {
                 Some(LocalState::Prepared) if is_blocked(side) => {
-                    let held = transfer.prepared_at[side].map_or(Span::ZERO, |at| now.since(at));
+                    let held = transfer.lock_age(side, now);
                     let text = vec![format!("in doubt for {}", format_span(held)), "in doubt".to_owned()];
                     self.step(at, lane, Tone::Warning, text);
                 }
+                None if transfer.is_lost_at(side) => {
+                    self.step(at, lane, Tone::Fault, label(&["has lost its half", "has lost it"]));
+                }
+                None if is_queued[side] => {
+                    _ = self.step(at, lane, Tone::Warning, label(&["waits for a lock", "waits"]))
+                }
                 None if !harm.is_empty() || is_blocked(1 - side) => {
-                    self.step(at, lane, Tone::Remark, label(&["knows nothing of it", "never asked"]));
+                    self.step(at, lane, Tone::Remark, label(&["knows nothing of it", "no record"]));
                 }
                 _ => {}
             }

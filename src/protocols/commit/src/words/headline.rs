@@ -7,6 +7,7 @@ use model::words::Describe as _;
 use sim::{Event, Time, World};
 
 use super::describe_payment;
+use crate::view::current_monitor;
 use crate::{Authority, Commit, LocalState, Note, Violation};
 
 type Scene<'a> = NarrationContext<'a, Commit>;
@@ -28,10 +29,14 @@ impl Narrate for Commit {
             Note::Recovered(_) => Narration::turning_point(format!("{it} is on {me}'s disk, so its lock is back.")),
             Note::WaitsForLock { .. } => Narration::client_impact(format!("The account is locked, so {it} waits.")),
             Note::AlsoInDoubt(_) => Narration::intermediate("The databases ask each other, but both are in doubt."),
-            Note::Finished { commits, authority, .. } => {
+            Note::Finished { payment, commits, authority } => {
                 let does = if commits { "commits" } else { "rolls back" };
                 Narration::turning_point(match authority {
                     Authority::Deadline => format!("{me} stops waiting, and {does} on its own."),
+                    Authority::Overdraft => {
+                        let refuses = if payment.is_transfer { "votes no" } else { "declines it" };
+                        format!("{it} would overdraw the account, so {me} {refuses}.")
+                    }
                     Authority::Peer => format!("The other database knows the outcome, so {me} {does}."),
                     _ => format!("{me} {does} {it}."),
                 })
@@ -50,13 +55,14 @@ impl Narrate for Commit {
         if is_told { None } else { narrate_completion(scene, event, end) }
     }
 
-    fn summarize(_scene: &Scene<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
-        let in_doubt = world.monitor().transfers.iter().filter(|it| it.states.contains(&Some(LocalState::Prepared)));
+    fn summarize(scene: &Scene<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
+        let monitor = current_monitor(scene.protocol, world);
+        let in_doubt = monitor.transfers.iter().filter(|it| it.states.contains(&Some(LocalState::Prepared)));
         match in_doubt.count() {
             _ if !is_stale || headline.violated_invariant.is_some() => None,
             0 => None,
-            1 => Some("One transfer is in doubt, and holds its locks until it is decided.".to_owned()),
-            count => Some(format!("{count} transfers are in doubt, and hold their locks until they are decided.")),
+            1 => Some("One transfer is in doubt, and holds its locks until the decision arrives.".to_owned()),
+            count => Some(format!("{count} transfers are in doubt, and hold their locks until the decisions arrive.")),
         }
     }
 }

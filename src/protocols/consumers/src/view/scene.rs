@@ -1,9 +1,9 @@
 //! The topic as a scene: each record's fate, and who reads which partition.
 
-use model::view::scene::{ConsumerView, PartitionView, TopicView};
+use model::view::scene::{ConsumerView, PartitionView, RecordView, TopicView};
 use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
 
-use super::broker_disk;
+use super::{broker_disk, committed_offsets, lost_orders};
 use crate::group::{Group, GroupState};
 use crate::{Consumer, Consumers, Member, Note, Request, Timer};
 
@@ -25,6 +25,8 @@ pub(super) fn view(system: &Consumers, timeline: &Timeline<Consumers>) -> TopicV
 
 pub(super) fn partitions(system: &Consumers, world: &World<Consumers>) -> Vec<PartitionView> {
     let (layout, disk, monitor) = (system.layout, broker_disk(system, world), world.monitor());
+    let lost = lost_orders(system, world);
+    let fate = |order| RecordView { is_lost: lost.binary_search(&order).is_ok(), ..monitor.fate(order) };
     let partition = |nth: usize| {
         let position = |id: ProcessId| {
             let consumer = consumer(world, id)?;
@@ -35,11 +37,11 @@ pub(super) fn partitions(system: &Consumers, world: &World<Consumers>) -> Vec<Pa
         // A consumer that has lost the partition still counts while nobody else works on it.
         let reader = layout.consumers().filter_map(position).max();
         let assigned = group(system, world)
-            .and_then(|group| group.owners.get(nth).copied().filter(|id| group.has_member(*id)))
+            .and_then(|group| disk.owners.get(nth).copied().filter(|id| group.has_member(*id)))
             .filter(|id| !consumer(world, *id).is_some_and(is_joining));
         PartitionView {
-            records: (0..disk.logs[nth].len() as u32).map(|offset| monitor.fate(nth, offset)).collect(),
-            committed: monitor.committed[nth],
+            records: disk.logs[nth].iter().map(|record| fate(record.order)).collect(),
+            committed: committed_offsets(system, world)[nth],
             owner: reader.map(|(_, id, ..)| id).or(assigned),
             position: reader.map(|(.., next, _)| next),
             polled: reader.map_or(0, |(.., polled)| polled),
@@ -57,7 +59,7 @@ fn consumer(world: &World<Consumers>, id: ProcessId) -> Option<&Consumer> {
 }
 
 fn is_joining(consumer: &Consumer) -> bool {
-    matches!(consumer.pending, Some((_, Request::Join)))
+    matches!(consumer.pending, Some((_, Request::Join | Request::JoinAfterRestart)))
 }
 
 /// Returns whether the broker has just rejected a consumer's commit, and has accepted none of its commits since.

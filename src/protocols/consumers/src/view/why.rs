@@ -2,10 +2,10 @@
 
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
-use sim::{EventKind as Kind, ProcessId};
+use sim::{EventId, EventKind as Kind, ProcessId};
 
 use crate::note::RebalanceReason;
-use crate::{Consumers, Note, Timer, Violation};
+use crate::{Consumers, Message, Note, Response, Timer, Violation};
 
 type Event = sim::Event<Consumers>;
 
@@ -26,17 +26,32 @@ impl ExplainCauses for Consumers {
         let shipment = |order: u32| {
             past.latest_note(event.id, &|_, note| matches!(note, Note::Shipped { record, .. } if record.order == order))
         };
-        let missed_deadline = |who| note_by(who, |note| matches!(note, Note::MissedPollDeadline { .. }));
+        // A deadline that was missed before the assignment in force at `at` explains nothing.
+        let missed_deadline = |who, at| {
+            let assigned = past.latest_note(at, &|by, note| by == who && matches!(note, Note::Assigned(_)))?;
+            note_by(who, |note| matches!(note, Note::MissedPollDeadline { .. })).filter(|it| it.id > assigned.id)
+        };
         Some(match &event.kind {
+            Kind::Noted(Note::Shipped { by, partition, record, is_repeat: true, .. })
+                if let Some(moved) = reassignment(past, event.id, *partition, *by) =>
+            {
+                let polled = note_by(*by, |note| matches!(note, Note::Polled { .. }));
+                vec![past.active_crash_or_pause(*by, moved.id).or(Some(moved)), polled, shipment(record.order)]
+            }
+            Kind::Noted(Note::RebalanceBegins(
+                RebalanceReason::Restarted(id) | RebalanceReason::OldSessionExpired(id),
+            )) => {
+                vec![past.actions_on(*id, event.id).find(|action| matches!(action.kind, Kind::Crashed { .. }))]
+            }
             Kind::Noted(Note::Shipped { by, record, is_repeat: true, .. } | Note::SkippedRepeat { by, record }) => {
                 let earlier = shipment(record.order)?;
                 let Kind::Noted(Note::Shipped { by: first, .. }) = earlier.kind else { return None };
                 let interruption = past.latest_wipe_or_crash(first, earlier.id, event.id);
-                let interruption = interruption.or_else(|| missed_deadline(first));
+                let interruption = interruption.or_else(|| missed_deadline(first, earlier.id));
                 vec![interruption, Some(earlier), note_by(*by, |note| matches!(note, Note::Assigned(_)))]
             }
             Kind::Noted(Note::CommitRejected { by, .. } | Note::RebalanceBegins(RebalanceReason::Left(by))) => {
-                vec![Some(missed_deadline(*by)?), note_by(*by, |note| matches!(note, Note::Polled { .. }))]
+                vec![Some(missed_deadline(*by, event.id)?), note_by(*by, |note| matches!(note, Note::Polled { .. }))]
             }
             Kind::Noted(Note::RebalanceBegins(RebalanceReason::SessionExpired(id))) => {
                 vec![Some(past.active_crash_or_pause(*id, event.id)?)]
@@ -57,4 +72,19 @@ impl ExplainCauses for Consumers {
             _ => return None,
         })
     }
+}
+
+/// Returns the latest assignment of a partition, if it went to another consumer than `reader`.
+pub(crate) fn reassignment<'a>(
+    past: &PastEvents<'a, Consumers>,
+    before: EventId,
+    partition: u8,
+    reader: ProcessId,
+) -> Option<&'a Event> {
+    past.events_before(before).find_map(|event| match &event.kind {
+        Kind::Sent {
+            to, message: Message::Response { response: Response::Assignment { offsets, .. }, .. }, ..
+        } => offsets.iter().any(|it| it.0 == partition).then_some((*to != reader).then_some(event)),
+        _ => None,
+    })?
 }

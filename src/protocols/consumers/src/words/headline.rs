@@ -3,11 +3,12 @@
 use model::headline::{CompletedOp, Headline, Narrate, Narration, NarrationContext, narrate_completion};
 use model::op::Outcome;
 use model::words::{Describe as _, count_with_noun};
-use sim::{Event, Time, World};
+use sim::{Event, EventKind, ProcessId, Time, World};
 
 use super::describe_reason;
 use crate::note::RebalanceReason;
-use crate::{Consumers, Member, Note, Violation};
+use crate::view::{broker_disk, committed_offsets, lost_orders, reassignment};
+use crate::{Consumers, Note, Violation};
 
 type Scene<'a> = NarrationContext<'a, Consumers>;
 
@@ -15,7 +16,25 @@ impl Narrate for Consumers {
     fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
         let me = scene.name(event.process?);
         match *note {
-            Note::RebalanceBegins(reason @ RebalanceReason::SessionExpired(_)) => {
+            Note::RebalanceBegins(RebalanceReason::SessionExpired(id))
+                if scene.past.active_crash_or_pause(id, event.id).is_none() =>
+            {
+                Narration::turning_point(format!(
+                    "{me} has missed {}'s heartbeats, so the group rebalances.",
+                    scene.name(id)
+                ))
+            }
+            Note::RebalanceBegins(RebalanceReason::Restarted(id)) => Narration::turning_point(format!(
+                "{} is a new member now, so the group waits for its old session to expire.",
+                scene.name(id)
+            )),
+            Note::MemberDropped(id) => Narration::turning_point(format!(
+                "{} hasn't rejoined in time, so the rebalance ends without it.",
+                scene.name(id)
+            )),
+            Note::RebalanceBegins(
+                reason @ (RebalanceReason::SessionExpired(_) | RebalanceReason::OldSessionExpired(_)),
+            ) => {
                 Narration::turning_point(format!("{}, so the group rebalances.", describe_reason(scene.names, reason)))
             }
             Note::RebalanceEnds { member_count, idle_count, .. } if member_count > 0 => {
@@ -32,11 +51,9 @@ impl Narrate for Consumers {
                 "{} has lost its partitions, so its commit is rejected.",
                 scene.name(by)
             )),
-            Note::Shipped { by, record, is_repeat: true, .. } => Narration::client_impact(format!(
-                "Order {} wasn't committed, so {} has it shipped again.",
-                record.order,
-                scene.name(by)
-            )),
+            Note::Shipped { by, partition, offset, record, is_repeat: true } => {
+                Narration::client_impact(explain_repeat(scene, event, by, (partition, offset), record.order))
+            }
             Note::SkippedRepeat { record, .. } => {
                 Narration::client_impact(format!("Order {} comes again, but {me} recognises it.", record.order))
             }
@@ -60,11 +77,50 @@ impl Narrate for Consumers {
     }
 
     fn summarize(scene: &Scene<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
-        let broker = world.process(scene.protocol.layout.broker()).and_then(Member::broker)?;
-        let (all, committed) = (broker.disk.record_count(), world.monitor().committed.iter().sum::<u32>());
-        (is_stale && headline.violated_invariant.is_none()).then(|| match all.saturating_sub(committed) {
-            0 => "The group has committed every record, so its lag is 0.".to_owned(),
-            lag => format!("The group has committed {committed} of {all}, so its lag is {lag}."),
+        let system = scene.protocol;
+        if !is_stale || headline.violated_invariant.is_some() || world.process(system.layout.broker()).is_none() {
+            return None;
+        }
+        let topic = broker_disk(system, world);
+        let (all, lag) = (topic.record_count(), topic.lag(committed_offsets(system, world)));
+        Some(match (lost_orders(system, world).len(), lag) {
+            (0, 0) if all == 0 => "The topic is empty, so the group's lag is 0.".to_owned(),
+            (0, 0) => "The group has committed every record, so its lag is 0.".to_owned(),
+            (0, _) => format!("The group has committed {} of {all}, so its lag is {lag}.", all - lag),
+            (1, _) => format!("The group's lag is {lag}, but one order is lost."),
+            (lost, _) => format!("The group's lag is {lag}, but {lost} orders are lost."),
         })
     }
+}
+
+/// Says why a consumer has had an order shipped again.
+fn explain_repeat(
+    scene: &Scene<'_>,
+    event: &Event<Consumers>,
+    by: ProcessId,
+    (partition, offset): (u8, u32),
+    order: u32,
+) -> String {
+    let name = scene.name(by);
+    if reassignment(&scene.past, event.id, partition, by).is_some() {
+        return format!("P{partition} has a new owner, but {name}'s stale batch ships order {order} again.");
+    }
+    let mut was_shipped_since_append = false;
+    for earlier in scene.past.events_before(event.id) {
+        let EventKind::Noted(note) = &earlier.kind else { continue };
+        match note {
+            Note::OffsetsCommitted { offsets, .. } if offsets.iter().any(|it| it.0 == partition && it.1 > offset) => {
+                return format!("{name} has order {order} shipped again, although it had been committed.");
+            }
+            Note::Shipped { record, .. } if record.order == order => was_shipped_since_append = true,
+            Note::Appended { record, .. } if record.order == order => {
+                if was_shipped_since_append {
+                    break;
+                }
+                return format!("Order {order} was appended twice, so {name} has it shipped again.");
+            }
+            _ => {}
+        }
+    }
+    format!("Order {order} wasn't committed, so {name} has it shipped again.")
 }

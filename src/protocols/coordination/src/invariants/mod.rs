@@ -128,7 +128,7 @@ impl Monitor<Member> for InvariantMonitor {
             }
         };
         match member {
-            Member::Server(server) => self.check_server(who, server, report),
+            Member::Server(server) => self.check_server(at, who, server, report),
             Member::Cashier(cashier) => self.check_cashier(who, cashier, report),
             Member::Ledger(book) => self.check_book(who, &book.state, report),
             Member::Shop(_) | Member::Client(_) => {}
@@ -155,8 +155,9 @@ impl InvariantMonitor {
         self.reported[Invariant::Durability as usize]
     }
 
-    fn check_server(&mut self, who: ProcessId, server: &Server, report: Report<'_>) {
+    fn check_server(&mut self, at: Time, who: ProcessId, server: &Server, report: Report<'_>) {
         let applied = server.store.applied_index;
+        let applied_before = core::mem::replace(&mut self.observed[who.index()].index, applied);
         let (log, term) = (&server.raft().persistent.log, server.raft().persistent.term);
         let (max_applied, has_lost) = &mut self.applied[who.index()];
         (*has_lost, *max_applied) = (*has_lost || log.last_index() < *max_applied, applied.max(*max_applied));
@@ -169,6 +170,13 @@ impl InvariantMonitor {
             self.reference_store.apply_next(log);
             self.term = log.term_at(self.reference_store.applied_index).unwrap_or(self.term);
             self.digests.push(self.reference_store.applied_entries_hash);
+            if !self.has_lost_committed_entries() {
+                self.shop_stats.observe_store(at, &self.reference_store);
+            }
+        }
+        // The reference no longer holds, so the store is what a leader commits.
+        if self.has_lost_committed_entries() && server.raft().is_leader() && applied > applied_before {
+            self.shop_stats.observe_store(at, &server.store);
         }
         let position = usize::try_from(applied).ok().and_then(|applied| applied.checked_sub(1));
         let agreed = position.and_then(|position| self.digests.get(position));

@@ -2,13 +2,19 @@
 
 use sim::{ProcessId, Span, Time};
 
+use crate::command::{PRICE, price_for_shop};
+use crate::store::Store;
 use crate::{CoordinationConfig, Member, ProcessIdLayout};
 
 #[derive(Clone, Debug)]
 pub struct ShopStats {
     pub zero_price_sales: u32,
-    /// The giveaways counted for each node since it last started.
-    counted: Vec<u32>,
+    /// The newest price in the store, each from its time on. The first shop gets it in every stage.
+    pub stored_prices: Vec<(Time, i64)>,
+    /// The price that a shop found on its disk, for each start.
+    pub prices_at_start: Vec<(Time, ProcessId, i64)>,
+    /// The giveaways counted for each node since it last started; `None` while it is down.
+    counted: Vec<Option<u32>>,
     /// The time up to `at` with a release in progress, and the time without an unpaused leader.
     spent: [Span; 2],
     /// Whether each of those two conditions has held since `at`.
@@ -23,10 +29,21 @@ pub struct ShopStats {
 impl ShopStats {
     pub(super) fn new(layout: ProcessIdLayout, config: &CoordinationConfig) -> Self {
         let (counted, tracks_delays) =
-            (vec![0; usize::from(layout.non_client_count())], config.static_price_shop_count > 0);
+            (vec![None; usize::from(layout.non_client_count())], config.static_price_shop_count > 0);
         let paused = vec![false; usize::from(layout.server_count)];
         let (spent, ongoing) = ([Span::ZERO; 2], [false; 2]);
-        Self { zero_price_sales: 0, counted, spent, ongoing, at: Time::ZERO, paused, tracks_delays }
+        let (stored_prices, prices_at_start) = (vec![(Time::ZERO, config.initial_price.into())], Vec::new());
+        Self {
+            zero_price_sales: 0,
+            stored_prices,
+            prices_at_start,
+            counted,
+            spent,
+            ongoing,
+            at: Time::ZERO,
+            paused,
+            tracks_delays,
+        }
     }
 
     /// Returns the time with a release in progress and the time without an unpaused leader, up to `now`, which must not
@@ -35,10 +52,25 @@ impl ShopStats {
         [0, 1].map(|nth| self.spent[nth] + if self.ongoing[nth] { now.since(self.at) } else { Span::ZERO })
     }
 
+    pub fn stored_price(&self) -> i64 {
+        self.stored_prices[self.stored_prices.len() - 1].1
+    }
+
+    pub(super) fn observe_store(&mut self, at: Time, store: &Store) {
+        let price = store.znode(PRICE).map_or(Some(self.stored_prices[0].1), |node| price_for_shop(&node.value, 0));
+        if let Some(price) = price.filter(|price| *price != self.stored_price()) {
+            self.stored_prices.push((at, price));
+        }
+    }
+
     pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
         if let Some(Member::Shop(shop)) = &processes[who.index()] {
-            let counted = core::mem::replace(&mut self.counted[who.index()], shop.zero_price_sales);
-            self.zero_price_sales += shop.zero_price_sales.saturating_sub(counted);
+            match self.counted[who.index()].replace(shop.zero_price_sales) {
+                Some(counted) => self.zero_price_sales += shop.zero_price_sales - counted,
+                None => self.prices_at_start.push((at, who, shop.price)),
+            }
+        } else if let Some(counted) = self.counted.get_mut(who.index()) {
+            *counted = None;
         }
         let is_paused = processes[who.index()].is_some() && self.paused.get(who.index()) == Some(&true);
         self.pauses(at, who, is_paused, processes);

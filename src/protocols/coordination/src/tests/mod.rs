@@ -1,5 +1,6 @@
 //! Tests of the store without a network, the layout and the key conventions.
 
+mod figures;
 mod users;
 
 use model::op::Op;

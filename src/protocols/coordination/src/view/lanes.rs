@@ -139,9 +139,13 @@ fn unseen(token: u32) -> Label {
     )
 }
 
+fn balance_after(payouts: usize) -> i64 {
+    (0..payouts).fold(OPENING_BALANCE, |balance, _| balance - PAYOUT)
+}
+
 /// Sets a balance against the one that the book should have after a number of payouts.
 fn wrong_balance(balance: &str, payouts: usize) -> Label {
-    let correct = (0..payouts).fold(OPENING_BALANCE, |balance, _| balance - PAYOUT);
+    let correct = balance_after(payouts);
     label!("{balance} should be {correct}", "should be {correct}", "not {correct}")
 }
 
@@ -334,6 +338,11 @@ impl Builder<'_> {
                 self.push(lane, text, Tone::Fault).activity = Some(Activity::Down);
                 self.close_window(lane);
                 self.cashiers[lane].token = None;
+            }
+            (EventKind::Wiped { .. }, _) if who == self.system.layout.ledger_id() => {
+                self.highest_token = 0;
+                let text = label!("the book is erased, and starts again from {OPENING_BALANCE}", "the book is erased");
+                self.steps.push((None, LaneStep { text, tone: Tone::Warning, ..LaneStep::default() }));
             }
             (EventKind::Restarted { .. }, Some(lane)) => {
                 self.push(lane, label!("restarts"), Tone::Remark).activity = Some(Activity::Idle);
@@ -574,12 +583,12 @@ impl Builder<'_> {
         match run.as_ref().and_then(|row| stored_in(row, BALANCE)).filter(|_| has_verdict) {
             Some(ValueCell { text: balance, .. }) => {
                 let count = count_with_noun(turns, "payout");
-                let (text, tone) = match remove_remark(&mut steps) {
-                    Some(_) => {
-                        let wrong = &wrong_balance(balance, writes)[0];
-                        (label!("{count} later, {wrong}", "later, {wrong}"), Tone::Fault)
-                    }
-                    None => (label!("{count} later, the balance is right", "later: still right"), Tone::Remark),
+                remove_remark(&mut steps);
+                let (text, tone) = if *balance == balance_after(writes).to_string() {
+                    (label!("{count} later, the balance is right", "later: still right"), Tone::Remark)
+                } else {
+                    let wrong = &wrong_balance(balance, writes)[0];
+                    (label!("{count} later, {wrong}", "later, {wrong}"), Tone::Fault)
                 };
                 steps.push(LaneStep { text, tone, ..LaneStep::default() });
             }

@@ -6,7 +6,7 @@ use model::words::{Names, count_with_noun};
 use sim::{ProcessId, Span, World};
 
 use crate::cashier::CashierProgramStep as Step;
-use crate::command::{LOCK, PRICE, price_for_shop};
+use crate::command::LOCK;
 use crate::ledger::{OPENING_BALANCE, PAYOUT};
 use crate::rollout::Rollout;
 use crate::store::Store;
@@ -143,8 +143,8 @@ impl SummaryBuilder<'_> {
         } else {
             // A price that the store has not accepted is only the operator's wish.
             let latest =
-                if config.price_delivery == PriceDelivery::PushByScript { wanted } else { self.stored_price() };
-            let current = shops().filter(|id| self.price(*id) == latest).count();
+                if config.price_delivery == PriceDelivery::PushByScript { wanted } else { stats.stored_price() };
+            let current = shops().filter(|id| self.world.process(*id).is_some() && self.price(*id) == latest).count();
             summary.figures.push(Figure::new("Shops on the latest price", i64::try_from(current).unwrap_or(i64::MAX)));
         }
         if config.sale_interval.is_some() {
@@ -169,12 +169,6 @@ impl SummaryBuilder<'_> {
         }
     }
 
-    /// Returns the newest price in the store, which the first shop gets in every stage.
-    fn stored_price(&self) -> i64 {
-        let stored = self.store().znode(PRICE).and_then(|node| price_for_shop(&node.value, 0));
-        stored.unwrap_or(self.system.config.initial_price.into())
-    }
-
     /// Returns the item for the price's source: the store or the script.
     fn source(&self, wanted: i64) -> SummaryItem {
         let (layout, config) = (self.system.layout, &self.system.config);
@@ -187,7 +181,7 @@ impl SummaryBuilder<'_> {
             let remark = stage.unwrap_or_else(|| "tells each shop once".to_owned());
             return SummaryItem::new("The script", format!("Price {wanted}"), remark);
         }
-        let value = format!("Price {}", self.stored_price());
+        let value = format!("Price {}", self.world.monitor().shop_stats.stored_price());
         if self.leader().is_none() {
             let item = SummaryItem::new("The store", value, "no leader, so no changes".to_owned());
             return SummaryItem { emphasis: Emphasis::Stopped, ..item };
@@ -220,6 +214,7 @@ impl SummaryBuilder<'_> {
             _ => "",
         };
         let tone = match price {
+            _ if self.world.process(id).is_none() => Emphasis::Stopped,
             ..=0 => Emphasis::Error,
             _ if price == wanted && price != i64::from(config.initial_price) => Emphasis::Highlighted,
             _ => Emphasis::Plain,
@@ -240,7 +235,7 @@ pub(super) fn liveness_goals(system: &Coordination, world: &World<Coordination>)
     let (monitor, layout) = (world.monitor(), system.layout);
     let paid = monitor.total_paid_out.unsigned_abs();
     let payout = (layout.cashier_count > 0).then_some(goal("a cashier pays out again", paid + 1, paid));
-    let target = monitor.reference_store.znode(PRICE).map_or(0, |node| node.version.into());
+    let target = monitor.reference_store.znode(crate::command::PRICE).map_or(0, |node| node.version.into());
     let watchers =
         (0..layout.dynamic_price_shop_count).filter(|_| system.config.price_delivery == PriceDelivery::Watch);
     let reads = watchers.map(|nth| match world.process(layout.shop_id(nth)) {

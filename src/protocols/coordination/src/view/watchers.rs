@@ -3,8 +3,6 @@
 use model::view::scene::{PageView, RolloutPlan, Watcher, WatchersView};
 use sim::{EventKind, ProcessId, Span, Time, Timeline};
 
-use crate::command::{PRICE, price_for_shop};
-use crate::store::StoreCall;
 use crate::{Coordination, Member, Note, PriceDelivery, Role};
 
 const SERVERS_MAX: u8 = 5;
@@ -28,15 +26,28 @@ pub(super) fn view(system: &Coordination, timeline: &Timeline<Coordination>) -> 
         plan: plan(system, timeline),
         ..WatchersView::default()
     };
+    let stats = &timeline.world().monitor().shop_stats;
+    if !view.is_pushed {
+        view.values.clone_from(&stats.stored_prices);
+    }
     for event in timeline.trace().until(timeline.now()) {
-        let (EventKind::Noted(note), Some(who)) = (&event.kind, event.process) else { continue };
+        let Some(who) = event.process else { continue };
+        // A shop that has lost writes goes back to an older price.
+        let on_disk = match event.kind {
+            EventKind::Wiped { .. } => Some(system.config.initial_price.into()),
+            EventKind::Restarted { .. } => {
+                stats.prices_at_start.iter().rfind(|start| (start.0, start.1) == (event.at, who)).map(|start| start.2)
+            }
+            _ => None,
+        };
+        if let Some(price) = on_disk
+            && let Role::Shop(nth) = layout.role_of(who)
+        {
+            push_if_new(&mut view.watchers[usize::from(nth)].values, event.at, price);
+        }
+        let EventKind::Noted(note) = &event.kind else { continue };
         let mut latest = None;
         match (note, layout.role_of(who)) {
-            (Note::Committed(_, proposal), _) => {
-                if let StoreCall::Write { key, value, version: None } = &proposal.call {
-                    latest = price_for_shop(value, 0).filter(|_| key == PRICE);
-                }
-            }
             (Note::RolloutStageStarted(price, _), _) => latest = Some(*price).filter(|_| view.is_pushed),
             (Note::PriceRolledBack(price), _) => {
                 latest = Some(*price).filter(|_| view.is_pushed);
@@ -49,10 +60,17 @@ pub(super) fn view(system: &Coordination, timeline: &Timeline<Coordination>) -> 
             (Note::ShopPageServed(_, price), _) => view.pages.push(PageView { watcher: who, value: *price }),
             _ => {}
         }
-        let is_new = |price: &i64| view.values.last().is_none_or(|(_, last)| last != price);
-        view.values.extend(latest.filter(is_new).map(|price| (event.at, price)));
+        if let Some(price) = latest {
+            push_if_new(&mut view.values, event.at, price);
+        }
     }
     Some(view)
+}
+
+fn push_if_new(values: &mut Vec<(Time, i64)>, at: Time, price: i64) {
+    if values.last().is_none_or(|(_, last)| *last != price) {
+        values.push((at, price));
+    }
 }
 
 fn plan(system: &Coordination, timeline: &Timeline<Coordination>) -> Option<RolloutPlan> {

@@ -16,11 +16,18 @@ impl ExplainCauses for Coordination {
     fn direct_causes(past: &PastEvents<'_, Coordination>, event: &Event) -> Option<Causes> {
         let who = event.process?;
         let latest = |predicate: &dyn Fn(ProcessId, &Note) -> bool| past.latest_note(event.id, predicate);
+        let clock_change = |id| past.actions_on(id, event.id).find(|act| matches!(act.kind, Kind::ClockSet { .. }));
         let expiry = |owner: Option<ProcessId>| {
             let predicate = |_, note: &Note| matches!(note, Note::ExpiringSession { client, .. } if owner.is_none_or(|id| id == *client));
             latest(&predicate).map(|expires| Causes::intermediate_cause(CauseLink::AlsoCausedBy, expires.id))
         };
         match &event.kind {
+            Kind::Noted(Note::ExpiringSession { client, bypasses_log: true, .. })
+                if past.active_crash_or_pause(*client, event.id).is_none()
+                    && let Some(change) = clock_change(*client).or_else(|| clock_change(who)) =>
+            {
+                Some(Causes::root_cause(CauseLink::ClockSkewed, change.id))
+            }
             Kind::Noted(Note::ExpiringSession { client, silent_for, .. }) => {
                 let because = CauseLink::NothingHeardSince(event.at - *silent_for);
                 let stop =

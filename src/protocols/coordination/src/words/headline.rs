@@ -17,17 +17,27 @@ impl Narrate for Coordination {
     fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
         let who = event.process?;
         let me = scene.name(who);
+        let is_election = |_, note: &Note| matches!(note, Note::RaftRoleChanged(Role::Leader, _));
         match *note {
-            Note::RaftRoleChanged(Role::Leader, 1) => {
-                Narration::routine(format!("{me} is elected, so the service is up."))
+            Note::RaftRoleChanged(Role::Leader, term) if scene.latest_note(event, is_election).is_none() => {
+                let text = format!("{me} is elected, so the service is up.");
+                if term == 1 { Narration::routine(text) } else { Narration::turning_point(text) }
             }
             Note::RaftRoleChanged(Role::Leader, _) => {
                 Narration::turning_point(format!("{me} is elected, so the service is up again."))
             }
-            Note::ExpiringSession { client, silent_for: silence, bypasses_log } => {
-                let (client, silence) = (scene.name(client), format_span(silence));
-                let ends = if bypasses_log { "ends" } else { "proposes to end" };
-                Narration::turning_point(format!("{client} has been silent for {silence}, so {me} {ends} its session."))
+            Note::ExpiringSession { client, bypasses_log: true, .. } => Narration::turning_point(format!(
+                "Going by {}'s clock, its session has run out, so {me} ends it.",
+                scene.name(client)
+            )),
+            Note::ExpiringSession { client, silent_for, .. } => {
+                let is_stopped = scene.past.active_crash_or_pause(client, event.id).is_some();
+                let (client, silence) = (scene.name(client), format_span(silent_for));
+                Narration::turning_point(if is_stopped {
+                    format!("{client} has been silent for {silence}, so {me} proposes to end its session.")
+                } else {
+                    format!("{me} hasn't heard from {client} for {silence}, so it proposes to end the session.")
+                })
             }
             Note::CashierAbortedCriticalSection(true) => {
                 Narration::turning_point(format!("{me}'s session has ended, so it stops work."))
@@ -74,7 +84,7 @@ impl Narrate for Coordination {
             Note::ZeroPriceSale => {
                 let shown =
                     scene.latest_note(event, |shop, note| shop == who && matches!(note, Note::PriceChanged(_)))?;
-                let Kind::Noted(Note::PriceChanged(price)) = shown.kind else { return None };
+                let Kind::Noted(Note::PriceChanged(price @ ..=0)) = shown.kind else { return None };
                 Narration::client_impact(format!("The price is {price}, so lamps are given away."))
             }
             Note::PriceRolledBack(price) => {

@@ -8,9 +8,9 @@ use super::node;
 use crate::{Gossip, Node};
 
 pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
-    let (monitor, config) = (world.monitor(), &system.config);
+    let (stats, config) = (&world.monitor().stats, &system.config);
     let describe = |id: ProcessId| {
-        let wrongly_accused_by = monitor.wrongly_accused_by[id.index()];
+        let wrongly_accused_by = stats.wrongly_accused_by[id.index()];
         let Some(node) = node(world, id) else { return GossipNode { wrongly_accused_by, ..GossipNode::default() } };
         GossipNode {
             beliefs: node.list.iter().map(|entry| entry.status.belief).collect(),
@@ -26,21 +26,21 @@ pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
     let count = system.node_ids().count() as u8;
     GossipView {
         nodes: system.node_ids().map(describe).collect(),
-        crashed: monitor.crash.map(|crash| crash.node),
-        time_to_spread: monitor.crash.and_then(|crash| Some(crash.known_at?.since(crash.at))),
-        witnesses: monitor.crash.iter().flat_map(|crash| crash.witnesses.iter()).collect(),
+        crashed: stats.crash().map(|crash| crash.node),
+        time_to_spread: stats.crash().and_then(|crash| Some(crash.known_at?.since(crash.at))),
+        witnesses: stats.crash().iter().flat_map(|crash| crash.witnesses.iter()).collect(),
         clusters: clusters(system, world),
         busy: config.busy_node.filter(|_| config.stall > Span::ZERO).map(|busy| (busy, config.stall)),
         lone_timeout: config.suspicion_timeout(count, 0),
         confirmed_timeout: config.min_suspicion(count),
-        usual_packet_rate: monitor.packet_rate(monitor.crash.map_or_else(|| world.now(), |crash| crash.at)),
-        history: monitor.history(world.now()),
+        usual_packet_rate: stats.packet_rate(stats.crash().map_or_else(|| world.now(), |crash| crash.at)),
+        history: stats.history(world.now()),
     }
 }
 
 /// Groups the healthy nodes, largest group first. Two are in one group if either lists the other as a member.
 pub(crate) fn clusters(system: &Gossip, world: &World<Gossip>) -> Vec<Vec<ProcessId>> {
-    let healthy = system.node_ids().filter(|id| !world.monitor().unhealthy.contains(*id));
+    let healthy = system.node_ids().filter(|id| world.monitor().stats.healthy.contains(*id));
     let mut rest: Vec<&Node> = healthy.filter_map(|id| node(world, id)).rev().collect();
     let lists = |one: &Node, other: &Node| one.status_of(other.id).belief != Belief::Dead;
     let mut groups: Vec<Vec<ProcessId>> = Vec::new();

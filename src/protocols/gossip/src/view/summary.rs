@@ -8,16 +8,16 @@ use super::clusters;
 use crate::Gossip;
 
 pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> Summary {
-    let (monitor, clusters) = (world.monitor(), clusters(system, world));
+    let (stats, clusters) = (&world.monitor().stats, clusters(system, world));
     let accused: Vec<ProcessId> =
-        system.node_ids().filter(|id| monitor.wrongly_accused_by[id.index()].is_some()).collect();
+        system.node_ids().filter(|id| stats.wrongly_accused_by[id.index()].is_some()).collect();
     let wrong = Figure::new("Healthy nodes declared dead", count(accused.len())).with_error_flag(!accused.is_empty());
-    let rate = Figure::new("Packets a second per node", monitor.packet_rate(world.now()).into());
+    let rate = Figure::new("Packets a second per node", stats.packet_rate(world.now()).into());
     // Three figures have to fit a phone.
     let short = |label, figure| Figure { label: Some(label), ..figure };
-    let figures = if system.has_scripted_crash || monitor.crash.is_some() {
-        let unaware = monitor.count_unaware();
-        let taken = monitor.crash.map_or(0, |crash| crash.known_at.unwrap_or(world.now()).since(crash.at).0);
+    let figures = if system.has_scripted_crash || stats.crash().is_some() {
+        let unaware = stats.count_unaware();
+        let taken = stats.crash().map_or(0, |crash| crash.known_at.unwrap_or(world.now()).since(crash.at).0);
         let seconds = Figure::new("Seconds to find out", taken.div_ceil(1_000_000).cast_signed());
         vec![
             if system.config.busy_node.is_some() {
@@ -26,10 +26,14 @@ pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> 
                 short("Packets/s per node", rate)
             },
             short("Not yet sure", Figure::new("Unaware of the crash", unaware.into())),
-            if unaware > 0 { short("Seconds so far", seconds) } else { seconds },
+            if stats.crash().is_some_and(|crash| crash.known_at.is_none()) {
+                short("Seconds so far", seconds)
+            } else {
+                seconds
+            },
         ]
     } else if system.config.busy_node.is_some() {
-        vec![Figure::new("Nodes crashed", 0), wrong]
+        vec![Figure::new("Nodes crashed", stats.ever_crashed.len().into()), wrong]
     } else {
         let clusters = Figure::new("Clusters", count(clusters.len())).with_error_flag(clusters.len() > 1);
         vec![clusters, short("Wrongly declared dead so far", wrong)]

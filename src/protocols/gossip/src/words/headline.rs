@@ -2,7 +2,7 @@
 
 use model::headline::{Headline, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use model::words::{Describe as _, count_with_noun};
-use sim::{By, Event, EventKind, Time, World};
+use sim::{By, Event, EventKind, Span, Time, World};
 
 use crate::view::clusters;
 use crate::{Gossip, Note, Violation};
@@ -16,6 +16,10 @@ impl Narrate for Gossip {
             Note::Suspects(node) => {
                 Narration::intermediate(format!("{me} gets no ack from {}, so it suspects it.", scene.name(node)))
             }
+            Note::DeclaresDead { node, after: Span::ZERO } => Narration::turning_point(format!(
+                "{me} gets no ack from {}, and declares it dead at once.",
+                scene.name(node)
+            )),
             Note::DeclaresDead { node, .. } => Narration::turning_point(format!(
                 "{me} has seen no refutation from {}, so it declares it dead.",
                 scene.name(node)
@@ -28,7 +32,18 @@ impl Narrate for Gossip {
             }
             Note::StallBegins => Narration::turning_point(format!("{me} stalls, but its timers keep running."))
                 .map(Narration::hide_why_button),
-            Note::StallEnds { .. } => Narration::turning_point(format!("{me} catches up, and its accusations go out.")),
+            Note::StallEnds { .. } => {
+                let latest = scene.latest_note(event, |by, note| {
+                    Some(by) == event.process
+                        && matches!(note, Note::StallBegins | Note::Suspects(_) | Note::DeclaresDead { .. })
+                })?;
+                Narration::turning_point(match latest.kind {
+                    EventKind::Noted(Note::StallBegins) => {
+                        format!("{me} catches up, and has accused nobody meanwhile.")
+                    }
+                    _ => format!("{me} catches up, and its accusations go out."),
+                })
+            }
             Note::ProbesIndirectly { .. } | Note::Reconnects(_) => None,
         }
     }
@@ -45,13 +60,22 @@ impl Narrate for Gossip {
     }
 
     /// The sides of a partition are too large to name.
-    fn narrate_fault(_scene: &Scene<'_>, event: &Event<Self>) -> Option<String> {
-        let EventKind::Cut { by, sides, .. } = &event.kind else { return None };
-        let [one, other] = &sides[..] else { return None };
-        let (few, many) = (one.len().min(other.len()), one.len().max(other.len()));
-        (few > 1).then(|| match by {
-            By::Reader => format!("You cut {few} nodes off from the other {many}."),
-            By::Lesson => format!("{few} nodes are cut off from the other {many}."),
+    fn narrate_fault(scene: &Scene<'_>, event: &Event<Self>) -> Option<String> {
+        let EventKind::Cut { by, sides, links } = &event.kind else { return None };
+        let ([one, other], &(sender, _)) = (&sides[..], links.first()?) else { return None };
+        let (senders, receivers) = if one.contains(&sender) { (one, other) } else { (other, one) };
+        let is_one_way = links.iter().all(|(from, _)| senders.contains(from));
+        let all = scene.protocol.node_count;
+        let [from, to] = [senders, receivers].map(|side| side.iter().filter(|id| id.0 < all).count());
+        let others = |count| {
+            if from + to == usize::from(all) { format!("the other {count}") } else { format!("{count} others") }
+        };
+        let (few, many) = (from.min(to), others(from.max(to)));
+        (few > 1).then(|| match (by, is_one_way) {
+            (By::Reader, true) => format!("You cut one direction: {to} nodes no longer hear {}.", others(from)),
+            (By::Lesson, true) => format!("One direction is cut: {to} nodes no longer hear {}.", others(from)),
+            (By::Reader, false) => format!("You cut {few} nodes off from {many}."),
+            (By::Lesson, false) => format!("{few} nodes are cut off from {many}."),
         })
     }
 
@@ -64,16 +88,22 @@ impl Narrate for Gossip {
         if !is_stale || headline.violated_invariant.is_some() {
             return None;
         }
-        let (monitor, groups) = (world.monitor(), clusters(scene.protocol, world).len());
-        let accused = monitor.wrongly_accused_by.iter().flatten().count() as u64;
+        let (stats, groups) = (&world.monitor().stats, clusters(scene.protocol, world).len());
+        let accused = stats.wrongly_accused_by.iter().flatten().count() as u64;
         if groups > 1 {
             return Some(format!("There are {groups} clusters, and each has declared the other nodes dead."));
         }
-        if let Some((crash, known_at)) = monitor.crash.and_then(|crash| Some((crash, crash.known_at?))) {
+        if let Some((crash, known_at)) = stats.crash().and_then(|crash| Some((crash, crash.known_at?)))
+            && groups == 1
+            && stats.count_unaware() == 0
+        {
             let (node, taken) = (scene.name(crash.node), format_span(known_at.since(crash.at)));
+            if known_at == crash.at {
+                return Some(format!("Every healthy node had declared {node} dead before it crashed."));
+            }
             return Some(format!("It took {taken} for every healthy node to learn that {node} had crashed."));
         }
-        (accused > 0 && monitor.crash.is_none() && world.cuts().is_empty())
+        (accused > 0 && stats.crash().is_none() && world.cuts().is_empty())
             .then(|| format!("So far, the cluster has declared {} dead.", count_with_noun(accused, "healthy node")))
     }
 }

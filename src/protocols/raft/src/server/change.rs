@@ -46,6 +46,7 @@ impl Server {
         let now = self.membership();
         let mut new = now;
         match request {
+            Admin::AddLearner(who) if now.voters.contains(*who) => return Err(AdminRefusalReason::AlreadyVoter),
             Admin::AddLearner(who) => new.learners = now.learners.with(*who),
             Admin::AddVoter(who) => new.voters = now.voters.with(*who),
             Admin::Remove(who) => {

@@ -166,10 +166,10 @@ impl Server {
             return false;
         }
         let voters = self.membership().old_and_new_voters();
-        ctx.note(Note::LosesQuorum {
-            term: self.persistent.term,
-            heard_from: heard.intersection(voters),
-            voter_count: voters.len(),
+        let (term, heard_from) = (self.persistent.term, heard.intersection(voters));
+        ctx.note(match self.membership().joint_voters() {
+            Some(joint) => Note::LosesJointQuorum { term, heard_from, voters: joint.into() },
+            None => Note::LosesQuorum { term, heard_from, voter_count: voters.len() },
         });
         self.volatile.leader = None;
         self.become_follower(None, ctx);

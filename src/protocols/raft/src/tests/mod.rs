@@ -1,6 +1,7 @@
 //! Servers with no network: messages go in, effects come out. Each test proves a sentence of the paper or the thesis.
 
 mod change;
+mod counts;
 mod election;
 mod follow;
 mod install;

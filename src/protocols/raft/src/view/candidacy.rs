@@ -4,7 +4,7 @@ use model::collections::members::Members;
 use model::past::PastEvents;
 use sim::{EventKind as Kind, Loss, ProcessId};
 
-use crate::{Message, Note, Raft};
+use crate::{Membership, Message, Note, Raft};
 
 type Event = sim::Event<Raft>;
 
@@ -67,15 +67,17 @@ impl<'a> LostElection<'a> {
         }
     }
 
-    /// The faults that stood between the candidate and a majority of `voters`, newest first. A fault is left out if
+    /// The faults that stood between the candidate and its missing majority, newest first. A fault is left out if
     /// it makes no difference, whichever of the others are undone.
-    pub(super) fn decisive_faults(&self, voters: u8) -> Vec<&'a Event> {
-        let missing = (voters / 2 + 1).saturating_sub(self.votes.len());
+    pub(super) fn decisive_faults(&self, membership: Membership) -> Vec<&'a Event> {
+        let voters = membership.joint_voters().map_or(membership.voters, |joint| joint.deciding_list(self.votes).0);
+        let count = |servers: &Members| servers.intersection(voters).len();
+        let missing = (voters.len() / 2 + 1).saturating_sub(count(&self.votes));
         let is_decisive = |(fault, silenced): &&(&Event, Members)| {
             // Bit n is set if undoing some of the other faults brings exactly n more votes.
             let others = self.faults.iter().filter(|(other, _)| other.id != fault.id);
-            let gains = others.fold(1_u128, |gains, (_, silenced)| gains | gains << silenced.len());
-            (missing.saturating_sub(silenced.len())..missing).any(|gain| gains >> gain & 1 == 1)
+            let gains = others.fold(1_u128, |gains, (_, silenced)| gains | gains << count(silenced));
+            (missing.saturating_sub(count(silenced))..missing).any(|gain| gains >> gain & 1 == 1)
         };
         self.faults.iter().filter(is_decisive).map(|(fault, _)| *fault).collect()
     }

@@ -57,7 +57,14 @@ pub(super) fn election(state: ServerState<'_, Raft>) -> ElectionState {
         Role::Follower | Role::Leader(_) => Members::EMPTY,
     };
     let (voters, learners) = (server.membership().old_and_new_voters(), server.membership().learners);
-    ElectionState { leader: server.volatile.leader, voted_for, votes, voters, learners }
+    ElectionState {
+        leader: server.volatile.leader,
+        voted_for,
+        votes,
+        voters,
+        learners,
+        joint: server.membership().joint_voters(),
+    }
 }
 
 /// A leader's view of its peers' logs.

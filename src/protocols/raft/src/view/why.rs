@@ -9,6 +9,7 @@ use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
 
 use super::candidacy::LostElection;
+use super::configuration::membership_at;
 use crate::{Message, Note, Raft, Timer, Violation};
 
 type Event = sim::Event<Raft>;
@@ -19,9 +20,9 @@ impl ExplainCauses for Raft {
         match &event.kind {
             Kind::Noted(Note::BecomesLeader { term, votes, .. }) => Some(why_elected(past, event, who, *term, *votes)),
             Kind::Noted(Note::StartsElection { term, .. }) => why_it_could_win(past, event, who, *term),
-            Kind::Noted(Note::LosesQuorum { term, heard_from, .. }) => {
-                Some(why_no_quorum(past, event, who, *term, *heard_from))
-            }
+            Kind::Noted(
+                Note::LosesQuorum { term, heard_from, .. } | Note::LosesJointQuorum { term, heard_from, .. },
+            ) => Some(why_no_quorum(past, event, who, *term, *heard_from)),
             Kind::TimerFired { timer: Timer::Election, set_at } => Some(why_silent(past, event, who, *set_at)),
             Kind::TimerFired { timer: Timer::Heartbeat, .. } => Some(why_heartbeat(past, event, who)),
             Kind::TimerFired { timer: Timer::ClientRetry | Timer::ClientOpTimeout, set_at } => {
@@ -58,7 +59,7 @@ impl ExplainCauses for Raft {
             }
             Kind::Noted(Note::StartsElection { .. }) => {
                 let lost = LostElection::before(past, event)?;
-                let faults = lost.decisive_faults(scene.protocol.server_count);
+                let faults = lost.decisive_faults(membership_at(scene, event));
                 return (!faults.is_empty())
                     .then(|| faults.into_iter().take(KEY_CAUSES_MAX - 1).chain([lost.began]).map(Some).collect());
             }

@@ -10,8 +10,9 @@ use model::view::Role;
 use model::words::describe_admin;
 use sim::{Event, EventKind as Kind, ProcessId, Span, Time};
 
-use super::{Note, Violation, VoteRefusalReason, admin_refused, configuration};
+use super::{Note, Violation, VoteRefusalReason, admin_refused, configuration, share_of_deciding_list};
 use crate::view::candidacy::LostElection;
+use crate::view::configuration::membership_at;
 use crate::{Message, Raft};
 
 type Scene<'a> = NarrationContext<'a, Raft>;
@@ -29,7 +30,11 @@ impl Narrate for Raft {
                 Narration::intermediate(scene.cause_effect_sentence(&cause, who, "asks who would vote for it"))
             }
             Note::BecomesLeader { term, votes, voter_count } => {
-                let text = format!("{me} has {} of {voter_count} votes, so it leads term {term}.", votes.len());
+                let text = if membership_at(scene, event).is_joint() {
+                    format!("{me} wins among both the old and the new voters, so it leads term {term}.")
+                } else {
+                    format!("{me} has {} of {voter_count} votes, so it leads term {term}.", votes.len())
+                };
                 let old = scene.claimed_leaders_at(event.at).into_iter().find(|leader| *leader != who);
                 Narration::turning_point(scene.append_stale_leader_remark(text, old))
             }
@@ -38,6 +43,10 @@ impl Narrate for Raft {
             }
             Note::LosesQuorum { heard_from: heard, voter_count: of, .. } => {
                 Narration::turning_point(format!("{me} hears from only {} of {of}, so it steps down.", heard.len()))
+            }
+            Note::LosesJointQuorum { heard_from, voters, .. } => {
+                let share = share_of_deciding_list(**voters, *heard_from);
+                Narration::turning_point(format!("{me} hears from {share}, so it steps down."))
             }
             Note::StepsDownAfterRemoval { .. } => {
                 Narration::turning_point(format!("{me} is no longer a member, so it steps down."))
@@ -56,6 +65,14 @@ impl Narrate for Raft {
             Note::DetectsFollowerLogLoss { follower, .. } => {
                 let lost = name(follower);
                 Narration::turning_point(format!("{lost} has lost what it had stored, so {me} sends it again."))
+            }
+            // A follower may be catching up on entries that later ones have replaced.
+            Note::AdoptsMembership { .. } if !scene.claimed_leaders_at(event.at).contains(&who) => None,
+            Note::AdoptsMembership { .. } if scene.claimed_leaders_at(event.at).last() != Some(&who) => {
+                Narration::turning_point(format!("{me} begins a membership change, but there is a newer leader."))
+            }
+            Note::RevertsMembership { .. } => {
+                Narration::intermediate(format!("The leader lacks {me}'s latest membership change, so {me} drops it."))
             }
             Note::AdoptsMembership { membership, .. } if membership.is_joint() => {
                 let list = |members: Members| scene.names.join_with_and(&members.iter().collect::<Vec<_>>());
@@ -194,9 +211,12 @@ fn campaign(
     Narration::intermediate(match (asked_before, one) {
         (false, true) => scene.cause_effect_sentence(&cause(), who, "asks for votes"),
         (false, false) => format!("{}, so {names} ask for votes.", cause()),
-        (true, true) => match LostElection::before(&scene.past, event).map(|lost| lost.votes.len()) {
-            Some(1) => format!("{names} got only its own vote, so it asks again."),
-            Some(votes) => format!("{names} got only {votes} votes, so it asks again."),
+        (true, true) => match LostElection::before(&scene.past, event).map(|lost| lost.votes) {
+            Some(votes) if let Some(voters) = membership_at(scene, event).joint_voters() => {
+                format!("{names} won {}, so it asks again.", share_of_deciding_list(voters, votes))
+            }
+            Some(votes) if votes.len() == 1 => format!("{names} got only its own vote, so it asks again."),
+            Some(votes) => format!("{names} got only {} votes, so it asks again.", votes.len()),
             None => format!("{names} got too few votes, so it asks again."),
         },
         (true, false) => format!("Nobody got enough votes, so {names} ask again."),

@@ -239,7 +239,7 @@ impl ReplicaScene {
             _ if view.elects_by_vote
                 && (node.role == Role::Candidate || self.election_width > 0.0)
                 && self.snapshot.leader().is_none()
-                && 2 * (left.len() + 1) > view.nodes.len()
+                && self.reaches_quorum(node)
                 && view.nodes.len() > 3 =>
             {
                 Some(LogAnnotation::plain(&[&["reaches ", &left.join(", "), ": a majority"], &["reaches a majority"]]))
@@ -249,6 +249,14 @@ impl ReplicaScene {
             }
             _ => None,
         }
+    }
+
+    /// Whether the running voters that a server can reach, itself included, could elect it.
+    fn reaches_quorum(&self, node: &NodeView) -> bool {
+        let running = self.snapshot.view.nodes.iter().filter(|other| other.status == Status::Up);
+        let reached = running.map(|other| other.id).filter(|id| !self.is_out_of_reach(node, *id)).collect();
+        let voters = self.replica(node).election.deciding_voters(reached);
+        voters.intersection(reached).len() > voters.len() / 2
     }
 
     /// Says how far a leader's last entry has been replicated, and what keeps it from being committed.

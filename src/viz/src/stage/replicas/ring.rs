@@ -35,6 +35,7 @@ impl ReplicaScene {
         let has_epoch = self.has_large_rings() && is_up && node.epoch > 0 && !self.is_monitor(node);
         let epoch = epoch_ring_label(view.epoch_word, node.epoch);
         let is_candidate = is_up && node.role == Role::Candidate && !election.voters.is_empty();
+        let voters = election.deciding_voters(election.votes);
         let corner = Coord(radius * 0.78);
         html! {
             @if let Some(timer) = timer { path.timer d=(timer_arc_path(timer, view.at, self.scene.timer_radius())) {} }
@@ -46,7 +47,7 @@ impl ReplicaScene {
                 circle.ring r=(Coord(radius)) {}
             }
             @if node.role_name == "Learner" { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }
-            @if is_candidate { path.votes-won d=(vote_segments_path(election.votes.len(), election.voters.len(), radius)) {} }
+            @if is_candidate { path.votes-won d=(vote_segments_path(election.votes.intersection(voters).len(), voters.len(), radius)) {} }
             @if node.status == Status::Paused {
                 path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}
             }

@@ -168,9 +168,11 @@ impl ReplicaScene {
             }
             Role::Candidate => {
                 let asks = if node.role_name == "Candidate" { "asks for votes" } else { "asks for pre-votes" };
-                let count =
-                    [": ", &election.votes.len().to_string(), " of ", &election.voters.len().to_string()].concat();
-                let needs = [", needs ", &(election.voters.len() / 2 + 1).to_string()].concat();
+                let (voters, list) =
+                    election.joint.map_or((election.voters, ""), |joint| joint.deciding_list(election.votes));
+                let votes = election.votes.intersection(voters).len();
+                let count = format!(": {votes} of {} {list}", voters.len()).trim_end().to_owned();
+                let needs = [", needs ", &(voters.len() / 2 + 1).to_string()].concat();
                 (asks.to_owned(), count, if in_epoch.is_empty() { needs } else { in_epoch })
             }
             Role::Follower if let Some(Decision::SteppedDown(id)) = replica.decision => (

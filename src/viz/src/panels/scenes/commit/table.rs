@@ -44,7 +44,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, rows: &[TransferRow], lanes: Lanes) 
 
 fn draw_account_outcome(canvas: &mut Canvas<'_>, account: &AccountState, outcome: LocalOutcome, at: Point) {
     let (hue, fill, text) = match outcome {
-        LocalOutcome::Unknown => ("t0", Fill::Dashed, "never asked"),
+        LocalOutcome::Unknown => ("t0", Fill::Dashed, "no record"),
         LocalOutcome::InDoubt => ("t2", Fill::Hollow, "in doubt"),
         LocalOutcome::Committed => ("t1", Fill::Solid, "committed"),
         LocalOutcome::RolledBack => ("t0", Fill::Tinted, "rolled back"),

@@ -73,8 +73,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &GossipView) {
             grid.draw_tinted_cells(canvas, cluster_hue(nth), members);
         }
     }
-    let has_accusations = draw_accusations(canvas, view, grid, mode);
-    draw_title(canvas, view, mode, has_accusations && selected.or(stalled).is_none());
+    // Accusations are everybody's, so they are no part of a selected node's list.
+    let has_accusations = selected.is_none() && draw_accusations(canvas, view, grid, mode);
+    let shares_verdicts = |observer: ProcessId| {
+        let is_marked =
+            |id: &ProcessId| view.nodes[id.index()].wrongly_accused_by.is_some() && is_believed_dead(view, *id);
+        grid.node_ids().filter(is_marked).all(|id| view.nodes[observer.index()].beliefs[id.index()] == Belief::Dead)
+    };
+    draw_title(canvas, view, mode, has_accusations && !stalled.is_some_and(shares_verdicts));
     for id in grid.node_ids() {
         draw_node(canvas, view, grid, mode, id, has_accusations);
     }
@@ -145,10 +151,11 @@ fn draw_title(canvas: &mut Canvas<'_>, view: &GossipView, mode: Mode, is_tally: 
     );
 }
 
-/// Returns the number of nodes that a stalled node lists as dead, if no other node lists any of them so.
+/// Returns the number of running nodes that a stalled node lists as dead, if no other node lists any of them so.
 fn unshared_dead_verdict_count(view: &GossipView, id: ProcessId) -> usize {
     let node = &view.nodes[id.index()];
-    let dead = || (0_u8..).zip(&node.beliefs).filter(|(_, belief)| **belief == Belief::Dead);
+    let is_up = |other: u8| !view.nodes[usize::from(other)].beliefs.is_empty();
+    let dead = || (0_u8..).zip(&node.beliefs).filter(|(other, belief)| **belief == Belief::Dead && is_up(*other));
     let is_private = node.is_stalled && !dead().any(|(other, _)| is_believed_dead(view, ProcessId(other)));
     if is_private { dead().count() } else { 0 }
 }
@@ -244,10 +251,12 @@ fn draw_node(canvas: &mut Canvas<'_>, view: &GossipView, grid: Grid, mode: Mode,
     let cluster = view.clusters.iter().position(|members| members.contains(&id));
     let is_busy = view.busy.is_some_and(|(busy, _)| busy == id);
     let is_wronged = marks_wronged && node.wrongly_accused_by.is_some() && !canvas.is_down(id);
+    let is_doubted =
+        canvas.state.selected_process().is_some_and(|by| mode == Mode::SeenBy(by) && belief(id, by) != Belief::Alive);
     let (class, hue, meaning) = match (mode, cluster) {
-        _ if canvas.is_down(id) => ("is-member", "", ""),
+        _ if canvas.is_down(id) && !is_doubted => ("is-member", "", ""),
         _ if is_wronged && is_believed_dead(view, id) => ("is-wronged", "is-fault", ""),
-        _ if is_busy => ("is-filled", "t2", "overloaded"),
+        _ if is_busy && !is_doubted => ("is-filled", "t2", "overloaded"),
         (Mode::Clusters, Some(0)) => ("is-filled", "t1", "one cluster"),
         (Mode::Clusters, Some(nth)) => ("is-filled", cluster_hue(nth), "another"),
         (Mode::Clusters, None) => ("is-member", "", ""),

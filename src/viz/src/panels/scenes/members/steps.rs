@@ -3,8 +3,8 @@
 use model::Op;
 use model::collections::members::Members;
 use model::op::Admin;
-use model::view::{CutSpan, EventKind, Role, Status, TimelineMark};
-use sim::{Action, ProcessId, Span, Time};
+use model::view::{CutSpan, EventKind, EventView, JointVoters, MembershipView, Role, Status, TimelineMark};
+use sim::{Action, EventId, ProcessId, Span, Time};
 
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -23,6 +23,8 @@ pub(super) enum Change {
     Remove(ProcessId),
     /// Any other change of the voters, such as either half of a joint consensus.
     Reconfigure,
+    /// A change of the learners that no command explains: a new leader has another log.
+    Learners,
     HandOver(ProcessId),
     Becomes(ProcessId, Status),
     CatchesUp(ProcessId),
@@ -35,6 +37,27 @@ pub(super) enum Change {
     HealLinks,
 }
 
+/// A change at its place in the run.
+#[derive(Clone, Copy)]
+struct Entry {
+    at: Time,
+    /// The action that made it, if one did. It orders the changes of one instant.
+    action: Option<EventId>,
+    change: Change,
+    is_refused: bool,
+}
+
+impl Entry {
+    /// Whether it is a command that has changed the configuration.
+    fn changes_members(&self) -> bool {
+        let is_command = matches!(
+            self.change,
+            Change::AddVoter(_) | Change::AddLearner(_) | Change::Remove(_) | Change::Reconfigure
+        );
+        is_command && self.action.is_some() && !self.is_refused
+    }
+}
+
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Step {
     pub at: Time,
@@ -43,6 +66,7 @@ pub(super) struct Step {
     pub is_refused: bool,
     pub voters: Members,
     pub learners: Members,
+    pub joint: Option<JointVoters>,
     /// The servers that are neither down nor paused.
     pub running: Members,
     /// The running servers that the best-connected voter can't reach.
@@ -64,12 +88,19 @@ impl Step {
         self.running.contains(id) && !self.cut_off.contains(id) && self.behind != Some(id)
     }
 
+    /// Returns the voters whose majority matters. During joint consensus, that is one of two lists, with its name.
+    pub(super) fn deciding_list(&self) -> (Members, &'static str) {
+        let ready = self.voters.iter().filter(|id| self.is_server_ready(*id)).collect();
+        let list = self.joint.map(|joint| joint.deciding_list(ready));
+        list.filter(|(list, _)| *list != self.voters).unwrap_or((self.voters, ""))
+    }
+
     pub(super) fn ready_voter_count(&self) -> u8 {
-        self.voters.iter().map(|id| u8::from(self.is_server_ready(id))).sum()
+        self.deciding_list().0.iter().map(|id| u8::from(self.is_server_ready(id))).sum()
     }
 
     pub(super) fn majority_size(&self) -> u8 {
-        self.voters.len() / 2 + 1
+        self.deciding_list().0.len() / 2 + 1
     }
 
     pub(super) fn lacks_majority(&self) -> bool {
@@ -83,11 +114,18 @@ impl Step {
         is_loss && !self.has_leader && !self.lacks_majority()
     }
 
-    /// Fills in who was running, who was cut off and whether anybody led at the time of the step.
-    fn with_server_health(self, snapshot: &Snapshot) -> Self {
+    /// Fills in who was running, who was cut off and whether anybody led at the time of the step, but before the
+    /// `later` changes of the same instant.
+    fn with_server_health(self, snapshot: &Snapshot, later: &[Entry]) -> Self {
+        let as_of = |concerns: &dyn Fn(Change) -> bool| {
+            let is_ahead = !concerns(self.change) && later.iter().any(|entry| concerns(entry.change));
+            Time(self.at.0.saturating_sub(is_ahead.into()))
+        };
+        let links_at = as_of(&|change| matches!(change, Change::Cut | Change::Heal | Change::HealLinks));
         let (mut running, mut leaders) = (Members::EMPTY, Members::EMPTY);
         for lane in snapshot.overview.server_lanes.iter().filter(|lane| !snapshot.was_never_up(lane.process, self.at)) {
-            let span = lane.role_spans.iter().rfind(|span| span.from <= self.at);
+            let at = as_of(&|change| matches!(change, Change::Becomes(id, _) if id == lane.process));
+            let span = lane.role_spans.iter().rfind(|span| span.from <= at);
             if span.is_none_or(|span| span.status == Status::Up) {
                 running = running.with(lane.process);
             }
@@ -98,7 +136,7 @@ impl Step {
         let voters = self.voters.intersection(running);
         let servers = Members::first_n(snapshot.view.nodes.len() as u8);
         let cut_from =
-            |id| servers.iter().filter(|other| is_link_cut_at(snapshot, id, *other, self.at)).collect::<Members>();
+            |id| servers.iter().filter(|other| is_link_cut_at(snapshot, id, *other, links_at)).collect::<Members>();
         let isolation = |id, cut: Members| (cut.intersection(voters).len(), cut.len(), !leaders.contains(id));
         let best_connected = voters.iter().map(|id| (id, cut_from(id))).min_by_key(|(id, cut)| isolation(*id, *cut));
         let cut_off = best_connected.map(|(_, cut)| cut).unwrap_or_default().intersection(running);
@@ -109,7 +147,7 @@ impl Step {
 
 /// Whether the link between two servers was cut at a time, in either direction.
 pub(super) fn is_link_cut_at(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at: Time) -> bool {
-    let is_latest = !link_heal_times(snapshot).any(|healed_at| at < healed_at && healed_at <= snapshot.view.at);
+    let is_latest = !link_heals(snapshot).any(|heal| at < heal.at && heal.at <= snapshot.view.at);
     let separates = |cut: &CutSpan| match snapshot.view.cuts.iter().find(|now| now.event == cut.event) {
         // Which links are left of a cut that is partly healed is known only for the present.
         Some(now) if is_latest => now.links.contains(&(a, b)) || now.links.contains(&(b, a)),
@@ -121,45 +159,55 @@ pub(super) fn is_link_cut_at(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at
     snapshot.overview.cuts.iter().filter(|cut| cut.from <= at && cut.to.is_none_or(|to| at < to)).any(separates)
 }
 
-/// Returns the times at which cut links were healed.
-fn link_heal_times(snapshot: &Snapshot) -> impl Iterator<Item = Time> {
+/// Returns the events in which cut links were healed.
+fn link_heals(snapshot: &Snapshot) -> impl Iterator<Item = &EventView> {
     let is_heal = |mark: &&TimelineMark| {
         let is_in_force = |cut: &CutSpan| cut.from <= mark.event.at && cut.to.is_none_or(|to| mark.event.at <= to);
         mark.label == "heal" && snapshot.overview.cuts.iter().any(is_in_force)
     };
-    snapshot.overview.marks.iter().filter(is_heal).map(|mark| mark.event.at)
+    snapshot.overview.marks.iter().filter(is_heal).map(|mark| &mark.event)
 }
 
 /// Returns the steps up to the cursor, oldest first.
 pub(super) fn steps_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
-    let voters_at = |at: Time| match overview.voters.iter().rfind(|(since, _)| *since <= at) {
-        Some((_, voters)) => voters.iter().copied().collect(),
-        None => snapshot.membership().unwrap_or_default().voters,
-    };
-    let voters = overview.voters.first().map_or_else(|| voters_at(now), |(since, _)| voters_at(*since));
-    let start = Step { voters, ..Step::default() }.with_server_health(snapshot);
-    let mut steps = vec![start];
-    for (at, change, is_refused) in changes_until_cursor(state, snapshot) {
-        let before = steps[steps.len() - 1];
-        let voters = if overview.voters.iter().any(|(since, _)| *since <= at) { voters_at(at) } else { before.voters };
+    let first_voters = overview.memberships.first().map(|(_, membership)| membership.voters);
+    let voters = first_voters.unwrap_or_else(|| snapshot.membership().unwrap_or_default().voters);
+    let start = Step { voters, ..Step::default() }.with_server_health(snapshot, &[]);
+    let (mut steps, entries) = (vec![start], changes_until_cursor(state, snapshot));
+    for (nth, entry @ &Entry { at, change, is_refused, .. }) in entries.iter().enumerate() {
+        let (before, rest) = (steps[steps.len() - 1], &entries[nth + 1..]);
+        let later = &rest[..rest.partition_point(|next| next.at == at)];
+        let is_ahead = !entry.changes_members() && later.iter().any(Entry::changes_members);
+        let MembershipView { voters, learners, joint } = overview
+            .memberships
+            .iter()
+            .rfind(|(since, _)| *since < at || (*since == at && !is_ahead))
+            .map_or(MembershipView { voters, ..MembershipView::default() }, |(_, membership)| *membership);
         let is_learner = |id| before.learners.contains(id);
         let change = match change {
             Change::AddVoter(id) if is_learner(id) => Change::Promote(id),
             Change::Becomes(id, _) if !before.voters.contains(id) && !is_learner(id) => continue,
-            Change::Reconfigure if voters == before.voters && !is_refused => continue,
+            Change::Reconfigure if voters == before.voters && !is_refused && learners != before.learners => {
+                Change::Learners
+            }
+            // The end of a joint consensus that only adds voters needs no row of its own.
+            Change::Reconfigure
+                if voters == before.voters && !is_refused && (joint.is_none() || joint == before.joint) =>
+            {
+                if let Some(step) = steps.iter_mut().rfind(|step| !step.is_refused) {
+                    step.joint = joint;
+                }
+                continue;
+            }
             Change::Elected(_) if !steps.iter().rfind(|step| !step.is_refused).is_some_and(Step::has_lost_leader) => {
                 continue;
             }
             other => other,
         };
-        let learners = match change {
-            _ if is_refused => before.learners,
-            Change::AddLearner(id) => before.learners.with(id),
-            Change::Remove(id) => before.learners.iter().filter(|other| *other != id).collect(),
-            _ => before.learners.iter().filter(|id| !voters.contains(*id)).collect(),
-        };
-        steps.push(Step { at, change, is_refused, voters, learners, ..start }.with_server_health(snapshot));
+        steps.push(
+            Step { at, change, is_refused, voters, learners, joint, ..start }.with_server_health(snapshot, later),
+        );
     }
     let (stalls, mut until) = (commit_stalls(overview, now), now);
     for &stall in &stalls {
@@ -193,44 +241,57 @@ fn mark_voter_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: 
     }
 }
 
-/// Returns what has happened up to the cursor, in order, each with whether it was refused.
-fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<(Time, Change, bool)> {
+/// Returns what has happened up to the cursor, in order.
+fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Entry> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
-    let mut changes = Vec::new();
+    let entry = |at, action, change| Entry { at, action, change, is_refused: false };
+    let action_on = |process, at| {
+        overview
+            .marks
+            .iter()
+            .rfind(|mark| (mark.event.process, mark.event.at) == (process, at))
+            .map(|mark| mark.event.id)
+    };
+    let mut changes = commands_until(state, now);
     for lane in &overview.server_lanes {
         let terms =
             lane.role_spans.windows(2).filter(|pair| pair[0].role != Role::Leader && pair[1].role == Role::Leader);
-        changes.extend(terms.map(|pair| (pair[1].from, Change::Elected(lane.process), false)));
+        changes.extend(terms.map(|pair| entry(pair[1].from, None, Change::Elected(lane.process))));
         for pair in lane.role_spans.windows(2).filter(|pair| pair[0].status != pair[1].status) {
-            if !snapshot.was_never_up(lane.process, pair[1].from) || pair[1].status == Status::Up {
-                changes.push((pair[1].from, Change::Becomes(lane.process, pair[1].status), false));
+            let (at, status) = (pair[1].from, pair[1].status);
+            if !snapshot.was_never_up(lane.process, at) || status == Status::Up {
+                changes.push(entry(at, action_on(Some(lane.process), at), Change::Becomes(lane.process, status)));
             }
         }
     }
-    changes.extend(overview.cuts.iter().map(|cut| (cut.from, Change::Cut, false)));
-    let ends_cut = |at| overview.cuts.iter().any(|cut| cut.to == Some(at));
-    changes.extend(
-        link_heal_times(snapshot).map(|at| (at, if ends_cut(at) { Change::Heal } else { Change::HealLinks }, false)),
-    );
-    let commands: Vec<(Time, Change)> = state.with_script(|script| {
-        script
-            .iter()
-            .filter(|step| step.at <= now)
-            .filter_map(|step| Some((step.at, change_of_action(&step.action)?)))
-            .collect()
-    });
-    for together in commands.chunk_by(|one, next| one.0 == next.0) {
-        let events = state.with_run(|run| run.notable_events(together[0].0, together[0].0));
-        // A leader takes one change at a time, so it is the last ones that it refuses.
-        let refusals = events.iter().filter(|event| event.kind == EventKind::ActionRefused).count();
-        let accepted = together.len().saturating_sub(refusals);
-        changes.extend(together.iter().enumerate().map(|(nth, &(at, change))| (at, change, nth >= accepted)));
-    }
-    changes.extend(overview.voters.iter().map(|(at, _)| (*at, Change::Reconfigure, false)));
-    changes.retain(|(at, ..)| *at <= now);
-    changes.sort_by_key(|(at, ..)| *at);
-    changes.dedup();
+    changes.extend(overview.cuts.iter().map(|cut| entry(cut.from, Some(cut.event), Change::Cut)));
+    let heal = |at| if overview.cuts.iter().any(|cut| cut.to == Some(at)) { Change::Heal } else { Change::HealLinks };
+    changes.extend(link_heals(snapshot).map(|event| entry(event.at, Some(event.id), heal(event.at))));
+    changes.extend(overview.memberships.iter().map(|(at, _)| entry(*at, None, Change::Reconfigure)));
+    changes.retain(|entry| entry.at <= now);
+    changes.sort_by_key(|entry| (entry.at, entry.action.is_none(), entry.action));
+    changes.dedup_by_key(|entry| (entry.at, entry.change, entry.is_refused));
     changes
+}
+
+/// Returns the operator's commands up to a time.
+fn commands_until(state: &LabState, now: Time) -> Vec<Entry> {
+    let script: Vec<(Time, Option<Change>)> = state.with_script(|script| {
+        script.iter().filter(|step| step.at <= now).map(|step| (step.at, change_of_action(&step.action))).collect()
+    });
+    let mut commands = Vec::new();
+    for together in script.chunk_by(|one, next| one.0 == next.0).filter(|steps| steps.iter().any(|it| it.1.is_some())) {
+        let events = state.with_run(|run| run.notable_events(together[0].0, together[0].0));
+        // Each action leaves one event without a cause. So does a process's start.
+        let actions = events.iter().filter(|event| event.cause.is_none() && event.kind != EventKind::OtherProtocolStep);
+        for (&(at, change), action) in together.iter().zip(actions) {
+            let is_refused = events
+                .iter()
+                .any(|event| event.kind == EventKind::ActionRefused && event.cause.unwrap_or(event.id) == action.id);
+            commands.extend(change.map(|change| Entry { at, action: Some(action.id), change, is_refused }));
+        }
+    }
+    commands
 }
 
 fn change_of_action(action: &Action<Op>) -> Option<Change> {

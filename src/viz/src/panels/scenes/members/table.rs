@@ -86,6 +86,9 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
         None if is_split => "connected",
         None => "up",
     };
+    let (voters, list) = step.deciding_list();
+    let ready = [list, " ", ready].concat();
+    let ready = ready.trim_start();
     let awaits_election = is_stalled && !step.lacks_majority() && !step.has_leader;
     let reasons = if awaits_election {
         ["needs a new leader".to_owned(), "no leader".to_owned()]
@@ -101,7 +104,7 @@ fn draw_row(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32, ver
         let share = if awaits_election {
             format!("{verdict}: no leader")
         } else {
-            format!("{verdict}: {} of {} {ready}", step.ready_voter_count(), step.voters.len())
+            format!("{verdict}: {} of {} {ready}", step.ready_voter_count(), voters.len())
         };
         canvas.label(class, point(columns.writes, y), width, &[share, verdict]);
     }
@@ -133,6 +136,7 @@ fn step_names_and_remark(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Opti
             [id] => ("", id, " is cut off"),
             _ => return (vec!["network cut".to_owned()], None),
         },
+        Change::Learners => return (vec!["learners change".to_owned(), "learners".to_owned()], None),
         Change::Heal => return (vec!["cut healed".to_owned()], None),
         Change::HealLinks => return (vec!["link healed".to_owned()], None),
         Change::AddVoter(id) | Change::AddLearner(id) => ("add ", id, ""),
@@ -157,11 +161,14 @@ fn step_names_and_remark(canvas: &Canvas<'_>, step: &Step) -> (Vec<String>, Opti
     (remark.iter().map(|remark| [&name, ", ", remark].concat()).chain([name.clone()]).collect(), remark)
 }
 
-/// Draws the voters, ready ones first, and then the learners.
+/// Draws the deciding voters, ready ones first, then any other voters, and then the learners.
 fn draw_voters_and_learners(canvas: &mut Canvas<'_>, columns: &Columns, step: &Step, y: f32) {
-    let (mut seats, mut down): (Vec<_>, Vec<_>) = step.voters.iter().partition(|id| step.is_server_ready(*id));
+    let (deciding, _) = step.deciding_list();
+    let (mut seats, mut down): (Vec<_>, Vec<_>) = deciding.iter().partition(|id| step.is_server_ready(*id));
     down.sort_by_key(|id| step.behind != Some(*id));
-    seats.extend(down.into_iter().chain(step.learners.iter()));
+    seats.extend(
+        down.into_iter().chain(step.voters.iter().filter(|id| !deciding.contains(*id))).chain(step.learners.iter()),
+    );
     let (pitch, majority) = (columns.pitch, usize::from(step.majority_size()));
     let frame = if step.lacks_majority() { "harm" } else { "hollow t0" };
     if !step.voters.is_empty() {

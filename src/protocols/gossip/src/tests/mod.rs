@@ -1,5 +1,7 @@
 //! One node, driven step by step, and the timeouts that memberlist's formulas give.
 
+mod figures;
+
 use std::sync::Arc;
 
 use model::playback::SeekableRun;
@@ -172,15 +174,15 @@ fn the_count_of_the_unaware_follows_the_lists_through_pauses_and_restarts() {
     let (mut run, mut counts) = (Simulation::new(scenario, system), Vec::new());
     for at in (2_000..40_000).step_by(100) {
         run.seek(ms(at));
-        let (world, monitor) = (run.timeline().world(), run.timeline().world().monitor());
+        let (world, stats) = (run.timeline().world(), &run.timeline().world().monitor().stats);
         let healthy = world
             .processes()
             .iter()
             .flatten()
             .filter_map(crate::Member::node)
-            .filter(|it| !monitor.unhealthy.contains(it.id));
+            .filter(|it| stats.healthy.contains(it.id));
         let unaware = healthy.filter(|node| node.status_of(crashed).belief != Dead).count();
-        assert_eq!(usize::from(monitor.count_unaware()), unaware, "at {at} ms");
+        assert_eq!(usize::from(stats.count_unaware()), unaware, "at {at} ms");
         counts.push(unaware);
     }
     assert_eq!([counts[0], counts[130], counts[180]], [8, 0, 1], "a node that restarts has forgotten the crash");

@@ -1,5 +1,7 @@
 //! The broker, a consumer or the warehouse, driven step by step.
 
+mod figures;
+
 use std::sync::Arc;
 
 use model::testing::Harness;

@@ -1,5 +1,7 @@
 //! One coordinator or one database, driven step by step.
 
+mod figures;
+
 use std::sync::Arc;
 
 use model::op::{Op, Outcome};

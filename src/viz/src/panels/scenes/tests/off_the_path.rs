@@ -1,0 +1,69 @@
+//! The scenes of gossip, membership and two-phase commit after faults that their lessons don't script.
+
+use model::op::{Admin, Op};
+use model::testing::{A, B, C, D, ms};
+use reactive_graph::prelude::*;
+use sim::{Action, ProcessId};
+
+use super::{DESK, draw_scene, lab, membership_lab, words};
+use crate::lab::state::{LabState, Selection};
+
+fn act(state: &LabState, at: u64, action: Action<Op>) {
+    state.seek(ms(at));
+    assert!(state.apply_action(action));
+}
+
+fn command(admin: Admin) -> Action<Op> {
+    Action::Request { to: A.into(), op: Op::Admin(admin) }
+}
+
+#[test]
+fn a_selected_node_shows_its_own_list_alone() {
+    let state = lab("the-accuser", &[]);
+    act(&state, 5_000, Action::Pause(B.into()));
+    let groups = [0..30, 30..50].map(|side| side.map(|id| ProcessId(id).into()).collect()).into();
+    act(&state, 5_000, Action::Partition { groups });
+    state.seek(ms(30_000));
+    let dead_for = |id| {
+        state.selection.set(Selection::Process(id));
+        let markup = draw_scene(&state, DESK).unwrap().markup;
+        assert!(!markup.contains("is-wronged"));
+        markup.matches("is-dead").count()
+    };
+    assert_eq!([dead_for(B), dead_for(ProcessId(44))], [0, 30]);
+}
+
+#[test]
+fn the_steps_of_one_instant_keep_their_order() {
+    let state = membership_lab("the-typo");
+    act(&state, 1_500, Action::Crash(A.into()));
+    let said = words(&state, 2_000);
+    assert!(said.contains("|C crashes|A|B|C|go on|2 up, needs 2|A crashes|B|A|C|stop"), "{said}");
+}
+
+#[test]
+fn joint_consensus_counts_the_list_that_lacks_its_majority() {
+    let state = membership_lab("the-typo");
+    act(&state, 1_000, command(Admin::Reconfigure(vec![C, D])));
+    let said = words(&state, 1_400);
+    assert!(said.contains("|1 new up, needs 2|"), "{said}");
+}
+
+#[test]
+fn a_learner_that_the_next_leader_lacks_loses_its_seat() {
+    let state = membership_lab("the-typo");
+    act(&state, 600, Action::Isolate(A.into()));
+    act(&state, 610, command(Admin::AddLearner(D)));
+    let said = words(&state, 1_400);
+    assert!(said.contains("|as learner|B|C|A|D|") && said.contains(" is elected|B|C|A|go on|"), "{said}");
+}
+
+#[test]
+fn a_transfer_shows_pauses_and_erased_disks() {
+    let state = lab("in-doubt", &[]);
+    act(&state, 1_300, Action::Pause(B.into()));
+    assert!(words(&state, 2_000).contains("|North is paused|"));
+    act(&state, 3_200, Action::Wipe(B.into()));
+    let said = words(&state, 3_400);
+    assert!(said.contains("|North loses its data|") && said.contains("|has lost its half|"), "{said}");
+}
