@@ -7,7 +7,7 @@ use crate::chunks::AnyConfig;
 use crate::op::{Op, Outcome};
 use crate::playback::SeekableRun;
 use crate::run::Run;
-use crate::view::{LinkView, Status, View};
+use crate::view::{EventKind, LinkView, Status, View};
 
 /// Returns for each action whether it matches the run's state at the cursor. For example, a crash matches while its
 /// node is down. Among writes to a live setting, the one with the current value matches. Among other writes, the latest
@@ -61,10 +61,17 @@ fn pending_action(run: &dyn SeekableRun, actions: &[Action<Op>]) -> Option<usize
         .rev()
         .filter(|done| done.at <= now)
         .find_map(|done| Some((done.at, actions.iter().position(|action| *action == done.action)?)))?;
-    let Action::Request { op, .. } = &actions[nth] else { return None };
+    let Action::Request { to, op } = &actions[nth] else { return None };
     let history = run.op_history();
     let begun = history.iter().rev().find(|record| record.op == *op && record.invoked_at >= at);
-    let waits = begun.is_none_or(|record| record.completion.as_ref().is_none_or(|(end, _)| *end > now));
+    let waits = match begun {
+        Some(record) => record.completion.as_ref().is_none_or(|(end, _)| *end > now),
+        // A request that its client refuses never begins.
+        None => !run
+            .notable_events(at, at)
+            .iter()
+            .any(|event| event.kind == EventKind::ActionRefused && event.process.is_none_or(|who| Some(who) == id(to))),
+    };
     waits.then_some(nth)
 }
 

@@ -87,6 +87,8 @@ pub struct Stake {
     pub people: People,
     /// Requests that are counted.
     pub tallies: Vec<Tally>,
+    /// The time before which requests are left out of the tallies.
+    pub tally_since: Option<Time>,
     /// Things that can run out.
     pub shelf: Option<Shelf>,
     /// Amounts that two sides may see differently.
@@ -316,7 +318,7 @@ impl Stake {
     pub fn asked(&self) -> ImpactQuery {
         ImpactQuery {
             op_kinds_to_count: self.tallies.iter().map(|tally| tally.of).collect(),
-            period: None,
+            period: self.tally_since.map(|since| since..Time(u64::MAX)),
             stock_level_key: self.shelf.as_ref().map(|shelf| shelf.key.clone()),
             payment_amounts_key: self.ledger.as_ref().map(|ledger| ledger.key.clone()),
         }

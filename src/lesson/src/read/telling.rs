@@ -4,6 +4,7 @@ use core::cmp::Reverse;
 use core::mem;
 use core::ops::Range;
 
+use check::SpanText;
 use registry::Scenario;
 use sim::{Action, ProcessId, Time};
 use toml::Spanned;
@@ -123,6 +124,7 @@ impl Reader<'_, '_, '_> {
         let mut stake = Stake {
             people: People { named: self.people(spec), served, refused, phrases },
             tallies: spec.tally.iter().map(|tally| self.tally(tally)).collect(),
+            tally_since: spec.tally_since.as_ref().map(|since| self.tally_since(since)),
             shelf: spec.shelf.as_ref().map(|shelf| self.shelf(shelf)),
             ledger: spec.ledger.as_ref().map(|ledger| self.ledger(ledger)),
             picture: spec
@@ -246,6 +248,16 @@ impl Reader<'_, '_, '_> {
     fn tally(&mut self, spec: &Spanned<TallySpec>) -> Tally {
         let (span, spec) = (spec.span(), spec.get_ref());
         Tally { of: spec.of, accepted: self.text(&spec.accepted, &span), refused: self.text(&spec.refused, &span) }
+    }
+
+    fn tally_since(&mut self, spec: &Spanned<SpanText>) -> Time {
+        let since = Time::ZERO + spec.get_ref().0;
+        if self.scenario.protocol.tier_count() > 0 {
+            self.wrong(&spec.span(), "a system under load has only totals".to_owned(), "remove `tally_since`");
+        } else if since >= self.scenario.until {
+            self.wrong(&spec.span(), "the run is over by then".to_owned(), "choose a time before `until`");
+        }
+        since
     }
 
     fn shelf(&mut self, spec: &Spanned<ShelfSpec>) -> Shelf {

@@ -2,6 +2,7 @@
 #![cfg(feature = "read")]
 
 mod attack;
+mod blame;
 mod cache;
 mod common;
 mod course;
@@ -13,6 +14,7 @@ mod parts;
 mod predictions;
 mod problems;
 mod promises;
+mod recount;
 mod repairs;
 mod replay;
 mod routes;

@@ -165,6 +165,17 @@ fn untrue(text: &str, view: &View) -> Option<&'static str> {
 
 /// What a headline says that the figures and the scene beside it contradict.
 fn contradicted(text: &str, run: &Run) -> Option<&'static str> {
+    let has_failed = |client: &model::view::ClientView| client.failed_ops + client.timed_out_ops > 0;
+    if text == model::headline::NO_FAILURES_HEADLINE && run.brief_view().clients.iter().any(has_failed) {
+        return Some("the clients' counts");
+    }
+    // Lessons replace a client's name with a person's.
+    if text.contains(" its ")
+        && matches!(run.protocol().name(), "app" | "backup" | "clocks" | "quorum" | "regions")
+        && run.brief_view().clients.iter().any(|client| text.starts_with(&format!("{} ", client.name)))
+    {
+        return Some("a person is no \"it\"");
+    }
     let summary = run.summary();
     let is_down = summary.items.iter().find(|item| item.title == "Service").map(|item| item.summary == "down");
     if (text.contains("which is enough") && is_down == Some(true))

@@ -109,7 +109,9 @@ pub(crate) fn key_causes_of_timeout<'a, P: ProtocolView>(
             (&EventKind::Dropped { from, to, loss, .. }, _) if involved.contains(&from) || involved.contains(&to) => {
                 let cause = step.cause.and_then(|cause| past.trace.get(cause));
                 match loss {
-                    Loss::CutInFlight | Loss::SentIntoCut => cause.filter(|_| is_late || ctx.is_cut(event, from, to)),
+                    Loss::CutInFlight | Loss::SentIntoCut => {
+                        cause.filter(|_| is_late || ctx.is_cut(event.id, from, to))
+                    }
                     Loss::ReceiverDown => past.active_crash_or_pause(to, if is_late { step.id } else { event.id }),
                     Loss::Chance | Loss::Picked(_) if from == id.client || to == id.client => {
                         stray_loss = Some(step);

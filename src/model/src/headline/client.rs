@@ -23,13 +23,14 @@ pub fn narrate_completion<P: Narrate>(
             let got_reply =
                 ctx.past.trace.get(event.cause?).is_some_and(|root| matches!(root.kind, EventKind::Delivered { .. }));
             Narration::client_impact(match got_reply {
-                true => format!("{me} can't learn what became of its request, so it gives up."),
+                true => format!("{me} can't learn what became of the request, so it gives up."),
                 false => format!("{me} has had no answer for {waited}, so it gives up."),
             })
         }
         Outcome::Refused => Narration::client_impact(format!("{me}'s request is refused.")),
         _ if completion.previous_op_failed => {
-            let (repair, action) = latest_fault_repair(ctx, event)?;
+            let (repair, action) = latest_fault_repair(ctx, event)
+                .filter(|(_, repair)| was_failing_at(ctx.record, completion.op, *repair))?;
             Narration::client_impact(format!("{repair}, so {me} gets answers again."))
                 .map(|narration| narration.with_explaining_event(Some(action)))
         }
@@ -39,8 +40,18 @@ pub fn narrate_completion<P: Narrate>(
             };
             Narration::turning_point(format!("{} was accepted, but {me} reads {}.", write.op, value(outcome)))
         }
+        outcome @ Outcome::ConditionFailed(_) => Narration::routine(outcome_sentence(me, op, outcome)),
         _ => Narration::routine(NO_FAILURES_HEADLINE),
     }
+}
+
+/// Returns whether the run of failures that `success` ends had begun before an event.
+fn was_failing_at(record: &Record, success: &OpRecord, event: EventId) -> bool {
+    let earlier = record.invoked_by(success.invoked_at).iter().rev();
+    earlier
+        .filter(|op| op.id.client == success.id.client && op.invoke_event < success.invoke_event)
+        .take_while(|op| matches!(op.completion, Some((_, Outcome::Unknown | Outcome::Refused))))
+        .any(|op| op.invoke_event < event)
 }
 
 /// Returns a description and the event of the latest action, if that was a repair.
@@ -77,7 +88,7 @@ fn missed_write<'a>(record: &'a Record, read: &CompletedOp<'_>) -> Option<&'a Op
             Op::Put { value, .. } => found.contains(&value.as_str()),
             op => op.is_write(),
         };
-        wrote && !before && write.op.key() == Some(key) && write.invoke_event < read.op.invoke_event
+        wrote && !before && write.op.key() == Some(key) && Some(write.invoke_event) < read.op.completion_event
     };
     (!record.history.iter().any(may_be_source)).then_some(latest)
 }
@@ -117,5 +128,5 @@ pub fn outcome_sentence(me: &str, op: &Op, outcome: &Outcome) -> String {
         },
         _ => format!("{me}'s write of {op} is accepted."),
     };
-    first_fitting_text([text, format!("{me} has its answer.")])
+    first_fitting_text([text, format!("{me} has an answer.")])
 }

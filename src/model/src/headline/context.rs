@@ -2,7 +2,7 @@
 
 use sim::{Event, EventId, EventKind, NoteOf, OpId, ProcessId, Span, Time};
 
-use super::{HEADLINE_CHARS_MAX, Narration, STALE_AFTER, format_span};
+use super::{HEADLINE_CHARS_MAX, Narration, format_span};
 use crate::op::{OpRecord, Outcome};
 use crate::past::PastEvents;
 use crate::protocol_view::ProtocolView;
@@ -63,48 +63,25 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
 
     /// Explains why a process hears nothing from a server: `auth is down`, `auth has not answered for 500 ms`.
     pub fn explain_no_response(&self, event: &Event<P>, who: ProcessId, of: ProcessId, waited: Option<Span>) -> String {
+        if let Some(outage) = self.describe_outage(event.id, who, of) {
+            return outage;
+        }
         let silent = self.name(of);
-        match self.past.active_crash_or_pause(of, event.id).map(|action| &action.kind) {
-            Some(EventKind::Crashed { .. }) => return format!("{silent} is down"),
-            Some(_) => return format!("{silent} is paused"),
-            None => {}
-        }
-        if self.is_cut(event, who, of) {
-            return format!("{} can't reach {silent}", self.name(who));
-        }
         match waited {
             Some(waited) => format!("{silent} has not answered for {}", format_span(waited)),
             None => format!("{} has no answer from {silent} yet", self.name(who)),
         }
     }
 
-    /// Describes the latest crash, pause or slowdown that is still in effect: `D is paused`.
-    pub fn describe_active_fault(&self, before: EventId) -> Option<String> {
-        let still = |action: &Event<P>| {
-            let who = action.process?;
-            let stop = self.past.active_crash_or_pause(who, before);
-            let fault =
-                stop.or_else(|| self.past.active_slowdown(who, before)).filter(|fault| fault.id == action.id)?;
-            let how = match fault.kind {
-                EventKind::Crashed { .. } => "down",
-                EventKind::Paused { .. } => "paused",
-                _ => "slow",
-            };
-            Some(format!("{} is {how}", self.name(who)))
-        };
-        self.past.actions_before(before).find_map(still)
-    }
-
-    /// Describes the clients that are still waiting long after a fault: `DB is down, and c1 is still waiting for an
-    /// answer.`
-    pub(crate) fn describe_stuck_clients(&self, fault: EventId, now: Time) -> Option<String> {
-        let fault = self.past.trace.get(fault).filter(|fault| fault.kind.author().is_some())?;
-        let description = match fault.kind {
-            EventKind::Cut { .. } => "The network is cut".to_owned(),
-            _ => self.describe_active_fault(EventId(fault.id.0 + 1))?,
-        };
-        let waits = stuck_clients(self.record, self.names, now)?;
-        Some(format!("{description}, and {waits} still waiting for an answer."))
+    /// Describes the fault that keeps a process from hearing a server before an event: `D is paused`, `S can't reach D`.
+    #[must_use]
+    pub fn describe_outage(&self, before: EventId, who: ProcessId, of: ProcessId) -> Option<String> {
+        let silent = self.name(of);
+        match self.past.active_crash_or_pause(of, before).map(|action| &action.kind) {
+            Some(EventKind::Crashed { .. }) => Some(format!("{silent} is down")),
+            Some(_) => Some(format!("{silent} is paused")),
+            None => self.is_cut(before, who, of).then(|| format!("{} can't reach {silent}", self.name(who))),
+        }
     }
 
     /// Returns how long the timer that triggered an event had been running.
@@ -116,14 +93,15 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Returns whether the link between two processes is cut in either direction at an event.
-    pub(super) fn is_cut(&self, event: &Event<P>, a: ProcessId, b: ProcessId) -> bool {
-        let between = |links: &[(ProcessId, ProcessId)]| links.contains(&(a, b)) || links.contains(&(b, a));
-        let latest = self.past.actions_before(event.id).find_map(|action| match &action.kind {
-            EventKind::Cut { links, .. } if between(links) => Some(true),
-            EventKind::Healed { links, .. } if between(links) => Some(false),
-            _ => None,
-        });
-        latest.unwrap_or(false)
+    pub(super) fn is_cut(&self, before: EventId, a: ProcessId, b: ProcessId) -> bool {
+        [(a, b), (b, a)].iter().any(|link| {
+            let latest = self.past.actions_before(before).find_map(|action| match &action.kind {
+                EventKind::Cut { links, .. } if links.contains(link) => Some(true),
+                EventKind::Healed { links, .. } if links.contains(link) => Some(false),
+                _ => None,
+            });
+            latest == Some(true)
+        })
     }
 
     /// Returns the band with a server's role at a given time.
@@ -182,16 +160,5 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
         let Some(old) = old else { return text };
         let both = format!("{text} {} still thinks it leads.", self.name(old));
         if both.chars().count() <= HEADLINE_CHARS_MAX { both } else { text }
-    }
-}
-
-/// Returns the subject and the verb of a sentence about the clients that have waited for long, if there are any.
-fn stuck_clients(record: &Record, names: &Names, now: Time) -> Option<String> {
-    let is_stuck = |id: &ProcessId| record.pending(*id, now).is_some_and(|op| now.since(op.invoked_at) >= STALE_AFTER);
-    let stuck: Vec<ProcessId> = record.clients().filter(is_stuck).collect();
-    match stuck[..] {
-        [] => None,
-        [client] => Some(format!("the request from {} is", names.of(client))),
-        _ => Some(format!("{} clients are", stuck.len())),
     }
 }

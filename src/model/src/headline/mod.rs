@@ -11,6 +11,7 @@ mod context;
 mod reads;
 mod selection;
 mod short;
+mod stuck;
 
 use serde::Serialize;
 use sim::{Event, EventId, EventKind, NoteOf, Span, Time, ViolationOf, World};
@@ -26,6 +27,7 @@ pub use context::NarrationContext;
 pub(crate) use reads::key_causes_of_read;
 pub(crate) use selection::Headlines;
 pub(crate) use short::short;
+pub(crate) use stuck::describe_stuck_clients;
 
 /// The most characters in a headline, given names as short as those in the course.
 pub const HEADLINE_CHARS_MAX: usize = 80;

@@ -2,7 +2,7 @@
 
 use sim::{By, Event, EventId, EventKind, ProcessId, Span, Time};
 
-use super::{CompletedOp, Headline, Importance, Narrate, Narration, NarrationContext, action};
+use super::{CompletedOp, Headline, Importance, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, action};
 use crate::Outcome;
 use crate::invariants::InvariantViolation as _;
 
@@ -17,6 +17,8 @@ pub(crate) struct Headlines {
     entries: Vec<Entry>,
     /// The clients whose latest operation failed.
     failed: Vec<ProcessId>,
+    /// Whether any operation has ended without success.
+    has_any_failed: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -69,7 +71,10 @@ impl Headlines {
                 if matches!(outcome, Outcome::Unknown | Outcome::Refused) {
                     self.failed.push(client);
                 }
+                self.has_any_failed |=
+                    matches!(outcome, Outcome::Unknown | Outcome::Refused | Outcome::ConditionFailed(_));
                 P::narrate_completion(ctx, event, &CompletedOp { op: ctx.op(*id)?, outcome, previous_op_failed })
+                    .filter(|narration| !self.has_any_failed || narration.text != NO_FAILURES_HEADLINE)
             }
             _ if self.entries.is_empty() => P::narrate_first_event(ctx, event).or_else(|| action::narrate(ctx, event)),
             _ => action::narrate(ctx, event),

@@ -10,7 +10,7 @@ mod lane;
 use core::cell::{OnceCell, RefCell};
 
 use litemap::LiteMap;
-use sim::{By, Event, EventId, EventKind, OpId, ProcessId, Time, Trace};
+use sim::{Action, By, Event, EventId, EventKind, OpId, ProcessId, Time, Trace};
 
 use self::availability::AvailabilityTracker;
 use self::flights::Flights;
@@ -20,7 +20,7 @@ use crate::invariants::InvariantViolation as _;
 use crate::op::{Op, OpRecord, Outcome};
 use crate::protocol_view::{LogChange, ProtocolView, ReplicatedLog as _, ReplicatedValues as _, TimelineChange};
 use crate::system::ReplicatedData;
-use crate::view::{CutSpan, LogCell, OpEnd, OpSpan, Role, RoleSpan, Status};
+use crate::view::{CommandMark, CutSpan, LogCell, OpEnd, OpSpan, Role, RoleSpan, Status};
 use crate::words;
 
 /// How many of the latest operations are searched for the write that a read has missed.
@@ -36,6 +36,7 @@ pub(crate) struct Record {
     /// For each cut, its links that are not healed yet.
     open: Vec<Vec<(ProcessId, ProcessId)>>,
     pub(crate) marks: Vec<EventId>,
+    pub(crate) commands: Vec<CommandMark>,
     /// The external actions, except requests to clients.
     pub(crate) actions: Vec<EventId>,
     pub history: Vec<OpRecord>,
@@ -105,6 +106,7 @@ impl Record {
             }
             self.availability.flush_before(event.at, &self.lanes);
             self.process_event(event);
+            self.record_command(event);
             self.availability.process_event(protocol, event);
             match (P::DESCRIPTOR.replicated_data, &event.kind) {
                 (ReplicatedData::Log, kind) => {
@@ -296,6 +298,24 @@ impl Record {
         }
     }
 
+    /// Records an operator's command, or its refusal by the server that got it.
+    fn record_command<P: ProtocolView>(&mut self, event: &Event<P>) {
+        let (command, is_refused) = match &event.kind {
+            EventKind::Requested { op: Op::Admin(command), .. } => (command, false),
+            EventKind::Refused { action, .. } if let Action::Request { op: Op::Admin(command), .. } = &**action => {
+                (command, true)
+            }
+            EventKind::Noted(note) => {
+                if let Some(last) = self.commands.last_mut().filter(|last| event.cause == Some(last.event)) {
+                    last.is_refused |= P::note_kind(note) == crate::view::EventKind::ActionRefused;
+                }
+                return;
+            }
+            _ => return,
+        };
+        self.commands.push(CommandMark { event: event.id, at: event.at, command: command.clone(), is_refused });
+    }
+
     fn invoke(&mut self, who: Option<ProcessId>, id: OpId, op: &Op, label: String, at: Time, event: EventId) {
         self.ops[id.client.index()].insert(id.seq, self.history.len());
         self.history.push(OpRecord::invoked(id, op.clone(), at, event));
@@ -318,8 +338,12 @@ impl Record {
             record.completion_event = Some(event);
         }
         let is_stale_read = is_plain_store && self.is_stale_read(id);
-        // A client has only one pending operation.
-        if let Some(span) = self.spans_of(who).and_then(ChunkedVec::last_mut) {
+        // An open-loop client has several operations pending, and they can end in any order.
+        let invoked = self.op(id).map(|record| record.invoke_event);
+        if let Some(spans) = self.spans_of(who)
+            && let Some(nth) = (0..spans.len()).rfind(|nth| spans.get(*nth).map(|span| span.invoke_event) == invoked)
+            && let Some(span) = spans.get_mut(nth)
+        {
             let (verdict, text) = words::verdict(outcome);
             span.completion = Some(OpEnd { at, event, verdict, result_label: text, is_stale_read });
         }

@@ -21,6 +21,14 @@ impl<P: Narrate> Simulation<P> {
     }
 }
 
+/// An operation that a server appended to its log.
+struct Append {
+    at: Time,
+    id: OpId,
+    /// The server, and the entry's epoch and index.
+    position: (ProcessId, u64, u64),
+}
+
 /// The state of the clients and the servers at the cursor.
 trait Service {
     fn has_leaders(&self) -> bool;
@@ -31,7 +39,7 @@ trait Service {
     fn brief_server(&self, id: ProcessId) -> ServerDisplay;
     fn running_server(&self, id: ProcessId) -> Option<ServerDisplay>;
     fn log_holds(&self, id: ProcessId, index: u64, epoch: u64) -> bool;
-    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<(Time, OpId)>;
+    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<Append>;
 }
 
 impl<P: Narrate> Service for Simulation<P> {
@@ -67,15 +75,17 @@ impl<P: Narrate> Service for Simulation<P> {
         self.timeline.protocol().log().slot_at(self.state(id), index).holds(epoch)
     }
 
-    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<(Time, OpId)> {
-        let appended = self.timeline.trace().until(self.timeline.now()).filter_map(|event| {
-            let Kind::Noted(note) = &event.kind else { return None };
-            match P::timeline_change(event.process?, note)? {
-                TimelineChange::Appended { id, index, epoch } if holds(index, epoch) => Some((event.at, id)),
-                _ => None,
+    fn appended_ops(&self, holds: &dyn Fn(u64, u64) -> bool) -> Vec<Append> {
+        let mut appended = Vec::new();
+        for event in self.timeline.trace().until(self.timeline.now()) {
+            if let (Kind::Noted(note), Some(who)) = (&event.kind, event.process)
+                && let Some(TimelineChange::Appended { id, index, epoch }) = P::timeline_change(who, note)
+                && holds(index, epoch)
+            {
+                appended.push(Append { at: event.at, id, position: (who, epoch, index) });
             }
-        });
-        appended.collect()
+        }
+        appended
     }
 }
 
@@ -207,7 +217,13 @@ impl ViewBuilder<'_, dyn Service> {
                 .iter()
                 .any(|(id, committed)| index <= *committed && self.run.log_holds(*id, index, epoch))
         };
-        self.run.appended_ops(&holds)
+        // A server that has lost its disk uses the same positions again.
+        let mut kept: Vec<Append> = Vec::new();
+        for append in self.run.appended_ops(&holds) {
+            kept.retain(|earlier| earlier.position != append.position);
+            kept.push(append);
+        }
+        kept.into_iter().map(|append| (append.at, append.id)).collect()
     }
 
     /// Returns the servers whose logs count, each with the last index that does: the newest leader up to its commit
@@ -217,8 +233,9 @@ impl ViewBuilder<'_, dyn Service> {
             return self.record.servers().map(|id| (id, u64::MAX)).collect();
         }
         let snapshots = self.record.servers().map(|id| (id, self.run.brief_server(id)));
-        let leading = snapshots.filter(|(_, snapshot)| snapshot.role == Role::Leader);
-        let newest = leading.max_by_key(|(_, snapshot)| snapshot.epoch);
+        // Between two leaders, the server that has committed the most stands in.
+        let newest =
+            snapshots.max_by_key(|(_, it)| ((it.role == Role::Leader).then_some(it.epoch), it.log.commit_index));
         newest.map(|(id, snapshot)| (id, snapshot.log.commit_index)).into_iter().collect()
     }
 }

@@ -68,6 +68,7 @@ impl ViewBuilder<'_, dyn Lanes> {
             server_lanes: record.servers().filter(|id| !self.stayed_hidden(*id, &marks)).map(lane).collect(),
             cuts: record.cuts.clone(),
             marks,
+            commands: record.commands.clone(),
             client_lanes: record.clients().zip(&record.spans).map(client).collect(),
             availability,
             memberships: record.availability.memberships.clone(),

@@ -119,7 +119,8 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         if at < self.cursor_time() {
             return Some(latest);
         }
-        let stuck = is_stale.then(|| ctx.describe_stuck_clients(latest.event, self.cursor_time())).flatten();
+        let stuck =
+            is_stale.then(|| headline::describe_stuck_clients(&ctx, latest.event, self.cursor_time())).flatten();
         let result = stuck.or_else(|| P::summarize(&ctx, self.timeline.world(), &latest, is_stale));
         Some(match result {
             Some(text) => Headline { text, has_causal_chain: latest.violated_invariant.is_some(), ..latest },

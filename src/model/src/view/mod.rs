@@ -33,8 +33,8 @@ pub use node::{
     RequestCounts, Role, Row, RowGroup, RowValue, ServerRequests, Status, StoreEntry, TimerView, Verdict,
 };
 pub use overview::{
-    AvailabilitySpan, BranchView, ClientLane, CutSpan, LaneView, OpEnd, OpSpan, PartitionAvailability, RoleSpan,
-    RunOverview, TimelineMark,
+    AvailabilitySpan, BranchView, ClientLane, CommandMark, CutSpan, LaneView, OpEnd, OpSpan, PartitionAvailability,
+    RoleSpan, RunOverview, TimelineMark,
 };
 pub use replication::{
     CommitProgress, Decision, ElectionState, JointVoters, MembershipView, REPLICAS_MAX, ReadLease, Refusal,

@@ -4,6 +4,7 @@ use sim::{By, EventId, ProcessId, Time};
 
 use super::{EventView, MembershipView, Role, Status, Verdict};
 use crate::collections::chunked::ChunkedVec;
+use crate::op::Admin;
 
 /// A process's whole run so far, for the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,6 +75,8 @@ pub struct RunOverview {
     pub cuts: Vec<CutSpan>,
     /// External actions and violations, in order of time.
     pub marks: Vec<TimelineMark>,
+    /// The operators' commands to servers, in order of time.
+    pub commands: Vec<CommandMark>,
     /// One lane per client, by id.
     pub client_lanes: Vec<ClientLane>,
     /// Availability over time, without gaps; empty if it can't be determined.
@@ -158,4 +161,17 @@ pub struct TimelineMark {
     pub event: EventView,
     /// A word or two for it, such as `crash`. The event names the process.
     pub label: &'static str,
+}
+
+/// An operator's command to a server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CommandMark {
+    /// The event that gave it.
+    pub event: EventId,
+    /// Its time.
+    pub at: Time,
+    /// The command.
+    pub command: Admin,
+    /// Whether it was refused or reached no server, and so changed nothing.
+    pub is_refused: bool,
 }

@@ -35,15 +35,16 @@ pub(crate) fn explain(
     let hours = |us: u64| (layout.sim_time_to_modelled_minutes(Span(us)) + HOUR / 2) / HOUR;
     let count = outages.len() as u64;
     let each = hours(outages.iter().map(|(from, to)| to.0 - from.0).sum::<u64>().checked_div(count)?);
-    let (all, during) =
-        (hours(downtime_within(&(Time::ZERO, recovery.at))), hours(outages.iter().map(downtime_within).sum()));
-    let (name, total) = (ctx.name(who), count_with_noun(all, "hour"));
+    let (all, during) = (downtime_within(&(Time::ZERO, recovery.at)), outages.iter().map(downtime_within).sum::<u64>());
+    let duration = |hours| if hours == 0 { "under an hour".to_owned() } else { count_with_noun(hours, "hour") };
+    let (name, total) = (ctx.name(who), duration(hours(all)));
     let mut causes = vec![
-        format!("{name} has had {}, of {} on average", count_with_noun(count, "outage"), count_with_noun(each, "hour")),
+        format!("{name} has had {}, of {} on average", count_with_noun(count, "outage"), duration(each)),
         match during {
             0 => format!("The service never stopped while {name} was down"),
             _ if during == all => format!("The service has been down for {total}, always while {name} was"),
-            _ => format!("The service has been down for {total}, {during} of them while {name} was"),
+            _ if hours(during) == 0 => format!("The service has been down for {total}, only briefly while {name} was"),
+            _ => format!("The service has been down for {total}, {} of them while {name} was", hours(during)),
         },
     ];
     causes.extend(layout.config.prices.map(|prices| {

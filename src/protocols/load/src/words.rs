@@ -1,5 +1,6 @@
 //! Describes this protocol's notes, messages, timers and violations for [`model::words`].
 
+mod failure;
 mod headline;
 
 use crate::message::CheckKind;

@@ -205,7 +205,7 @@ impl Monitor<Member> for InvariantMonitor {
         let state = &replica.disk.state;
         let before = core::mem::replace(&mut self.seen[who.index()], Arc::clone(state));
         if let Some(handled) = &replica.update_handled_this_step {
-            self.ground_truth.add(handled);
+            self.ground_truth.add(who, handled);
             if handled.was_applied {
                 self.record(who, &handled.update, state.version_vector);
             } else if let Update::IncrementCounter(GCounterId::PeopleAdmitted, people) = handled.update {

@@ -1,5 +1,7 @@
 //! The events that a process reports to the trace and the monitor.
 
+use core::hash::{Hash, Hasher};
+
 use sim::{ProcessId, Span};
 
 use super::language::Name;
@@ -33,11 +35,20 @@ pub struct RowVersion {
     pub value: i64,
 }
 
+/// Whether a statement found a set without rows. It follows from the settings and the value, so it adds nothing to a
+/// trace's hash.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct IsEmptySet(pub bool);
+
+impl Hash for IsEmptySet {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
 /// A protocol event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
-    /// The last field is the row's value as the caller sees it afterwards.
-    RowAccessed(Caller, RowName, RowAccess, RowValue),
+    /// The value is the row's as the caller sees it afterwards.
+    RowAccessed(Caller, RowName, RowAccess, RowValue, IsEmptySet),
     /// A `take` asked for more than the row's value, which is the last field.
     RowValueTooLow(Caller, RowName, RowValue),
     BlockedOnLock(Caller, RowName, LockHolder),

@@ -18,7 +18,10 @@ impl Describe for Programs {
         let name = |id: &ProcessId| names.of(*id);
         let reason = |failure| describe_failure(names, failure);
         match note {
-            Note::RowAccessed(by, row, access, value) => match access {
+            Note::RowAccessed(by, row, access, value, is_empty_set) => match access {
+                RowAccess::ReadForUpdate if is_empty_set.0 => {
+                    format!("{} finds no row in {row}, so it locks nothing", name(by))
+                }
                 RowAccess::Read => format!("{} reads {row}: {value}", name(by)),
                 RowAccess::ReadForUpdate => format!("{} reads and locks {row}: {value}", name(by)),
                 RowAccess::Insert => format!("{} inserts a row into {row}", name(by)),

@@ -206,12 +206,18 @@ impl LabState {
     }
 
     /// Skips the rest of the span being played, if any, plus `span`.
-    pub(crate) fn skip_ahead(&self, span: Span) {
+    pub(crate) fn skip_beyond_playback(&self, span: Span) {
         let from = self.play_until.get().filter(|_| self.playing.get_untracked()).map_or(self.now(), |(at, _)| at);
+        self.skip_ahead(from.since(self.now()) + span);
+    }
+
+    /// Jumps ahead by exactly `span`, and pauses.
+    pub(crate) fn skip_ahead(&self, span: Span) {
+        let to = self.now() + span;
         self.clear_scheduled_stop();
         self.playing.set(false);
-        self.judge_at_intervals_until(from + span);
-        self.pause_at(from + span);
+        self.judge_at_intervals_until(to);
+        self.pause_at(to);
     }
 
     /// Sets the reader's speed, which also outlasts the span being played.

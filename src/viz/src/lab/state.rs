@@ -284,7 +284,8 @@ impl LabState {
     /// Returns the business figures that the lesson asks for.
     #[must_use]
     pub(crate) fn business_impact(&self) -> BusinessImpact {
-        let query = ImpactQuery { period: self.judged_period(), ..self.lesson_text.stake.asked() };
+        let asked = self.lesson_text.stake.asked();
+        let query = ImpactQuery { period: self.judged_period().or(asked.period), ..asked };
         self.with_run(|run| run.business_impact(&query))
     }
 

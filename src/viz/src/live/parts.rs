@@ -29,12 +29,10 @@ pub(crate) fn keep_parts_drawn(
 /// Draws a part, and redraws it when a signal that it read changes: at once after input, and when the [`scheduler`]
 /// allows during playback. An immediate effect needs no async executor, which the first chunk lacks.
 pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part) -> ImmediateEffect {
-    let held = SendWrapper::new((
-        place,
-        Rc::clone(state),
-        Rc::new(RenderTask::default()),
-        RefCell::new(None::<Rc<MarkupTree>>),
-    ));
+    // The sentence can quote the figures above it, so they share one turn and always show the same moment.
+    let task: Rc<RenderTask> =
+        if matches!(name, "now" | "figures" | "strip") { state.extensions.get_or_default() } else { Rc::default() };
+    let held = SendWrapper::new((place, Rc::clone(state), task, RefCell::new(None::<Rc<MarkupTree>>)));
     ImmediateEffect::new(move || {
         let (place, state, task, last) = &*held;
         if scheduler::defer_if_playing(state, task) {

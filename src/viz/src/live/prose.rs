@@ -153,7 +153,7 @@ fn show_slider_value(slider: &Element, stop: Option<usize>) {
 }
 
 /// Runs one of a control's steps. Returns whether it succeeded.
-fn run_step(state: &LabState, code: &str) -> bool {
+fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
     let (sign, rest) = code.split_at_checked(1).unwrap_or_default();
     match (sign, rest.parse().ok().map(Span)) {
         ("@", Some(at)) => {
@@ -166,6 +166,7 @@ fn run_step(state: &LabState, code: &str) -> bool {
             state.notice.set(refusal.clone().unwrap_or_default());
             return refusal.is_none();
         }
+        ("+", Some(span)) if is_first => state.skip_beyond_playback(span),
         ("+", Some(span)) => state.skip_ahead(span),
         ("!", span) => state.play_to(span.map(|span| (state.now() + span, state.lab().slowed.min(pace(span))))),
         _ => return lesson::decode_act(code).is_ok_and(|action| state.apply_action(action)),
@@ -178,7 +179,7 @@ pub(super) fn run_steps(state: &LabState, steps: &str, outcome: Option<String>, 
     let is_done = match lesson::decode_act(steps) {
         Ok(action) if is_switch && outcome.is_none() && !steps.contains(' ') => state.apply_switch(action),
         // After a refused step, the rest would not do what the text says.
-        _ => steps.split(' ').all(|code| run_step(state, code)),
+        _ => steps.split(' ').enumerate().all(|(nth, code)| run_step(state, code, nth == 0)),
     };
     if is_done && let Some(text) = outcome {
         let at = state.play_until.get().map_or(state.now(), |(at, _)| at);

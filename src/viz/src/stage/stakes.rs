@@ -73,6 +73,15 @@ fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
     worth
 }
 
+/// Labels the requests that didn't succeed. The lesson's words are for refusals, and a timeout isn't one.
+fn unsuccessful_label(words: &Tally, one: OutcomeCounts) -> &str {
+    match (one.refused_or_failed, one.timed_out) {
+        (_, 0) => &words.refused,
+        (0, _) => "No answer",
+        _ => "Unconfirmed",
+    }
+}
+
 /// Draws two rows: accepted requests, and the rest. Timed-out requests are dashed.
 fn render_tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
     let (yes, no) = (one.succeeded.div_ceil(worth), one.refused_or_failed.div_ceil(worth));
@@ -82,7 +91,7 @@ fn render_tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
             b { (render_caption(&words.accepted)) }
             (draw_tally_area(&html! { path.is-yes d=(tally_marks_path(0, yes, 0.0)) {} }))
             b { (one.succeeded) }
-            span { (render_caption(&words.refused)) }
+            span { (render_caption(unsuccessful_label(words, one))) }
             (draw_tally_area(&html! { path.is-no d=(tally_marks_path(0, no, REFUSAL_SLANT)) {} path.is-untold d=(tally_marks_path(no, all, 0.0)) {} }))
             span { (one.refused_or_failed + one.timed_out) }
         }
@@ -97,7 +106,7 @@ fn render_outcome_bar(words: &Tally, one: OutcomeCounts) -> Markup {
         div {
             p { b { (render_caption(&words.accepted)) } " " b { (yes) } }
             svg { rect width=(share(yes)) height="100%" {} rect.is-no x=(share(yes)) width=(share(no)) height="100%" {} }
-            p.is-no[no > 0] { span { (render_caption(&words.refused)) } " " span { (no) } }
+            p.is-no[no > 0] { span { (render_caption(unsuccessful_label(words, one))) } " " span { (no) } }
         }
     }
 }
@@ -287,7 +296,7 @@ fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -
     let mut said: Vec<String> = Vec::new();
     for (words, one) in stake.tallies.iter().zip(&now.outcome_counts) {
         let (yes, no) = (one.succeeded, one.refused_or_failed + one.timed_out);
-        said.push(format!("{}: {yes}. {}: {no}.", words.accepted, words.refused));
+        said.push(format!("{}: {yes}. {}: {no}.", words.accepted, unsuccessful_label(words, *one)));
     }
     if let Some(words) = &stake.shelf {
         for side in &now.stock_per_partition {
@@ -365,7 +374,16 @@ mod tests {
         };
         assert_eq!(
             business_impact_text(&stake, &now, &[]),
-            "S accepted: 4. Turned away: 2. −2 lamps in stock, 2 sold, and 2 that never existed."
+            "S accepted: 4. Unconfirmed: 2. −2 lamps in stock, 2 sold, and 2 that never existed."
         );
+    }
+
+    #[test]
+    fn a_tally_can_leave_out_the_healthy_start() {
+        let state = crate::lab::fixture::course_lab("slow");
+        state.seek(model::testing::ms(20_000));
+        let pages = state.business_impact().outcome_counts[1];
+        let percent = 100 * pages.succeeded / (pages.succeeded + pages.refused_or_failed);
+        assert!((15..=25).contains(&percent), "the lesson's answer is about 20%, not {percent}%");
     }
 }

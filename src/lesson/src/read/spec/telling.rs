@@ -33,6 +33,7 @@ pub(crate) struct StakeSpec {
     pub(crate) refused: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) tally: Vec<Spanned<TallySpec>>,
+    pub(crate) tally_since: Option<Spanned<SpanText>>,
     pub(crate) shelf: Option<Spanned<ShelfSpec>>,
     pub(crate) ledger: Option<Spanned<LedgerSpec>>,
     pub(crate) picture: Option<Spanned<Drawing>>,

@@ -18,6 +18,8 @@ pub struct CounterView {
 /// One replica's copy of a counter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CounterReplica {
+    /// The people who really came here. One who was counted at two replicas belongs to the first.
+    pub really_came: u32,
     /// What it has counted for each replica. Its count for itself is the true one.
     pub by_author: Vec<u32>,
     /// The places that are left of its own share, if the limit is shared out.

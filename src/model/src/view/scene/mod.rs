@@ -28,7 +28,7 @@ pub use merge::{CounterReplica, CounterUpdate, CounterView, ItemState, ListCell,
 pub use pipeline::{CostCurve, PipelineView, ReleaseLane};
 pub use services::{
     CallKind, ColumnState, ColumnView, DatabaseView, DeployStep, Effect, Instance, LineState, MapLayout, Outage,
-    ProgramLine, QueueView, QueuedMessage, RequestResult, RowView, ServicesView,
+    OutageImpact, ProgramLine, QueueView, QueuedMessage, RequestResult, RowView, ServicesView,
 };
 pub use sites::{Membership, SharedCause, SiteMachine, SitesView, ZoneMachine, ZoneView, ZonesView};
 pub use topic::{ConsumerView, PartitionView, RecordView, TopicView};

@@ -118,11 +118,26 @@ pub struct Outage {
     pub from: Time,
     /// Its end, if it is over.
     pub to: Option<Time>,
+    /// Its effect on the orders.
+    pub impact: OutageImpact,
+}
+
+/// The orders that needed a process during its outage.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct OutageImpact {
+    /// Orders that failed because it didn't answer.
+    pub failed: u32,
+    /// Orders that went on without its answer.
+    pub skipped: u32,
+    /// Orders that were stored for it to do later.
+    pub delayed: u32,
 }
 
 /// The end of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RequestResult {
+    /// The order's number.
+    pub order: u32,
     /// The time.
     pub at: Time,
     /// The index of the version that ran it.
@@ -216,6 +231,8 @@ pub struct QueuedMessage {
     pub stored_at: Time,
     /// The time at which it was acknowledged or lost.
     pub removed_at: Option<Time>,
+    /// Whether its store lost it before it was acknowledged.
+    pub is_lost: bool,
     /// The number of times that it was delivered.
     pub deliveries: u32,
     /// The number of times that its consumer failed on it.

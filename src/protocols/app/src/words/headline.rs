@@ -5,7 +5,7 @@ use model::headline::{
 };
 use model::op::Outcome;
 use model::words::count_with_noun;
-use sim::{Event, ProcessId, Time};
+use sim::{Event, EventKind as Kind, ProcessId, Span, Time};
 
 use super::{Note, RefusalReason, RetryReason, Violation};
 use crate::App;
@@ -108,8 +108,10 @@ fn narrate_effect(scene: &Scene<'_>, who: ProcessId, why: [String; 2], effect: &
 fn refusal_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, why: RefusalReason) -> [String; 2] {
     let why = match why {
         RefusalReason::QueueFull { .. } | RefusalReason::PoolTimeout { .. } => {
-            let pool = count_with_noun(scene.protocol.config.connection_pool_size.into(), "connection");
-            format!("All {pool} of {} are in use", scene.name(who))
+            match scene.protocol.config.connection_pool_size {
+                1 => format!("The only connection of {} is in use", scene.name(who)),
+                size => format!("All {size} connections of {} are in use", scene.name(who)),
+            }
         }
         RefusalReason::DependencyUnavailable(node) => return unavailable_reason(scene, event, who, node),
         RefusalReason::DependencyTimeout(node, waited) => scene.explain_no_response(event, who, node, Some(waited)),
@@ -120,25 +122,26 @@ fn refusal_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, why: Re
 /// Returns a long and a short wording of why a dependency's answer is unavailable.
 fn unavailable_reason(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> [String; 2] {
     let silent = scene.explain_no_response(event, who, node, None);
-    if had_answer(scene, event, who, node) {
-        return [format!("{silent}, and its last answer has expired"), silent];
+    let expires = scene.protocol.dependency_config(node).is_some_and(|dependency| dependency.cache_ttl.is_some());
+    if expires && last_answer_age(scene, event, who, node).is_some() {
+        return [format!("{silent}, and the last answer has expired"), silent];
     }
     [silent.clone(), silent]
 }
 
 /// Whether a process can keep using an unresponsive dependency's last answer.
 fn can_use_cached(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> bool {
-    let dependency = scene.protocol.dependency_config(node);
-    dependency.is_some_and(|dependency| !dependency.lookup_schedule.is_request_driven())
-        && had_answer(scene, event, who, node)
+    scene.protocol.dependency_config(node).is_some_and(|dependency| {
+        !dependency.lookup_schedule.is_request_driven()
+            && last_answer_age(scene, event, who, node)
+                .is_some_and(|age| dependency.cache_ttl.is_none_or(|ttl| age < ttl))
+    })
 }
 
-/// Whether a dependency whose answers are cached has answered since the process started.
-fn had_answer(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> bool {
-    let dependency = scene.protocol.dependency_config(node);
-    let lasts = dependency
-        .is_some_and(|dependency| dependency.cache_ttl.is_some() || !dependency.lookup_schedule.is_request_driven());
-    let stopped = scene.past.active_crash_or_pause(node, event.id);
-    let restarted = scene.past.actions_on(who, event.id).next();
-    lasts && stopped.is_some_and(|stop| restarted.is_none_or(|restart| restart.id < stop.id))
+/// Returns the age of a dependency's last answer, if it has answered since the process started.
+fn last_answer_age(scene: &Scene<'_>, event: &Event<App>, who: ProcessId, node: ProcessId) -> Option<Span> {
+    let own = scene.past.events_before(event.id).filter(|earlier| earlier.process == Some(who));
+    own.take_while(|earlier| !matches!(earlier.kind, Kind::Restarted { .. }))
+        .find(|earlier| matches!(earlier.kind, Kind::Delivered { from, .. } if from == node))
+        .map(|answer| event.at.since(answer.at))
 }

@@ -11,6 +11,7 @@ impl Narrate for Backup {
     fn narrate_note(scene: &NarrationContext<'_, Self>, event: &Event<Self>, note: &Note) -> Option<Narration> {
         let who = event.process?;
         let (me, name) = (scene.name(who), |id: &ProcessId| scene.name(*id));
+        let has_reached = |server, epoch| scene.role_at(server, event.at).is_some_and(|role| role.epoch >= epoch);
         match note {
             Note::StartsFailover { failed_primary: Some(silent), .. } => {
                 let why = scene.explain_no_response(event, who, *silent, scene.fired_timer_duration(event));
@@ -24,15 +25,21 @@ impl Narrate for Backup {
                 ))
             }
             Note::StepsDown { epoch, .. } => {
-                let next = scene.claimed_leaders_at(event.at).into_iter().rfind(|leader| *leader != who);
+                let next = scene
+                    .claimed_leaders_at(event.at)
+                    .into_iter()
+                    .rfind(|leader| *leader != who && has_reached(*leader, *epoch));
                 let cause = next.map(|next| format!("{} is primary now", name(&next)));
                 let cause = cause.unwrap_or_else(|| format!("Epoch {epoch} has begun"));
                 Narration::turning_point(format!("{cause}, so {me} steps down."))
             }
-            Note::RejectsStalePrimary { primary, .. } => Narration::intermediate(format!(
-                "{} is no longer primary, so {me} refuses what it sends.",
-                name(primary)
-            )),
+            // A late message can come from a server that is primary in the current epoch too.
+            Note::RejectsStalePrimary { primary, current_epoch, .. } if !has_reached(*primary, *current_epoch) => {
+                Narration::intermediate(format!(
+                    "{} is no longer primary, so {me} refuses what it sends.",
+                    name(primary)
+                ))
+            }
             Note::TruncatesLog { primary, first_index, epoch, .. } => {
                 scene.narrate_truncation(event, *primary, *first_index, *epoch)
             }
@@ -99,10 +106,9 @@ fn narrate_promotion(
     let Some(silent) = silent.flatten().filter(|silent| *silent != next) else {
         return Narration::turning_point(format!("{next_name} has answered, so {me} makes it primary."));
     };
-    let why = match scene.explain_no_response(event, monitor, silent, None) {
-        why if why.starts_with(me) && !why.contains("can't") => format!("{} was silent", scene.name(silent)),
-        why => why,
-    };
+    let why = scene
+        .describe_outage(event.id, monitor, silent)
+        .unwrap_or_else(|| format!("{} was silent", scene.name(silent)));
     let old = scene.claimed_leaders_at(event.at).into_iter().find(|leader| *leader != next);
     let headline = scene.cause_effect_sentence(&why, monitor, &format!("makes {next_name} primary"));
     Narration::turning_point(scene.append_stale_leader_remark(headline, old))
@@ -125,8 +131,9 @@ fn narrate_in_sync_change(
     })?;
     let (me, others) = (scene.name(who), |set: Members, not: Members| set.iter().find(|id| !not.contains(*id)));
     if let Some(gone) = others(before, now) {
-        let why = scene.explain_no_response(event, who, gone, None);
-        let why = if why.starts_with(me) { format!("{} is too far behind", scene.name(gone)) } else { why };
+        let why = scene
+            .describe_outage(event.id, who, gone)
+            .unwrap_or_else(|| format!("{} is too far behind", scene.name(gone)));
         let whom = if why.starts_with(me) { scene.name(gone) } else { "it" };
         return Narration::turning_point(scene.cause_effect_sentence(
             &why,

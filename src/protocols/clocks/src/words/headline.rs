@@ -1,5 +1,7 @@
 //! Headlines for [`model::headline`].
 
+use core::cmp::Ordering;
+
 use model::headline::{Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use sim::{Event, ProcessId, Time};
 
@@ -73,8 +75,14 @@ fn narrate_resolution(me: &str, resolution: &WriteResolution) -> Option<Narratio
             format!("Two writes knew nothing of each other, so {me} keeps both."),
         ]));
     }
+    let winner = resolution.winner()?;
+    let wins = match winner.stamp.partial_cmp(&resolution.incoming_version.stamp) {
+        Some(Ordering::Greater) => "has the higher stamp",
+        Some(_) => "wins the tie between equal stamps",
+        None => "arrived first",
+    };
     Narration::turning_point(first_fitting_text([
-        format!("{other} has the higher stamp, so {me} drops {came}."),
-        format!("Another write has the higher stamp, so {me} drops this one."),
+        format!("{} {wins}, so {me} drops {came}.", winner.describe_write()),
+        format!("Another write {wins}, so {me} drops this one."),
     ]))
 }

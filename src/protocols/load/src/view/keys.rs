@@ -4,7 +4,7 @@ use model::chart::{MOVING_AVERAGE_WINDOWS, NodeCounts};
 use model::view::scene::{Design, Designs, KeyHome, KeysView, Placement};
 use model::view::{Figure, Summary, SummaryItem};
 use model::words::{count_with_noun, with_commas};
-use sim::{Action, ProcessId, Share, Time, Timeline};
+use sim::{Action, EventKind, ProcessId, Share, Time, Timeline};
 
 use super::measured::{Measured, figure, last, per_second, percent, sum};
 use crate::cache::Cache;
@@ -107,10 +107,15 @@ fn extra_calls(run: &Measured<'_>) -> Figure {
 /// Returns the changes so far to the numbers of machines and of copies.
 fn changes(timeline: &Timeline<Load>) -> Vec<(Time, Command)> {
     let past = timeline.script().iter().filter(|step| step.at <= timeline.now());
-    let commands = past.filter_map(|step| match &step.action {
-        Action::Request { op, .. } => Some((step.at, Command::decode(op)?)),
-        _ => None,
-    });
+    let mut times: Vec<Time> =
+        past.filter(|step| matches!(step.action, Action::Request { .. })).map(|step| step.at).collect();
+    times.dedup();
+    // A client invokes only the commands that it accepts.
+    let commands =
+        times.into_iter().flat_map(|at| timeline.trace().between(at, at)).filter_map(|event| match &event.kind {
+            EventKind::Invoked { op, .. } => Some((event.at, Command::decode(op)?)),
+            _ => None,
+        });
     commands.filter(|(_, command)| matches!(command, Command::Machines(_) | Command::Replicas(_))).collect()
 }
 
@@ -200,8 +205,8 @@ fn phases(run: &Measured<'_>, changes: &[(Time, Command)]) -> Vec<Design> {
     for &(at, command) in changes {
         let before = (machines, copies);
         match command {
-            Command::Machines(count) if count as usize <= run.client.pool.nodes.len() => machines = count,
-            Command::Replicas(count) if count as usize <= run.client.pool.nodes.len() => copies = count,
+            Command::Machines(count) => machines = count,
+            Command::Replicas(count) => copies = count,
             _ => {}
         }
         if before != (machines, copies) {

@@ -11,7 +11,7 @@ use model::words::{Describe as _, with_commas};
 use sim::{By, Event, EventKind as Kind, ProcessId, Span, Time, World};
 
 use super::{CallFailure, CallResult, Message, Note, Violation};
-use crate::{Load, Zone};
+use crate::Load;
 
 impl Narrate for Load {
     fn narrate_note(scene: &NarrationContext<'_, Self>, event: &Event<Self>, note: &Note) -> Option<Narration> {
@@ -23,7 +23,9 @@ impl Narrate for Load {
             }
             Note::Booted { cold_cache: true, .. } if event.at > Time::ZERO => {
                 let next = next_tier(scene, who);
-                Narration::turning_point(format!("{me} is back with an empty cache, so {next} gets every request."))
+                let is_alone = scene.protocol.config.tiers.iter().any(|tier| tier.nodes == [who]);
+                let requests = if is_alone { "every request" } else { "its requests" };
+                Narration::turning_point(format!("{me} is back with an empty cache, so {next} gets {requests}."))
             }
             Note::QueueFull { queued: 0, .. } => {
                 Narration::turning_point(format!("{me} is fully busy, so it refuses the rest."))
@@ -37,7 +39,10 @@ impl Narrate for Load {
                 "{me}'s cache is warm again, so {} has less to do.",
                 next_tier(scene, who)
             )),
-            Note::CallsFailing { failure } => narrate_failure(scene, event, who, *failure),
+            Note::CallsFailing { failure } => {
+                Narration::turning_point(super::failure::explain(scene, event, who, *failure))
+            }
+            Note::OpRejected { .. } => Narration::turning_point(format!("{me} can't do that, so nothing changes.")),
             // Calls are answered again, but possibly after the client's deadline.
             Note::CallsRecovered { .. }
                 if workload.response_deadline.is_some_and(|due| due < workload.call_config.timeout) =>
@@ -148,11 +153,11 @@ impl Narrate for Load {
         let failed = sum(|window| window.answered_late + window.refused_or_failed + window.timed_out);
         let ended = failed + sum(|window| window.answered_in_time);
         let recent = format!("In the last {},", format_span(Span(METRICS_WINDOW.0 * MOVING_AVERAGE_WINDOWS as u64)));
-        Some(match (failed, failed * 100 / ended.max(1)) {
+        Some(match (failed, (failed * 100 + ended / 2) / ended.max(1)) {
             _ if ended == 0 => format!("{recent} no request was answered."),
             (0, _) => format!("{recent} every request was answered in time."),
             (_, 0) => format!("{recent} under 1% of requests failed or were late."),
-            _ => format!("{recent} {}% of requests failed or were late.", (failed * 100 + ended / 2) / ended),
+            (_, percent) => format!("{recent} {percent}% of requests failed or were late."),
         })
     }
 
@@ -188,9 +193,12 @@ fn narrate_full_queue(scene: &NarrationContext<'_, Load>, event: &Event<Load>, w
     let (me, queued) = (scene.name(who), with_commas(queued.into()));
     let past = &scene.past;
     let stops = past.active_crash_or_pause(who, event.id).or_else(|| past.active_slowdown(who, event.id));
-    let was_hit = past.actions_on(who, event.id).next().is_some() && stops.is_none();
+    let is_recovery = |action: &Event<Load>| {
+        matches!(action.kind, Kind::Restarted { .. } | Kind::Resumed { .. } | Kind::Slowed { .. })
+    };
+    let was_hit = past.actions_on(who, event.id).any(is_recovery) && stops.is_none();
     let failing = past.events_before(event.id).find_map(|other| match other.kind {
-        Kind::Noted(Note::CallsFailing { .. }) => Some(true),
+        Kind::Noted(Note::CallsFailing { failure }) => Some(failure == CallFailure::TimedOut),
         Kind::Noted(Note::CallsRecovered { .. }) => Some(false),
         _ => None,
     });
@@ -198,46 +206,6 @@ fn narrate_full_queue(scene: &NarrationContext<'_, Load>, event: &Event<Load>, w
         return format!("{me} is healthy again, but {queued} requests wait, so answers come too late.");
     }
     format!("{queued} requests wait at {me}, so it refuses more.")
-}
-
-/// Explains why a caller's calls fail.
-fn narrate_failure(
-    scene: &NarrationContext<'_, Load>,
-    event: &Event<Load>,
-    who: ProcessId,
-    how: CallFailure,
-) -> Option<Narration> {
-    let me = scene.name(who);
-    let full = |_, note: &Note| matches!(note, Note::QueueFull { .. });
-    let empty = |_, note: &Note| matches!(note, Note::Booted { lost_data: true, .. });
-    let (to_blame, text): (_, fn(&str, &str) -> String) = match how {
-        CallFailure::TimedOut => {
-            let is_down = |zone: &&Zone| {
-                let since = zone.fails_at.map(|at| Time::ZERO + at).filter(|since| *since <= event.at);
-                since.is_some_and(|since| zone.outage_duration.is_none_or(|after| event.at < since + after))
-            };
-            if let Some(Zone { name, .. }) = scene.protocol.config.zones.iter().find(is_down) {
-                return Narration::turning_point(format!("{name} is down, so the requests that go there time out."));
-            }
-            return Narration::turning_point(match scene.describe_active_fault(event.id) {
-                Some(fault) => format!("{fault}, so some requests from {me} time out."),
-                None => format!("Some answers come too late, so {me} gives up on them."),
-            });
-        }
-        CallFailure::BreakerOpen => {
-            return Narration::turning_point(format!("{me}'s circuit breaker is open, so it calls nobody."));
-        }
-        CallFailure::Refused => {
-            (scene.latest_note(event, full), |full, me| format!("{full} is full, so it refuses requests from {me}."))
-        }
-        CallFailure::Failed => (scene.latest_note(event, empty), |empty, me| {
-            format!("{empty} is back without its data, so requests from {me} fail.")
-        }),
-    };
-    match to_blame.and_then(|note| note.process) {
-        Some(node) => Narration::turning_point(text(scene.name(node), me)),
-        None => Narration::turning_point(format!("Requests from {me} are failing.")),
-    }
 }
 
 /// Lists the nodes of the tier behind `who`.

@@ -1,9 +1,9 @@
 //! The ground truth: each client operation counts once, however many replicas it reached.
 
-use sim::OpId;
+use sim::{OpId, ProcessId};
 
 use super::{ADMITTED, COUNTED};
-use crate::state::GCounterId;
+use crate::state::{GCounterId, Totals};
 use crate::{HandledUpdate, Update};
 
 /// The true counts, unaffected by crashes and lost disks.
@@ -11,27 +11,32 @@ use crate::{HandledUpdate, Update};
 pub struct GroundTruth {
     /// The number of people who were turned away and not admitted anywhere else.
     pub rejected_admissions: i64,
-    sums: [i64; COUNTED.len()],
+    /// By counter, and by the replica that counted an operation first.
+    sums: [Totals; COUNTED.len()],
     /// By client and sequence number: whether the operation was counted, or `None` if no replica has handled it.
     counted: Vec<Vec<Option<bool>>>,
 }
 
 impl GroundTruth {
     pub fn counter_value(&self, counter: GCounterId) -> i64 {
-        COUNTED.iter().zip(self.sums).find(|(other, _)| **other == counter).map_or(0, |(_, sum)| sum)
+        self.per_replica_totals(counter).iter().sum()
     }
 
-    pub(super) fn add(&mut self, handled: &HandledUpdate) {
+    pub fn per_replica_totals(&self, counter: GCounterId) -> Totals {
+        COUNTED.iter().position(|other| *other == counter).map(|nth| self.sums[nth]).unwrap_or_default()
+    }
+
+    pub(super) fn add(&mut self, replica: ProcessId, handled: &HandledUpdate) {
         let Update::IncrementCounter(counter, more) = handled.update else { return };
         let Some(nth) = COUNTED.iter().position(|other| *other == counter) else { return };
         let (more, counted) = (i64::from(more), self.entry(handled.op_id));
         let before = *counted;
         *counted = Some(handled.was_applied || before == Some(true));
         match (before, handled.was_applied) {
-            (None, true) => self.sums[nth] += more,
+            (None, true) => self.sums[nth][replica.index()] += more,
             (None, false) => self.rejected_admissions += more,
             (Some(false), true) => {
-                self.sums[ADMITTED] += more;
+                self.sums[ADMITTED][replica.index()] += more;
                 self.rejected_admissions -= more;
             }
             (Some(true), _) | (Some(false), false) => {}

@@ -91,6 +91,7 @@ fn counter(system: &Merge, names: &Names, timeline: &Timeline<Merge>, counter: G
     let replica = |id: ProcessId| {
         let state = state_of(world, id);
         CounterReplica {
+            really_came: count(world.monitor().ground_truth.per_replica_totals(counter)[id.index()]),
             by_author: state
                 .per_replica_totals(counter)
                 .into_iter()

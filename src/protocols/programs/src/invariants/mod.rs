@@ -146,15 +146,6 @@ impl InvariantMonitor {
         }
     }
 
-    /// Like `value`, but reads rows from the disk, which may have been wiped while the database is down.
-    pub(super) fn value_on(&self, disk: Option<&DurableState>, operand: &Operand) -> i64 {
-        let mut rows = self.code.rows.iter().zip(disk.into_iter().flat_map(|disk| disk.rows));
-        let row = rows.find(|(row, _)| {
-            row.kind != RowKind::Cached && matches!(operand, Operand::Name(name) if *name == row.name)
-        });
-        row.map_or_else(|| self.value(operand), |(_, stored)| stored.value)
-    }
-
     /// Returns whether a figure fails its constraint and its invariant has been reported as violated.
     pub(super) fn is_wrong(&self, figure: &FigureSpec) -> bool {
         invariant_of_figure(figure).is_some_and(|invariant| self.reported[invariant as usize])

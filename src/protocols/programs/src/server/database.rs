@@ -13,7 +13,7 @@ use crate::disk::{OutgoingMessage, RowWrite, Rows, StoredRow};
 use crate::io::Io;
 use crate::language::RowKind;
 use crate::message::{Failure, Response, RowAccess, Statement, TransactionScope};
-use crate::note::RowVersion;
+use crate::note::{IsEmptySet, RowVersion};
 use crate::table::TableStatement;
 use crate::{DiskWrite, Isolation, Note, Timer};
 
@@ -198,7 +198,7 @@ impl Database {
         self.check_serializable(transaction, io)?;
         io.note(match response {
             Response::DeclinedByBusinessRule => Note::RowValueTooLow(by, name, value),
-            _ => Note::RowAccessed(by, name, access, written.unwrap_or(value)),
+            _ => Note::RowAccessed(by, name, access, written.unwrap_or(value), IsEmptySet(is_set && value == 0)),
         });
         Ok(Some(response))
     }
@@ -222,6 +222,7 @@ impl Database {
             name,
             access,
             transaction.snapshot[usize::from(row)].value + own + 1,
+            IsEmptySet(false),
         ));
         Ok(Some(Response::Success))
     }

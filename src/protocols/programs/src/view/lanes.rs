@@ -255,7 +255,7 @@ impl Builder<'_> {
 
     fn add_note(&mut self, at_lane: Option<usize>, note: &Note) {
         match note {
-            Note::RowAccessed(by, row, access, value) if let Some(lane) = self.lane_of(*by) => {
+            Note::RowAccessed(by, row, access, value, _) if let Some(lane) = self.lane_of(*by) => {
                 self.add_access(lane, self.track_of(row), *access, *value);
             }
             Note::RowValueTooLow(by, row, value) if let Some(lane) = self.lane_of(*by) => {

@@ -1,6 +1,7 @@
 //! The services, their queues and their database, with what the trace has recorded at each.
 
 mod history;
+mod outages;
 
 use model::view::scene::{
     CallKind, ColumnView, DatabaseView, DeployStep, Instance, LineState, MapLayout, ProgramLine, QueueView, RowView,
@@ -147,7 +148,7 @@ fn instance(system: &Programs, world: &World<Programs>, history: &mut History, s
         columns: columns(&version),
         columns_by_version: past.versions.iter().filter(|_| is_deployed).map(columns).collect(),
         known_fields: program.iter().find_map(expected),
-        outages: past.outages,
+        outages: history.outages.of(id),
         results: past.results,
         effects: past.effects,
     }
@@ -251,6 +252,6 @@ fn database(
         columns,
         uncommitted_message: open.iter().flat_map(|it| &it.outbox).next().map(|message| message.order.number),
         wrote_both: history.wrote_both,
-        outages: core::mem::take(&mut history.nodes[id.index()].outages),
+        outages: history.outages.of(id),
     }
 }

@@ -48,10 +48,16 @@ impl Picture<'_> {
         self.system.shown_call_mode(service, self.world)
     }
 
+    /// Reads a row from its store's disk, which may have lost what the monitor saw committed.
+    fn stored_value(&self, operand: &Operand) -> Option<i64> {
+        let (code, Operand::Name(name)) = (&self.system.code, operand) else { return None };
+        let row = code.rows.iter().position(|row| row.name == *name)?;
+        Some(self.disk(code.store_of(&code.rows[row])?).rows[row].value)
+    }
+
     fn figure(&self, figure: &FigureSpec) -> Figure {
         let monitor = self.world.monitor();
-        let disk = self.system.code.config.database_node.map(|database| self.disk(database));
-        let value = figure.value.value(&|operand| monitor.value_on(disk, operand));
+        let value = figure.value.value(&|operand| self.stored_value(operand).unwrap_or_else(|| monitor.value(operand)));
         let failures = matches!(figure.value.0[..], [(_, Operand::Counter(_, Counter::Failed | Counter::Errors))]);
         Figure::new(&figure.label, value).with_error_flag(monitor.is_wrong(figure) || failures && value > 0)
     }

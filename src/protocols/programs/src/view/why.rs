@@ -68,7 +68,7 @@ impl ExplainCauses for Programs {
             }
             Kind::Noted(Note::BlockedOnLock(_, row, holder)) => {
                 vec![noted(
-                    &|_, note| matches!(note, Note::RowAccessed(by, of, access, _) if (by, of) == (holder, row) && *access != RowAccess::Read),
+                    &|_, note| matches!(note, Note::RowAccessed(by, of, access, ..) if (by, of) == (holder, row) && *access != RowAccess::Read),
                 )]
             }
             Kind::Noted(
@@ -162,7 +162,7 @@ fn last_read<'a>(
     instance: ProcessId,
 ) -> Option<KeyCauses<'a, Programs>> {
     let is_read = |note: &Note| match note {
-        Note::RowAccessed(by, _, RowAccess::Read | RowAccess::ReadForUpdate, _) | Note::RowValueTooLow(by, ..) => {
+        Note::RowAccessed(by, _, RowAccess::Read | RowAccess::ReadForUpdate, ..) | Note::RowValueTooLow(by, ..) => {
             *by == instance
         }
         _ => false,
@@ -214,7 +214,7 @@ fn stale_read<'a>(past: &PastEvents<'a, Programs>, event: &Event) -> Option<KeyC
             let latest = last_write(past, commit.id, &read.row)?;
             let Kind::Noted(Note::Committed { writes, .. }) = &latest.kind else { return None };
             writes.iter().find(|write| write.row == read.row && write.version > read.version)?;
-            let is_it = |note: &Note| matches!(note, Note::RowAccessed(reader, row, RowAccess::Read | RowAccess::ReadForUpdate, value) if (reader, row, *value) == (by, &read.row, read.value));
+            let is_it = |note: &Note| matches!(note, Note::RowAccessed(reader, row, RowAccess::Read | RowAccess::ReadForUpdate, value, _) if (reader, row, *value) == (by, &read.row, read.value));
             Some(vec![past.latest_note(commit.id, &|_, note| is_it(note)), Some(latest), Some(commit)])
         })
     })

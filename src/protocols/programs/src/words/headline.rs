@@ -3,6 +3,7 @@
 use model::headline::{
     CompletedOp, HEADLINE_CHARS_MAX, Headline, Narrate, Narration, NarrationContext, first_fitting_text,
 };
+use model::op::Outcome;
 use model::words::{Describe as _, with_commas};
 use sim::{Event, EventKind, Time, World};
 
@@ -161,9 +162,15 @@ impl Narrate for Programs {
         Narration::routine(format!("A request comes from {}.", scene.name(event.process?)))
     }
 
-    /// An order's outcome is narrated from the client's note instead, which has the cause.
-    fn narrate_completion(_: &NarrationContext<'_, Self>, _: &Event<Self>, _: &CompletedOp<'_>) -> Option<Narration> {
-        None
+    /// Narrates a command that the client refuses. An order's outcome is narrated from its note, which has the cause.
+    fn narrate_completion(
+        scene: &NarrationContext<'_, Self>,
+        event: &Event<Self>,
+        end: &CompletedOp<'_>,
+    ) -> Option<Narration> {
+        let is_refused_locally = *end.outcome == Outcome::Refused && end.op.invoke_event.0 + 1 == event.id.0;
+        let client = event.process.filter(|_| is_refused_locally)?;
+        Narration::turning_point(format!("{} can't do that, so nothing changes.", scene.name(client)))
     }
 }
 

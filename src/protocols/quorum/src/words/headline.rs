@@ -33,8 +33,8 @@ impl Narrate for Quorum {
                 Narration::intermediate(format!("{} has {key} now, so {me} no longer has to keep it.", name(replica)))
             }
             Note::ReadRepairSent { key, targets, .. } => {
-                let (targets, had) = (members(scene, *targets), if targets.len() == 1 { "has" } else { "have" });
-                Narration::intermediate(format!("{targets} {had} an older {key}, so {me} sends the newer one."))
+                let (targets, lack) = (members(scene, *targets), if targets.len() == 1 { "lacks" } else { "lack" });
+                Narration::intermediate(format!("{targets} {lack} the latest {key}, so {me} sends it."))
             }
             _ => None,
         }

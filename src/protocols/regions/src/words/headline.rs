@@ -1,10 +1,9 @@
 //! Headlines for a service in two regions; see [`model::headline`].
 
-use model::collections::members::Members;
 use model::headline::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, narrate_completion};
 use model::op::{Op, Outcome};
 use model::words::count_with_noun;
-use sim::{Event, EventId, EventKind as Kind, OpId, ProcessId, Time};
+use sim::{Event, EventKind as Kind, OpId, ProcessId, Time};
 
 use super::{Note, RefusalReason, Violation, value};
 use crate::Regions;
@@ -39,16 +38,18 @@ impl Narrate for Regions {
             }
             Note::WriteConflict { key, kept, lost } => Narration::turning_point(first_fitting_text([
                 format!(
-                    "Both sides changed {key}: {} is shown, and {} is kept beside it.",
+                    "{} changed {key}: {} is shown, and {} is kept beside it.",
+                    writers(scene, event),
                     value(kept.as_deref()),
                     value(lost.as_deref())
                 ),
-                format!("Both sides changed {key}: one change is shown, the other kept beside it."),
+                format!("{} changed {key}: one change is shown, the other kept beside it.", writers(scene, event)),
             ])),
             Note::StockOversold { quantity } => {
                 let quantity = count_with_noun(*quantity, "piece");
                 Narration::turning_point(format!(
-                    "Both sides sold the same stock: {quantity} that they sold never existed."
+                    "{} sold the same stock: {quantity} that they sold never existed.",
+                    writers(scene, event)
                 ))
             }
             Note::RecoveryStarted => {
@@ -77,13 +78,13 @@ impl Narrate for Regions {
                 format!("{} and {} know the same, but show a different {key}.", name(first), name(second))
             }
             Violation::TooFewWriteConflictsCounted { node, key, .. } => {
-                format!("Both sides changed {key}, but {} has forgotten it.", name(node))
+                format!("Two nodes changed {key}, but {} has forgotten it.", name(node))
             }
             Violation::ReadMissedOwnWrite { client, node } => {
-                format!("{} asks {}, and does not see its own last write.", name(client), name(node))
+                format!("{0} reads from {1}, and {0}'s own last write is missing.", name(client), name(node))
             }
             Violation::RefusedButExecuted { client, node } => {
-                format!("{} was told that it is refused, but {} has done it.", name(client), name(node))
+                format!("{} was told that the request was refused, but {} has done it.", name(client), name(node))
             }
         }
     }
@@ -96,7 +97,7 @@ impl Narrate for Regions {
     ) -> Option<Narration> {
         let alone = |other: &Event<Self>| {
             matches!(&other.kind, Kind::Noted(Note::ServedLocally { id, .. }) if *id == end.op.id)
-                && other.process.is_some_and(|who| out_of_reach(scene, other, who).is_some())
+                && other.process.is_some_and(|who| has_lost_peers(scene, other, who))
         };
         match end.outcome {
             Outcome::Refused => None,
@@ -114,28 +115,30 @@ fn narrate_local_op(
     id: OpId,
     op: &Op,
 ) -> Option<Narration> {
-    let (loses, others) = out_of_reach(scene, event, who)?;
-    let others = scene.names.join_with_and(&others.iter().collect::<Vec<_>>());
+    if !has_lost_peers(scene, event, who) {
+        return None;
+    }
     let (me, client) = (scene.name(who), scene.name(id.client));
-    let text = first_fitting_text([
-        format!("{me} can't ask {others}, so it accepts {client}'s {op} alone."),
-        format!("{me} can't ask the other side, so it decides alone."),
-    ]);
-    Narration::client_impact(text).map(|narration| narration.with_explaining_event(Some(loses)))
+    Narration::client_impact(first_fitting_text([
+        format!("{me} doesn't wait for agreement, so it accepts {client}'s {op} locally."),
+        format!("{me} doesn't wait for agreement, so it accepts the write locally."),
+    ]))
 }
 
-/// Returns the node's latest loss of peers and its event, unless the node has regained a peer since.
-fn out_of_reach(
-    scene: &NarrationContext<'_, Regions>,
-    event: &Event<Regions>,
-    who: ProcessId,
-) -> Option<(EventId, Members)> {
-    let of_mine = |other, note: &Note| {
-        other == who && matches!(note, Note::PeersUnreachable { .. } | Note::PeerBecameReachable { .. })
+/// Returns whether a node has lost peers, and has neither regained one nor restarted since.
+fn has_lost_peers(scene: &NarrationContext<'_, Regions>, event: &Event<Regions>, who: ProcessId) -> bool {
+    let is_change = |note: &Note| {
+        matches!(
+            note,
+            Note::PeersUnreachable { .. } | Note::PeerBecameReachable { .. } | Note::BootedOrRecovered { .. }
+        )
     };
-    let latest = scene.latest_note(event, of_mine)?;
-    match latest.kind {
-        Kind::Noted(Note::PeersUnreachable { peers, .. }) => Some((latest.id, peers)),
-        _ => None,
-    }
+    let latest = scene.latest_note(event, |by, note| by == who && is_change(note));
+    latest.is_some_and(|latest| matches!(latest.kind, Kind::Noted(Note::PeersUnreachable { .. })))
+}
+
+/// Names those who wrote concurrently, which also happens without a partition.
+fn writers(scene: &NarrationContext<'_, Regions>, event: &Event<Regions>) -> &'static str {
+    let was_cut = scene.past.actions_before(event.id).any(|action| matches!(action.kind, Kind::Cut { .. }));
+    if was_cut { "Both sides" } else { "Two nodes" }
 }

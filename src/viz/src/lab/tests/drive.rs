@@ -201,7 +201,7 @@ fn a_span_is_played_at_its_own_speed_and_to_its_very_end() {
 fn time_that_is_skipped_comes_after_the_span_that_plays() {
     let state = begun(quiet());
     state.play_to(Some((ms(500), 1)));
-    state.skip_ahead(Span::from_secs(2));
+    state.skip_beyond_playback(Span::from_secs(2));
     state.pause_if_stop_reached();
     assert_eq!((state.now(), state.playing.get(), state.slowdown.get()), (ms(2_500), false, 20));
 }
@@ -222,4 +222,13 @@ fn an_act_of_the_readers_takes_back_what_the_lesson_would_say_of_its_experiment(
     assert!(state.experiment_outcome.borrow().is_some());
     state.crash_or_restart(ProcessId(0));
     assert!(state.experiment_outcome.borrow().is_none());
+}
+
+#[test]
+fn time_between_two_actions_is_exact_while_a_span_plays() {
+    let state = begun(quiet());
+    state.play_to(Some((ms(9_000), 1)));
+    assert!(state.apply_action(sim::Action::Crash(A.into())));
+    state.skip_ahead(Span::from_millis(200));
+    assert_eq!(state.now(), ms(200));
 }

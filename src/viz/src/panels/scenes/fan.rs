@@ -4,7 +4,7 @@
 use core::fmt::Write as _;
 
 use maud::html;
-use model::view::scene::{CallKind, Instance, Outage, QueueView, RequestResult, ServicesView};
+use model::view::scene::{CallKind, Instance, Outage, OutageImpact, QueueView, ServicesView};
 use model::words::count_with_noun;
 use sim::Time;
 
@@ -64,7 +64,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             canvas.draw_label_if_fits("halo muted", point(x, y + 13.0), canvas.width - x, &wordings);
         }
         draw_outbox_backlog(canvas, chart, y, &view.queues);
-        draw_uptime(canvas, view, chart, y, &database.outages, None);
+        draw_uptime(canvas, chart, y, &database.outages);
         let is_needed =
             view.instances[0].uses_database || view.instances.iter().any(|it| it.call == Some(CallKind::Asynchronous));
         if is_needed {
@@ -88,7 +88,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
             canvas.label("faint", point(left, y), canvas.width - left, &[&words, "not split off"]);
             continue;
         }
-        draw_uptime(canvas, view, chart, y, &instance.outages, instance.call);
+        draw_uptime(canvas, chart, y, &instance.outages);
         let (kind, short_kind) = match instance.call {
             Some(CallKind::Synchronous) => ("synchronous call", "sync"),
             Some(CallKind::Asynchronous) => ("asynchronous, via the outbox", "async"),
@@ -126,12 +126,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView) {
 
 /// Returns the number of orders that failed after a callee had taken something for them from the database.
 fn wasted_order_count(view: &ServicesView) -> usize {
-    let Some(latest) = view.orders.last() else { return 0 };
-    let successes = |results: &[RequestResult]| {
-        results.iter().filter(|it| it.succeeded == Some(true) && it.at <= latest.at).count()
-    };
+    let has_failed = |order: u32| view.orders.iter().any(|it| it.order == order && it.succeeded != Some(true));
     let takers = view.instances[1..].iter().filter(|callee| callee.can_decline && callee.uses_database);
-    takers.map(|callee| successes(&callee.results).saturating_sub(successes(&view.orders))).sum()
+    takers.flat_map(|callee| &callee.results).filter(|it| it.succeeded == Some(true) && has_failed(it.order)).count()
 }
 
 /// Says what a callee's answer means for an order, with the style of those words.
@@ -175,63 +172,64 @@ fn route_database_link(canvas: &mut Canvas<'_>, view: &ServicesView, instance: &
 }
 
 /// Draws a process's uptime as a line, and each outage as a bar that says what it did to the orders.
-fn draw_uptime(
-    canvas: &mut Canvas<'_>,
-    view: &ServicesView,
-    chart: Chart,
-    y: f32,
-    outages: &[Outage],
-    call: Option<CallKind>,
-) {
+fn draw_uptime(canvas: &mut Canvas<'_>, chart: Chart, y: f32, outages: &[Outage]) {
     let (axis, now) = (chart.axis, canvas.view.at);
     canvas.line("guide", point(axis.left, y), point(axis.right, y));
     canvas.line("strand is-plain", point(axis.left, y), point(axis.x_at_time(now), y));
-    let mut free_from = axis.left;
+    let mut labels: Vec<OutageLabel> = Vec::new();
     for outage in outages {
-        let end = outage.to.unwrap_or(now);
-        let (from, to) = (axis.x_at_time(outage.from), axis.x_at_time(end).max(axis.x_at_time(outage.from) + 2.0));
-        let count = |succeeded| {
-            view.orders
-                .iter()
-                .filter(|order| is_during_outage(order.at, outage, end) && order.succeeded == Some(succeeded))
-                .count()
-        };
-        let (failed, accepted) = (count(false), count(true));
-        let is_harmful = failed > 0 && !matches!(call, Some(CallKind::Asynchronous | CallKind::Soft));
-        if is_harmful {
+        let from = axis.x_at_time(outage.from);
+        let to = axis.x_at_time(outage.to.unwrap_or(now)).max(from + 2.0);
+        if outage.impact.failed > 0 {
             canvas.rect("band", point(from, y), point(to, chart.orders_y));
         }
         canvas.rect("solid is-fault", point(from, y - 4.0), point(to, y + 4.0));
-        let wordings = match call {
-            _ if is_harmful => {
-                let long = format!("down: {} failed", count_with_noun(failed as u64, "order"));
-                let all = [long, format!("down: {failed} failed"), format!("{failed} failed")];
-                all[usize::from(canvas.is_narrow)..].to_vec()
-            }
-            Some(CallKind::Asynchronous) if accepted > 0 => vec![format!("down: {accepted} delayed")],
-            Some(CallKind::Soft) if accepted > 0 => vec![format!("down: {accepted} skipped")],
-            _ => vec!["down".to_owned()],
-        };
-        // The words start at the outage if they can, and else end at the edge.
-        let fits = |words: &&String| from + canvas.text_width("", words) <= axis.right;
-        let words = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]);
-        let width = canvas.text_width("", words);
-        let x = from.min(axis.right - width);
-        if x >= free_from {
-            canvas.text(
-                if is_harmful { "strong is-fault" } else { "strong" },
-                point(x, y - chart.label_distance()),
-                words,
-            );
-            free_from = x + width + 8.0;
+        // Outages that are too close for a label each share one, so that no order goes uncounted.
+        let mut label = OutageLabel::new(canvas, axis, from, outage.impact);
+        while let Some(earlier) = labels.pop_if(|earlier| earlier.right + 8.0 > label.left) {
+            let (a, b) = (earlier.impact, label.impact);
+            let both = OutageImpact {
+                failed: a.failed + b.failed,
+                skipped: a.skipped + b.skipped,
+                delayed: a.delayed + b.delayed,
+            };
+            label = OutageLabel::new(canvas, axis, earlier.left, both);
         }
+        labels.push(label);
+    }
+    for label in labels {
+        let class = if label.impact.failed > 0 { "strong is-fault" } else { "strong" };
+        canvas.text(class, point(label.left, y - chart.label_distance()), &label.text);
     }
 }
 
-/// Whether an order ended during an outage, or timed out just after it.
-fn is_during_outage(at: Time, outage: &Outage, end: Time) -> bool {
-    const GRACE_US: u64 = 40_000;
-    outage.from < at && at.0 <= end.0 + GRACE_US
+/// The worst effect of an outage on the orders, in words.
+struct OutageLabel {
+    impact: OutageImpact,
+    text: String,
+    left: f32,
+    right: f32,
+}
+
+impl OutageLabel {
+    /// Starts the label at `from` if it fits there, and else ends it at the edge.
+    fn new(canvas: &Canvas<'_>, axis: TimeAxis, from: f32, impact: OutageImpact) -> Self {
+        let wordings = match impact {
+            OutageImpact { failed: failed @ 1.., .. } => {
+                let long = format!("down: {} failed", count_with_noun(failed.into(), "order"));
+                let all = [long, format!("down: {failed} failed"), format!("{failed} failed")];
+                all[usize::from(canvas.is_narrow)..].to_vec()
+            }
+            OutageImpact { skipped: skipped @ 1.., .. } => vec![format!("down: {skipped} skipped")],
+            OutageImpact { delayed: delayed @ 1.., .. } => vec![format!("down: {delayed} delayed")],
+            _ => vec!["down".to_owned()],
+        };
+        let fits = |words: &&String| from + canvas.text_width("", words) <= axis.right;
+        let text = wordings.iter().find(fits).unwrap_or(&wordings[wordings.len() - 1]).clone();
+        let width = canvas.text_width("", &text);
+        let left = from.min(axis.right - width);
+        Self { impact, text, left, right: left + width }
+    }
 }
 
 /// Draws the number of rows that wait in the outbox, as an area over the database's line.

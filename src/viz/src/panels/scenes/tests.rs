@@ -82,6 +82,25 @@ fn harm_is_named_once_it_has_happened_and_not_when_the_fix_is_on() {
 }
 
 #[test]
+fn an_outage_is_blamed_only_for_the_orders_that_it_failed() {
+    let state = lab("the-split", &[]);
+    assert_eq!(words(&state, 10_090).matches("10 ").count(), 5, "{}", words(&state, 10_090));
+    state.seek(ms(1_750));
+    assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
+    let last = words(&state, 10_090);
+    assert!(last.contains("|down: 93 orders failed|") && last.matches("|down|").count() == 4, "{last}");
+}
+
+#[test]
+fn an_outbox_row_on_an_erased_disk_is_lost_and_not_sent() {
+    let state = lab("the-courier", &[]);
+    assert!((0..8_000).step_by(100).any(|at| words(&state, at).contains("|not marked as sent|")));
+    let database = state.snapshot.get().view.nodes.iter().find(|node| node.role_name == "Database").unwrap().id;
+    assert!(state.apply_action(Action::Crash(database.into())) && state.apply_action(Action::Wipe(database.into())));
+    assert!(words(&state, 8_000).contains("|lost|"));
+}
+
+#[test]
 fn the_last_frame_keeps_a_trace_of_what_happened() {
     for (id, trace) in
         [("the-sleeper", "|its lease expires|"), ("the-rename", " failed|"), ("the-courier", "|crashed here|")]

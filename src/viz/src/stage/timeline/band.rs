@@ -143,8 +143,8 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
     all
 }
 
-/// Returns bars for request outcomes: solid for success, red for failure. Requests less than `gap` apart share a bar.
-/// Two named clients get a lane each.
+/// Returns bars for request outcomes: solid for success, red for failure, outlined if unknown.
+/// Requests less than `gap` apart share a bar. Two named clients get a lane each.
 fn request_outcome_bars(state: &LabState, snapshot: &Snapshot, gap: Span) -> Vec<BandSpan> {
     let (people, clients) = (&state.lesson_text.stake.people, &snapshot.overview.client_lanes);
     let named: Vec<_> = clients.iter().filter_map(|lane| Some((lane, people.name_of(lane.process)?))).collect();
@@ -174,6 +174,8 @@ const REFUSALS_IN_A_GAP: u64 = 5;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RequestOutcome {
     Failed,
+    /// It may or may not have taken effect.
+    Unknown,
     Stale,
     Succeeded,
 }
@@ -182,7 +184,8 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
     let outcome = |end: &OpEnd| match end.verdict {
         Verdict::Ok if end.is_stale_read => RequestOutcome::Stale,
         Verdict::Ok => RequestOutcome::Succeeded,
-        Verdict::Failed | Verdict::Unknown => RequestOutcome::Failed,
+        Verdict::Failed => RequestOutcome::Failed,
+        Verdict::Unknown => RequestOutcome::Unknown,
     };
     let mut spans: Vec<(Time, Time, RequestOutcome)> = Vec::new();
     for (from, end) in completed_ops(clients) {
@@ -201,7 +204,7 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
     // A refusal takes next to no time, so it gets its width from the bar before it.
     let least = Span(gap.0 / REFUSALS_IN_A_GAP);
     for nth in 1..spans.len() {
-        if let [before, (from, to, RequestOutcome::Failed)] = &mut spans[nth - 1..=nth]
+        if let [before, (from, to, RequestOutcome::Failed | RequestOutcome::Unknown)] = &mut spans[nth - 1..=nth]
             && before.1 == *from
             && to.since(*from) < least
         {
@@ -210,15 +213,16 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
         }
     }
     let bar = |(nth, (from, to, outcome))| {
-        let (class, words, word) = match outcome {
-            RequestOutcome::Succeeded => ("line-answers", "requests succeed", "OK"),
-            RequestOutcome::Stale => ("line-stalled", "reads are stale", "stale"),
-            RequestOutcome::Failed => ("line-stalled", "requests fail", "fail"),
+        let (class, ink, words, word) = match outcome {
+            RequestOutcome::Succeeded => ("line-answers", "on-ink", "requests succeed", "OK"),
+            RequestOutcome::Stale => ("line-stalled", "on-ink", "reads are stale", "stale"),
+            RequestOutcome::Failed => ("line-stalled", "on-ink", "requests fail", "fail"),
+            RequestOutcome::Unknown => ("line-answers is-refused", "is-failing", "outcome is unknown", "unknown"),
         };
-        let Some(name) = name else { return BandSpan::new(from, to, lane, class, "on-ink", &[words, word]) };
+        let Some(name) = name else { return BandSpan::new(from, to, lane, class, ink, &[words, word]) };
         // The bare name says whose lane this is, which is needed only once.
         let texts = [&[name, "’s ", words].concat(), &[name, ": ", word].concat(), name];
-        BandSpan::new(from, to, lane, class, "on-ink", &texts[..if nth == 0 { 3 } else { 2 }])
+        BandSpan::new(from, to, lane, class, ink, &texts[..if nth == 0 { 3 } else { 2 }])
     };
     spans.into_iter().enumerate().map(bar).collect()
 }
@@ -289,5 +293,13 @@ mod tests {
         assert!(
             old.overlaps(new) && [gap.lane, old.lane, new.lane] == [BandLane::Both, BandLane::Upper, BandLane::Lower]
         );
+    }
+
+    #[test]
+    fn a_timeout_is_not_labelled_as_a_failure() {
+        let state = crate::lab::fixture::course_lab("five-browsers");
+        state.seek(model::testing::ms(16_000));
+        let bars = request_outcome_bars(&state, &state.snapshot.get(), Span(1));
+        assert_eq!(bars.iter().map(|bar| &*bar.label_variants[1]).collect::<Vec<_>>(), ["unknown"; 5]);
     }
 }

@@ -4,9 +4,8 @@ use std::borrow::Cow;
 
 use maud::{Markup, html};
 use model::collections::members::Members;
-use model::op::{Admin, Op};
-use model::scenario::Scheduled;
-use model::view::{EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
+use model::op::Admin;
+use model::view::{CommandMark, EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
 use reactive_graph::prelude::*;
 use sim::{Action, By, Target, Time};
 
@@ -64,8 +63,7 @@ pub(super) fn draw_timeline_marks(
         .map(|mark| scale.x_px(mark.event.at) - 6.0);
     let end_for = |x: f32| violation.into_iter().chain([free_to]).filter(|end| x < *end).fold(scale.width_px, f32::min);
     // Of the marks at one moment, a command comes first and gets the label.
-    let (mut marks, events) =
-        (membership_marks(state, story, now), fault_repair_and_violation_marks(state, story, now));
+    let (mut marks, events) = (membership_marks(story, now), fault_repair_and_violation_marks(state, story, now));
     yield_to_reader_faults(state, &mut marks, &events, scale);
     for mark in events {
         marks.insert(marks.partition_point(|other| other.at <= mark.at), mark);
@@ -190,15 +188,11 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
 }
 
 /// Returns the marks of the commands that change the members or the leader.
-fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mark<'static>> {
+fn membership_marks(story: &RunOverview, now: Time) -> Vec<Mark<'static>> {
     let mut learners = Members::EMPTY;
-    let mark = |step: &Scheduled| {
-        let Action::Request { op: Op::Admin(command), .. } = &step.action else { return None };
-        let (kind, sign, server, suffix) = match *command {
-            Admin::AddLearner(id) => {
-                learners = learners.with(id);
-                ("add", "+", id, " as learner")
-            }
+    let mark = |step: &CommandMark| {
+        let (kind, sign, server, suffix) = match step.command {
+            Admin::AddLearner(id) => ("add", "+", id, " as learner"),
             Admin::AddVoter(id) => (if learners.contains(id) { "promote" } else { "add" }, "+", id, ""),
             Admin::Remove(id) => ("remove", "−", id, ""),
             Admin::TransferLeader(id) => ("hand over to", "to ", id, ""),
@@ -207,19 +201,16 @@ fn membership_marks(state: &LabState, story: &RunOverview, now: Time) -> Vec<Mar
         let name = &story.server_lanes.get(server.index())?.name;
         let short_label = if suffix.is_empty() { [sign, name].concat() } else { "learner".to_owned() };
         let long_label = [kind, " ", name, suffix].concat();
+        let (kind, short_label, long_label, rank) = if step.is_refused {
+            ("refused", "refused".to_owned(), ["refused: ", &long_label].concat(), Rank::Minor)
+        } else {
+            learners = if suffix.is_empty() { learners.without(server) } else { learners.with(server) };
+            (kind, short_label, long_label, Rank::Major)
+        };
         let title = Cow::Owned(long_label.clone());
-        Some(Mark {
-            at: step.at,
-            kind,
-            short_label,
-            long_label,
-            label_before: None,
-            title,
-            is_harm: false,
-            rank: Rank::Major,
-        })
+        Some(Mark { at: step.at, kind, short_label, long_label, label_before: None, title, is_harm: false, rank })
     };
-    state.with_script(|script| script.iter().filter(|step| step.at <= now).filter_map(mark).collect())
+    story.commands.iter().filter(|step| step.at <= now).filter_map(mark).collect()
 }
 
 /// Returns the ends of a link between servers, as in `B–D`, if it is all that the script cuts or heals at `at`.
@@ -249,7 +240,7 @@ fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> St
     let went_down =
         |lane: &&LaneView| lane.role_spans.iter().any(|span| span.from == mark.event.at && span.status == Status::Down);
     let crashed = story.server_lanes.iter().filter(went_down).count();
-    if crashed > 3 {
+    if crashed > 3 && mark.label == "crash" {
         // A scene leaves out machines that aren't in use, so the count wouldn't match it.
         let count = if state.lesson_text.stake.has_scene() { String::new() } else { format!("{crashed} ") };
         return count + "machines crash";
@@ -309,11 +300,13 @@ pub(super) const fn is_fault_or_violation(kind: EventKind) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use model::testing::ms;
+    use model::op::{Admin, Op};
+    use model::testing::{A, B, E, ms};
     use reactive_graph::prelude::*;
+    use sim::Action;
 
-    use super::joined_label;
-    use crate::lab::fixture::{course_labs, solved_challenge_lab, start_lab_with_settings};
+    use super::{joined_label, membership_marks};
+    use crate::lab::fixture::{course_labs, deposed_leader_lab, solved_challenge_lab, start_lab_with_settings};
     use crate::stage::timeline::line::draw_actions_layer;
 
     #[test]
@@ -344,5 +337,17 @@ mod tests {
         assert_eq!(joined_label("add D", "remove D"), "add D, remove D");
         assert_eq!(joined_label("crash A", "crash"), "crash A, crash");
         assert_eq!(joined_label("remove C, add D", "remove D"), "remove C, add D, remove D");
+    }
+
+    #[test]
+    fn a_refused_command_is_marked_as_refused() {
+        let state = deposed_leader_lab();
+        state.seek(ms(900));
+        // Only A leads.
+        for server in [B, A] {
+            assert!(state.apply_action(Action::Request { to: server.into(), op: Op::Admin(Admin::Remove(E)) }));
+        }
+        let marks = membership_marks(&state.with_run(|run| run.overview()), ms(900));
+        assert_eq!(marks.iter().map(|mark| &*mark.long_label).collect::<Vec<_>>(), ["refused: remove E", "remove E"]);
     }
 }

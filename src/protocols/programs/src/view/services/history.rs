@@ -1,10 +1,9 @@
 //! Reads the trace up to the cursor for the map: outages, results, items and messages.
 
-use std::collections::VecDeque;
+use model::view::scene::{Effect, QueuedMessage, RequestResult};
+use sim::{Event, EventKind, ProcessId, Time, Timeline, Trace};
 
-use model::view::scene::{Effect, Outage, QueuedMessage, RequestResult};
-use sim::{Event, EventKind, ProcessId, Time, Timeline};
-
+use super::outages::Outages;
 use crate::code::Code;
 use crate::config::ROWS_MAX;
 use crate::message::{CustomerOrder, Message, Request, Response, RowAccess, Statement};
@@ -15,6 +14,7 @@ use crate::{Note, Programs, bit_set};
 pub(super) struct History {
     /// By node.
     pub nodes: Vec<NodeHistory>,
+    pub outages: Outages,
     /// The orders that clients have placed with the first service.
     pub orders: Vec<RequestResult>,
     /// The latest write to each row, unless it was committed.
@@ -32,13 +32,12 @@ pub(super) struct History {
 #[derive(Clone, Default)]
 pub(super) struct NodeHistory {
     pub versions: Vec<u8>,
-    pub outages: Vec<Outage>,
     pub results: Vec<RequestResult>,
     pub effects: Vec<Effect>,
     /// The time of its latest crash in the middle of a request.
     pub interrupted_at: Option<Time>,
-    /// The version that began each request that is still running, oldest first.
-    running: VecDeque<u8>,
+    /// The order and the version of each request that is still running, oldest first.
+    running: Vec<(u32, u8)>,
 }
 
 struct StoredMessage {
@@ -57,12 +56,15 @@ impl History {
             NodeHistory { versions: first.into_iter().collect(), ..NodeHistory::default() }
         };
         let mut history = Self { nodes: (0..system.nodes).map(node).collect(), ..Self::default() };
-        timeline.trace().until(timeline.now()).for_each(|event| history.add(code, event));
+        for event in timeline.trace().until(timeline.now()) {
+            history.outages.add(system, event);
+            history.add(code, timeline.trace(), event);
+        }
         // A message can also vanish in a crash.
         for message in history.messages.iter_mut().filter(|message| message.view.removed_at.is_none()) {
             let outbox = &crate::view::disk_in(timeline.world(), message.store).outbox;
             if outbox.iter().all(|pending| pending.number != message.number) {
-                message.view.removed_at = Some(timeline.now());
+                (message.view.removed_at, message.view.is_lost) = (Some(timeline.now()), true);
             }
         }
         history
@@ -81,7 +83,7 @@ impl History {
         self.nodes.get(node.index()).and_then(|node| node.versions.last().copied()).unwrap_or_default()
     }
 
-    fn add(&mut self, code: &Code, event: &Event<Programs>) {
+    fn add(&mut self, code: &Code, trace: &Trace<Programs>, event: &Event<Programs>) {
         let Some(who) = event.process else { return };
         match (&event.kind, self.nodes.get_mut(who.index())) {
             (EventKind::Noted(note), _) => self.add_note(code, event.at, who, note),
@@ -97,16 +99,22 @@ impl History {
             ) => {
                 self.sent.push((*service, order.clone(), self.version(who)));
             }
-            (EventKind::Crashed { .. } | EventKind::Paused { .. }, Some(node)) => {
-                if matches!(event.kind, EventKind::Crashed { .. }) && !core::mem::take(&mut node.running).is_empty() {
-                    node.interrupted_at = Some(event.at);
-                }
-                if node.outages.last().is_none_or(|last| last.to.is_some()) {
-                    node.outages.push(Outage { from: event.at, to: None });
+            (EventKind::Crashed { .. }, Some(node)) if !node.running.is_empty() => {
+                node.running.clear();
+                node.interrupted_at = Some(event.at);
+            }
+            (EventKind::Wiped { .. }, _) => {
+                for message in self.messages.iter_mut().filter(|it| it.store == who && it.view.removed_at.is_none()) {
+                    (message.view.removed_at, message.view.is_lost) = (Some(event.at), true);
                 }
             }
-            (EventKind::Restarted { .. } | EventKind::Resumed { .. }, Some(node)) => {
-                node.outages.last_mut().into_iter().for_each(|last| _ = last.to.get_or_insert(event.at));
+            (EventKind::Delivered { sent, .. }, _) => {
+                if let Some(Event { kind: EventKind::Sent { message: Message::Ack(number), .. }, .. }) =
+                    trace.get(*sent)
+                    && let Some(message) = self.message(who, *number)
+                {
+                    message.removed_at.get_or_insert(event.at);
+                }
             }
             _ => {}
         }
@@ -115,17 +123,23 @@ impl History {
     fn add_note(&mut self, code: &Code, at: Time, who: ProcessId, note: &Note) {
         let row_index = |name: &str| code.rows.iter().position(|row| *row.name == *name).unwrap_or_default();
         match note {
-            Note::ClientOrderFinished(_, node, response) if code.config.service_index_of_node(*node) == Some(0) => {
-                self.orders.push(RequestResult { at, version: self.version(*node), succeeded: succeeded(response) });
+            Note::ClientOrderFinished(order, node, response) if code.config.service_index_of_node(*node) == Some(0) => {
+                self.orders.push(RequestResult {
+                    order: *order,
+                    at,
+                    version: self.version(*node),
+                    succeeded: succeeded(response),
+                });
             }
-            Note::RequestAttemptStarted(_, false) => {
+            Note::RequestAttemptStarted(order, false) => {
                 let version = self.version(who);
-                self.nodes[who.index()].running.push_back(version);
+                self.nodes[who.index()].running.push((*order, version));
             }
-            Note::RequestFinished { origin, response, .. } => {
+            Note::RequestFinished { order_number, origin, response, .. } => {
                 let (current, node) = (self.version(who), &mut self.nodes[who.index()]);
-                let version = node.running.pop_front().unwrap_or(current);
-                node.results.push(RequestResult { at, version, succeeded: succeeded(response) });
+                let index = node.running.iter().position(|(order, _)| order == order_number);
+                let version = index.map_or(current, |index| node.running.remove(index).1);
+                node.results.push(RequestResult { order: *order_number, at, version, succeeded: succeeded(response) });
                 if let (RequestOrigin::QueuedMessage(store, number), Response::Failed(..)) = (origin, response) {
                     self.message(*store, *number).into_iter().for_each(|message| message.failures += 1);
                 }
@@ -143,7 +157,7 @@ impl History {
                 orders.add(*order);
                 self.nodes[who.index()].effects.push(effect);
             }
-            Note::RowAccessed(_, row, access, value)
+            Note::RowAccessed(_, row, access, value, _)
                 if !matches!(access, RowAccess::Read | RowAccess::ReadForUpdate) =>
             {
                 self.unfinished_writes[row_index(row)] = Some(*value);
@@ -162,12 +176,6 @@ impl History {
                 let fields = sent.field_names.iter().map(ToString::to_string).collect();
                 let view = QueuedMessage { order, version, fields, stored_at: at, ..QueuedMessage::default() };
                 self.messages.push(StoredMessage { store: who, number, service, view });
-            }
-            Note::MessageAcked(order) => {
-                // Of two messages for one order, the one that was delivered first is taken to be acknowledged first.
-                let is_acked =
-                    |it: &&mut StoredMessage| (it.store, it.view.order, it.view.removed_at) == (who, *order, None);
-                self.messages.iter_mut().find(is_acked).into_iter().for_each(|it| it.view.removed_at = Some(at));
             }
             _ => {}
         }

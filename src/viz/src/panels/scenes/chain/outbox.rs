@@ -66,6 +66,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &ServicesView, database: &Data
     draw_sent_items(
         canvas,
         consumer,
+        database,
         point(
             if has_relay { canvas.desktop_or_phone(26.0, 16.0) } else { width - canvas.desktop_or_phone(26.0, 16.0) },
             lower,
@@ -184,6 +185,7 @@ fn draw_tables(
             (Fill::Solid, first.order, "not marked as sent".to_owned())
         }
         (_, Some(first), _) => (Fill::Solid, first.order, format!("{} not marked as sent", unsent.count())),
+        (_, _, Some(last)) if last.is_lost => (Fill::Dashed, last.order, "lost".to_owned()),
         (_, _, Some(last)) => (Fill::Tinted, last.order, "marked as sent".to_owned()),
         (None, None, None) => return canvas.cell("t0", Fill::Dashed, point(x, second), MESSAGE_WIDTH, "empty"),
     };
@@ -237,7 +239,11 @@ fn draw_queued_messages(canvas: &mut Canvas<'_>, queue: &QueueView, at: Point) {
     for (nth, message) in shown.iter().enumerate() {
         let is_repeat = queue.messages[..first + nth].iter().any(|other| other.order == message.order);
         let y = at.y + (CELL_HEIGHT + 5.0) * (nth as f32 - (shown.len() - 1) as f32 / 2.0);
-        let fill = if message.removed_at.is_some() { Fill::Tinted } else { Fill::Solid };
+        let fill = match message.removed_at {
+            None => Fill::Solid,
+            Some(_) if message.is_lost => Fill::Dashed,
+            Some(_) => Fill::Tinted,
+        };
         canvas.cell(
             epoch_class(1 + u64::from(is_repeat)),
             fill,
@@ -258,12 +264,14 @@ fn draw_queued_messages(canvas: &mut Canvas<'_>, queue: &QueueView, at: Point) {
 }
 
 /// Draws the latest two items that the consumer has sent, and says what is wrong with them.
-fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
+fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, database: &DatabaseView, at: Point) {
     let is_wrong = canvas.state.with_run(|run| run.summary().figures.iter().any(|figure| figure.indicates_error));
+    let sent: i64 = consumer.effects.iter().map(|effect| i64::from(!effect.is_skipped && !effect.is_repeat)).sum();
+    let surplus = database.rows.first().filter(|_| is_wrong).map_or(0, |row| sent - row.value);
     let shown = &consumer.effects[consumer.effects.len().saturating_sub(2)..];
     let scale = canvas.desktop_or_phone(1.6, 1.3);
     for (nth, effect) in shown.iter().enumerate() {
-        let class = match (effect.is_skipped, effect.is_repeat || (is_wrong && shown.len() == 1)) {
+        let class = match (effect.is_skipped, effect.is_repeat || (surplus > 0 && shown.len() == 1)) {
             (true, _) => "t0 absent",
             (_, true) => "is-fault",
             _ => "is-plain",
@@ -282,7 +290,8 @@ fn draw_sent_items(canvas: &mut Canvas<'_>, consumer: &Instance, at: Point) {
     let (class, words) = match shown.last() {
         Some(last) if last.is_skipped => ("strong", "duplicate skipped"),
         Some(last) if last.is_repeat => ("strong is-fault", "same order, twice"),
-        Some(_) if is_wrong => ("strong is-fault", "not in the database"),
+        Some(_) if surplus > 0 => ("strong is-fault", "not in the database"),
+        Some(_) if surplus < 0 => ("strong is-fault", "not all were sent"),
         None if is_wrong => ("strong is-fault", "never sent"),
         _ => return,
     };

@@ -215,7 +215,8 @@ pub(super) fn draw_two_topics(
         );
         canvas.label("mid name", point(left.midpoint(right), y - PIPE_HALF_HEIGHT - 13.0), right - left, &[title]);
         let is_passed_on = topic.messages.last().is_some_and(|last| {
-            last.removed_at.is_some() || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
+            (last.removed_at.is_some() && !last.is_lost)
+                || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
         });
         if is_passed_on {
             canvas.explain_cell("tinted t1", "passed on");

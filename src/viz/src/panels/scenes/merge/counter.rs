@@ -45,7 +45,7 @@ pub(in crate::panels::scenes) fn draw(canvas: &mut Canvas<'_>, view: &CounterVie
     let floor = canvas.height - if view.limit.is_some() { 16.0 } else { 2.0 };
     let crowd_top = floor - (canvas.height * if view.limit.is_some() { 0.22 } else { 0.16 }).max(38.0);
     let rows = draw_replica_network(canvas, HEADER_HEIGHT, crowd_top - 4.0, &view.moves);
-    let truth: Vec<u32> = view.replicas.iter().enumerate().map(|(nth, replica)| replica.by_author[nth]).collect();
+    let truth: Vec<u32> = view.replicas.iter().map(|replica| replica.really_came).collect();
     let came: u32 = truth.iter().sum();
     let most = view.replicas.iter().map(|replica| replica.by_author.iter().sum()).fold(came, u32::max);
     // The scale changes only when a count outgrows it.
