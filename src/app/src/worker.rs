@@ -22,7 +22,7 @@ pub(crate) fn attack_script(job: &str, post: &Function) {
 fn run_and_post_reports(work: Job, job: &str, post: &Function) {
     let (mut batch, mut posted_at) = (Vec::new(), Date::now());
     let mut report = |report: Report| {
-        let is_urgent = matches!(report, Report::Finished);
+        let is_urgent = matches!(report, Report::Finished | Report::Replayed { .. } | Report::Warnings(_));
         batch.push(report);
         if is_urgent || Date::now() - posted_at >= BATCH_MS {
             let _ = post.call1(&JsValue::NULL, &to_text(&core::mem::take(&mut batch)).into());

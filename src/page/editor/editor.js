@@ -32,6 +32,7 @@ const theme = EditorView.theme({
   '.cm-gutters': { border: '0', paddingInline: '.4rem', background: 'var(--plate)', color: 'var(--ink-3)' },
   '.has-run': { boxShadow: 'inset 3px 0 var(--ink-4)' },
   '.is-running': { boxShadow: 'inset 3px 0 var(--ink)', background: 'var(--wash)' },
+  '.has-warning': { textDecoration: 'underline dotted var(--ink-2)', textUnderlineOffset: '3px' },
   '.has-error': { textDecoration: 'underline wavy var(--ink-3)', textUnderlineOffset: '3px' },
   '.error': { padding: '.3rem .6rem', background: 'var(--ink)', color: 'var(--paper)', font: '500 var(--fs-label)/1.4 var(--sans)', whiteSpace: 'normal' },
 });
@@ -58,12 +59,13 @@ const setMarks = StateEffect.define();
 const marks = StateField.define({
   create: () => Decoration.none,
   update(old, { changes, effects, newDoc }) {
-    const { ran = '', line, errorLine = '', error = '' } = effects.find(effect => effect.is(setMarks))?.value ?? {};
+    const { ran = '', line, warned = '', errorLine = '', error = '' } = effects.find(effect => effect.is(setMarks))?.value ?? {};
     if (line === undefined) return old.map(changes);
     /** @param {string[]} numbers */
     const linesAt = numbers => [...new Set(numbers)].map(Number).filter(n => n >= 1).map(n => newDoc.line(Math.min(n, newDoc.lines)));
     return Decoration.set([
       ...linesAt(ran.split(' ')).map(({ from, number }) => Decoration.line({ class: number === Number(line) ? 'is-running' : 'has-run' }).range(from)),
+      ...linesAt(warned.split(' ')).map(({ from }) => Decoration.line({ class: 'has-warning' }).range(from)),
       ...linesAt([errorLine]).flatMap(({ from, to }) => [
         Decoration.line({ class: 'has-error' }).range(from),
         Decoration.widget({ widget: new Message(error), block: true, side: 1 }).range(to),
@@ -111,7 +113,7 @@ function replace(field) {
     const { top, bottom } = view.lineBlockAt(view.state.doc.line(shown).from);
     const { scrollTop, clientHeight } = view.scrollDOM;
     if (top < scrollTop || bottom > scrollTop + clientHeight - 40) view.scrollDOM.scrollTop = top - clientHeight / 3;
-  }).observe(field, { attributeFilter: ['data-ran', 'data-line', 'data-error-line', 'data-error'] });
+  }).observe(field, { attributeFilter: ['data-ran', 'data-line', 'data-warned', 'data-error-line', 'data-error'] });
 }
 
 // A phone's keyboard works best in a plain text box.

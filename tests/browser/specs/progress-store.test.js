@@ -5,6 +5,7 @@ import { beforeEach, test } from 'node:test';
 import { BROUGHT_MAX, progress } from '../../../src/page/modules/progress.js';
 
 const KEY = 'cutset.progress';
+const SHARED_KEY = 'cutset.progress.shared';
 /** Version 1, as it is in readers' browsers and exported files. Never change it. */
 const GOLDEN = '{"version":1,"read":{"electing-a-leader":true},"predicted":{"electing-a-leader/who-leads":"c","skipped":""},"passed":{"electing-a-leader/hold-two-leaders":true}}';
 const empty = { version: 1, read: {}, predicted: {}, passed: {} };
@@ -21,7 +22,7 @@ test('progress is written as version 1', () => {
   progress.put('predicted', 'electing-a-leader/who-leads', 'c');
   progress.put('predicted', 'skipped', '');
   progress.put('read', 'electing-a-leader', true);
-  assert.deepEqual([...stored], [[KEY, GOLDEN]]);
+  assert.deepEqual([...stored], [[SHARED_KEY, ''], [KEY, GOLDEN]]);
 });
 
 test('stored progress of version 1 is read', () => {
@@ -70,9 +71,10 @@ test('an import that is too large changes nothing', () => {
 });
 
 test('erasing leaves the settings', () => {
-  stored.set(KEY, GOLDEN).set('cutset.theme', 'dark');
+  stored.set('cutset.theme', 'dark');
+  progress.add(progress.parse(GOLDEN));
   progress.erase();
-  assert.deepEqual([...stored.keys()], ['cutset.theme']);
+  assert.deepEqual([...stored], [['cutset.theme', 'dark'], [SHARED_KEY, '']]);
 });
 
 test('without storage nothing throws, and an import reports failure', () => {
@@ -103,4 +105,43 @@ test('an imported script that differs becomes an earlier version', () => {
 
 test('scripts that are no text are dropped', () => {
   for (const scripts of ['text', ['a'], null, { paxos: 1, 'Not a name': '' }]) assert.deepEqual(progress.parse(JSON.stringify({ ...empty, scripts })), empty);
+});
+
+test('a script that another tab has saved meanwhile becomes an earlier version', () => {
+  progress.putScript('paxos', 'mine', 'theirs');
+  assert.deepEqual(progress.load().scripts, { paxos: 'mine', 'paxos/earlier': 'theirs' });
+});
+
+/** Loads the store as a course at this path does. */
+async function courseAt(path) {
+  globalThis.document = { currentScript: { src: `https://example.org${path}page.js` } };
+  const loaded = await import(`../../../src/page/modules/progress.js?${path}`);
+  delete globalThis.document;
+  return loaded.progress;
+}
+
+test('courses on one origin neither see nor erase each other’s progress', async () => {
+  const courses = [progress, await courseAt('/a/'), await courseAt('/a/b/')];
+  const scripts = () => courses.map((course) => course.script('paxos'));
+  for (const [nth, course] of courses.entries()) {
+    assert.deepEqual(course.load(), empty);
+    course.putScript('paxos', `of ${nth}`);
+  }
+  assert.deepEqual([...stored.keys()], [SHARED_KEY, KEY, 'cutset.progress /a/', 'cutset.progress /a/b/']);
+  courses[1].erase();
+  assert.deepEqual(scripts(), ['of 0', undefined, 'of 2']);
+  courses[0].erase();
+  assert.deepEqual(scripts(), [undefined, undefined, 'of 2']);
+});
+
+test('progress under the key that all courses once shared opens in each, until that course erases it', async () => {
+  const courses = [await courseAt('/a/'), progress, await courseAt('/b/')];
+  stored.set(KEY, WITH_SCRIPTS);
+  for (const course of courses) {
+    assert.equal(JSON.stringify(course.load()), WITH_SCRIPTS);
+    course.put('read', 'more', true);
+    assert.equal(course.get('passed', 'repairs/paxos'), true);
+    course.erase();
+    assert.deepEqual(course.load(), empty);
+  }
 });

@@ -76,6 +76,51 @@ describe('a repair', () => {
     await context.close();
   });
 
+  test('resets and brings a script back while a second tab is open', async () => {
+    const { page, context } = await openRepair(browser, site, ID);
+    const [original, other] = [await source(page), await context.newPage()];
+    await other.goto(page.url());
+    await other.locator('.sequence-row').first().waitFor();
+    const bothShow = (text) => until('both tabs', () => Promise.all([page, other].map(source)), (all) => all.every((it) => it === text));
+    for (let round = 0; round < 8; round++) {
+      await write(page, `// round ${round}`);
+      await button(page, 'Reset the script').click();
+      await bothShow(original);
+      await button(round % 2 ? other : page, 'Bring my script back').click();
+      await bothShow(`// round ${round}`);
+    }
+    await page.reload();
+    await bothShow('// round 7');
+    await context.close();
+  });
+
+  test('stays passed when the script that passed it is broken now', async () => {
+    const { page, context } = await visit(browser, site.at('repairs/'));
+    const stored = { version: 1, passed: { 'repairs/store-a-value': true }, scripts: { 'store-a-value': script('store-a-value', 'subtle-max.rhai') } };
+    await page.evaluate((text) => localStorage.setItem('cutset.progress', text), JSON.stringify(stored));
+    await page.goto(site.at('repairs/store-a-value/'));
+    await attack(page);
+    await verdict(page, /^Broken/);
+    await page.goto(site.at('repairs/'));
+    await page.locator('[data-solved][data-repair-id="store-a-value"]').waitFor();
+    await context.close();
+  });
+
+  test('warns at a line, names a flood, and drops both with the next edit', async () => {
+    const { page, context } = await openRepair(browser, site, ID);
+    await write(page, 'fn on_start() { set_timer("t", 0); }\nfn on_timer(name) { set_timer("t", 0); }\nfn onRequest(req) { }');
+    await attack(page);
+    await verdict(page, /^Broken by an error in the script, in run 1\./);
+    assert.match((await story(page)).at(-1), /line 2: .*flood/);
+    assert.match(await page.locator('.repair-script .repair-warnings').innerText(), /Line 3: .*on_request/);
+    assert.match(await page.locator('.cm-line.has-warning').innerText(), /onRequest/);
+    assert.deepEqual(await findings(page), []);
+    await write(page, script(ID, 'right-ledger.rhai'));
+    await attack(page);
+    assert.doesNotMatch(await page.locator('main').innerText(), /flood|onRequest/);
+    await context.close();
+  });
+
   test('runs a script from a link only after a press, here and in the playground', async () => {
     const sender = await openRepair(browser, site, ID, { permissions: ['clipboard-read', 'clipboard-write'] });
     const text = 'fn on_request(req) { this.disk.theirs = 1; reply(req, 1234); }';

@@ -92,7 +92,7 @@ async function feed({ seed, files, mine, whole, words }) {
       }
     }
   }
-  return { answers, keys: Object.keys(localStorage), polluted: Object.keys(Object.prototype) };
+  return { answers, keys: Object.keys(localStorage).sort(), polluted: Object.keys(Object.prototype) };
 }
 
 describe('a file of progress', () => {
@@ -110,7 +110,7 @@ describe('a file of progress', () => {
       'This file holds no progress that this version can read. Nothing was changed.',
     ]);
     assert.ok(Object.values(answers).every((times) => times > FILES / 20), 'too few were whole enough, or damaged enough');
-    assert.deepEqual([keys, polluted, record.errors, record.breaches], [['cutset.progress'], [], [], []]);
+    assert.deepEqual([keys, polluted, record.errors, record.breaches], [['cutset.progress', 'cutset.progress.shared'], [], [], []]);
     await context.close();
   });
 });

@@ -151,7 +151,7 @@ describe('progress', () => {
     assert.deepEqual(all, { version: 1, read: { constructor: true, good: true }, predicted: { s: 'b' }, passed: {} });
     assert.equal(await page.evaluate(() => ({}).polluted), undefined);
     assert.equal(await page.locator('[data-progress] img').count(), 0);
-    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['cutset.progress'], 'nothing else is written');
+    assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).sort()), ['cutset.progress', 'cutset.progress.shared'], 'nothing else is written');
     assert.deepEqual([record.errors, record.breaches], [[], []]);
     await context.close();
   });

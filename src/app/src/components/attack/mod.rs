@@ -40,7 +40,13 @@ impl Progress {
             Report::Shrunk(found) => self.found = Some(found),
             Report::Failed(why) => self.failure = Some(why),
             Report::Finished => self.is_running = false,
-            Report::Replayed { .. } | Report::Growth(..) | Report::SyntaxError { .. } | Report::LinkedScript(_) => {}
+            Report::Replayed { .. }
+            | Report::Schedule(_)
+            | Report::Warnings(_)
+            | Report::Extent(..)
+            | Report::Growth(..)
+            | Report::SyntaxError { .. }
+            | Report::LinkedScript(_) => {}
         }
     }
 

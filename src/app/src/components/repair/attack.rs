@@ -1,9 +1,10 @@
-//! The attack on the script: its verdict, the known traps, and the random runs.
+//! The attack on the script: its verdict, the known traps, and the generated runs.
 
 use leptos::prelude::*;
 use lesson::attack::{Outcome, RUN_COUNTS};
 use registry::scripts::NO_ERRORS;
 
+use super::script::Warnings;
 use super::workbench::Workbench;
 use crate::components::attack::{Tiles, count_with_noun};
 use crate::components::widgets::Icon;
@@ -13,7 +14,11 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
     let (progress, titles) = (bench.progress, bench.exercise.get_value().trap_titles);
     let trap_count = titles.len();
     let is_running = move || progress.read().is_running;
-    let press = move |_| if untrack(is_running) { bench.stop_worker() } else { bench.start_attack(RUN_COUNTS[0]) };
+    let press = move |_| match untrack(|| (is_running(), bench.replay.read().is_some())) {
+        (false, _) => bench.start_attack(RUN_COUNTS[0]),
+        (true, true) => bench.stop_worker(),
+        (true, false) => bench.replay_with_current_script(),
+    };
     let trap = move |(number, title): (u32, String)| {
         let outcome = Memo::new(move |_| progress.read().runs.get(number as usize - 1).map(|run| run.outcome.clone()));
         let state = move || match outcome.get() {
@@ -43,9 +48,10 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
                 <div>{(1..).zip(titles).map(trap).collect_view()}</div>
             </div>
             <div class="repair-random">
-                <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "random run")}</small>
+                <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "generated run")}</small>
                 <Tiles progress first=trap_count as u32 + 1 columns=28 open=move |number| bench.open_numbered_run(number)/>
             </div>
+            <Warnings bench/>
         </section>
     }
 }
@@ -55,11 +61,17 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
     let progress = bench.progress.read();
     let (judged, broken) = (count_with_noun(progress.runs.len(), "run"), progress.outcome_count(&Outcome::Broken));
     let before = match bench.broken_before.get() {
-        Some(before) if before > 0 => format!(" Your last attempt broke in {before}."),
+        Some(before) if before > 0 && progress.runs.len() == progress.total as usize => {
+            format!(" Your last attempt broke in {before}.")
+        }
         _ => String::new(),
     };
     let sentence = match &progress.failure {
         Some(why) => format!("That can’t be run: {why}."),
+        None if progress.is_running && broken > 0 => {
+            let first = progress.runs.iter().find(|run| run.outcome == Outcome::Broken).map_or(0, |run| run.number);
+            return (true, format!("in run {first}. Trying the others…"));
+        }
         None if progress.is_running => "Attacking…".to_owned(),
         None if bench.syntax_error.read().is_some() => "Fix the syntax error first.".to_owned(),
         None if progress.runs.is_empty() => "Attack the script to see how it fails.".to_owned(),

@@ -20,6 +20,7 @@ pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     };
     let sentence = move || match &*replay.read() {
         Some(replay) => sentence_at(replay, cursor.get()),
+        None if bench.progress.read().is_running => Some("A run appears here as soon as one fails.".to_owned()),
         None => {
             bench.syntax_error.read().as_ref().map(|_| "A run appears here once the syntax error is fixed.".to_owned())
         }
@@ -41,7 +42,7 @@ pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
 fn replay_title(bench: Workbench, replay: &Replay) -> String {
     match replay.origin {
         Origin::Example => "A run without faults".to_owned(),
-        Origin::SmallestFailure => "The smallest failing run".to_owned(),
+        Origin::FirstFailure => "A failing run, shrunk".to_owned(),
         Origin::Unshrunk => "The failing run, less shrunk".to_owned(),
         Origin::Link => "The run in the link".to_owned(),
         Origin::SameFaults => "The same faults, with your new script".to_owned(),

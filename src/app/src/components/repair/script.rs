@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use leptos::ev;
 use leptos::prelude::*;
+use model::view::sequence::Warning;
 use viz::dom::page::{field_value, find_in_page};
 use viz::playground::sentence::capitalize;
 use wasm_bindgen::{JsCast, JsValue};
@@ -12,7 +13,7 @@ use web_sys::{Element, Event, HtmlInputElement};
 use super::workbench::{Origin, Pane, Workbench};
 use crate::components::attack::inline_code_view;
 use crate::components::mounting::listen;
-use crate::components::widgets::ScriptConsent;
+use crate::components::widgets::{Icon, ScriptConsent};
 
 /// The pause in typing after which the script is run again.
 const TYPING_PAUSE: Duration = Duration::from_millis(600);
@@ -25,15 +26,12 @@ const VERSION_SEPARATOR: &str = "\u{c}";
 pub(super) fn connect_editor(bench: Workbench) {
     let pending = StoredValue::new(None::<TimeoutHandle>);
     listen(&bench.script_textarea.get_value(), ev::input, move |_| {
-        bench.source.set(field_value(&bench.script_textarea.read_value()));
-        bench.stop_worker();
+        bench.on_edit();
         pending.write_value().take().inspect(TimeoutHandle::clear);
         let replay_if_idle = move || {
             let is_current =
                 bench.replay.read_untracked().as_ref().is_some_and(|it| it.source == *bench.source.read_untracked());
-            if is_current {
-                bench.syntax_error.set(None);
-            } else if !bench.progress.read_untracked().is_running {
+            if !is_current && !bench.progress.read_untracked().is_running {
                 bench.replay_with_current_script();
             }
         };
@@ -46,7 +44,9 @@ pub(super) fn connect_editor(bench: Workbench) {
             replay.and_then(|replay| replay.state_change_at(cursor)).map(|state| &state.lines[..]).unwrap_or_default();
         let numbers: Vec<String> = lines.iter().map(|step| step.line.to_string()).collect();
         let (error_line, error) = bench.syntax_error.get().or_else(|| replay?.script_error()).unwrap_or_default();
+        let warned: Vec<String> = bench.current_warnings().iter().map(|warning| warning.line.to_string()).collect();
         let marks = [
+            ("data-warned", warned.join(" ")),
             ("data-ran", numbers.join(" ")),
             ("data-line", cursor.line.and_then(|nth| numbers.get(nth).cloned()).unwrap_or_default()),
             ("data-error-line", error_line.to_string()),
@@ -94,9 +94,12 @@ fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
 #[component]
 pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
     let is_original = move || *bench.source.read() == bench.exercise.read_value().script;
-    let earlier = Memo::new(move |_| bench.source.with(|_| earlier_versions().into_iter().next()));
+    let has_earlier = RwSignal::new(!earlier_versions().is_empty());
+    if let Some(field) = earlier_versions_field() {
+        listen(&field, ev::input, move |_| has_earlier.set(!earlier_versions().is_empty()));
+    }
     let reset = move |_| replace_script(bench, &bench.exercise.get_value().script, true);
-    let restore = move |_| _ = earlier.get_untracked().map(|version| replace_script(bench, &version, false));
+    let restore = move |_| _ = earlier_versions().first().map(|version| replace_script(bench, version, false));
     let consent = move |(code, source): (String, String)| {
         let script = source.clone();
         let answer = move |agrees: bool| {
@@ -111,18 +114,31 @@ pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
         };
         view! { <ScriptConsent source answer/> }
     };
-    let error = move || {
-        let (line, message) = bench.syntax_error.get()?;
-        Some(inline_code_view(&if line == 0 { capitalize(&message) + "." } else { format!("Line {line}: {message}.") }))
-    };
+    let error = move || bench.syntax_error.get().map(|(line, message)| message_view(line, &message));
     view! {
         <div class="repair-consent">{move || bench.linked.get().map(consent)}</div>
         <p class="repair-error" role="status">{error}</p>
+        <Warnings bench/>
         <div class="repair-tools">
             <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(lesson::attack::RUN_COUNTS[0])>"Attack it"</button>
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
-            <button class="btn is-quiet" type="button" hidden=move || earlier.read().is_none() on:click=restore>"Bring my script back"</button>
+            <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>"Bring my script back"</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>
+        </div>
+    }
+}
+
+fn message_view(line: u32, message: &str) -> AnyView {
+    inline_code_view(&if line == 0 { capitalize(message) + "." } else { format!("Line {line}: {message}.") })
+}
+
+#[component]
+pub(super) fn Warnings(bench: Workbench) -> impl IntoView {
+    let warnings = Memo::new(move |_| bench.current_warnings());
+    let item = |it: Warning| view! { <p><Icon name="warn"/><span>{message_view(it.line, &it.message)}</span></p> };
+    view! {
+        <div class="repair-warnings" role="status" aria-label="Warnings" tabindex=move || (!warnings.read().is_empty()).then_some("0")>
+            {move || warnings.get().into_iter().map(item).collect_view()}
         </div>
     }
 }

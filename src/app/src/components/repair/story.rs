@@ -55,7 +55,7 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             if copied.await { _ = note.try_set("Copied, with your script.") } else { _ = link.try_set(Some(address)) }
         });
     };
-    let has_shrunk = !is_error && matches!(origin, Origin::SmallestFailure | Origin::Numbered(_) | Origin::Unshrunk);
+    let has_shrunk = !is_error && matches!(origin, Origin::FirstFailure | Origin::Numbered(_) | Origin::Unshrunk);
     view! {
         <header>
             <h2>{title}</h2><span role="status">{note}</span>
@@ -80,7 +80,14 @@ fn Evidence(bench: Workbench) -> impl IntoView {
         faults.iter().map(|group| format!("{} {}", with_commas(progress.fault_count(*group) as u64), group.label()));
     let untried = [FaultGroup::Crashes, FaultGroup::Cuts, FaultGroup::Messages, FaultGroup::Disks];
     let untried = untried.into_iter().filter(|group| !faults.contains(group)).map(untried_label);
-    let untried: Vec<&str> = untried.chain(["more clients", "outages of over 30 s"]).collect();
+    let (outage, requests) = bench.extent.get_untracked();
+    let outages = match outage.0 / 1_000_000 {
+        seconds @ ..120 => format!("outages of over {seconds} s"),
+        seconds => format!("outages of over {} minutes", seconds / 60),
+    };
+    let bursts = format!("over {requests} requests in a run");
+    let untried: Vec<&str> = untried.chain(["more clients"]).collect();
+    let untried = [&untried[..], &[&bursts, &outages]].concat();
     let cost = move || {
         let (field, entries) = bench.growth.get()?;
         let sentence = format!("`disk.{field}` never shrank. In the last run it grew to {entries} entries.");

@@ -1,9 +1,10 @@
 //! The state of a repair's page, and its jobs for the worker.
 
 use leptos::prelude::*;
-use lesson::attack::repair::{Exercise, Task};
+use lesson::attack::repair::{Exercise, Task, add_warnings};
 use lesson::attack::{Outcome, Report, from_text, to_text};
-use model::view::sequence::{Sequence, StateChange, Step};
+use model::view::sequence::{Sequence, StateChange, Step, Warning};
+use sim::Span;
 use viz::dom::page::{attribute, field_value, find, matches_media};
 use web_sys::{Element, Event};
 
@@ -35,7 +36,7 @@ impl Pane {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     Example,
-    SmallestFailure,
+    FirstFailure,
     /// A tile or a trap, by its number.
     Numbered(u32),
     /// A row of the shrinking.
@@ -74,10 +75,11 @@ impl Replay {
         facts.map(|facts| format!("{facts}."))
     }
 
-    /// Returns the line and the message of the error that stopped a node, if one did.
+    /// Returns the line and the message of the error that stopped a node, if one did. The line may be 0.
     pub(super) fn script_error(&self) -> Option<(u32, String)> {
-        let (line, message) = self.facts.as_ref()?.split_once(" stops at line ")?.1.split_once(": ")?;
-        Some((line.parse().ok()?, message.to_owned()))
+        let (place, message) = self.facts.as_ref()?.split_once(" stops")?.1.split_once(": ")?;
+        let line = if place.is_empty() { 0 } else { place.strip_prefix(" at line ")?.parse().ok()? };
+        Some((line, message.to_owned()))
     }
 
     pub(super) fn state_change_at(&self, cursor: Cursor) -> Option<&StateChange> {
@@ -93,14 +95,22 @@ pub(super) struct Workbench {
     pub(super) source: RwSignal<String>,
     /// Its line, which is 0 if none is to blame, and its message.
     pub(super) syntax_error: RwSignal<Option<(u32, String)>>,
+    /// A script, and the warnings that its runs have given so far.
+    warnings: RwSignal<(String, Vec<Warning>)>,
     pub(super) progress: RwSignal<Progress>,
+    /// The code of each run in `progress`.
+    run_codes: StoredValue<Vec<String>>,
     /// The script that `progress` is about.
     pub(super) attacked_source: RwSignal<String>,
     /// The number of broken runs in the attack on the script before that.
     pub(super) broken_before: RwSignal<Option<usize>>,
     /// A collection on disk that only grew, with its size.
     pub(super) growth: RwSignal<Option<(String, u32)>>,
+    /// The longest outage and the most requests in a run that the script has survived.
+    pub(super) extent: RwSignal<(Span, u32)>,
     pub(super) replay: RwSignal<Option<Replay>>,
+    /// The code of the run that is played again after an edit, unless that is the example.
+    repeated_run: StoredValue<Option<String>>,
     pub(super) cursor: RwSignal<Cursor>,
     pub(super) pane: RwSignal<Pane>,
     /// A link's code and its script, which wait for the reader's consent.
@@ -118,11 +128,15 @@ impl Workbench {
             source: RwSignal::new(field_value(&field)),
             script_textarea: StoredValue::new_local(field),
             syntax_error: RwSignal::default(),
+            warnings: RwSignal::default(),
+            run_codes: StoredValue::default(),
             progress: RwSignal::new(Progress { total: lesson::attack::RUN_COUNTS[0], ..Progress::default() }),
             attacked_source: RwSignal::default(),
             broken_before: RwSignal::default(),
             growth: RwSignal::default(),
+            extent: RwSignal::default(),
             replay: RwSignal::default(),
+            repeated_run: StoredValue::default(),
             cursor: RwSignal::default(),
             pane: RwSignal::new(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { Pane::Script }),
             linked: RwSignal::default(),
@@ -145,6 +159,21 @@ impl Workbench {
         self.progress.with(|it| it.has_survived() && !it.is_running) && !self.is_attack_stale()
     }
 
+    /// Returns the warnings about the script as it is now, by line.
+    pub(super) fn current_warnings(self) -> Vec<Warning> {
+        let (source, mut warnings) = self.warnings.get();
+        warnings.sort();
+        if source == *self.source.read() { warnings } else { Vec::new() }
+    }
+
+    /// Takes in an edit, which makes the errors of the earlier script obsolete.
+    pub(super) fn on_edit(self) {
+        self.source.set(field_value(&self.script_textarea.read_value()));
+        self.stop_worker();
+        self.syntax_error.set(None);
+        self.replay.maybe_update(|replay| replay.take_if(|it| it.script_error().is_some()).is_some());
+    }
+
     /// Shows a pane. On a wide screen, only the run may be out of sight.
     pub(super) fn show_pane(self, pane: Pane) {
         self.pane.set(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { pane });
@@ -152,17 +181,19 @@ impl Workbench {
 
     pub(super) fn start_attack(self, runs: u32) {
         let (source, last) = (self.source.get_untracked(), self.progress.get_untracked());
-        if source != self.attacked_source.get_untracked() && last.runs.len() == runs as usize {
-            self.broken_before.set(Some(last.outcome_count(&Outcome::Broken)));
-        } else if last.total != runs {
+        if last.total != runs {
             self.broken_before.set(None);
+        } else if source != self.attacked_source.get_untracked() {
+            self.broken_before.set((last.runs.len() == runs as usize).then(|| last.outcome_count(&Outcome::Broken)));
         }
+        self.replay.maybe_update(|replay| replay.take_if(|it| it.source != source).is_some());
+        self.run_codes.write_value().clear();
         self.attacked_source.set(source);
         self.growth.set(None);
         self.show_pane(Pane::Attack);
         self.stop_worker();
         self.progress.set(Progress::started(runs));
-        self.start_worker_task(Task::Attack(runs), Origin::SmallestFailure);
+        self.start_worker_task(Task::Attack(runs), Origin::FirstFailure);
     }
 
     pub(super) fn stop_worker(self) {
@@ -172,10 +203,13 @@ impl Workbench {
 
     /// Opens one of the attack's runs, shrunk if it fails.
     pub(super) fn open_numbered_run(self, number: u32) {
+        let index = number as usize - 1;
+        let trap = self.exercise.read_value().schedules.traps.get(index).cloned();
+        let Some(code) = trap.or_else(|| self.run_codes.read_value().get(index).cloned()) else { return };
         self.stop_worker();
         self.progress.write().forget_failure();
         self.show_pane(Pane::Run);
-        self.start_worker_task(Task::Open(number), Origin::Numbered(number));
+        self.start_worker_task(Task::Open(number, code), Origin::Numbered(number));
     }
 
     pub(super) fn open_encoded_run(self, code: String, origin: Origin) {
@@ -186,10 +220,8 @@ impl Workbench {
 
     /// Plays the run that is shown with the script as it is now. One that only showed an error gives way to the example.
     pub(super) fn replay_with_current_script(self) {
-        let shown =
-            self.replay.get_untracked().filter(|it| it.origin != Origin::Example && it.script_error().is_none());
         let example = || (self.exercise.read_value().schedules.example.clone(), Origin::Example);
-        let (code, origin) = shown.map_or_else(example, |replay| (replay.encoded_run, Origin::SameFaults));
+        let (code, origin) = self.repeated_run.get_value().map_or_else(example, |code| (code, Origin::SameFaults));
         self.stop_worker();
         self.start_worker_task(Task::Replay(code), origin);
     }
@@ -219,17 +251,27 @@ impl Workbench {
         let Some((source, task, origin)) = self.job.get_value() else { return };
         match (report, task) {
             (Report::SyntaxError { line, message, .. }, _) => self.syntax_error.set(Some((line, message))),
+            (Report::Warnings(more), _) => self.warnings.update(|known| {
+                if known.0 != source {
+                    *known = (source, Vec::new());
+                }
+                add_warnings(&mut known.1, more);
+            }),
+            (Report::Schedule(code), _) => self.run_codes.write_value().push(code),
+            (Report::Extent(outage, requests), _) => self.extent.set((outage, requests)),
             (Report::Growth(field, entries), _) => self.growth.set(Some((field, entries))),
             (Report::LinkedScript(script), Task::ReadLink(code)) => {
                 self.linked.set(Some((code, script)));
                 self.show_pane(Pane::Script);
             }
             (Report::Replayed { code, sequence, facts }, _) => {
-                self.syntax_error.set(None);
                 let is_uneventful = origin == Origin::Example && facts.is_none();
                 let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
                 self.cursor.set(Cursor { step, line: None });
-                self.replay.set(Some(Replay { encoded_run: code, source, origin, sequence, facts }));
+                let replay = Replay { encoded_run: code, source, origin, sequence, facts };
+                let is_worth_repeating = origin != Origin::Example && replay.script_error().is_none();
+                self.repeated_run.set_value(is_worth_repeating.then(|| replay.encoded_run.clone()));
+                self.replay.set(Some(replay));
             }
             (Report::Finished, task) => {
                 self.progress.write().is_running = false;
@@ -242,11 +284,8 @@ impl Workbench {
     fn on_task_finished(self, task: &Task, source: &str) {
         let has_failed = self.progress.read().failure.is_some();
         let is_outdated = self.replay.read().as_ref().is_none_or(|replay| replay.source != source);
-        if matches!(task, Task::Attack(_)) && self.is_solved() {
-            self.syntax_error.set(None);
-            if source != self.exercise.read_value().solution {
-                let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));
-            }
+        if matches!(task, Task::Attack(_)) && self.is_solved() && source != self.exercise.read_value().solution {
+            let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));
         }
         let is_compiled = self.syntax_error.read().is_none();
         if is_outdated && is_compiled && !has_failed && matches!(task, Task::Attack(_) | Task::ReadLink(_)) {
