@@ -9,6 +9,7 @@ mod course;
 mod golden;
 mod headlines;
 mod instructions;
+mod mutants;
 mod own_course;
 mod parts;
 mod predictions;

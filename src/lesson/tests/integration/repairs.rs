@@ -43,6 +43,47 @@ fn random_runs_find_each_planted_bug_without_the_traps() {
 }
 
 #[test]
+fn generated_runs_find_the_subtle_mistakes() {
+    for repair in &COURSE.repairs {
+        let subtle = scripts(repair, "subtle-");
+        assert!(!subtle.is_empty(), "{}", repair.id);
+        for (name, source) in subtle {
+            let result = repair.attack(&source);
+            let first = result.outcomes.iter().position(|outcome| *outcome == Outcome::Broken);
+            assert!(first >= Some(repair.exercise.trap_titles.len()), "{name} first fails in run {first:?}");
+            assert!(!result.facts.unwrap().contains(" stops"), "{name} has an error, not a bug");
+            assert!(result.story.len() <= 40, "{name}: {:#?}", result.story);
+        }
+    }
+}
+
+#[test]
+fn a_failure_is_replayed_before_the_attack_goes_on() {
+    let repair = &COURSE.repairs[0];
+    let (exercise, mut runs, mut replayed_after) = (&repair.exercise, 0, Vec::new());
+    let mut count = |report| match report {
+        Report::Run(_) => runs += 1,
+        Report::Replayed { .. } => replayed_after.push(runs),
+        _ => {}
+    };
+    attack::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut count).unwrap();
+    assert_eq!((replayed_after, runs), (vec![exercise.trap_titles.len()], 200));
+}
+
+#[test]
+fn a_flood_is_named_in_the_first_run() {
+    let repair = COURSE.repairs.iter().find(|repair| repair.id == "paxos").unwrap();
+    for source in [
+        "fn on_start() { set_timer(\"t\", 0); }\nfn on_timer(name) { set_timer(name, 0); }",
+        "fn on_start() { send((me() + 1) % 3, 0); }\nfn on_message(from, msg) { send(from, 0); send(from, 0); }",
+    ] {
+        let result = repair.attack(source);
+        let facts = result.facts.unwrap();
+        assert!(result.outcomes == [Outcome::Broken] && facts.contains("line 2") && facts.contains("flood"), "{facts}");
+    }
+}
+
+#[test]
 fn the_solution_and_two_other_right_scripts_survive() {
     for repair in &COURSE.repairs {
         let right = scripts(repair, "right-");
@@ -50,6 +91,7 @@ fn the_solution_and_two_other_right_scripts_survive() {
         for (name, source) in right.into_iter().chain([(repair.id.clone(), repair.exercise.solution.clone())]) {
             let result = repair.attack(&source);
             assert!(result.has_survived(), "{name}: {:?} {:#?}", result.facts, result.story);
+            assert_eq!(result.warnings, [], "{name}");
         }
     }
 }

@@ -3,6 +3,7 @@
 //! Every `node` runs the same handlers, through the `interpreter`. Between handlers its state is a plain `value`, so a
 //! run can be cloned, hashed and rewound like any other. A `service` says what each `client` asks and which answers
 //! are right. The `invariants` look only at those answers, so a script can keep its state however it likes.
+//! The attack on a repair takes its hardest runs from [`schedules`].
 
 mod client;
 mod config;

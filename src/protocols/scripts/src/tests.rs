@@ -81,7 +81,7 @@ fn each_limit_fails_the_handler_at_its_line() {
         ("let a = []; a.pad(600, 0); send(1, a);", "limit is 500"),
         ("send(3, 0);", "from 0 to 2"),
         ("reply(\"z1\", 0);", "needs a request"),
-        ("set_timer(\"t\", 10001);", "0 to 10000 ms"),
+        ("set_timer(\"t\", 60001);", "0 to 60000 ms"),
         ("random(0);", "above 0"),
         ("this.disk = 1;", "stay a map"),
         ("this.range = 0..9;", "can be stored"),
@@ -106,9 +106,11 @@ fn limits_of_a_whole_run_stop_the_node() {
             "timers set",
         ),
         (
-            "fn on_start() { this.on_timer(0); } fn on_timer(t) { for n in 0..2000 { } set_timer(\"t\", 0); }",
+            "fn on_start() { this.on_timer(0); } fn on_timer(t) { for n in 0..2000 { } set_timer(\"t\", 5); }",
             "steps in this run",
         ),
+        ("fn on_start() { this.on_timer(0); }\nfn on_timer(t) { set_timer(\"t\", 0); }", "line 2: its timer"),
+        ("fn on_start() { send(0, 0); }\nfn on_message(from, msg) { send(0, 0); }", "line 2: it sends a flood"),
     ];
     for (source, message) in cases {
         let said = violation(&scenario(source));
@@ -151,12 +153,27 @@ fn habits_from_other_languages_get_advice() {
         ("[1].append(2);", "list.push"),
         ("if 1 === 1 { }", "compare with"),
         ("if (!this.disk.x) { }", "`== ()`"),
+        ("this.disk[me()] = 1;", "keys are strings"),
+        ("if me() !in this.disk { }", "keys are strings"),
+        ("[1].slice(1);", "extract"),
+        ("this.match = 1;", "choose another"),
         ("if this.disk.x { }", "`!= ()`"),
         ("let s = \"it's = {}\"; nothing(s); // for (", "no function or operator `nothing (string)`"),
     ];
     for (body, message) in cases {
         let error = start(body).this.expect_err(body);
         assert!(error.line == 2 && error.message.contains(message), "{body}: {error}");
+    }
+}
+
+#[test]
+fn a_constant_is_seen_in_every_function_and_cannot_change() {
+    let source = "const ALL = [1, 2];\nfn on_start() { this.n = ALL.len() + more(); }\nfn more() { TWICE }\nconst TWICE = 2 * ALL[1];";
+    assert_eq!(execute(source, false).this.unwrap().to_string(), "#{disk: #{}, n: 6}");
+    assert_eq!(execute("const N = 1; fn on_start() { let N = 2; this.n = N; }", false).this, start("this.n = 2;").this);
+    for change in ["N = [2];", "N.push(2);", "N[0] = 2;"] {
+        let error = execute(&format!("const N = [1];\nfn on_start() {{ {change} }}"), false).this.expect_err(change);
+        assert!(error.line == 2 && error.message.contains("constant can't"), "{change}: {error}");
     }
 }
 

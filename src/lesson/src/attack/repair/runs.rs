@@ -1,20 +1,20 @@
 //! The runs of an attack on a script: the traps, and then random faults, searches and long outages in turn.
 
-use check::hunt::{Judge, Options, Verdict, stage};
+use check::hunt::{Broken, Judge, Options, Verdict, stage};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
-use registry::scripts::{HandlerCache, NO_ERRORS};
+use registry::scripts::{HandlerCache, NO_ERRORS, limits};
 
 use super::{Schedules, with_source, with_time_to_answer};
 use crate::attack::{FaultGroup, Plan};
 
 /// The first run that can be an outage. They are slow and make long stories, so other runs come first.
 const OUTAGES_FROM: u32 = 60;
-/// The divisor that makes an outage no longer than the faults of other runs.
-const ORDINARY_DIVISOR: u64 = 256;
-/// The cost of one outage from which the later ones are shorter, as [`HandlerCache::cost`] counts.
-const OUTAGE_COST: u64 = 4_000_000;
+/// The divisor that makes an outage a run of the ordinary size, without a burst and with one.
+const FIRST_DIVISORS: [u64; 2] = [256, 32];
+/// The most that the run of an outage is meant to cost, as [`HandlerCache::cost`] counts.
+const OUTAGE_COST: u64 = 1_500_000;
 /// The most that one search may cost, for each pair of nodes.
 const SEARCH_COST: u64 = 12_000;
 
@@ -26,8 +26,6 @@ pub(super) struct Runs<'a> {
     target: Target,
     can_search: bool,
     outages: Vec<Outage>,
-    /// The divisors of the outages without a burst, and with one.
-    divisors: [u64; 2],
     cache: &'a HandlerCache,
 }
 
@@ -45,7 +43,6 @@ impl<'a> Runs<'a> {
             outages: target.outages(),
             target,
             can_search: faults.losses,
-            divisors: [1; 2],
             cache,
         })
     }
@@ -71,20 +68,29 @@ impl<'a> Runs<'a> {
         }
     }
 
-    /// Shortens the outage until the script stays within its limits, which are meant for runs of the ordinary size.
-    fn judge_outage(&mut self, number: u32, outage: Outage) -> Result<(Scenario, Verdict), String> {
-        let kind = usize::from(outage.has_burst);
-        loop {
-            let (divisor, cost_before) = (self.divisors[kind], self.cache.cost());
-            let (staged, verdict) = judged(self.with_script(number, self.target.outage(outage, divisor)))?;
-            let is_too_long = verdict.broken.as_ref().map_or(verdict.stopped.is_some(), |it| it.promise == NO_ERRORS);
-            if is_too_long || self.cache.cost() - cost_before > OUTAGE_COST {
-                self.divisors[kind] = ORDINARY_DIVISOR.min(divisor * if outage.has_burst { 2 } else { 4 });
+    /// Doubles the outage until the script fails or gets slow. Its limits are meant for runs of the ordinary size, so
+    /// a longer run that exceeds one doesn't count.
+    fn judge_outage(&self, number: u32, outage: Outage) -> Result<(Scenario, Verdict), String> {
+        let run = |divisor| {
+            let cost_before = self.cache.cost();
+            let judged = judged(self.with_script(number, self.target.outage(outage, divisor)));
+            judged.map(|judged| (judged, 1 + self.cache.cost() - cost_before))
+        };
+        let mut divisor = FIRST_DIVISORS[usize::from(outage.has_burst)];
+        let (mut longest, mut last_cost) = run(divisor)?;
+        let mut next_cost = last_cost;
+        while divisor > 1 && longest.1.broken.is_none() && next_cost <= OUTAGE_COST {
+            divisor /= 2;
+            let ((staged, verdict), cost) = run(divisor)?;
+            // A state that grows makes each handler slower, so the cost can more than double.
+            (next_cost, last_cost) = (cost * cost / last_cost, cost);
+            let is_at_limit = |it: &Broken| it.promise == NO_ERRORS && limits::is_about_capacity(&it.facts);
+            if verdict.broken.as_ref().map_or(verdict.stopped.is_some(), is_at_limit) {
+                break;
             }
-            if !is_too_long || divisor == ORDINARY_DIVISOR {
-                return Ok((staged, verdict));
-            }
+            longest = (staged, verdict);
         }
+        Ok(longest)
     }
 
     fn with_script(&self, number: u32, script: Vec<Scheduled>) -> Scenario {

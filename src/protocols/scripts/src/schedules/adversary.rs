@@ -3,6 +3,7 @@
 //! A trial is a few rounds. In each, a request or an old message sets a node going, and the adversary picks the nodes
 //! that it reaches, the hop at which it stalls, and who restarts on the way. Each trial draws its own odds for these
 //! (swarm testing), because a deep bug needs the same rare move several times, and the other moves not at all.
+//! Half of the trials have one plot: a round is interrupted by others, and then its messages arrive after all.
 
 use model::rng::SeededRng;
 use model::scenario::Scheduled;
@@ -73,7 +74,7 @@ struct Odds {
     wait: u64,
 }
 
-struct Trial<'a> {
+pub(super) struct Trial<'a> {
     target: &'a Target,
     rng: &'a mut SeededRng,
     odds: Odds,
@@ -88,7 +89,7 @@ struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    fn draw(target: &'a Target, rng: &'a mut SeededRng) -> Vec<Move> {
+    pub(super) fn draw(target: &'a Target, rng: &'a mut SeededRng) -> Vec<Move> {
         let mut odds = |is_allowed: bool, choices: &[u64]| if is_allowed { rng.choose(choices) } else { 0 };
         let (delays, crashes) = (target.faults.delays, target.faults.crashes);
         let odds = Odds {
@@ -98,15 +99,19 @@ impl<'a> Trial<'a> {
             stall: odds(true, &[30, 50, 70]),
             stale_answer: odds(delays, &[0, 50, 100]),
             reconnect: odds(true, &[0, 0, 50]),
-            duplicate: odds(delays, &[0, 0, 0, 30]),
+            duplicate: odds(delays, &[0, 0, 30, 70]),
             restart: odds(crashes, &[0, 0, 30, 80]),
             lost_reply: odds(true, &[0, 0, 40]),
             wait: odds(true, if target.is_replicated() { &[0, 0, 0, 20] } else { &[0, 30, 60] }),
         };
         let (restart_hop, stall_hop) = (rng.choose(&[0, 1, 1, 2, 3, 4, 5]), rng.maybe(stall_hop));
-        let (node, rounds) = (rng.random_node(target.node_count()), rng.in_range(3, 9));
+        let (node, rounds) = (rng.random_node(target.node_count()), rng.in_range(2, 7));
         let mut trial = Self { target, rng, odds, restart_hop, stall_hop, node, updates: 0, moves: Vec::new() };
-        (0..rounds).for_each(|nth| trial.round(nth));
+        if delays && target.node_count() > 1 && trial.happens(50) {
+            trial.interrupted_round();
+        } else {
+            (0..rounds).for_each(|nth| trial.round(nth));
+        }
         trial.probe();
         trial.moves
     }
@@ -137,18 +142,89 @@ impl<'a> Trial<'a> {
         self.rng.in_range_as_type(0, oldest)
     }
 
-    fn round(&mut self, nth: u64) {
+    fn pick_node(&mut self, odds_of_same: u64) {
         if !self.target.is_replicated() {
             self.node = ProcessId(0);
-        } else if !self.happens(self.odds.same_node) {
+        } else if !self.happens(odds_of_same) {
             self.node = self.rng.random_node(self.target.node_count());
         }
+    }
+
+    fn other_node(&mut self) -> ProcessId {
+        let count = self.target.node_count();
+        ProcessId((self.node.0 + self.rng.in_range_as_type::<u8>(1, (count - 1).into())) % count)
+    }
+
+    fn pick_client(&mut self) -> u8 {
+        self.rng.random_node(self.target.protocol.cluster.client_count).0
+    }
+
+    /// Lets the messages of a hop arrive, and perhaps one of them twice.
+    fn step(&mut self, hop: u8, reached: Nodes) {
+        self.moves.push(Move::Step);
+        if self.happens(self.odds.duplicate) {
+            let earlier = Move::Redeliver { to: reached, hop: Some(hop), nth: 1 };
+            self.moves.push(if self.rng.in_range(0, 3) == 0 { earlier } else { Move::Repeat });
+        }
+    }
+
+    fn steps(&mut self, count: u8) {
+        self.moves.extend((0..count).map(|_| Move::Step));
+    }
+
+    /// Holds a round's messages while other rounds run. They arrive later, or as the answers to the client's retry.
+    fn interrupted_round(&mut self) {
+        if self.happens(25) {
+            self.round(0);
+        }
+        self.pick_node(0);
+        let (node, client, is_retried) = (self.node, self.rng.in_range_as_type(0, 1), self.rng.random_bool());
+        let hop = self.rng.choose(if is_retried { &[2, 4] } else { &[1, 2, 2, 3, 3, 3, 4] });
+        let (ask, quorum) = (self.ask(client), self.quorum());
+        self.moves.extend([Move::Replies(true), ask.clone(), Move::Connect(quorum)]);
+        self.steps(hop - 1);
+        self.moves.push(Move::Hold);
+        for nth in 0..self.rng.choose(&[1, 1, 2]) {
+            self.node = node;
+            if self.target.is_replicated() && self.happens(if is_retried { 50 } else { 85 }) {
+                self.node = self.other_node();
+            }
+            let others = self.all_nodes() & !(1 << node.0);
+            let reached = if self.node != node && self.happens(25) { others } else { self.quorum() };
+            let other_client = if nth == 0 { 1 - client } else { self.pick_client() };
+            let other_ask = self.ask(other_client);
+            self.moves.extend([other_ask, Move::Connect(reached)]);
+            self.hops(reached);
+        }
+        self.node = node;
+        if self.target.faults.crashes && self.happens(40) {
+            let nodes = self.rng.choose(&[1 << node.0, !(1 << node.0), !(1 << node.0), Nodes::MAX]);
+            self.restart(nodes, false);
+        }
+        self.maybe_wait();
+        if is_retried {
+            let reached = self.quorum();
+            self.moves.extend([ask, Move::Connect(reached)]);
+            self.steps(hop - 2);
+            self.moves.extend([Move::Connect(0), Move::Step]);
+        }
+        let reached = if hop % 2 == 0 { quorum } else { self.quorum() };
+        self.moves.push(Move::Release(reached));
+        self.odds.duplicate = self.rng.choose(&[0, 100, 100]);
+        (hop + 1..=HOPS).for_each(|hop| self.step(hop, reached));
+        if self.happens(25) {
+            self.round(2);
+        }
+    }
+
+    fn round(&mut self, nth: u64) {
+        self.pick_node(self.odds.same_node);
         let (replies, quorum) = (!self.happens(self.odds.lost_reply), self.quorum());
         self.moves.push(Move::Replies(replies));
         if nth > 1 && self.happens(self.odds.resume) {
             let nth = self.recent();
-            self.moves.extend([Move::Resume { nth }, Move::Step, Move::Step, Move::Step, Move::Step]);
-            return;
+            self.moves.push(Move::Resume { nth });
+            return self.steps(HOPS - 1);
         }
         let start = if nth > 0 && self.happens(self.odds.old_message) {
             Move::Redeliver {
@@ -157,10 +233,15 @@ impl<'a> Trial<'a> {
                 nth: self.rng.in_range_as_type(0, 255),
             }
         } else {
-            self.ask()
+            let client = self.pick_client();
+            self.ask(client)
         };
         self.moves.extend([start, Move::Connect(quorum)]);
         self.hops(quorum);
+        self.maybe_wait();
+    }
+
+    fn maybe_wait(&mut self) {
         if self.happens(self.odds.wait) {
             let (nodes, ms) = (
                 self.rng.maybe(|_| 0).unwrap_or_else(|| self.quorum()),
@@ -170,9 +251,8 @@ impl<'a> Trial<'a> {
         }
     }
 
-    fn ask(&mut self) -> Move {
-        let (service, client) =
-            (self.target.service(), self.rng.random_node(self.target.protocol.cluster.client_count).0);
+    fn ask(&mut self, client: u8) -> Move {
+        let service = self.target.service();
         // With few arguments, most calls are in the cache.
         let request = match service {
             Service::Consensus => service.update(client, client.into()),
@@ -188,6 +268,9 @@ impl<'a> Trial<'a> {
 
     fn hops(&mut self, mut quorum: Nodes) {
         let stalls_at = self.happens(self.odds.stall).then(|| self.stall_hop.unwrap_or_else(|| stall_hop(self.rng)));
+        if self.happens(self.odds.duplicate / 2) {
+            self.moves.push(Move::Repeat);
+        }
         self.restart_after(0, quorum);
         for hop in 1..=HOPS {
             if hop == 3 && self.happens(self.odds.reconnect) {
@@ -203,10 +286,7 @@ impl<'a> Trial<'a> {
                 self.moves.extend([answer, Move::Connect(quorum)]);
                 continue;
             }
-            self.moves.push(Move::Step);
-            if self.happens(self.odds.duplicate) {
-                self.moves.push(Move::Redeliver { to: quorum, hop: Some(hop), nth: self.rng.in_range_as_type(0, 1) });
-            }
+            self.step(hop, quorum);
             self.restart_after(hop, quorum);
         }
     }
@@ -220,6 +300,10 @@ impl<'a> Trial<'a> {
         let active = if hop % 2 == 0 { own } else { quorum & !own };
         let choices = [active, active, active, self.all_nodes()];
         let (nodes, at_once) = (self.rng.choose(&choices), self.happens(25));
+        self.restart(nodes, at_once);
+    }
+
+    fn restart(&mut self, nodes: Nodes, at_once: bool) {
         let nodes = (0..self.target.node_count()).map(ProcessId).filter(|node| contains(nodes, *node));
         self.moves.extend(nodes.map(|node| Move::Restart { node, at_once }));
     }
@@ -229,11 +313,10 @@ impl<'a> Trial<'a> {
         if !self.target.is_replicated() {
             return;
         }
-        let (count, client) = (self.target.node_count(), self.target.protocol.cluster.client_count - 1);
-        let node = ProcessId((self.node.0 + self.rng.in_range_as_type::<u8>(1, (count - 1).into())) % count);
+        let (node, client) = (self.other_node(), self.target.protocol.cluster.client_count - 1);
         let ask = Move::Ask { client, request: self.target.service().query(client.into()), node };
         self.moves.extend([Move::Replies(true), Move::Connect(self.all_nodes() & !(1 << self.node.0)), ask]);
-        self.moves.extend((0..HOPS).map(|_| Move::Step));
+        self.steps(HOPS);
     }
 }
 

@@ -6,6 +6,8 @@ mod adversary;
 mod network;
 mod outages;
 mod playout;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
 

@@ -3,6 +3,8 @@
 //! The simulator has to be told of a delay while the message is under way. Here an old message can be delivered whenever
 //! that hurts, and the run is then written down as a schedule. Only the simulator's verdict on that schedule counts.
 
+use core::ops::Range;
+
 use model::Op;
 use model::scenario::Scheduled;
 use sim::{
@@ -49,10 +51,16 @@ pub(super) enum Move {
         hop: Option<u8>,
         nth: u8,
     },
+    /// The latest message arrives again, before its node has handled its messages to itself.
+    Repeat,
     /// The nth latest stalled message arrives now, and its two ends are connected.
     Resume {
         nth: u8,
     },
+    /// The messages that are under way don't arrive, and no nodes are connected.
+    Hold,
+    /// These nodes are connected, and the held messages among them arrive.
+    Release(Nodes),
     /// A node crashes and restarts, perhaps before it has handled its messages to itself.
     Restart {
         node: ProcessId,
@@ -74,6 +82,8 @@ pub(super) struct Playout<'a> {
     sent: Vec<Sent>,
     /// The number of messages that have been due.
     due_count: usize,
+    last_delivered: Option<usize>,
+    held: Range<usize>,
     connected: Nodes,
     passes_replies: bool,
     /// The one request that is let through.
@@ -107,6 +117,8 @@ impl<'a> Playout<'a> {
             order: 0,
             sent: Vec::new(),
             due_count: 0,
+            last_delivered: None,
+            held: 0..0,
             connected: Nodes::MAX,
             passes_replies: true,
             passed_request: None,
@@ -165,6 +177,26 @@ impl<'a> Playout<'a> {
             Move::Resume { nth } => {
                 if let Some(index) = self.deliver_old(nth, &|it| it.is_stalled && it.arrivals.is_empty()) {
                     self.connected = 1 << self.sent[index].from.0 | 1 << self.sent[index].to.0;
+                }
+            }
+            Move::Repeat => {
+                if let Some(index) = self.last_delivered {
+                    self.advance_to_free_instant(INSTANT);
+                    self.deliver(index);
+                }
+            }
+            Move::Hold => {
+                (self.connected, self.held.start) = (0, self.due_count);
+                self.step();
+                self.held.end = self.due_count;
+            }
+            Move::Release(nodes) => {
+                self.connected = nodes;
+                for index in self.held.clone() {
+                    if contains(nodes, self.sent[index].from) && contains(nodes, self.sent[index].to) {
+                        self.advance_to_free_instant(MOMENT);
+                        self.deliver(index);
+                    }
                 }
             }
             Move::Restart { node, at_once } => {
@@ -290,6 +322,7 @@ impl<'a> Playout<'a> {
     fn deliver(&mut self, index: usize) {
         let sent = &mut self.sent[index];
         sent.arrivals.push(self.now);
+        self.last_delivered = Some(index);
         let (from, to, message) = (sent.from, sent.to, sent.message.clone());
         if to.0 < self.target.node_count() {
             self.machines[to.index()].hop = sent.hop.saturating_add(1);

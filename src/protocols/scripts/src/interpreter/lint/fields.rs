@@ -1,7 +1,7 @@
 //! Fields that are read but never set, and so are always `()`.
 
 use model::view::sequence::Warning;
-use rhai::{AST, ASTNode, Expr, Position, Stmt};
+use rhai::{AST, ASTNode, Dynamic, Expr, Position, Stmt};
 
 use super::unset::BUILT_IN_PROPERTIES;
 use super::{chain, similar, warning};
@@ -55,17 +55,34 @@ impl Fields {
                     match part {
                         Expr::Property(name, at) => self.read.push((name.2.to_string(), owner(&parts[..index]), *at)),
                         Expr::MethodCall(call, _) => {
-                            self.replaces_state |= call.name == "mixin" || call.name == "fill_with"
+                            self.replaces_state |= call.name == "mixin" || call.name == "fill_with";
                         }
                         _ => {}
                     }
                 }
             }
-            ASTNode::Expr(Expr::Map(map, _)) => {
-                self.set.extend(map.0.iter().map(|(key, _)| (key.name.to_string(), Owner::Other)))
-            }
+            // The parser moves the constant entries of a literal into a template, which has all of its keys.
+            ASTNode::Expr(Expr::Map(map, _)) => self.visit_map(&map.1),
+            ASTNode::Expr(Expr::DynamicConstant(value, _)) => self.visit_constant(value),
             ASTNode::Expr(Expr::StringConstant(text, _)) => self.strings.push(text.to_string()),
             _ => {}
+        }
+    }
+
+    fn visit_map(&mut self, map: &rhai::Map) {
+        for (key, value) in map {
+            self.set.push((key.to_string(), Owner::Other));
+            self.visit_constant(value);
+        }
+    }
+
+    fn visit_constant(&mut self, value: &Dynamic) {
+        if let Ok(map) = value.as_map_ref() {
+            self.visit_map(&map);
+        } else if let Ok(items) = value.as_array_ref() {
+            items.iter().for_each(|item| self.visit_constant(item));
+        } else if value.is_string() {
+            self.strings.push(value.to_string());
         }
     }
 

@@ -3,6 +3,8 @@
 mod copies;
 mod fields;
 mod functions;
+#[cfg(test)]
+mod tests;
 mod unset;
 
 use model::view::sequence::Warning;

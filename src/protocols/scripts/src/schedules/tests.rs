@@ -1,0 +1,48 @@
+//! A playout's schedule gives the same run in the simulator.
+
+use model::rng::SeededRng;
+use model::scenario::Scenario;
+use model::testing::{self, StandaloneConfig, ms};
+
+use super::adversary::Trial;
+use super::playout::Playout;
+use super::{Faults, LATENCY, Target, deadline};
+use crate::{HandlerCache, Scripts, ScriptsConfig, Service, Source};
+
+fn target(service: Service, nodes: usize, source: &str) -> (Scenario<StandaloneConfig<Scripts>>, Target) {
+    let config = ScriptsConfig { service, source: Source(source.to_owned()) };
+    let clients = service.client_names().iter().map(|name| testing::client(name, 1_000)).collect();
+    let mut scenario = testing::scenario(StandaloneConfig(config.clone()), ["A", "B", "C"], clients, ms(1));
+    scenario.nodes.truncate(nodes);
+    scenario.network.quality.latency = sim::Latency::Fixed(LATENCY);
+    let target = Target::new(&scenario, &config, Faults { crashes: true, losses: true, delays: true });
+    (scenario, target)
+}
+
+#[test]
+fn the_simulator_finds_a_wrong_answer_exactly_when_the_playout_does() {
+    let cases = [
+        (Service::Consensus, 3, "paxos/wrong-accepted-in-memory"),
+        (Service::Register, 3, "quorum-register/wrong-reads-locally"),
+        (Service::Transfer, 3, "two-phase-commit/wrong-commits-on-timeout"),
+        (Service::Counter, 1, "count-deposits/wrong-ids-in-memory"),
+    ];
+    let _cache = HandlerCache::enable();
+    for (service, nodes, name) in cases {
+        let path = format!("{}/../../../tests/repairs/{name}.rhai", env!("CARGO_MANIFEST_DIR"));
+        let (mut scenario, target) = target(service, nodes, &std::fs::read_to_string(path).unwrap());
+        let mut verdicts = [0; 2];
+        for seed in testing::seeds(2_000) {
+            let moves = Trial::draw(&target, &mut SeededRng::new(seed));
+            (scenario.seed, scenario.script) = (seed, Playout::play(&target, seed, &moves).schedule());
+            scenario.until = deadline(&scenario.script) + sim::Span::from_secs(100);
+            let mut playout = Playout::play(&target, seed, &moves);
+            playout.finish();
+            let invariants = testing::run_until(&scenario, scenario.until).brief_view().invariants;
+            let is_broken = invariants.iter().any(|invariant| invariant.violation.is_some());
+            assert_eq!(is_broken, playout.is_broken(), "{name}, seed {seed}: {moves:?}");
+            verdicts[usize::from(is_broken)] += 1;
+        }
+        assert!(!verdicts.contains(&0), "{name}: {verdicts:?}");
+    }
+}
