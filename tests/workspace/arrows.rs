@@ -31,9 +31,12 @@ const PURE: [&str; 5] = ["sim", "model", PROTOCOL, "registry", "check"];
 /// Formats, plain collections, and what marks the points where the page's code is parted (`registry::chunks`):
 /// `litemap` is a sorted list used as a map, a fraction of a B-tree's code.
 const PURE_MAY_USE: [&str; 4] = ["litemap", "postcard", "serde", "wasm_split_helpers"];
-const EXCEPTIONS: [(&str, &str); 3] = [
+const EXCEPTIONS: [(&str, &str); 5] = [
     // Built without floats and clocks, and `tests/wasm` shows that its runs are the same everywhere.
     ("protocol-scripts", "rhai"),
+    // Neither decides a run: one hashes the keys of a cache, and the other suggests spellings in warnings.
+    ("protocol-scripts", "rustc-hash"),
+    ("protocol-scripts", "strsim"),
     // It has no code.
     ("sim", "workspace-hack"),
     // A benchmark opens a lab of the golden file.

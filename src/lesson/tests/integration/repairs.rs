@@ -45,15 +45,29 @@ fn random_runs_find_each_planted_bug_without_the_traps() {
 #[test]
 fn generated_runs_find_the_subtle_mistakes() {
     for repair in &COURSE.repairs {
-        let subtle = scripts(repair, "subtle-");
+        let (subtle, mut repair) = (scripts(repair, "subtle-"), repair.clone());
+        // The generated runs keep their numbers, which are their seeds.
+        let schedules = &mut repair.exercise.schedules;
+        schedules.traps.fill(schedules.example.clone());
         assert!(!subtle.is_empty(), "{}", repair.id);
         for (name, source) in subtle {
             let result = repair.attack(&source);
-            let first = result.outcomes.iter().position(|outcome| *outcome == Outcome::Broken);
-            assert!(first >= Some(repair.exercise.trap_titles.len()), "{name} first fails in run {first:?}");
+            assert!(result.outcomes.contains(&Outcome::Broken), "{name} survives");
             assert!(!result.facts.unwrap().contains(" stops"), "{name} has an error, not a bug");
             assert!(result.story.len() <= 40, "{name}: {:#?}", result.story);
         }
+    }
+}
+
+#[test]
+fn a_long_story_tells_the_step_that_loses_the_data() {
+    for (id, name, step) in [
+        ("forward-orders", "subtle-dead-letter", "`outbox` loses `a1`"),
+        ("count-deposits", "subtle-last-64", "loses `\"a1\"`"),
+    ] {
+        let repair = COURSE.repairs.iter().find(|repair| repair.id == id).unwrap();
+        let story = repair.attack(&scripts(repair, name)[0].1).story;
+        assert!(story.iter().any(|line| line.contains(step)), "{story:#?}");
     }
 }
 

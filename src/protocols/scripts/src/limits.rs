@@ -49,7 +49,7 @@ pub const RUN_END: sim::Time = sim::Time(2 * 3_600_000_000);
 /// Whether a script's error is about a limit that a right script can reach too, if a run is long or busy enough.
 #[must_use]
 pub fn is_about_capacity(message: &str) -> bool {
-    [" steps", " entries", "bytes of text", "limit is", " at most ", "has more than", "flood"]
+    [" steps", " entries", "bytes of text", "limit is", " at most ", "flood", "overflow"]
         .iter()
         .any(|words| message.contains(words))
 }

@@ -110,16 +110,17 @@ impl Node {
         ctx.write((self.this.get("disk").cloned().unwrap_or_default(), self.steps));
         ctx.fsync();
         execution.this.clone().and(flood)?;
-        execution.outputs.iter().cloned().try_for_each(|output| self.carry_out(output, ctx))
+        let mut outputs = execution.outputs.iter().zip(&execution.output_lines);
+        outputs.try_for_each(|(output, line)| self.carry_out(output.clone(), *line, ctx))
     }
 
-    fn carry_out(&mut self, output: Output, ctx: &mut Ctx<'_>) -> Result<(), ScriptError> {
-        let too_many = |what: &str, limit| Err(ScriptError::new(0, format!("it has more than {limit} {what}")));
+    fn carry_out(&mut self, output: Output, line: u32, ctx: &mut Ctx<'_>) -> Result<(), ScriptError> {
+        let too_many = |what: &str, limit| Err(ScriptError::new(line, format!("it has more than {limit} {what}")));
         match output {
             Output::Reply(client, id, answer) => ctx.send(client, Message::Reply(id, answer)),
             Output::Send(to, message) if to != ctx.id() => ctx.send(to, Message::Peer(message)),
             Output::Send(..) if self.loopback.len() == limits::LOOPBACK_MESSAGES => {
-                return too_many("messages to itself waiting", limits::LOOPBACK_MESSAGES);
+                return too_many("messages to itself waiting, which is a flood. Send fewer", limits::LOOPBACK_MESSAGES);
             }
             Output::Send(_, message) => {
                 self.loopback.push_back(message);
@@ -129,7 +130,7 @@ impl Node {
                 let same = self.timers.iter().position(|slot| slot.as_ref() == Some(&name));
                 let slot = same.or_else(|| self.timers.iter().position(Option::is_none)).unwrap_or(self.timers.len());
                 if slot == limits::TIMERS {
-                    return too_many("timers set", limits::TIMERS);
+                    return too_many("timers set, which is a flood. Reuse their names", limits::TIMERS);
                 }
                 self.timers.resize(self.timers.len().max(slot + 1), None);
                 self.timers[slot] = Some(name);

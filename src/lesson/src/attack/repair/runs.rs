@@ -84,6 +84,10 @@ impl<'a> Runs<'a> {
             let ((staged, verdict), cost) = run(divisor)?;
             // A state that grows makes each handler slower, so the cost can more than double.
             (next_cost, last_cost) = (cost * cost / last_cost, cost);
+            if !outage.has_burst && next_cost > 3 * cost {
+                // The bursts already try a large state.
+                next_cost *= 8;
+            }
             let is_at_limit = |it: &Broken| it.promise == NO_ERRORS && limits::is_about_capacity(&it.facts);
             if verdict.broken.as_ref().map_or(verdict.stopped.is_some(), is_at_limit) {
                 break;

@@ -11,6 +11,8 @@ const UNSET: &str =
 const NO_BOOLEAN: &str =
     "a condition has to be true or false. To test whether a value is set, write `!= ()` or `== ()`";
 const NUMBER_AS_KEY: &str = "a map's keys are strings. Convert the number, as in `map[from.to_string()]`";
+const NO_FIELDS: &str = "this reads a field of a value that isn't a map. To see what it is, call `print(value)`";
+const BUILT_IN: [&str; 6] = ["send", "reply", "set_timer", "me", "nodes", "random"];
 const CONSTANT: &str = "a constant can't be changed. Keep state that changes in `this`";
 /// The most characters of a message, which can quote the script's own text.
 const MESSAGE_CHARS: usize = 200;
@@ -33,6 +35,7 @@ pub(super) fn of_parser(error: &ParseError, source: &str) -> ScriptError {
         },
         ParseErrorType::VariableUndefined(name) => match name.as_str() {
             "None" | "undefined" => format!("there is no `{name}`. An unset value is written `()`"),
+            "me" | "nodes" => format!("`{name}` is a function. Write `{name}()`"),
             _ if constant_names(source).any(|constant| constant == name) => {
                 format!("the constant `{name}` is out of sight here. Declare it outside the functions")
             }
@@ -77,6 +80,17 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
         }
         Error::ErrorIndexingType(kind, _) if kind.starts_with("()") => UNSET.to_owned(),
         Error::ErrorDotExpr(what, _) if what.contains("'()'") => UNSET.to_owned(),
+        Error::ErrorDotExpr(what, _) if what.contains("getter") => NO_FIELDS.to_owned(),
+        Error::ErrorFunctionNotFound(call, _)
+            if let Some((name, _)) = call.split_once(" (map")
+                && BUILT_IN.contains(&name)
+                && source.contains(&format!("this.{name}(")) =>
+        {
+            format!("`{name}` is built in, so call it without `this.`")
+        }
+        Error::ErrorFunctionNotFound(call, _) if call.starts_with("insert (map") || call.starts_with("push (map") => {
+            "this is a map. Add to it with `map[key] = value`".to_owned()
+        }
         Error::ErrorFunctionNotFound(call, _) if call.starts_with("! ") => NO_BOOLEAN.to_owned(),
         Error::ErrorMismatchDataType(wanted, ..) if wanted == "bool" => NO_BOOLEAN.to_owned(),
         Error::ErrorFunctionNotFound(call, _) if call.contains("(()") || call.contains(", ()") => UNSET.to_owned(),

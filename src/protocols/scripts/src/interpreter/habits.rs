@@ -1,17 +1,20 @@
-//! Advice for a line that is written as in JavaScript or Python. It replaces the message of an error on that line.
+//! Advice for a line that is written as in another language. It replaces the message of an error on that line.
 
 /// What a line has, and what to write instead.
-const HABITS: [(&[&str], &str); 26] = [
-    (&["function ", "def "], "a function is written `fn name(a, b) { … }`"),
+const HABITS: &[(&[&str], &str)] = &[
+    (&["function ", "def ", "func "], "a function is written `fn name(a, b) { … }`"),
     (&["===", "!=="], "compare with `==` and `!=`"),
     (&["??=", "||="], "write `a = a ?? b`"),
     (&["++", "--"], "count with `+= 1` and `-= 1`"),
-    (&["for (", "for("], "a loop is written `for item in list { … }`, or for a map `for key in map.keys() { … }`"),
+    (
+        &["for (", "for(", ":= range"],
+        "a loop is written `for item in list { … }`, or for a map `for key in map.keys() { … }`",
+    ),
     (&["delete ", "del "], "remove an entry with `map.remove(key)`"),
     (&["Object."], "write `map.keys()` or `map.values()`"),
     (&["new "], "an empty map is written `#{}`, and an empty array `[]`"),
     (&[".includes(", ".has(", ".hasOwnProperty("], "write `item in list`, or `key in map`"),
-    (&[".length", ".size"], "write `.len()`"),
+    (&[".length", ".size"], "there is no `.length` or `.size`. Write `.len()`"),
     (&[".get("], "read a map with `map[key]`, or with a default: `map[key] ?? 0`"),
     (&[".items(", ".entries("], "write `for key in map.keys() { let value = map[key]; … }`"),
     (&[".pop("], "remove an entry with `map.remove(key)`"),
@@ -22,11 +25,18 @@ const HABITS: [(&[&str], &str); 26] = [
     (&["# "], "a comment starts with `//`"),
     (&[".add(", ".append("], "add to an array with `list.push(item)`, and to a map with `map[key] = value`"),
     (&[".forEach(", "lambda "], "use a `for` loop"),
-    (&[".slice("], "write `list.extract(start..end)`"),
+    (&[".slice(", ":]", "[:"], "write `list.extract(start..end)`"),
     (&["Math."], "write `max(a, b)`, `min(a, b)` or `random(n)`"),
     (&["setTimeout", "setInterval"], "call `set_timer(name, ms)`, and handle it in `fn on_timer(name)`"),
     (&["console."], "write `print(value)`"),
     (&["self."], "write `this.` in place of `self.`"),
+    (&["let mut ", ":="], "write `let name = value;`. Every variable can change"),
+    (&["let {", "let [", "let ("], "declare one variable at a time, as in `let id = msg.id;`"),
+    (&[".is_none(", ".is_some(", ".unwrap", "Some("], "test a value with `== ()`, or give it a default with `??`"),
+    (&[".contains_key("], "write `key in map`"),
+    (&[" ? "], "write `if condition { a } else { b }`, which has a value"),
+    (&["..."], "join two maps or arrays with `a + b`"),
+    (&[") -> ", ": String", ": string", ": i64", ": int", ": &"], "leave the types out, as in `fn name(a, b) { … }`"),
     (&["'"], "a string needs double quotes"),
 ];
 

@@ -3,7 +3,9 @@
 //! A trial is a few rounds. In each, a request or an old message sets a node going, and the adversary picks the nodes
 //! that it reaches, the hop at which it stalls, and who restarts on the way. Each trial draws its own odds for these
 //! (swarm testing), because a deep bug needs the same rare move several times, and the other moves not at all.
-//! Half of the trials have one plot: a round is interrupted by others, and then its messages arrive after all.
+//! Most trials follow one of the `patterns`.
+
+mod patterns;
 
 use model::rng::SeededRng;
 use model::scenario::Scheduled;
@@ -107,10 +109,11 @@ impl<'a> Trial<'a> {
         let (restart_hop, stall_hop) = (rng.choose(&[0, 1, 1, 2, 3, 4, 5]), rng.maybe(stall_hop));
         let (node, rounds) = (rng.random_node(target.node_count()), rng.in_range(2, 7));
         let mut trial = Self { target, rng, odds, restart_hop, stall_hop, node, updates: 0, moves: Vec::new() };
-        if delays && target.node_count() > 1 && trial.happens(50) {
-            trial.interrupted_round();
-        } else {
-            (0..rounds).for_each(|nth| trial.round(nth));
+        match trial.rng.in_range(1, 100) {
+            ..=45 if delays && target.node_count() > 1 => trial.interrupted_round(),
+            46..=70 if target.is_replicated() => trial.unfinished_rounds(),
+            46..=70 if delays && target.node_count() > 1 => trial.timed_out_round(),
+            _ => (0..rounds).for_each(|nth| trial.round(nth)),
         }
         trial.probe();
         trial.moves
@@ -170,51 +173,6 @@ impl<'a> Trial<'a> {
 
     fn steps(&mut self, count: u8) {
         self.moves.extend((0..count).map(|_| Move::Step));
-    }
-
-    /// Holds a round's messages while other rounds run. They arrive later, or as the answers to the client's retry.
-    fn interrupted_round(&mut self) {
-        if self.happens(25) {
-            self.round(0);
-        }
-        self.pick_node(0);
-        let (node, client, is_retried) = (self.node, self.rng.in_range_as_type(0, 1), self.rng.random_bool());
-        let hop = self.rng.choose(if is_retried { &[2, 4] } else { &[1, 2, 2, 3, 3, 3, 4] });
-        let (ask, quorum) = (self.ask(client), self.quorum());
-        self.moves.extend([Move::Replies(true), ask.clone(), Move::Connect(quorum)]);
-        self.steps(hop - 1);
-        self.moves.push(Move::Hold);
-        for nth in 0..self.rng.choose(&[1, 1, 2]) {
-            self.node = node;
-            if self.target.is_replicated() && self.happens(if is_retried { 50 } else { 85 }) {
-                self.node = self.other_node();
-            }
-            let others = self.all_nodes() & !(1 << node.0);
-            let reached = if self.node != node && self.happens(25) { others } else { self.quorum() };
-            let other_client = if nth == 0 { 1 - client } else { self.pick_client() };
-            let other_ask = self.ask(other_client);
-            self.moves.extend([other_ask, Move::Connect(reached)]);
-            self.hops(reached);
-        }
-        self.node = node;
-        if self.target.faults.crashes && self.happens(40) {
-            let nodes = self.rng.choose(&[1 << node.0, !(1 << node.0), !(1 << node.0), Nodes::MAX]);
-            self.restart(nodes, false);
-        }
-        self.maybe_wait();
-        if is_retried {
-            let reached = self.quorum();
-            self.moves.extend([ask, Move::Connect(reached)]);
-            self.steps(hop - 2);
-            self.moves.extend([Move::Connect(0), Move::Step]);
-        }
-        let reached = if hop % 2 == 0 { quorum } else { self.quorum() };
-        self.moves.push(Move::Release(reached));
-        self.odds.duplicate = self.rng.choose(&[0, 100, 100]);
-        (hop + 1..=HOPS).for_each(|hop| self.step(hop, reached));
-        if self.happens(25) {
-            self.round(2);
-        }
     }
 
     fn round(&mut self, nth: u64) {

@@ -19,6 +19,8 @@ pub struct Outage {
     hop: u64,
     /// Whether it lasts for a burst of requests, and not for a long time.
     pub has_burst: bool,
+    /// Whether all nodes restart at its end, and so have to recover a long history.
+    has_restart: bool,
 }
 
 impl Target {
@@ -33,23 +35,24 @@ impl Target {
         let mut outages = Vec::new();
         for victim in (0..=self.node_count()).map(ProcessId) {
             let hops = if victim == self.client(0) { &hops[..1] } else { hops };
-            outages.extend(hops.iter().map(|&hop| Outage { victim, hop, has_burst: false }));
+            outages.extend(hops.iter().map(|&hop| Outage { victim, hop, has_burst: false, has_restart: false }));
             let hop = if self.service() == Service::Transfer { 3 } else { 1 };
-            outages.extend((victim.0 > 0).then_some(Outage { victim, hop, has_burst: true }));
+            outages.extend((victim.0 > 0).then_some(Outage { victim, hop, has_burst: true, has_restart: false }));
         }
+        outages.push(Outage { victim: self.client(1), hop: 1, has_burst: true, has_restart: self.faults.crashes });
         outages
     }
 
     /// Returns the schedule of an outage, with its length divided by `divisor`.
     #[must_use]
-    pub fn outage(&self, Outage { victim, hop, has_burst }: Outage, divisor: u64) -> Vec<Scheduled> {
+    pub fn outage(&self, Outage { victim, hop, has_burst, has_restart }: Outage, divisor: u64) -> Vec<Scheduled> {
         let service = self.service();
         let mut at = START + Span(hop * LATENCY.0 + LATENCY.0 / 2);
         let mut script = vec![(START, self.request(0, &service.update(0, 0)))];
         let (fault, repair) = if self.faults.losses {
             Some((Action::Isolate(victim.into()), Action::HealAll))
         } else {
-            (self.faults.crashes && victim != self.client(0))
+            (self.faults.crashes && victim.0 < self.node_count())
                 .then(|| (Action::Crash(victim.into()), Action::Restart(victim.into())))
         }
         .unzip();
@@ -71,6 +74,9 @@ impl Target {
         }
         at += BURST_GAP;
         script.extend(repair.map(|repair| (at, repair)));
+        for node in (0..self.node_count()).map(ProcessId).filter(|_| has_restart) {
+            script.extend([(at, Action::Crash(node.into())), (at, Action::Restart(node.into()))]);
+        }
         // The interrupted request is retried first.
         at += Span::from_secs(3);
         script.extend(service.final_requests().map(|(client, request)| (at, self.request(client, &request))));

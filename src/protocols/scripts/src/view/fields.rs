@@ -3,6 +3,7 @@
 use model::view::sequence::Field;
 
 use crate::Value;
+use crate::value::missing_items;
 
 /// The most fields that are shown of a disk, and of the memory.
 const FIELDS_MAX: usize = 12;
@@ -94,6 +95,18 @@ fn describe_change((name, before, after): Change<'_>) -> String {
             (Value::Unit, Value::Bool(true) | Value::Map(_) | Value::List(_)) => format!("`{name}` gains `{key}`"),
             _ => format!("`{name}.{key}` becomes `{}`", new.literal()),
         };
+    }
+    if let (Value::List(old), Value::List(new)) = (&before, &after)
+        && old.len() > 1
+    {
+        match (&missing_items(new, old)[..], &missing_items(old, new)[..]) {
+            ([gained], []) => return format!("`{name}` gains `{}`", gained.literal()),
+            ([], [lost]) => return format!("`{name}` loses `{}`", lost.literal()),
+            ([gained], [lost]) => {
+                return format!("`{name}` gains `{}` but loses `{}`", gained.literal(), lost.literal());
+            }
+            _ => {}
+        }
     }
     match (&before, &after) {
         (_, Value::Unit) => format!("`{name}` is cleared"),

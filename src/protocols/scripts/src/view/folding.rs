@@ -12,6 +12,7 @@ const LEVELS: [(Importance, usize); 3] =
 const LINES_AT_EACH_END: usize = 15;
 /// The most times that a story tells the same kind of step.
 const REPEATS_TOLD: usize = 3;
+const AND_SO_ON: &str = " And so on.";
 
 /// A step before it is known whether it is shown.
 pub(super) struct Draft<H> {
@@ -84,6 +85,11 @@ fn omission<H>(omitted: Vec<Draft<H>>) -> Option<Draft<H>> {
     Some(draft)
 }
 
+fn is_answered_by(step: &Step, next: &Step) -> bool {
+    let is_from_its_node = |state: &StateChange| matches!(next.kind, StepKind::Delivery(from, _) if from == state.node);
+    step.state.as_ref().is_some_and(is_from_its_node) && next.state.is_none() && step.request == next.request
+}
+
 fn is_unchanged(state: &StateChange) -> bool {
     state.fields.iter().all(|field| !field.has_changed)
 }
@@ -99,18 +105,19 @@ pub(super) fn story<H>(drafts: &[Draft<H>]) -> Vec<(u32, String)> {
     let lines_from = |least: Importance| {
         let mut lines: Vec<(u32, String)> = Vec::new();
         let mut previous: Option<&Step> = None;
-        let mut told: Vec<(StepKind, &str)> = Vec::new();
+        let mut told = Vec::new();
         for (index, Draft { step, signature, .. }) in (0..).zip(drafts).filter(|(_, it)| it.importance >= least) {
-            let repeats = told.iter().filter(|earlier| **earlier == (step.kind, signature)).count();
-            if repeats >= REPEATS_TOLD && !step.is_violation {
+            // A reply belongs to the sentence about the step that sent it.
+            let is_reply = previous.is_some_and(|previous| is_answered_by(previous, step));
+            let pattern = (step.kind, signature, step.sentence.replace(|letter: char| letter.is_ascii_digit(), ""));
+            let repeats = told.iter().filter(|earlier| **earlier == pattern).count();
+            if repeats >= REPEATS_TOLD && !step.is_violation && !is_reply {
+                if let Some((_, line)) = lines.last_mut().filter(|_| told.last() == Some(&pattern)) {
+                    *line = [line.trim_end_matches(AND_SO_ON), AND_SO_ON].concat();
+                }
                 continue;
             }
-            told.push((step.kind, signature));
-            // A reply belongs to the sentence about its request.
-            let is_reply = previous.is_some_and(|previous| match (previous.kind, step.kind) {
-                (StepKind::Delivery(a, b), StepKind::Delivery(c, d)) => (a, b) == (d, c) && step.state.is_none(),
-                _ => false,
-            });
+            told.push(pattern);
             match lines.last_mut() {
                 Some((_, line)) if is_reply && !step.is_violation => *line = [line, " ", &step.sentence].concat(),
                 // A query that changed nothing needs no sentence besides its wrong answer.

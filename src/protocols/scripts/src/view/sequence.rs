@@ -233,8 +233,13 @@ impl Builder<'_> {
             }
         };
         label += if is_copy { ", duplicate" } else { manner.as_str() };
-        self.sending_row =
-            self.rows_before[sent.0 as usize].checked_sub(1).filter(|_| matches!(message, Message::Peer(_)));
+        let sending_row = self.rows_before[sent.0 as usize].checked_sub(1);
+        self.sending_row = sending_row.filter(|_| matches!(message, Message::Peer(_)));
+        // An answer makes sense only with the step that sent it.
+        if let (Message::Reply(..), Importance::Essential, Some(nth)) = (&message, importance, sending_row) {
+            self.rows[nth].importance = self.rows[nth].importance.max(Importance::Change);
+        }
+        let signature = if is_copy { signature + ", duplicate" } else { signature };
         let row = self.push(event, StepKind::Delivery(from, to), label, sentence);
         (row.signature, row.importance) = (signature, importance);
     }

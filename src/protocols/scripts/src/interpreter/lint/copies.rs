@@ -8,7 +8,7 @@ use rhai::{AST, ASTNode, Expr, ImmutableString, Position, ScriptFuncDef, Stmt};
 use super::{call_of, chain, warning};
 
 /// The methods that change an array or a map.
-const MUTATORS: [&str; 13] = [
+pub(super) const MUTATORS: [&str; 13] = [
     "push", "pop", "shift", "insert", "remove", "append", "clear", "set", "mixin", "truncate", "chop", "retain",
     "drain",
 ];

@@ -103,7 +103,7 @@ impl Fields {
         if !self.is_set(name) && !BUILT_IN_PROPERTIES.contains(&name) {
             let fix = match (name, similar(name, self.set.iter().map(|(other, _)| &**other))) {
                 ("size" | "length" | "count", _) if owner == Owner::Other => {
-                    "To count entries, write `.len()`".to_owned()
+                    return Some(format!("there is no `.{name}`. To count entries, write `.len()`"));
                 }
                 ("keys" | "values", _) if owner == Owner::Other => format!("Write `.{name}()`"),
                 (_, Some(meant)) => format!("You may mean `{meant}`"),

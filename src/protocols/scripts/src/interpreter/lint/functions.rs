@@ -1,9 +1,9 @@
-//! Functions that never run, and handlers that are missing.
+//! Functions that never run, and handlers that are missing or misused.
 
 use model::view::sequence::Warning;
-use rhai::{AST, ASTNode, Expr};
+use rhai::{AST, ASTNode, Expr, Stmt};
 
-use super::{call_of, similar, warning};
+use super::{call_of, chain, similar, warning};
 use crate::interpreter::engine::HANDLERS;
 use crate::interpreter::habits::line_of_function;
 
@@ -47,5 +47,23 @@ pub(super) fn warnings(ast: &AST, source: &str) -> Vec<Warning> {
             warnings.extend(first_use(function).map(|at| warning(at, message)));
         }
     }
+    let is_swapped =
+        |params: &[rhai::ImmutableString]| matches!(params, [first, second] if first == "msg" || second == "from");
+    if ast.iter_fn_def().any(|function| function.name == "on_message" && is_swapped(&function.params)) {
+        let message = "the sender comes first. Write `fn on_message(from, msg)`".to_owned();
+        warnings.push(Warning { line: line_of_function(source, "on_message"), message });
+    }
+    ast.clone_functions_only_filtered(|_, _, _, name, _| name == "on_request").walk(&mut |path| {
+        if let Some(ASTNode::Stmt(Stmt::Return(Some(value), flags, at))) = path.last()
+            && flags.is_empty()
+            && !matches!(
+                chain(value)[..],
+                [Expr::Unit(_) | Expr::FnCall(..)] | [Expr::ThisPtr(_), Expr::MethodCall(..)]
+            )
+        {
+            warnings.push(warning(*at, "nobody gets what a handler returns. Answer with `reply(req, value)`"));
+        }
+        true
+    });
     warnings
 }

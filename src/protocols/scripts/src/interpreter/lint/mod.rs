@@ -1,6 +1,7 @@
 //! Warnings about code that Rhai runs without complaint, but that hardly does what its author meant. None changes a run.
 
 mod copies;
+mod expressions;
 mod fields;
 mod functions;
 #[cfg(test)]
@@ -20,7 +21,12 @@ pub(crate) fn warnings<'a>(cluster: &Cluster, calls: impl Iterator<Item = (Proce
     let Ok(ast) = engine::compiled(source) else { return Vec::new() };
     let fields = fields::Fields::of(&ast, cluster.config.service);
     let mut all = Vec::new();
-    for mut found in [functions::warnings(&ast, source), fields.warnings(), copies::warnings(&ast)] {
+    for mut found in [
+        functions::warnings(&ast, source),
+        fields.warnings(),
+        copies::warnings(&ast),
+        expressions::warnings(&ast, source),
+    ] {
         // Rhai visits functions in the order of their hashes.
         found.sort();
         all.extend(found);
