@@ -88,8 +88,8 @@ pub struct LabPromise {
     pub checked: Vec<String>,
     /// The names of what isn't checked because it doesn't apply.
     pub waived: Vec<String>,
-    /// The lab's changes of settings during the run.
-    settings: Vec<Scheduled>,
+    /// The lab's actions that shrinking keeps: its changes of settings, or all if a predicate measures its story.
+    kept: Vec<Scheduled>,
     /// The faults that the lab itself never repairs.
     lasting_faults: Vec<Action<Op>>,
 }
@@ -119,16 +119,16 @@ impl LabPromise {
             }
             waived.extend(unmet.into_iter().map(str::to_owned));
         }
-        let settings = lab.script.iter().filter(|it| changes_setting(lab, it)).cloned().collect();
+        let kept = lab.script.iter().filter(|it| promise.that.is_some() || changes_setting(lab, it)).cloned().collect();
         let lasting_faults = unrepaired(lab, lab.script.len()).map(|nth| lab.script[nth].action.clone()).collect();
-        Self { promise, invariants, checked, waived, settings, lasting_faults }
+        Self { promise, invariants, checked, waived, kept, lasting_faults }
     }
 
-    /// Whether a run is a fair test of the lab. Shrinking could otherwise break any promise, by undoing the reader's
-    /// settings or by leaving a machine down for good.
+    /// Whether a run is a fair test of the lab. Shrinking could otherwise break any promise, by undoing the lab's
+    /// setup or by leaving a machine down for good.
     pub(super) fn is_fair(&self, run: &Scenario) -> bool {
         let is_lasting = |nth: usize| self.lasting_faults.contains(&run.script[nth].action);
-        self.settings.iter().all(|it| it.at > run.until || run.script.contains(it))
+        self.kept.iter().all(|it| it.at > run.until || run.script.contains(it))
             && (self.promise.within.is_none() || unrepaired(run, run.script.len()).all(is_lasting))
     }
 }

@@ -98,6 +98,14 @@ impl Target {
         self.promise().promise.with_time_to_recover(self.run.clone())
     }
 
+    /// Counts the faults of a kind that these runs have besides the lab's own.
+    #[must_use]
+    pub fn added_faults(&self, runs: &[RunReport], group: FaultGroup) -> usize {
+        let count = |marks: &[Mark]| marks.iter().filter(|mark| mark.group == Some(group)).count();
+        let own = count(&Mark::all_of(&self.run));
+        runs.iter().map(|run| count(&run.marks).saturating_sub(own)).sum()
+    }
+
     /// Whether a report is of [`Self::own_run`], which takes the place of the first run if it breaks the promise.
     #[must_use]
     pub fn is_own_run(&self, report: &RunReport) -> bool {

@@ -69,7 +69,7 @@ fn a_refused_setting_is_reported_and_not_shown_as_chosen() {
     let switch = ["4", "99"].map(|count| write(id, "policy/machines", count));
     let run = run(id, &[(100, switch[1].clone())], 300);
     assert!(!model::active_action::active_actions(&run, &switch)[1]);
-    assert!(run.headline().unwrap().text.ends_with("so nothing changes."));
+    assert_eq!(run.headline_at(ms(100)).unwrap().text, "Shop can't do that, so nothing changes.");
     assert!(
         headline("the-card", &[(100, write("the-card", "policy/Nobody", "now"))], 300).ends_with("so nothing changes.")
     );

@@ -97,6 +97,21 @@ fn counterexample(target: &Target) -> Option<Counterexample> {
     found
 }
 
+#[test]
+fn a_counterexample_keeps_the_faults_that_its_lab_is_about() {
+    for (lab, words) in [("21/the-typo", "add D"), ("15/oversold", "cut")] {
+        let found = counterexample(&labs().find(|(name, ..)| name == lab).unwrap().2).unwrap();
+        assert!(found.actions.iter().any(|action| action.contains(words)), "{lab}: {:?}", found.actions);
+    }
+}
+
+#[test]
+fn a_race_is_found_although_the_readers_run_avoids_it() {
+    let mut target = labs().find(|(name, ..)| name == "9/the-card").unwrap().2;
+    target.run.script[1].at = model::testing::ms(2_750);
+    assert_eq!(first_failure(&target, 200).unwrap().0, "breaks");
+}
+
 /// Returns a database that can serve 30 requests a second and gets 28, with these actions and no declared promise.
 fn database(actions: &[(&str, &str)]) -> Target {
     let at: Vec<_> =

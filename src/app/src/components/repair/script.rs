@@ -135,7 +135,14 @@ fn message_view(line: u32, message: &str) -> AnyView {
 #[component]
 pub(super) fn Warnings(bench: Workbench) -> impl IntoView {
     let warnings = Memo::new(move |_| bench.current_warnings());
-    let item = |it: Warning| view! { <p><Icon name="warn"/><span>{message_view(it.line, &it.message)}</span></p> };
+    let item = move |Warning { line, message }| {
+        // A phone's text box has no line numbers.
+        let code = (1..)
+            .zip(bench.source.read().lines())
+            .find(|(number, _)| *number == line)
+            .map(|(_, code)| code.trim().to_owned());
+        view! { <p><Icon name="warn"/><span>{message_view(line, &message)}<samp translate="no">{code}</samp></span></p> }
+    };
     view! {
         <div class="repair-warnings" role="status" aria-label="Warnings" tabindex=move || (!warnings.read().is_empty()).then_some("0")>
             {move || warnings.get().into_iter().map(item).collect_view()}

@@ -35,9 +35,18 @@ fn every_request_is_counted_and_drawn_with_its_own_outcome() {
                 });
                 // A client of programs counts only its orders, and no command can time out.
                 let first = if protocol == "programs" { 2 } else { 0 };
+                // An answer that a condition has failed acknowledges the request.
+                let own = history.iter().filter(|op| op.id.client == lane.process);
+                let unmet: u32 = own
+                    .map(|op| {
+                        u32::from(
+                            matches!(op.completion, Some((at, Outcome::ConditionFailed(_))) if at <= run.cursor_time()),
+                        )
+                    })
+                    .sum();
                 assert_eq!(
                     [client.acked_ops, client.failed_ops, client.timed_out_ops][first..],
-                    counts[first..],
+                    [counts[0] + unmet, counts[1] - unmet, counts[2]][first..],
                     "{place}"
                 );
                 totals = core::array::from_fn(|nth| totals[nth] + counts[nth]);

@@ -38,9 +38,11 @@ fn the_meters_count_the_messages() {
         let measured_until = Time(metrics.windows.len() as u64 * METRICS_WINDOW.0);
         for (node, name) in metrics.nodes.iter().zip(&moment.scenario.nodes) {
             let own = moment.events.iter().filter(|it| it.process == Some(node.id) && it.at < measured_until);
-            let calls = count(
-                own.filter(|it| it.text.contains(" receives call") || it.text.contains(" receives health check")),
-            );
+            let calls = count(own.filter(|it| {
+                ["call", "another call", "health check"]
+                    .iter()
+                    .any(|kind| it.text.contains(&format!(" receives {kind}")))
+            }));
             assert_eq!(
                 node.windows.iter().map(|it| i64::from(it.calls_received)).sum::<i64>(),
                 calls,

@@ -36,7 +36,7 @@ impl Narrate for Coordination {
                 Narration::turning_point(if is_stopped {
                     format!("{client} has been silent for {silence}, so {me} proposes to end its session.")
                 } else {
-                    format!("{me} hasn't heard from {client} for {silence}, so it proposes to end the session.")
+                    format!("Nothing has come from {client} for {silence}, so {me} proposes to end its session.")
                 })
             }
             Note::CashierAbortedCriticalSection(true) => {

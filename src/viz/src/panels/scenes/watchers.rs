@@ -5,9 +5,10 @@ use core::f32::consts::{FRAC_PI_2, TAU};
 
 use maud::html;
 use model::headline::format_span;
-use model::view::MessageShape;
 use model::view::scene::{RolloutPlan, Watcher, WatchersView};
+use model::view::{MessageShape, RoleSpan, Status};
 use model::words::count_with_noun;
+use reactive_graph::prelude::*;
 use sim::{ProcessId, Span, Time};
 
 use super::canvas::{Canvas, Fill, TimeAxis};
@@ -313,7 +314,8 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
     let gap = if pitch < 8.0 { -0.3 } else { 2.0 };
     let bar = if is_roomy { (pitch - 20.0).clamp(14.0, 30.0) } else { (pitch - gap).min(20.0) };
     canvas.text("muted", point(corner.x, top + 8.0), if view.is_pushed { "script" } else { "store" });
-    draw_value_row(canvas, view, &view.values, axis, top, 16.0);
+    draw_value_row(canvas, view, &view.values, &[], axis, top, 16.0);
+    let snapshot = canvas.state.snapshot.get();
     let row_top = |nth: usize| top + 22.0 + pitch * nth as f32 + if is_roomy { 4.0 } else { 0.0 };
     for (nth, watcher) in view.watchers.iter().enumerate() {
         let y = row_top(nth);
@@ -321,7 +323,15 @@ fn draw_value_history(canvas: &mut Canvas<'_>, view: &WatchersView, corner: Poin
             let name = canvas.process_name(watcher.id);
             canvas.label("muted", point(corner.x, y + bar / 2.0), 34.0, &[name]);
         }
-        draw_value_row(canvas, view, &watcher.values, axis, y, bar);
+        draw_value_row(
+            canvas,
+            view,
+            &watcher.values,
+            &snapshot.overview.server_lanes[watcher.id.index()].role_spans,
+            axis,
+            y,
+            bar,
+        );
         if has_losses && watcher.giveaways > 0 {
             canvas.text(
                 "strong is-fault end",
@@ -439,18 +449,32 @@ fn draw_value_row(
     canvas: &mut Canvas<'_>,
     view: &WatchersView,
     values: &[(Time, i64)],
+    lane: &[RoleSpan],
     axis: TimeAxis,
     y: f32,
     height: f32,
 ) {
     canvas.rect("wash", point(axis.left, y), point(axis.right, y + height));
-    for (nth, &(since, value)) in values.iter().enumerate() {
-        let (from, to) =
-            (axis.x_at_time(since), axis.x_at_time(values.get(nth + 1).map_or(canvas.view.at, |(next, _)| *next)));
-        let (hue, text) = (value_colour_class(view, value), value.to_string());
-        canvas.rect(&["solid ", hue].concat(), point(from, y), point(to, y + height));
+    let is_down = |at| lane.iter().rfind(|span| span.from <= at).is_some_and(|span| span.status == Status::Down);
+    let value_at =
+        |at| values.iter().rfind(|(since, _)| *since <= at).map(|(_, value)| *value).filter(|_| !is_down(at));
+    let mut changes: Vec<Time> = values.iter().map(|(since, _)| *since).collect();
+    for span in lane.iter().filter(|span| span.from <= canvas.view.at) {
+        changes.insert(changes.partition_point(|at| *at < span.from), span.from);
+    }
+    changes.dedup_by_key(|at| value_at(*at));
+    for (nth, &since) in changes.iter().enumerate() {
+        let (from, to) = (axis.x_at_time(since), axis.x_at_time(*changes.get(nth + 1).unwrap_or(&canvas.view.at)));
+        let (class, text) = match value_at(since) {
+            Some(value) => {
+                let hue = value_colour_class(view, value);
+                canvas.rect(&["solid ", hue].concat(), point(from, y), point(to, y + height));
+                (["mid on-solid ", hue].concat(), value.to_string())
+            }
+            None => ("mid".to_owned(), "down".to_owned()),
+        };
         if height >= 14.0 && to - from >= canvas.text_width("", &text) + 3.0 {
-            canvas.text(&["mid on-solid ", hue].concat(), point(from.midpoint(to), y + height / 2.0), &text);
+            canvas.text(&class, point(from.midpoint(to), y + height / 2.0), &text);
         }
     }
 }

@@ -7,7 +7,7 @@ use check::history::Level;
 use check::hunt::judge::history_promise;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use lesson::attack::{Counterexample, DeclaredPromise, Outcome};
+use lesson::attack::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use lesson::write::{Heading, lab_toml};
 use model::view::InvariantView;
 use sim::Time;
@@ -68,6 +68,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
             .zip(progress.read().runs.last())
             .is_some_and(|(target, last)| target.is_own_run(last))
     };
+    let is_unshrunk = move || is_own_run() && progress.read().smaller.len() <= 1;
     let has_only_invariants = move || session.promise.read().as_ref().is_some_and(|it| !it.promise.has_checks());
     let verdict = Memo::new(move |_| match verdict_badge_and_text(&progress.read(), is_own_run()) {
         _ if session.is_outdated(lab) => (None, "You’ve changed the lab since this attack.".to_owned()),
@@ -83,7 +84,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
     });
     let survived = move || count_with_noun(progress.read().outcome_count(&Outcome::Survived), "run");
     let faults =
-        move || count_with_noun(progress.read().runs.iter().map(|run| count_faults(&run.marks)).sum(), "fault");
+        move || count_with_noun(FaultGroup::ALL.into_iter().map(|group| session.added_faults(group)).sum(), "fault");
     view! {
         <div class="attack" class:is-outdated=move || session.is_outdated(lab) data-running=move || progress.read().is_running>
             <PlanOptions session can_judge_clients/>
@@ -92,7 +93,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
                 <b>{move || session.shown_run.get().map(|name| format!("In the lab: {}", name.to_lowercase()))}</b>
                 <span>{faults}" injected"</span></p>
             <ShrinkRows progress open=open_version/>
-            {move || found.get().map(|found| view! { <Explanation found/> })}
+            {move || found.get().map(|found| view! { <Explanation found is_unshrunk=untrack(is_unshrunk)/> })}
             <Invariants session/>
             <CommandLine session/>
             <div class="attack-foot">
@@ -120,8 +121,8 @@ fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<Stri
         let sentence = match progress.found.as_ref().map(|found| count_faults(&found.marks)) {
             None if progress.is_running => "Shrinking it…".to_owned(),
             None => "Stopped before it was shrunk.".to_owned(),
+            Some(_) if is_own_run => "The run breaks it as it stands, with no faults added.".to_owned(),
             Some(0) if had == 0 => "It takes no fault: the lab’s settings and requests are enough.".to_owned(),
-            Some(_) if is_own_run => "The lab’s own run breaks it, with no faults added.".to_owned(),
             Some(0) => "It needs none of them: the lab’s settings and requests are enough.".to_owned(),
             Some(needed) if needed >= had => format!("It takes {}.", count_with_noun(needed, "fault")),
             Some(1) => format!("It had {had} faults, but one is enough."),
@@ -145,15 +146,15 @@ fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<Stri
     (None, [sentence].into_iter().chain(undecided).collect::<Vec<_>>().join(" "))
 }
 
-/// The promise that broke, and what it took.
+/// The promise that broke, and what it took. The lab's own run needs no list, and its settings can cause faults too.
 #[component]
-fn Explanation(found: Counterexample) -> impl IntoView {
+fn Explanation(found: Counterexample, is_unshrunk: bool) -> impl IntoView {
     use_lab().with_untracked(|state| {
         let actions = found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
         view! {
             <div class="attack-found">
                 <p><b>{format!("Broken promise, “{}”: ", promise_name(state, &found.promise))}</b>{narration_view(state, &found.facts)}"."</p>
-                <details open={found.actions.len() <= ACTIONS_SHOWN} hidden=found.actions.is_empty()>
+                <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_unshrunk || found.actions.is_empty()}>
                     <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
                     <ol>{actions}</ol>
                 </details>

@@ -46,7 +46,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
             plan.faults.extend((!was_on).then_some(group));
         };
         let count = move || {
-            if is_on() { with_commas(session.progress.read().fault_count(group) as u64) } else { "off".to_owned() }
+            if is_on() { with_commas(session.added_faults(group) as u64) } else { "off".to_owned() }
         };
         view! {
             <button type="button" data-fault=group.word() aria-pressed=move || aria_bool(is_on()) on:click=move |_| change(&toggle)>

@@ -4,7 +4,7 @@ use core::cell::OnceCell;
 
 use check::hunt::LabPromise;
 use leptos::prelude::*;
-use lesson::attack::{DeclaredPromise, Plan, Preset, Target, from_text, to_text};
+use lesson::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, from_text, to_text};
 use registry::Scenario;
 use sim::Time;
 use viz::lab::drive::SetAsideRun;
@@ -95,6 +95,11 @@ impl Session {
             }
             None => current,
         }
+    }
+
+    /// Counts the faults of a kind that the attack has added so far.
+    pub(super) fn added_faults(self, group: FaultGroup) -> usize {
+        self.target.read().as_ref().map_or(0, |target| target.added_faults(&self.progress.read().runs, group))
     }
 
     fn has_lab_changed(self, lab: LabContext) -> bool {

@@ -55,7 +55,7 @@ fn a_learner_that_the_next_leader_lacks_loses_its_seat() {
     act(&state, 600, Action::Isolate(A.into()));
     act(&state, 610, command(Admin::AddLearner(D)));
     let said = words(&state, 1_400);
-    assert!(said.contains("|as learner|B|C|A|D|") && said.contains(" is elected|B|C|A|go on|"), "{said}");
+    assert!(said.contains("|as learner|B|C|A|D|") && said.contains("|learners change|B|C|A|go on|"), "{said}");
 }
 
 #[test]
@@ -65,5 +65,15 @@ fn a_transfer_shows_pauses_and_erased_disks() {
     assert!(words(&state, 2_000).contains("|North is paused|"));
     act(&state, 3_200, Action::Wipe(B.into()));
     let said = words(&state, 3_400);
-    assert!(said.contains("|North loses its data|") && said.contains("|has lost its half|"), "{said}");
+    assert!(said.contains("|North crashes|erased|") && said.contains("|has lost its half|"), "{said}");
+}
+
+#[test]
+fn a_crashed_server_shows_no_price_in_the_history() {
+    let state = lab("the-typo", &[]);
+    let prices = words(&state, 9_000).matches("|10").count();
+    let server = state.snapshot.get().view.nodes.last().unwrap().id;
+    act(&state, 100, Action::Crash(server.into()));
+    let said = words(&state, 9_000);
+    assert!(said.contains("|down|") && said.matches("|10").count() == prices - 2, "{said}");
 }
