@@ -185,7 +185,7 @@ pub fn decode_act(text: &str) -> Result<Action<Op>, BadCode> {
 /// Writes a lesson's own words for a lab as text, for the page that has the lab.
 #[must_use]
 pub fn encode_telling(telling: &Telling) -> String {
-    seal(Kind::Telling, telling)
+    if *telling == Telling::default() { seal(Kind::Telling, &()) } else { seal(Kind::Telling, telling) }
 }
 
 /// Reads them from the bytes that the page has made of the text, as [`decode_own`] does.
@@ -193,7 +193,11 @@ pub fn encode_telling(telling: &Telling) -> String {
 /// # Errors
 /// Why they are none.
 pub fn decode_telling(bytes: &[u8]) -> Result<Telling, BadCode> {
-    match take(of_kind(Kind::Telling, open(bytes)?.1)?)? {
+    let content = of_kind(Kind::Telling, open(bytes)?.1)?;
+    if content.is_empty() {
+        return Ok(Telling::default());
+    }
+    match take(content)? {
         (telling, []) => Ok(telling),
         _ => Err(BadCode::Content),
     }
@@ -414,6 +418,7 @@ mod tests {
         let bytes = |text: String| URL_SAFE_NO_PAD.decode(text).unwrap();
         assert_eq!(decode_telling(&bytes(encode_telling(&telling))), Ok(telling));
         assert_eq!(decode_telling(&bytes(encode(&lab()))), Err(BadCode::Kind));
+        assert_eq!(decode_telling(&bytes(encode_telling(&Telling::default()))), Ok(Telling::default()));
         assert!(encode_telling(&Telling::default()).len() < 24, "a lab without any costs the page next to nothing");
     }
 

@@ -31,7 +31,7 @@ fn headline(id: &str, actions: &[(u64, Action<Op>)], at: u64) -> String {
 
 /// Asks a lab's first client to write a key.
 fn write(id: &str, key: &str, value: &str) -> Action<Op> {
-    let client = ProcessId(lab(id).scenario.nodes.len().try_into().unwrap());
+    let client = ProcessId(lab(id).scenario.nodes.len().try_into().expect("it has few nodes"));
     Action::Request { to: client.into(), op: Op::Put { key: key.into(), value: value.into() } }
 }
 
@@ -67,9 +67,9 @@ fn a_write_that_is_always_local_is_not_blamed_on_a_lost_peer() {
 fn a_refused_setting_is_reported_and_not_shown_as_chosen() {
     let id = "twice-the-machines";
     let switch = ["4", "99"].map(|count| write(id, "policy/machines", count));
-    let run = run(id, &[(100, switch[1].clone())], 300);
+    let run = run(id, &[(2_000, switch[1].clone())], 2_200);
     assert!(!model::active_action::active_actions(&run, &switch)[1]);
-    assert_eq!(run.headline_at(ms(100)).unwrap().text, "Shop can't do that, so nothing changes.");
+    assert_eq!(run.headline().unwrap().text, "Shop can't do that, so nothing changes.");
     assert!(
         headline("the-card", &[(100, write("the-card", "policy/Nobody", "now"))], 300).ends_with("so nothing changes.")
     );

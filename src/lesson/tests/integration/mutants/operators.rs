@@ -21,7 +21,7 @@ pub(super) fn mutants(source: &str) -> Vec<(String, String)> {
     let (lines, mut function) = (source.lines().collect::<Vec<_>>(), "");
     let mut all = with_a_field_lost(source);
     for (nth, line) in lines.iter().enumerate() {
-        let code = line.split("//").next().unwrap().trim();
+        let code = line.split("//").next().unwrap_or_default().trim();
         function = code.strip_prefix("fn ").and_then(|rest| rest.split('(').next()).unwrap_or(function);
         for (change, mutated) in mutations(code) {
             let source = [&lines[..nth], &[&*mutated], &lines[nth + 1..]].concat().join("\n");

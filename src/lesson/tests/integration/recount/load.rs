@@ -23,7 +23,7 @@ fn outcomes(moment: &Moment<'_>, windows: usize, timeout: Span, deadline: Option
     }
     let mut counts = vec![[0; 4]; windows];
     for (_, ended_at, outcome) in requests.into_values() {
-        if let Some(window) = counts.get_mut(usize::try_from(ended_at.0 / METRICS_WINDOW.0).unwrap()) {
+        if let Some(window) = counts.get_mut(usize::try_from(ended_at.0 / METRICS_WINDOW.0).expect("it fits")) {
             window[outcome] += 1;
         }
     }

@@ -415,7 +415,7 @@ impl Builder<'_> {
                     self.step(at, lane, Tone::Fault, label(&["has lost its half", "has lost it"]));
                 }
                 None if is_queued[side] => {
-                    _ = self.step(at, lane, Tone::Warning, label(&["waits for a lock", "waits"]))
+                    _ = self.step(at, lane, Tone::Warning, label(&["waits for a lock", "waits"]));
                 }
                 None if !harm.is_empty() || is_blocked(1 - side) => {
                     self.step(at, lane, Tone::Remark, label(&["knows nothing of it", "no record"]));

@@ -58,7 +58,7 @@ fn every_order_is_counted_as_the_trace_has_it() {
                             Some(_) => duplicates += 1,
                             None => {
                                 overtaken +=
-                                    usize::from(shipped.range(record.order + 1..).any(|it| *it.1 == record.customer))
+                                    usize::from(shipped.range(record.order + 1..).any(|it| *it.1 == record.customer));
                             }
                         }
                     }

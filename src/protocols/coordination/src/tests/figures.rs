@@ -52,7 +52,7 @@ fn payouts_are_counted_as_the_trace_has_them() {
         for event in run.timeline().trace().until(run.cursor_time()).filter(|it| it.process == Some(ProcessId(5))) {
             match event.kind {
                 EventKind::Noted(Note::LedgerWriteAccepted { new_balance, .. }) => {
-                    (paid, balance) = (paid + PAYOUT, new_balance)
+                    (paid, balance) = (paid + PAYOUT, new_balance);
                 }
                 EventKind::Sent { .. } if !fsync_lies => on_disk = balance,
                 EventKind::FsyncSet { lies, .. } => fsync_lies = lies,

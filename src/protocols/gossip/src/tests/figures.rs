@@ -47,7 +47,7 @@ impl Replay {
         }
         match event.kind {
             EventKind::Crashed { .. } => {
-                self.down.push(Outage { node: who, began: at, known_since: None, latecomers: BTreeSet::new() })
+                self.down.push(Outage { node: who, began: at, known_since: None, latecomers: BTreeSet::new() });
             }
             EventKind::Restarted { .. } => {
                 self.down.retain(|outage| outage.node != who);
@@ -58,7 +58,7 @@ impl Replay {
             }
             EventKind::Sent { .. } => *self.packets_by_second.entry(at.0 / SECOND).or_default() += 1,
             EventKind::Noted(Note::DeclaresDead { node, .. }) if !self.stopped.contains(&node) => {
-                _ = self.declared_dead.insert(node)
+                _ = self.declared_dead.insert(node);
             }
             _ => {}
         }

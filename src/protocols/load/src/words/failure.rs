@@ -38,7 +38,7 @@ fn explain_timeout(scene: &Scene<'_>, event: &Event<Load>, who: ProcessId) -> St
             Kind::Sent { to, message: Message::Call { id, .. }, .. }
                 if earlier.process == Some(who) && !id.is_health_check() && !callees.contains(&to) =>
             {
-                callees.push(to)
+                callees.push(to);
             }
             Kind::Dropped { from, to, .. } => has_lost_message |= from == who || to == who,
             _ => {}

@@ -237,7 +237,7 @@ impl<'a> Trial<'a> {
             }
             if stalls_at == Some(hop) {
                 self.moves.extend([Move::Connect(0), Move::Step]);
-                if hop % 2 == 0 || !self.happens(self.odds.stale_answer) {
+                if hop.is_multiple_of(2) || !self.happens(self.odds.stale_answer) {
                     return self.restart_after(self.restart_hop.max(hop), quorum);
                 }
                 let answer = Move::Redeliver { to: 1 << self.node.0, hop: Some(hop + 1), nth: self.recent() };
@@ -255,7 +255,7 @@ impl<'a> Trial<'a> {
             return;
         }
         let own: Nodes = 1 << self.node.0;
-        let active = if hop % 2 == 0 { own } else { quorum & !own };
+        let active = if hop.is_multiple_of(2) { own } else { quorum & !own };
         let choices = [active, active, active, self.all_nodes()];
         let (nodes, at_once) = (self.rng.choose(&choices), self.happens(25));
         self.restart(nodes, at_once);

@@ -25,6 +25,8 @@ const INSTANT: Span = Span(10);
 const MOMENT: Span = Span(500);
 /// A step waits this long for a timer, if no message is under way.
 const SHORT_TIMER: Span = Span::from_millis(150);
+/// The longest wait for a message.
+const LONG_TIMER: Span = Span::from_millis(2_500);
 
 /// A set of nodes, with a bit for each.
 pub(super) type Nodes = u8;
@@ -45,6 +47,8 @@ pub(super) enum Move {
     /// Time passes until the messages that are under way are due.
     Step,
     Wait(Span),
+    /// Time passes until a message between nodes is under way, for scripts that send only from a timer.
+    AwaitMessage,
     /// The nth latest message that fits arrives now, whether or not it has before.
     Redeliver {
         to: Nodes,
@@ -177,6 +181,14 @@ impl<'a> Playout<'a> {
             Move::Resume { nth } => {
                 if let Some(index) = self.deliver_old(nth, &|it| it.is_stalled && it.arrivals.is_empty()) {
                     self.connected = 1 << self.sent[index].from.0 | 1 << self.sent[index].to.0;
+                }
+            }
+            Move::AwaitMessage => {
+                let end = self.now + LONG_TIMER;
+                while !self.sent[self.due_count..].iter().any(|it| matches!(it.message, Message::Peer(_)))
+                    && let Some(next) = self.next_time().filter(|next| *next <= end && !self.is_broken())
+                {
+                    self.advance_to(next);
                 }
             }
             Move::Repeat => {

@@ -41,7 +41,7 @@ impl Trial<'_> {
             self.steps(hop - 2);
             self.moves.extend([Move::Connect(0), Move::Step]);
         }
-        let reached = if hop % 2 == 0 { quorum } else { self.quorum() };
+        let reached = if hop.is_multiple_of(2) { quorum } else { self.quorum() };
         self.moves.push(Move::Release(reached));
         self.odds.duplicate = self.rng.choose(&[0, 100, 100]);
         (hop + 1..=HOPS).for_each(|hop| self.step(hop, reached));
@@ -69,23 +69,23 @@ impl Trial<'_> {
         self.steps(HOPS);
     }
 
-    /// An update reaches some nodes, and their timers run out. Then its retry races with its old messages.
+    /// An update reaches some nodes, and their timers run out. Then its retry, or the next update, races with its old messages.
     pub(super) fn timed_out_round(&mut self) {
         self.node = ProcessId(0);
         let ask = Move::Ask { client: 0, request: self.target.service().update(0, 0), node: self.node };
         let (all, hop) = (self.all_nodes(), self.rng.choose(&[1, 2, 2, 2, 3]));
         let pair = 1 | 1 << self.other_node().0;
-        self.moves.extend([ask.clone(), Move::Connect(self.rng.choose(&[pair, all]))]);
+        self.moves.extend([ask.clone(), Move::Connect(self.rng.choose(&[pair, all])), Move::AwaitMessage]);
         self.steps(hop - 1);
         self.moves.push(Move::Hold);
         if self.target.faults.crashes {
             let nodes = self.rng.choose(&[0, 1, 1, !1, all]);
             self.restart(nodes, false);
         }
-        let (connected, ms) = (self.rng.choose(&[0, all & !1, pair]), self.rng.choose(&[1_100, 2_500, 5_500]));
+        let (connected, ms) = (self.rng.choose(&[0, all & !1, pair]), self.rng.choose(&[0, 1_100, 2_500, 5_500]));
         self.moves.extend([Move::Connect(connected), Move::Wait(Span::from_millis(ms)), ask]);
-        let (reached, lead) = (self.quorum(), self.rng.in_range_as_type(0, 2));
-        self.moves.push(Move::Connect(reached));
+        let (reached, lead) = (if self.happens(35) { 0 } else { self.quorum() }, self.rng.in_range_as_type(0, 2));
+        self.moves.extend([Move::Connect(reached), Move::AwaitMessage]);
         self.steps(lead);
         self.moves.push(Move::Release(all));
         self.steps(HOPS - hop);

@@ -72,7 +72,7 @@ fn a_transfer_shows_pauses_and_erased_disks() {
 fn a_crashed_server_shows_no_price_in_the_history() {
     let state = lab("the-typo", &[]);
     let prices = words(&state, 9_000).matches("|10").count();
-    let server = state.snapshot.get().view.nodes.last().unwrap().id;
+    let server = state.snapshot.get().view.nodes.iter().find(|node| node.name == "S3").unwrap().id;
     act(&state, 100, Action::Crash(server.into()));
     let said = words(&state, 9_000);
     assert!(said.contains("|down|") && said.matches("|10").count() == prices - 2, "{said}");
