@@ -44,6 +44,8 @@ pub(super) enum Move {
         request: Request,
         node: ProcessId,
     },
+    /// The first two clients make these requests, which arrive right after each other.
+    AskTogether([Request; 2]),
     /// Time passes until the messages that are under way are due.
     Step,
     Wait(Span),
@@ -90,8 +92,8 @@ pub(super) struct Playout<'a> {
     held: Range<usize>,
     connected: Nodes,
     passes_replies: bool,
-    /// The one request that is let through.
-    passed_request: Option<usize>,
+    /// The requests that are let through.
+    passed_requests: Range<usize>,
     is_healed: bool,
     actions: Vec<(Time, Action<Op>)>,
 }
@@ -125,7 +127,7 @@ impl<'a> Playout<'a> {
             held: 0..0,
             connected: Nodes::MAX,
             passes_replies: true,
-            passed_request: None,
+            passed_requests: 0..0,
             is_healed: false,
             actions: Vec::new(),
         };
@@ -173,6 +175,12 @@ impl<'a> Playout<'a> {
             Move::Connect(nodes) => self.connected = nodes,
             Move::Replies(arrive) => self.passes_replies = arrive,
             Move::Ask { client, ref request, node } => _ = self.ask(client, request, node),
+            Move::AskTogether(ref requests) => {
+                let first = self.sent.len();
+                (0..).zip(requests).for_each(|(client, request)| self.request(client, request));
+                self.passed_requests = first..self.sent.len();
+                self.advance_to(self.now + LATENCY);
+            }
             Move::Step => self.step(),
             Move::Wait(span) => self.advance_to(self.now + span),
             Move::Redeliver { to, hop, nth } => {
@@ -233,7 +241,7 @@ impl<'a> Playout<'a> {
                 |it: &Sent| Some(it.to) == to && matches!(&it.message, Message::Request(sent) if id_of(sent) == open);
             match self.sent.iter().rposition(fits) {
                 Some(index) if index >= self.due_count => {
-                    self.passed_request = Some(index);
+                    self.passed_requests = index..index + 1;
                     self.advance_to(self.sent[index].at + LATENCY);
                     break;
                 }
@@ -319,7 +327,7 @@ impl<'a> Playout<'a> {
         self.due_count += 1;
         let sent = &mut self.sent[index];
         let passes = match sent.message {
-            Message::Request(_) => self.passed_request == Some(index),
+            Message::Request(_) => self.passed_requests.contains(&index),
             Message::Reply(..) => self.passes_replies,
             Message::Peer(_) => {
                 sent.is_stalled = self.connected == 0;

@@ -7,9 +7,9 @@ use model::words::count_with_noun;
 const ROWS_AT_EACH_END: usize = 70;
 /// The least importance of a step in a story, if that takes no more than so many sentences. The first that fits counts.
 const LEVELS: [(Importance, usize); 3] =
-    [(Importance::Message, 10), (Importance::Detail, 16), (Importance::Change, 31)];
+    [(Importance::Message, 10), (Importance::Detail, 16), (Importance::Change, 39)];
 /// The most sentences at the start, and at the end, of a story.
-const LINES_AT_EACH_END: usize = 15;
+const LINES_AT_EACH_END: usize = 19;
 /// The most times that a story tells the same kind of step.
 const REPEATS_TOLD: usize = 3;
 const AND_SO_ON: &str = " And so on.";
@@ -94,10 +94,13 @@ fn is_unchanged(state: &StateChange) -> bool {
     state.fields.iter().all(|field| !field.has_changed)
 }
 
-/// Returns a sentence on the time between two steps, if that is minutes.
+/// Returns a sentence on the time between two steps, if that is long.
 fn long_wait(previous: Option<&Step>, step: &Step) -> Option<String> {
-    let minutes = (step.at.since(previous?.at).0 + 30_000_000) / 60_000_000;
-    (minutes >= 2).then(|| format!("{minutes} minutes pass. "))
+    match (step.at.since(previous?.at).0 + 500_000) / 1_000_000 {
+        ..10 => None,
+        seconds @ 10..120 => Some(format!("{seconds} seconds pass. ")),
+        seconds => Some(format!("{} minutes pass. ", (seconds + 30) / 60)),
+    }
 }
 
 /// Returns the story: the sentences of the important steps, with their indexes.

@@ -222,7 +222,8 @@ impl Builder<'_> {
             Message::Reply(_, answer) => {
                 let is_awaited = self.trace.get(EventId(event.id.0 + 1));
                 if is_awaited.is_some_and(|next| matches!(next.kind, EventKind::Completed { .. })) {
-                    (format!("{receiver} gets {}{manner}.", quoted(answer)), Importance::Essential)
+                    let answer = if *answer == Value::Unit { "an empty answer".to_owned() } else { quoted(answer) };
+                    (format!("{receiver} gets {answer}{manner}."), Importance::Essential)
                 } else {
                     (format!("{receiver} ignores a reply to an earlier request."), Importance::None)
                 }

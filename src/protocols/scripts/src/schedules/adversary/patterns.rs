@@ -69,6 +69,17 @@ impl Trial<'_> {
         self.steps(HOPS);
     }
 
+    /// A query can see an update that isn't on disk yet. Then all nodes restart, and the query is repeated.
+    pub(super) fn query_during_update(&mut self) {
+        let (service, hops) = (self.target.service(), self.rng.in_range_as_type(0, (HOPS - 1).into()));
+        let request = service.query(self.rng.random_bool().into());
+        self.moves.push(Move::AskTogether([service.update(0, 0), request.clone()]));
+        self.steps(hops);
+        self.restart(Nodes::MAX, false);
+        self.moves.extend([Move::Step, Move::Ask { client: 1, request, node: self.node }]);
+        self.steps(HOPS);
+    }
+
     /// An update reaches some nodes, and their timers run out. Then its retry, or the next update, races with its old messages.
     pub(super) fn timed_out_round(&mut self) {
         self.node = ProcessId(0);
