@@ -28,6 +28,8 @@ pub(crate) struct AvailabilityTracker {
     sides: Vec<Vec<ProcessId>>,
     /// Each server's current quorum.
     quorums: Vec<QuorumRule>,
+    /// The quorum on the disk of each server whose fsync lies, which a crash brings back.
+    durable: Vec<Option<QuorumRule>>,
     initial_quorum: QuorumRule,
     /// The committed quorums with their log indexes, in order.
     committed: Vec<(u64, QuorumRule)>,
@@ -60,6 +62,7 @@ impl AvailabilityTracker {
             servers,
             working,
             quorums: vec![initial_quorum.clone(); servers],
+            durable: vec![None; servers],
             initial_quorum,
             ..Self::default()
         };
@@ -79,6 +82,7 @@ impl AvailabilityTracker {
         if !protocol.quorums().tracks_availability() {
             return;
         }
+        self.follow_disk::<P>(event);
         match &event.kind {
             EventKind::Started
             | EventKind::Crashed { .. }
@@ -211,6 +215,17 @@ impl AvailabilityTracker {
 
     fn find_sides(&self) -> Vec<Vec<ProcessId>> {
         sides(u8::try_from(self.servers).unwrap_or(u8::MAX), &|a, b| self.link_works(a, b))
+    }
+
+    fn follow_disk<P: ProtocolView>(&mut self, event: &Event<P>) {
+        let Some(server) = event.process.map(ProcessId::index).filter(|server| *server < self.servers) else { return };
+        match (&event.kind, &mut self.durable[server]) {
+            (EventKind::FsyncSet { lies: true, .. }, durable @ None) => *durable = Some(self.quorums[server].clone()),
+            (EventKind::FsyncSet { lies: false, .. }, durable) => *durable = None,
+            (EventKind::Wiped { .. }, Some(durable)) => durable.clone_from(&self.initial_quorum),
+            (EventKind::Crashed { kept: 0, .. }, Some(durable)) => self.quorums[server].clone_from(durable),
+            _ => {}
+        }
     }
 
     fn set_quorum(&mut self, who: Option<ProcessId>, quorum: QuorumRule) {

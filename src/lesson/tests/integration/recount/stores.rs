@@ -44,7 +44,9 @@ fn a_server_of_a_backup_cluster_shows_what_it_last_committed() {
             let mut since_loss = own.take_while(|it| {
                 !is_action(it, "crash") && !it.text.contains(" drops its ") && !it.text.contains(" throws away ")
             });
-            if let Some(commit) = since_loss.find(|it| it.kind == model::view::EventKind::Commit) {
+            if let Some(commit) =
+                since_loss.find(|it| it.kind == model::view::EventKind::Commit || it.text.contains(" learns that entr"))
+            {
                 let entries = commit.text.split(':').next().unwrap();
                 let last = entries.rsplit(|it: char| !it.is_ascii_digit()).find_map(|it| it.parse().ok());
                 assert_eq!(Some(node.log.commit_index), last, "{} in {}", commit.text, moment.place);

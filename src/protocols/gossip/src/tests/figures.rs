@@ -23,6 +23,8 @@ struct Outage {
     known_since: Option<Time>,
     /// The nodes that restarted when everybody knew.
     latecomers: BTreeSet<ProcessId>,
+    /// The nodes that didn't know at the last instant, paused or not.
+    unaware: BTreeSet<ProcessId>,
 }
 
 #[derive(Default)]
@@ -47,13 +49,25 @@ impl Replay {
         }
         match event.kind {
             EventKind::Crashed { .. } => {
-                self.down.push(Outage { node: who, began: at, known_since: None, latecomers: BTreeSet::new() });
+                self.down.push(Outage {
+                    node: who,
+                    began: at,
+                    known_since: None,
+                    latecomers: BTreeSet::new(),
+                    unaware: BTreeSet::new(),
+                });
             }
             EventKind::Restarted { .. } => {
                 self.down.retain(|outage| outage.node != who);
                 for outage in &mut self.down {
                     outage.latecomers.remove(&who);
                     outage.latecomers.extend(outage.known_since.map(|_| who));
+                }
+            }
+            // It finds out no earlier than now, even if the news is in its inbox.
+            EventKind::Resumed { .. } => {
+                for outage in &mut self.down {
+                    outage.known_since.take_if(|_| outage.unaware.contains(&who) && !outage.latecomers.contains(&who));
                 }
             }
             EventKind::Sent { .. } => *self.packets_by_second.entry(at.0 / SECOND).or_default() += 1,
@@ -108,9 +122,9 @@ fn crashes_verdicts_and_packets_are_counted_as_the_trace_and_the_lists_have_them
             let (mut unaware_count, mut seconds) = (0, 0);
             for outage in &mut replay.down {
                 let nodes = world.processes().iter().flatten().filter_map(Member::node);
-                let unaware = nodes
-                    .filter(|it| !replay.stopped.contains(&it.id) && it.status_of(outage.node).belief != Belief::Dead);
-                let unaware: BTreeSet<_> = unaware.map(|node| node.id).collect();
+                outage.unaware =
+                    nodes.filter(|it| it.status_of(outage.node).belief != Belief::Dead).map(|it| it.id).collect();
+                let unaware = &outage.unaware - &replay.stopped;
                 outage.known_since = outage.known_since.or(Some(now)).filter(|_| unaware.is_subset(&outage.latecomers));
                 unaware_count = unaware.len() as u64;
                 seconds = outage.known_since.unwrap_or(now).since(outage.began).0.div_ceil(SECOND);

@@ -70,7 +70,7 @@ fn a_transfer_shows_pauses_and_erased_disks() {
 
 #[test]
 fn a_crashed_server_shows_no_price_in_the_history() {
-    let state = lab("the-typo", &[]);
+    let state = lab("the-typo 2", &[]);
     let prices = words(&state, 9_000).matches("|10").count();
     let server = state.snapshot.get().view.nodes.iter().find(|node| node.name == "S3").unwrap().id;
     act(&state, 100, Action::Crash(server.into()));
