@@ -102,6 +102,7 @@ fn a_counterexample_keeps_the_faults_that_its_lab_is_about() {
     for (lab, words) in [("21/the-typo", "add D"), ("15/oversold", "cut")] {
         let found = counterexample(&labs().find(|(name, ..)| name == lab).unwrap().2).unwrap();
         assert!(found.actions.iter().any(|action| action.contains(words)), "{lab}: {:?}", found.actions);
+        assert!(!found.actions.iter().any(|action| action.contains("heal")), "{lab} opens after its repair");
     }
 }
 

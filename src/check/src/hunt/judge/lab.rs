@@ -2,7 +2,7 @@
 
 use model::headline::format_span;
 use model::scenario::ValidationError;
-use registry::Scenario;
+use registry::{Run, Scenario};
 use sim::{Span, Time};
 
 use super::{ANSWERS, Broken, Judge, NEVER_PANICS, Verdict, history_promise};
@@ -75,7 +75,9 @@ impl LabPromise {
             quoted_events = facts.quoted_events;
             unknown = (!finding.known).then(|| finding.found.clone());
             if finding.known && !finding.holds {
-                let facts = format!("{} (at {})", finding.found, format_span(Span(at.0)));
+                let earlier = self.promise.within.is_none().then(|| first_failure_before(&mut run, that, at));
+                let (at, found) = earlier.flatten().unwrap_or((at, finding.found));
+                let facts = format!("{found} (at {})", format_span(Span(at.0)));
                 broken = Some(Broken { promise: self.promise.text.clone(), at, facts });
                 break;
             }
@@ -96,4 +98,14 @@ impl LabPromise {
         };
         (1..=run.until.0.div_ceil(STRIDE.0)).map(|nth| Time(nth * STRIDE.0).min(run.until)).filter(is_due).collect()
     }
+}
+
+/// Looks closer at the stride before a failure, so that the lab opens while the cause is still in the picture.
+fn first_failure_before(run: &mut Run, that: &Predicate, end: Time) -> Option<(Time, String)> {
+    let start = end.0.saturating_sub(1) / STRIDE.0 * STRIDE.0;
+    (1..10).map(|tenth| Time(start + tenth * STRIDE.0 / 10)).take_while(|at| *at < end).find_map(|at| {
+        run.seek(at);
+        let finding = Facts::gather(run, [that], QuotedEvents::default()).judge(that);
+        (finding.known && !finding.holds).then_some((at, finding.found))
+    })
 }
