@@ -94,12 +94,24 @@ describe('a repair', () => {
     await context.close();
   });
 
+  test('is saved under its course’s path, and opens what was saved without one', async (t) => {
+    const course = await serve('/a/');
+    t.after(() => course.close());
+    const { page, context } = await openRepair(browser, course, ID);
+    await page.evaluate((id) => localStorage.setItem('cutset.progress', JSON.stringify({ version: 1, scripts: { [id]: '// old' } })), ID);
+    await page.reload();
+    await page.locator('.cm-content').filter({ hasText: '// old' }).waitFor();
+    await write(page, '// new');
+    const stored = await page.evaluate(() => ({ ...localStorage }));
+    assert.deepEqual(['cutset.progress', 'cutset.progress /a/'].map((key) => JSON.parse(stored[key]).scripts[ID]), ['// old', '// new']);
+    await context.close();
+  });
+
   test('stays passed when the script that passed it is broken now', async () => {
     const { page, context } = await visit(browser, site.at('repairs/'));
     const stored = { version: 1, passed: { 'repairs/store-a-value': true }, scripts: { 'store-a-value': script('store-a-value', 'subtle-max.rhai') } };
     await page.evaluate((text) => localStorage.setItem('cutset.progress', text), JSON.stringify(stored));
     await page.goto(site.at('repairs/store-a-value/'));
-    await attack(page);
     await verdict(page, /^Broken/);
     await page.goto(site.at('repairs/'));
     await page.locator('[data-solved][data-repair-id="store-a-value"]').waitFor();
