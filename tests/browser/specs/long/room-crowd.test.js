@@ -143,7 +143,7 @@ describe('a room of 25', () => {
     await button(desk, 'Close the room').click();
     await button(desk, 'Yes, close it for everyone').click();
     await everyone((page) => says(line(page), 'The room has closed. What you did is still here.'));
-    assert.deepEqual(new Set(await everyone((page) => page.evaluate(() => String(Object.keys(localStorage).sort())))), new Set(['cutset.progress,cutset.progress.shared']));
+    assert.deepEqual(new Set(await everyone((page) => page.evaluate(() => String(Object.keys(localStorage))))), new Set(['cutset.progress /a/']));
     const { page } = await visit(browser, server.at('glossary/'));
     await page.waitForLoadState('networkidle');
     assert.equal(await line(page).count(), 0);
