@@ -8,6 +8,7 @@
     allow(dead_code, unused_imports, reason = "prerendering uses only the drawing half of most modules")
 )]
 
+pub mod canvas;
 pub mod dom;
 pub mod forms;
 pub mod lab;

@@ -3,7 +3,7 @@
 use model::view::{NodeView, Role, View};
 use sim::ProcessId;
 
-use crate::stage::scene::connected_components;
+use crate::stage::layout::connected_components;
 
 /// How many positions beyond those in sight are drawn. The first is a multiple of it, plus 1, so that scrolling seldom
 /// draws anything.

@@ -1,5 +1,6 @@
 //! A lab's state, playback, actions and challenges. This layer has no DOM, so its tests run natively.
 
+mod anchors;
 pub(crate) mod attempt;
 pub(crate) mod comparison;
 pub mod comparison_targets;

@@ -3,6 +3,8 @@
 use model::view::Calendar;
 use sim::Time;
 
+use crate::canvas::{Canvas, Metrics};
+
 /// The arrangement of the processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layout {
@@ -49,6 +51,15 @@ impl Viewport {
     #[must_use]
     pub const fn is_narrow(self) -> bool {
         self.is_narrow
+    }
+
+    pub(crate) const fn metrics(self) -> Metrics {
+        if self.is_narrow { Metrics::PHONE } else { Metrics::DESK }
+    }
+
+    /// Returns an empty canvas of its size.
+    pub(crate) fn canvas(self) -> Canvas {
+        Canvas::new(self.size(), self.metrics())
     }
 
     /// Returns the drawing's width and height.

@@ -9,6 +9,7 @@ use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsValue;
 
+use crate::canvas::Point;
 use crate::dom::events::Listener;
 use crate::dom::page::document;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
@@ -16,7 +17,6 @@ use crate::lab::state::{ControlHooks, LabState, Selection};
 use crate::stage::command::{Command, DetailsCommand, ToolCommand};
 use crate::stage::handle::LabHandle;
 use crate::stage::parts::Part;
-use crate::stage::scene::Point;
 
 /// The chunk with keys, tools, narration, challenges and links. It is fetched once the first lab is mounted.
 pub struct ControlsChunk {

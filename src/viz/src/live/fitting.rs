@@ -15,8 +15,8 @@ use crate::lab::viewport::{ChartWidth, Layout, Viewport};
 use crate::live::frame;
 use crate::live::playhead::ElementCache;
 use crate::stage::handle::LabHandle;
+use crate::stage::layout::RowLayout;
 use crate::stage::picture::{narrow_viewport, wide_viewport};
-use crate::stage::scene::RowLayout;
 
 /// The size of a label in the rows, in their own units.
 const LABEL_PX: f32 = 12.0;

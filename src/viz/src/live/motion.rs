@@ -11,16 +11,16 @@ use send_wrapper::SendWrapper;
 use sim::{MsgId, Time};
 use web_sys::{Element, HtmlElement, SvgTransform};
 
+use crate::canvas::fingerprint::hash_text;
+use crate::canvas::{Point, line_path};
 use crate::dom::patch::{KeyedList, PatchedElement, append_html, patch};
 use crate::lab::state::LabState;
 use crate::live::playhead::{Playhead, first_svg_transform};
 use crate::live::scheduler::{self, RenderTask};
-use crate::stage::fingerprint::hash_text;
 use crate::stage::node::{
     elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
 };
-use crate::stage::picture::{CLIENTS_LAYER, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
-use crate::stage::scene::{Point, line_path};
+use crate::stage::picture::{CLIENTS_LAYER, DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
 use crate::stage::{illustration, message, stream, words};
 
 /// The maximum number of message elements kept for reuse.
@@ -30,7 +30,9 @@ const SPARE_MESSAGES_MAX: usize = 256;
 struct StageElements {
     svg: Element,
     picture: Picture,
+    drawn: DrawnItems,
     layers: Vec<KeyedList>,
+    labels: KeyedList,
     messages: MessageElements,
     /// The shared paths that replace per-message elements in a crowded scene.
     message_batch: Option<PatchedElement>,
@@ -62,8 +64,8 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
         let mut stage = stage.borrow_mut();
         let picture = Picture::of(state, frame, stage.as_ref().map(|stage| &stage.picture));
         match stage.as_mut() {
-            Some(there) if there.has_same_layout(&picture) => there.patch_to_picture(picture),
-            _ => *stage = StageElements::adopt_markup(place, picture),
+            Some(there) if there.has_same_layout(&picture) => there.patch_to_picture(state, picture),
+            _ => *stage = StageElements::adopt_markup(state, place, picture),
         }
         wake();
     });
@@ -92,7 +94,7 @@ pub(crate) fn redraw_with_illustration(state: &LabState) {
 pub fn redraw_with_new_positions(state: &LabState) {
     let picture = Picture::of(state, state.viewport.get_untracked(), None);
     if let Some(stage) = cached_stage_elements(state).borrow_mut().as_mut() {
-        stage.patch_to_picture(picture);
+        stage.patch_to_picture(state, picture);
     }
 }
 
@@ -107,19 +109,20 @@ fn find_inside(el: &Element, selector: &str) -> Option<Element> {
 
 impl StageElements {
     /// Patches the whole stage into the existing markup, and looks up its elements.
-    fn adopt_markup(place: &Element, picture: Picture) -> Option<Self> {
+    fn adopt_markup(state: &LabState, place: &Element, picture: Picture) -> Option<Self> {
         // A poster has a drawing for each width. Keep the visible one: it nearly matches, which saves a layout.
         if let Some(other) =
             find_inside(place, if picture.scene.viewport.is_narrow() { ".only-wide" } else { ".only-narrow" })
         {
             other.remove();
         }
-        patch(place, picture.draw_svg("is-live").into_string());
+        let drawn = DrawnItems::of(&picture, &DrawnItems::default(), &mut state.anchor_memory("stage").borrow_mut());
+        patch(place, picture.draw_svg_of(&drawn, "is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
-        for layer in &LAYERS {
+        for (depth, layer) in LAYERS.iter().enumerate() {
             let row = find_inside(&svg, &format!(".{}", layer.name))?;
-            rows.push(KeyedList::adopt(row, &(layer.keyed_items)(&picture)));
+            rows.push(KeyedList::adopt(row, &drawn.item_keys(depth)));
         }
         let place = find_inside(&svg, ".msgs")?;
         let crowd = picture.scene.is_crowd().then(|| PatchedElement::new(place.clone()));
@@ -129,6 +132,8 @@ impl StageElements {
         let marks = MessageElements { place, in_use: Vec::new(), spare: Vec::new() };
         let flow = StreamElement::default();
         let mut stage = Self {
+            labels: KeyedList::adopt(find_inside(&svg, ".labels")?, &drawn.label_keys()),
+            drawn,
             svg,
             layers: rows,
             messages: marks,
@@ -148,12 +153,17 @@ impl StageElements {
         old.viewport == new.viewport && old.is_crowd() == new.is_crowd()
     }
 
-    fn patch_to_picture(&mut self, picture: Picture) {
+    fn patch_to_picture(&mut self, state: &LabState, picture: Picture) {
         let old = core::mem::replace(&mut self.picture, picture);
         let new = &self.picture;
-        for (layer, row) in LAYERS.iter().zip(&mut self.layers) {
-            row.update(&(layer.keyed_items)(new), &|nth| (layer.draw)(new, nth).into_string());
+        let drawn = DrawnItems::of(new, &self.drawn, &mut state.anchor_memory("stage").borrow_mut());
+        for (depth, row) in self.layers.iter_mut().enumerate() {
+            row.update(&drawn.item_keys(depth), &|nth| drawn.layers[depth][nth].markup.0.clone());
         }
+        if !Rc::ptr_eq(&drawn.labels, &self.drawn.labels) {
+            self.labels.update(&drawn.label_keys(), &|nth| drawn.labels[nth].markup.0.clone());
+        }
+        self.drawn = drawn;
         if old.can_cut != new.can_cut {
             let _ = self.svg.class_list().toggle_with_force("can-cut", new.can_cut);
         }

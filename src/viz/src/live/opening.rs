@@ -112,7 +112,7 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     for layer in &LAYERS {
         yield_now().await;
         if !(layer.keyed_items)(&picture).is_empty() {
-            drop((layer.draw)(&picture, 0));
+            drop((layer.draw)(&picture, 0, &mut picture.scene.viewport.canvas()));
         }
     }
     yield_now().await;

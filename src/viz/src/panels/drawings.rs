@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use model::view::NodeView;
 
 use crate::lab::state::LabState;
-use crate::panels::figures::render_run_statistics;
+use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration;
 use crate::stage::node::{epoch_class, role_class};
 use crate::stage::picture::{draw_rows_without_network, has_rows};

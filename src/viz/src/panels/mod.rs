@@ -1,4 +1,4 @@
-//! Pure functions from a lab's state to markup, for everything but the stage: scenes, charts, and the text around a picture.
+//! Pure functions from a lab's state to markup, for everything but the stage: charts, diagrams, and the text around a picture.
 
 pub(crate) mod challenge;
 pub mod charts;
@@ -7,11 +7,9 @@ pub mod compare;
 pub mod curves;
 pub mod diagram;
 pub mod drawings;
-pub(crate) mod figures;
 pub mod history;
 pub mod legend;
 pub mod menu;
-pub mod scenes;
 pub mod share_link;
 pub(crate) mod sides;
 pub(crate) mod text_view;

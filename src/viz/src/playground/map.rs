@@ -7,9 +7,10 @@ use registry::Scenario;
 use sim::{ProcessId, Span};
 
 use super::places::{self, DISTANCE_STEP, GridPoint, MAP_CENTRE, Places};
+use crate::canvas::{Point, line_path, point};
 use crate::dom::number::Coord;
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::scene::{LINK_END_RADIUS, LabelSide, MAP_ARRANGEMENT, Point, Scene, line_path, point};
+use crate::stage::layout::{LINK_END_RADIUS, LabelSide, MAP_ARRANGEMENT, Scene};
 
 /// A client's radius, for spacing.
 const CLIENT_RADIUS: f32 = 16.0;

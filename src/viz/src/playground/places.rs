@@ -9,8 +9,9 @@ use core::fmt;
 use registry::Scenario;
 use sim::{Change, Latency, ProcessId, Span};
 
+use crate::canvas::{Point, point};
 use crate::dom::number::sin_cos;
-use crate::stage::scene::{DETAILED_NODES_MAX, Point, point};
+use crate::stage::layout::DETAILED_NODES_MAX;
 
 /// The largest coordinate on both axes; the smallest is 0.
 const COORDINATE_MAX: u16 = 2_000;

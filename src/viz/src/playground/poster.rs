@@ -17,8 +17,8 @@ use crate::lab::viewport::Viewport;
 use crate::ssr::poster::POSTER_HOOKS;
 use crate::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
 use crate::ssr::skeleton;
+use crate::stage::layout::{MAP_ARRANGEMENT, Scene};
 use crate::stage::picture::viewports;
-use crate::stage::scene::{MAP_ARRANGEMENT, Scene};
 
 /// A protocol's default lab in the playground.
 #[derive(Clone, Debug)]
@@ -61,7 +61,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let mut state = LabState::new(lab, run);
     state.lesson_text = telling;
     state.hooks.set(Some(&POSTER_HOOKS));
-    crate::stage::illustration::ILLUSTRATE.set(Some(crate::panels::scenes::draw_scene));
+    crate::stage::illustration::ILLUSTRATE.set(Some(crate::stage::scenes::draw_scene));
     let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));
     map::set_current(ring.map(|ring| Map::of(ring, scenario)));
     let rows = render_figure_body(&state, render_poster_part, "", "");

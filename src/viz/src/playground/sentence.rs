@@ -14,7 +14,7 @@ use sim::{Action, Latency, ProcessId, Span};
 use super::places::{self, Places};
 use super::resize::with_node_count;
 use crate::forms::setting::value_text;
-use crate::stage::scene::DETAILED_NODES_MAX;
+use crate::stage::layout::DETAILED_NODES_MAX;
 
 /// The most settings that are named. Any others are counted.
 const NAMED_MAX: usize = 3;

@@ -11,10 +11,11 @@ use super::map::{self, Map};
 use super::places::{self, Places};
 use super::resize::{with_client_count, with_node_count, with_spare_server};
 use super::sentence::Sentence;
+use crate::canvas::{Point, point};
 use crate::lab::fixture;
 use crate::lab::snapshot::{Snapshot, SnapshotRequest};
 use crate::lab::viewport::Viewport;
-use crate::stage::scene::{Point, RING_RADIUS, Scene, point};
+use crate::stage::layout::{RING_RADIUS, Scene};
 
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);

@@ -7,8 +7,8 @@ use registry::Run;
 
 use crate::lab::state::{ControlHooks, LabState};
 use crate::lab::viewport::Viewport;
-use crate::panels::scenes;
 use crate::ssr::skeleton::{LessonMarkup, figure_class, render_figure_content};
+use crate::stage::scenes;
 use crate::stage::{illustration, picture as stage, queues, words};
 
 /// A poster's hooks, which announce nothing.

@@ -7,13 +7,13 @@ use maud::{Markup, PreEscaped, html};
 
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
-use crate::panels::{curves, drawings, scenes, share_link, text_view};
+use crate::panels::{curves, drawings, share_link, text_view};
 use crate::ssr::rows::{
     render_default_controls, render_details_placeholder, render_figure_body, render_live_regions, render_playback_row,
     render_stage,
 };
 use crate::stage::parts::render_live_region;
-use crate::stage::{key, picture, queues, stakes, timeline, transport, words};
+use crate::stage::{key, picture, queues, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
 #[must_use]

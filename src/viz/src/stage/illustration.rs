@@ -1,4 +1,4 @@
-//! Illustrations: scenes that [`crate::panels::scenes`] draws. The stage adds the buttons, the cuttable links and the
+//! Illustrations: scenes that [`crate::stage::scenes`] draws. The stage adds the buttons, the cuttable links and the
 //! messages.
 
 use core::cell::Cell;
@@ -7,11 +7,12 @@ use maud::{Markup, PreEscaped, html};
 use model::View;
 use model::view::{ClientView, NodeView};
 
+use crate::canvas::line_path;
 use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
+use crate::stage::layout::{Arrangement, ProcessArea, Scene};
 use crate::stage::node::{self, NodeFlags};
-use crate::stage::scene::{Arrangement, ProcessArea, Scene, line_path};
 use crate::stage::words;
 
 /// A drawn scene.

@@ -10,14 +10,14 @@ use sim::Time;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::illustration;
+use crate::stage::layout::{connected_components, linked_majority};
 use crate::stage::message::{CROSS_PATH, draw_message_shape};
 use crate::stage::node::{draw_person_icon, epoch_class, outcome_class};
 use crate::stage::picture::has_rows;
-use crate::stage::replicas::{
+use crate::stage::scenes::replicas::{
     ARROWHEAD_PATH, Relation, VoteStatus, client_colour_number, is_harmful_removal, is_known_committed,
     is_only_election, late_votes, settled_index, vote_segments_path, vote_status,
 };
-use crate::stage::scene::{connected_components, linked_majority};
 
 /// A mark that the legend can explain, most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,11 +4,12 @@ use maud::{Markup, html};
 use model::view::{LostMessageView, MessageShape, MessageView};
 use sim::Time;
 
+use crate::canvas::Point;
+use crate::canvas::fingerprint::fingerprint;
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::Selection;
-use crate::stage::fingerprint::fingerprint;
+use crate::stage::layout::Scene;
 use crate::stage::node::{epoch_class, selection_brackets_path};
-use crate::stage::scene::{Point, Scene};
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
 const TAG_PATH: &str = "M-9-6.5H4L10.5 0 4 6.5H-9Z";

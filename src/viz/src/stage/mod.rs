@@ -1,10 +1,11 @@
 //! The first things a lab shows: the picture, the timeline and the playback controls.
 
 pub mod command;
-pub(crate) mod fingerprint;
+pub(crate) mod figures;
 pub mod handle;
 pub mod illustration;
 pub mod key;
+pub mod layout;
 pub(crate) mod message;
 pub(crate) mod name;
 pub mod node;
@@ -12,8 +13,7 @@ mod order;
 pub mod parts;
 pub mod picture;
 pub mod queues;
-pub(crate) mod replicas;
-pub mod scene;
+pub mod scenes;
 pub mod sides;
 pub(crate) mod stakes;
 pub(crate) mod stream;

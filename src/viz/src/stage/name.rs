@@ -5,7 +5,7 @@ use model::view::NodeView;
 use sim::ProcessId;
 
 use crate::dom::number::Coord;
-use crate::stage::scene::Scene;
+use crate::stage::layout::Scene;
 
 /// The width of a letter in a label.
 const CHAR_WIDTH: f32 = 6.5;

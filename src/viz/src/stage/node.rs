@@ -11,11 +11,12 @@ use model::words::epoch_ring_label;
 use sim::world::WORK;
 use sim::{ProcessId, Span, Time};
 
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::{Point, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::viewport::Viewport;
-use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::stage::layout::{LabelSide, RING_RADIUS, Scene, TIMER_RADIUS};
 use crate::stage::name;
-use crate::stage::scene::{LabelSide, Point, RING_RADIUS, Scene, TIMER_RADIUS, point};
 use crate::stage::words::{self, split_letter_and_subscript};
 
 /// Returns an epoch's colour class. Six colours repeat, and epoch 0 has none.

@@ -10,11 +10,12 @@ use model::view::{RequestCounts, ServerRequests};
 use model::words::join_with_and;
 use reactive_graph::prelude::*;
 
+use crate::canvas::{Point, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
+use crate::stage::layout::{LabelSide, Scene};
 use crate::stage::picture as stage;
-use crate::stage::scene::{LabelSide, Point, Scene, point};
 
 /// The most arcs on a ring. With a larger capacity, each arc represents several requests.
 const ARCS_MAX: u32 = 60;

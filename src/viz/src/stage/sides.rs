@@ -3,9 +3,10 @@
 use model::View;
 use sim::ProcessId;
 
-use super::scene::{Scene, side_of_line};
+use crate::canvas::side_of_line;
 use crate::lab::sides::count_client_facing_servers;
 use crate::lab::viewport::Viewport;
+use crate::stage::layout::Scene;
 
 /// Adds each unassigned client to the side of the servers it is limited to, or else to the side it is drawn on.
 #[must_use]

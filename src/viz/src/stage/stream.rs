@@ -4,9 +4,10 @@
 use maud::{Markup, html};
 use model::view::{MessageShape, StreamView};
 
+use crate::canvas::fingerprint::{fingerprint, hash_point};
+use crate::canvas::{Point, line_path, point};
 use crate::dom::number::Coord;
-use crate::stage::fingerprint::{fingerprint, hash_point};
-use crate::stage::scene::{Point, Scene, line_path, point};
+use crate::stage::layout::Scene;
 
 /// The length of a dash plus its gap. All streams share it, so one offset animates them all.
 pub(crate) const DASH_PERIOD: u32 = 12;

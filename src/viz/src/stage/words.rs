@@ -8,7 +8,7 @@ use sim::{By, ProcessId};
 
 use crate::dom::number::whole_ms;
 use crate::lab::state::LabState;
-use crate::stage::scene::connected_components;
+use crate::stage::layout::connected_components;
 
 /// Returns the names of all processes, by id.
 #[must_use]

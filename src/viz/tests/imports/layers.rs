@@ -7,19 +7,20 @@ use std::path::Path;
 use crate::source::{bare, sources, uses, without_tests};
 
 /// The layers from the ground up, each with those that it may use besides itself.
-const LAYERS: [(&str, &[&str]); 11] = [
+const LAYERS: [(&str, &[&str]); 12] = [
     ("dom", &[]),
-    ("lab", &["dom"]),
-    ("stage", &["dom", "lab"]),
-    ("panels", &["dom", "lab", "stage"]),
-    ("live", &["dom", "lab", "stage", "panels"]),
-    ("ssr", &["dom", "lab", "stage", "panels"]),
+    ("canvas", &["dom"]),
+    ("lab", &["dom", "canvas"]),
+    ("stage", &["dom", "canvas", "lab"]),
+    ("panels", &["dom", "canvas", "lab", "stage"]),
+    ("live", &["dom", "canvas", "lab", "stage", "panels"]),
+    ("ssr", &["dom", "canvas", "lab", "stage", "panels"]),
     ("forms", &["stage"]),
-    ("playground", &["dom", "lab", "stage", "panels", "ssr", "forms"]),
+    ("playground", &["dom", "canvas", "lab", "stage", "panels", "ssr", "forms"]),
     // These three are in `app`.
-    ("components", &["dom", "lab", "stage", "panels", "live", "ssr", "forms", "playground"]),
+    ("components", &["dom", "canvas", "lab", "stage", "panels", "live", "ssr", "forms", "playground"]),
     ("worker", &[]),
-    ("entry", &["dom", "lab", "stage", "panels", "live", "components", "worker"]),
+    ("entry", &["dom", "canvas", "lab", "stage", "panels", "live", "components", "worker"]),
 ];
 
 /// What a lab must never name: it is the same without a page. Of the ground layer it takes what tells of changes, and

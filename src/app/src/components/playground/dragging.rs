@@ -3,10 +3,10 @@
 use leptos::ev;
 use leptos::prelude::*;
 use sim::ProcessId;
+use viz::canvas::{Point, point};
 use viz::dom::events::{closest, closest_process};
 use viz::live::input::pointer::stage_position;
 use viz::stage::picture::scene_of;
-use viz::stage::scene::{Point, point};
 use web_sys::{KeyboardEvent, PointerEvent};
 
 use super::session::Playground;

@@ -8,9 +8,9 @@ use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
+use crate::canvas::{Point, point};
 use crate::dom::events::{Listener, closest};
 use crate::stage::handle::LabHandle;
-use crate::stage::scene::{Point, point};
 use crate::stage::timeline::Axis;
 
 /// A playhead drag: the timeline's element, its axis, and the latest time allowed.

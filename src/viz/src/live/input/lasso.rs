@@ -2,11 +2,11 @@
 
 use sim::ProcessId;
 
+use crate::canvas::Point;
 use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::Point;
 
 /// Draws the line through the pointer's points so far.
 pub(crate) fn update_path(handle: &LabHandle, points: &[Point]) {

@@ -11,10 +11,10 @@ use web_sys::PointerEvent;
 
 use super::drags::TOUCH_SLOP_PX;
 use super::pointer::stage_position;
+use crate::canvas::{Point, line_path};
 use crate::dom::events::{Listener, closest, closest_process};
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, line_path};
 
 /// The dragged process, and the point where the drag began.
 type DraggedProcess = Cell<Option<(ProcessId, Point)>>;

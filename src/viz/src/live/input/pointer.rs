@@ -11,6 +11,7 @@ use web_sys::{Event, MouseEvent, PointerEvent};
 
 use super::drags::{TOUCH_SLOP_PX, client_position, has_moved_sideways, is_touch_event};
 use super::{command, drags};
+use crate::canvas::{Point, line_path, point, side_of_line};
 use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
 use crate::dom::page::{document, for_each_match};
 use crate::lab::state::{LabState, Selection};
@@ -18,8 +19,8 @@ use crate::live::{chunks, motion};
 use crate::panels::menu;
 use crate::stage::command::Command;
 use crate::stage::handle::LabHandle;
+use crate::stage::layout::Scene;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, Scene, line_path, point, side_of_line};
 
 /// The length of a press that opens a menu.
 const LONG_PRESS_MS: u32 = 500;

@@ -12,10 +12,10 @@ use super::drags::{
     PointerHandler, PointerPhase, axis_in_window_px, draggable_timeline_at, offset_x, svg_position, to_svg_units,
     track_pointers,
 };
+use crate::canvas::Point;
 use crate::dom::events::{Listener, closest};
 use crate::panels::diagram::{DiagramLayout, hit};
 use crate::stage::handle::LabHandle;
-use crate::stage::scene::Point;
 use crate::stage::timeline::Axis;
 
 /// The distance that a pointer must move to start panning, in user units.

@@ -12,8 +12,8 @@ use crate::dom::patch::PatchedElement;
 use crate::lab::comparison::ComparedRuns;
 use crate::lab::state::{LabState, Selection};
 use crate::lab::viewport::Viewport;
+use crate::stage::layout::Scene;
 use crate::stage::message;
-use crate::stage::scene::Scene;
 
 /// DOM handles into both runs' pictures.
 struct AnimatedComparison {

@@ -8,10 +8,10 @@ use sim::Time;
 use super::DetailLevel;
 use super::lanes::cut_line_positions;
 use super::layout::DiagramLayout;
+use crate::canvas::{Point, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::message;
-use crate::stage::scene::{Point, point};
 use crate::stage::timeline::path::PathsByStyle;
 
 /// The gap between an arrowhead and its lane.

@@ -6,10 +6,10 @@ use sim::{EventId, ProcessId, Span, Time};
 
 use super::DiagramLayout;
 use super::arrows::message_line;
+use crate::canvas::{Point, point};
 use crate::dom::number::whole_ms;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection};
-use crate::stage::scene::{Point, point};
 
 /// The hit radius, in SVG units.
 const HIT_RADIUS: f32 = 12.0;

@@ -7,10 +7,10 @@ use sim::{ProcessId, Time};
 use super::arrows::message_line;
 use super::lanes::is_time_visible;
 use super::layout::DiagramLayout;
+use crate::canvas::{Point, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::Selection;
-use crate::stage::scene::{Point, point};
 use crate::stage::timeline::path::Path;
 
 const SELECTION_BRACKETS_PATH: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";

@@ -6,9 +6,9 @@ use sim::{ProcessId, Time};
 
 use super::arrows::LabelPlacer;
 use super::layout::DiagramLayout;
+use crate::canvas::point;
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
-use crate::stage::scene::point;
 
 /// The width of a timestamp's character.
 const CHAR_WIDTH: f32 = 6.4;

@@ -9,7 +9,7 @@ use sim::{ProcessId, Span};
 
 use crate::dom::number::Percent;
 use crate::lab::state::LabState;
-use crate::stage::replicas::{op_label, writer_colour_class};
+use crate::stage::scenes::replicas::{op_label, writer_colour_class};
 use crate::stage::words::process_names;
 
 const BARS_MAX: usize = 3;

@@ -4,10 +4,12 @@ use maud::{Markup, html};
 use sim::By;
 
 use super::Picture;
+use crate::canvas::Canvas;
+use crate::canvas::fingerprint::{fingerprint, hash_point};
+use crate::canvas::line_path;
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::fingerprint::{fingerprint, hash_point};
-use crate::stage::scene::{CutLine, line_path};
+use crate::stage::layout::CutLine;
 
 pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
     let of = |(i, c): (usize, &CutLine)| {
@@ -26,7 +28,7 @@ pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.scene.cuts.iter().enumerate().map(of).collect()
 }
 
-pub(super) fn draw_cut(pic: &Picture, nth: usize) -> Markup {
+pub(super) fn draw_cut(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     let mark = &pic.scene.cuts[nth];
     // The label goes beside a cut's last line, because a later line would run through it.
     let last = pic.scene.cuts.iter().rposition(|c| c.event == mark.event) == Some(nth);

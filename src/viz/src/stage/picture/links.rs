@@ -5,11 +5,13 @@ use model::view::Status;
 use sim::{Change, Latency, ProcessId, Span, Time};
 
 use super::Picture;
+use crate::canvas::Canvas;
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
+use crate::canvas::{Point, line_path, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::state::Selection;
-use crate::stage::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
-use crate::stage::replicas::Relation;
-use crate::stage::scene::{LinkGeometry, Point, Scene, line_path, point};
+use crate::stage::layout::{LinkGeometry, Scene};
+use crate::stage::scenes::replicas::Relation;
 
 /// Returns the indexes of the links that get their own elements, and a fingerprint for the rest.
 pub(super) fn unbatched_link_indexes(scene: &Scene, picked: Selection) -> (Vec<usize>, u64) {
@@ -74,7 +76,7 @@ pub(super) fn link_keys(pic: &Picture) -> Vec<(u32, u64)> {
     all
 }
 
-pub(super) fn draw_link(pic: &Picture, nth: usize) -> Markup {
+pub(super) fn draw_link(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     let nth = if pic.scene.is_crowd() { nth.checked_sub(1) } else { Some(nth) };
     match nth.and_then(|nth| pic.individual_links.get(nth)) {
         Some(&i) => draw_individual_link(pic, &pic.scene.links[i]),

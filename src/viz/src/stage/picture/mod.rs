@@ -4,6 +4,7 @@
 //! is built only when the fingerprint changes. A poster draws all items at once.
 
 mod cuts;
+mod items;
 mod links;
 mod sides;
 
@@ -19,17 +20,19 @@ use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 
 use self::cuts::{cut_keys, draw_cut};
+pub(crate) use self::items::DrawnItems;
 use self::links::{draw_link, link_keys, unbatched_link_indexes};
 pub use self::sides::describe_availability;
 use self::sides::{draw_side_label, side_keys};
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::{AnchorMemory, Canvas};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection};
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::stage::illustration::{self, Illustration, Overlay};
-use crate::stage::replicas::{ReplicaScene, writer_colour_class};
-use crate::stage::scene::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
+use crate::stage::layout::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
+use crate::stage::scenes::replicas::{ReplicaScene, writer_colour_class};
 use crate::stage::{message, node, stream, words};
 
 /// The input for drawing the stage, derived from the snapshot, selection, picked sides and viewport.
@@ -65,8 +68,8 @@ pub(crate) struct Layer {
     pub(crate) name: &'static str,
     /// Returns each item's key and fingerprint.
     pub(crate) keyed_items: fn(&Picture) -> Vec<(u32, u64)>,
-    /// Draws the item at an index in that list, as one element.
-    pub(crate) draw: fn(&Picture, usize) -> Markup,
+    /// Draws the item at an index in that list, as one element. The canvas takes its bounds and its labels.
+    pub(crate) draw: fn(&Picture, usize, &mut Canvas) -> Markup,
 }
 
 /// The index of the nodes in [`LAYERS`].
@@ -207,12 +210,13 @@ impl Picture {
 
     /// Draws the whole picture, with `which` as an extra class.
     pub(crate) fn draw_svg(&self, which: &str) -> Markup {
+        self.draw_svg_of(&DrawnItems::of(self, &DrawnItems::default(), &mut AnchorMemory::default()), which)
+    }
+
+    /// The same, from items that are already drawn.
+    pub(crate) fn draw_svg_of(&self, drawn: &DrawnItems, which: &str) -> Markup {
         let frame = self.scene.viewport;
         let (width, height) = frame.size();
-        let layer = |layer: &Layer| {
-            let count = (layer.keyed_items)(self).len();
-            html! { @for i in 0..count { ((layer.draw)(self, i)) } }
-        };
         let view = &self.snapshot.view;
         // Screen readers get only the focusable layers. A poster's clients aren't focusable.
         let is_told = |nth: usize| nth == NODES_LAYER || (nth == CLIENTS_LAYER && cfg!(feature = "csr"));
@@ -221,7 +225,7 @@ impl Picture {
                 .is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
                 role="group" aria-label=(words::stage_accessible_name(view)) {
                 @for (i, l) in LAYERS.iter().enumerate() {
-                    g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { (layer(l)) }
+                    g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { @for item in &drawn.layers[i] { (item.markup) } }
                     @if i == NODES_LAYER {
                         g.msgs.arrows[self.scene.is_crowd()] aria-hidden="true" {
                             @if self.scene.is_crowd() {
@@ -234,6 +238,7 @@ impl Picture {
                         }
                     }
                 }
+                g.labels aria-hidden="true" { @for label in drawn.labels.iter() { (label.markup) } }
                 @if self.illustration.is_some() { path.ghost aria-hidden="true" {} }
                 path.blade aria-hidden="true" {}
             }
@@ -359,7 +364,7 @@ fn row_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.replicas.as_ref().map(ReplicaScene::background_keys).unwrap_or_default()
 }
 
-fn draw_row(pic: &Picture, nth: usize) -> Markup {
+fn draw_row(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(nth)).unwrap_or_default()
 }
 
@@ -373,7 +378,7 @@ fn stream_keys(pic: &Picture) -> Vec<(u32, u64)> {
         .collect()
 }
 
-fn draw_stream(pic: &Picture, nth: usize) -> Markup {
+fn draw_stream(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     stream::draw(&pic.snapshot.view.message_streams[nth], &pic.scene)
 }
 
@@ -387,7 +392,7 @@ fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.labelled_servers().map(|n| (n.id.0.into(), node::log_fingerprint(n, &pic.scene, pic.log_cell_count))).collect()
 }
 
-fn draw_data_layer_item(pic: &Picture, nth: usize) -> Markup {
+fn draw_data_layer_item(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     if let Some(replicas) = &pic.replicas {
         return replicas.draw_data_item(nth);
     }
@@ -413,7 +418,7 @@ fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_servers().map(of).collect()
 }
 
-fn draw_node(pic: &Picture, nth: usize) -> Markup {
+fn draw_node(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     let view = &pic.snapshot.view;
     let draw = |node: &NodeView| {
         if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
@@ -430,7 +435,7 @@ fn lost_message_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_lost_messages().map(of).collect()
 }
 
-fn draw_lost_message(pic: &Picture, nth: usize) -> Markup {
+fn draw_lost_message(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     pic.visible_lost_messages().nth(nth).map_or_else(Markup::default, |loss| message::draw_lost(loss, &pic.scene))
 }
 
@@ -444,7 +449,7 @@ fn client_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_clients().map(of).collect()
 }
 
-fn draw_client(pic: &Picture, nth: usize) -> Markup {
+fn draw_client(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     let Some(client) = pic.visible_clients().nth(nth) else { return Markup::default() };
     let selected = pic.selected == Some(client.id);
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
@@ -468,11 +473,13 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
     let frame = Viewport::WIDE.with_layout(Layout::Rows, 320, height as u16);
     let scene = Arc::new(Scene::rows_only(&snapshot.view, frame));
     let pic = Picture::with_scene(state, snapshot, scene, None);
+    let mut canvas = frame.canvas();
     let layers = LAYERS.iter().filter(|layer| matches!(layer.name, "rows" | "strips" | "counts"));
     html! {
         svg.table-svg.is-rows.has-logs[pic.snapshot.replication.is_some()] viewBox={ "0 0 320 " (Coord(height)) } width="320" height=(Coord(height)) translate="no" aria-hidden="true" {
             @for cut in &pic.scene.cuts { path.cut-line d={ "M0 " (Coord(cut.from.y)) "h320" } {} }
-            @for layer in layers { @for nth in 0..(layer.keyed_items)(&pic).len() { ((layer.draw)(&pic, nth)) } }
+            @for layer in layers { @for nth in 0..(layer.keyed_items)(&pic).len() { ((layer.draw)(&pic, nth, &mut canvas)) } }
+            (canvas.finish(&mut state.anchor_memory("rows").borrow_mut()))
         }
     }
 }

@@ -4,10 +4,11 @@ use maud::{Markup, html};
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
+use crate::canvas::Canvas;
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::dom::number::Coord;
-use crate::stage::fingerprint::{fingerprint, hash_point, hash_text};
-use crate::stage::replicas::ReplicaScene;
-use crate::stage::scene::Side;
+use crate::stage::layout::Side;
+use crate::stage::scenes::replicas::ReplicaScene;
 
 pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
     // On a phone the clients take the corners, and the copies under the picture distinguish the sides.
@@ -36,7 +37,7 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
 }
 
 /// Draws a side's label: how many servers are running, and what they can do.
-pub(super) fn draw_side_label(pic: &Picture, nth: usize) -> Markup {
+pub(super) fn draw_side_label(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
     let side = &pic.scene.sides[nth];
     if pic.scene.rows.is_some() {
         return draw_label_along_cut(pic, side);

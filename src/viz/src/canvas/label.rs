@@ -1,0 +1,179 @@
+//! A label before it is placed: what it can say, where it can stand, and how much it matters.
+
+use super::geometry::{Point, Rect, point};
+use super::text::TextStyle;
+use super::wording::Wording;
+
+/// The space between a mark and a label above or below it, and beside it.
+const GAP_ABOVE: f32 = 3.0;
+const GAP_BESIDE: f32 = 5.0;
+
+/// A place for words.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Anchor {
+    at: Point,
+    /// The point of the words that lies on `at`, as fractions of their width and height.
+    pub(super) pivot: Point,
+}
+
+impl Anchor {
+    /// Words that start at a point. Like those of [`Self::middle`] and [`Self::end`], they are vertically centred on it.
+    pub(crate) const fn start(at: Point) -> Self {
+        Self { at, pivot: point(0.0, 0.5) }
+    }
+
+    pub(crate) const fn middle(at: Point) -> Self {
+        Self { at, pivot: point(0.5, 0.5) }
+    }
+
+    pub(crate) const fn end(at: Point) -> Self {
+        Self { at, pivot: point(1.0, 0.5) }
+    }
+
+    /// Puts the top of the words on the point, so that further lines go below.
+    pub(crate) const fn by_top(self) -> Self {
+        Self { pivot: point(self.pivot.x, 0.0), ..self }
+    }
+
+    pub(crate) const fn by_bottom(self) -> Self {
+        Self { pivot: point(self.pivot.x, 1.0), ..self }
+    }
+
+    pub(crate) fn above(mark: Rect) -> Self {
+        Self::middle(point(mark.centre().x, mark.top - GAP_ABOVE)).by_bottom()
+    }
+
+    pub(crate) fn below(mark: Rect) -> Self {
+        Self::middle(point(mark.centre().x, mark.bottom + GAP_ABOVE)).by_top()
+    }
+
+    pub(crate) fn left_of(mark: Rect) -> Self {
+        Self::end(point(mark.left - GAP_BESIDE, mark.centre().y))
+    }
+
+    pub(crate) fn right_of(mark: Rect) -> Self {
+        Self::start(point(mark.right + GAP_BESIDE, mark.centre().y))
+    }
+
+    /// Returns the bounds of words of this size.
+    pub(super) fn bounds(self, size: Point) -> Rect {
+        let (left, top) = (self.at.x - self.pivot.x * size.x, self.at.y - self.pivot.y * size.y);
+        Rect { left, top, right: left + size.x, bottom: top + size.y }
+    }
+}
+
+/// The order in which labels get their places.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Priority {
+    /// The picture makes no sense without it. The layout test fails if it has no room.
+    Required,
+    High,
+    Normal,
+    /// It repeats or decorates, like a figure on an axis.
+    Low,
+}
+
+/// Words that the canvas places. It takes the first wording that fits at any anchor, and drops the label if none does.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Label {
+    pub(super) wordings: Vec<Wording>,
+    pub(super) anchors: Vec<Anchor>,
+    pub(super) priority: Priority,
+    pub(super) area: Option<Rect>,
+    pub(super) max_width: f32,
+    pub(super) can_truncate: bool,
+    pub(super) can_slide: bool,
+    pub(super) is_badge: bool,
+    pub(super) data: Option<String>,
+    pub(super) key: u64,
+}
+
+impl Label {
+    /// Makes a label with wordings of one line and one style, longest first.
+    pub(crate) fn new(style: TextStyle, wordings: &[impl AsRef<str>]) -> Self {
+        wordings.iter().fold(Self::of(Wording::default()), |label, text| label.or(Wording::new(style, text.as_ref())))
+    }
+
+    pub(crate) fn of(wording: Wording) -> Self {
+        let label = Self {
+            wordings: Vec::new(),
+            anchors: Vec::new(),
+            priority: Priority::Normal,
+            area: None,
+            max_width: f32::MAX,
+            can_truncate: false,
+            can_slide: false,
+            is_badge: false,
+            data: None,
+            key: 0,
+        };
+        label.or(wording)
+    }
+
+    /// Adds a wording, for where the earlier ones don't fit.
+    pub(crate) fn or(mut self, wording: Wording) -> Self {
+        if !wording.is_empty() {
+            self.wordings.push(wording);
+        }
+        self
+    }
+
+    /// Cuts the last wording with an ellipsis, if it is wider than the label's area or its greatest width.
+    pub(crate) fn or_truncated(self) -> Self {
+        Self { can_truncate: true, ..self }
+    }
+
+    /// Adds an anchor. Earlier ones are preferred.
+    pub(crate) fn at(mut self, anchor: Anchor) -> Self {
+        self.anchors.push(anchor);
+        self
+    }
+
+    /// Adds anchors on all sides of a mark: centred on each, and then flush with its corners.
+    pub(crate) fn around(mut self, mark: Rect) -> Self {
+        self.anchors.extend([Anchor::below(mark), Anchor::above(mark), Anchor::right_of(mark), Anchor::left_of(mark)]);
+        for side in [Anchor::below(mark), Anchor::above(mark)] {
+            for (x, pivot) in [(mark.left, 0.0), (mark.right, 1.0)] {
+                self.anchors.push(Anchor { at: point(x, side.at.y), pivot: point(pivot, side.pivot.y) });
+            }
+        }
+        self
+    }
+
+    pub(crate) fn priority(self, priority: Priority) -> Self {
+        Self { priority, ..self }
+    }
+
+    pub(crate) fn required(self) -> Self {
+        self.priority(Priority::Required)
+    }
+
+    /// Keeps it inside an area. It may lie on a mark that contains that area.
+    pub(crate) fn within(self, area: Rect) -> Self {
+        Self { area: Some(area), ..self }
+    }
+
+    pub(crate) fn max_width(self, max_width: f32) -> Self {
+        Self { max_width, ..self }
+    }
+
+    /// Lets it move sideways from an anchor, to stay inside the picture or its area.
+    pub(crate) fn sliding(self) -> Self {
+        Self { can_slide: true, ..self }
+    }
+
+    /// Puts it on red, for what must never happen.
+    pub(crate) fn badge(self) -> Self {
+        Self { is_badge: true, ..self }
+    }
+
+    /// Sets its `data-label`, for code that finds it in the page.
+    pub(crate) fn data(self, value: String) -> Self {
+        Self { data: Some(value), ..self }
+    }
+
+    /// Identifies it from frame to frame. A label needs a key only if more than its numbers can change.
+    pub(crate) fn key(self, key: u64) -> Self {
+        Self { key: key.wrapping_add(1), ..self }
+    }
+}

@@ -1,0 +1,167 @@
+//! The surface that every picture is drawn on. It knows where its marks are, and places labels around them.
+//!
+//! Words come in two kinds. *Text* belongs to a mark, such as the value in a cell, and is drawn where it is put.
+//! A [`Label`] offers wordings and anchors, and gets its place once all marks are known.
+
+mod advances;
+#[cfg(test)]
+pub(crate) mod audit;
+pub(crate) mod fingerprint;
+mod geometry;
+mod label;
+mod name;
+mod placement;
+mod plot;
+mod shapes;
+pub(crate) mod symbols;
+#[cfg(test)]
+mod tests;
+mod text;
+mod wording;
+
+use maud::{Markup, PreEscaped, html};
+
+use self::fingerprint::{fingerprint, hash_text};
+pub use self::geometry::{Point, point};
+pub(crate) use self::geometry::{Rect, closest_on_segment, intersection_fraction, line_path, side_of_line};
+pub(crate) use self::label::{Anchor, Label, Priority};
+use self::placement::Obstacles;
+pub(crate) use self::placement::{AnchorMemory, PlacedLabel};
+pub(crate) use self::plot::{Plot, Scale};
+pub(crate) use self::text::{Metrics, TextStyle};
+pub(crate) use self::wording::Wording;
+
+/// A picture while it is drawn. Later marks lie over earlier ones, and words over all marks.
+pub(crate) struct Canvas {
+    pub(crate) width: f32,
+    pub(crate) height: f32,
+    pub(crate) metrics: Metrics,
+    shape_markup: String,
+    text_markup: String,
+    obstacles: Obstacles,
+    labels: Vec<Label>,
+    #[cfg(test)]
+    contents: audit::Contents,
+}
+
+impl Canvas {
+    pub(crate) fn new((width, height): (f32, f32), metrics: Metrics) -> Self {
+        Self {
+            width,
+            height,
+            metrics,
+            shape_markup: String::new(),
+            text_markup: String::new(),
+            obstacles: Obstacles::default(),
+            labels: Vec::new(),
+            #[cfg(test)]
+            contents: audit::Contents::default(),
+        }
+    }
+
+    pub(crate) const fn bounds(&self) -> Rect {
+        Rect { left: 0.0, top: 0.0, right: self.width, bottom: self.height }
+    }
+
+    pub(crate) fn add_markup(&mut self, markup: &Markup) {
+        self.shape_markup.push_str(&markup.0);
+    }
+
+    /// Records a mark's bounds, which no label may cover.
+    pub(crate) fn reserve(&mut self, bounds: Rect) {
+        self.obstacles.marks.push(bounds);
+    }
+
+    /// Records the bounds of a server or a client, which must also lie within the picture and apart from the others.
+    pub(crate) fn reserve_process(&mut self, bounds: Rect) {
+        self.reserve(bounds);
+        #[cfg(test)]
+        self.contents.processes.push(bounds);
+    }
+
+    /// Records a line that labels cross only if they have no other place.
+    pub(crate) fn avoid_line(&mut self, from: Point, to: Point) {
+        self.obstacles.lines.push((from, to));
+    }
+
+    pub(crate) fn text_width(&self, style: TextStyle, text: &str) -> f32 {
+        self.metrics.width(style, text)
+    }
+
+    /// Writes text that belongs to a mark.
+    pub(crate) fn text(&mut self, style: TextStyle, anchor: Anchor, text: &str) {
+        self.styled_text(anchor, &Wording::new(style, text));
+    }
+
+    /// The same, with several lines or styles.
+    pub(crate) fn styled_text(&mut self, anchor: Anchor, wording: &Wording) {
+        let markup = self.text_in_group(Point::default(), anchor, wording);
+        self.text_markup.push_str(&markup.0);
+    }
+
+    /// Writes the first wording that fits a mark's width, or else the last one with an ellipsis.
+    pub(crate) fn fitted_text(&mut self, style: TextStyle, anchor: Anchor, width: f32, wordings: &[impl AsRef<str>]) {
+        self.text(style, anchor, &self.metrics.fit(style, width, wordings));
+    }
+
+    /// Returns a mark's text, for a group that is translated to `origin`. The anchor is relative to that.
+    pub(crate) fn text_in_group(&mut self, origin: Point, anchor: Anchor, wording: &Wording) -> Markup {
+        let mut markup = String::new();
+        if !wording.is_empty() {
+            let bounds = anchor.bounds(wording.size(self.metrics));
+            wording.write(&mut markup, self.metrics, bounds, anchor.pivot.x);
+            self.obstacles.texts.push(bounds.translate(origin));
+            #[cfg(test)]
+            self.contents.texts.push(wording.plain_text());
+        }
+        PreEscaped(markup)
+    }
+
+    /// Adds a label. Returns its index in the result of [`Self::place_labels`].
+    pub(crate) fn label(&mut self, mut label: Label) -> usize {
+        // Without a key of its own, a label is known by its words, apart from their numbers.
+        if label.key == 0 {
+            let mut words = label.wordings.first().map(Wording::plain_text).unwrap_or_default();
+            words.retain(|letter| !letter.is_ascii_digit());
+            label.key = hash_text(&words);
+        }
+        while self.labels.iter().any(|other| other.key == label.key) {
+            label.key = label.key.wrapping_add(1);
+        }
+        self.labels.push(label);
+        self.labels.len() - 1
+    }
+
+    pub(crate) fn affects_labels(&self) -> bool {
+        let Obstacles { marks, texts, lines } = &self.obstacles;
+        marks.len() + texts.len() + lines.len() + self.labels.len() > 0
+    }
+
+    /// Takes the bounds and the labels of a part of the picture that has its own canvas. `key` identifies the part.
+    pub(crate) fn include(&mut self, key: u64, part: &Self) {
+        self.obstacles.extend(&part.obstacles);
+        for label in &part.labels {
+            self.labels.push(label.clone().key(fingerprint(&[key, label.key])));
+        }
+        #[cfg(test)]
+        self.contents.extend(&part.contents);
+    }
+
+    /// Places the labels. Those that have no room are `None`.
+    pub(crate) fn place_labels(&self, memory: &mut AnchorMemory) -> Vec<Option<PlacedLabel>> {
+        let placed = placement::place(&self.labels, &self.obstacles, self.bounds(), self.metrics, memory);
+        #[cfg(test)]
+        audit::record(self, &placed);
+        placed
+    }
+
+    /// Returns the marks and their text, without the labels.
+    pub(crate) fn draw_marks(&self) -> Markup {
+        html! { g { (PreEscaped(&self.shape_markup)) } g { (PreEscaped(&self.text_markup)) } }
+    }
+
+    /// Returns the whole picture.
+    pub(crate) fn finish(&self, memory: &mut AnchorMemory) -> Markup {
+        html! { (self.draw_marks()) g { @for label in self.place_labels(memory).iter().flatten() { (label.markup) } } }
+    }
+}

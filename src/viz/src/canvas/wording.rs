@@ -1,0 +1,127 @@
+//! One way to say something: its lines and styles, its size, and its SVG.
+
+use maud::Render;
+
+use super::geometry::{Point, Rect, point};
+use super::text::{Metrics, TextStyle};
+use crate::dom::number::write_coord;
+
+/// The height of a line's letters, and how far its baseline is below their top, in ems.
+const LETTER_HEIGHT: f32 = 0.92;
+const ASCENT: f32 = 0.79;
+/// The space between two lines' letters.
+const LINE_GAP: f32 = 2.5;
+
+/// A text of one or more lines, in one or more styles.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Wording {
+    spans: Vec<Span>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+struct Span {
+    style: TextStyle,
+    text: String,
+    starts_line: bool,
+}
+
+impl Wording {
+    pub(crate) fn new(style: TextStyle, text: &str) -> Self {
+        Self::default().line(style, text)
+    }
+
+    /// Adds a line, unless it is empty.
+    pub(crate) fn line(self, style: TextStyle, text: &str) -> Self {
+        self.with_span(style, text, true)
+    }
+
+    /// Continues the last line.
+    pub(crate) fn then(self, style: TextStyle, text: &str) -> Self {
+        self.with_span(style, text, false)
+    }
+
+    fn with_span(mut self, style: TextStyle, text: &str, starts_line: bool) -> Self {
+        if !text.is_empty() {
+            self.spans.push(Span { style, text: text.to_owned(), starts_line });
+        }
+        self
+    }
+
+    /// Breaks a text into two lines, after the space, hyphen, dot or underscore that is nearest to its middle.
+    pub(crate) fn in_two_lines(style: TextStyle, text: &str) -> Self {
+        let breaks = (1..text.len()).filter(|at| b" -._".contains(&text.as_bytes()[at - 1]));
+        let (first, second) = text.split_at(breaks.min_by_key(|at| (2 * at).abs_diff(text.len())).unwrap_or(0));
+        Self::new(style, first.trim_ascii_end()).line(style, second)
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.spans.is_empty()
+    }
+
+    pub(super) fn plain_text(&self) -> String {
+        self.spans.iter().map(|span| &*span.text).collect()
+    }
+
+    /// Returns its first span, cut to a width.
+    pub(super) fn truncated(&self, metrics: Metrics, width: f32) -> Self {
+        let truncate = |span: &Span| Self::new(span.style, &metrics.truncate(span.style, width, &span.text));
+        self.spans.first().map(truncate).unwrap_or_default()
+    }
+
+    /// Returns each line, with the size of its largest font.
+    fn lines(&self, metrics: Metrics) -> impl Iterator<Item = (&[Span], f32)> {
+        let lines = self.spans.chunk_by(|_, next| !next.starts_line);
+        lines.map(move |line| (line, line.iter().fold(0.0, |most, span| metrics.font_size(span.style).max(most))))
+    }
+
+    /// Returns its width and height.
+    pub(crate) fn size(&self, metrics: Metrics) -> Point {
+        let mut size = point(0.0, -LINE_GAP);
+        for (line, font_size) in self.lines(metrics) {
+            size.x = size.x.max(line.iter().map(|span| metrics.width(span.style, &span.text)).sum());
+            size.y += font_size * LETTER_HEIGHT + LINE_GAP;
+        }
+        size
+    }
+
+    /// Writes a `text` element for each line. `align` is 0 for left, 0.5 for centred and 1 for right.
+    pub(super) fn write(&self, out: &mut String, metrics: Metrics, bounds: Rect, align: f32) {
+        let mut top = bounds.top;
+        for (line, font_size) in self.lines(metrics) {
+            out.push_str("<text x=\"");
+            write_coord(out, bounds.left + bounds.width() * align);
+            out.push_str("\" y=\"");
+            write_coord(out, top + font_size * ASCENT);
+            out.push_str(match align {
+                ..0.25 => "\"",
+                0.25..0.75 => "\" text-anchor=\"middle\"",
+                _ => "\" text-anchor=\"end\"",
+            });
+            line[0].write_style_and_text(out, metrics);
+            for span in &line[1..] {
+                out.push_str("<tspan");
+                span.write_style_and_text(out, metrics);
+                out.push_str("</tspan>");
+            }
+            out.push_str("</text>");
+            top += font_size * LETTER_HEIGHT + LINE_GAP;
+        }
+    }
+}
+
+impl Span {
+    fn write_style_and_text(&self, out: &mut String, metrics: Metrics) {
+        out.push_str(" font-size=\"");
+        write_coord(out, metrics.font_size(self.style));
+        out.push_str("\" class=\"");
+        out.push_str(self.style.face.class());
+        for class in self.style.classes {
+            if !class.is_empty() {
+                out.push(' ');
+                out.push_str(class);
+            }
+        }
+        out.push_str("\">");
+        self.text.render_to(out);
+    }
+}

@@ -1,0 +1,276 @@
+//! The row layout: each server has a row, with its ring on the left and its log or values on the right.
+//!
+//! The rings zigzag to form the network, and each side of a partition is kept together, so one horizontal line
+//! separates links, clients and logs.
+
+use model::View;
+use sim::ProcessId;
+
+use super::partition::{connected_components, one_way_origin};
+use super::ring::linked_servers;
+use super::topology::hub_server;
+use super::{CutLine, LabelSide, Scene, Side};
+use crate::canvas::{Point, point};
+use crate::lab::viewport::Viewport;
+
+/// The height of the line of indexes above the logs.
+const HEADER_HEIGHT: f32 = 18.0;
+/// The header's height when each key has a policy under its name, or each quorum its client's name.
+pub(crate) const TWO_LINE_HEADER: f32 = 31.0;
+/// The minimum height of a row that fits its status line and its log.
+const ROW_MIN: f32 = 40.0;
+const ROW_MAX: f32 = 124.0;
+/// The gap between two sides, which holds a label on each side of the cut.
+const SIDE_GAP: f32 = 32.0;
+/// The gap without labels, used when the rows would get too short.
+const SIDE_GAP_WITHOUT_LABELS: f32 = 6.0;
+/// The space that a client's note takes above or below it.
+pub(crate) const CLIENT_NOTE_HEIGHT: f32 = 47.0;
+/// The x of each of five rings around a hub, as fractions of the width. No link passes behind the hub.
+const X_SHARES_AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
+/// A ring's minimum x, so that a finger can hit the link from a client. Neighbouring rings shift with it.
+const COLUMN_MIN: f32 = 64.0;
+/// The minimum distance between two clients.
+const CLIENT_SPACING_MIN: f32 = 46.0;
+
+/// The rows' dimensions. A row is centred on its server's ring.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct RowLayout {
+    /// The top of the first row.
+    pub top: f32,
+    /// The height of each row.
+    pub height: f32,
+    /// The left edge of the logs.
+    pub log_left: f32,
+    /// The right edge of the logs.
+    pub log_right: f32,
+    /// The y of the border between two regions, unless a cut has moved their rows.
+    pub region_border: Option<f32>,
+}
+
+impl RowLayout {
+    /// Returns the minimum height of a picture with this many servers and one cut.
+    pub(crate) fn min_picture_height(servers: usize) -> f32 {
+        HEADER_HEIGHT + ROW_MIN * servers as f32 + SIDE_GAP
+    }
+}
+
+/// Places the servers, clients and cuts. The caller adds the links.
+pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
+    let ((width, height), count) = (frame.size(), view.nodes.len());
+    let parts = connected_components(view);
+    let groups =
+        if parts.len() > 1 { parts.clone() } else { incomplete_partition_sides(view).unwrap_or_else(|| parts.clone()) };
+    let regions = servers_of_two_regions(view);
+    let has_two_lines =
+        !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
+    let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER_HEIGHT };
+    let regions = regions.filter(|_| groups.len() < 2);
+    let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
+    // With five servers, the hub goes in the middle.
+    let hub = (count == 5 && groups.len() == 1).then(|| hub_server(view)).flatten();
+    if let Some(hub) = hub {
+        groups[0].retain(|id| *id != hub);
+        groups[0].insert(2, hub);
+    }
+    let gaps = groups.len().saturating_sub(1) as f32;
+    let row_height = |gap: f32| ((height - header - gaps * gap) / count.max(1) as f32).min(ROW_MAX);
+    let has_words = parts.len() > 1 && row_height(SIDE_GAP) >= ROW_MIN - 0.5;
+    let gap = if has_words || has_regions { SIDE_GAP } else { SIDE_GAP_WITHOUT_LABELS };
+    let row = row_height(gap);
+    let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
+    // A cut doesn't change the size of the rings.
+    let ring =
+        ((height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32 * 0.38).min(width * 0.047).clamp(14.0, 29.0).floor();
+
+    let mut at = vec![Point::default(); count];
+    let (mut y, mut nth) = (top, 0);
+    let (mut cuts, mut sides, mut spans) = (Vec::new(), Vec::new(), Vec::new());
+    // Without clients, the network takes their room.
+    let x = |nth| match if hub.is_some() { X_SHARES_AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
+        share if view.clients.is_empty() => width * (share - 0.09),
+        share if share < 0.4 => width * share + (COLUMN_MIN - width * 0.165).max(0.0),
+        share => width * share,
+    };
+    let log_left = (0..count).map(x).fold(0.0, f32::max) + ring + 13.0;
+    for (index, group) in groups.iter().enumerate() {
+        let first = y + row / 2.0;
+        for id in group {
+            at[id.index()] = point(x(nth), y + row / 2.0);
+            (y, nth) = (y + row, nth + 1);
+        }
+        // A side with one server has an empty span, which rounding must not reverse.
+        spans.push((first, first.max(y - row / 2.0)));
+        if has_words {
+            let baseline = if index == 0 { y + gap / 2.0 - 4.5 } else { first - row / 2.0 - 3.0 };
+            sides.push(Side { members: group.clone(), at: point(log_left, baseline), anchor_end: false });
+        }
+        if index + 1 < groups.len() {
+            cuts.push(y + gap / 2.0);
+        }
+        y += gap;
+    }
+    let cut = view.cuts.iter().rfind(|cut| !cut.links.is_empty());
+    let line = |y: f32| {
+        let (cut, from, to) = (cut?, point(-8.0, y), point(width - 14.0, y));
+        let barred = one_way_origin(cut, &at).filter(|_| parts.len() < 2);
+        Some(CutLine {
+            event: cut.event,
+            from,
+            to,
+            since: cut.since,
+            by: cut.author,
+            loop_radius: None,
+            one_way_origin: barred,
+        })
+    };
+    let region_border = if has_regions { cuts.pop() } else { None };
+    let cuts = cuts.into_iter().filter_map(line).collect();
+    let clients = place_clients(view, &at, &groups, &spans);
+    let (highest, lowest) = if clients.len() <= 2 || clients.len() == 3 && row >= 52.0 {
+        (CLIENT_NOTE_HEIGHT, height - CLIENT_NOTE_HEIGHT)
+    } else {
+        (0.0, height - 30.0)
+    };
+    at.extend(clients.into_iter().map(|at| point(at.x, at.y.max(highest).min(lowest))));
+    let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border });
+    Scene {
+        viewport: frame,
+        positions: at,
+        label_sides: vec![LabelSide::Right; count],
+        ring_radius: ring,
+        client_half_size: 12.5,
+        links: Vec::new(),
+        cuts,
+        sides,
+        rows,
+        arrangement: None,
+    }
+}
+
+/// Lays out the rows without rings, links and clients.
+pub(super) fn lay_out_rows_only(view: &View, frame: Viewport) -> Scene {
+    const SIDE_LABEL_X: f32 = 8.0;
+    let mut scene = lay_out_scene(view, frame);
+    scene.positions.iter_mut().for_each(|at| at.x = 0.0);
+    scene.sides.iter_mut().for_each(|side| side.at.x = SIDE_LABEL_X);
+    Scene { ring_radius: 0.0, rows: scene.rows.map(|rows| RowLayout { log_left: SIDE_LABEL_X, ..rows }), ..scene }
+}
+
+/// Returns the sides of the latest partition if it doesn't split the network: it is one-way, or partly healed.
+fn incomplete_partition_sides(view: &View) -> Option<Vec<Vec<ProcessId>>> {
+    let cut = view.cuts.iter().rfind(|cut| !cut.links.is_empty())?;
+    let mut groups: Vec<Vec<ProcessId>> = Vec::new();
+    for node in &view.nodes {
+        let side = cut.sides.iter().find(|side| side.contains(&node.id))?;
+        match groups.iter_mut().find(|group| side.contains(&group[0])) {
+            Some(group) => group.push(node.id),
+            None => groups.push(vec![node.id]),
+        }
+    }
+    Some(groups)
+}
+
+/// Returns the servers of each region, if there are two. Without leaders, a server's epoch is its region.
+fn servers_of_two_regions(view: &View) -> Option<Vec<Vec<ProcessId>>> {
+    let of = |region| view.nodes.iter().filter(|node| node.epoch == region).map(|node| node.id).collect::<Vec<_>>();
+    let (one, other) = (of(1), of(2));
+    let is_split = !one.is_empty() && !other.is_empty() && one.len() + other.len() == view.nodes.len();
+    (is_split && !view.has_leaders && !view.epoch_word.is_empty()).then(|| vec![one, other])
+}
+
+/// Returns the x of a row's ring, as a fraction of the width. The rings form a convex polygon, so no link passes behind
+/// one.
+fn ring_x_fraction(row: usize, view: &View) -> f32 {
+    let rows = view.nodes.len();
+    match row {
+        1 if rows == 3 && view.clients.len() < 2 => 0.165,
+        _ if rows == 3 && view.clients.len() < 2 => 0.4,
+        // With three rows, each leaves room on its left for a client's note.
+        _ if rows == 3 => {
+            if row == 1 {
+                0.43
+            } else {
+                0.325
+            }
+        }
+        _ if row == 0 || row + 1 == rows => 0.335,
+        _ if row.is_multiple_of(2) => 0.435,
+        1 | 5 if rows > 6 => 0.235,
+        _ => 0.165,
+    }
+}
+
+/// Places the clients at the left edge, each on a side that it can reach and near the servers it is limited to.
+fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], spans: &[(f32, f32)]) -> Vec<Point> {
+    let (Some(&(top, _)), Some(&(_, bottom))) = (spans.first(), spans.last()) else { return Vec::new() };
+    let asked = crate::lab::sides::count_client_facing_servers(view);
+    let homes: Vec<(usize, f32)> = view
+        .clients
+        .iter()
+        .enumerate()
+        .map(|(nth, client)| {
+            let near: Vec<f32> =
+                linked_servers(view, client.id).filter_map(|id| Some(servers.get(id.index())?.y)).collect();
+            let wish = match near.len() {
+                count if count > 0 && count < asked => near.iter().sum::<f32>() / count as f32,
+                _ if nth % 2 == 0 => top,
+                _ => bottom,
+            };
+            let reaches = |group: &[ProcessId]| {
+                view.links.iter().any(|l| l.b == client.id && group.contains(&l.a) && !l.a_to_b_cut && !l.b_to_a_cut)
+            };
+            let distance = |side: &usize| {
+                let (from, to) = spans[*side];
+                (wish - wish.clamp(from, to)).abs() + if reaches(&groups[*side]) { 0.0 } else { 1e4 }
+            };
+            ((0..groups.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0), wish)
+        })
+        .collect();
+    let place = |(nth, &(side, wish)): (usize, &(usize, f32))| {
+        let (from, to) = spans[side];
+        let mates = || homes.iter().enumerate().filter(|(_, home)| home.0 == side);
+        // If two want the same spot, the first goes farther from the cut, where its note fits.
+        let is_above = |other: usize| if side > 0 { other > nth } else { other < nth };
+        let above = mates().filter(|(other, home)| home.1 < wish || home.1 <= wish && is_above(*other));
+        let (count, rank) = (mates().count(), above.count());
+        let is_level = |wish: f32| {
+            servers.len() == 3
+                && homes.len() > 1
+                && servers.iter().any(|at| at.y == wish)
+                && (from..=to).contains(&wish)
+        };
+        let is_alone = |wish: f32| mates().filter(|(_, home)| home.1 == wish).count() == 1;
+        if mates().all(|(_, home)| is_level(home.1) && is_alone(home.1)) {
+            return point(15.0, wish);
+        }
+        if count == 1 {
+            // The first and the last row have room for its note.
+            let fits_one_line =
+                if groups.len() > 1 { side + 1 == groups.len() } else { wish > top.midpoint(bottom) + 1.0 };
+            return point(15.0, if fits_one_line { to } else { from });
+        }
+        let pitch = (to - from) / (count - 1) as f32;
+        if pitch >= CLIENT_SPACING_MIN {
+            return point(15.0, from + pitch * rank as f32);
+        }
+        // There are too many for their side, so use two columns.
+        let lines = count.div_ceil(2);
+        let pitch = if lines > 1 { (to - from).max(28.0) } else { 0.0 };
+        point(15.0 + 34.0 * (rank % 2) as f32, from + pitch * (rank / 2) as f32)
+    };
+    homes.iter().enumerate().map(place).collect()
+}
+
+/// Returns the horizontal line between these servers and the others, if their rows are together at one end.
+pub(super) fn dividing_line(scene: &Scene, side: &[ProcessId]) -> Option<(Point, Point)> {
+    let extent = |is_member: bool| {
+        let rows =
+            (0..=u8::MAX).map(ProcessId).take(scene.label_sides.len()).filter(|id| side.contains(id) == is_member);
+        rows.map(|id| scene.position(id).y).fold((f32::MAX, f32::MIN), |(top, low), y| (top.min(y), low.max(y)))
+    };
+    let (one, other) = (extent(true), extent(false));
+    let (above, below) = if one.0 < other.0 { (one, other) } else { (other, one) };
+    let y = above.1.midpoint(below.0);
+    (above.1 < below.0).then(|| (point(0.0, y), point(scene.viewport.size().0, y)))
+}

@@ -1,0 +1,97 @@
+//! A crowd at one row: a line for each request, and a dash for each attempt, so that retries form a triangle.
+
+use core::fmt::Write as _;
+
+use maud::html;
+use model::view::scene::AttemptsView;
+use model::words::count_with_noun;
+use sim::Time;
+
+use super::scene_canvas::{Fill, SceneCanvas, TimeAxis};
+use crate::canvas::point;
+use crate::dom::number::Coord;
+
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
+    let (width, y) = (canvas.width, 22.0);
+    canvas.draw_service(view.service, point(width * 0.4, y), 20.0, "is-plain", "");
+    canvas.draw_database(view.database, point(width * 0.66 - 21.0, y - 17.0), point(width * 0.66 + 21.0, y + 18.0));
+    canvas.route_straight(view.service, view.database);
+    canvas.draw_unplaced_clients(view.service, point(width * 0.12, y), point(30.0, 0.0), true);
+    let row = point(width * 0.66 + 48.0, y);
+    canvas.cell("t1", Fill::Solid, row, 36.0, &view.row.1.to_string());
+    canvas.old_label("sql muted", point(row.x + 24.0, y), width - row.x - 24.0, &[&view.row.0]);
+
+    let (top, bottom) = (82.0, canvas.height - 22.0);
+    let axis = TimeAxis { left: 0.0, right: width, span: canvas.end };
+    canvas.old_text("muted", point(0.0, top - 12.0), "one line for each request");
+    canvas.old_text("strong end", point(width, top - 12.0), &format!("at {}", view.isolation));
+    canvas.line("axis", point(0.0, bottom + 4.0), point(width, bottom + 4.0));
+    canvas.old_text("muted end", point(width, bottom + 15.0), "time");
+    canvas.add_to_key(
+        html! { path.attempts.is-fault d="M-9 0h7m3 0h7" stroke-width="3" {} },
+        if canvas.is_narrow { "aborted" } else { "aborted by a conflicting write" },
+    );
+    canvas.add_to_key(html! { circle.solid.t1 r="5" {} }, "commit");
+    canvas.add_to_key(html! { path.attempts.t0 d="M-9 0H9" stroke-width="3" {} }, "running");
+    let pitch = ((bottom - top) / view.requests.len().max(1) as f32).min(14.0);
+    let (mut aborted, mut succeeded, mut running) = (String::new(), String::new(), String::new());
+    let mut last_commit = None;
+    for (attempts, nth) in view.requests.iter().zip(0_u8..) {
+        let y = top + pitch * (f32::from(nth) + 0.5);
+        for attempt in attempts {
+            let (from, to) =
+                (axis.x_at_time(attempt.from), axis.x_at_time(attempt.end.map_or(canvas.view.at, |(at, _)| at)));
+            let path = match attempt.end {
+                Some((_, true)) => &mut succeeded,
+                Some((_, false)) => &mut aborted,
+                None => &mut running,
+            };
+            let _ = write!(path, "M{} {}h{}", Coord(from), Coord(y), Coord((to - from - 1.5).max(1.0)));
+            if let Some((_, true)) = attempt.end {
+                canvas.dot("solid t1", point(to + 1.0, y), (pitch * 0.6).clamp(2.0, 4.0));
+                last_commit = Some((point(to, y), attempts.len(), nth));
+            }
+        }
+    }
+    for (hue, d) in [("is-fault", aborted), ("t1", succeeded), ("t0", running)] {
+        canvas.add_markup(&html! { path.attempts.(hue) d=(d) stroke-width=(Coord((pitch * 0.55).min(4.0))) {} });
+    }
+    let half = view.requests.len() / 2;
+    if let Some(end) = view.requests[..half]
+        .last()
+        .and_then(|attempts| attempts.last()?.end)
+        .filter(|_| half >= 10 && last_commit.is_some_and(|(.., nth)| usize::from(nth) + 1 == view.requests.len()))
+    {
+        let (corner, tries) = (
+            point(axis.x_at_time(end.0), top + pitch * half as f32),
+            view.requests[..half].iter().map(Vec::len).sum::<usize>(),
+        );
+        canvas.line(
+            "strand is-plain",
+            point(axis.x_at_time(view.requests[0][0].from) - 4.0, corner.y),
+            point(corner.x + 16.0, corner.y),
+        );
+        let wordings = [
+            format!("{half} requests take {tries} attempts"),
+            format!("first {half}: {tries} in all"),
+            format!("{tries} in all"),
+        ];
+        canvas.old_label("strong", point(corner.x + 22.0, corner.y), width - corner.x - 22.0, &wordings);
+    }
+    let first = view.requests.first().and_then(|attempts| attempts.last()?.end).map_or(Time::ZERO, |(at, _)| at);
+    if let Some((at, tries, nth)) = last_commit {
+        let tries = count_with_noun(tries as u64, "attempt");
+        let x = at.x.max(axis.x_at_time(canvas.view.at).min(at.x + 12.0)) + 10.0;
+        canvas.old_label(
+            "strong",
+            point(x, at.y.min(bottom - 7.0)),
+            width - x,
+            &[format!("request {}: {tries}", nth + 1), tries],
+        );
+        if at.y > top + 24.0 {
+            let x = axis.x_at_time(first) + (at.x - axis.x_at_time(first)) * 14.0 / (at.y - top) + 22.0;
+            let tries = count_with_noun(view.requests[0].len() as u64, "attempt");
+            canvas.old_label("strong", point(x, top + 5.0), width - x, &[format!("request 1: {tries}")]);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The cluster sizes that a reader has tried, side by side: each node's load, and how soon a crash is known.
+
+use core::cell::RefCell;
+
+use model::dials;
+use model::settings::Dial;
+use model::view::scene::GossipView;
+use registry::Scenario;
+use sim::By;
+
+use crate::canvas::point;
+use crate::stage::scenes::scene_canvas::SceneCanvas;
+
+const ROW_HEIGHT: f32 = 17.0;
+pub(super) const HEIGHT: f32 = 3.0 * ROW_HEIGHT + 8.0;
+const COLUMNS: usize = 3;
+const SIZE_SETTING: &str = "gossip.nodes";
+
+#[derive(Clone, Copy)]
+struct Column {
+    nodes: usize,
+    /// The packets that a node sent per second before the crash.
+    packet_rate: u32,
+    /// The time from the crash until all knew, rounded up.
+    seconds: Option<u64>,
+}
+
+/// The finished runs that differ from the current one in their size alone, oldest first.
+#[derive(Default)]
+struct TriedSizes {
+    scenario: Option<Scenario>,
+    assumptions: (u64, Vec<Dial>),
+    columns: Vec<Column>,
+}
+
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, top: f32) {
+    let current = Column {
+        nodes: view.nodes.len(),
+        packet_rate: view.usual_packet_rate,
+        seconds: view.time_to_spread.map(|span| span.0.div_ceil(1_000_000)),
+    };
+    let columns = record_and_list_sizes(canvas, current);
+    let pitch = canvas.desktop_or_phone(76.0, 58.0);
+    let (left, y) = (canvas.width - pitch * COLUMNS as f32, |row: f32| top + 7.0 + ROW_HEIGHT * (row + 0.5));
+    let titles: [&[&str]; 3] = [
+        &["Nodes"],
+        &["Packets/s per node, while all is well", "Packets/s per node, all well", "Packets/s per node"],
+        &["A crash is known everywhere within", "All know of a crash within", "All know within"],
+    ];
+    for (nth, column) in (0_u8..).zip(&columns) {
+        let (x, is_current) = (left + pitch * f32::from(nth), column.nodes == current.nodes);
+        if is_current {
+            canvas.rect("track", point(x, y(-0.5)), point(x + pitch, y(2.5)));
+        }
+        let seconds = column.seconds.map_or_else(|| "…".to_owned(), |seconds| format!("{seconds} s"));
+        let rate = if column.packet_rate == 0 { "…".to_owned() } else { column.packet_rate.to_string() };
+        for (row, text) in (0_u8..).zip([column.nodes.to_string(), rate, seconds]) {
+            canvas.old_text("mid strong is-large", point(x + pitch / 2.0, y(row.into())), &text);
+        }
+    }
+    for (row, wordings) in (0_u8..).zip(titles) {
+        canvas.line("guide", point(0.0, y(f32::from(row) - 0.5)), point(canvas.width, y(f32::from(row) - 0.5)));
+        canvas.old_label(if row == 0 { "strong" } else { "muted" }, point(0.0, y(row.into())), left, wordings);
+    }
+    if columns.len() == 1 {
+        let at = point(left + 2.0 * pitch, y(0.0));
+        canvas.old_label("mid faint", at, 2.0 * pitch, &["try another size"]);
+    }
+}
+
+/// Remembers a finished run that the reader hasn't disturbed. Returns it with the latest others, smallest first.
+fn record_and_list_sizes(canvas: &SceneCanvas<'_>, current: Column) -> Vec<Column> {
+    let tried = canvas.state.extensions.get_or_default::<RefCell<TriedSizes>>();
+    let tried = &mut *tried.borrow_mut();
+    let is_disturbed = canvas.state.scenario.with(|scenario| {
+        if tried.scenario.as_ref() != Some(scenario) {
+            let others = dials::list(scenario).into_iter().filter(|setting| setting.key != SIZE_SETTING);
+            let assumptions = (scenario.seed, others.map(|setting| setting.dial).collect());
+            tried.columns.retain(|_| tried.assumptions == assumptions);
+            (tried.scenario, tried.assumptions) = (Some(scenario.clone()), assumptions);
+        }
+        scenario.script.iter().any(|step| step.by == By::Reader)
+    });
+    let mut columns = tried.columns.clone();
+    columns.retain(|other| other.nodes != current.nodes);
+    columns.drain(..columns.len().saturating_sub(COLUMNS - 1));
+    columns.push(current);
+    if current.seconds.is_some() && !is_disturbed {
+        tried.columns.clone_from(&columns);
+    }
+    columns.sort_by_key(|column| column.nodes);
+    columns
+}

@@ -1,0 +1,105 @@
+//! The scenes: lanes, maps, pipelines, sites, keys, merges, gossip, topics, commits and members. The page fetches them with the labs that use them.
+//!
+//! Each module turns one [`SceneView`] into marks on a [`SceneCanvas`]. It also places the processes and routes their links,
+//! so that the stage can make them pressable ([`crate::stage::illustration`]).
+
+mod attempts;
+mod chain;
+mod commit;
+mod designs;
+mod fan;
+mod fleet;
+mod gossip;
+mod keys;
+mod lanes;
+mod machines;
+mod members;
+mod merge;
+mod pipeline;
+mod program;
+pub(crate) mod replicas;
+mod scene_canvas;
+mod sites;
+#[cfg(test)]
+mod tests;
+mod topic;
+mod traffic;
+mod watchers;
+
+use lesson::lab::Drawing;
+use maud::{Markup, html};
+use model::view::scene::{MapLayout, SceneView};
+use reactive_graph::prelude::*;
+
+use self::scene_canvas::SceneCanvas;
+use crate::lab::state::LabState;
+use crate::lab::viewport::Viewport;
+use crate::stage::illustration::{Illustration, draw_legend_symbol};
+
+/// Draws a lab's scene at its cursor.
+pub fn draw_scene(state: &LabState, frame: Viewport) -> Option<Illustration> {
+    let snapshot = state.snapshot.get();
+    let mut canvas = SceneCanvas::new(state, &snapshot, frame);
+    if state.lesson_text.stake.picture == Some(Drawing::Members) {
+        members::draw(&mut canvas);
+        return Some(canvas.into_illustration());
+    }
+    match &current_scene_data(state)? {
+        SceneView::Lanes(view) => lanes::draw(&mut canvas, view),
+        SceneView::Attempts(view) => attempts::draw(&mut canvas, view),
+        SceneView::Services(view) => match view.layout {
+            MapLayout::Chain => chain::draw(&mut canvas, view),
+            MapLayout::Fan => fan::draw(&mut canvas, view),
+            MapLayout::Fleet => fleet::draw(&mut canvas, view),
+        },
+        SceneView::Watchers(view) => watchers::draw(&mut canvas, view),
+        SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
+        SceneView::Sites(view) => sites::draw(&mut canvas, view),
+        SceneView::Zones(view) => sites::draw_zones(&mut canvas, view),
+        SceneView::Keys(view) => keys::draw(&mut canvas, view),
+        SceneView::Counter(view) => merge::draw_counter(&mut canvas, view),
+        SceneView::List(view) => merge::draw_list(&mut canvas, view),
+        SceneView::Gossip(view) => gossip::draw(&mut canvas, view),
+        SceneView::Topic(view) => topic::draw(&mut canvas, view),
+        SceneView::Commit(view) => commit::draw(&mut canvas, view),
+    }
+    Some(canvas.into_illustration())
+}
+
+fn current_scene_data(state: &LabState) -> Option<SceneView> {
+    let kind = state.lesson_text.stake.scene_anywhere()?;
+    state.with_run(|run| run.scene(kind))
+}
+
+/// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
+pub fn render_scene_statistics(state: &LabState) -> Markup {
+    let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
+    let is_repeated = is_gossip
+        && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
+    let figures = super::figures::render_run_statistics(state);
+    if is_repeated {
+        html! { div.vh { (figures) } }
+    } else {
+        figures
+    }
+}
+
+/// Draws the key of the marks that are in the scene.
+pub fn render_scene_legend(state: &LabState) -> Markup {
+    let frame = state.viewport.get();
+    let key = draw_scene(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
+    // The key is one line, or two on a phone and in a tall window.
+    let (letter, width) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0 + 8.0);
+    let (mut line, mut used) = (0, 0.0);
+    let line_of = |words: &str| {
+        let own = 32.0 + letter * words.chars().count() as f32;
+        (line, used) = if used + own < width { (line, used + own) } else { (line + 1, own) };
+        line
+    };
+    let lines = key.iter().map(|(_, words)| &**words).map(line_of);
+    html! {
+        @for (slot, ((symbol, words), line)) in key.iter().zip(lines).enumerate().take_while(|(_, (_, line))| *line < 2) {
+            span.is-extra[line > 0] data-slot=(slot) { (draw_legend_symbol(symbol)) (words) }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! What splitting saves and what it adds, for the lab's number of teams, as two bars of the bill's parts.
+
+use model::view::Figure;
+use model::view::scene::{CostCurve, PipelineView};
+use model::words::count_with_noun;
+
+use super::curves::format_amount;
+use crate::canvas::{Point, point};
+use crate::stage::figures::split_currency_sign;
+use crate::stage::scenes::scene_canvas::SceneCanvas;
+
+const HUES: [&str; 4] = ["t2", "is-fault", "t0", "t4"];
+/// The height of both bars without any heading, and with their own and a verdict.
+pub(super) const HEIGHT_MIN: f32 = 40.0;
+const HEIGHT_WITH_WORDS: f32 = 112.0;
+const HEIGHT_MAX: f32 = 160.0;
+
+/// The parts of the bill that move one way.
+struct Bar<'a> {
+    verb: &'static str,
+    /// The name, the hue and the change of each.
+    parts: Vec<(&'a str, &'static str, f32)>,
+}
+
+impl Bar<'_> {
+    fn total(&self) -> f32 {
+        self.parts.iter().map(|(.., amount)| amount).sum()
+    }
+}
+
+/// Draws the bars between two corners, if there is room.
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &[Figure], from: Point, to: Point) {
+    let ([one, split], Some((total, parts)), room) = (&view.curves[..], figures.split_last(), to.y - from.y) else {
+        return;
+    };
+    let bar = |verb, more: &CostCurve, less: &CostCurve| {
+        let changes = more.parts.iter().zip(&less.parts).map(|(more, less)| more - less);
+        let named =
+            parts.iter().zip(HUES).zip(changes).map(|((part, hue), by)| (split_currency_sign(&part.name).1, hue, by));
+        Bar { verb, parts: named.filter(|(.., by)| *by >= 0.5).collect() }
+    };
+    let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], split_currency_sign(&total.name).0);
+    let (price, width) = (|amount: f32| [unit, &format_amount(amount)].concat(), to.x - from.x);
+    let most = bars[0].total().max(bars[1].total()).max(1.0);
+    if room >= HEIGHT_WITH_WORDS {
+        let height = room.min(HEIGHT_MAX);
+        let (top, pitch) = (from.y + (room - height) / 2.0, (height - 38.0) / 2.0);
+        let teams = count_with_noun((view.teams + 0.5) as u64, "team");
+        let design = format!("with {teams}, a split into {}", split.services);
+        canvas.old_label("strong", point(from.x, top + 7.0), width, &[["On average, ", &design].concat(), design]);
+        for (nth, bar) in (0_u8..).zip(&bars) {
+            let y = top + 18.0 + pitch * f32::from(nth) + (pitch - 36.0) / 4.0;
+            let (amount, names) = (price(bar.total()), bar.parts.iter().map(|(name, ..)| *name).collect::<Vec<_>>());
+            let short = [bar.verb, " ", &amount].concat();
+            let long = if names.is_empty() { short.clone() } else { [&short, " in ", &names.join(" and ")].concat() };
+            canvas.old_label("", point(from.x, y + 7.0), width, &[long, short]);
+            draw_bar(canvas, bar, point(from.x, y + 16.0), point(width / most, (pitch - 20.0).min(28.0)));
+        }
+        let gain = bars[0].total() - bars[1].total();
+        let (class, verdict) = match gain {
+            0.0.. => ("strong is-large", format!("so it pays, by {}", price(gain))),
+            _ => ("strong is-large is-fault", format!("so it doesn’t pay: {} more", price(-gain))),
+        };
+        canvas.old_label(class, point(from.x, top + height - 8.0), width, &[verdict]);
+    } else if room >= HEIGHT_MIN {
+        let left = from.x + canvas.old_text_width("", "splitting saves €999k") + 4.0;
+        for (nth, bar) in (0_u8..).zip(&bars) {
+            let y = from.y + HEIGHT_MIN / 2.0 * f32::from(nth);
+            let words = [if nth == 0 { "splitting " } else { "and " }, bar.verb, " ", &price(bar.total())].concat();
+            canvas.old_label("strong", point(from.x, y + 8.0), left - from.x, &[words]);
+            draw_bar(canvas, bar, point(left, y), point((to.x - left) / most, 16.0));
+        }
+    }
+}
+
+/// Draws a bar from its upper left corner. `scale` is the width of one unit of cost, and the height.
+fn draw_bar(canvas: &mut SceneCanvas<'_>, bar: &Bar<'_>, mut at: Point, scale: Point) {
+    for &(name, hue, amount) in &bar.parts {
+        let (width, class) = (scale.x * amount, ["solid ", hue].concat());
+        canvas.rect(&class, at, point(at.x + (width - 1.0).max(1.5), at.y + scale.y));
+        if width >= canvas.old_text_width("", name) + 6.0 {
+            canvas.old_text(&["mid on-solid ", hue].concat(), point(at.x + width / 2.0, at.y + scale.y / 2.0), name);
+        } else {
+            canvas.explain_cell(&class, name);
+        }
+        at.x += width;
+    }
+}

@@ -1,0 +1,62 @@
+//! An instance's program, with a pointer at its current line and a cross where it crashed.
+
+use model::view::scene::{Instance, LineState};
+
+use super::scene_canvas::SceneCanvas;
+use crate::canvas::{Point, point};
+use crate::stage::node::epoch_class;
+
+/// The distance between two lines.
+pub(super) const LINE_HEIGHT: f32 = 17.0;
+
+/// Returns the colour of a version.
+pub(super) fn version_hue(version: u8) -> &'static str {
+    epoch_class(u64::from(version) + 1)
+}
+
+/// Returns the colour and the name of the version that an instance runs, if the run deploys any.
+pub(super) fn version_hue_and_name(instance: &Instance) -> (&'static str, &str) {
+    instance.versions.last().map_or(("is-plain", ""), |(version, name)| (version_hue(*version), name))
+}
+
+impl SceneCanvas<'_> {
+    /// Lists at most `rows` lines from `at` down: those around the current one.
+    pub(super) fn draw_program_listing(&mut self, instance: &Instance, at: Point, width: f32, rows: usize) {
+        // After a crash, the lines of the interrupted attempt come before those of the next one.
+        let lines = &instance.lines;
+        let cut_short = instance.crashed_after.map(|count| count.min(lines.len()));
+        let before = lines[..cut_short.unwrap_or(0)].iter().map(|line| Some((line, LineState::Done)));
+        let after = &lines[cut_short.filter(|_| !instance.has_run_since_crash).unwrap_or(0)..];
+        let after = after.iter().map(|line| Some((line, line.state)));
+        let all: Vec<_> = before.chain(cut_short.map(|_| None)).chain(after).collect();
+        let is_pending = |line: &Option<(_, LineState)>| line.is_some_and(|(_, state)| state != LineState::Done);
+        let first = all.iter().position(is_pending).map_or(all.len(), |next| next + 1).saturating_sub(rows.max(1));
+        for (nth, line) in (0_u8..).zip(all.into_iter().skip(first).take(rows.max(1))) {
+            let y = at.y + LINE_HEIGHT * f32::from(nth);
+            let Some((line, state)) = line else {
+                self.cross(point(at.x + 5.0, y));
+                self.old_label("strong is-fault", point(at.x + 16.0, y), width - 16.0, &["crashed here", "crashed"]);
+                continue;
+            };
+            if line.is_in_transaction {
+                self.rect(
+                    "wash",
+                    point(at.x - 3.0, y - LINE_HEIGHT / 2.0),
+                    point(at.x + width, y + LINE_HEIGHT / 2.0 + 0.5),
+                );
+                self.explain_cell("wash", "part of the transaction");
+            }
+            let class = match state {
+                LineState::Done => "sql muted",
+                LineState::Current => "sql strong",
+                LineState::Upcoming => "sql faint",
+            };
+            match state {
+                LineState::Done => self.symbol("tick", point(at.x + 5.0, y), "M-4 0-1.5 3 4-4"),
+                LineState::Current => self.symbol("solid is-plain", point(at.x + 5.0, y), "M-3.5-4.5 4.5 0-3.5 4.5Z"),
+                LineState::Upcoming => {}
+            }
+            self.old_label(class, point(at.x + 16.0, y), width - 18.0, &line.text);
+        }
+    }
+}
