@@ -11,6 +11,7 @@ use check::history::Level;
 use check::hunt::{Found, Judge, Kind, Mix, Outcome, Shape, Stopped, Tally, as_it_stands, hunt, judge};
 use lesson::Lab;
 use lesson::attack::{DeclaredPromise, Target};
+use lesson::lab::Telling;
 use lesson::problem::suggest;
 use lesson::write::{Heading, lab_toml};
 use registry::Scenario;
@@ -78,7 +79,8 @@ fn about_kinds() -> String {
 
 /// Hunts, and says what came of it.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
-    let lab = find(&options.lab)?;
+    let (lab, telling) =
+        if options.attack { find_told(&options.lab)? } else { (find(&options.lab)?, Telling::default()) };
     check_promise(&lab, options)?;
     if options.consistency.is_some() && !lab.scenario.protocol.is_plain_store() {
         return Err(Problem(format!("lab {} is not a key-value store, so --consistency can't judge it", lab.id)));
@@ -101,8 +103,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     };
     let mut own_failure = None;
     if options.attack {
-        let in_file = || DeclaredPromise::of_file(&lesson::saved::text(Path::new(&options.lab)).ok()?);
-        let declared = DeclaredPromise::of(&find_told(&options.lab)?.1.attack).or_else(in_file);
+        let declared = DeclaredPromise::of(&telling.attack);
         own_failure = aim(&mut how, &Target { run: lab.scenario.clone(), declared }, options)
             .map_err(|why| Problem(format!("lab {}: {why}", lab.id)))?;
     } else {

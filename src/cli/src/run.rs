@@ -175,13 +175,13 @@ pub(crate) fn find(name: &str) -> Result<Lab, Problem> {
     look_up(name).map(|found| found.lab)
 }
 
-/// The same with the lesson's own words for it; a lab in a file of its own has only its `[stake]`.
+/// The same with the lesson's own words for it; a lab in a file of its own has only its `[stake]` and `[promise]`.
 pub(crate) fn find_told(name: &str) -> Result<(Lab, Telling), Problem> {
     if lesson_and_id(name).is_some() {
         return look_up(name).map(|found| (found.lab, found.telling));
     }
-    let (lab, stake) = Lab::read_with_stake(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
-    Ok((lab, Telling { stake, ..Telling::default() }))
+    let text = lesson::saved::text(Path::new(name)).map_err(|problem| Problem::of_course(&[problem]))?;
+    Lab::parse_with_telling(name, &text).map_err(|found| Problem::of_course(&found))
 }
 
 /// Splits the name of a lesson's lab. The id is empty if only the lesson is named.

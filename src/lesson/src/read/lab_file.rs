@@ -4,8 +4,7 @@ use std::path::Path;
 
 use super::build;
 use super::toml_text::TomlText;
-use crate::attack::DeclaredPromise;
-use crate::lab::{Claim, Lab, Stake};
+use crate::lab::{Claim, Lab, Telling};
 use crate::problem::{Problem, Problems};
 use crate::saved;
 
@@ -31,25 +30,15 @@ impl Lab {
         parse_with(file, text, |built, _, _| (built.lab, built.claims))
     }
 
-    /// Reads such a file's lab with its `[stake]`, which says how it is drawn.
+    /// Reads such a text's lab with its `[stake]`, which says how it is drawn, and its `[promise]`.
     ///
     /// # Errors
-    /// Everything that is wrong with the file, ordered by line.
-    pub fn read_with_stake(path: &Path) -> Result<(Self, Stake), Vec<Problem>> {
-        let text = saved::text(path).map_err(|problem| vec![problem])?;
-        parse_with(&path.display().to_string(), &text, |built, toml, problems| {
+    /// Everything that is wrong with it, ordered by line.
+    pub fn parse_with_telling(file: &str, text: &str) -> Result<(Self, Telling), Vec<Problem>> {
+        parse_with(file, text, |built, toml, problems| {
             let stake = built.told.read_stake(toml, &built.lab.scenario, problems);
-            (built.lab, stake)
+            (built.lab, Telling { stake, attack: built.told.attack, ..Telling::default() })
         })
-    }
-}
-
-impl DeclaredPromise {
-    /// Returns the promise in the text of a lab file that [`Lab::parse`] accepts, if it has one.
-    #[must_use]
-    pub fn of_file(text: &str) -> Option<Self> {
-        let built = build::lab_with_defaults(TomlText { text, first_line: 1 }, DEFAULTS, &mut Problems::of(""))?;
-        Self::of(&built.told.attack)
     }
 }
 

@@ -72,8 +72,9 @@ fn failing_designs_are_found_broken_and_their_fixes_survive() {
 }
 
 fn parse(text: &str) -> Target {
-    let (lab, _) = Lab::parse("a.toml", text).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
-    Target { run: lab.scenario, declared: DeclaredPromise::of_file(text) }
+    let (lab, telling) =
+        Lab::parse_with_telling("a.toml", text).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    Target { run: lab.scenario, declared: DeclaredPromise::of(&telling.attack) }
 }
 
 #[test]
