@@ -9,7 +9,7 @@ mod target;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use check::hunt::{Broken, Judge, shrink_actions, stage};
+use check::hunt::{Broken, shrink_actions, stage};
 use model::headline::format_span;
 use model::scenario::ValidationError;
 use model::words::{Names, describe_action};
@@ -54,10 +54,17 @@ fn try_seeds(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Re
     let (options, own_run) = (target.options(plan), target.own_run());
     let judge = &options.judge;
     for seed in plan.seeds() {
-        let is_own = seed == 1 && judge.judge(&own_run)?.broken.is_some();
-        let staged = if is_own { own_run.clone() } else { stage(&target.run, seed.into(), &options) };
-        if let Some(broken) = judge_and_report(judge, &staged, seed, report)? {
-            let (mut shrunk, broken) = shrink_and_report(judge, &staged, broken, report);
+        let own_failure = (seed == 1).then(|| judge.judge(&own_run)).transpose()?.filter(|it| it.broken.is_some());
+        let staged = if own_failure.is_some() { own_run.clone() } else { stage(&target.run, seed.into(), &options) };
+        let verdict = own_failure.map_or_else(|| judge.judge(&staged), Ok)?;
+        let outcome = match (&verdict.broken, verdict.stopped) {
+            (Some(_), _) => Outcome::Broken,
+            (None, Some(stop)) => Outcome::Undecided(stop.why),
+            (None, None) => Outcome::Survived,
+        };
+        report(Report::Run(RunReport { number: seed, outcome, marks: Mark::all_of(&staged) }));
+        if let Some(broken) = verdict.broken {
+            let (mut shrunk, broken) = shrink_and_report(&|run| judge.judge(run).ok()?.broken, &staged, broken, report);
             shrunk.until = shrunk.until.max((broken.at + AFTERMATH).min(staged.until));
             report(Report::Shrunk(counterexample(seed, &shrunk, broken)));
             break;
@@ -66,32 +73,16 @@ fn try_seeds(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Re
     Ok(())
 }
 
-fn judge_and_report(
-    judge: &Judge,
-    staged: &Scenario,
-    number: u32,
-    report: &mut dyn FnMut(Report),
-) -> Result<Option<Broken>, ValidationError> {
-    let verdict = judge.judge(staged)?;
-    let outcome = match (&verdict.broken, verdict.stopped) {
-        (Some(_), _) => Outcome::Broken,
-        (None, Some(stop)) => Outcome::Undecided(stop.why),
-        (None, None) => Outcome::Survived,
-    };
-    report(Report::Run(RunReport { number, outcome, marks: Mark::all_of(staged) }));
-    Ok(verdict.broken)
-}
-
 /// Reports the run as it is, and again whenever it has become smaller.
 fn shrink_and_report(
-    judge: &Judge,
+    judge: &dyn Fn(&Scenario) -> Option<Broken>,
     staged: &Scenario,
     mut broken: Broken,
     report: &mut dyn FnMut(Report),
 ) -> (Scenario, Broken) {
     let mut fewest = usize::MAX;
     let shrunk = shrink_actions(staged, SHRINK_RUNS, &mut |candidate| {
-        broken = judge.judge(candidate).ok()?.broken.filter(|again| again.promise == broken.promise)?;
+        broken = judge(candidate).filter(|again| again.promise == broken.promise)?;
         let marks = Mark::all_of(candidate);
         if marks.len() < fewest {
             fewest = marks.len();

@@ -3,7 +3,7 @@
 mod runs;
 
 use check::hunt::judge::{ANSWERS, mended_at};
-use check::hunt::{Broken, Judge, shrink_actions};
+use check::hunt::{Broken, Judge};
 use model::scenario::Scheduled;
 use model::view::sequence::{Sequence, Warning};
 use registry::Scenario;
@@ -12,7 +12,9 @@ use serde::{Deserialize, Serialize};
 use sim::{Action, By, ProcessId, Span, Target, Time};
 
 use self::runs::Runs;
-use super::{FaultGroup, Mark, Outcome, Report, RunReport, SHRINK_RUNS, UNREADABLE_JOB, counterexample, from_text};
+use super::{
+    FaultGroup, Mark, Outcome, Report, RunReport, UNREADABLE_JOB, counterexample, from_text, shrink_and_report,
+};
 use crate::{decode_run, encode_run};
 
 /// The length of most runs: 30 s with faults, and 20 s to answer what is left.
@@ -78,7 +80,8 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
         return Ok(());
     }
     let (example, cache) = (with_source(&schedules.example, source)?, HandlerCache::enable());
-    if !matches!(task, Task::ReadLink(_)) {
+    let replays_example = matches!(task, Task::Replay(code) if *code == schedules.example);
+    if !replays_example && !matches!(task, Task::ReadLink(_)) {
         report(Report::Warnings(judge_and_draw(&example)?.1.warnings));
     }
     let of_this_repair = |code: &str, source: &str| {
@@ -193,21 +196,10 @@ fn code_without_source(scenario: &Scenario) -> String {
 
 fn open(number: u32, staged: &Scenario, cache: &HandlerCache, report: &mut dyn FnMut(Report)) -> Result<(), String> {
     let Some(broken) = judge(staged)? else { return replay(staged, report) };
-    let (mut broken, mut fewest, cost_max) = (broken, usize::MAX, cache.cost() + SHRINK_COST);
-    let shrunk = shrink_actions(staged, SHRINK_RUNS, &mut |candidate| {
-        if cache.cost() > cost_max {
-            return None;
-        }
-        broken =
-            judge(&with_time_to_answer(candidate.clone())).ok()?.filter(|again| again.promise == broken.promise)?;
-        let marks = Mark::all_of(candidate);
-        if marks.len() < fewest {
-            fewest = marks.len();
-            report(Report::Smaller { marks, code: encode_run(candidate, broken.at.min(candidate.until)) });
-        }
-        Some(broken.at)
-    })
-    .scenario;
+    let cost_max = cache.cost() + SHRINK_COST;
+    let judge_within_budget =
+        |run: &Scenario| if cache.cost() > cost_max { None } else { judge(&with_time_to_answer(run.clone())).ok()? };
+    let (shrunk, broken) = shrink_and_report(&judge_within_budget, staged, broken, report);
     report(Report::Shrunk(counterexample(number, &shrunk, broken)));
     replay(&with_time_to_answer(shrunk), report)
 }
