@@ -405,12 +405,7 @@ mod tests {
             }],
             stake: Stake {
                 people: People { named: vec![(ProcessId(5), "Ana".into())], ..People::default() },
-                tallies: vec![Tally {
-                    since: None,
-                    of: Some(OpKind::Append),
-                    accepted: "Yes".into(),
-                    refused: "No".into(),
-                }],
+                tallies: vec![Tally { of: Some(OpKind::Append), accepted: "Yes".into(), refused: "No".into() }],
                 ..Stake::default()
             },
             ..Telling::default()

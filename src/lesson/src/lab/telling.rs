@@ -87,6 +87,8 @@ pub struct Stake {
     pub people: People,
     /// Requests that are counted.
     pub tallies: Vec<Tally>,
+    /// The time before which the tallies leave requests out.
+    pub tally_since: Option<Time>,
     /// Things that can run out.
     pub shelf: Option<Shelf>,
     /// Amounts that two sides may see differently.
@@ -219,8 +221,6 @@ impl People {
 /// The words for requests that are counted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
-    /// The time before which requests are left out. It is the same for all tallies of a lab.
-    pub since: Option<Time>,
     /// Which are counted; `None` for all.
     pub of: Option<OpKind>,
     /// Those that were accepted, such as `Orders accepted`.
@@ -318,7 +318,7 @@ impl Stake {
     pub fn asked(&self) -> ImpactQuery {
         ImpactQuery {
             op_kinds_to_count: self.tallies.iter().map(|tally| tally.of).collect(),
-            period: self.tallies.first().and_then(|tally| tally.since).map(|since| since..Time(u64::MAX)),
+            period: self.tally_since.map(|since| since..Time(u64::MAX)),
             stock_level_key: self.shelf.as_ref().map(|shelf| shelf.key.clone()),
             payment_amounts_key: self.ledger.as_ref().map(|ledger| ledger.key.clone()),
         }

@@ -123,7 +123,8 @@ impl Reader<'_, '_, '_> {
         }
         let mut stake = Stake {
             people: People { named: self.people(spec), served, refused, phrases },
-            tallies: self.tallies(spec),
+            tally_since: spec.tally_since.as_ref().map(|since| self.tally_since(since)),
+            tallies: spec.tally.iter().map(|tally| self.tally(tally)).collect(),
             shelf: spec.shelf.as_ref().map(|shelf| self.shelf(shelf)),
             ledger: spec.ledger.as_ref().map(|ledger| self.ledger(ledger)),
             picture: spec
@@ -244,19 +245,9 @@ impl Reader<'_, '_, '_> {
         found
     }
 
-    fn tallies(&mut self, spec: &StakeSpec) -> Vec<Tally> {
-        let since = spec.tally_since.as_ref().map(|since| self.tally_since(since));
-        spec.tally.iter().map(|tally| self.tally(tally, since)).collect()
-    }
-
-    fn tally(&mut self, spec: &Spanned<TallySpec>, since: Option<Time>) -> Tally {
+    fn tally(&mut self, spec: &Spanned<TallySpec>) -> Tally {
         let (span, spec) = (spec.span(), spec.get_ref());
-        Tally {
-            since,
-            of: spec.of,
-            accepted: self.text(&spec.accepted, &span),
-            refused: self.text(&spec.refused, &span),
-        }
+        Tally { of: spec.of, accepted: self.text(&spec.accepted, &span), refused: self.text(&spec.refused, &span) }
     }
 
     fn tally_since(&mut self, spec: &Spanned<SpanText>) -> Time {

@@ -365,7 +365,7 @@ mod tests {
     fn what_is_at_stake_is_told_in_words() {
         let shelf =
             Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides: Vec::new() };
-        let tally = Tally { since: None, of: None, accepted: "*S* accepted".into(), refused: "Turned away".into() };
+        let tally = Tally { of: None, accepted: "*S* accepted".into(), refused: "Turned away".into() };
         let stake = Stake { tallies: vec![tally], shelf: Some(shelf), ..Stake::default() };
         let now = BusinessImpact {
             outcome_counts: vec![OutcomeCounts { succeeded: 4, refused_or_failed: 1, timed_out: 1 }],
