@@ -12,7 +12,8 @@ use std::collections::BinaryHeap;
 use model::chart::Metrics;
 use model::op::OpRecord;
 use model::view::{
-    EventKind, EventView, Figure, LinkView, NodeView, Role, RunOverview, Status, TimelineMark, View, Violation,
+    EventKind, EventView, Figure, LinkView, MarkKind, NodeView, Role, RunOverview, Status, TimelineMark, View,
+    Violation,
 };
 use model::words::has_words;
 use registry::Run;
@@ -249,7 +250,7 @@ impl Facts {
             Predicate::ElectionsAtLeast(count) => self.elections(*count, |had, wanted| had >= wanted),
             Predicate::CrashesAtMost(count) => {
                 // Not by bands: there is none of a server that was up again at the same moment.
-                let crashed = |mark: &&TimelineMark| mark.label == "crash" && mark.event.at <= self.at();
+                let crashed = |mark: &&TimelineMark| mark.kind == MarkKind::Crash && mark.event.at <= self.at();
                 let crashes = self.story.marks.iter().filter(crashed).count() as u64;
                 told(crashes <= u64::from(*count), count_of(crashes, "crash", "crashes"))
             }
@@ -330,7 +331,7 @@ impl Facts {
             (Status::Down, _) => "is down".to_owned(),
             (Status::Up | Status::Paused, Role::Follower) => Part::Follows.to_string(),
             (Status::Up | Status::Paused, Role::Candidate) => Part::Asks.to_string(),
-            (Status::Up | Status::Paused, Role::Leader) => Part::Leads.to_string(),
+            (Status::Up | Status::Paused, Role::Leader | Role::Standalone) => Part::Leads.to_string(),
         };
         told(holds(node), format!("{name} {part} in {} {}", self.view.epoch_word, node.epoch))
     }

@@ -28,8 +28,10 @@ impl Stop {
     #[must_use]
     pub fn of(run: &Run) -> Option<Self> {
         let last = run.event(EventId(events_of(run).checked_sub(1)?))?;
-        let why = last.text.split_once(": ").map_or(&*last.text, |(_, why)| why);
-        (last.kind == EventKind::RunHalted).then(|| Self { at: last.at, why: why.to_owned() })
+        if last.kind != EventKind::RunHalted {
+            return None;
+        }
+        Some(Self { at: last.at, why: run.overview().halted_by?.to_string() })
     }
 }
 

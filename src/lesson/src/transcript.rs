@@ -79,7 +79,7 @@ fn sentence(node: &NodeView, view: &View) -> String {
             format!("{name}, in {epoch_word} {}: {}", node.epoch, node.role_name.to_lowercase())
         }
         _ if !node.keeps_log => format!("{name} is a {}", node.role_name.to_lowercase()),
-        Role::Leader => format!("{name} leads in {epoch_word} {}", node.epoch),
+        Role::Leader | Role::Standalone => format!("{name} leads in {epoch_word} {}", node.epoch),
         Role::Candidate => format!("{name} asks to lead in {epoch_word} {}", node.epoch),
         Role::Follower if node.epoch == 0 => format!("{name} follows, before the first {epoch_word}"),
         Role::Follower => format!("{name} follows in {epoch_word} {}", node.epoch),

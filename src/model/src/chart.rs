@@ -207,6 +207,20 @@ pub struct Series {
     pub node: Option<ProcessId>,
     /// Each value holds until the next point. There are gaps only where there was nothing to measure.
     pub points: Vec<(Time, i64)>,
+    /// What it measures, if it is one of the main metrics.
+    #[serde(skip)]
+    pub metric: Option<Metric>,
+}
+
+/// One of the main metrics of a run under load.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Metric {
+    /// The rate at which requests start.
+    Offered,
+    /// The rate at which they are answered in time.
+    Goodput,
+    /// This percentile of their latency.
+    Latency(u8),
 }
 
 /// The drawing style of a series.
@@ -248,8 +262,14 @@ pub fn build_charts(measures: &Metrics, names: &[&str], to: Time) -> Vec<Chart> 
     let late = some(|window| window.answered_late)
         .then(|| line("too late", windows, |window| Some(rate(window.answered_late))));
     let requests = [
-        line("offered", windows, |window| Some(rate(window.requests_started))),
-        area("answered in time", windows, |window| Some(rate(window.answered_in_time))),
+        Series {
+            metric: Some(Metric::Offered),
+            ..line("offered", windows, |window| Some(rate(window.requests_started)))
+        },
+        Series {
+            metric: Some(Metric::Goodput),
+            ..area("answered in time", windows, |window| Some(rate(window.answered_in_time)))
+        },
         line("refused or failed", windows, |window| Some(rate(window.refused_or_failed))),
         line("timed out", windows, |window| Some(rate(window.timed_out))),
         line(extra, windows, |window| Some(rate(window.retries_and_fanout))),
@@ -298,7 +318,7 @@ fn starts() -> impl Iterator<Item = Time> {
 
 fn line(name: &str, windows: &[WindowCounts], of: impl Fn(&WindowCounts) -> Option<i64>) -> Series {
     let points = starts().zip(windows).filter_map(|(at, window)| Some((at, of(window)?)));
-    Series { name: name.to_owned(), kind: SeriesKind::Line, node: None, points: points.collect() }
+    Series { name: name.to_owned(), kind: SeriesKind::Line, node: None, points: points.collect(), metric: None }
 }
 
 fn area(name: &str, windows: &[WindowCounts], of: impl Fn(&WindowCounts) -> Option<i64>) -> Series {
@@ -314,11 +334,12 @@ fn percentiles(windows: &[WindowCounts]) -> Vec<Series> {
         (50, "median", SeriesKind::Line),
     ];
     let second = usize::try_from(1_000_000 / METRICS_WINDOW.0).unwrap_or(1);
-    let fresh = |(_, name, kind): (u8, &str, SeriesKind)| Series {
+    let fresh = |(percent, name, kind): (u8, &str, SeriesKind)| Series {
         name: name.to_owned(),
         kind,
         node: None,
         points: Vec::with_capacity(windows.len()),
+        metric: Some(Metric::Latency(percent)),
     };
     let mut all: Vec<Series> = PERCENTILES.map(fresh).into();
     let mut past = LatencyHistogram::default();
@@ -343,7 +364,13 @@ fn node_series(
         let points: Vec<(Time, i64)> =
             starts().zip(&node.windows).filter_map(|(at, window)| Some((at, of(node, window)?))).collect();
         let name = names.get(node.id.index()).copied().unwrap_or_default().to_owned();
-        (!points.is_empty()).then_some(Series { name, kind: SeriesKind::Line, node: Some(node.id), points })
+        (!points.is_empty()).then_some(Series {
+            name,
+            kind: SeriesKind::Line,
+            node: Some(node.id),
+            points,
+            metric: None,
+        })
     };
     measures.nodes.iter().filter_map(one).collect()
 }

@@ -35,7 +35,7 @@ impl Facts {
     /// The unbroken spans up to the moment in which the number of running leaders was as `wanted`, in order.
     pub(super) fn spans_where(&self, wanted: impl Fn(u32) -> bool) -> Vec<(Time, Time)> {
         let leads =
-            |band: &&RoleSpan| band.status.is_up_or_paused() && band.role == Role::Leader && band.from < band.to;
+            |band: &&RoleSpan| band.status.is_up_or_paused() && band.role.decides_writes() && band.from < band.to;
         let mut turns: Vec<(Time, i32)> = self
             .story
             .server_lanes
@@ -74,7 +74,7 @@ impl Facts {
     fn led_epochs(&self) -> Vec<u64> {
         let bands = self.story.server_lanes.iter().flat_map(|lane| &lane.role_spans);
         let mut epochs: Vec<u64> =
-            bands.filter(|band| band.role == Role::Leader && band.status.is_up_or_paused()).map(|b| b.epoch).collect();
+            bands.filter(|band| band.role.decides_writes() && band.status.is_up_or_paused()).map(|b| b.epoch).collect();
         epochs = sorted(epochs);
         epochs.dedup();
         epochs
@@ -100,10 +100,10 @@ impl Facts {
 }
 
 pub(super) fn plays(node: &NodeView, part: Part) -> bool {
-    let stance = match part {
-        Part::Follows => Role::Follower,
-        Part::Asks => Role::Candidate,
-        Part::Leads => Role::Leader,
+    let has_role = match part {
+        Part::Follows => node.role == Role::Follower,
+        Part::Asks => node.role == Role::Candidate,
+        Part::Leads => node.role.decides_writes(),
     };
-    node.status.is_up_or_paused() && node.role == stance
+    node.status.is_up_or_paused() && has_role
 }

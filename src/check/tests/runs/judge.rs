@@ -104,7 +104,13 @@ impl Told {
         let mut cells: Vec<LogCell> = self.logs[usize::from(id)]
             .iter()
             .zip(1..)
-            .map(|(&(label, known), index)| LogCell { index, epoch: 1, label: label.into(), committed: known })
+            .map(|(&(label, known), index)| LogCell {
+                index,
+                epoch: 1,
+                label: label.into(),
+                committed: known,
+                assignment: None,
+            })
             .collect();
         let settled = cells.iter().filter(|cell| cell.committed).count() as u64;
         NodeView {
@@ -114,6 +120,8 @@ impl Told {
             status: band.status,
             role: band.role,
             role_name: "",
+            role_detail: None,
+            kind: view::NodeKind::Service,
             keeps_log: true,
             is_hidden_while_healthy: false,
             hidden: false,
@@ -162,6 +170,7 @@ impl SeekableRun for Told {
     fn brief_view(&self) -> View {
         let waiting = self.history.iter().find(|op| op.invoked_at <= self.now && op.completion.is_none());
         View {
+            quorum_size_rule: model::protocol_view::QuorumSizeRule::Majority,
             calendar: None,
             at: self.now,
             epoch_word: "term",
@@ -216,7 +225,7 @@ impl SeekableRun for Told {
         RunOverview {
             simulated_until: ms(5_000),
             server_lanes: [(0, A), (1, B), (2, C)].into_iter().map(lane).collect(),
-            marks: vec![view::TimelineMark { event: crash, label: "crash" }],
+            marks: vec![view::TimelineMark { event: crash, kind: view::MarkKind::Crash }],
             ..RunOverview::default()
         }
     }

@@ -38,6 +38,11 @@ pub trait ReplicatedLog<P: Protocol> {
         ElectionState::default()
     }
 
+    /// Returns whether a voter would refuse a candidate, however long the request took to arrive.
+    fn opposes(&self, _voter: ServerState<'_, P>, _candidate: ServerState<'_, P>) -> bool {
+        false
+    }
+
     /// Returns a leader's read lease at this reading of its clock.
     fn read_lease(&self, _leader: ServerState<'_, P>, _clock: Time) -> Option<ReadLease> {
         None

@@ -11,13 +11,13 @@ pub use capabilities::{
     AggregatedTraffic, AutoHiddenNodes, BackgroundFaults, EventTimestamps, FiguresAndScenes, LiveSettings, LogChange,
     LogSlot, ProcessLookup, ReplicatedLog, ReplicatedValues,
 };
-pub use quorums::{CoordinatorQuorums, QuorumAvailability, QuorumChange, QuorumRule, WhoServesReads};
+pub use quorums::{CoordinatorQuorums, QuorumAvailability, QuorumChange, QuorumRule, QuorumSizeRule, WhoServesReads};
 pub use state::{
     ClientDisplay, MessageDisplay, STORE_KEYS_MAX, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
 
 use crate::op::Op;
-use crate::view::{EventKind, MessageShape};
+use crate::view::{EventKind, MessageShape, NodeKind};
 use crate::words::Describe;
 
 /// Declares the accessors of capabilities, each of which returns `()` unless a protocol opts in.
@@ -43,6 +43,11 @@ pub trait ProtocolView: Describe {
 
     /// Classifies a note.
     fn note_kind(note: &NoteOf<Self>) -> EventKind;
+
+    /// Returns what kind of machine a server is.
+    fn node_kind(&self, _id: ProcessId) -> NodeKind {
+        NodeKind::Service
+    }
 
     /// Returns whether the settings give a server nothing to do.
     fn is_unused(&self, _id: ProcessId) -> bool {

@@ -3,7 +3,7 @@
 use sim::{OpId, ProcessId, Protocol, Span};
 
 use crate::op::Epoch;
-use crate::view::{LogView, MessageShape, PeerView, Role, Row, RowGroup, StoreEntry};
+use crate::view::{LogView, MessageShape, PeerView, Role, RoleDetail, Row, RowGroup, StoreEntry};
 
 /// A server's memory while it is up, or its disk while it is down.
 pub enum ServerState<'a, P: Protocol> {
@@ -29,6 +29,8 @@ pub struct ServerDisplay {
     pub role: Role,
     /// The protocol's name for that role.
     pub role_name: &'static str,
+    /// The special case of that role, if it is one.
+    pub role_detail: Option<RoleDetail>,
     /// Whether it keeps a log, up or down.
     pub keeps_log: bool,
     /// Its epoch.
@@ -50,6 +52,7 @@ impl ServerDisplay {
         Self {
             role: Role::Follower,
             role_name,
+            role_detail: None,
             keeps_log: false,
             epoch: 0,
             log,

@@ -9,7 +9,7 @@ use crate::collections::members::Members;
 use crate::protocol_view::{
     CoordinatorQuorums, ProtocolView, QuorumAvailability as _, QuorumChange, QuorumRule, TimelineChange, WhoServesReads,
 };
-use crate::view::{AvailabilitySpan, MembershipView, PartitionAvailability, Role, Status};
+use crate::view::{AvailabilitySpan, MembershipView, PartitionAvailability, Status};
 
 /// Derives availability from the state of the servers and their links.
 #[derive(Clone, Debug, Default)]
@@ -148,7 +148,7 @@ impl AvailabilityTracker {
 
     fn record_membership(&mut self, at: Time, lanes: &[Lane]) {
         let bands = lanes.iter().zip(&self.quorums).filter_map(|(lane, quorum)| Some((lane.bands.last()?, quorum)));
-        let leaders = bands.filter(|(band, _)| band.role == Role::Leader && band.status != Status::Down);
+        let leaders = bands.filter(|(band, _)| band.role.decides_writes() && band.status != Status::Down);
         let Some((_, quorum)) = leaders.max_by_key(|(band, _)| band.epoch) else { return };
         let membership = quorum.membership();
         if self.memberships.last().is_none_or(|(_, last)| *last != membership) {
@@ -176,7 +176,7 @@ impl AvailabilityTracker {
         let is_joining = |who: ProcessId| self.joining.contains(who) && !self.initialised.contains(who);
         let mut commits: Option<(u64, ProcessId)> = None;
         for &who in members {
-            let Some(band) = current_band(who).filter(|band| band.role == Role::Leader) else { continue };
+            let Some(band) = current_band(who).filter(|band| band.role.decides_writes()) else { continue };
             if runs(who)
                 && commits.is_none_or(|(epoch, _)| epoch < band.epoch)
                 && self.quorums[who.index()].is_met(|other| reaches(who, other) && !is_joining(other))
@@ -187,7 +187,7 @@ impl AvailabilityTracker {
         let reads = match self.who_serves_reads {
             WhoServesReads::LeaderWithQuorum => Some(commits.is_some()),
             WhoServesReads::AnyClaimedLeader => {
-                let leads = |who: ProcessId| current_band(who).is_some_and(|band| band.role == Role::Leader);
+                let leads = |who: ProcessId| current_band(who).is_some_and(|band| band.role.decides_writes());
                 Some(members.iter().any(|&who| runs(who) && leads(who)))
             }
             WhoServesReads::AnyServer => Some(members.iter().any(|&who| runs(who))),

@@ -10,7 +10,7 @@ mod lane;
 use core::cell::{OnceCell, RefCell};
 
 use litemap::LiteMap;
-use sim::{Action, By, Event, EventId, EventKind, OpId, ProcessId, Time, Trace};
+use sim::{Action, By, Event, EventId, EventKind, Limit, OpId, ProcessId, Time, Trace};
 
 use self::availability::AvailabilityTracker;
 use self::flights::Flights;
@@ -49,6 +49,7 @@ pub(crate) struct Record {
     /// The events at which servers entered new epochs, with those epochs.
     pub(crate) epochs: Vec<(EventId, u64)>,
     pub(crate) availability: AvailabilityTracker,
+    pub(crate) halted_by: Option<Limit>,
     pub(crate) log_removals: Vec<LogRemoval>,
     /// For each operation that reached its quorum: the note that says so.
     pub(crate) quorums_reached: LiteMap<OpId, EventId>,
@@ -279,6 +280,7 @@ impl Record {
             EventKind::Completed { id, outcome } => {
                 self.complete(who, *id, outcome, at, event.id, P::DESCRIPTOR.is_plain_store);
             }
+            EventKind::Halted(limit) => self.halted_by = Some(*limit),
             EventKind::Violated(violation) => {
                 self.violations[violation.invariant_index()].get_or_insert((at, event.id));
             }
@@ -320,7 +322,8 @@ impl Record {
         self.ops[id.client.index()].insert(id.seq, self.history.len());
         self.history.push(OpRecord::invoked(id, op.clone(), at, event));
         if let Some(spans) = self.spans_of(who) {
-            spans.push(OpSpan { label, from: at, invoke_event: event, completion: None });
+            let is_read = matches!(op, Op::Get { .. } | Op::Read { .. });
+            spans.push(OpSpan { label, from: at, invoke_event: event, completion: None, is_read });
         }
     }
 
@@ -345,7 +348,8 @@ impl Record {
             && let Some(span) = spans.get_mut(nth)
         {
             let (verdict, text) = words::verdict(outcome);
-            span.completion = Some(OpEnd { at, event, verdict, result_label: text, is_stale_read });
+            let found_nothing = matches!(outcome, Outcome::Value(None));
+            span.completion = Some(OpEnd { at, event, verdict, result_label: text, is_stale_read, found_nothing });
         }
     }
 

@@ -12,7 +12,7 @@ use crate::protocol_view::{
     AggregatedTraffic as _, FiguresAndScenes as _, ReplicatedLog as _, ServerDisplay, TimelineChange,
 };
 use crate::record::availability::sides;
-use crate::view::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, Role, StockView, Verdict};
+use crate::view::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, StockView, Verdict};
 use crate::words;
 
 impl<P: Narrate> Simulation<P> {
@@ -235,7 +235,7 @@ impl ViewBuilder<'_, dyn Service> {
         let snapshots = self.record.servers().map(|id| (id, self.run.brief_server(id)));
         // Between two leaders, the server that has committed the most stands in.
         let newest =
-            snapshots.max_by_key(|(_, it)| ((it.role == Role::Leader).then_some(it.epoch), it.log.commit_index));
+            snapshots.max_by_key(|(_, it)| (it.role.decides_writes().then_some(it.epoch), it.log.commit_index));
         newest.map(|(id, snapshot)| (id, snapshot.log.commit_index)).into_iter().collect()
     }
 }

@@ -7,8 +7,8 @@ use crate::headline::Narrate;
 use crate::past::PastEvents;
 use crate::protocol_view::kind;
 use crate::record::Record;
-use crate::view::{EventView, TimelineMark};
-use crate::words::{self, lazy};
+use crate::view::{EventView, MarkKind, TimelineMark};
+use crate::words::lazy;
 
 impl<P: Narrate> Simulation<P> {
     pub(super) fn event_view(&self, event: &Event<P>) -> EventView {
@@ -30,7 +30,7 @@ impl<P: Narrate> Simulation<P> {
 
     pub(super) fn mark(&self, id: EventId) -> Option<TimelineMark> {
         let event = self.timeline.trace().get(id)?;
-        Some(TimelineMark { event: self.event_view(event), label: words::mark::<P>(event) })
+        Some(TimelineMark { event: self.event_view(event), kind: MarkKind::of(event)? })
     }
 
     pub(super) fn branch_past(&self) -> PastEvents<'_, P> {

@@ -5,7 +5,8 @@ use sim::{Cut, Event, EventId, EventKind as Kind, InFlight, MsgOf, ProcessId, Sp
 use super::Simulation;
 use crate::headline::Narrate;
 use crate::protocol_view::{
-    AggregatedTraffic as _, AutoHiddenNodes as _, EventTimestamps as _, MessageDisplay, ServerDisplay, TimerDisplay,
+    AggregatedTraffic as _, AutoHiddenNodes as _, EventTimestamps as _, MessageDisplay, QuorumAvailability as _,
+    ServerDisplay, TimerDisplay,
 };
 use crate::view::{
     ClientView, CutView, InvariantView, LOSS_DISPLAY_TIME, LinkView, LostMessageView, MachineView, MessageView,
@@ -45,6 +46,7 @@ impl<P: Narrate> Simulation<P> {
             epoch_word: P::DESCRIPTOR.epoch_word,
             has_leaders: P::DESCRIPTOR.has_leaders,
             elects_by_vote: P::DESCRIPTOR.elects_by_vote,
+            quorum_size_rule: self.timeline.protocol().quorums().quorum_size_rule(),
             is_plain_store: P::DESCRIPTOR.is_plain_store,
             clients: self.everyone().skip(usize::from(servers)).map(|id| self.client(id)).collect(),
             links,
@@ -81,6 +83,8 @@ impl<P: Narrate> Simulation<P> {
             status,
             role: snapshot.role,
             role_name: snapshot.role_name,
+            role_detail: snapshot.role_detail,
+            kind: protocol.node_kind(id),
             keeps_log: snapshot.keeps_log,
             is_hidden_while_healthy: protocol.auto_hidden_nodes().is_hidden_while_healthy(id),
             hidden: status == Status::Up && !machine.is_faulty() && self.is_hidden(id),

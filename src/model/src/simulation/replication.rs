@@ -59,6 +59,7 @@ trait Logs {
     fn cells_at(&self, id: ProcessId, index: u64) -> Vec<LogCell>;
     fn has_entry(&self, id: ProcessId, entry: &LogCell) -> bool;
     fn election_state(&self, id: ProcessId) -> ElectionState;
+    fn opposes(&self, voter: ProcessId, candidate: ProcessId) -> bool;
     fn vote_on_disk(&self, id: ProcessId) -> Option<ProcessId>;
     fn probed_index(&self, leader: ProcessId, follower: ProcessId) -> Option<u64>;
     fn read_lease(&self, id: ProcessId) -> Option<ReadLease>;
@@ -86,6 +87,10 @@ impl<P: Narrate> Logs for Simulation<P> {
 
     fn election_state(&self, id: ProcessId) -> ElectionState {
         self.timeline.protocol().log().election_state(self.state(id))
+    }
+
+    fn opposes(&self, voter: ProcessId, candidate: ProcessId) -> bool {
+        self.timeline.protocol().log().opposes(self.state(voter), self.state(candidate))
     }
 
     fn vote_on_disk(&self, id: ProcessId) -> Option<ProcessId> {
@@ -278,8 +283,10 @@ impl ViewBuilder<'_, dyn Logs> {
             (!is_in_step && node.role != Role::Leader && node.epoch == leader.epoch && node.status != Status::Down)
                 .then_some(next)
         });
+        let is_opposed = |voter: &ProcessId| node.role == Role::Candidate && self.run.opposes(*voter, id);
         ReplicaView {
             election,
+            opponents: election.voters.iter().filter(is_opposed).collect(),
             is_vote_unsynced: election.voted_for.is_some() && self.run.vote_on_disk(id) != election.voted_for,
             epoch_starts,
             synced_index: last_where(0, last, is_synced),

@@ -8,6 +8,7 @@ mod calendar;
 mod diagram;
 mod event;
 pub mod legend;
+mod mark;
 mod network;
 mod node;
 mod overview;
@@ -21,20 +22,24 @@ mod values;
 use serde::Serialize;
 use sim::Time;
 
+use crate::protocol_view::QuorumSizeRule;
+
 pub use business_impact::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, StockView};
 pub use calendar::Calendar;
 pub use diagram::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, LocalEvent};
 pub use event::{CauseLink, CauseStep, EventKind, EventView, Hop, InvariantView, LogEntryEvents, Violation};
+pub use mark::{MarkKind, TimelineMark};
 pub use network::{
     CutView, LOSS_DISPLAY_TIME, LinkView, LostMessageView, MessageShape, MessageView, STREAM_RATE_WINDOW, StreamView,
 };
 pub use node::{
-    ClientView, LOG_CELLS_PER_QUERY_MAX, LOG_CELLS_SHOWN, LogCell, LogView, MachineView, NodeView, PeerView,
-    RequestCounts, Role, Row, RowGroup, RowValue, ServerRequests, Status, StoreEntry, TimerView, Verdict,
+    Assignment, ClientView, LOG_CELLS_PER_QUERY_MAX, LOG_CELLS_SHOWN, LogCell, LogView, MachineView, NodeKind,
+    NodeView, PeerView, RequestCounts, Role, RoleDetail, Row, RowGroup, RowValue, ServerRequests, Status, StoreEntry,
+    TimerView, Verdict,
 };
 pub use overview::{
     AvailabilitySpan, BranchView, ClientLane, CommandMark, CutSpan, LaneView, OpEnd, OpSpan, PartitionAvailability,
-    RoleSpan, RunOverview, TimelineMark,
+    RoleSpan, RunOverview,
 };
 pub use replication::{
     CommitProgress, Decision, ElectionState, JointVoters, MembershipView, REPLICAS_MAX, ReadLease, Refusal,
@@ -83,6 +88,9 @@ pub struct View {
     /// The invariants, and whether they have held so far.
     #[serde(rename = "promises")]
     pub invariants: Vec<InvariantView>,
+    /// The rule by which the servers count votes and copies, where they elect by vote.
+    #[serde(skip)]
+    pub quorum_size_rule: QuorumSizeRule,
 }
 
 impl View {
@@ -92,10 +100,10 @@ impl View {
         self.calendar.map_or_else(|| (at.0 / 1_000).to_string() + " ms", |calendar| calendar.date(at))
     }
 
-    /// Returns the running or paused leader of the latest epoch.
+    /// Returns the running or paused leader of the latest epoch. A [standalone](Role::Standalone) server counts as one.
     #[must_use]
     pub fn newest_leader(&self) -> Option<&NodeView> {
-        let leaders = self.nodes.iter().filter(|node| node.status.is_up_or_paused() && node.role == Role::Leader);
+        let leaders = self.nodes.iter().filter(|node| node.status.is_up_or_paused() && node.role.decides_writes());
         leaders.max_by_key(|node| node.epoch)
     }
 

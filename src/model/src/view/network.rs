@@ -40,15 +40,15 @@ impl LinkView {
 /// The shape of a message: open for a request, solid for a yes, struck out for a no, and cells for data.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum MessageShape {
-    /// Open diamond: a request for a vote or a promise.
+    /// Open diamond: a request to another server, such as for a vote or an address.
     #[serde(rename = "Ask")]
-    VoteRequest,
-    /// Solid diamond: granted.
+    PeerRequest,
+    /// Solid diamond: granted, or answered.
     #[serde(rename = "Agree")]
-    VoteGranted,
+    PeerReply,
     /// Open diamond, struck: refused.
     #[serde(rename = "Refuse")]
-    VoteRefused,
+    PeerRefusal,
     /// Cells with the epochs of the entries that it carries.
     #[serde(rename = "Cells")]
     Entries(Vec<u64>),

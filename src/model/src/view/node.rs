@@ -3,6 +3,9 @@
 use serde::Serialize;
 use sim::{ProcessId, Span, Time};
 
+use super::StoredVersion;
+use crate::op::Op;
+
 /// Whether a process runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum Status {
@@ -34,6 +37,39 @@ pub enum Role {
     /// Leader, primary, coordinator.
     #[serde(rename = "Leads")]
     Leader,
+    /// Decides its own writes, and leads nobody: a lone database, or one of several independent replicas.
+    #[serde(rename = "Leads")]
+    Standalone,
+}
+
+impl Role {
+    /// Returns whether the server decides which writes take effect. JSON and predicates call that leading.
+    #[must_use]
+    pub const fn decides_writes(self) -> bool {
+        matches!(self, Self::Leader | Self::Standalone)
+    }
+}
+
+/// A special case of a [`Role`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum RoleDetail {
+    /// A candidate that asks for pre-votes.
+    PreCandidate,
+    /// A follower that knows that it gets the log without a vote.
+    Learner,
+    /// A node like any other, whose role isn't worth naming.
+    Generic,
+}
+
+/// What a machine is for. It never changes during a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+pub enum NodeKind {
+    /// It runs code: a service, or a member of a cluster that runs a protocol.
+    Service,
+    /// It holds rows for other machines: a database or a cache.
+    Database,
+    /// It holds messages: a queue or a broker.
+    Queue,
 }
 
 /// A server.
@@ -51,6 +87,9 @@ pub struct NodeView {
     /// The protocol's name for that role, such as `Leader`.
     #[serde(rename = "role")]
     pub role_name: &'static str,
+    /// The special case of that role, if it is one.
+    #[serde(skip)]
+    pub role_detail: Option<RoleDetail>,
     /// Whether it keeps a log: a monitor, for one, does not.
     pub keeps_log: bool,
     /// Whether it is a background machine, which is only drawn once something is wrong with it.
@@ -91,10 +130,12 @@ pub struct NodeView {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[serde(rename = "remark")]
     pub caption: String,
+    /// What it is for.
+    pub kind: NodeKind,
 }
 
 /// A key of a state machine.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct StoreEntry {
     /// The key.
     pub key: String,
@@ -103,6 +144,12 @@ pub struct StoreEntry {
     /// Short labels for the entries that will change it once they are applied, in order: `x = 7`.
     #[serde(rename = "pending")]
     pub pending_writes: Vec<String>,
+    /// The versions that `value` lists, if the store keeps timestamps.
+    #[serde(skip)]
+    pub versions: Vec<StoredVersion>,
+    /// Whether the server holds it only as a hint for another.
+    #[serde(skip)]
+    pub is_hint: bool,
 }
 
 /// A leader's knowledge of another server's log.
@@ -255,6 +302,27 @@ pub struct LogCell {
     /// Whether this server knows that it is committed.
     #[serde(rename = "known")]
     pub committed: bool,
+    /// The value that it gives a key, if it is a plain write. A brief view may leave it out.
+    #[serde(skip)]
+    pub assignment: Option<Assignment>,
+}
+
+/// A value that is given to a key.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Assignment {
+    /// The key.
+    pub key: String,
+    /// Its new value.
+    pub value: String,
+}
+
+impl Assignment {
+    /// Returns what an operation assigns, if it is a plain write.
+    #[must_use]
+    pub fn of(op: &Op) -> Option<Self> {
+        let Op::Put { key, value } = op else { return None };
+        Some(Self { key: key.clone(), value: value.clone() })
+    }
 }
 
 /// State under one heading.

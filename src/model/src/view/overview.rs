@@ -1,8 +1,8 @@
 //! A whole run so far, as the timeline draws it.
 
-use sim::{By, EventId, ProcessId, Time};
+use sim::{By, EventId, Limit, ProcessId, Time};
 
-use super::{EventView, MembershipView, Role, Status, Verdict};
+use super::{MembershipView, Role, Status, TimelineMark, Verdict};
 use crate::collections::chunked::ChunkedVec;
 use crate::op::Admin;
 
@@ -83,6 +83,8 @@ pub struct RunOverview {
     pub availability: Vec<AvailabilitySpan>,
     /// The configurations of the latest leader, each from its time on; empty before the first leader.
     pub memberships: Vec<(Time, MembershipView)>,
+    /// The limit at which the run has stopped early, if it has.
+    pub halted_by: Option<Limit>,
 }
 
 /// A client's operations so far.
@@ -114,6 +116,8 @@ pub struct OpSpan {
     pub invoke_event: EventId,
     /// Its completion, if it has completed.
     pub completion: Option<OpEnd>,
+    /// Whether it only reads.
+    pub is_read: bool,
 }
 
 /// The end of an operation.
@@ -129,6 +133,8 @@ pub struct OpEnd {
     pub result_label: String,
     /// Whether it is a read that missed a write which had been acknowledged or read before it began.
     pub is_stale_read: bool,
+    /// Whether it is a read of a key that had no value.
+    pub found_nothing: bool,
 }
 
 /// A span in which the sides of the partition and their availability stayed the same.
@@ -152,15 +158,6 @@ pub struct PartitionAvailability {
     pub server_able_to_commit: Option<ProcessId>,
     /// Whether the side could serve reads in the scenario's read mode; `None` if that can't be determined.
     pub serves_reads: Option<bool>,
-}
-
-/// A moment that a timeline marks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TimelineMark {
-    /// The event.
-    pub event: EventView,
-    /// A word or two for it, such as `crash`. The event names the process.
-    pub label: &'static str,
 }
 
 /// An operator's command to a server.

@@ -29,6 +29,8 @@ pub struct ReplicationView {
 pub struct ReplicaView {
     /// Its part in the current epoch's election.
     pub election: ElectionState,
+    /// The voters that would refuse it, if it is a candidate.
+    pub opponents: Members,
     /// Whether its vote is only in memory, so that a crash would lose it.
     pub is_vote_unsynced: bool,
     /// The first index of each epoch in its log, with that epoch.

@@ -279,36 +279,6 @@ fn clock_set(me: &str, by: By, change: ClockChange) -> String {
     }
 }
 
-/// Returns the word or two that label an action or a violation on the timeline.
-pub(crate) fn mark<P: Describe>(event: &Event<P>) -> &'static str {
-    match event.kind {
-        EventKind::Crashed { .. } => "crash",
-        EventKind::Restarted { .. } => "restart",
-        EventKind::Wiped { .. } => "wipe",
-        EventKind::Cut { .. } => "cut",
-        EventKind::Healed { .. } => "heal",
-        EventKind::FsyncSet { lies: true, .. } => "fsync lies",
-        EventKind::FsyncSet { lies: false, .. } => "fsync works",
-        EventKind::Paused { .. } => "pause",
-        EventKind::Resumed { .. } => "resume",
-        EventKind::Slowed { times: 0, .. } => "fast",
-        EventKind::Slowed { .. } => "slow",
-        EventKind::ClockSet { .. } => "clock",
-        EventKind::Expired { .. } => "timeout",
-        EventKind::Shaped { change: None, .. } => "heal",
-        EventKind::Shaped { .. } => "bad link",
-        EventKind::Delayed { .. } => "delay",
-        EventKind::Duplicated { .. } => "duplicate",
-        EventKind::Dropped { .. } => "drop",
-        EventKind::Violated(_) => "broken",
-        EventKind::Refused { .. } => "refused",
-        EventKind::Halted(_) => "end",
-        EventKind::Started | EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Waits { .. } => "",
-        EventKind::TimerFired { .. } | EventKind::Noted(_) | EventKind::Requested { .. } => "",
-        EventKind::Invoked { .. } | EventKind::Completed { .. } => "",
-    }
-}
-
 /// Describes an operation in the infinitive, in its protocol's terms.
 pub(crate) fn task<P: Describe>(names: &Names, op: &Op) -> String {
     P::describe_custom_op(op).unwrap_or_else(|| describe_op(names, op))

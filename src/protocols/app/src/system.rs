@@ -47,7 +47,7 @@ impl System for App {
         epoch_word: "start",
         is_plain_store: false,
         draws_messages_as: |shape| {
-            matches!(shape, MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::Request)
+            matches!(shape, MessageShape::PeerRequest | MessageShape::PeerReply | MessageShape::Request)
         },
         ..Descriptor::DEFAULT
     };

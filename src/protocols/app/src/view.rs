@@ -7,7 +7,7 @@ use model::protocol_view::{
     AutoHiddenNodes, ClientDisplay, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
     ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
-use model::view::{EventKind, LogCell, LogView, MessageShape, Role};
+use model::view::{EventKind, LogCell, LogView, MessageShape, NodeKind, Role};
 use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _, World};
 
@@ -20,6 +20,10 @@ impl ProtocolView for App {
     /// The services, the database and the dependencies.
     fn server_count(&self) -> u8 {
         self.node_count
+    }
+
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        if self.role_of(id) == NodeRole::Database { NodeKind::Database } else { NodeKind::Service }
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
@@ -69,8 +73,8 @@ impl ProtocolView for App {
             Message::Request { op, .. } | Message::Statement { op, .. } => (MessageShape::Request, op.to_string()),
             Message::Reply { outcome, .. } => (state::reply_shape(outcome), describe_outcome(outcome)),
             Message::StatementResult { outcome, .. } => (MessageShape::Reply, describe_outcome(outcome)),
-            Message::DependencyLookup { .. } => (MessageShape::VoteRequest, String::new()),
-            Message::LookupReply { .. } => (MessageShape::VoteGranted, String::new()),
+            Message::DependencyLookup { .. } => (MessageShape::PeerRequest, String::new()),
+            Message::LookupReply { .. } => (MessageShape::PeerReply, String::new()),
         };
         MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label, fields: state::fields(message) }
     }
@@ -95,7 +99,7 @@ impl ProtocolView for App {
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match *note {
             Note::Booted { role: NodeRole::Database, boot_count: epoch } => {
-                Some(TimelineChange::RoleChanged(Role::Leader, epoch))
+                Some(TimelineChange::RoleChanged(Role::Standalone, epoch))
             }
             Note::Booted { boot_count: epoch, .. } => Some(TimelineChange::RoleChanged(Role::Follower, epoch)),
             Note::WritesRow { index, boot_count: epoch, id, .. } => Some(TimelineChange::Appended { id, index, epoch }),

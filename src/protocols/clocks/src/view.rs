@@ -80,7 +80,7 @@ impl ProtocolView for Clocks {
 
     fn timeline_change(_who: ProcessId, note: &Note) -> Option<TimelineChange> {
         match note {
-            Note::Booted { .. } => Some(TimelineChange::RoleChanged(Role::Leader, EPOCH)),
+            Note::Booted { .. } => Some(TimelineChange::RoleChanged(Role::Standalone, EPOCH)),
             Note::WriteAccepted { version, .. } => {
                 let index = u64::from(version.seq) * 256 + u64::from(version.origin_replica.0);
                 Some(TimelineChange::Appended { id: version.op_id, index, epoch: EPOCH })
@@ -110,12 +110,7 @@ impl QuorumAvailability<Self> for Clocks {
 impl ReplicatedValues<Self> for Clocks {
     fn stored_versions(&self, state: ServerState<'_, Self>, key: &str) -> Vec<StoredVersion> {
         let held = disk(state).0.store.entries().filter(|(of_key, _)| *of_key == key).flat_map(|(_, held)| held);
-        let shown = held.map(|version| StoredVersion {
-            value: version.value.clone().unwrap_or_else(|| "deleted".to_owned()),
-            timestamp: version.stamp.to_string(),
-            ..StoredVersion::default()
-        });
-        shown.collect()
+        held.map(|version| state::stored_version(version)).collect()
     }
 
     fn write_timestamp(&self, note: &Note) -> Option<(OpId, String)> {

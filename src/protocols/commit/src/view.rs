@@ -11,7 +11,7 @@ use model::protocol_view::{
     ClientDisplay, FiguresAndScenes, MessageDisplay, ProtocolView, ServerDisplay, ServerState, TimelineChange,
 };
 use model::view::scene::{SceneKind, SceneView};
-use model::view::{EventKind, Figure, MessageShape, Role, RowGroup, Summary, SummaryItem, rows};
+use model::view::{EventKind, Figure, MessageShape, NodeKind, Role, RowGroup, Summary, SummaryItem, rows};
 use model::words::{Names, join_with_and};
 use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 
@@ -29,6 +29,10 @@ impl ProtocolView for Commit {
 
     fn invariant_applies(&self, nth: usize) -> bool {
         Invariant::ALL[nth] != Invariant::Unanimity || self.cluster.config.method == Method::TwoPhase
+    }
+
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        if self.cluster.side_of(id).is_some() { NodeKind::Database } else { NodeKind::Service }
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
@@ -64,9 +68,9 @@ impl ProtocolView for Commit {
             ServerState::Up(_) => unreachable!("asked of servers alone"),
             ServerState::Down(disk) => ServerState::Down(&disk.raft),
         };
-        let ServerDisplay { role, role_name, epoch, .. } =
+        let ServerDisplay { role, role_name, role_detail, epoch, .. } =
             self.cluster.raft_of(id).brief_server_display(id, raft_state);
-        ServerDisplay { role, epoch, ..ServerDisplay::follower_named(role_name) }
+        ServerDisplay { role, role_detail, epoch, ..ServerDisplay::follower_named(role_name) }
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {

@@ -7,7 +7,7 @@ mod why;
 use model::op::Op;
 use model::protocol_view::{ClientDisplay, FiguresAndScenes, MessageDisplay, ProtocolView, ServerDisplay, ServerState};
 use model::view::scene::{SceneKind, SceneView};
-use model::view::{EventKind, Figure, MessageShape, Row, RowGroup, RowValue, Summary, SummaryItem, rows};
+use model::view::{EventKind, Figure, MessageShape, NodeKind, Row, RowGroup, RowValue, Summary, SummaryItem, rows};
 use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
@@ -26,6 +26,16 @@ impl ProtocolView for Consumers {
 
     fn invariant_applies(&self, nth: usize) -> bool {
         Invariant::ALL[nth] != Invariant::ExactlyOnce || self.config.is_exactly_once()
+    }
+
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        if id == self.layout.broker() {
+            NodeKind::Queue
+        } else if id == self.layout.warehouse() {
+            NodeKind::Database
+        } else {
+            NodeKind::Service
+        }
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {

@@ -12,13 +12,15 @@ use model::protocol_view::{
     ServerDisplay, ServerState, TimelineChange,
 };
 use model::view::scene::{SceneKind, SceneView};
-use model::view::{EventKind, LogCell, MessageShape, Summary};
+use model::view::{Assignment, EventKind, LogCell, MessageShape, NodeKind, Summary};
 use model::words::Names;
 use protocol_raft::Raft;
 use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 
+use crate::command::is_parent;
 use crate::command::{BAKE, CANARIES, decode};
 use crate::store::Proposal;
+use crate::store::StoreCall;
 use crate::{Coordination, Invariant, Member, Message, Note, Role, Server, words};
 
 impl ProtocolView for Coordination {
@@ -30,6 +32,10 @@ impl ProtocolView for Coordination {
 
     fn invariant_applies(&self, nth: usize) -> bool {
         Invariant::ALL[nth].applies(&self.config)
+    }
+
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        if matches!(self.layout.role_of(id), Role::Ledger) { NodeKind::Database } else { NodeKind::Service }
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
@@ -203,6 +209,11 @@ fn label_cells(cells: &mut [LogCell], state: ServerState<'_, Coordination>) {
     };
     for cell in cells {
         let proposal = Proposal::from_log_entry(log, cell.index);
+        if let Some(StoreCall::Write { key, value, version: None }) = proposal.as_ref().map(|proposal| &proposal.call)
+            && !is_parent(key)
+        {
+            cell.assignment = Some(Assignment { key: key.clone(), value: value.clone() });
+        }
         cell.label = proposal.map_or_else(|| "no-op".to_owned(), |proposal| words::call(&proposal.call));
     }
 }

@@ -18,7 +18,7 @@ impl Describe for Coordination {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let name = |id: &ProcessId| names.of(*id);
         let action = match note {
-            Note::RaftRoleChanged(Role::Leader, term) => format!("becomes leader of term {term}"),
+            Note::RaftRoleChanged(Role::Leader | Role::Standalone, term) => format!("becomes leader of term {term}"),
             Note::RaftRoleChanged(Role::Candidate, _) => "asks for votes".to_owned(),
             Note::RaftRoleChanged(Role::Follower, term) => format!("follows in term {term}"),
             Note::Committed(index, proposal) => {

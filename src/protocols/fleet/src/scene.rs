@@ -137,7 +137,18 @@ fn design(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time)
     let history_step = Span(layout.run_end.0.max(1).div_ceil(HISTORY_STEPS));
     let history = minutes_down(report, outages, history_step);
     let downtime_minutes = config.prices.map_or(0, |_| report.yearly(report.minutes_down(), 1));
-    Design { settings, remark, history, history_step, parts, downtime_minutes, result, duration, is_conclusive }
+    Design {
+        settings,
+        remark,
+        history,
+        history_step,
+        parts,
+        downtime_minutes,
+        result,
+        short_result: None,
+        duration,
+        is_conclusive,
+    }
 }
 
 /// Returns the number of repairs of these machines, which may be only the first few.

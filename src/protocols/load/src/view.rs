@@ -19,7 +19,9 @@ use model::protocol_view::{
 };
 use model::scenario::{Scenario, Scheduled};
 use model::view::scene::{SceneKind, SceneView};
-use model::view::{EventKind, MessageShape, OutcomeCounts, RequestCounts, Role, RowGroup, ServerRequests, Summary};
+use model::view::{
+    EventKind, MessageShape, NodeKind, OutcomeCounts, RequestCounts, Role, RowGroup, ServerRequests, Summary,
+};
 use model::words::{Names, with_commas};
 use sim::{ProcessId, Protocol as _, Time, Timeline, World};
 
@@ -43,6 +45,14 @@ impl ProtocolView for Load {
                 .any(|tier| self.config.config_for_calls_to_tier(tier).key_placement != KeyPlacement::AnyNode),
             Invariant::EjectionLimit => self.config.workload.health_check.is_some(),
             _ => true,
+        }
+    }
+
+    /// The settings don't say what a tier is for, but the last one holds the data if a cache is in front of it.
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        match &self.config.tiers[..] {
+            [.., front, last] if front.cache.is_some() && last.nodes.contains(&id) => NodeKind::Database,
+            _ => NodeKind::Service,
         }
     }
 

@@ -27,7 +27,7 @@ impl System for Quorum {
             (NodeMark::CountdownTicks, "ticks: time until it compares what it holds with another server"),
         ],
         replicated_data: ReplicatedData::Values,
-        draws_messages_as: |shape| *shape != MessageShape::VoteRefused,
+        draws_messages_as: |shape| *shape != MessageShape::PeerRefusal,
         ..Descriptor::DEFAULT
     };
 

@@ -37,6 +37,7 @@ impl ProtocolView for Quorum {
         ServerDisplay {
             role: Role::Follower,
             role_name,
+            role_detail: None,
             keeps_log: false,
             epoch: 0,
             log: LogView::default(),
@@ -74,8 +75,8 @@ impl ProtocolView for Quorum {
                 (MessageShape::Entries(vec![0]), None)
             }
             Message::WriteAck { .. } | Message::HandoffAck { .. } | Message::DigestsMatch => (MessageShape::Ack, None),
-            Message::ReplicaRead { .. } => (MessageShape::VoteRequest, None),
-            Message::ReadResponse { .. } => (MessageShape::VoteGranted, None),
+            Message::ReplicaRead { .. } => (MessageShape::PeerRequest, None),
+            Message::ReadResponse { .. } => (MessageShape::PeerReply, None),
             Message::MerkleDigests { .. } => (MessageShape::Heartbeat, None),
             Message::SyncDifferingKeys { rows, .. } => (MessageShape::Entries(vec![0; rows.len().min(8)]), None),
         };

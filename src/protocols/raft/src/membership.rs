@@ -3,6 +3,7 @@
 //! This module is independent of the log and of messages.
 
 use model::collections::members::Members;
+pub use model::protocol_view::QuorumSizeRule;
 use model::view::JointVoters;
 
 /// A configuration: the servers that vote and those that only receive the log.
@@ -58,28 +59,6 @@ impl Membership {
     #[must_use]
     pub fn without_old_voters(self) -> Self {
         Self { old_voters: Members::EMPTY, ..self }
-    }
-}
-
-/// The rule for the size of a quorum.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum QuorumSizeRule {
-    /// More than half (§5.2).
-    #[default]
-    Majority,
-    /// Half, rounded down: the rule broken on purpose. Two such quorums need not have a server in common.
-    HalfRoundedDown,
-}
-
-impl QuorumSizeRule {
-    /// The quorum size for this many voters; at least 1.
-    #[must_use]
-    pub const fn size(self, voters: u8) -> u8 {
-        match self {
-            Self::Majority => voters / 2 + 1,
-            Self::HalfRoundedDown if voters < 2 => 1,
-            Self::HalfRoundedDown => voters / 2,
-        }
     }
 }
 

@@ -11,7 +11,7 @@ use model::collections::members::Members;
 use model::op::{Op, ReadMode};
 use model::protocol_view::{
     ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumAvailability, QuorumChange, QuorumRule,
-    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
+    QuorumSizeRule, ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
 };
 use model::view::{Decision, ElectionState, EventKind, LogCell, MessageShape, ReadLease, Refusal, Role};
 use model::words::describe_outcome;
@@ -32,7 +32,7 @@ impl ProtocolView for Raft {
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let brief = self.brief_server_display(id, state);
         let (disk, commit_index) = state::disk(state);
-        let log = state::log_view(&disk.log, commit_index, state::entry_label);
+        let log = state::log_view(&disk.log, commit_index, state::cell_content);
         match state {
             ServerState::Up(Member::Server(server)) => ServerDisplay {
                 inspector_groups: state::groups(server, self.server_count),
@@ -55,9 +55,10 @@ impl ProtocolView for Raft {
         ServerDisplay {
             role,
             role_name,
+            role_detail: state::role_detail(state),
             keeps_log: true,
             epoch: disk.term,
-            log: state::log_view(&disk.log, commit_index, |_| String::new()),
+            log: state::log_view(&disk.log, commit_index, |_| (String::new(), None)),
             inspector_groups: Vec::new(),
             kv_entries: Vec::new(),
             peer_progress: Vec::new(),
@@ -92,13 +93,13 @@ impl ProtocolView for Raft {
     fn brief_message_display(&self, message: &Message) -> MessageDisplay {
         let (shape, label) = match message {
             Message::RequestPreVote { .. } | Message::RequestVote { .. } | Message::TimeoutNow { .. } => {
-                (MessageShape::VoteRequest, None)
+                (MessageShape::PeerRequest, None)
             }
             Message::PreVoteResponse { granted: true, .. } | Message::VoteResponse { granted: true, .. } => {
-                (MessageShape::VoteGranted, None)
+                (MessageShape::PeerReply, None)
             }
             Message::PreVoteResponse { granted: false, .. } | Message::VoteResponse { granted: false, .. } => {
-                (MessageShape::VoteRefused, None)
+                (MessageShape::PeerRefusal, None)
             }
             Message::InstallSnapshot { chunk, .. } => (MessageShape::Entries(vec![chunk.last_included.term]), None),
             Message::AppendEntries { entries, .. } if entries.is_empty() => (MessageShape::Heartbeat, None),
@@ -108,7 +109,7 @@ impl ProtocolView for Raft {
             Message::AppendResponse { result, .. } => match result {
                 AppendResult::LogMatches { .. } | AppendResult::SnapshotProgress { .. } => (MessageShape::Ack, None),
                 AppendResult::LogMismatch { .. } => (MessageShape::LogMismatch, None),
-                AppendResult::StaleTerm => (MessageShape::VoteRefused, None),
+                AppendResult::StaleTerm => (MessageShape::PeerRefusal, None),
             },
             Message::ClientRequest { op, .. } => (MessageShape::Request, Some(op.to_string())),
             Message::ClientReply { outcome, .. } => (MessageShape::Reply, Some(describe_outcome(outcome))),
@@ -167,7 +168,7 @@ impl ProtocolView for Raft {
 impl ReplicatedLog<Self> for Raft {
     fn cells_in_range(&self, state: ServerState<'_, Self>, from: u64, to: u64) -> Vec<LogCell> {
         let (disk, commit_index) = state::disk(state);
-        state::cells(&disk.log, commit_index, from, to, state::entry_label)
+        state::cells(&disk.log, commit_index, from, to, state::cell_content)
     }
 
     fn slot_at(&self, state: ServerState<'_, Self>, index: u64) -> LogSlot {
@@ -181,6 +182,15 @@ impl ReplicatedLog<Self> for Raft {
 
     fn election_state(&self, state: ServerState<'_, Self>) -> ElectionState {
         state::election(state)
+    }
+
+    fn opposes(&self, voter: ServerState<'_, Self>, candidate: ServerState<'_, Self>) -> bool {
+        match (voter, candidate) {
+            (ServerState::Up(Member::Server(voter)), ServerState::Up(Member::Server(candidate))) => {
+                voter.opposes(candidate)
+            }
+            _ => false,
+        }
     }
 
     fn read_lease(&self, leader: ServerState<'_, Self>, clock: sim::Time) -> Option<ReadLease> {
@@ -251,6 +261,10 @@ impl ReplicatedLog<Self> for Raft {
 }
 
 impl QuorumAvailability<Self> for Raft {
+    fn quorum_size_rule(&self) -> QuorumSizeRule {
+        self.config.broken_rules.quorum_size_rule()
+    }
+
     fn initial_quorum(&self) -> QuorumRule {
         self.quorum_rule(first_configuration(self.server_count, &self.config).membership)
     }

@@ -35,6 +35,7 @@ impl ProtocolView for Regions {
             ServerState::Down(disk) => ServerDisplay {
                 role: Role::Follower,
                 role_name: "Crashed",
+                role_detail: None,
                 keeps_log: true,
                 epoch: region.colour_index(),
                 log: state::log_view(&disk.log, 0, self),
@@ -64,9 +65,9 @@ impl ProtocolView for Regions {
                 (MessageShape::Entries(entries.iter().map(|entry| self.region_of(entry.entry_id)).collect()), None)
             }
             Message::EntriesAck { .. } => (MessageShape::Ack, None),
-            Message::ForwardRequest { op, .. } => (MessageShape::VoteRequest, Some(op.to_string())),
-            Message::ForwardResponse { outcome: model::Outcome::Refused, .. } => (MessageShape::VoteRefused, None),
-            Message::ForwardResponse { outcome, .. } => (MessageShape::VoteGranted, Some(describe_outcome(outcome))),
+            Message::ForwardRequest { op, .. } => (MessageShape::PeerRequest, Some(op.to_string())),
+            Message::ForwardResponse { outcome: model::Outcome::Refused, .. } => (MessageShape::PeerRefusal, None),
+            Message::ForwardResponse { outcome, .. } => (MessageShape::PeerReply, Some(describe_outcome(outcome))),
             Message::Request { op, .. } => (MessageShape::Request, Some(op.to_string())),
             Message::Reply { outcome: model::Outcome::Refused, .. } => (MessageShape::Rejection, None),
             Message::Reply { outcome, .. } => (MessageShape::Reply, Some(describe_outcome(outcome))),

@@ -11,7 +11,7 @@ use model::op::Op;
 use model::past::PastEvents;
 use model::protocol_view::{ClientDisplay, FiguresAndScenes, MessageDisplay, ProtocolView, ServerDisplay, ServerState};
 use model::view::sequence::Sequence;
-use model::view::{EventKind, MessageShape, RowGroup, StoreEntry, rows};
+use model::view::{EventKind, MessageShape, RoleDetail, RowGroup, StoreEntry, rows};
 use model::words::{Describe as _, Names};
 use sim::{Event, ProcessId, Protocol as _, Timeline};
 
@@ -41,14 +41,14 @@ impl ProtocolView for Scripts {
         let entry = |(key, value): &(Rc<str>, Value)| StoreEntry {
             key: Value::text(key).words(),
             value: Some(value.literal()),
-            pending_writes: Vec::new(),
+            ..StoreEntry::default()
         };
         let kv_entries = this.get("disk").into_iter().flat_map(Value::entries).map(entry).collect();
         ServerDisplay { inspector_groups, kv_entries, ..self.brief_server_display(id, state) }
     }
 
     fn brief_server_display(&self, _id: ProcessId, _state: ServerState<'_, Self>) -> ServerDisplay {
-        ServerDisplay::follower_named("Node")
+        ServerDisplay { role_detail: Some(RoleDetail::Generic), ..ServerDisplay::follower_named("Node") }
     }
 
     fn client_display(&self, process: &Member) -> ClientDisplay {

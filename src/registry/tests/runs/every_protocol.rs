@@ -11,9 +11,9 @@ fn it_sends_the_kinds_and_draws_the_shapes_that_it_declares() {
         if matches!(shape, MessageShape::Entries(_)) { MessageShape::Entries(Vec::new()) } else { shape }
     };
     let explained = [
-        MessageShape::VoteRequest,
-        MessageShape::VoteGranted,
-        MessageShape::VoteRefused,
+        MessageShape::PeerRequest,
+        MessageShape::PeerReply,
+        MessageShape::PeerRefusal,
         MessageShape::Entries(Vec::new()),
         MessageShape::Heartbeat,
         MessageShape::Ack,

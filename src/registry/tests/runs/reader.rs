@@ -315,7 +315,7 @@ fn everything_that_happens_is_said_and_no_rust_shows_through() {
         assert!(!odd && !event.text.is_empty() && !event.text.ends_with('.'), "{event:?}");
     }
     for mark in run.overview().marks {
-        assert!(!mark.label.is_empty(), "{:?}", mark.event);
+        assert!(!mark.kind.label().is_empty(), "{:?}", mark.event);
     }
 }
 

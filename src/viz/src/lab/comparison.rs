@@ -7,7 +7,7 @@ use core::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use model::chart::{LatencyHistogram, WindowCounts};
-use model::view::{EventView, Role, RunOverview, ServerRequests};
+use model::view::{EventView, RunOverview, ServerRequests};
 use model::{Outcome, View};
 use reactive_graph::prelude::*;
 use reactive_graph::signal::ArcRwSignal;
@@ -184,8 +184,7 @@ impl RunSummary {
             let ended = record.completion.filter(|(at, _)| *at <= now);
             acknowledged += usize::from(ended.is_some_and(|(_, outcome)| outcome == Outcome::Written));
         }
-        let leads = view.nodes.iter().filter(|node| node.status.is_up_or_paused() && node.role == Role::Leader);
-        let lost = leads.max_by_key(|node| node.epoch).map_or(0, |node| run.missing_acked_writes(node.id).len());
+        let lost = view.newest_leader().map_or(0, |node| run.missing_acked_writes(node.id).len());
         let logs = view.nodes.iter().any(|node| node.keeps_log);
         let settled = view.nodes.iter().map(|node| node.log.commit_index).max().filter(|_| logs);
         Self::Writes { settled, acknowledged, lost }

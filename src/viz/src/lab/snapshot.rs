@@ -1,5 +1,6 @@
 //! Builds the data for drawing one moment of a run, reusing the valid parts of the last snapshot.
 
+use model::collections::members::Members;
 use std::sync::{Arc, OnceLock};
 
 use model::View;
@@ -188,6 +189,14 @@ impl Snapshot {
     pub fn is_voter(&self, id: ProcessId) -> bool {
         let own = self.membership_known_to(id).filter(|_| self.leader().is_none());
         own.or_else(|| self.membership()).is_none_or(|members| members.voters.contains(id))
+    }
+
+    /// Whether these servers are enough to elect a leader, by the protocol's rule.
+    #[must_use]
+    pub(crate) fn is_quorum(&self, servers: Members) -> bool {
+        let all = Members::first_n(self.view.nodes.len() as u8);
+        let voters = self.membership().map_or(all, |members| members.deciding_voters(servers));
+        servers.intersection(voters).len() >= self.view.quorum_size_rule.size(voters.len())
     }
 
     /// Whether the settings give a server nothing to do.

@@ -281,7 +281,7 @@ mod tests {
         let axis = Axis { left: 0.0, right: 10.0, end_time: Time(1_000_000) };
         let field = PlotArea { axis, max_value: 10, bottom: PLOT_HEIGHT };
         let points = (0..10).map(|nth| (Time(nth * 100_000), i64::from(nth % 2 == 0) * 10)).collect();
-        let series = Series { name: "x".into(), kind: SeriesKind::Line, node: None, points };
+        let series = Series { name: "x".into(), kind: SeriesKind::Line, node: None, points, metric: None };
         let places = field.series_points(&series);
         assert_eq!(places.len(), 5);
         assert!(places.iter().all(|(_, y)| (y - PLOT_HEIGHT / 2.0).abs() < 0.01));

@@ -2,7 +2,7 @@
 //! The full set of charts has its own sheet ([`super::charts`]).
 
 use maud::{Markup, html};
-use model::chart::{Chart, METRICS_WINDOW, Series, SeriesKind};
+use model::chart::{Chart, METRICS_WINDOW, Metric, Series, SeriesKind};
 use reactive_graph::prelude::*;
 use sim::Time;
 
@@ -13,12 +13,12 @@ use crate::stage::timeline::path::Path;
 
 /// The number of charts shown.
 const CHARTS_SHOWN: usize = 2;
-/// The series that are drawn, as (name, label). The others are only in the sheet.
-const SERIES_SHOWN: [(&str, &str); 4] = [
-    ("offered", "Sent"),
-    ("answered in time", "served"),
-    ("median", "Wait for answer or timeout: median"),
-    ("p99", "p99"),
+/// The series that are drawn, each with its label. The others are only in the sheet.
+const SERIES_SHOWN: [(Metric, &str); 4] = [
+    (Metric::Offered, "Sent"),
+    (Metric::Goodput, "served"),
+    (Metric::Latency(50), "Wait for answer or timeout: median"),
+    (Metric::Latency(99), "p99"),
 ];
 /// Request rates are averaged over this many points, to smooth them.
 const MOVING_AVERAGE_POINTS: usize = 10;
@@ -49,7 +49,7 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
     };
     let told = SERIES_SHOWN
         .iter()
-        .filter_map(|(name, words)| Some((*words, chart.series.iter().find(|one| one.name == *name)?)));
+        .filter_map(|(metric, words)| Some((*words, chart.series.iter().find(|one| one.metric == Some(*metric))?)));
     html! {
         div.curve role="img" aria-label={ (chart.title) ", " (chart.unit) } {
             p.curve-says {
@@ -73,7 +73,7 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
 fn recent_value(series: &Series, at: Time) -> Option<i64> {
     let until = series.points.partition_point(|(from, _)| *from <= at);
     let last = &series.points[until.saturating_sub(MOVING_AVERAGE_POINTS)..until];
-    let counted = matches!(&*series.name, "offered" | "answered in time");
+    let counted = matches!(series.metric, Some(Metric::Offered | Metric::Goodput));
     if counted && !last.is_empty() {
         return Some(last.iter().map(|(_, value)| value).sum::<i64>() / i64::try_from(last.len()).unwrap_or(1));
     }

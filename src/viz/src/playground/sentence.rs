@@ -281,7 +281,7 @@ fn is_described_elsewhere(setting: &Setting) -> bool {
     matches!(key, "seed" | "network.latency")
         || key.starts_with("clients.")
         || is_load_setting(setting)
-        || setting.label == "Machines"
+        || matches!(key, "load.machines" | "gossip.nodes" | "consumers.count")
 }
 
 fn is_load_setting(setting: &Setting) -> bool {

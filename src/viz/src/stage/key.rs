@@ -3,7 +3,7 @@
 use core::cell::RefCell;
 
 use maud::{Markup, html};
-use model::view::{LogCell, MessageShape, NodeView, ReplicaView, Role, Status, Verdict, View};
+use model::view::{LogCell, MessageShape, NodeView, ReplicaView, Role, RoleDetail, Status, Verdict, View};
 use reactive_graph::prelude::*;
 use sim::Time;
 
@@ -48,9 +48,9 @@ enum LegendSymbol {
     LateVote,
     Opposed,
     Unreachable,
-    VoteRequest,
-    VoteGranted,
-    VoteRefused,
+    PeerRequest,
+    PeerReply,
+    PeerRefusal,
     Entries,
     Mismatch,
     Lost,
@@ -234,9 +234,9 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     );
     for message in &snapshot.view.messages {
         let mark = match message.shape {
-            MessageShape::VoteRequest => LegendSymbol::VoteRequest,
-            MessageShape::VoteGranted => LegendSymbol::VoteGranted,
-            MessageShape::VoteRefused => LegendSymbol::VoteRefused,
+            MessageShape::PeerRequest => LegendSymbol::PeerRequest,
+            MessageShape::PeerReply => LegendSymbol::PeerReply,
+            MessageShape::PeerRefusal => LegendSymbol::PeerRefusal,
             MessageShape::Entries(_) => LegendSymbol::Entries,
             MessageShape::Heartbeat => LegendSymbol::Heartbeat,
             MessageShape::Ack => LegendSymbol::Ack,
@@ -363,15 +363,18 @@ impl LegendSymbol {
             Self::Committed => (cell("cell is-known"), "committed"),
             Self::Settled => (cell("cell is-known is-settled"), "older commits"),
             Self::Votes => {
-                let is_real = view.nodes.iter().any(|node| node.role_name == "Candidate");
+                let is_real = view
+                    .nodes
+                    .iter()
+                    .any(|node| node.role == Role::Candidate && node.role_detail != Some(RoleDetail::PreCandidate));
                 (
                     html! { circle.timer-track r="7" {} path.votes-won d=(vote_segments_path(2, 5, 7.0)) {} },
                     if is_real { "votes won" } else { "pre-votes won" },
                 )
             }
-            Self::VoteRequest => (message(MessageShape::VoteRequest), voting("vote request", "asks a peer")),
-            Self::VoteGranted => (message(MessageShape::VoteGranted), voting("vote", "peer’s answer")),
-            Self::VoteRefused => (message(MessageShape::VoteRefused), voting("vote refused", "peer refuses")),
+            Self::PeerRequest => (message(MessageShape::PeerRequest), voting("vote request", "asks a peer")),
+            Self::PeerReply => (message(MessageShape::PeerReply), voting("vote", "peer’s answer")),
+            Self::PeerRefusal => (message(MessageShape::PeerRefusal), voting("vote refused", "peer refuses")),
             Self::Entries => (
                 html! { g transform="translate(-4) scale(.8)" { (message(MessageShape::Entries(vec![0]))) path.msg-head d="M10-4l7 4-7 4Z" {} } },
                 if view.has_leaders { "entries sent" } else { "data" },

@@ -53,9 +53,9 @@ pub(crate) fn fingerprint_of(view: &MessageView, scene: &Scene, picked: bool) ->
         MessageShape::Entries(epochs) => {
             epochs.iter().fold(epochs.len() as u64, |all, epoch| fingerprint(&[all, *epoch]))
         }
-        MessageShape::VoteRequest => 101,
-        MessageShape::VoteGranted => 102,
-        MessageShape::VoteRefused => 103,
+        MessageShape::PeerRequest => 101,
+        MessageShape::PeerReply => 102,
+        MessageShape::PeerRefusal => 103,
         MessageShape::Heartbeat => 104,
         MessageShape::Ack => 105,
         MessageShape::LogMismatch => 106,
@@ -112,13 +112,13 @@ pub(crate) fn draw_small_message(
 ) {
     let (tint, Point { x, y }) = (hue_class(epoch), at);
     match shape {
-        MessageShape::VoteRequest => {
+        MessageShape::PeerRequest => {
             to.path_for("msg-ask", tint).move_to(x, y - 5.5).push_relative("l5.5 5.5-5.5 5.5-5.5-5.5z")
         }
-        MessageShape::VoteGranted => {
+        MessageShape::PeerReply => {
             to.path_for("msg-yes", tint).move_to(x, y - 5.2).push_relative("l5.2 5.2-5.2 5.2-5.2-5.2z")
         }
-        MessageShape::VoteRefused => {
+        MessageShape::PeerRefusal => {
             to.path_for("msg-no", tint).move_to(x, y - 5.5).push_relative("l5.5 5.5-5.5 5.5-5.5-5.5zm-5 .5l10 10")
         }
         MessageShape::Heartbeat => {
@@ -201,7 +201,7 @@ fn half_length(shape: &MessageShape, heading: f32) -> f32 {
             let half = epochs.len().min(CELLS_MAX) as f32 * 7.5 - 1.0;
             (half / cos.abs().max(0.01)).min(6.5 / sin.abs().max(0.01))
         }
-        MessageShape::VoteRequest | MessageShape::VoteGranted | MessageShape::VoteRefused => 8.5,
+        MessageShape::PeerRequest | MessageShape::PeerReply | MessageShape::PeerRefusal => 8.5,
         MessageShape::Heartbeat => 1.5,
         _ => 5.0,
     }
@@ -210,9 +210,9 @@ fn half_length(shape: &MessageShape, heading: f32) -> f32 {
 /// Draws the mark for a kind of message. If `is_bare`, entries are one unnumbered cell.
 pub(crate) fn draw_message_shape(shape: &MessageShape, heading: f32, is_bare: bool) -> Markup {
     match shape {
-        MessageShape::VoteRequest => html! { path.msg-ask d="M0-8.5 8.5 0 0 8.5-8.5 0Z" {} },
-        MessageShape::VoteGranted => html! { path.msg-yes d="M0-8 8 0 0 8-8 0Z" {} },
-        MessageShape::VoteRefused => html! { path.msg-no d="M0-8.5 8.5 0 0 8.5-8.5 0ZM-8-8 8 8" {} },
+        MessageShape::PeerRequest => html! { path.msg-ask d="M0-8.5 8.5 0 0 8.5-8.5 0Z" {} },
+        MessageShape::PeerReply => html! { path.msg-yes d="M0-8 8 0 0 8-8 0Z" {} },
+        MessageShape::PeerRefusal => html! { path.msg-no d="M0-8.5 8.5 0 0 8.5-8.5 0ZM-8-8 8 8" {} },
         MessageShape::Heartbeat => {
             html! { path.msg-bar d="M0-7.5V7.5" transform={ "rotate(" (Coord(heading)) ")" } {} }
         }

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use lesson::lab::People;
 use maud::{Markup, html};
-use model::view::{ClientView, LogCell, MachineView, NodeView, Role, Status, TimerView, Verdict, View};
+use model::view::{ClientView, LogCell, MachineView, NodeView, Role, RoleDetail, Status, TimerView, Verdict, View};
 use model::words::epoch_ring_label;
 use sim::world::WORK;
 use sim::{ProcessId, Span, Time};
@@ -33,7 +33,7 @@ pub fn epoch_class(epoch: u64) -> &'static str {
 pub(crate) const fn role_class(status: Status, stance: Role) -> &'static str {
     match (status, stance) {
         (Status::Down, _) => "is-crashed",
-        (_, Role::Follower) => "is-follower",
+        (_, Role::Follower | Role::Standalone) => "is-follower",
         (_, Role::Candidate) => "is-candidate",
         (_, Role::Leader) => "is-leader",
     }
@@ -43,7 +43,7 @@ pub(crate) const fn role_class(status: Status, stance: Role) -> &'static str {
 pub(super) const fn role_attribute(node: &NodeView) -> &'static str {
     match (node.status, node.role) {
         (Status::Down, _) => "down",
-        (_, Role::Follower) => "follower",
+        (_, Role::Follower | Role::Standalone) => "follower",
         (_, Role::Candidate) => "candidate",
         (_, Role::Leader) => "leader",
     }
@@ -281,8 +281,7 @@ fn status_text(view: &NodeView, scene: &Scene) -> String {
         // The caption wins, because the ring shows the rest.
         _ if !view.caption.is_empty() => &view.caption,
         Status::Up if !scene.is_crowd() && name::is_too_long_for_ring(&view.name, scene.ring_radius) => &view.name,
-        // "Node" would state the obvious.
-        Status::Up if view.role_name == "Node" => "",
+        Status::Up if view.role_detail == Some(RoleDetail::Generic) => "",
         Status::Up => view.role_name,
         Status::Paused => "Paused",
         Status::Down => "Crashed",

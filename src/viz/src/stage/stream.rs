@@ -38,8 +38,8 @@ pub(crate) fn draw(stream: &StreamView, scene: &Scene) -> Markup {
 /// Returns a stream's class. As with single messages, calls are hollow, responses solid, and refusals distinct.
 const fn stream_class(shape: &MessageShape) -> &'static str {
     match shape {
-        MessageShape::Request | MessageShape::VoteRequest => "is-call",
-        MessageShape::Rejection | MessageShape::VoteRefused | MessageShape::LogMismatch => "is-refusal",
+        MessageShape::Request | MessageShape::PeerRequest => "is-call",
+        MessageShape::Rejection | MessageShape::PeerRefusal | MessageShape::LogMismatch => "is-refusal",
         _ => "is-answer",
     }
 }

@@ -2,7 +2,7 @@
 
 use model::op::OpRecord;
 use model::scenario::{Scheduled, ValidationError};
-use model::view::{LivenessGoal, Role, Status, Violation};
+use model::view::{LivenessGoal, Status, Violation};
 use model::{Op, Outcome};
 use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Span, Time};
@@ -105,7 +105,7 @@ fn serves(scenario: &Scenario, run: &mut Run, from: Time, end: Time) -> Result<(
     let view = run.view();
     // Where there are no epochs there is nobody to lead.
     let leads = view.epoch_word.is_empty()
-        || view.nodes.iter().any(|node| node.status == Status::Up && node.role == Role::Leader);
+        || view.nodes.iter().any(|node| node.status == Status::Up && node.role.decides_writes());
     let broken = |promise: &str, facts| Err(Broken { promise: promise.to_owned(), at: end, facts });
     if !leads {
         let facts = format!("everything was repaired at {from}, and nobody leads at {}", run.cursor_time());

@@ -91,6 +91,8 @@ pub struct CommitArrow {
     pub text: &'static str,
     /// Whether it was lost.
     pub is_lost: bool,
+    /// Whether it carries the decision to commit or abort.
+    pub is_decision: bool,
 }
 
 /// A stretch of one column.

@@ -32,6 +32,8 @@ pub struct Design {
     pub downtime_minutes: u64,
     /// Its result in words.
     pub result: String,
+    /// The same without how the run has ended, if `result` says that.
+    pub short_result: Option<String>,
     /// The length of time that the result covers.
     pub duration: Span,
     /// Whether that is long enough to compare it with a later run.

@@ -15,14 +15,38 @@ pub struct LanesView {
     pub steps: Vec<LaneStep>,
     /// The lines that each program has yet to run.
     pub upcoming: [Vec<Label>; 2],
-    /// The anomaly that the steps add up to, such as `lost update: B never saw A's write`; empty if there is none.
-    pub anomaly: Label,
+    /// The anomaly that the steps add up to.
+    pub anomaly: Option<Anomaly>,
     /// The latest refusal that has prevented an anomaly; empty if there is none.
     pub safeguard: Label,
     /// What the store guarantees or checks.
     pub guarantee: Label,
     /// The interval between the steps that bound a window.
     pub window: Option<RaceWindow>,
+}
+
+/// An outcome that the programs couldn't have produced one after the other.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Anomaly {
+    /// Its kind.
+    pub kind: AnomalyKind,
+    /// Its description: `lost update: B never saw A's write`.
+    pub text: Label,
+}
+
+/// The kind of an [`Anomaly`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnomalyKind {
+    /// One program overwrote a write that it never saw.
+    LostUpdate,
+    /// Each relied on a row that the other changed.
+    WriteSkew,
+    /// Each missed a row that the other inserted.
+    Phantom,
+    /// One acted on a change that was later undone.
+    DirtyRead,
+    /// The cache and the database got two writes in different orders.
+    StaleCache,
 }
 
 /// The interval in which things can go wrong.
@@ -60,6 +84,8 @@ pub struct ValueCell {
     pub is_uncommitted: bool,
     /// Whether it is part of the anomaly.
     pub is_harmful: bool,
+    /// Whether the other program has overwritten it without having seen it.
+    pub is_lost: bool,
 }
 
 /// A statement, or something that happened to a program.

@@ -23,7 +23,10 @@ pub use commit::{
 pub use design::{Design, Designs};
 pub use gossip::{Belief, GossipNode, GossipSample, GossipView, ProbeView};
 pub use keys::{KeyHome, KeysView, MachineLoad, Placement};
-pub use lanes::{Access, Activity, Attempt, AttemptsView, LaneStep, LanesView, RaceWindow, Tone, Track, ValueCell};
+pub use lanes::{
+    Access, Activity, Anomaly, AnomalyKind, Attempt, AttemptsView, LaneStep, LanesView, RaceWindow, Tone, Track,
+    ValueCell,
+};
 pub use merge::{CounterReplica, CounterUpdate, CounterView, ItemState, ListCell, ListReplica, ListView, Received};
 pub use pipeline::{CostCurve, PipelineView, ReleaseLane};
 pub use services::{

@@ -3,7 +3,9 @@
 use model::op::Outcome;
 use model::protocol_view::{STORE_KEYS_MAX, ServerDisplay};
 use model::view::rows::text;
-use model::view::{LOG_CELLS_SHOWN, LogCell, LogView, MessageShape, Role, Row, RowGroup, RowValue, StoreEntry};
+use model::view::{
+    Assignment, LOG_CELLS_SHOWN, LogCell, LogView, MessageShape, Role, Row, RowGroup, RowValue, StoreEntry,
+};
 use model::words::describe_outcome;
 use sim::OpId;
 
@@ -69,7 +71,7 @@ pub(super) fn database(database: &Database) -> ServerDisplay {
     let entry = |(key, value): (&String, &String)| StoreEntry {
         key: key.clone(),
         value: Some(value.clone()),
-        pending_writes: Vec::new(),
+        ..StoreEntry::default()
     };
     let mut store: Vec<StoreEntry> = database.current_values.iter().take(STORE_KEYS_MAX).map(entry).collect();
     for work in database.pending_statements.iter().filter(|work| work.op.is_write()) {
@@ -78,8 +80,9 @@ pub(super) fn database(database: &Database) -> ServerDisplay {
         }
     }
     ServerDisplay {
-        role: Role::Leader,
+        role: Role::Standalone,
         role_name: "Database",
+        role_detail: None,
         keeps_log: true,
         epoch: database.disk.boot_count,
         log: log_view(&database.disk),
@@ -136,8 +139,13 @@ pub(super) fn log_view(disk: &DiskState) -> LogView {
 pub(super) fn cells(disk: &DiskState, from: u64, to: u64) -> Vec<LogCell> {
     let (from, to) = (from.max(1), to.min(disk.row_count()));
     let rows = disk.rows.iter_from(usize::try_from(from - 1).unwrap_or(usize::MAX));
-    let cell =
-        |index, row: &OrderRow| LogCell { index, epoch: row.boot_count, label: row.op.to_string(), committed: true };
+    let cell = |index, row: &OrderRow| LogCell {
+        index,
+        epoch: row.boot_count,
+        label: row.op.to_string(),
+        committed: true,
+        assignment: Assignment::of(&row.op),
+    };
     (from..=to).zip(rows).map(|(index, row)| cell(index, row)).collect()
 }
 

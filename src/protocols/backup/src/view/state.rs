@@ -3,7 +3,7 @@
 use model::collections::members::Members;
 use model::protocol_view::{STORE_KEYS_MAX, ServerDisplay};
 use model::view::rows::{number, text};
-use model::view::{LOG_CELLS_SHOWN, LogCell, LogView, PeerView, Role, Row, RowGroup, RowValue, StoreEntry};
+use model::view::{Assignment, LOG_CELLS_SHOWN, LogCell, LogView, PeerView, Role, Row, RowGroup, RowValue, StoreEntry};
 use model::words::{describe_outcome, join_with_and};
 use sim::OpId;
 
@@ -21,6 +21,7 @@ pub(super) fn server(server: &Server, config: &PrimaryBackupConfig) -> ServerDis
     ServerDisplay {
         role: if server.is_primary() { Role::Leader } else { Role::Follower },
         role_name: if server.is_primary() { "Primary" } else { "Backup" },
+        role_detail: None,
         keeps_log: true,
         epoch: persistent.epoch.number,
         log: log_view(&persistent.log, volatile.commit_index),
@@ -121,6 +122,7 @@ pub(super) fn cells(log: &Log, commit_index: u64, from: u64, to: u64) -> Vec<Log
         epoch: entry.epoch,
         label: entry.command.to_string(),
         committed: index <= commit_index,
+        assignment: if let Command::ClientOp { op, .. } = &*entry.command { Assignment::of(op) } else { None },
     };
     (from..=to).zip(log.entries_from(from, (to + 1).saturating_sub(from))).map(cell).collect()
 }
@@ -134,7 +136,7 @@ fn store(server: &Server, apply_duplicates: bool) -> Vec<StoreEntry> {
     let stored = |key: &str, value: Option<&str>| StoreEntry {
         key: key.to_owned(),
         value: value.map(str::to_owned),
-        pending_writes: Vec::new(),
+        ..StoreEntry::default()
     };
     let mut entries: Vec<StoreEntry> =
         machine.key_values().take(STORE_KEYS_MAX).map(|(key, value)| stored(key, Some(value))).collect();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use model::protocol_view::{STORE_KEYS_MAX, ServerDisplay};
 use model::view::rows::text;
-use model::view::{LogView, Role, Row, RowGroup, StoreEntry};
+use model::view::{LogView, Role, Row, RowGroup, StoreEntry, StoredVersion};
 use model::words::describe_outcome;
 
 use crate::store::read;
@@ -43,11 +43,13 @@ pub(super) fn replica(disk: &ReplicaDisk, clock: Option<&Stamp>, config: &Clocks
     }
     let pair = |(key, held): (&str, &[Arc<Version>])| {
         let value = value(held).map(|value| format!("{value} ({})", join_stamps(held, ", ")));
-        StoreEntry { key: key.to_owned(), value, pending_writes: Vec::new() }
+        let versions = held.iter().map(|version| stored_version(version)).collect();
+        StoreEntry { key: key.to_owned(), value, versions, ..StoreEntry::default() }
     };
     ServerDisplay {
-        role: if clock.is_some() { Role::Leader } else { Role::Follower },
+        role: if clock.is_some() { Role::Standalone } else { Role::Follower },
         role_name: if clock.is_some() { "Replica" } else { "Crashed" },
+        role_detail: None,
         keeps_log: false,
         epoch: super::EPOCH,
         log: LogView::default(),
@@ -81,4 +83,9 @@ pub(super) fn fields(message: &Message) -> Vec<Row> {
 
 fn join_stamps(held: &[Arc<Version>], separator: &str) -> String {
     held.iter().map(|version| version.stamp.to_string()).collect::<Vec<_>>().join(separator)
+}
+
+pub(super) fn stored_version(version: &Version) -> StoredVersion {
+    let value = version.value.clone().unwrap_or_else(|| "deleted".to_owned());
+    StoredVersion { value, timestamp: version.stamp.to_string(), ..StoredVersion::default() }
 }

@@ -16,6 +16,16 @@ use crate::{Account, Authority, Commit, LocalState, Member, Message, Method, Not
 /// The most events that are searched for a transfer, and then read.
 const EVENTS_MAX: usize = 30_000;
 
+/// A message whose arrow has no end yet.
+struct Flight {
+    sent: EventId,
+    lane: CommitLane,
+    row: usize,
+    text: &'static str,
+    to: ProcessId,
+    is_decision: bool,
+}
+
 /// Collects the rows. Things that happen at the same time in different lanes share one.
 struct Builder<'a> {
     system: &'a Commit,
@@ -25,7 +35,7 @@ struct Builder<'a> {
     /// The time of the last row.
     row_time: Option<Time>,
     /// The messages about this transfer that haven't arrived, each with its lane, its row, its label and its receiver.
-    in_flight: Vec<(EventId, CommitLane, usize, &'static str, ProcessId)>,
+    in_flight: Vec<Flight>,
     /// The time at which the first message was sent, and the time that it took.
     first_message: (Option<Time>, Option<Span>),
     /// The time of the coordinator's latest crash.
@@ -143,17 +153,25 @@ impl Builder<'_> {
                 let is_first = self.sequence.steps.iter().all(|step| step.lane != lane || step.text != text);
                 if *payment == self.payment && self.system.cluster.side_of(*to).is_some() && is_first {
                     let row = self.step(at, lane, Tone::Warning, text);
-                    self.in_flight.push((event.id, lane, row, "outcome?", *to));
+                    self.in_flight.push(Flight {
+                        sent: event.id,
+                        lane,
+                        row,
+                        text: "outcome?",
+                        to: *to,
+                        is_decision: false,
+                    });
                 }
             }
             (Kind::Sent { message, to, .. }, Some(lane)) => {
                 let is_news = |text: &&str| {
-                    self.in_flight.iter().all(|flight| (flight.1, flight.3, flight.4) != (lane, text, *to))
+                    self.in_flight.iter().all(|flight| (flight.lane, flight.text, flight.to) != (lane, text, *to))
                 };
                 let Some(text) = self.arrow_label(message).filter(is_news) else { return };
                 let row = self.row(at);
                 self.first_message.0.get_or_insert(at);
-                self.in_flight.push((event.id, lane, row, text, *to));
+                let is_decision = matches!(message, Message::Decision { .. });
+                self.in_flight.push(Flight { sent: event.id, lane, row, text, to: *to, is_decision });
             }
             (&Kind::Delivered { sent, .. }, Some(lane)) => self.arrive(at, sent, lane, false),
             (&Kind::Dropped { sent, to, .. }, _) => {
@@ -194,14 +212,14 @@ impl Builder<'_> {
     }
 
     fn arrive(&mut self, at: Time, sent: EventId, lane: CommitLane, is_lost: bool) {
-        let Some(place) = self.in_flight.iter().position(|flight| flight.0 == sent) else { return };
-        let (_, from_lane, from_row, text, _) = self.in_flight.remove(place);
+        let Some(place) = self.in_flight.iter().position(|flight| flight.sent == sent) else { return };
+        let Flight { lane: from_lane, row: from_row, text, is_decision, .. } = self.in_flight.remove(place);
         if let (Some(sent_at), took @ None) = &mut self.first_message
             && !is_lost
         {
             *took = Some(at.since(*sent_at));
         }
-        let arrow = CommitArrow { from: (from_lane, from_row), to: (lane, self.row(at)), text, is_lost };
+        let arrow = CommitArrow { from: (from_lane, from_row), to: (lane, self.row(at)), text, is_lost, is_decision };
         self.sequence.arrows.push(arrow);
     }
 
@@ -357,7 +375,7 @@ impl Builder<'_> {
             }
             Note::VoteTimedOut(_) => _ = self.step(at, lane, Tone::Remark, label(&["a vote is missing"])),
             Note::PresumesAbort(_) => _ = self.step(at, lane, Tone::Remark, label(&["finds no decision"])),
-            Note::RepeatsDecision { .. } if self.in_flight.iter().any(|flight| flight.1 == lane) => {}
+            Note::RepeatsDecision { .. } if self.in_flight.iter().any(|flight| flight.lane == lane) => {}
             Note::RepeatsDecision { .. } => self.step_once(at, lane, Tone::Remark, label(&["finds it in the log"])),
             Note::Decided { commits, .. } => {
                 self.step(at, lane, Tone::Statement, label(&[if commits { "log: commit" } else { "log: abort" }]));

@@ -1,6 +1,8 @@
 //! Two cashiers' steps beside the lock and the book. Rounds in which nothing went wrong are folded.
 
-use model::view::scene::{Access, Activity, Label, LaneStep, LanesView, RaceWindow, Tone, Track, ValueCell};
+use model::view::scene::{
+    Access, Activity, Anomaly, AnomalyKind, Label, LaneStep, LanesView, RaceWindow, Tone, Track, ValueCell,
+};
 use model::words::{Names, count_with_noun};
 use sim::{Event, EventKind, ProcessId, Span, Time, Timeline, World};
 
@@ -53,7 +55,7 @@ struct Builder<'a> {
     /// The token of the latest write that passed the fence although its lease had expired, and whether that write
     /// outlived its sender.
     stale_token_accepted: Option<(u32, bool)>,
-    anomaly: Label,
+    anomaly: Option<Anomaly>,
     safeguard: Label,
     window: Option<RaceWindow>,
 }
@@ -281,7 +283,7 @@ impl Builder<'_> {
     }
 
     fn has_verdict(&self) -> bool {
-        !self.anomaly.is_empty() || !self.safeguard.is_empty()
+        self.anomaly.is_some() || !self.safeguard.is_empty()
     }
 
     /// Ends a cashier's round with its latest step.
@@ -382,7 +384,7 @@ impl Builder<'_> {
                     let step = self.push(lane, label!("its lease expires", "lease expires"), Tone::Warning);
                     (step.access, step.stored) = (Some((Access::Expired, LOCK)), vec![(LOCK, None)]);
                     self.cashiers[lane].expiry_step = self.cashiers[lane].token.map(|_| self.steps.len() - 1);
-                    if self.anomaly.is_empty()
+                    if self.anomaly.is_none()
                         && self.cashiers[lane].token.is_some()
                         && !self.system.config.fencing_enabled
                     {
@@ -458,7 +460,7 @@ impl Builder<'_> {
             && token > self.highest_token
             && other.token.or(other.write_in_flight).is_some()
         {
-            if self.anomaly.is_empty() {
+            if self.anomaly.is_none() {
                 self.set_window([self.cashiers[lane].read_step, None], unseen(token), lane);
             }
             if let Some((_, read)) = self.steps.last_mut() {
@@ -477,8 +479,9 @@ impl Builder<'_> {
         let (stale_token, highest) = (token.filter(|_| is_stale && config.fencing_enabled), self.highest_token);
         self.stale_token_accepted = stale_token.map(|token| (token, held.is_none())).or(self.stale_token_accepted);
         if lost > 0 {
+            self.mark_lost(1 - lane, lost);
             // The holder may overwrite a stale write in turn, but that one stays the cause.
-            if is_stale || self.anomaly.is_empty() {
+            if is_stale || self.anomaly.is_none() {
                 self.name_anomaly(lane, lost);
             }
             self.is_notable[round] = true;
@@ -511,6 +514,15 @@ impl Builder<'_> {
         }
     }
 
+    /// Marks the last `count` balances that a cashier has written as lost.
+    fn mark_lost(&mut self, lane: usize, count: usize) {
+        let stored = self.steps.iter_mut().rev().flat_map(|(_, step)| &mut step.stored);
+        let balances = stored.filter_map(|(track, cell)| cell.as_mut().filter(|_| *track == BALANCE));
+        for cell in balances.filter(|cell| cell.writer == Some(lane)).take(count) {
+            cell.is_lost = true;
+        }
+    }
+
     /// Marks the token of the latest write, which got in between the holder's read and write. Returns whether the book
     /// has stored one for it.
     fn blame_stale_token(&mut self) -> bool {
@@ -533,7 +545,7 @@ impl Builder<'_> {
             None => (expiry_step.or(read_step), self.unaware(lane)),
         };
         self.set_window([start, None], text, lane);
-        self.anomaly = match (self.stale_token_accepted, token) {
+        let text = match (self.stale_token_accepted, token) {
             (Some((_, true)), Some(_)) => label!(
                 "lost update: checking only writes left a gap between {me}’s read and its write",
                 "checking only writes leaves a gap after {me}’s read"
@@ -555,6 +567,7 @@ impl Builder<'_> {
                 "lost update: {me} erased {payouts} by {other}"
             ),
         };
+        self.anomaly = Some(Anomaly { kind: AnomalyKind::LostUpdate, text });
     }
 
     /// Returns the steps, with one row in the place of each run of ordinary rounds. Until there is a verdict, the

@@ -67,7 +67,7 @@ pub(super) fn store(state: ServerState<'_, Coordination>) -> Vec<StoreEntry> {
     let ServerState::Up(Member::Server(server)) = state else { return Vec::new() };
     let mut entries: Vec<StoreEntry> = Vec::new();
     for node in server.store.znodes.iter().take(STORE_KEYS_MAX) {
-        let entry = StoreEntry { key: node.key.clone(), value: Some(node.value.clone()), pending_writes: Vec::new() };
+        let entry = StoreEntry { key: node.key.clone(), value: Some(node.value.clone()), ..StoreEntry::default() };
         entries.insert(entries.partition_point(|other| other.key < node.key), entry);
     }
     entries

@@ -40,6 +40,7 @@ pub(super) fn view(run: &Measured<'_>) -> ZonesView {
     let mut design = run.design(settings(run), first_outage(run), run.world.now());
     // A share alone can't tell a short, deep outage from a shallow one that never ends.
     if design.is_conclusive && design.total() > 1 {
+        design.short_result = Some(design.result.clone());
         design.result.push_str(if run.percent_failing_now() > 1 { ", still failing" } else { ", recovered" });
     }
     let pool = &run.client.pool;

@@ -40,7 +40,7 @@ pub(super) fn store(state: &CrdtState) -> Vec<StoreEntry> {
     let untouched = CrdtState::default();
     let mut pairs: Vec<StoreEntry> = Vec::new();
     for key in state.keys().filter(|key| state.read(key) != untouched.read(key)).take(STORE_KEYS_MAX) {
-        let pair = StoreEntry { key: key.to_owned(), value: state.read(key), pending_writes: Vec::new() };
+        let pair = StoreEntry { key: key.to_owned(), value: state.read(key), ..StoreEntry::default() };
         pairs.insert(pairs.partition_point(|other| other.key.as_str() < key), pair);
     }
     pairs

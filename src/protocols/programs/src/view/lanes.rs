@@ -4,7 +4,7 @@
 
 mod anomaly;
 
-use model::view::scene::{Access, Activity, Label, LaneStep, LanesView, RaceWindow, Tone, Track, ValueCell};
+use model::view::scene::{Access, Activity, Anomaly, Label, LaneStep, LanesView, RaceWindow, Tone, Track, ValueCell};
 use model::words::Names;
 use sim::{Event, EventKind, ProcessId, Time, Timeline, World};
 
@@ -34,7 +34,7 @@ struct Builder<'a> {
     /// Whether each lane's transaction will take a snapshot at its next access.
     needs_snapshot: [bool; 2],
     commits: Vec<Commit>,
-    anomaly: Label,
+    anomaly: Option<Anomaly>,
     safeguard: Label,
     window: Option<RaceWindow>,
 }
@@ -315,7 +315,7 @@ impl Builder<'_> {
         let takes_snapshot = self.take_snapshot(lane);
         let step = self.running(lane);
         (step.access, step.takes_snapshot) = (Some((access, track)), takes_snapshot);
-        step.held = Some(ValueCell { text, writer: Some(lane), is_uncommitted: true, is_harmful: false });
+        step.held = Some(ValueCell { text, writer: Some(lane), is_uncommitted: true, ..ValueCell::default() });
         if locks_nothing {
             self.push(Some(lane), label!("no rows, so nothing is locked", "no rows to lock"), Tone::Warning);
         }

@@ -15,7 +15,7 @@ use model::protocol_view::{
     ServerState, TimelineChange,
 };
 use model::view::scene::{SceneKind, SceneView};
-use model::view::{EventKind, MessageShape, Summary};
+use model::view::{EventKind, MessageShape, NodeKind, Summary};
 use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
@@ -36,6 +36,17 @@ impl ProtocolView for Programs {
 
     fn invariant_applies(&self, nth: usize) -> bool {
         Invariant::ALL[nth].applies(&self.code)
+    }
+
+    fn node_kind(&self, id: ProcessId) -> NodeKind {
+        let config = &self.code.config;
+        if [config.database_node, config.cache_node].contains(&Some(id)) {
+            NodeKind::Database
+        } else if config.queue_node == Some(id) {
+            NodeKind::Queue
+        } else {
+            NodeKind::Service
+        }
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {

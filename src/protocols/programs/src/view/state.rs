@@ -46,7 +46,7 @@ pub(super) fn groups(code: &Code, id: ProcessId, state: ServerState<'_, Programs
 /// Returns a store's committed rows.
 pub(super) fn store(code: &Code, id: ProcessId, disk: &DurableState) -> Vec<StoreEntry> {
     let rows = code.rows.iter().zip(disk.rows).filter(|(row, _)| code.store_of(row) == Some(id));
-    let entry = |key, value| StoreEntry { key, value: Some(value), pending_writes: Vec::new() };
+    let entry = |key, value| StoreEntry { key, value: Some(value), ..StoreEntry::default() };
     rows.map(|(spec, row)| entry(spec.name.to_string(), row.value.to_string())).collect()
 }
 

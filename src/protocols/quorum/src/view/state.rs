@@ -3,7 +3,7 @@
 use model::collections::vector::VersionVector;
 use model::protocol_view::STORE_KEYS_MAX;
 use model::view::rows::text;
-use model::view::{Row, RowGroup, RowValue, StoreEntry};
+use model::view::{Row, RowGroup, RowValue, StoreEntry, StoredVersion};
 use model::words::{describe_outcome, join_with_and};
 use sim::ProcessId;
 
@@ -53,13 +53,23 @@ pub(super) fn store(quorum: &Quorum, disk: &DiskState) -> Vec<StoreEntry> {
     let pair = |(key, versions): (&String, &std::sync::Arc<Versions>)| StoreEntry {
         key: key.clone(),
         value: Some(cell(quorum, versions)),
-        pending_writes: Vec::new(),
+        versions: versions
+            .iter()
+            .map(|version| StoredVersion {
+                timestamp: words::clock(&quorum.process_names, &version.clock),
+                ..quorum.shown(version)
+            })
+            .collect(),
+        ..StoreEntry::default()
     };
     let mut pairs: Vec<StoreEntry> = disk.store.iter().take(STORE_KEYS_MAX).map(pair).collect();
     for ((_, key), versions) in disk.hints.iter() {
         if let (Err(place), true) = (pairs.binary_search_by(|pair| pair.key.cmp(key)), pairs.len() < STORE_KEYS_MAX) {
             let hinted = pair((key, versions));
-            pairs.insert(place, StoreEntry { value: hinted.value.map(|value| format!("hint: {value}")), ..hinted });
+            pairs.insert(
+                place,
+                StoreEntry { value: hinted.value.map(|value| format!("hint: {value}")), is_hint: true, ..hinted },
+            );
         }
     }
     pairs

@@ -60,7 +60,7 @@ impl ReplicatedValues<Self> for Quorum {
 }
 
 impl Quorum {
-    fn shown(&self, version: &Version) -> StoredVersion {
+    pub(super) fn shown(&self, version: &Version) -> StoredVersion {
         let timestamp = match &version.clock {
             VersionClock::Timestamp(timestamp) => words::wall_clock(timestamp),
             vector @ VersionClock::Vector(_) => words::clock(&self.process_names, vector),

@@ -189,6 +189,12 @@ impl Server {
         self.send(candidate, Message::VoteResponse { term: self.persistent.term, granted }, ctx);
     }
 
+    /// Whether it would refuse a candidate's current request. Stickiness doesn't count, because it wears off.
+    pub(crate) fn opposes(&self, candidate: &Self) -> bool {
+        let term = candidate.persistent.term + u64::from(matches!(candidate.role, Role::PreCandidate { .. }));
+        self.reason_to_refuse(candidate.id, term, candidate.persistent.log.last_position(), false).is_some()
+    }
+
     fn reason_to_refuse(
         &self,
         candidate: ProcessId,

@@ -4,7 +4,8 @@ use model::collections::members::Members;
 use model::protocol_view::{STORE_KEYS_MAX, ServerState};
 use model::view::rows::{number, text};
 use model::view::{
-    ElectionState, LOG_CELLS_SHOWN, LogCell, LogView, PeerView, Role as ViewRole, Row, RowGroup, RowValue, StoreEntry,
+    Assignment, ElectionState, LOG_CELLS_SHOWN, LogCell, LogView, PeerView, Role as ViewRole, RoleDetail, Row,
+    RowGroup, RowValue, StoreEntry,
 };
 use model::words::{count_with_noun, describe_outcome, join_with_and};
 use sim::{OpId, ProcessId};
@@ -47,6 +48,15 @@ pub(super) fn role(server: &Server) -> (ViewRole, &'static str) {
     }
 }
 
+pub(super) fn role_detail(state: ServerState<'_, Raft>) -> Option<RoleDetail> {
+    let ServerState::Up(Member::Server(server)) = state else { return None };
+    match server.role {
+        Role::Follower if server.membership().learners.contains(server.id()) => Some(RoleDetail::Learner),
+        Role::PreCandidate { .. } => Some(RoleDetail::PreCandidate),
+        Role::Follower | Role::Candidate { .. } | Role::Leader(_) => None,
+    }
+}
+
 pub(super) fn election(state: ServerState<'_, Raft>) -> ElectionState {
     let voted_for = disk(state).0.voted_for;
     let ServerState::Up(Member::Server(server)) = state else {
@@ -80,7 +90,7 @@ pub(super) fn store(server: &Server, retried: bool) -> Vec<StoreEntry> {
     let pair = |key: &str, value: Option<&str>| StoreEntry {
         key: key.to_owned(),
         value: value.map(str::to_owned),
-        pending_writes: Vec::new(),
+        ..StoreEntry::default()
     };
     let values = volatile.state_machine.key_values().take(STORE_KEYS_MAX);
     let mut pairs: Vec<StoreEntry> = values.map(|(key, value)| pair(key, Some(value))).collect();
@@ -110,13 +120,26 @@ pub(super) fn store(server: &Server, retried: bool) -> Vec<StoreEntry> {
 const PENDING_MAX: usize = 64;
 
 /// The tail of a log, with a label for each entry.
-pub(super) fn log_view(log: &Log, commit_index: u64, label: fn(&Entry) -> String) -> LogView {
+pub(super) fn log_view(log: &Log, commit_index: u64, content: fn(&Entry) -> CellContent) -> LogView {
     let (first, last) = (log.first_index(), log.last_index());
     let shown = (last + 1).saturating_sub(LOG_CELLS_SHOWN);
-    LogView { first_index: first, last_index: last, commit_index, cells: cells(log, commit_index, shown, last, label) }
+    LogView {
+        first_index: first,
+        last_index: last,
+        commit_index,
+        cells: cells(log, commit_index, shown, last, content),
+    }
 }
 
-pub(super) fn entry_label(entry: &Entry) -> String {
+/// An entry's label, and the value that it writes.
+type CellContent = (String, Option<Assignment>);
+
+pub(super) fn cell_content(entry: &Entry) -> CellContent {
+    let assignment = if let Command::ClientOp { op, .. } = &*entry.command { Assignment::of(op) } else { None };
+    (entry_label(entry), assignment)
+}
+
+fn entry_label(entry: &Entry) -> String {
     match &*entry.command {
         Command::Configuration(membership) if !membership.is_joint() && membership.learners.is_empty() => {
             count_with_noun(membership.old_and_new_voters().len().into(), "voter")
@@ -126,12 +149,24 @@ pub(super) fn entry_label(entry: &Entry) -> String {
     }
 }
 
-pub(super) fn cells(log: &Log, commit_index: u64, from: u64, to: u64, label: fn(&Entry) -> String) -> Vec<LogCell> {
+pub(super) fn cells(
+    log: &Log,
+    commit_index: u64,
+    from: u64,
+    to: u64,
+    content: fn(&Entry) -> CellContent,
+) -> Vec<LogCell> {
     let (from, to) = (from.max(log.first_index()), to.min(log.last_index()));
     let count = usize::try_from((to + 1).saturating_sub(from)).unwrap_or(usize::MAX);
-    let cell = |index, epoch, label| LogCell { index, epoch, label, committed: index <= commit_index };
+    let cell = |index, epoch, (label, assignment)| LogCell {
+        index,
+        epoch,
+        label,
+        committed: index <= commit_index,
+        assignment,
+    };
     let entries = (from..=to).zip(log.entries_from(from, count));
-    entries.map(|(index, entry)| cell(index, entry.term, label(entry))).collect()
+    entries.map(|(index, entry)| cell(index, entry.term, content(entry))).collect()
 }
 
 pub(super) fn on_disk(disk: &PersistentState) -> RowGroup {

@@ -3,7 +3,9 @@
 use model::choice::choice_name;
 use model::protocol_view::{STORE_KEYS_MAX, ServerDisplay};
 use model::view::rows::{number, text};
-use model::view::{LOG_CELLS_SHOWN, LogCell, LogView, Role, Row, RowGroup, RowValue, StoreEntry};
+use model::view::{
+    Assignment, LOG_CELLS_SHOWN, LogCell, LogView, Role, RoleDetail, Row, RowGroup, RowValue, StoreEntry,
+};
 use model::words::{describe_outcome, join_with_and};
 use sim::{OpId, ProcessId};
 
@@ -18,6 +20,7 @@ pub(super) fn server(server: &Server, regions: &Regions) -> ServerDisplay {
     ServerDisplay {
         role: if home { Role::Leader } else { Role::Follower },
         role_name: if home { "Home" } else { "Node" },
+        role_detail: (!home).then_some(RoleDetail::Generic),
         keeps_log: true,
         epoch: region.colour_index(),
         log: log_view(&server.persistent.log, server.volatile.replicated_or_committed_index, regions),
@@ -129,6 +132,7 @@ pub(super) fn cells(log: &Log, stable: u64, from: u64, to: u64, regions: &Region
         epoch: regions.region_of(entry.entry_id),
         label: entry.to_string(),
         committed: index <= stable,
+        assignment: Assignment::of(&entry.op),
     };
     (from..=to).zip(log.iter_from(from)).map(cell).collect()
 }
@@ -139,7 +143,7 @@ const PENDING_MAX: u64 = 64;
 /// Returns the store's values, with uncommitted entries as pending.
 fn store(server: &Server) -> Vec<StoreEntry> {
     let (store, order) = (&server.volatile.store, server.total_order_stream_id());
-    let pair = |key: &str| StoreEntry { key: key.to_owned(), value: store.value_of(key), pending_writes: Vec::new() };
+    let pair = |key: &str| StoreEntry { key: key.to_owned(), value: store.value_of(key), ..StoreEntry::default() };
     let mut pairs: Vec<StoreEntry> = store.keys().take(STORE_KEYS_MAX).map(pair).collect();
     let from = server.persistent.commit_index + 1;
     let to = server.persistent.log.stream_len(order).min(from.saturating_add(PENDING_MAX));

@@ -1,7 +1,7 @@
 //! Each machine's value for one key, and each client's latest response.
 
 use maud::{Markup, html};
-use model::view::{ClientLane, NodeView, Verdict};
+use model::view::{ClientLane, NodeView, StoreEntry, Verdict};
 
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -31,27 +31,28 @@ pub(super) fn render_replica_values(state: &LabState, key: &str) -> Markup {
 /// Returns a machine's value and a note: its timestamp, or a logged value that it hasn't applied yet. For a crashed
 /// machine, the value comes from its log.
 fn stored_value_and_note(node: &NodeView, key: &str) -> Option<(String, String)> {
-    let logged = node.log.cells.iter().rev().find_map(|cell| cell.label.strip_prefix(key)?.strip_prefix(" = "));
-    let applied = node.kv_entries.iter().find(|pair| pair.key == key).and_then(|pair| pair.value.as_deref());
+    let mut writes = node.log.cells.iter().filter_map(|cell| cell.assignment.as_ref());
+    let logged = writes.rfind(|write| write.key == key).map(|write| &*write.value);
+    let entry = node.kv_entries.iter().find(|entry| entry.key == key);
+    let applied = entry.and_then(|entry| entry.value.as_deref());
     match logged.filter(|logged| applied != Some(logged)) {
         Some(logged) if node.status.is_up_or_paused() => {
             Some((applied.unwrap_or("nothing").to_owned(), ["log: ", logged].concat()))
         }
-        logged => logged.or(applied).map(split_values_and_stamps),
+        Some(logged) => Some((logged.to_owned(), String::new())),
+        None => applied_value_and_note(entry?),
     }
 }
 
-/// Splits `6 (c1 3) | 7 (c2 1)` into values and timestamps.
-fn split_values_and_stamps(versions: &str) -> (String, String) {
-    if let Some(hinted) = versions.strip_prefix("hint: ") {
-        return (split_values_and_stamps(hinted).0, "as a hint".to_owned());
+fn applied_value_and_note(entry: &StoreEntry) -> Option<(String, String)> {
+    let value = entry.value.as_ref()?;
+    if entry.versions.is_empty() {
+        return Some((value.clone(), String::new()));
     }
-    let each = versions
-        .split(" | ")
-        .map(|one| one.strip_suffix(')').and_then(|one| one.rsplit_once(" (")).unwrap_or((one, "")));
-    let (values, mut stamps): (Vec<&str>, Vec<&str>) = each.unzip();
-    stamps.retain(|stamp| !stamp.is_empty());
-    (values.join(" | "), if stamps.is_empty() { String::new() } else { ["stamp ", &stamps.join(" | ")].concat() })
+    let (values, stamps): (Vec<&str>, Vec<&str>) =
+        entry.versions.iter().map(|version| (&*version.value, &*version.timestamp)).unzip();
+    let note = if entry.is_hint { "as a hint".to_owned() } else { ["stamp ", &stamps.join(" | ")].concat() };
+    Some((values.join(" | "), note))
 }
 
 /// Lists each client's latest request and its outcome.

@@ -56,7 +56,7 @@ pub(super) fn render_latency_bars(state: &LabState) -> Markup {
         }
     }
     // If there are too many bars, drop reads first.
-    let is_read = |request: &Request<'_>| request.op.label.starts_with("read ");
+    let is_read = |request: &Request<'_>| request.op.is_read;
     while requests.len() > BARS_MAX {
         requests.remove(requests.iter().position(is_read).unwrap_or(0));
     }

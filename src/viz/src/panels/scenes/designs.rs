@@ -117,7 +117,7 @@ impl DesignComparison {
             if nth != self.current {
                 design.parts.clear();
             }
-            let share = design.result.split(',').next().unwrap_or_default();
+            let share = design.short_result.as_ref().unwrap_or(&design.result);
             design.result = format!("{share} in the first {} s", design.duration.0 / 1_000_000);
         }
         self

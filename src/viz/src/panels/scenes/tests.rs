@@ -95,7 +95,8 @@ fn an_outage_is_blamed_only_for_the_orders_that_it_failed() {
 fn an_outbox_row_on_an_erased_disk_is_lost_and_not_sent() {
     let state = lab("the-courier", &[]);
     assert!((0..8_000).step_by(100).any(|at| words(&state, at).contains("|not marked as sent|")));
-    let database = state.snapshot.get().view.nodes.iter().find(|node| node.role_name == "Database").unwrap().id;
+    let database =
+        state.snapshot.get().view.nodes.iter().find(|node| node.kind == model::view::NodeKind::Database).unwrap().id;
     assert!(state.apply_action(Action::Crash(database.into())) && state.apply_action(Action::Wipe(database.into())));
     assert!(words(&state, 8_000).contains("|lost|"));
 }

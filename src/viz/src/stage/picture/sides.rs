@@ -1,6 +1,7 @@
 //! Labels that say what each side of a partition can do.
 
 use maud::{Markup, html};
+use model::protocol_view::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
@@ -86,8 +87,13 @@ fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
             }
         };
     }
+    let view = &pic.snapshot.view;
     // Two sides that both commit are a split brain.
-    let commits = |side: &Side| side_status(pic, side).0 == "can commit";
+    let commits = |side: &Side| {
+        view.has_leaders
+            && !view.elects_by_vote
+            && availability(pic, side).is_some_and(|it| it.server_able_to_commit.is_some())
+    };
     if commits(side) && pic.scene.sides.iter().filter(|side| commits(side)).count() > 1 {
         let is_first = pic.scene.sides.iter().find(|side| commits(side)) == Some(side);
         return html! {
@@ -108,8 +114,10 @@ fn has_writes_blocked(pic: &Picture, side: &Side) -> bool {
     side_status(pic, side).1
 }
 
-fn server_count(pic: &Picture, side: &Side) -> usize {
-    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some()).count()
+fn availability<'a>(pic: &'a Picture, side: &Side) -> Option<&'a PartitionAvailability> {
+    let now = pic.snapshot.view.at;
+    let span = pic.snapshot.overview.availability.iter().rfind(|span| span.from <= now && now <= span.to)?;
+    span.sides.iter().find(|known| known.members == side.members)
 }
 
 fn running_count(pic: &Picture, side: &Side) -> usize {
@@ -141,9 +149,10 @@ fn capability_text(pic: &Picture, side: &Side) -> &'static str {
 /// Returns what a side can do (or, if unknown, whether it is a majority), and whether writes are blocked.
 fn side_status(pic: &Picture, side: &Side) -> (&'static str, bool) {
     let view = &pic.snapshot.view;
-    let is_majority = running_count(pic, side) * 2 > view.nodes.len();
-    let span = pic.snapshot.overview.availability.iter().rev().find(|a| a.from <= view.at && view.at <= a.to);
-    let known = span.and_then(|a| a.sides.iter().find(|s| s.members == side.members));
+    let servers = || side.members.iter().filter_map(|id| pic.snapshot.node(*id));
+    let is_quorum =
+        pic.snapshot.is_quorum(servers().filter(|node| node.status != Status::Down).map(|node| node.id).collect());
+    let known = availability(pic, side);
     let can_commit = known.map(|side| side.server_able_to_commit.is_some());
     if view.epoch_word.is_empty() {
         // A side that can't serve every key may well serve this one.
@@ -153,16 +162,21 @@ fn side_status(pic: &Picture, side: &Side) -> (&'static str, bool) {
     }
     if pic.replicas.as_ref().is_some_and(ReplicaScene::has_values) {
         // What a region can do depends on the operation.
-        return (if is_majority { "are a majority" } else { "are a minority" }, false);
+        return (if is_quorum { "are a majority" } else { "are a minority" }, false);
     }
-    match (view.elects_by_vote, can_commit, is_majority) {
+    match (view.elects_by_vote, can_commit, is_quorum) {
         (false, Some(true), _) => ("can commit", false),
         (false, Some(false), _) => ("cannot commit", true),
         (false, None, _) => ("", false),
         (true, Some(true), _) => ("can elect, can commit", false),
+        (true, Some(false), true) if view.quorum_size_rule != QuorumSizeRule::Majority => {
+            ("can elect, cannot commit yet", true)
+        }
         (true, Some(false), true) => ("a majority, cannot commit yet", true),
         // An ack that a crashed member had already sent can still commit an entry.
-        (true, Some(false), false) if server_count(pic, side) * 2 > view.nodes.len() => ("up: no majority", true),
+        (true, Some(false), false) if pic.snapshot.is_quorum(servers().map(|node| node.id).collect()) => {
+            ("up: no majority", true)
+        }
         (true, Some(false), false) => ("cannot elect, cannot commit", true),
         (true, None, true) => ("a majority", false),
         (true, None, false) => ("no majority", true),

@@ -118,7 +118,7 @@ pub(crate) fn op_label(people: &People, op: &OpSpan) -> String {
 /// Describes an operation's outcome and duration, in the longest wording that fits in `letters`.
 fn outcome_text(op: &OpSpan, end: &OpEnd, letters: usize) -> String {
     let (long, short) = match end.verdict {
-        Verdict::Ok if end.is_stale_read && end.result_label == "nothing" => return truncate("got nothing", letters),
+        Verdict::Ok if end.is_stale_read && end.found_nothing => return truncate("got nothing", letters),
         Verdict::Ok if end.is_stale_read => {
             let long = ["got ", &end.result_label, ": stale"].concat();
             return if long.len() <= letters {
@@ -129,7 +129,7 @@ fn outcome_text(op: &OpSpan, end: &OpEnd, letters: usize) -> String {
         }
         Verdict::Ok if end.result_label.is_empty() => ("confirmed".to_owned(), "OK"),
         // Unquoted, a word would run on from the verb: "got paid".
-        Verdict::Ok if end.result_label != "nothing" && end.result_label.starts_with(char::is_alphabetic) => {
+        Verdict::Ok if !end.found_nothing && end.result_label.starts_with(char::is_alphabetic) => {
             (["got “", &end.result_label, "”"].concat(), "")
         }
         Verdict::Ok => (["got ", &end.result_label].concat(), ""),

@@ -21,7 +21,7 @@ pub(crate) enum VoteStatus {
     Late,
     /// The voter could still vote for the candidate.
     Open,
-    /// The voter chose another candidate, or has a more up-to-date log.
+    /// The voter would refuse the candidate.
     Opposed,
     /// The voter is down, or their link is cut.
     Unreachable,
@@ -29,19 +29,14 @@ pub(crate) enum VoteStatus {
 
 pub(crate) fn vote_status(snapshot: &Snapshot, candidate: &NodeView, voter: ProcessId) -> VoteStatus {
     let (Some(logs), Some(voter)) = (&snapshot.replication, snapshot.node(voter)) else { return VoteStatus::Open };
-    let of = |node: &NodeView| &logs.replicas[node.id.index()];
-    let log_end = |node: &NodeView| Some((of(node).epoch_starts.last()?.1, node.log.last_index));
+    let replica = &logs.replicas[candidate.id.index()];
     let ends = (candidate.id.min(voter.id), candidate.id.max(voter.id));
     let is_cut = snapshot.view.links.iter().any(|link| (link.a, link.b) == ends && link.is_cut());
-    // A pre-vote is about the next term, so the votes of this one don't count against it.
-    let is_taken = candidate.role_name == "Candidate"
-        && voter.epoch == candidate.epoch
-        && of(voter).election.voted_for.is_some_and(|id| id != candidate.id);
-    if of(candidate).election.votes.contains(voter.id) {
+    if replica.election.votes.contains(voter.id) {
         VoteStatus::Cast
     } else if is_cut || voter.status == Status::Down {
         VoteStatus::Unreachable
-    } else if is_taken || log_end(candidate).is_some() && log_end(voter) > log_end(candidate) {
+    } else if replica.opponents.contains(voter.id) {
         VoteStatus::Opposed
     } else {
         VoteStatus::Open

@@ -1,7 +1,7 @@
 //! The lease of a leader with a slow clock, as two bars: by that clock, and in real time.
 
 use maud::{Markup, html};
-use model::view::{NodeView, ReadLease};
+use model::view::{MarkKind, NodeView, ReadLease};
 use sim::Span;
 
 use super::ReplicaScene;
@@ -29,8 +29,12 @@ impl ReplicaScene {
         let age = (whole - by_clock).max(0.0) / (1.0 + node.machine.clock_drift_ppm as f32 / 1e6);
         // The age is only right if the drift hasn't changed since the lease began.
         let now = self.snapshot.view.at;
-        let mut changes =
-            self.snapshot.overview.marks.iter().filter(|mark| mark.label == "clock" && mark.event.at <= now);
+        let mut changes = self
+            .snapshot
+            .overview
+            .marks
+            .iter()
+            .filter(|mark| mark.kind == MarkKind::ClockChange && mark.event.at <= now);
         if changes.any(|mark| (now.since(mark.event.at).0 as f32) < age) {
             return None;
         }

@@ -50,7 +50,7 @@ impl Relation {
     fn of(snapshot: &Snapshot, node: &NodeView, other: &NodeView) -> Option<Self> {
         let Some(logs) = &snapshot.replication else {
             let mut sent = snapshot.view.messages.iter().filter(|one| (one.from, one.to) == (node.id, other.id));
-            let asks = sent.any(|one| matches!(one.shape, MessageShape::VoteRequest | MessageShape::VoteGranted));
+            let asks = sent.any(|one| matches!(one.shape, MessageShape::PeerRequest | MessageShape::PeerReply));
             return asks.then_some(Self::Asks);
         };
         let (replica, to) = (&logs.replicas[node.id.index()], other.id);

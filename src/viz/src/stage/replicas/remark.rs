@@ -1,6 +1,7 @@
 //! The annotation by a server's log: what is at risk, why an entry isn't committed, or what the server just refused.
 
 use maud::{Markup, html};
+use model::protocol_view::QuorumSizeRule;
 use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
@@ -242,7 +243,8 @@ impl ReplicaScene {
                 && self.reaches_quorum(node)
                 && view.nodes.len() > 3 =>
             {
-                Some(LogAnnotation::plain(&[&["reaches ", &left.join(", "), ": a majority"], &["reaches a majority"]]))
+                let enough = if view.quorum_size_rule == QuorumSizeRule::Majority { "a majority" } else { "a quorum" };
+                Some(LogAnnotation::plain(&[&["reaches ", &left.join(", "), ": ", enough], &["reaches ", enough]]))
             }
             _ if node.role == Role::Leader && !lost.is_empty() => {
                 Some(LogAnnotation::plain(&[&["can’t reach ", &lost.join(", ")]]))
@@ -256,7 +258,7 @@ impl ReplicaScene {
         let running = self.snapshot.view.nodes.iter().filter(|other| other.status == Status::Up);
         let reached = running.map(|other| other.id).filter(|id| !self.is_out_of_reach(node, *id)).collect();
         let voters = self.replica(node).election.deciding_voters(reached);
-        voters.intersection(reached).len() > voters.len() / 2
+        voters.intersection(reached).len() >= self.snapshot.view.quorum_size_rule.size(voters.len())
     }
 
     /// Says how far a leader's last entry has been replicated, and what keeps it from being committed.
@@ -265,7 +267,7 @@ impl ReplicaScene {
         let view = &self.snapshot.view;
         let entry = ["entry ", &progress.index.to_string()].concat();
         let copies = [&progress.copies.len().to_string(), " of ", &progress.servers.len().to_string()].concat();
-        let needed = progress.servers.len() / 2 + 1;
+        let needed = view.quorum_size_rule.size(progress.servers.len());
         let lacking: Vec<_> = progress
             .servers
             .iter()

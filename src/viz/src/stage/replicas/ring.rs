@@ -3,7 +3,7 @@
 use core::f32::consts::TAU;
 
 use maud::{Markup, html};
-use model::view::{NodeView, Role, Status};
+use model::view::{NodeView, Role, RoleDetail, Status};
 use model::words::epoch_ring_label;
 
 use super::ReplicaScene;
@@ -25,7 +25,7 @@ impl ReplicaScene {
 
     /// Hashes what [`Self::draw_ring`] shows beyond the server's view.
     pub(crate) fn ring_fingerprint(&self, node: &NodeView) -> u64 {
-        hash_value(&(self.replica(node).election, node.role_name, self.has_large_rings(), self.is_unstarted(node)))
+        hash_value(&(self.replica(node).election, node.role_detail, self.has_large_rings(), self.is_unstarted(node)))
     }
 
     pub(crate) fn draw_ring(&self, node: &NodeView) -> Markup {
@@ -46,7 +46,7 @@ impl ReplicaScene {
             } @else {
                 circle.ring r=(Coord(radius)) {}
             }
-            @if node.role_name == "Learner" { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }
+            @if node.role_detail == Some(RoleDetail::Learner) { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }
             @if is_candidate { path.votes-won d=(vote_segments_path(election.votes.intersection(voters).len(), voters.len(), radius)) {} }
             @if node.status == Status::Paused {
                 path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}

@@ -1,7 +1,7 @@
 //! The status line above a log: what the server is doing, and what is wrong with it.
 
 use maud::{Markup, html};
-use model::view::{Decision, NodeView, ReplicaView, Role, Status};
+use model::view::{Decision, MarkKind, NodeView, ReplicaView, Role, RoleDetail, Status};
 use sim::ProcessId;
 
 use super::{ReplicaScene, truncate};
@@ -84,7 +84,8 @@ impl ReplicaScene {
     pub(super) fn was_wiped(&self, node: &NodeView) -> bool {
         let past = self.snapshot.overview.marks.iter().filter(|mark| mark.event.at <= self.snapshot.view.at);
         let mut own = past.filter(|mark| mark.event.process == Some(node.id));
-        own.rfind(|mark| matches!(mark.label, "wipe" | "crash")).is_some_and(|mark| mark.label == "wipe")
+        own.rfind(|mark| matches!(mark.kind, MarkKind::Wipe | MarkKind::Crash))
+            .is_some_and(|mark| mark.kind == MarkKind::Wipe)
     }
 
     /// Whether a server has stored no entry since its disk was wiped.
@@ -102,7 +103,7 @@ impl ReplicaScene {
         let election = replica.election;
         let epoch = [view.epoch_word, " ", &node.epoch.to_string()].concat();
         let in_epoch = if self.has_large_rings() || node.epoch == 0 { String::new() } else { [", ", &epoch].concat() };
-        let role = || ["is a ", &node.role_name.to_ascii_lowercase()].concat();
+        let role = |article: &str| ["is ", article, " ", &node.role_name.to_ascii_lowercase()].concat();
         let rule = || [", ", self.logs.commit_rule].concat();
         // The last part is left out if there is no room for it.
         let (strong, plain, extra) = match node.role {
@@ -133,7 +134,7 @@ impl ReplicaScene {
                 } else {
                     [", hears nothing from ", &silent.join(", ")].concat()
                 };
-                (String::new(), role().replace(" a ", " the "), extra)
+                (String::new(), role("the"), extra)
             }
             Role::Leader
                 if let Some(newer) = self.newer_leader(node)
@@ -162,17 +163,21 @@ impl ReplicaScene {
                 };
                 (["leads ", &epoch].concat(), String::new(), extra)
             }
-            Role::Leader => (role().replace(" a ", " the "), String::new(), rule()),
+            Role::Leader | Role::Standalone => (role("the"), String::new(), rule()),
             Role::Candidate if !self.snapshot.is_voter(node.id) => {
                 ("was removed".to_owned(), String::new(), ", but asks for votes".to_owned())
             }
             Role::Candidate => {
-                let asks = if node.role_name == "Candidate" { "asks for votes" } else { "asks for pre-votes" };
+                let asks = if node.role_detail == Some(RoleDetail::PreCandidate) {
+                    "asks for pre-votes"
+                } else {
+                    "asks for votes"
+                };
                 let (voters, list) =
                     election.joint.map_or((election.voters, ""), |joint| joint.deciding_list(election.votes));
                 let votes = election.votes.intersection(voters).len();
                 let count = format!(": {votes} of {} {list}", voters.len()).trim_end().to_owned();
-                let needs = [", needs ", &(voters.len() / 2 + 1).to_string()].concat();
+                let needs = [", needs ", &view.quorum_size_rule.size(voters.len()).to_string()].concat();
                 (asks.to_owned(), count, if in_epoch.is_empty() { needs } else { in_epoch })
             }
             Role::Follower if let Some(Decision::SteppedDown(id)) = replica.decision => (
@@ -190,8 +195,8 @@ impl ReplicaScene {
                     let extra = if lacks_snapshot { ", loading the snapshot" } else { ": no vote" };
                     ("is a learner".to_owned(), String::new(), extra.to_owned())
                 }
-                _ if !matches!(node.role_name, "Follower" | "Backup" | "Non-voter") => {
-                    (role(), String::new(), ": no vote".to_owned())
+                _ if node.role_detail == Some(RoleDetail::Learner) => {
+                    (role("a"), String::new(), ": no vote".to_owned())
                 }
                 _ if !self.snapshot.is_voter(node.id) => (String::new(), "isn’t a member".to_owned(), String::new()),
                 (Some(id), _) => (["voted for ", self.short_server_name(id)].concat(), String::new(), in_epoch),
@@ -243,6 +248,7 @@ impl ReplicaScene {
             Status::Up if let Some([old, new]) = old_and_new_leader_obeyed_by(&self.snapshot, node, replica) => {
                 ["obeys both ", self.short_server_name(old), " and ", self.short_server_name(new)].concat()
             }
+            Status::Paused if strong.is_empty() && plain.is_empty() => "is paused".to_owned(),
             Status::Paused => ", paused".to_owned(),
             Status::Up if replica.is_vote_unsynced && pending_vote_candidate(node, replica).is_some() => {
                 ", not on disk".to_owned()
@@ -250,11 +256,8 @@ impl ReplicaScene {
             Status::Up if node.machine.is_faulty() => [", ", &describe_faults(node)].concat(),
             Status::Up => String::new(),
         };
-        let fault = if strong.is_empty() && plain.is_empty() {
-            fault.replace(", paused", "is paused").trim_start_matches(", ").to_owned()
-        } else {
-            fault
-        };
+        let fault =
+            if strong.is_empty() && plain.is_empty() { fault.trim_start_matches(", ").to_owned() } else { fault };
         // Running text has narrower letters than labels do.
         let room = self.chars_that_fit((self.rows.log_right - self.rows.log_left) * 1.08);
         let is_abbreviated = node.name.len() + 1 + strong.len() + plain.len() + fault.len() > room
@@ -273,9 +276,11 @@ impl ReplicaScene {
             Some((end, _)) if fault.len() > room => fault[..end].to_owned(),
             _ => fault,
         };
-        let (strong, room) = match strong.strip_prefix("still ") {
-            Some(_) if fault.len() > room => ("leads".to_owned(), room + strong.len() - "leads".len()),
-            _ => (strong, room),
+        let is_deposed = node.role == Role::Leader && self.values.is_none() && self.newer_leader(node).is_some();
+        let (strong, room) = if is_deposed && fault.len() > room {
+            ("leads".to_owned(), room + strong.len() - "leads".len())
+        } else {
+            (strong, room)
         };
         let plain = if extra.len() + fault.len() <= room { plain + &extra } else { plain };
         StatusLine { emphasised_text: strong, plain_text: plain, fault_text: truncate(&fault, room), is_abbreviated }

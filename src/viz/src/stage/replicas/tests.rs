@@ -3,15 +3,19 @@
 use lesson::Size;
 use model::Op;
 use model::scenario::ClientConfig;
-use model::testing::ms;
-use model::view::Role;
+use model::testing::{A, B, E, ms};
+use model::view::{NodeKind, Role};
 use protocol_quorum::QuorumConfig;
+use protocol_raft::{BrokenRaftRules, RaftConfig};
 use protocol_regions::{PartitionPolicy, RegionsConfig};
 use reactive_graph::prelude::*;
 use registry::ProtocolConfig;
 use sim::{Action, ClockChange, ProcessId, Span};
 
-use crate::lab::fixture::{course_lab, deposed_leader_lab, solved_challenge_lab, two_leaders_lab, unscripted_lab};
+use super::{VoteStatus, vote_status};
+use crate::lab::fixture::{
+    course_lab, course_labs, deposed_leader_lab, solved_challenge_lab, two_leaders_lab, unscripted_lab,
+};
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::key::{render_legend, render_whole_legend};
@@ -466,4 +470,48 @@ fn a_crashed_servers_entries_stay_committed_after_the_others_have_compacted_thei
     let (log, replica) = (&snapshot.view.nodes[2].log, &snapshot.replication.as_ref().unwrap().replicas[2]);
     assert!(snapshot.leader().unwrap().log.first_index > log.last_index);
     assert_eq!(replica.committed_anywhere, log.last_index);
+}
+
+/// Returns a lab in which *E* has missed a write, and has just begun an election.
+fn lagging_candidate_lab(broken_rules: BrokenRaftRules) -> LabState {
+    let mut lab = two_leaders_lab(Size::Small);
+    lab.scenario.protocol = ProtocolConfig::Raft(RaftConfig { broken_rules, ..RaftConfig::default() });
+    let state = unscripted_lab(lab);
+    let time_out = |id: ProcessId| Action::Expire { who: id.into(), timer: "election".into() };
+    assert!(state.apply_action(time_out(A)));
+    state.seek(ms(500));
+    assert!(state.apply_action(Action::Crash(E.into())));
+    state.send_write_request();
+    state.seek(ms(2_000));
+    assert!(state.apply_action(Action::Restart(E.into())) && state.apply_action(time_out(E)));
+    state
+}
+
+#[test]
+fn a_voter_opposes_a_shorter_log_only_if_it_checks_logs() {
+    for (skip_up_to_date_check, expected) in [(false, VoteStatus::Opposed), (true, VoteStatus::Open)] {
+        let state = lagging_candidate_lab(BrokenRaftRules { skip_up_to_date_check, ..BrokenRaftRules::default() });
+        let snapshot = state.snapshot.get();
+        assert_eq!(vote_status(&snapshot, snapshot.node(E).unwrap(), B), expected);
+    }
+}
+
+#[test]
+fn a_quorum_is_as_large_as_the_protocol_says() {
+    for half_counts_as_quorum in [false, true] {
+        let state = lagging_candidate_lab(BrokenRaftRules { half_counts_as_quorum, ..BrokenRaftRules::default() });
+        assert_eq!(state.snapshot.get().is_quorum([B, E].into_iter().collect()), half_counts_as_quorum);
+    }
+}
+
+#[test]
+fn a_lone_database_is_no_leader_and_keeps_its_kind_in_a_crash() {
+    let block = course_labs().find(|block| block.lab.scenario.protocol.name() == "app").unwrap();
+    let state = unscripted_lab(block.lab.clone());
+    state.seek(ms(100));
+    let database = || state.snapshot.get().view.nodes.iter().find(|node| node.kind == NodeKind::Database).cloned();
+    let before = database().unwrap();
+    assert_eq!(before.role, Role::Standalone);
+    assert!(state.apply_action(Action::Crash(before.id.into())));
+    assert_eq!(database().unwrap().id, before.id);
 }

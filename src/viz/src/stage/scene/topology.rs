@@ -2,6 +2,7 @@
 
 use model::View;
 use model::collections::members::Members;
+use model::protocol_view::QuorumSizeRule;
 use model::view::Status;
 use sim::ProcessId;
 
@@ -36,7 +37,8 @@ pub(crate) fn linked_majority(view: &View) -> Option<Members> {
         return None;
     }
     let reached: Vec<Members> = view.nodes.iter().map(|node| neighbours(view, node.id)).collect();
-    let subsets = (0_u32..1 << count).filter(|bits| bits.count_ones() as usize == count / 2 + 1);
+    let majority = QuorumSizeRule::Majority.size(count as u8);
+    let subsets = (0_u32..1 << count).filter(|bits| bits.count_ones() == u32::from(majority));
     let members = |bits: u32| view.nodes.iter().map(|node| node.id).filter(|id| bits >> id.0 & 1 == 1).collect();
     let mut linked = subsets
         .map(members)

@@ -94,10 +94,12 @@ impl BandSpan {
 fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
     let mut bars: Vec<BandSpan> = Vec::new();
     for lane in &story.server_lanes {
+        let mut last_epoch = None;
         for span in lane.role_spans.iter().filter(|span| is_leader_span(span)) {
+            let is_same_epoch = last_epoch.replace(span.epoch) == Some(span.epoch);
             let (short, colour) = ([&lane.name, " leads"].concat(), epoch_class(span.epoch));
             let long = [&short, " ", word, " ", &span.epoch.to_string()].concat();
-            match bars.last_mut().filter(|last| last.label_variants[0] == long && last.to == span.from) {
+            match bars.last_mut().filter(|last| is_same_epoch && last.to == span.from) {
                 Some(last) => last.to = span.to,
                 None => {
                     let (class, on) = (["line-leads ", colour].concat(), ["on-", colour].concat());
@@ -257,8 +259,21 @@ mod tests {
     fn requests_share_a_bar_only_if_they_are_close_together_and_ended_alike() {
         let op = |(from, is_stale_read)| {
             let (event, result_label) = (EventId(0), String::new());
-            let end = OpEnd { at: Time(from + 10), event, verdict: Verdict::Ok, result_label, is_stale_read };
-            OpSpan { label: String::new(), from: Time(from), invoke_event: event, completion: Some(end) }
+            let end = OpEnd {
+                at: Time(from + 10),
+                event,
+                verdict: Verdict::Ok,
+                result_label,
+                is_stale_read,
+                found_nothing: false,
+            };
+            OpSpan {
+                label: String::new(),
+                from: Time(from),
+                invoke_event: event,
+                completion: Some(end),
+                is_read: false,
+            }
         };
         let mut client = ClientLane { process: ProcessId(0), name: String::new(), ops: ChunkedVec::default() };
         [(0, false), (20, false), (500, false), (520, true)].into_iter().for_each(|one| client.ops.push(op(one)));
@@ -272,12 +287,14 @@ mod tests {
         let mut client = ClientLane { process: ProcessId(0), name: String::new(), ops: ChunkedVec::default() };
         for (from, verdict) in [(0, Verdict::Ok), (500, Verdict::Failed), (900, Verdict::Ok)] {
             let (event, result_label) = (EventId(0), String::new());
-            let end = OpEnd { at: Time(from + 1), event, verdict, result_label, is_stale_read: false };
+            let end =
+                OpEnd { at: Time(from + 1), event, verdict, result_label, is_stale_read: false, found_nothing: false };
             client.ops.push(OpSpan {
                 label: String::new(),
                 from: Time(from),
                 invoke_event: event,
                 completion: Some(end),
+                is_read: false,
             });
         }
         let bars = lane_outcome_bars(&[client], Span(100 * REFUSALS_IN_A_GAP + 500), BandLane::Both, None);

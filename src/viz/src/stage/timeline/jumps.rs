@@ -63,7 +63,7 @@ fn add_election_targets(story: &RunOverview, word: &str, all: &mut Vec<JumpTarge
         for (i, band) in lane.role_spans.iter().enumerate() {
             let before = i.checked_sub(1).map(|i| &lane.role_spans[i]);
             let new = before.is_none_or(|b| b.role != band.role || b.epoch != band.epoch);
-            if !new || !band.status.is_up_or_paused() || band.role == Role::Follower {
+            if !new || !band.status.is_up_or_paused() || matches!(band.role, Role::Follower | Role::Standalone) {
                 continue;
             }
             let does = if is_leader_span(band) { " leads in " } else { " asks to lead in " };
@@ -73,10 +73,11 @@ fn add_election_targets(story: &RunOverview, word: &str, all: &mut Vec<JumpTarge
     }
 }
 
-/// Adds only leaders' commits, because followers merely learn of them.
+/// Adds the commits of the servers that decide them. Followers merely learn of them.
 fn add_commit_targets(story: &RunOverview, all: &mut Vec<JumpTarget>) {
     for lane in &story.server_lanes {
-        let mut bands = lane.role_spans.iter().filter(|b| is_leader_span(b)).peekable();
+        let mut bands =
+            lane.role_spans.iter().filter(|b| b.status.is_up_or_paused() && b.role.decides_writes()).peekable();
         for &at in &lane.commit_times {
             while bands.next_if(|b| b.to < at).is_some() {}
             if bands.peek().is_some_and(|b| b.from <= at) {

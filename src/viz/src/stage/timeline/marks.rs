@@ -5,7 +5,9 @@ use std::borrow::Cow;
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::op::Admin;
-use model::view::{CommandMark, EventKind, InvariantView, LaneView, RoleSpan, RunOverview, Status, TimelineMark};
+use model::view::{
+    CommandMark, EventKind, InvariantView, LaneView, MarkKind, RoleSpan, RunOverview, Status, TimelineMark,
+};
 use reactive_graph::prelude::*;
 use sim::{Action, By, Target, Time};
 
@@ -23,8 +25,9 @@ const CHAR_WIDTH: f32 = 6.3;
 /// A moment on the line.
 struct Mark<'a> {
     at: Time,
-    /// A word or two for its kind.
-    kind: &'a str,
+    verb: Verb,
+    /// What follows the verb in its long label, if that has this form.
+    object: Option<String>,
     short_label: String,
     long_label: String,
     /// Its label, if that stands before it.
@@ -33,6 +36,30 @@ struct Mark<'a> {
     title: Cow<'a, str>,
     is_harm: bool,
     rank: Rank,
+}
+
+/// What happened at a mark: an event, or an operator's command.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verb {
+    Event(MarkKind),
+    Add,
+    Promote,
+    Remove,
+    HandOver,
+    Refused,
+}
+
+impl Verb {
+    const fn label(self) -> &'static str {
+        match self {
+            Self::Event(kind) => kind.label(),
+            Self::Add => "add",
+            Self::Promote => "promote",
+            Self::Remove => "remove",
+            Self::HandOver => "hand over to",
+            Self::Refused => "refused",
+        }
+    }
 }
 
 /// Decides which mark gets a label where there is room for only one.
@@ -76,7 +103,7 @@ pub(super) fn draw_timeline_marks(
             // A label gives way to a later mark of a higher rank. A major one shrinks for the next, if that is enough.
             @let next = marks[nth + 1..].iter().find(|next| next.rank > mark.rank || next.rank == Rank::Major).map(|next| scale.x_px(next.at) - 3.0);
             @let next = next.filter(|next| mark.rank < Rank::Major || end(&mark.short_label) <= *next);
-            @let limit = end_for(x).min(next.filter(|_| mark.kind != "broken").unwrap_or(f32::MAX));
+            @let limit = end_for(x).min(next.filter(|_| mark.verb != Verb::Event(MarkKind::Violation)).unwrap_or(f32::MAX));
             @let text: &str = if end(&mark.long_label) <= limit { &mark.long_label } else { &mark.short_label };
             @let room = end(text) - x - 4.0;
             @let fits = x + 4.0 >= free_from && end(text) <= limit;
@@ -121,9 +148,11 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
         let Some((first, later)) = rest.split_first_mut().filter(|(first, _)| first.rank == Rank::Major) else {
             continue;
         };
-        let x = scale.x_px(first.at);
+        let (x, mut last_verb) = (scale.x_px(first.at), first.object.is_some().then_some(first.verb));
         for second in later.iter_mut().filter(|next| next.rank == Rank::Major) {
-            if scale.x_px(second.at) >= x + 3.0 + width(&first.short_label) || second.long_label == first.long_label {
+            if scale.x_px(second.at) >= x + 3.0 + width(&first.short_label)
+                || (second.verb, &second.object) == (first.verb, &first.object)
+            {
                 break;
             }
             if let Some(text) =
@@ -140,7 +169,8 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
                 }
                 break;
             }
-            first.long_label = joined_label(&first.long_label, &second.long_label);
+            first.long_label = [&first.long_label, ", ", label_after(last_verb, second)].concat();
+            last_verb = Some(second.verb);
             second.rank = Rank::Minor;
             if first.is_harm {
                 break;
@@ -151,14 +181,9 @@ fn separate_close_marks(marks: &mut [Mark<'_>], scale: TimelineScale) {
     }
 }
 
-/// Joins two labels. A verb that is repeated at once is left out: `crash A, B`.
-fn joined_label(first: &str, second: &str) -> String {
-    let last_clause = first.rsplit(", ").find_map(|clause| clause.split_once(' '));
-    let object = match (last_clause, second.split_once(' ')) {
-        (Some((verb, _)), Some((same, object))) if verb == same => object,
-        _ => second,
-    };
-    [first, ", ", object].concat()
+/// Returns a mark's part of a shared label. A verb that is repeated at once is left out: `crash A, B`.
+fn label_after<'a>(last_verb: Option<Verb>, mark: &'a Mark<'_>) -> &'a str {
+    mark.object.as_ref().filter(|_| last_verb == Some(mark.verb)).unwrap_or(&mark.long_label)
 }
 
 /// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
@@ -167,22 +192,26 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
     let lessons = |at: Time| state.with_script(|script| script.iter().any(|act| act.by == By::Lesson && act.at == at));
     let is_setup = |mark: &TimelineMark| {
         let is_unused = mark.event.process.is_some_and(|id| state.snapshot.get().is_unused(id));
-        is_unused || mark.label == "timeout" || (mark.label == "crash" && mark.event.at <= SETUP_ENDS_AT)
+        is_unused || mark.kind == MarkKind::Timeout || (mark.kind == MarkKind::Crash && mark.event.at <= SETUP_ENDS_AT)
     };
     let shown = story.marks.iter().filter(|mark| (mark.event.at <= now && !is_setup(mark)) || !lessons(mark.event.at));
-    let mark = |mark: &'a TimelineMark| Mark {
-        at: mark.event.at,
-        kind: mark.label,
-        short_label: mark.label.to_owned(),
-        long_label: event_label(mark, story, state),
-        label_before: None,
-        title: Cow::Borrowed(&mark.event.text),
-        is_harm: is_fault_or_violation(mark.event.kind),
-        rank: match mark.label {
-            "crash" => Rank::Major,
-            "cut" => Rank::Cut,
-            _ => Rank::Minor,
-        },
+    let mark = |mark: &'a TimelineMark| {
+        let (long_label, object) = event_label_and_object(mark, story, state);
+        Mark {
+            at: mark.event.at,
+            verb: Verb::Event(mark.kind),
+            object,
+            short_label: mark.kind.label().to_owned(),
+            long_label,
+            label_before: None,
+            title: Cow::Borrowed(&mark.event.text),
+            is_harm: is_fault_or_violation(mark.event.kind),
+            rank: match mark.kind {
+                MarkKind::Crash => Rank::Major,
+                MarkKind::Cut => Rank::Cut,
+                _ => Rank::Minor,
+            },
+        }
     };
     shown.map(mark).collect()
 }
@@ -191,24 +220,35 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
 fn membership_marks(story: &RunOverview, now: Time) -> Vec<Mark<'static>> {
     let mut learners = Members::EMPTY;
     let mark = |step: &CommandMark| {
-        let (kind, sign, server, suffix) = match step.command {
-            Admin::AddLearner(id) => ("add", "+", id, " as learner"),
-            Admin::AddVoter(id) => (if learners.contains(id) { "promote" } else { "add" }, "+", id, ""),
-            Admin::Remove(id) => ("remove", "−", id, ""),
-            Admin::TransferLeader(id) => ("hand over to", "to ", id, ""),
+        let (verb, sign, server, suffix) = match step.command {
+            Admin::AddLearner(id) => (Verb::Add, "+", id, " as learner"),
+            Admin::AddVoter(id) => (if learners.contains(id) { Verb::Promote } else { Verb::Add }, "+", id, ""),
+            Admin::Remove(id) => (Verb::Remove, "−", id, ""),
+            Admin::TransferLeader(id) => (Verb::HandOver, "to ", id, ""),
             Admin::Reconfigure(_) | Admin::CompactLog | Admin::TargetedByRole(..) => return None,
         };
         let name = &story.server_lanes.get(server.index())?.name;
-        let short_label = if suffix.is_empty() { [sign, name].concat() } else { "learner".to_owned() };
-        let long_label = [kind, " ", name, suffix].concat();
-        let (kind, short_label, long_label, rank) = if step.is_refused {
-            ("refused", "refused".to_owned(), ["refused: ", &long_label].concat(), Rank::Minor)
+        let adds_learner = matches!(step.command, Admin::AddLearner(_));
+        let short_label = if adds_learner { "learner".to_owned() } else { [sign, name].concat() };
+        let long_label = [verb.label(), " ", name, suffix].concat();
+        let (verb, short_label, long_label, rank) = if step.is_refused {
+            (Verb::Refused, "refused".to_owned(), ["refused: ", &long_label].concat(), Rank::Minor)
         } else {
-            learners = if suffix.is_empty() { learners.without(server) } else { learners.with(server) };
-            (kind, short_label, long_label, Rank::Major)
+            learners = if adds_learner { learners.with(server) } else { learners.without(server) };
+            (verb, short_label, long_label, Rank::Major)
         };
         let title = Cow::Owned(long_label.clone());
-        Some(Mark { at: step.at, kind, short_label, long_label, label_before: None, title, is_harm: false, rank })
+        Some(Mark {
+            at: step.at,
+            verb,
+            object: Some([name, suffix].concat()),
+            short_label,
+            long_label,
+            label_before: None,
+            title,
+            is_harm: false,
+            rank,
+        })
     };
     story.commands.iter().filter(|step| step.at <= now).filter_map(mark).collect()
 }
@@ -223,44 +263,44 @@ fn single_link_label(state: &LabState, story: &RunOverview, at: Time) -> Option<
     })
 }
 
-fn event_label(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> String {
+fn event_label_and_object(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> (String, Option<String>) {
     // A scene names the harm itself, in plainer words than the invariant's.
     if mark.event.kind == EventKind::Violation && state.lesson_text.stake.has_scene() {
-        return "promise broken".to_owned();
+        return ("promise broken".to_owned(), None);
     }
     let is_violated = |one: &&InvariantView| one.violation.as_ref().is_some_and(|first| first.event == mark.event.id);
     if let Some(invariant) = state.snapshot.get().view.invariants.iter().find(is_violated) {
-        return [mark.label, ": ", invariant.name].concat();
+        return ([mark.kind.label(), ": ", invariant.name].concat(), None);
     }
-    if matches!(mark.label, "cut" | "heal")
+    if matches!(mark.kind, MarkKind::Cut | MarkKind::Heal)
         && let Some(link) = single_link_label(state, story, mark.event.at)
     {
-        return [mark.label, " ", &link].concat();
+        return ([mark.kind.label(), " ", &link].concat(), Some(link));
     }
     let went_down =
         |lane: &&LaneView| lane.role_spans.iter().any(|span| span.from == mark.event.at && span.status == Status::Down);
     let crashed = story.server_lanes.iter().filter(went_down).count();
-    if crashed > 3 && mark.label == "crash" {
+    if crashed > 3 && mark.kind == MarkKind::Crash {
         // A scene leaves out machines that aren't in use, so the count wouldn't match it.
         let count = if state.lesson_text.stake.has_scene() { String::new() } else { format!("{crashed} ") };
-        return count + "machines crash";
+        return (count + "machines crash", None);
     }
     // A violation belongs to an invariant, not to the machine where it shows up.
     let who = mark.event.process.filter(|_| mark.event.kind != EventKind::Violation);
     let lane = who.and_then(|id| story.server_lanes.iter().find(|lane| lane.process == id));
-    let is_first_start = |id| mark.label == "restart" && state.snapshot.get().was_never_up(id, mark.event.at);
-    let label = if who.is_some_and(is_first_start) { "start" } else { mark.label };
+    let is_first_start = |id| mark.kind == MarkKind::Restart && state.snapshot.get().was_never_up(id, mark.event.at);
+    let label = if who.is_some_and(is_first_start) { "start" } else { mark.kind.label() };
     match lane {
-        Some(lane) if label == "clock" => ["set ", &lane.name, "’s clock"].concat(),
-        Some(lane) => [label, " ", &lane.name].concat(),
-        None => label.to_owned(),
+        Some(lane) if mark.kind == MarkKind::ClockChange => (["set ", &lane.name, "’s clock"].concat(), None),
+        Some(lane) => ([label, " ", &lane.name].concat(), Some(lane.name.clone())),
+        None => (label.to_owned(), None),
     }
 }
 
 fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, text: Option<&str>, now: Time) -> Markup {
     let (x, is_before) = (scale.x_percent(mark.at), mark.label_before.is_some());
     html! {
-        g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.kind) {
+        g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.verb.label()) {
             title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
             line.mark-stem x1=(x) x2=(x) y1=(if text.is_some() { "4" } else { "15" }) y2=(Coord(BAND_TOP + 1.0)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
@@ -305,7 +345,7 @@ mod tests {
     use reactive_graph::prelude::*;
     use sim::Action;
 
-    use super::{joined_label, membership_marks};
+    use super::{Mark, Rank, Verb, label_after, membership_marks};
     use crate::lab::fixture::{course_labs, deposed_leader_lab, solved_challenge_lab, start_lab_with_settings};
     use crate::stage::timeline::line::draw_actions_layer;
 
@@ -333,10 +373,21 @@ mod tests {
 
     #[test]
     fn joined_labels_share_their_verb_only_if_both_have_an_object() {
-        assert_eq!(joined_label("crash B", "crash A"), "crash B, A");
-        assert_eq!(joined_label("add D", "remove D"), "add D, remove D");
-        assert_eq!(joined_label("crash A", "crash"), "crash A, crash");
-        assert_eq!(joined_label("remove C, add D", "remove D"), "remove C, add D, remove D");
+        let mark = Mark {
+            at: ms(0),
+            verb: Verb::Remove,
+            object: Some("D".to_owned()),
+            short_label: String::new(),
+            long_label: "remove D".to_owned(),
+            label_before: None,
+            title: "".into(),
+            is_harm: false,
+            rank: Rank::Major,
+        };
+        assert_eq!(label_after(Some(Verb::Remove), &mark), "D");
+        assert_eq!(label_after(Some(Verb::Add), &mark), "remove D");
+        assert_eq!(label_after(None, &mark), "remove D");
+        assert_eq!(label_after(Some(Verb::Remove), &Mark { object: None, ..mark }), "remove D");
     }
 
     #[test]

@@ -53,7 +53,7 @@ pub(super) fn last_scripted_time(state: &LabState) -> Time {
 /// Returns the lesson's actions after `now`, with one combined label for each time. Those that only set the scene are
 /// left out, as are the outages of servers that have nothing to do.
 fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessId) -> bool) -> Vec<(Time, String)> {
-    let mut all: Vec<(Time, String)> = Vec::new();
+    let mut all: Vec<(Time, Vec<&str>)> = Vec::new();
     let is_left_out = |act: &Scheduled| match act.action {
         Action::Crash(_) if act.at <= SETUP_ENDS_AT => true,
         Action::Crash(Target::Process(id)) | Action::Restart(Target::Process(id)) => is_unused(id),
@@ -62,12 +62,14 @@ fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessI
     for act in script.iter().filter(|act| act.by == By::Lesson && act.at > now && !is_left_out(act)) {
         let Some(word) = action_label(&act.action) else { continue };
         match all.last_mut().filter(|last| last.0 == act.at) {
-            Some(last) if last.1.ends_with(word) => {}
-            Some(last) => last.1 = [&last.1, ", ", word].concat(),
-            None => all.push((act.at, word.to_owned())),
+            Some((_, words)) => {
+                words.push(word);
+                words.dedup();
+            }
+            None => all.push((act.at, vec![word])),
         }
     }
-    all
+    all.into_iter().map(|(at, words)| (at, words.join(", "))).collect()
 }
 
 fn upcoming_actions_in_lab(state: &LabState, now: Time) -> Vec<(Time, String)> {

@@ -5,7 +5,7 @@ mod table;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use model::view::{NodeView, Role, StoreEntry};
+use model::view::{NodeView, StoreEntry};
 use sim::ProcessId;
 use viz::dom::number::whole_ms;
 use viz::forms::log_window::{LogWindow, shown_servers_by_partition};
@@ -148,7 +148,7 @@ fn applied_state_view(state: &LabState) -> Option<AnyView> {
         servers
             .iter()
             .filter(|one| one.status.is_up_or_paused())
-            .max_by_key(|one| (one.role == Role::Leader, one.epoch))
+            .max_by_key(|one| (one.role.decides_writes(), one.epoch))
     };
     let server = state
         .selected_process()

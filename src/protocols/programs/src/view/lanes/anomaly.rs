@@ -1,14 +1,12 @@
 //! Names the anomaly that two programs have produced, and marks the values that are part of it.
 
-use model::view::scene::{Access, Activity, LaneStep, RaceWindow, Tone, ValueCell};
+use model::view::scene::{Access, Activity, Anomaly, AnomalyKind, LaneStep, RaceWindow, Tone};
 
 use super::Builder;
 use crate::invariants::order;
 use crate::language::RowKind;
 use crate::note::RowVersion;
 use crate::view::sql::label;
-
-const WRITE_SKEW: &str = "write skew";
 
 /// A committed transaction, or a single statement.
 pub(super) struct Commit {
@@ -34,24 +32,27 @@ impl Builder<'_> {
             self.mark_read(lane, track);
             self.mark_write(lane, track);
             self.mark_overlap(lane, [track; 2]);
-            self.anomaly = label!(
+            let text = label!(
                 "lost update: {me} overwrote {other}’s write, which it never saw",
                 "lost update: {me} never saw {other}’s write"
             );
+            self.anomaly = Some(Anomaly { kind: AnomalyKind::LostUpdate, text });
         } else if let Some([mine, theirs]) = crossed {
             self.mark_read(lane, mine);
             self.mark_read(1 - lane, theirs);
             self.mark_overlap(lane, [mine, theirs]);
             self.anomaly = if code.rows[mine].kind == RowKind::Set {
-                label!(
+                let text = label!(
                     "phantom: each missed the row that the other inserted",
                     "phantom: each missed the other’s new row"
-                )
+                );
+                Some(Anomaly { kind: AnomalyKind::Phantom, text })
             } else {
-                label!(
-                    "{WRITE_SKEW}: each relied on a row that the other changed",
-                    "{WRITE_SKEW}: each missed the other’s write"
-                )
+                let text = label!(
+                    "write skew: each relied on a row that the other changed",
+                    "write skew: each missed the other’s write"
+                );
+                Some(Anomaly { kind: AnomalyKind::WriteSkew, text })
             };
         } else if let Some(write) = new.writes.first().filter(|_| new.is_compensation) {
             let (track, row) = (self.track_of(&write.row), &write.row);
@@ -66,10 +67,11 @@ impl Builder<'_> {
             if has_read || self.steps[done..undone].iter().any(is_rejected) {
                 let text = label!("committed and visible, but later undone");
                 self.set_window(&[done, undone], RaceWindow { text, lane, track: Some(track) });
-                self.anomaly = label!(
+                let text = label!(
                     "no isolation: {other} acted on a change to {row} that was later undone",
                     "{other} acted on a change that was undone"
                 );
+                self.anomaly = Some(Anomaly { kind: AnomalyKind::DirtyRead, text });
             }
         }
     }
@@ -144,11 +146,12 @@ impl Builder<'_> {
             .metric_formulas
             .iter()
             .find_map(|figure| Some(figure.split_once(": ").filter(|_| figure.contains("= "))?.1));
-        if let Some(rule) = rule.filter(|_| self.anomaly.first().is_some_and(|it| it.starts_with(WRITE_SKEW))) {
-            self.anomaly = label!(
-                "{WRITE_SKEW}: each alone keeps {rule}, but together they break it",
+        if let Some(rule) = rule.filter(|_| self.anomaly.as_ref().is_some_and(|it| it.kind == AnomalyKind::WriteSkew)) {
+            let text = label!(
+                "write skew: each alone keeps {rule}, but together they break it",
                 "each keeps the rule, but together they break it"
             );
+            self.anomaly = Some(Anomaly { kind: AnomalyKind::WriteSkew, text });
         }
         let Some(cache) = self.code.rows.iter().position(|row| row.kind == RowKind::Cached) else { return };
         let last_writer = |track: usize| self.versions[track].last().and_then(|cell| cell.writer);
@@ -157,10 +160,11 @@ impl Builder<'_> {
             && stale != newest
         {
             let (first, last) = (self.names.of(self.actors[stale]), self.names.of(self.actors[newest]));
-            self.anomaly = label!(
+            let text = label!(
                 "stale cache: {last} wrote the database last, but {first} wrote the cache last",
                 "stale cache: the writes crossed"
             );
+            self.anomaly = Some(Anomaly { kind: AnomalyKind::StaleCache, text });
             self.mark_write(stale, cache);
         }
     }
@@ -175,17 +179,21 @@ impl Builder<'_> {
     }
 
     fn mark_read(&mut self, lane: usize, track: usize) {
-        mark(self.latest_read(lane, track).and_then(|step| step.held.as_mut()));
+        if let Some(cell) = self.latest_read(lane, track).and_then(|step| step.held.as_mut()) {
+            cell.is_harmful = true;
+        }
     }
 
+    /// Marks a lane's latest write as harmful, and the other lane's values that it has replaced unseen as lost.
     fn mark_write(&mut self, lane: usize, track: usize) {
-        let mut stored = self.steps.iter_mut().filter(|step| step.lane == Some(lane)).flat_map(|step| &mut step.stored);
-        mark(stored.rfind(|(other, _)| *other == track).and_then(|(_, cell)| cell.as_mut()));
-    }
-}
-
-fn mark(cell: Option<&mut ValueCell>) {
-    if let Some(cell) = cell {
-        cell.is_harmful = true;
+        let mut writes = self.steps_that_store(lane, track);
+        let Some(write) = writes.pop() else { return };
+        let last_seen = writes.pop().max(self.read_index(lane, track).filter(|read| *read < write));
+        let unseen = &mut self.steps[last_seen.map_or(0, |seen| seen + 1)..=write];
+        let stored = unseen.iter_mut().flat_map(|step| &mut step.stored).filter(|(other, _)| *other == track);
+        for cell in stored.filter_map(|(_, cell)| cell.as_mut()) {
+            cell.is_harmful |= cell.writer == Some(lane);
+            cell.is_lost |= cell.writer == Some(1 - lane);
+        }
     }
 }

@@ -121,7 +121,7 @@ fn draw_arrow(canvas: &mut Canvas<'_>, sequence: &CommitSequence, arrow: &Commit
     if rows.height >= least_height && arrow.to.1 == arrow.from.1 + 1 && is_alone {
         let x = from.x.midpoint(to.x);
         canvas.text("mid halo muted", point(x, rows.row_y(arrow.from.1).midpoint(rows.row_y(arrow.to.1))), arrow.text);
-    } else if rows.height >= 24.0 && is_alone && matches!(arrow.text, "commit" | "abort") {
+    } else if rows.height >= 24.0 && is_alone && arrow.is_decision {
         // A decision that is long on its way is named near its end, clear of the coordinator's words.
         canvas.text("mid halo muted", from.lerp(to, 0.68), arrow.text);
     }

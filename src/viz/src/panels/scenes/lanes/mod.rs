@@ -85,7 +85,7 @@ fn writer_hue(writer: Option<usize>) -> &'static str {
 pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     let columns = ColumnPositions::new(canvas, view);
     let names = header::draw(canvas, view, &columns) + 9.0;
-    let (verdict, tone) = if view.anomaly.is_empty() { (&view.safeguard, "") } else { (&view.anomaly, "is-fault") };
+    let (verdict, tone) = view.anomaly.as_ref().map_or((&view.safeguard, ""), |anomaly| (&anomaly.text, "is-fault"));
     let (top, floor) = (names + 19.0, canvas.height - 28.0);
     // The guarantee gives way to a verdict if there is room for only one.
     let rows_above = |bottom: f32| Rows::new(view, bottom - top - CELL_HEIGHT / 2.0);
@@ -134,7 +134,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, view: &LanesView) {
     for (index, x) in columns.tracks.iter().enumerate() {
         let values = track_values(view, index, &timeline);
         for (y, cell) in values.iter().filter_map(|(y, cell)| Some((*y, (*cell)?))) {
-            if is_lost_update(&timeline, &values, y, cell) {
+            if cell.is_lost {
                 draw_lost_value(canvas, point(*x, y), columns.cell_width, cell);
             } else {
                 draw_value(canvas, point(*x, y), columns.cell_width, cell);
@@ -185,33 +185,19 @@ fn track_values<'a>(view: &'a LanesView, track: usize, timeline: &StepLayout<'a>
     [(timeline.top, first)].into_iter().chain(later).collect()
 }
 
-/// Whether the value at `y` was overwritten by the other program, which had never read it, and one of the two writes is
-/// harmful.
-fn is_lost_update(timeline: &StepLayout<'_>, values: &[(f32, Option<&ValueCell>)], y: f32, cell: &ValueCell) -> bool {
-    let later = values.iter().filter_map(|(at, other)| Some((*at, other.filter(|_| *at > y)?)));
-    let Some((written, next)) = later.into_iter().find(|(_, other)| other.writer != cell.writer) else { return false };
-    let reads_since = |(at, step): &(f32, &LaneStep)| {
-        let is_read = matches!(step.access, Some((Access::Read | Access::LockingRead, _))) && step.held.is_some();
-        is_read && step.lane == next.writer && (y..written).contains(at)
-    };
-    let own = timeline.steps.iter().filter(|(at, _)| (y..=y).contains(at)).flat_map(|(_, step)| &step.stored);
-    let has_stale_token = own.flat_map(|(_, other)| other).any(|other| other.is_harmful);
-    let is_harm = next.is_harmful || (has_stale_token && !cell.is_harmful);
-    cell.writer.is_some() && is_harm && !timeline.steps.iter().any(reads_since)
-}
-
 /// Draws the tail of each version, for as long as it is current. That of a lease narrows while its holder is silent.
 fn draw_value_lifetimes(canvas: &mut Canvas<'_>, view: &LanesView, track: usize, x: f32, timeline: &StepLayout<'_>) {
     canvas.line("guide", point(x, timeline.top), point(x, timeline.bottom));
     let values = track_values(view, track, timeline);
+    // Each value lasts until the next step that changes its track.
+    let mut changes = timeline.steps.iter().filter(|(_, step)| step.stored.iter().any(|(index, _)| *index == track));
     for (nth, &(from, cell)) in values.iter().enumerate() {
+        let expires = changes.next().is_some_and(|(_, step)| step.access == Some((Access::Expired, track)));
         let Some(cell) = cell else { continue };
         let (next, hue) = (values.get(nth + 1).map(|(y, _)| *y), writer_hue(cell.writer));
-        let expires = |(y, step): &(f32, &LaneStep)| Some(*y) == next && step.access == Some((Access::Expired, track));
         let lease = view.tracks[track].lease_left.as_ref().filter(|_| next.is_none());
         let to = next.unwrap_or(timeline.now_y);
-        let Some(left) = lease.map(|(share, _)| *share).or_else(|| timeline.steps.iter().any(expires).then_some(0.0))
-        else {
+        let Some(left) = lease.map(|(share, _)| *share).or(expires.then_some(0.0)) else {
             canvas.line(&["tail ", hue].concat(), point(x, from), point(x, to));
             continue;
         };

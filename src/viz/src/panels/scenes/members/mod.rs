@@ -5,12 +5,11 @@ mod table;
 
 use core::f32::consts::TAU;
 
-use model::collections::members::Members;
-use model::view::{ElectionState, NodeView, Role, Status};
+use model::view::{NodeView, Role, Status};
 use reactive_graph::prelude::*;
 use sim::ProcessId;
 
-use self::steps::is_link_cut_at;
+use self::steps::{Step, is_link_cut_at};
 use super::canvas::Canvas;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::name::abbreviate;
@@ -44,12 +43,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         let client = point(if is_even { centre.x } else { right - 18.0 }, (centre.y - radii.y - 44.0).max(15.0));
         (Ring { centre, radii, server_radius: 19.0 }, client, point(right + 14.0, 0.0))
     };
-    let members = snapshot.membership().unwrap_or_default();
-    let steps = steps::steps_until_cursor(canvas.state, &snapshot);
+    let steps = steps::steps_until_cursor(&snapshot);
     table::draw(canvas, &steps, table_corner);
-    let cut_off = steps.last().map(|step| step.cut_off).unwrap_or_default();
+    // The ring shows the table's last row, because a newcomer may not know yet that it is a member.
+    let members = steps.last().copied().unwrap_or_default();
     for server in &snapshot.view.nodes {
-        draw_server(canvas, &snapshot, server, members, cut_off, ring);
+        draw_server(canvas, &snapshot, server, &members, ring);
     }
     draw_clients(canvas, &snapshot, client);
     let is_member = |id| members.voters.is_empty() || members.voters.contains(id) || members.learners.contains(id);
@@ -60,22 +59,16 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     }
 }
 
-fn draw_server(
-    canvas: &mut Canvas<'_>,
-    snapshot: &Snapshot,
-    server: &NodeView,
-    members: ElectionState,
-    cut_off: Members,
-    ring: Ring,
-) {
+fn draw_server(canvas: &mut Canvas<'_>, snapshot: &Snapshot, server: &NodeView, members: &Step, ring: Ring) {
     let (id, count) = (server.id, snapshot.view.nodes.len());
     let turn = (id.index() as f32 - if count.is_multiple_of(2) { 0.5 } else { 0.0 }) / count as f32 * TAU;
     let (sine, cosine) = turn.sin_cos();
     let at = point(ring.centre.x + ring.radii.x * sine, ring.centre.y - ring.radii.y * cosine);
-    let (is_voter, is_learner) = (snapshot.is_voter(id), members.learners.contains(id));
+    let (is_voter, is_learner) =
+        (members.voters.is_empty() || members.voters.contains(id), members.learners.contains(id));
     let leader = snapshot.leader();
     let is_behind = leader.is_some_and(|leader| server.log.last_index + 1 < leader.log.first_index);
-    let is_cut_off = cut_off.contains(id)
+    let is_cut_off = members.cut_off.contains(id)
         || leader.is_some_and(|leader| is_behind && is_link_cut_at(snapshot, leader.id, id, snapshot.view.at));
     let is_absent = snapshot.was_never_up(id, snapshot.view.at);
     let (tone, role) = match server.status {

@@ -1,13 +1,14 @@
 //! The history of a cluster's members: each command, crash and cut, with the voters that it left.
 
-use model::Op;
 use model::collections::members::Members;
 use model::op::Admin;
-use model::view::{CutSpan, EventKind, EventView, JointVoters, MembershipView, Role, Status, TimelineMark};
-use sim::{Action, EventId, ProcessId, Span, Time};
+use model::protocol_view::QuorumSizeRule;
+use model::view::{
+    CommandMark, CutSpan, EventView, JointVoters, MarkKind, MembershipView, Role, RunOverview, Status, TimelineMark,
+};
+use sim::{EventId, ProcessId, Span, Time};
 
 use crate::lab::snapshot::Snapshot;
-use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
 
 /// A leader learns that a new voter is behind from its first response, which takes at most this long.
@@ -67,6 +68,7 @@ pub(super) struct Step {
     pub voters: Members,
     pub learners: Members,
     pub joint: Option<JointVoters>,
+    pub quorum_size_rule: QuorumSizeRule,
     /// The servers that are neither down nor paused.
     pub running: Members,
     /// The running servers that the best-connected voter can't reach.
@@ -100,7 +102,7 @@ impl Step {
     }
 
     pub(super) fn majority_size(&self) -> u8 {
-        self.deciding_list().0.len() / 2 + 1
+        self.quorum_size_rule.size(self.deciding_list().0.len())
     }
 
     pub(super) fn lacks_majority(&self) -> bool {
@@ -163,18 +165,19 @@ pub(super) fn is_link_cut_at(snapshot: &Snapshot, a: ProcessId, b: ProcessId, at
 fn link_heals(snapshot: &Snapshot) -> impl Iterator<Item = &EventView> {
     let is_heal = |mark: &&TimelineMark| {
         let is_in_force = |cut: &CutSpan| cut.from <= mark.event.at && cut.to.is_none_or(|to| mark.event.at <= to);
-        mark.label == "heal" && snapshot.overview.cuts.iter().any(is_in_force)
+        mark.kind == MarkKind::Heal && snapshot.overview.cuts.iter().any(is_in_force)
     };
     snapshot.overview.marks.iter().filter(is_heal).map(|mark| &mark.event)
 }
 
 /// Returns the steps up to the cursor, oldest first.
-pub(super) fn steps_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Step> {
+pub(super) fn steps_until_cursor(snapshot: &Snapshot) -> Vec<Step> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
     let first_voters = overview.memberships.first().map(|(_, membership)| membership.voters);
     let voters = first_voters.unwrap_or_else(|| snapshot.membership().unwrap_or_default().voters);
-    let start = Step { voters, ..Step::default() }.with_server_health(snapshot, &[]);
-    let (mut steps, entries) = (vec![start], changes_until_cursor(state, snapshot));
+    let start = Step { voters, quorum_size_rule: snapshot.view.quorum_size_rule, ..Step::default() }
+        .with_server_health(snapshot, &[]);
+    let (mut steps, entries) = (vec![start], changes_until_cursor(snapshot));
     for (nth, entry @ &Entry { at, change, is_refused, .. }) in entries.iter().enumerate() {
         let (before, rest) = (steps[steps.len() - 1], &entries[nth + 1..]);
         let later = &rest[..rest.partition_point(|next| next.at == at)];
@@ -242,7 +245,7 @@ fn mark_voter_catching_up(steps: &mut Vec<Step>, (from, to): (Time, Time), now: 
 }
 
 /// Returns what has happened up to the cursor, in order.
-fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Entry> {
+fn changes_until_cursor(snapshot: &Snapshot) -> Vec<Entry> {
     let (overview, now) = (&snapshot.overview, snapshot.view.at);
     let entry = |at, action, change| Entry { at, action, change, is_refused: false };
     let action_on = |process, at| {
@@ -252,7 +255,7 @@ fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Entry> {
             .rfind(|mark| (mark.event.process, mark.event.at) == (process, at))
             .map(|mark| mark.event.id)
     };
-    let mut changes = commands_until(state, now);
+    let mut changes = commands_until(overview, now);
     for lane in &overview.server_lanes {
         let terms =
             lane.role_spans.windows(2).filter(|pair| pair[0].role != Role::Leader && pair[1].role == Role::Leader);
@@ -275,27 +278,15 @@ fn changes_until_cursor(state: &LabState, snapshot: &Snapshot) -> Vec<Entry> {
 }
 
 /// Returns the operator's commands up to a time.
-fn commands_until(state: &LabState, now: Time) -> Vec<Entry> {
-    let script: Vec<(Time, Option<Change>)> = state.with_script(|script| {
-        script.iter().filter(|step| step.at <= now).map(|step| (step.at, change_of_action(&step.action))).collect()
-    });
-    let mut commands = Vec::new();
-    for together in script.chunk_by(|one, next| one.0 == next.0).filter(|steps| steps.iter().any(|it| it.1.is_some())) {
-        let events = state.with_run(|run| run.notable_events(together[0].0, together[0].0));
-        // Each action leaves one event without a cause. So does a process's start.
-        let actions = events.iter().filter(|event| event.cause.is_none() && event.kind != EventKind::OtherProtocolStep);
-        for (&(at, change), action) in together.iter().zip(actions) {
-            let is_refused = events
-                .iter()
-                .any(|event| event.kind == EventKind::ActionRefused && event.cause.unwrap_or(event.id) == action.id);
-            commands.extend(change.map(|change| Entry { at, action: Some(action.id), change, is_refused }));
-        }
-    }
-    commands
+fn commands_until(overview: &RunOverview, now: Time) -> Vec<Entry> {
+    let entry = |mark: &CommandMark| {
+        let change = change_of_command(&mark.command)?;
+        Some(Entry { at: mark.at, action: Some(mark.event), change, is_refused: mark.is_refused })
+    };
+    overview.commands.iter().filter(|mark| mark.at <= now).filter_map(entry).collect()
 }
 
-fn change_of_action(action: &Action<Op>) -> Option<Change> {
-    let Action::Request { op: Op::Admin(command), .. } = action else { return None };
+fn change_of_command(command: &Admin) -> Option<Change> {
     match *command {
         Admin::AddVoter(id) => Some(Change::AddVoter(id)),
         Admin::AddLearner(id) => Some(Change::AddLearner(id)),

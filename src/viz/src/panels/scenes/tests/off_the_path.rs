@@ -77,3 +77,12 @@ fn a_crashed_server_shows_no_price_in_the_history() {
     let said = words(&state, 9_000);
     assert!(said.contains("|down|") && said.matches("|10").count() == prices - 2, "{said}");
 }
+
+#[test]
+fn a_paused_newcomer_is_a_member_in_the_ring_as_in_the_table() {
+    let state = membership_lab("the-typo");
+    act(&state, 2_400, Action::Restart(D.into()));
+    act(&state, 2_450, Action::Pause(D.into()));
+    let said = words(&state, 4_000);
+    assert!(said.contains("needs 3") && said.contains("|D|paused|") && !said.contains("not a member"), "{said}");
+}
