@@ -20,6 +20,7 @@ pub mod past;
 pub mod playback;
 pub mod process;
 pub mod protocol_view;
+pub mod quorum;
 mod record;
 pub mod rng;
 pub mod run;

@@ -170,7 +170,7 @@ impl SeekableRun for Told {
     fn brief_view(&self) -> View {
         let waiting = self.history.iter().find(|op| op.invoked_at <= self.now && op.completion.is_none());
         View {
-            quorum_size_rule: model::protocol_view::QuorumSizeRule::Majority,
+            quorum_size_rule: model::quorum::QuorumSizeRule::Majority,
             calendar: None,
             at: self.now,
             epoch_word: "term",

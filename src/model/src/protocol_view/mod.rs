@@ -11,7 +11,7 @@ pub use capabilities::{
     AggregatedTraffic, AutoHiddenNodes, BackgroundFaults, EventTimestamps, FiguresAndScenes, LiveSettings, LogChange,
     LogSlot, ProcessLookup, ReplicatedLog, ReplicatedValues,
 };
-pub use quorums::{CoordinatorQuorums, QuorumAvailability, QuorumChange, QuorumRule, QuorumSizeRule, WhoServesReads};
+pub use quorums::{CoordinatorQuorums, QuorumAvailability, QuorumChange, QuorumRule, WhoServesReads};
 pub use state::{
     ClientDisplay, MessageDisplay, STORE_KEYS_MAX, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };

@@ -2,6 +2,7 @@
 
 use crate::collections::members::Members;
 use crate::op::LogIndex;
+use crate::quorum::QuorumSizeRule;
 use crate::view::{JointVoters, MembershipView};
 use sim::{NoteOf, ProcessId, Protocol};
 
@@ -72,28 +73,6 @@ impl QuorumRule {
         self.0
             .iter()
             .all(|(members, enough)| members.iter().filter(|&&member| holds(member)).count() >= usize::from(*enough))
-    }
-}
-
-/// The rule for the size of a quorum.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum QuorumSizeRule {
-    /// More than half.
-    #[default]
-    Majority,
-    /// Half, rounded down: the rule broken on purpose. Two such quorums need not have a server in common.
-    HalfRoundedDown,
-}
-
-impl QuorumSizeRule {
-    /// The quorum size for this many voters; at least 1.
-    #[must_use]
-    pub const fn size(self, voters: u8) -> u8 {
-        match self {
-            Self::Majority => voters / 2 + 1,
-            Self::HalfRoundedDown if voters < 2 => 1,
-            Self::HalfRoundedDown => voters / 2,
-        }
     }
 }
 

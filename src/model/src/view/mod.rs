@@ -22,7 +22,7 @@ mod values;
 use serde::Serialize;
 use sim::Time;
 
-use crate::protocol_view::QuorumSizeRule;
+use crate::quorum::QuorumSizeRule;
 
 pub use business_impact::{BusinessImpact, ImpactQuery, LedgerRow, LedgerView, OutcomeCounts, StockView};
 pub use calendar::Calendar;

@@ -3,7 +3,7 @@
 //! This module is independent of the log and of messages.
 
 use model::collections::members::Members;
-pub use model::protocol_view::QuorumSizeRule;
+pub use model::quorum::QuorumSizeRule;
 use model::view::JointVoters;
 
 /// A configuration: the servers that vote and those that only receive the log.

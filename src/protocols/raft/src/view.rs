@@ -11,13 +11,13 @@ use model::collections::members::Members;
 use model::op::{Op, ReadMode};
 use model::protocol_view::{
     ClientDisplay, LogChange, LogSlot, MessageDisplay, ProtocolView, QuorumAvailability, QuorumChange, QuorumRule,
-    QuorumSizeRule, ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
+    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay, WhoServesReads,
 };
 use model::view::{Decision, ElectionState, EventKind, LogCell, MessageShape, ReadLease, Refusal, Role};
 use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _};
 
-use crate::membership::Membership;
+use crate::membership::{Membership, QuorumSizeRule};
 use crate::note::{AdminRefusalReason, VoteRefusalReason};
 use crate::server::{ReplicationState, first_configuration};
 use crate::{AppendResult, Member, Message, Note, Raft, Timer};

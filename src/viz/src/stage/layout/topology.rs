@@ -2,7 +2,7 @@
 
 use model::View;
 use model::collections::members::Members;
-use model::protocol_view::QuorumSizeRule;
+use model::quorum::QuorumSizeRule;
 use model::view::Status;
 use sim::ProcessId;
 

@@ -1,7 +1,7 @@
 //! Labels that say what each side of a partition can do.
 
 use maud::{Markup, html};
-use model::protocol_view::QuorumSizeRule;
+use model::quorum::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;

@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::op::Admin;
-use model::protocol_view::QuorumSizeRule;
+use model::quorum::QuorumSizeRule;
 use model::view::{
     CommandMark, CutSpan, EventView, JointVoters, MarkKind, MembershipView, Role, RunOverview, Status, TimelineMark,
 };

@@ -1,7 +1,7 @@
 //! The annotation by a server's log: what is at risk, why an entry isn't committed, or what the server just refused.
 
 use maud::{Markup, html};
-use model::protocol_view::QuorumSizeRule;
+use model::quorum::QuorumSizeRule;
 use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
