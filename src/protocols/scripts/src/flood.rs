@@ -45,7 +45,7 @@ impl FloodDetector {
         {
             let line = line_of(&|output| matches!(output, Output::SetTimer(..)));
             let name = quoted(&Value::text(name));
-            return Err(ScriptError::new(
+            return Err(ScriptError::of_capacity(
                 line,
                 format!(
                     "its timer {name} fires over {FIRINGS_PER_SECOND} times a second, which is a flood. Set a longer one, such as 500 ms"
@@ -61,7 +61,7 @@ impl FloodDetector {
             _ => ("sends a flood of messages", "Look for messages that keep causing more messages"),
         };
         let line = line_of(&|output| sends == 0 || !matches!(output, Output::SetTimer(..)));
-        Err(ScriptError::new(line, format!("it {flood}, over {OUTPUTS_PER_SECOND} a second. {fix}")))
+        Err(ScriptError::of_capacity(line, format!("it {flood}, over {OUTPUTS_PER_SECOND} a second. {fix}")))
     }
 
     fn count_firing(&mut self, name: &Rc<str>) -> u32 {

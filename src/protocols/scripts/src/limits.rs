@@ -45,11 +45,3 @@ pub const FIRINGS_PER_SECOND: u32 = 400;
 pub const OUTPUTS_PER_SECOND: u32 = 2_000;
 /// The length of a run. Nodes are idle between requests, so it can be longer than for other protocols.
 pub const RUN_END: sim::Time = sim::Time(2 * 3_600_000_000);
-
-/// Whether a script's error is about a limit that a right script can reach too, if a run is long or busy enough.
-#[must_use]
-pub fn is_about_capacity(message: &str) -> bool {
-    [" steps", " entries", "bytes of text", "limit is", " at most ", "flood", "overflow"]
-        .iter()
-        .any(|words| message.contains(words))
-}

@@ -94,7 +94,7 @@ impl Node {
         if self.steps > limits::STEPS_PER_RUN {
             let limit = limits::STEPS_PER_RUN;
             let message = format!("it has taken over {limit} steps in this run. Use longer timers, or fewer messages");
-            return Err(ScriptError::new(0, message));
+            return Err(ScriptError::of_capacity(0, message));
         }
         let call = Call { input, this: self.this.clone(), seed: ctx.random_span(Span::ZERO, Span(u64::MAX >> 1)).0 };
         let execution = interpreter::execute_cached(&self.cluster, ctx.id(), &call);
@@ -115,7 +115,8 @@ impl Node {
     }
 
     fn carry_out(&mut self, output: Output, line: u32, ctx: &mut Ctx<'_>) -> Result<(), ScriptError> {
-        let too_many = |what: &str, limit| Err(ScriptError::new(line, format!("it has more than {limit} {what}")));
+        let too_many =
+            |what: &str, limit| Err(ScriptError::of_capacity(line, format!("it has more than {limit} {what}")));
         match output {
             Output::Reply(client, id, answer) => ctx.send(client, Message::Reply(id, answer)),
             Output::Send(to, message) if to != ctx.id() => ctx.send(to, Message::Peer(message)),

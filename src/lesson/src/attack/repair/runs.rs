@@ -4,7 +4,7 @@ use check::hunt::{Broken, Judge, Options, Verdict, stage};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
-use registry::scripts::{HandlerCache, NO_ERRORS, limits};
+use registry::scripts::{HandlerCache, NO_ERRORS};
 
 use super::{Schedules, with_source, with_time_to_answer};
 use crate::attack::{FaultGroup, Plan};
@@ -88,7 +88,7 @@ impl<'a> Runs<'a> {
                 // The bursts already try a large state.
                 next_cost *= 8;
             }
-            let is_at_limit = |it: &Broken| it.promise == NO_ERRORS && limits::is_about_capacity(&it.facts);
+            let is_at_limit = |it: &Broken| it.promise == NO_ERRORS && self.target.exceeds_capacity(&staged, it.at);
             if verdict.broken.as_ref().map_or(verdict.stopped.is_some(), is_at_limit) {
                 break;
             }

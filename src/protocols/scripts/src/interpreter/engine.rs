@@ -175,9 +175,13 @@ fn fatal(message: impl Into<String>) -> Box<EvalAltResult> {
     EvalAltResult::ErrorTerminated(message.into().into(), Position::NONE).into()
 }
 
+fn over_capacity(message: String) -> Box<EvalAltResult> {
+    EvalAltResult::ErrorTerminated(Dynamic::from(errors::OverCapacity(message)), Position::NONE).into()
+}
+
 fn checked(value: &Dynamic, limit: u32, what: &str) -> Fallible<Value> {
-    match size(value).map_err(fatal)? {
-        size if size > limit => Err(fatal(format!("{what} has a size of {size}, and the limit is {limit}"))),
+    match size(value).map_err(over_capacity)? {
+        size if size > limit => Err(over_capacity(format!("{what} has a size of {size}, and the limit is {limit}"))),
         _ => from_rhai(value).map_err(fatal),
     }
 }
@@ -248,10 +252,11 @@ fn on_step(context: &EvalContext, event: DebuggerEvent, node: ASTNode, at: Posit
 fn measure_data(context: &EvalContext) -> Fallible {
     let variables = context.scope().iter_raw().map(|(_, _, value)| value);
     let mut data = context.this_ptr().into_iter().chain(variables);
-    let live = data.try_fold(0, |sum: u32, value| size(value).map(|size| sum.saturating_add(size))).map_err(fatal)?;
+    let live =
+        data.try_fold(0, |sum: u32, value| size(value).map(|size| sum.saturating_add(size))).map_err(over_capacity)?;
     if live > limits::LIVE_DATA {
         let limit = limits::LIVE_DATA;
-        return Err(fatal(format!("`this` and the variables have a size of {live}, and the limit is {limit}")));
+        return Err(over_capacity(format!("`this` and the variables have a size of {live}, and the limit is {limit}")));
     }
     charge(live / DATA_PER_STEP);
     Ok(())
@@ -293,7 +298,7 @@ fn output(output: Output) -> Fallible {
     let limit = limits::OUTPUTS_PER_HANDLER;
     HOST.with_borrow_mut(|host| {
         if host.outputs.len() == limit {
-            return Err(fatal(format!("a handler can send, reply and set timers at most {limit} times")));
+            return Err(over_capacity(format!("a handler can send, reply and set timers at most {limit} times")));
         }
         host.outputs.push(output);
         host.output_lines.push(host.line);

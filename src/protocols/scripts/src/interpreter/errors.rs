@@ -54,7 +54,10 @@ pub(super) fn of_parser(error: &ParseError, source: &str) -> ScriptError {
         other => clause(&other.to_string()),
     };
     let message = advice(source, line_of(error.1)).map_or(message, str::to_owned);
-    ScriptError { line: line_of(error.1), column: error.1.position().map_or(0, |column| column as u32), message }
+    ScriptError {
+        column: error.1.position().map_or(0, |column| column as u32),
+        ..ScriptError::new(line_of(error.1), message)
+    }
 }
 
 /// `line` is that of the latest statement.
@@ -69,6 +72,7 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
                 "this handler hasn't ended after {STEPS_PER_HANDLER} steps. Look for an endless loop, or a long one over a lot of data"
             )
         }
+        Error::ErrorTerminated(why, _) if let Some(OverCapacity(message)) = why.clone().try_cast() => message,
         Error::ErrorTerminated(why, _) => why.to_string(),
         Error::ErrorRuntime(why, _) => clause(&why.to_string()),
         Error::ErrorStackOverflow(_) => format!("functions call each other more than {CALL_DEPTH} deep"),
@@ -116,8 +120,19 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
             clause(text.rsplit_once(" (line ").map_or(&text, |(message, _)| message))
         }
     };
-    ScriptError::new(line, message)
+    let is_about_capacity = match error.unwrap_inner() {
+        Error::ErrorTerminated(why, _) => why.is_unit() || why.is::<OverCapacity>(),
+        Error::ErrorDataTooLarge(..) => true,
+        // Rhai has one variant for overflow and for division by zero.
+        Error::ErrorArithmetic(what, _) => what.contains("overflow"),
+        _ => false,
+    };
+    ScriptError { is_about_capacity, ..ScriptError::new(line, message) }
 }
+
+/// The reason for stopping a handler whose data or outputs have outgrown a limit.
+#[derive(Clone)]
+pub(super) struct OverCapacity(pub(super) String);
 
 /// Makes a message fit after a colon.
 fn clause(message: &str) -> String {

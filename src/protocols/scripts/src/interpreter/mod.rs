@@ -8,6 +8,7 @@ mod habits;
 mod lint;
 
 use core::fmt;
+use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use sim::{ProcessId, Span};
@@ -74,7 +75,7 @@ pub(crate) struct Execution {
 }
 
 /// A mistake in a script, or a limit that it exceeds.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptError {
     /// The line, from 1; 0 if no line is to blame.
     pub line: u32,
@@ -82,11 +83,24 @@ pub struct ScriptError {
     pub column: u32,
     /// What is wrong, without a full stop.
     pub message: String,
+    /// Whether it is a limit that a right script can reach too, if a run is long or busy enough.
+    pub(crate) is_about_capacity: bool,
+}
+
+/// Hashes only what a trace shows.
+impl Hash for ScriptError {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.line, self.column, &self.message).hash(state);
+    }
 }
 
 impl ScriptError {
     pub(crate) fn new(line: u32, message: impl Into<String>) -> Self {
-        Self { line, column: 0, message: message.into() }
+        Self { line, column: 0, message: message.into(), is_about_capacity: false }
+    }
+
+    pub(crate) fn of_capacity(line: u32, message: String) -> Self {
+        Self { is_about_capacity: true, ..Self::new(line, message) }
     }
 }
 

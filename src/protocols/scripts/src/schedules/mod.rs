@@ -12,10 +12,10 @@ mod tests;
 use std::sync::Arc;
 
 use model::scenario::{Scenario, Scheduled};
-use sim::{Action, ProcessId, Span, Time};
+use sim::{Action, EventKind, ProcessId, Span, Time, UntracedRun};
 
 use crate::service::{ANSWER_WITHIN, Request};
-use crate::{Cluster, Scripts, ScriptsConfig, Service};
+use crate::{Cluster, Scripts, ScriptsConfig, Service, Violation};
 pub use outages::Outage;
 
 /// The time that every message of a repair takes, so that a fault hits the message that it is meant for.
@@ -48,6 +48,18 @@ impl Target {
         let (node_count, client_count) = (scenario.nodes.len() as u8, scenario.clients.len() as u8);
         let cluster = Cluster { node_count, client_count, config: Arc::new(config.clone()) };
         Self { protocol: Scripts { cluster, clients: scenario.clients.clone() }, faults }
+    }
+
+    /// Whether a run exceeds, by a time, a limit that a right script can reach too if the run is long or busy enough.
+    #[must_use]
+    pub fn exceeds_capacity<C>(&self, scenario: &Scenario<C>, by: Time) -> bool {
+        let mut run =
+            UntracedRun::new(self.protocol.clone(), scenario.seed, scenario.network.clone(), scenario.script.clone());
+        run.run_to(by);
+        run.outcomes().iter().any(|event| match &event.kind {
+            EventKind::Violated(Violation::Error { error, .. }) => error.is_about_capacity,
+            _ => false,
+        })
     }
 
     fn service(&self) -> Service {
