@@ -26,6 +26,11 @@ export function illegible(root, least) {
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   const range = document.createRange();
   const edge = root.getBoundingClientRect();
+  function hasMeasuredFont(element) {
+    const { fontSize, fontWeight, letterSpacing, wordSpacing } = getComputedStyle(element);
+    const weight = { 'font-bold': '600', 'font-mono-bold': '500' }[element.classList[0]] ?? '400';
+    return fontSize === `${element.getAttribute('font-size')}px` && fontWeight === weight && letterSpacing === 'normal' && wordSpacing === '0px';
+  }
   while (walker.nextNode()) {
     const { data, parentElement: element } = walker.currentNode;
     const text = data.trim();
@@ -33,6 +38,7 @@ export function illegible(root, least) {
     if (!element.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
     const matrix = element.getScreenCTM?.();
     const size = parseFloat(getComputedStyle(element).fontSize) * (matrix ? Math.hypot(matrix.c, matrix.d) : 1);
+    if (matrix && !hasMeasuredFont(element)) found.push(`“${text}” isn't in the font that the canvas measured`);
     range.selectNodeContents(walker.currentNode);
     for (const box of range.getClientRects()) {
       if (box.width < 1) continue;

@@ -16,7 +16,7 @@ use crate::{browser, draft, editor, publish, reader, site};
 /// The specs that need no site and no browser.
 const SCRIPTS: [&str; 3] = ["lint", "progress-store", "types"];
 /// The specs of the quick tier.
-const SMOKE: [&str; 9] = [
+const SMOKE: [&str; 10] = [
     "dropped",
     "each-protocol",
     "first-repair",
@@ -26,6 +26,7 @@ const SMOKE: [&str; 9] = [
     "room",
     "search",
     "share",
+    "text-widths",
 ];
 /// The specs that visit every lesson.
 const LESSONS: [&str; 2] = ["lessons-on-a-laptop", "lessons-on-a-phone"];
