@@ -85,6 +85,8 @@ impl Said {
 pub struct Stake {
     /// The clients that are persons.
     pub people: People,
+    /// Servers that are drawn as databases, besides those that the protocol knows to be.
+    pub databases: Vec<ProcessId>,
     /// Requests that are counted.
     pub tallies: Vec<Tally>,
     /// The time before which the tallies leave requests out.

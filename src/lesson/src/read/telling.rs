@@ -123,6 +123,7 @@ impl Reader<'_, '_, '_> {
         }
         let mut stake = Stake {
             people: People { named: self.people(spec), served, refused, phrases },
+            databases: spec.databases.iter().filter_map(|name| self.server(name)).collect(),
             tally_since: spec.tally_since.as_ref().map(|since| self.tally_since(since)),
             tallies: spec.tally.iter().map(|tally| self.tally(tally)).collect(),
             shelf: spec.shelf.as_ref().map(|shelf| self.shelf(shelf)),
@@ -243,6 +244,15 @@ impl Reader<'_, '_, '_> {
         }
         found.sort_unstable();
         found
+    }
+
+    fn server(&mut self, name: &Spanned<String>) -> Option<ProcessId> {
+        let nth = self.scenario.nodes.iter().position(|known| known == name.get_ref());
+        if nth.is_none() {
+            let help = suggest(name.get_ref(), self.scenario.nodes.iter().map(String::as_str));
+            self.wrong(&name.span(), format!("there is no node `{}` in this lab", name.get_ref()), help);
+        }
+        nth.map(process)
     }
 
     fn tally(&mut self, spec: &Spanned<TallySpec>) -> Tally {

@@ -120,6 +120,7 @@ impl LabState {
                 Snapshot::of(run, wanted, last)
             });
         }
+        snapshot.mark_databases(&self.lesson_text.stake.databases);
         if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
             self.record_scenario();
         }

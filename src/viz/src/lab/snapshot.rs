@@ -5,8 +5,8 @@ use std::sync::{Arc, OnceLock};
 
 use model::View;
 use model::view::{
-    BranchView, CauseStep, Diagram, ElectionState, EventKind, EventView, NodeView, ReplicationView, RunOverview,
-    Status, ValuesView,
+    BranchView, CauseStep, Diagram, ElectionState, EventKind, EventView, NodeKind, NodeView, ReplicationView,
+    RunOverview, Status, ValuesView,
 };
 use registry::Run;
 use sim::{EventId, EventSet, MsgId, ProcessId, Span, Time};
@@ -102,6 +102,13 @@ pub(crate) const DEFAULT_ZOOM_SPAN: Span = Span::from_millis(320);
 pub const RECENT_EVENTS_SHOWN: usize = 6;
 
 impl Snapshot {
+    /// Marks the servers that only the lesson knows to be databases.
+    pub(crate) fn mark_databases(&mut self, databases: &[ProcessId]) {
+        for node in self.view.nodes.iter_mut().filter(|node| databases.contains(&node.id)) {
+            node.kind = NodeKind::Database;
+        }
+    }
+
     /// Takes a snapshot at the run's cursor, reusing the valid parts of `known`, the last snapshot.
     #[must_use]
     pub(crate) fn of(run: &Run, wanted: SnapshotRequest, known: Option<&Self>) -> Self {

@@ -171,6 +171,14 @@ impl LabState {
         }
     }
 
+    /// Gives a new lab its lesson's words.
+    pub fn set_lesson_text(&mut self, text: Telling) {
+        if let Some(snapshot) = Arc::get_mut(&mut self.snapshot.write_untracked()) {
+            snapshot.mark_databases(&text.stake.databases);
+        }
+        self.lesson_text = text;
+    }
+
     /// Makes the lab interactive.
     pub(crate) const fn make_live(&mut self) {
         self.is_live = true;

@@ -100,8 +100,9 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     state.encoded_challenge = Some(sealed);
     state.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
     if let Some(telling) = figure.get_attribute("data-telling") {
-        state.lesson_text =
-            lesson::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?;
+        state.set_lesson_text(
+            lesson::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?,
+        );
     }
     let state = Rc::new(state);
     // Measure before writing to the page, which would force a layout.

@@ -59,7 +59,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     run.seek(at);
     let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
     let mut state = LabState::new(lab, run);
-    state.lesson_text = telling;
+    state.set_lesson_text(telling);
     state.hooks.set(Some(&POSTER_HOOKS));
     crate::stage::illustration::ILLUSTRATE.set(Some(crate::stage::scenes::draw_scene));
     let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));

@@ -22,7 +22,7 @@ pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: Lesso
     let mut own = run.scenario().start_unchecked();
     own.seek(lab.poster);
     let mut state = LabState::new(lab.clone(), own);
-    state.lesson_text = telling.clone();
+    state.set_lesson_text(telling.clone());
     state.hooks.set(Some(&POSTER_HOOKS));
     illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
     let inside = render_figure_content(&state, inserts).into_string();

@@ -263,7 +263,7 @@ impl Playground {
             run.seek(at.min(start.poster));
         }
         let mut sketch = LabState::new(lab, run);
-        sketch.lesson_text = telling;
+        sketch.set_lesson_text(telling);
         let rows = render_figure_body(&sketch, render_map_placeholder, "", "").into_string();
 
         let figure = &self.figure().ok_or(STOPPED_MESSAGE)?;

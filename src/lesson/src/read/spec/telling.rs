@@ -29,6 +29,8 @@ pub(crate) struct StakeSpec {
     pub(crate) people: Option<Spanned<BTreeMap<String, String>>>,
     #[serde(default)]
     pub(crate) phrases: BTreeMap<String, Spanned<String>>,
+    #[serde(default)]
+    pub(crate) databases: Vec<Spanned<String>>,
     pub(crate) served: Option<Spanned<String>>,
     pub(crate) refused: Option<Spanned<String>>,
     #[serde(default)]

@@ -232,3 +232,13 @@ fn time_between_two_actions_is_exact_while_a_span_plays() {
     state.skip_ahead(Span::from_millis(200));
     assert_eq!(state.now(), ms(200));
 }
+
+#[test]
+fn a_server_that_the_lesson_calls_a_database_is_one_from_the_poster_on() {
+    use model::view::NodeKind::{Database, Service};
+    let state = crate::lab::fixture::course_lab("layers");
+    for _ in 0..2 {
+        assert!(state.snapshot.get().view.nodes.iter().map(|node| node.kind).eq([Service, Service, Database]));
+        state.seek(ms(100));
+    }
+}
