@@ -11,8 +11,6 @@ const WIDE = 1.5;
 const AT_A_DESK = 0.75;
 /** The size of labels in the page, in px. */
 const LEAST = 12;
-/** How large the stage's labels are, in its own units: at least; from where on some are left out; before they collide. */
-const UNITS = { least: 14, cramped: 16.5, most: 20, onPhone: 12.5, ofHistory: 11.5 };
 /** The sizes that drawings and tallies are tried in, in percent of a label. */
 const DRAWN = { most: 150, least: 50, step: 5 };
 
@@ -53,45 +51,6 @@ const fitDrawings = (plate, most) => {
     plate.style.setProperty('--drawn', String(size / 100));
     plate.classList.toggle('is-tight', size <= 100);
     if (size <= DRAWN.least || !spills(plate)) return size;
-  }
-};
-
-/** How many px a unit has in the picture that is shown. @param {HTMLElement} plate @param {string} selector */
-const scaleOf = (plate, selector) => {
-  const shown = [...plate.querySelectorAll(selector)].find(one => one.getClientRects().length > 0);
-  return /** @type {SVGSVGElement | undefined} */ (shown)?.getScreenCTM()?.a;
-};
-
-/** @param {HTMLElement} plate @param {number} units */
-const setLabels = (plate, units) => plate.style.setProperty('--stage-label', `${Math.ceil(units * 10) / 10}px`);
-
-/**
- * Sets the size of the stage's labels, so that they are as large on the screen as the others.
- * @param {HTMLElement} plate
- * @param {number} px
- */
-const fitStage = (plate, px) => {
-  const onPhone = scaleOf(plate, 'svg.stage-svg.is-narrow');
-  const scale = onPhone ?? scaleOf(plate, 'svg.stage-svg');
-  if (!scale) return;
-  const units = onPhone ? UNITS.onPhone : Math.min(Math.max(px / scale, UNITS.least), UNITS.most);
-  setLabels(plate, units);
-  plate.classList.toggle('is-cramped', units > UNITS.cramped);
-};
-
-/**
- * The same for a history, as far as its bars have room for their words.
- * @param {HTMLElement} plate
- * @param {number} px
- */
-const fitHistory = (plate, px) => {
-  const scale = scaleOf(plate, 'svg.board-svg');
-  if (!scale) return;
-  /** @param {Element} words */
-  const outgrows = words => words.getBoundingClientRect().right > (words.closest('.hop')?.querySelector('.hop-box')?.getBoundingClientRect().right ?? Infinity);
-  for (let units = Math.min(px / scale, UNITS.cramped); ; units -= 0.5) {
-    setLabels(plate, Math.max(units, UNITS.ofHistory));
-    if (units <= UNITS.ofHistory || ![...plate.querySelectorAll('.hop-text:not(.is-above, .is-asking)')].some(outgrows)) return;
   }
 };
 
@@ -139,8 +98,6 @@ export const keepFitted = plate => {
     const now = [px, plate.dataset.shape, plate.clientWidth, plate.clientHeight, plate.matches('.has-controls'), plate.querySelector('.stage')?.className].join();
     drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' || plate.querySelector('.is-drawn') ? DRAWN.most : 100);
     room = now;
-    fitStage(plate, px);
-    fitHistory(plate, px);
     fitSentence(plate);
     // The lab measures its timeline when it hears that the window has changed.
     const width = plate.querySelector('.line')?.clientWidth ?? 0;
@@ -153,16 +110,14 @@ export const keepFitted = plate => {
   const parts = new MutationObserver(soon);
   parts.observe(plate, { childList: true, attributeFilter: ['data-mounted'] });
   parts.observe(document.documentElement, { attributeFilter: ['class'] });
-  for (const one of plate.querySelectorAll(`${DRAWINGS}, .board-picture, .now-line`)) parts.observe(one, { subtree: true, childList: true, characterData: true });
-  // The lab draws its stage anew for the room that it gets, at another scale.
-  for (const one of plate.querySelectorAll('[data-part="stage"]')) parts.observe(one, { subtree: true, attributeFilter: ['viewBox'] });
+  for (const one of plate.querySelectorAll(`${DRAWINGS}, .now-line`)) parts.observe(one, { subtree: true, childList: true, characterData: true });
   refit();
   return () => {
     cancelAnimationFrame(frame);
     sizes.disconnect();
     parts.disconnect();
-    plate.classList.remove('has-aside', 'has-curves', 'has-long-sentence', 'is-tight', 'is-cramped');
+    plate.classList.remove('has-aside', 'has-curves', 'has-long-sentence', 'is-tight');
     delete plate.dataset.shape;
-    for (const name of ['--px', '--drawn', '--stage-label']) plate.style.removeProperty(name);
+    for (const name of ['--px', '--drawn']) plate.style.removeProperty(name);
   };
 };

@@ -42,7 +42,7 @@ export class Playground extends Plate {
   says = (words) => until(`the sentence to match ${words}`, this.sentence, (said) => (words.test ? words.test(said) : said === words));
 
   /** The delays that are shown, in ms, by the id of the process at the other end. */
-  delays = () => this.root.locator('[data-delay]').evaluateAll((all) => Object.fromEntries(all.map((one) => [one.dataset.delay, parseFloat(one.textContent)])));
+  delays = () => this.root.locator('[data-label^="delay-"]').evaluateAll((all) => Object.fromEntries(all.map((one) => [one.dataset.label.replace('delay-', ''), parseFloat(one.textContent)])));
 
   /** Presses an element by 'mouse', 'touch' or 'keys'. */
   async use(target, by = 'mouse') {

@@ -17,7 +17,6 @@ pub(super) const BUNDLE: Bundle = Bundle {
     styles: &[
         ("projector/lesson.css", "projector"),
         ("projector/filling.css", "projector"),
-        ("projector/stage.css", "projector"),
         ("projector/drawings.css", "projector"),
     ],
 };

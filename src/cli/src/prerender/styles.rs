@@ -45,7 +45,8 @@ pub(super) fn still(folder: &Path) -> Result<String, Problem> {
     let hues =
         rules(&plate).filter(|(selector, _)| selector.strip_prefix(".t").is_some_and(|n| n.parse::<u8>().is_ok()));
     let hues: Vec<(&str, String)> = hues.map(|(hue, body)| (hue, body.replace("--tc:", "color:"))).collect();
-    let stage = squeeze(&files::read(&folder.join("lab/stage.css"))?);
+    let stage = ["lab/canvas.css", "lab/stage.css"].map(|file| files::read(&folder.join(file)));
+    let stage = squeeze(&stage.into_iter().collect::<Result<String, _>>()?);
     let mut css = String::new();
     let mut put = |selector: &str, body: &str| css.push_str(&format!("{selector}{{{}}}", plain(body, &values)));
     hues.iter().for_each(|(hue, body)| put(hue, body));
@@ -53,7 +54,8 @@ pub(super) fn still(folder: &Path) -> Result<String, Problem> {
         if body.contains("var(--on)") {
             for (hue, own) in &hues {
                 let on = own.split_once("--on:").map_or("", |(_, on)| on);
-                put(&selector.replacen(".is-known", &format!(".is-known{hue}"), 1), &body.replace("var(--on)", on));
+                let solid = if selector.contains(".is-known") { ".is-known" } else { ".on-solid" };
+                put(&selector.replacen(solid, &[solid, *hue].concat(), 1), &body.replace("var(--on)", on));
             }
         } else {
             put(selector, body);
@@ -182,6 +184,7 @@ mod tests {
                  --sans: \"Plex\", sans-serif; }",
             ),
             ("lab/plate.css", ".t2 { --tc: var(--t2); --on: var(--ink); }"),
+            ("lab/canvas.css", ".font-sans { font-family: var(--sans); }"),
             (
                 "lab/stage.css",
                 ".ring { stroke: var(--tc); } .trail { stroke: var(--tc, var(--ink)); } .node:hover { fill: red; }\
@@ -192,7 +195,8 @@ mod tests {
         }
         assert_eq!(
             still(folder.path()).unwrap(),
-            ".t2{color:#b80;--on:#111}.ring{stroke:currentColor}.trail{stroke:currentColor}\
+            ".t2{color:#b80;--on:#111}.font-sans{font-family:\"Plex\",sans-serif}\
+             .ring{stroke:currentColor}.trail{stroke:currentColor}\
              svg .cell.is-known.t2 text{font:500 11px \"Plex\",sans-serif;fill:#111}"
         );
     }

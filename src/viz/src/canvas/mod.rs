@@ -79,6 +79,23 @@ impl Canvas {
         self.contents.processes.push(bounds);
     }
 
+    /// Reserves the first of a mark's possible places that is inside the picture and clear of all marks and text.
+    pub(crate) fn reserve_first_free(&mut self, places: &[Rect]) -> Option<Rect> {
+        let taken = || self.obstacles.marks.iter().chain(&self.obstacles.texts);
+        let free = *places.iter().find(|it| self.bounds().contains(it) && !taken().any(|other| other.overlaps(it)))?;
+        self.reserve(free);
+        Some(free)
+    }
+
+    /// Returns a canvas for a drawing that lies over this one, and keeps clear of its marks and words.
+    pub(crate) fn into_overlay(self, placed: &[PlacedLabel]) -> Self {
+        let mut overlay = Self::new((self.width, self.height), self.metrics);
+        overlay.obstacles.marks = self.obstacles.marks;
+        overlay.obstacles.marks.extend(self.obstacles.texts);
+        overlay.obstacles.marks.extend(placed.iter().map(|label| label.bounds));
+        overlay
+    }
+
     /// Records a line that labels cross only if they have no other place.
     pub(crate) fn avoid_line(&mut self, from: Point, to: Point) {
         self.obstacles.lines.push((from, to));

@@ -49,6 +49,9 @@ pub(crate) struct PlacedLabel {
     pub(crate) bounds: Rect,
     /// The index of the chosen wording.
     pub(crate) wording: usize,
+    /// Its `data-label`.
+    #[cfg(feature = "csr")]
+    pub(crate) data: Option<String>,
     /// One element.
     pub(crate) markup: Markup,
 }
@@ -172,7 +175,7 @@ impl<'a> Candidate<'a> {
                 (PreEscaped(text))
             }
         };
-        Some(PlacedLabel { key: label.key, bounds, wording, markup })
+        Some(PlacedLabel { key: label.key, bounds, wording, #[cfg(feature = "csr")] data: label.data.clone(), markup })
     }
 }
 

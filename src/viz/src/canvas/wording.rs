@@ -16,6 +16,7 @@ const LINE_GAP: f32 = 2.5;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Wording {
     spans: Vec<Span>,
+    min_width: f32,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -38,6 +39,11 @@ impl Wording {
     /// Continues the last line.
     pub(crate) fn then(self, style: TextStyle, text: &str) -> Self {
         self.with_span(style, text, false)
+    }
+
+    /// Takes at least this width, for a number that grows after it is placed.
+    pub(crate) fn with_min_width(self, min_width: f32) -> Self {
+        Self { min_width, ..self }
     }
 
     fn with_span(mut self, style: TextStyle, text: &str, starts_line: bool) -> Self {
@@ -76,7 +82,7 @@ impl Wording {
 
     /// Returns its width and height.
     pub(crate) fn size(&self, metrics: Metrics) -> Point {
-        let mut size = point(0.0, -LINE_GAP);
+        let mut size = point(self.min_width, -LINE_GAP);
         for (line, font_size) in self.lines(metrics) {
             size.x = size.x.max(line.iter().map(|span| metrics.width(span.style, &span.text)).sum());
             size.y += font_size * LETTER_HEIGHT + LINE_GAP;

@@ -20,7 +20,7 @@ use crate::live::scheduler::{self, RenderTask};
 use crate::stage::node::{
     elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
 };
-use crate::stage::picture::{CLIENTS_LAYER, DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
+use crate::stage::picture::{DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
 use crate::stage::{illustration, message, stream, words};
 
 /// The maximum number of message elements kept for reuse.
@@ -145,6 +145,7 @@ impl StageElements {
             picture,
         };
         stage.find_animated_elements();
+        stage.wait_labels = WaitLabel::find_all(&stage.drawn, &stage.labels);
         Some(stage)
     }
 
@@ -162,6 +163,7 @@ impl StageElements {
         }
         if !Rc::ptr_eq(&drawn.labels, &self.drawn.labels) {
             self.labels.update(&drawn.label_keys(), &|nth| drawn.labels[nth].markup.0.clone());
+            self.wait_labels = WaitLabel::find_all(&drawn, &self.labels);
         }
         self.drawn = drawn;
         if old.can_cut != new.can_cut {
@@ -198,15 +200,6 @@ impl StageElements {
         }
         let rows = (0..view.nodes.len()).filter(|_| picture.scene.rows.is_some() && view.clients.is_empty());
         self.timer_bars = rows.map(|i| find_inside(self.layers[LOGS_LAYER].item_at(i)?.1, ".timer-bar")).collect();
-        self.wait_labels.truncate(view.clients.len());
-        for i in 0..view.clients.len() {
-            let Some((looks, el)) = self.layers[CLIENTS_LAYER].item_at(i) else { continue };
-            match self.wait_labels.get_mut(i) {
-                Some(wait) if wait.fingerprint == looks => {}
-                Some(wait) => *wait = WaitLabel::of(el, looks),
-                None => self.wait_labels.push(WaitLabel::of(el, looks)),
-            }
-        }
         if self.message_batch.is_none() {
             self.messages.update(picture);
         }
@@ -238,12 +231,13 @@ impl StageElements {
                 let _ = bar.set_attribute("stroke-dasharray", &timer_dash_array(timer, now));
             }
         }
-        for (wait, client) in self.wait_labels.iter_mut().zip(&view.clients) {
-            if let (Some((_, since)), Some(text)) = (&client.pending_op, &wait.text) {
+        for wait in &mut self.wait_labels {
+            let client = view.clients.iter().find(|client| client.id.0 == wait.process);
+            if let Some((_, since)) = client.and_then(|client| client.pending_op.as_ref()) {
                 let waited = now.since(*since).0 / 1_000;
                 if wait.shown != waited {
                     wait.shown = waited;
-                    text.set_node_value(Some(&waited.to_string()));
+                    wait.text.set_node_value(Some(&waited.to_string()));
                 }
             }
         }
@@ -252,15 +246,21 @@ impl StageElements {
 
 /// The label that shows how long a client has waited.
 struct WaitLabel {
-    fingerprint: u64,
-    text: Option<web_sys::Node>,
+    process: u8,
+    text: web_sys::Node,
     /// The displayed wait, in ms.
     shown: u64,
 }
 
 impl WaitLabel {
-    fn of(el: &Element, looks: u64) -> Self {
-        Self { fingerprint: looks, text: find_inside(el, ".waited").and_then(|el| el.first_child()), shown: u64::MAX }
+    /// Finds the labels whose data is `wait-` and a process's id, and whose number has the class `waited`.
+    fn find_all(drawn: &DrawnItems, elements: &KeyedList) -> Vec<Self> {
+        let find = |nth: usize| {
+            let process = drawn.labels[nth].data.as_deref()?.strip_prefix("wait-")?.parse().ok()?;
+            let text = find_inside(elements.item_at(nth)?.1, ".waited")?.first_child()?;
+            Some(Self { process, text, shown: u64::MAX })
+        };
+        (0..drawn.labels.len()).filter_map(find).collect()
     }
 }
 
@@ -376,7 +376,7 @@ impl MessageElements {
                 let _ = mark.el.set_attribute("data-message", &m.id.0.to_string());
                 let label = hash_text(&m.label);
                 if mark.label != label
-                    && let Some(text) = find_inside(&mark.el, ".op-label").and_then(|el| el.first_child())
+                    && let Some(text) = find_inside(&mark.el, ".message-label").and_then(|el| el.first_child())
                 {
                     text.set_node_value(Some(&m.label));
                     mark.label = label;

@@ -7,10 +7,12 @@ use registry::Scenario;
 use sim::{ProcessId, Span};
 
 use super::places::{self, DISTANCE_STEP, GridPoint, MAP_CENTRE, Places};
-use crate::canvas::{Point, line_path, point};
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, Priority, Rect, TextStyle, point};
 use crate::dom::number::Coord;
+use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::layout::{LINK_END_RADIUS, LabelSide, MAP_ARRANGEMENT, Scene};
+use crate::stage::picture::{DrawnItems, Picture};
 
 /// A client's radius, for spacing.
 const CLIENT_RADIUS: f32 = 16.0;
@@ -51,54 +53,12 @@ fn place_processes_and_labels(frame: Viewport, at: &mut [Point], beside: &mut [L
     for (at, spot) in at.iter_mut().zip(&map.places.points) {
         *at = fit.to_frame(*spot);
     }
-    let around = |(nth, at): (usize, &Point)| Rect::around(*at, map.process_radius(nth));
-    let mut taken: Vec<Rect> = at.iter().enumerate().map(around).collect();
     for (beside, at) in beside.iter_mut().zip(at) {
-        *beside = clearest_label_side(frame, *at, &taken);
-        taken.push(Rect::label_bounds(*at, *beside));
+        *beside = if at.y < frame.size().1 / 2.0 - 10.0 { LabelSide::Above } else { LabelSide::Below };
     }
 }
 
-/// Returns the side of a node where its label and log overlap the least; on a tie, the outward one.
-fn clearest_label_side(frame: Viewport, at: Point, taken: &[Rect]) -> LabelSide {
-    let (width, height) = frame.size();
-    let within = Rect(point(0.0, -8.0), point(width, height + 8.0));
-    let outward = if at.y < height / 2.0 - 10.0 { LabelSide::Above } else { LabelSide::Below };
-    let covered = |side: &LabelSide| {
-        let words = Rect::label_bounds(at, *side);
-        let outside = words.overlap_area(words) - words.overlap_area(within);
-        (3.0 * outside + taken.iter().map(|other| words.overlap_area(*other)).sum::<f32>()) as u32 / 100
-    };
-    [outward, LabelSide::Right, LabelSide::Above, LabelSide::Below].into_iter().min_by_key(covered).unwrap_or(outward)
-}
-
-/// A rectangle, by its upper left and lower right corners.
-#[derive(Clone, Copy)]
-struct Rect(Point, Point);
-
-impl Rect {
-    fn around(at: Point, radius: f32) -> Self {
-        Self(point(at.x - radius, at.y - radius), point(at.x + radius, at.y + radius))
-    }
-
-    /// Returns the bounds of a node's label and log on one side.
-    fn label_bounds(at: Point, side: LabelSide) -> Self {
-        let (left, top) = match side {
-            LabelSide::Above => (-55.0, -107.0),
-            LabelSide::Right => (46.0, -20.0),
-            LabelSide::Below | LabelSide::BelowRight => (-55.0, 52.0),
-        };
-        Self(point(at.x + left, at.y + top), point(at.x + left + 105.0, at.y + top + 50.0))
-    }
-
-    fn overlap_area(self, other: Self) -> f32 {
-        let width = self.1.x.min(other.1.x) - self.0.x.max(other.0.x);
-        let height = self.1.y.min(other.1.y) - self.0.y.max(other.0.y);
-        width.max(0.0) * height.max(0.0)
-    }
-}
-
-/// Converts map to viewport coordinates. On a phone it rotates by 90°, so that the long side is upright.
+/// Converts map to viewport coordinates. In a phone's upright viewport it rotates by 90°.
 #[derive(Clone, Copy, Debug)]
 pub struct MapTransform {
     frame: Viewport,
@@ -113,10 +73,14 @@ impl MapTransform {
         Self { frame, centre: MAP_CENTRE, zoom: if frame.is_narrow() { PHONE_ZOOM_MAX } else { 1.0 } }
     }
 
+    const fn is_rotated(self) -> bool {
+ self.frame.is_narrow() && self.frame.height > self.frame.width
+}
+
     fn to_frame(self, spot: GridPoint) -> Point {
         let ((width, height), at) = (self.frame.size(), spot.point());
         let (x, y) = ((at.x - self.centre.x) * self.zoom, (at.y - self.centre.y) * self.zoom);
-        let (x, y) = if self.frame.is_narrow() { (-y, x) } else { (x, y) };
+        let (x, y) = if self.is_rotated() { (-y, x) } else { (x, y) };
         point(width / 2.0 + x, height / 2.0 + y)
     }
 
@@ -128,7 +92,7 @@ impl MapTransform {
 
     /// Rotates a screen vector into a map vector.
     const fn to_map_offset(self, way: Point) -> (f32, f32) {
-        if self.frame.is_narrow() { (way.y, -way.x) } else { (way.x, way.y) }
+        if self.is_rotated() { (way.y, -way.x) } else { (way.x, way.y) }
     }
 }
 
@@ -165,7 +129,8 @@ impl Map {
             (low, high) = (point(low.x.min(at.x), low.y.min(at.y)), point(high.x.max(at.x), high.y.max(at.y)));
         }
         let (width, height) = frame.size();
-        let (along, across) = plain.to_map_offset(point(width - 2.0 * LINK_END_RADIUS, height - 2.0 * LINK_END_RADIUS));
+        let margins = 2.0 * frame.ring_and_link_radii().1;
+let (along, across) = plain.to_map_offset(point(width - margins, height - margins));
         let zoom = (along / (high.x - low.x).max(1.0)).min(across.abs() / (high.y - low.y).max(1.0));
         MapTransform { frame, centre: low.lerp(high, 0.5), zoom: zoom.min(plain.zoom) }
     }
@@ -235,53 +200,54 @@ pub fn link_delays_from(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId,
 }
 
 /// Draws the scale, if the delays match the map, and the delays of the process `about`.
-pub fn draw_overlay(scenario: &Scenario, scene: &Scene, about: Option<ProcessId>, which: &str) -> Markup {
-    let map = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario));
-    let inside = html! {
-        @if let Some(map) = map { (draw_scale_bar(&map, scene)) }
-        @if let Some(from) = about.filter(|from| from.index() < places::placed_count(scenario)) {
-            @for (to, delay) in link_delays_from(scenario, from) {
-                // The stage draws only a client's link to the node that it is using.
-                @if from.max(to).index() >= scenario.nodes.len() {
-                    path.map-guide d=(line_path(scene.point_on_link(from, to, 0.0), scene.point_on_link(from, to, 1.0))) {}
-                }
-                @let at = delay_label_position(scene, from, to);
-                text.map-delay x=(Coord(at.x)) y=(Coord(at.y + 4.0)) data-delay=(to.0) { (delay) }
-            }
+pub fn draw_overlay(state: &LabState, scenario: &Scenario, frame: Viewport, about: Option<ProcessId>, which: &str) -> Markup {
+    draw_over_stage(state, frame, which, &|scene, canvas| {
+        if let Some(map) = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario)) {
+            draw_scale_bar(&map, frame, canvas);
         }
-    };
-    draw_overlay_svg(scene.viewport, which, &inside)
+        let Some(from) = about.filter(|from| from.index() < places::placed_count(scenario)) else { return };
+        for (to, delay) in link_delays_from(scenario, from) {
+            let along = |part| scene.point_on_link(from, to, part);
+            // The stage draws only a client's link to the node that it is using.
+            if from.max(to).index() >= scenario.nodes.len() {
+                canvas.line("map-guide", along(0.0), along(1.0));
+            }
+            let mut label = Label::new(TextStyle::STRONG.class("halo"), &[delay.to_string()]);
+            for part in [0.68, 0.85, 0.5, 0.3] {
+                label = label.at(Anchor::middle(along(part)));
+            }
+            let far_end = Rect::around(scene.position(to), scene.timer_radius(), scene.timer_radius());
+            let label = label.around(Rect::around(along(0.5), 0.0, 0.0)).around(far_end);
+            canvas.label(label.priority(Priority::High).data(format!("delay-{}", to.0)));
+        }
+    })
 }
 
-/// Positions a link's delay label near its far end, but not on a node that the link passes behind.
-fn delay_label_position(scene: &Scene, from: ProcessId, to: ProcessId) -> Point {
-    let spots = [0.68, 0.85, 0.5, 0.3].map(|part| scene.point_on_link(from, to, part));
-    let is_free = |spot: &Point| {
-        scene.positions[..scene.label_sides.len()].iter().all(|node| node.distance(*spot) > scene.link_end_radius())
-    };
-    spots.into_iter().find(is_free).unwrap_or(spots[0])
-}
-
-/// Returns an SVG that exactly covers the stage.
-pub(crate) fn draw_overlay_svg(frame: Viewport, which: &str, inside: &Markup) -> Markup {
-    let (width, height) = frame.size();
-    html! { svg.map-svg.(which) viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } aria-hidden="true" translate="no" { (inside) } }
-}
-
-/// Draws the scale at the emptiest edge. The corners are kept for a partition's node counts.
-fn draw_scale_bar(map: &Map, scene: &Scene) -> Markup {
-    const SCALE_BAR_UNITS: u16 = 10 * DISTANCE_STEP;
-    let ((width, height), length) =
-        (scene.viewport.size(), f32::from(SCALE_BAR_UNITS) * map.transform_to_fit(scene.viewport).zoom);
-    let (right, low) = (width - length - 1.0, height - 64.0);
-    let places = [point(1.0, low), point(1.0, 80.0), point(right, low), point(right, 80.0)];
-    let covered = |at: &Point| {
-        let own = Rect(point(at.x, at.y - 24.0), point(at.x + length.max(50.0), at.y));
-        scene.positions.iter().map(|other| own.overlap_area(Rect::around(*other, LINK_END_RADIUS))).sum::<f32>() as u32
-    };
-    let at = places.into_iter().min_by_key(covered).unwrap_or(places[0]);
+/// Returns an SVG that exactly covers the stage. Its labels keep clear of the stage's marks and words.
+pub(crate) fn draw_over_stage(state: &LabState, frame: Viewport, which: &str, draw: &dyn Fn(&Scene, &mut Canvas)) -> Markup {
+    let (picture, mut memory) = reactive_graph::graph::untrack(|| {
+        (Picture::of(state, frame, None), state.anchor_memory("stage").borrow().clone())
+    });
+    let mut canvas = DrawnItems::of(&picture, &DrawnItems::default(), &mut memory).overlay_canvas(&picture);
+    draw(&picture.scene, &mut canvas);
     html! {
-        path.map-scale d={ "M" (Coord(at.x)) " " (Coord(at.y - 6.0)) "v6h" (Coord(length)) "v-6" } {}
-        text.map-scale-n x=(Coord(at.x + length / 2.0)) y=(Coord(at.y - 10.0)) data-scale { (map.places.delay_for_units(SCALE_BAR_UNITS.into())) }
+        svg.map-svg.(which) viewBox={ "0 0 " (Coord(canvas.width)) " " (Coord(canvas.height)) } aria-hidden="true" translate="no" {
+            (canvas.finish(&mut AnchorMemory::default()))
+        }
     }
+}
+
+/// Draws the scale at a free edge. The corners come last, because a partition's node counts go there.
+fn draw_scale_bar(map: &Map, frame: Viewport, canvas: &mut Canvas) {
+    const SCALE_BAR_UNITS: u16 = 10 * DISTANCE_STEP;
+    let length = f32::from(SCALE_BAR_UNITS) * map.transform_to_fit(frame).zoom;
+    let delay = map.places.delay_for_units(SCALE_BAR_UNITS.into()).to_string();
+    let half = length.max(canvas.text_width(TextStyle::PLAIN, &delay)) / 2.0 + 1.0;
+    let places = [canvas.height - 64.0, 64.0, canvas.height - 12.0, 12.0, canvas.height / 2.0]
+        .map(|y| [half, canvas.width - half].map(|x| Rect::around(point(x, y), half, 11.0)));
+    let Some(area) = canvas.reserve_first_free(places.as_flattened()) else { return };
+    let x = area.centre().x;
+    canvas.path("map-scale", &format!("M{} {}v6h{}v-6", Coord(x - length / 2.0), Coord(area.bottom - 7.0), Coord(length)));
+    let label = Label::new(TextStyle::PLAIN, &[delay]).at(Anchor::middle(point(x, area.top + 7.0)));
+    canvas.label(label.within(area).required().data("scale".to_owned()));
 }

@@ -8,5 +8,7 @@ pub mod presentation;
 pub mod resize;
 pub mod sentence;
 
+#[cfg(all(test, feature = "ssr"))]
+mod layout_test;
 #[cfg(test)]
 mod tests;

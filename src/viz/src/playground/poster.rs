@@ -2,7 +2,6 @@
 
 use lesson::Lab;
 use maud::{Markup, html};
-use reactive_graph::prelude::*;
 use registry::Scenario;
 use sim::Time;
 
@@ -10,6 +9,7 @@ use super::map::{self, Map};
 use super::places::Places;
 use super::presentation::{self, PLAYGROUND_LAB_ID};
 use super::sentence::Sentence;
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::dom::icon::icon;
 use crate::dom::number::Coord;
 use crate::lab::state::LabState;
@@ -80,24 +80,27 @@ fn render_poster_part(state: &LabState, part: &str) -> Markup {
     if part != STAGE_OVERLAY_PART {
         return skeleton::render_part(state, part);
     }
-    let (snapshot, scenario) = (state.snapshot.get(), &state.lab().scenario);
+    let scenario = &state.lab().scenario;
     html! {
-        div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(scenario, &Scene::of(&snapshot.view, frame), None, which)) } }
-        @if map::current().is_some() { div.map-over.needs-script data-hints { (draw_usage_hints(&Scene::of(&snapshot.view, Viewport::MAP))) } }
+        div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(state, scenario, frame, None, which)) } }
+        @if map::current().is_some() { div.map-over.needs-script data-hints { (map::draw_over_stage(state, Viewport::MAP, "only-wide", &draw_usage_hints)) } }
     }
 }
 
 /// Draws hints for first-time readers, each with a line to where it can be tried.
-fn draw_usage_hints(scene: &Scene) -> Markup {
-    let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return html! {} };
-    let link = first.lerp(fifth, 0.5);
-    let inside = html! {
-        text.map-hint x=(Coord(link.x - 50.0)) y=(Coord(link.y + 64.0)) { "drag across links" tspan x=(Coord(link.x - 50.0)) dy="18" { "to cut them" } }
-        path.map-hint-line d={ "M" (Coord(link.x - 6.0)) " " (Coord(link.y + 48.0)) "q-8-20 4-40" } {}
-        text.map-hint x=(Coord(fourth.x + 66.0)) y=(Coord(fourth.y - 92.0)) { "drag a node:" tspan x=(Coord(fourth.x + 66.0)) dy="18" { "the farther, the slower" } }
-        path.map-hint-line d={ "M" (Coord(fourth.x + 58.0)) " " (Coord(fourth.y - 86.0)) "q-28 8-36 38" } {}
-    };
-    map::draw_overlay_svg(Viewport::MAP, "only-wide", &inside)
+pub(super) fn draw_usage_hints(scene: &Scene, canvas: &mut Canvas) {
+    let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return };
+    let (link, style) = (first.lerp(fifth, 0.5), TextStyle::NAME.class("muted"));
+    let (below, beside) = (point(link.x - 6.0, link.y + 48.0), point(fourth.x + 58.0, fourth.y - 86.0));
+    let hints = [
+        (["drag across links", "to cut them"], below, "q-8-20 4-40", point(below.x - 44.0, below.y + 20.0)),
+        (["drag a node:", "the farther, the slower"], beside, "q-28 8-36 38", point(beside.x + 8.0, beside.y)),
+    ];
+    for ([first_line, second_line], from, curve, at) in hints {
+        canvas.path("map-hint-line", &format!("M{} {}{curve}", Coord(from.x), Coord(from.y)));
+        let label = Label::of(Wording::new(style, first_line).line(style, second_line));
+        canvas.label(label.at(Anchor::start(at)).at(Anchor::start(point(at.x - 16.0, at.y + 8.0))).required());
+    }
 }
 
 /// Renders the sentence, the hidden presets, and the playground's buttons.

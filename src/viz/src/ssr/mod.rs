@@ -1,7 +1,7 @@
 //! Prerenders a lab's figure.
 
 #[cfg(all(test, feature = "ssr"))]
-mod layout_test;
+pub(crate) mod layout_test;
 #[cfg(feature = "ssr")]
 pub(crate) mod poster;
 pub mod rows;

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::view::{LostMessageView, MessageShape, MessageView};
 use sim::Time;
 
-use crate::canvas::Point;
+use crate::canvas::{Anchor, Canvas, Metrics, Point, TextStyle, Wording, point};
 use crate::canvas::fingerprint::fingerprint;
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::Selection;
@@ -37,14 +37,28 @@ pub(crate) fn draw_message(view: &MessageView, scene: &Scene, at: Point, picked:
             @if !tag {
                 path.msg-head d=(ARROWHEAD_PATH) transform={ "rotate(" (Coord(heading)) ") translate(" (Coord(reach + 5.0)) " 0)" } {}
             } @else if !view.label.is_empty() && !is_bare {
-                // Two messages that leave a node together have their labels on opposite sides.
-                @let (sin, cos) = sin_cos(heading.to_radians());
-                @let is_steep = sin.abs() > 0.6 && cos.abs() > 0.05;
-                text.op-label.is-left[is_steep && cos < 0.0].is-right[is_steep && cos > 0.0] y=(if sin > 0.05 { "21" } else { "-12" }) { (view.label) }
+                (draw_message_label(&view.label, heading, scene))
             }
             @if picked { path.select d=(selection_brackets_path((reach + 6.0).clamp(15.0, 34.0), 6.0)) {} }
         }
     }
+}
+
+/// Draws the words that travel with a message. Two that leave a node together have them on opposite sides.
+fn draw_message_label(label: &str, heading: f32, scene: &Scene) -> Markup {
+    let (sin, cos) = sin_cos(heading.to_radians());
+    let at = point(0.0, if sin > 0.05 { 17.0 } else { -16.0 });
+    let anchor = match () {
+        () if sin.abs() <= 0.6 || cos.abs() <= 0.05 => Anchor::middle(at),
+        () if cos < 0.0 => Anchor::end(at),
+        () => Anchor::start(at),
+    };
+    draw_moving_text(scene.viewport.metrics(), TextStyle::STRONG_CODE.class("halo message-label"), anchor, label)
+}
+
+/// Draws text on a canvas of its own, because labels can't make way for something that moves in every frame.
+fn draw_moving_text(metrics: Metrics, style: TextStyle, anchor: Anchor, text: &str) -> Markup {
+    Canvas::new((0.0, 0.0), metrics).text_in_group(Point::default(), anchor, &Wording::new(style, text))
 }
 
 /// Hashes a message's appearance, except for its position and its label's text.
@@ -239,7 +253,10 @@ fn draw_entry_cells(epochs: &[u64], is_bare: bool) -> Markup {
             @let x = 15.0 * i as f32 - 7.5 * shown.len() as f32 + 1.0;
             g.cell.is-known.(hue_class(*epoch)) {
                 rect x=(Coord(x)) y="-6.5" width="13" height="13" {}
-                @if !is_bare { text x=(Coord(x + 6.5)) y="3.6" { @if i == 0 && surplus > 0 { "+" (surplus) } @else if *epoch > 0 { (epoch) } } }
+                @if !is_bare && (*epoch > 0 || (i == 0 && surplus > 0)) {
+                    @let text = if i == 0 && surplus > 0 { format!("+{surplus}") } else { epoch.to_string() };
+                    (draw_moving_text(Metrics::DESK, TextStyle::PLAIN, Anchor::middle(point(x + 6.5, 0.0)), &text))
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The first things a lab shows: the picture, the timeline and the playback controls.
 
+mod client;
 pub mod command;
 pub(crate) mod figures;
 pub mod handle;
@@ -12,7 +13,6 @@ pub mod node;
 mod order;
 pub mod parts;
 pub mod picture;
-pub mod queues;
 pub mod scenes;
 pub mod sides;
 pub(crate) mod stakes;
@@ -20,3 +20,5 @@ pub(crate) mod stream;
 pub mod timeline;
 pub(crate) mod transport;
 pub mod words;
+
+pub use self::scenes::ring::queues;

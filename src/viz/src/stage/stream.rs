@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use model::view::{MessageShape, StreamView};
 
 use crate::canvas::fingerprint::{fingerprint, hash_point};
-use crate::canvas::{Point, line_path, point};
+use crate::canvas::{Canvas, Point, line_path, point};
 use crate::dom::number::Coord;
 use crate::stage::layout::Scene;
 
@@ -25,8 +25,11 @@ pub(crate) fn fingerprint_of(stream: &StreamView, scene: &Scene) -> u64 {
     fingerprint(&[hash_point(from), hash_point(to), stroke_width_for_rate(stream.messages_per_second).to_bits().into()])
 }
 
-pub(crate) fn draw(stream: &StreamView, scene: &Scene) -> Markup {
+pub(crate) fn draw(stream: &StreamView, scene: &Scene, canvas: &mut Canvas) -> Markup {
     let (from, to) = stream_ends(stream, scene);
+    if !scene.is_crowd() {
+canvas.avoid_line(from, to);
+}
     let turn = from.direction_degrees(to);
     html! {
         g.stream.(stream_class(&stream.shape)) data-stream=(stream.kind) {

@@ -149,10 +149,10 @@ describe('the map', () => {
     const play = await open(t);
     await play.choose('nodes', 'button[value="25"]');
     await play.drag('D', [60, 0]);
-    assert.deepEqual([await play.note(), await play.root.locator('[data-scale]').count()], ['Nodes can be moved when there are nine or fewer.', 0]);
+    assert.deepEqual([await play.note(), await play.root.locator('[data-label="scale"]').count()], ['Nodes can be moved when there are nine or fewer.', 0]);
     await play.choose('nodes', 'button[value="5"]');
     await play.says(FIRST);
-    assert.equal(await play.root.locator('[data-scale]').textContent(), '10 ms');
+    assert.equal(await play.root.locator('[data-label="scale"]').textContent(), '10 ms');
   });
 
   test('the dials change the sentence, and that of latency takes the place of the distances', async (t) => {
@@ -161,10 +161,10 @@ describe('the map', () => {
     await play.says(/with “Heartbeat” set to 40 ms\./);
     await play.set('network.latency', '5');
     await play.says(/messages take 5 ms/);
-    assert.equal(await play.root.locator('[data-scale]').count(), 0);
+    assert.equal(await play.root.locator('[data-label="scale"]').count(), 0);
     await play.press('dials-own');
     await play.says(FIRST);
-    assert.equal(await play.root.locator('[data-scale]').count(), 1);
+    assert.equal(await play.root.locator('[data-label="scale"]').count(), 1);
   });
 
   test('a stroke cuts the links where they are drawn', async (t) => {
@@ -219,7 +219,7 @@ describe('links and the way back', () => {
     await play.choose('nodes', 'button[value="3"]');
     await play.page.evaluate((hash) => { location.hash = hash; }, new URL(link).hash.replace('places=100_', 'places=100_99999-1_'));
     await play.says(said);
-    assert.deepEqual([await play.places(), await play.root.locator('[data-scale]').count()], [null, 0]);
+    assert.deepEqual([await play.places(), await play.root.locator('[data-label="scale"]').count()], [null, 0]);
   });
 
   test('what a system can\'t do is refused in the list, and nothing changes', async (t) => {

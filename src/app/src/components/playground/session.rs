@@ -460,8 +460,7 @@ impl Playground {
         self.set_inner_html_at(
             "[data-map]",
             &map::draw_overlay(
-                &scenario,
-                &Scene::of(&snapshot.view, state.viewport.get_untracked()),
+                state, &scenario, state.viewport.get_untracked(),
                 process,
                 "is-live",
             ),

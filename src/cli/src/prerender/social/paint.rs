@@ -93,7 +93,7 @@ mod tests {
         let css = styles::still(&here("style")).unwrap();
         let fonts = Fonts::read(&here("public")).unwrap();
         let svg = format!(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\"><style>{css}</style><text class=\"pt\" y=\"40\">A</text></svg>"
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"stage-svg\"><style>{css}</style><text class=\"font-italic\" font-size=\"28\" y=\"40\">A</text></svg>"
         );
         let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
         let tree = Tree::from_str(&svg, &Options::default(), &resolvers).unwrap();

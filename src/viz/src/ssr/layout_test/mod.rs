@@ -73,7 +73,7 @@ fn draw(state: &LabState, screen: &Screen) -> (String, Vec<String>) {
 }
 
 /// Returns the servers that are in a picture without their whole names.
-fn shortened_names(state: &LabState, markup: &str) -> Vec<String> {
+pub(crate) fn shortened_names(state: &LabState, markup: &str) -> Vec<String> {
     let servers = &state.lab().scenario.nodes;
     let shown: Vec<_> = servers.iter().filter(|name| markup.contains(&format!("data-node=\"{name}\""))).collect();
     let pieces = markup.split('<').filter(|piece| !piece.starts_with("title"));
@@ -107,7 +107,7 @@ fn check(block: &LabBlock) -> Vec<String> {
     found.into_values().map(|(line, count)| format!("{line}, {count} times")).collect()
 }
 
-fn save_sheet(name: &str, figures: &str) {
+pub(crate) fn save_sheet(name: &str, figures: &str) {
     let Ok(folder) = std::env::var("LAYOUT_SHEETS") else { return };
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
     let fonts = std::fs::read_to_string(format!("{root}/style/fonts.css")).unwrap();

@@ -16,7 +16,7 @@ use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
 pub(crate) use self::partition::connected_components;
 use self::partition::{cut_lines, place_side_labels, separating_line};
-use self::ring::{ClientLayout, place_clients, place_crowd, place_nodes_on_ring};
+use self::ring::{ClientLayout, place_clients, fitted_radius, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{CLIENT_NOTE_HEIGHT, RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
 use crate::canvas::{Point, closest_on_segment, intersection_fraction, line_path, point, side_of_line};
@@ -51,8 +51,8 @@ impl Viewport {
         }
     }
 
-    /// Returns the radius of a server's ring, and the radius that links stop at.
-    const fn ring_and_link_radii(self) -> (f32, f32) {
+    /// Returns the greatest radius of a server's ring, and the radius that links stop at.
+    pub(crate) const fn ring_and_link_radii(self) -> (f32, f32) {
         if self.is_compact() { (25.0, 34.0) } else { (RING_RADIUS, LINK_END_RADIUS) }
     }
 
@@ -64,27 +64,21 @@ impl Viewport {
         let high = y - ground - 20.0;
         match (self.layout, self.is_narrow()) {
             (Layout::Line, is_narrow) => {
-                (point(x - 8.0, (y - 10.0).min(106.0)), width * if is_narrow { 0.316 } else { 0.269 }, 60.0)
+                (point(x - 8.0, (height * 0.424).max(ground + 26.0)), width * if is_narrow { 0.316 } else { 0.269 }, 60.0)
             }
-            (Layout::Map, false) => (point(x, y + 6.0), width * 0.239, high.min(128.0)),
-            (Layout::Map, true) => (point(x, y), x - 61.0, high.min(140.0)),
+            (Layout::Map, false) => (point(x, y + 6.0), width * 0.239, high.min((height * 0.29).max(128.0))),
+            (Layout::Map, true) => (point(x, y), x - 61.0, (high + 15.0).min(140.0)),
             (_, false) => {
-                (point(x - 8.0, y + if self.is_compact() { 0.0 } else { 4.0 }), width * 0.269, high.min(128.0))
+                (point(x - 8.0, y + if self.is_compact() { 0.0 } else { 4.0 }), width * 0.269, high.min((height * 0.316).max(128.0)))
             }
             (_, true) => (point(x, y + 2.0), x - 61.0, y - ground - 5.0),
         }
     }
 
-    /// Returns the number of log cells drawn beside a node.
+    /// Whether log cells fit beside the servers.
     #[must_use]
-    pub(crate) const fn visible_log_cell_count(self) -> usize {
-        if self.fits_only_rings() || self.is_compact() {
-            0
-        } else if self.is_narrow() {
-            3
-        } else {
-            5
-        }
+    pub(crate) const fn has_room_for_logs(self) -> bool {
+        !self.fits_only_rings() && !self.is_compact()
     }
 
     /// Returns the y range in which a node's label and log fit above or below it, clear of the cut label at the top.
@@ -211,7 +205,7 @@ pub struct Scene {
     pub label_sides: Vec<LabelSide>,
     /// The radius of the servers' rings.
     pub ring_radius: f32,
-    /// Half of the side of a client's square.
+    /// Half of a client's size.
     pub client_half_size: f32,
     /// The links.
     pub links: Vec<LinkGeometry>,
@@ -245,6 +239,7 @@ impl Scene {
         if let Some(arrange) = MAP_ARRANGEMENT.get() {
             arrange(frame, &mut at, &mut beside);
         }
+        let ring = if servers > DETAILED_NODES_MAX { ring } else { fitted_radius(&at, servers, ring) };
         let parts = connected_components(view);
         let cuts = cut_lines(view, &at, &parts, frame, ring);
         let mut scene = Self {
@@ -288,7 +283,7 @@ impl Scene {
         if self.is_crowd() || self.rows.is_some() {
             self.ring_radius + 5.0
         } else {
-            self.viewport.ring_and_link_radii().1
+            self.ring_radius * LINK_END_RADIUS / RING_RADIUS
         }
     }
 
@@ -299,7 +294,7 @@ impl Scene {
         } else if self.is_crowd() {
             self.ring_radius + 3.0
         } else {
-            self.link_end_radius() - 3.0
+            self.ring_radius * TIMER_RADIUS / RING_RADIUS
         }
     }
 
@@ -360,9 +355,9 @@ impl Scene {
     pub(crate) fn point_on_link(&self, from: ProcessId, to: ProcessId, part: f32) -> Point {
         let (a, b) = (self.position(from), self.position(to));
         let length = a.distance(b).max(1.0);
-        // Between rows a message keeps clear of the rings, so that it doesn't cover their text.
+        // A message keeps clear of the processes, so that it doesn't cover their text.
         let free = length - self.link_end_radius_of(from) - self.link_end_radius_of(to);
-        let clear = if self.rows.is_some() { (free / 4.0).clamp(0.0, 12.0) } else { 0.0 };
+        let clear = (free / 4.0).clamp(0.0, if self.rows.is_some() { 12.0 } else { 7.0 });
         let (start, stop) =
             ((self.link_end_radius_of(from) + clear) / length, 1.0 - (self.link_end_radius_of(to) + clear) / length);
         let (at, bend) = (a.lerp(b, start + (stop - start) * part), self.client_link_bend(from, to));
@@ -422,14 +417,6 @@ impl Scene {
         let (start, stop) = (self.position(message.from), self.position(message.to));
         let short = if self.rows.is_some() { 0.0 } else { 20.0 } / start.distance(stop).max(1.0);
         self.point_on_link(message.from, message.to, (part - short).max(0.05))
-    }
-
-    /// Whether there is room for a note above a client.
-    #[must_use]
-    pub(crate) fn has_room_above(&self, client: ProcessId) -> bool {
-        let at = self.position(client);
-        let others = &self.positions[self.label_sides.len()..];
-        !others.iter().any(|other| other.x == at.x && other.y < at.y && at.y - other.y < 60.0)
     }
 
     fn link_end_radius_of(&self, id: ProcessId) -> f32 {

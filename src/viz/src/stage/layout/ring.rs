@@ -12,8 +12,17 @@ use crate::lab::sides::count_client_facing_servers;
 use crate::lab::viewport::Viewport;
 use crate::stage::order::insertion_sort_by_key;
 
-/// The furthest that nodes are pushed down by a row of background nodes.
-const PUSHED_DOWN_Y_MAX: f32 = 284.0;
+/// Returns the largest radius, up to `most`, at which each server's timers keep clear of the other processes.
+pub(super) fn fitted_radius(at: &[Point], servers: usize, most: f32) -> f32 {
+    let mut radius = most;
+    for (nth, server) in at[..servers].iter().enumerate() {
+        for (other, there) in at.iter().enumerate().skip(nth + 1) {
+            let distance = server.distance(*there);
+            radius = radius.min(if other < servers { distance / 2.9 } else { (distance - 15.0) / 1.3 });
+        }
+    }
+    radius.floor().max(7.0)
+}
 
 /// Places a few nodes on a ring, with the background nodes in a row above it so that no link to them passes behind
 /// another node. Only two nodes fit under that row; with more, all go on the ring.
@@ -39,7 +48,7 @@ pub(super) fn place_nodes_on_ring(
     let left = if frame.is_narrow() { 64.0 } else { 110.0 };
     // Clients below the ring need room for their links.
     let height = frame.size().1 - room.reserved_margins().1;
-    let below = PUSHED_DOWN_Y_MAX.min(if room.clients_are_below { height * 0.72 } else { height - ground - 23.0 });
+    let below = if room.clients_are_below { height * 0.72 } else { (height * 0.7).max(284.0).min(height - ground - 23.0) };
     at.iter_mut().for_each(|at| at.y = at.y.max(below));
     let mut kept = at.into_iter().zip(beside);
     let mut met = 0.0;
@@ -73,7 +82,7 @@ pub(super) fn place_on_ring(
     let step = 2.0 * PI / count.max(1) as f32;
     let turned = if frame.fits_only_rings() && count > 2 && alone { PI / 2.0 } else { 0.0 };
     let first = turned + if count == 2 { PI } else { PI - step / 2.0 };
-    if logs && (3..=5).contains(&count) && frame.visible_log_cell_count() > 3 {
+    if logs && (3..=5).contains(&count) && frame.has_room_for_logs() {
         let ((top, low), (sin, _)) = (frame.y_range_for_logs(), sin_cos(step / 2.0));
         ry = ry.min((low - top) / 2.0 / sin);
         centre.y = centre.y.min(low - ry * sin).max(top + ry * sin);
@@ -99,10 +108,10 @@ pub(super) fn place_on_ring(
     (at, beside, frame.ring_and_link_radii().0)
 }
 
-/// The layout of clients around the ring: columns of squares on both sides, or rows below it on a phone.
+/// The layout of clients around the ring: columns on both sides, or rows below it on a phone.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ClientLayout {
-    /// Half of a square's side.
+    /// Half of a client's size.
     pub(super) client_half_size: f32,
     client_spacing: f32,
     /// The number of clients in a column, or in a row below.
@@ -142,11 +151,11 @@ impl ClientLayout {
             };
         }
         let below = frame.is_narrow();
-        let (square, gap) = if clients <= 24 { (10.0, 27.0) } else { (6.5, 18.0) };
+        let (half_size, gap) = if clients <= 24 { (10.0, 27.0) } else { (6.5, 18.0) };
         let (all, length) = if below { (clients, width) } else { (each, height - 96.0) };
         let run = (length / gap) as usize;
         Self {
-            client_half_size: square,
+            client_half_size: half_size,
             client_spacing: gap,
             clients_per_line: run.min(all),
             line_count: all.div_ceil(run),
@@ -165,24 +174,27 @@ impl ClientLayout {
     }
 }
 
-/// Half of the space reserved for queues under a crowd's lowest servers.
-const QUEUE_HALF_HEIGHT: f32 = 7.0;
-
 /// Places many servers on up to three concentric rings, in id order. Consecutive ids are close together, so a straight
 /// line can separate one half from the other.
 pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> (Vec<Point>, Vec<LabelSide>, f32) {
     let (width, height) = frame.size();
     let (side, below) = room.reserved_margins();
-    let margin = if frame.is_narrow() || frame.is_compact() { 22.0 } else { 34.0 };
+    let margin = if frame.is_narrow() || height < 340.0 { 22.0 } else { 34.0 };
     let (rx, ry) =
-        ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin - QUEUE_HALF_HEIGHT).max(60.0));
-    let centre = point(width / 2.0, (height - below) / 2.0 - QUEUE_HALF_HEIGHT);
+        ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin).max(60.0));
+    let centre = point(width / 2.0, (height - below) / 2.0);
     // Ramanujan's approximation of an ellipse's perimeter.
     let length = PI * (3.0 * (rx + ry) - ((3.0 * rx + ry) * (rx + 3.0 * ry)).sqrt());
     let enough = if frame.is_narrow() { 13.0 } else { 17.0 };
-    let radius = |shares: &[f32]| (length * shares.iter().sum::<f32>() / count as f32 / 2.75).min(26.0);
-    let shares = [&[1.0][..], &[1.0, 0.58], &[1.0, 0.66, 0.32]];
-    let shares = shares.into_iter().find(|s| radius(s) >= enough).unwrap_or(shares[2]);
+    // Neighbours are on the same ring, or on the next one.
+    let radius = |shares: &[f32]| {
+        let along = length * shares.iter().sum::<f32>() / count as f32;
+        let across = shares.get(1).map_or(f32::MAX, |inner| (1.0 - inner) * rx.min(ry));
+        (along.min(across) / 2.8).min(margin - 5.0).min(26.0)
+    };
+    let is_better = |next, best| radius(best) < enough && radius(next) > radius(best);
+    let choices = [&[1.0, 0.64][..], &[1.0, 0.55], &[1.0, 0.68, 0.36]];
+    let shares = choices.into_iter().fold(&[1.0][..], |best, next| if is_better(next, best) { next } else { best });
     let total: f32 = shares.iter().sum();
     let steps = even_points_on_ellipse(rx, ry);
     let mut placed = [0_usize; 3];

@@ -4,11 +4,9 @@ use maud::{Markup, html};
 use sim::By;
 
 use super::Picture;
-use crate::canvas::Canvas;
 use crate::canvas::fingerprint::{fingerprint, hash_point};
-use crate::canvas::line_path;
+use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, line_path};
 use crate::dom::number::{Coord, whole_ms};
-use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::layout::CutLine;
 
 pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -28,10 +26,17 @@ pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.scene.cuts.iter().enumerate().map(of).collect()
 }
 
-pub(super) fn draw_cut(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let mark = &pic.scene.cuts[nth];
     // The label goes beside a cut's last line, because a later line would run through it.
     let last = pic.scene.cuts.iter().rposition(|c| c.event == mark.event) == Some(nth);
+    if pic.scene.has_ring() {
+        canvas.avoid_line(mark.from, mark.to);
+        if mark.loop_radius.is_none() && !pic.scene.is_crowd() { canvas.reserve(Rect::around(mark.to, 11.0, 11.0)); }
+        if last && !pic.scene.viewport.is_narrow() && !pic.scene.viewport.is_compact() {
+            canvas.label(cut_label(mark));
+        }
+    }
     let path = match mark.loop_radius {
         Some(r) => {
             let r = Coord(r);
@@ -54,7 +59,6 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Marku
                 @if pic.is_hero && nth == 0 && pic.scene.rows.is_some() { (draw_cut_to_title(mark)) }
             }
             path.link-hit data-heal d=(path) {}
-            @if last { (draw_cut_label(mark, pic.scene.cuts[..nth].len(), pic.scene.viewport)) }
         }
     }
 }
@@ -80,30 +84,19 @@ fn draw_one_way_arrowhead(mark: &CutLine) -> Markup {
     }
 }
 
-fn draw_cut_label(mark: &CutLine, nth: usize, frame: Viewport) -> Markup {
-    if frame.is_narrow() || frame.layout == Layout::Rows || frame.is_compact() {
-        return html! {};
-    }
-    let (width, _) = frame.size();
-    let steep = mark.from.y < 0.0;
-    let y = 10.0 + 17.0 * nth as f32;
-    let (x, y, leftward) = if let Some(r) = mark.loop_radius {
-        (mark.from.x, mark.from.y - r - 7.0, mark.from.x > width / 2.0)
-    } else if steep {
-        let part = (y - mark.from.y) / (mark.to.y - mark.from.y).max(1.0);
-        let x = mark.from.lerp(mark.to, part).x + 10.0;
-        // Keep clear of the other side's count, near the right edge.
-        if x > width - 260.0 { (x - 20.0, y, true) } else { (x, y, false) }
-    } else {
-        (width - 4.0, mark.from.y.min(mark.to.y).max(24.0) - 8.0, true)
-    };
+fn cut_label(mark: &CutLine) -> Label {
     let by = match mark.by {
-        By::Reader => "by you",
-        By::Lesson => "by the lesson",
+        By::Reader => ", by you",
+        By::Lesson => ", by the lesson",
     };
-    html! {
-        text.cut-label x=(Coord(x)) y=(Coord(y)) text-anchor=(if leftward { "end" } else { "start" }) {
-            "cut at " (whole_ms(mark.since)) " ms, " (by)
-        }
+    let when = format!("cut at {} ms", whole_ms(mark.since));
+    let style = TextStyle::PLAIN.class("is-fault halo");
+    let label = Label::new(style, &[[&when, by].concat(), when]).priority(Priority::Low).sliding();
+    if let Some(radius) = mark.loop_radius {
+        return label.around(Rect::around(mark.from, radius, radius));
     }
+    [0.03, 0.08, 0.16, 0.9].into_iter().fold(label, |label, part| {
+        let spot = Rect::around(mark.from.lerp(mark.to, part), 6.0, 6.0);
+        label.at(Anchor::right_of(spot)).at(Anchor::left_of(spot)).at(Anchor::above(spot)).at(Anchor::below(spot))
+    })
 }

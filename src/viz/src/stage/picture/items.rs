@@ -46,13 +46,13 @@ impl DrawnItems {
         if !has_changed {
             return Self { layers, labels: Rc::clone(&last.labels) };
         }
-        let mut whole = viewport.canvas();
-        for (depth, items) in (0..).zip(&layers) {
-            for item in items {
-                whole.include(fingerprint(&[depth, item.key.into()]), &item.canvas);
-            }
-        }
-        Self { layers, labels: whole.place_labels(memory).into_iter().flatten().collect() }
+        let labels = combined_canvas(&layers, picture).place_labels(memory).into_iter().flatten().collect();
+        Self { layers, labels }
+    }
+
+    /// Returns a canvas for a drawing that lies over these items.
+    pub(crate) fn overlay_canvas(&self, picture: &Picture) -> Canvas {
+        combined_canvas(&self.layers, picture).into_overlay(&self.labels)
     }
 
     /// Returns the key and the fingerprint of each item of a layer.
@@ -63,6 +63,16 @@ impl DrawnItems {
     pub(crate) fn label_keys(&self) -> Vec<(u32, u64)> {
         self.labels.iter().map(|label| (label.key as u32, hash_text(&label.markup.0))).collect()
     }
+}
+
+fn combined_canvas(layers: &[Vec<Rc<Item>>], picture: &Picture) -> Canvas {
+    let mut whole = picture.scene.viewport.canvas();
+    for (depth, items) in (0..).zip(layers) {
+        for item in items {
+            whole.include(fingerprint(&[depth, item.key.into()]), &item.canvas);
+        }
+    }
+    whole
 }
 
 /// Returns the identities of the items that have bounds or labels.

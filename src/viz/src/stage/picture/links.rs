@@ -5,9 +5,8 @@ use model::view::Status;
 use sim::{Change, Latency, ProcessId, Span, Time};
 
 use super::Picture;
-use crate::canvas::Canvas;
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
-use crate::canvas::{Point, line_path, point};
+use crate::canvas::{Anchor, Canvas, Label, Point, Rect, TextStyle, Wording, line_path, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::state::Selection;
 use crate::stage::layout::{LinkGeometry, Scene};
@@ -76,10 +75,10 @@ pub(super) fn link_keys(pic: &Picture) -> Vec<(u32, u64)> {
     all
 }
 
-pub(super) fn draw_link(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+pub(super) fn draw_link(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let nth = if pic.scene.is_crowd() { nth.checked_sub(1) } else { Some(nth) };
     match nth.and_then(|nth| pic.individual_links.get(nth)) {
-        Some(&i) => draw_individual_link(pic, &pic.scene.links[i]),
+        Some(&i) => draw_individual_link(pic, &pic.scene.links[i], canvas),
         None => draw_batched_links(pic),
     }
 }
@@ -143,7 +142,13 @@ fn cut_tick_path(link: &LinkGeometry, at: Point) -> String {
     line_path(point(at.x + dx, at.y + dy), point(at.x - dx, at.y - dy))
 }
 
-fn draw_individual_link(pic: &Picture, mark: &LinkGeometry) -> Markup {
+fn draw_individual_link(pic: &Picture, mark: &LinkGeometry, canvas: &mut Canvas) -> Markup {
+    if pic.scene.has_ring() {
+        canvas.avoid_line(mark.from, mark.to);
+    }
+    if shows_quality_labels(pic, mark) {
+        add_quality_labels(mark, canvas);
+    }
     let cut = match (mark.ab_cut, mark.ba_cut) {
         (false, false) => "none",
         (true, true) => "both",
@@ -179,7 +184,6 @@ fn draw_individual_link(pic: &Picture, mark: &LinkGeometry) -> Markup {
                 (draw_direction_arrowhead(mark, "ab", mark.ab_cut))
                 (draw_direction_arrowhead(mark, "ba", mark.ba_cut))
             }
-            @if shows_quality_labels(pic, mark) { (draw_quality_labels(mark)) }
         }
     }
 }
@@ -222,16 +226,18 @@ fn shows_quality_labels(pic: &Picture, mark: &LinkGeometry) -> bool {
 }
 
 /// Labels a link's quality overrides: once if both directions match, otherwise at each receiving end.
-fn draw_quality_labels(mark: &LinkGeometry) -> Markup {
+fn add_quality_labels(mark: &LinkGeometry, canvas: &mut Canvas) {
     let text = |shape: &Option<Change>| shape.as_ref().map(quality_text).unwrap_or_default();
     let (there, back) = (text(&mark.quality_overrides.0), text(&mark.quality_overrides.1));
     let one = there == back;
     let spots = [(if one { 0.5 } else { 0.68 }, there), (0.32, if one { String::new() } else { back })];
-    html! {
-        @for (part, text) in spots.iter().filter(|(_, text)| !text.is_empty()) {
-            @let at = mark.from.lerp(mark.to, *part);
-            text.link-n x=(Coord(at.x)) y=(Coord(at.y + 4.0)) { (text) }
+    let style = TextStyle::STRONG.class("halo");
+    for (part, text) in spots.iter().filter(|(_, text)| !text.is_empty()) {
+        let mut label = Label::new(style, &[text]).or(Wording::in_two_lines(style, text));
+        for shift in [0.0, 0.12, -0.12] {
+            label = label.at(Anchor::middle(mark.from.lerp(mark.to, part + shift)));
         }
+        canvas.label(label.around(Rect::around(mark.from.lerp(mark.to, *part), 0.0, 4.0)));
     }
 }
 

@@ -25,14 +25,16 @@ use self::links::{draw_link, link_keys, unbatched_link_indexes};
 pub use self::sides::describe_availability;
 use self::sides::{draw_side_label, side_keys};
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
-use crate::canvas::{AnchorMemory, Canvas};
+use crate::canvas::{AnchorMemory, Canvas, Rect};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::{LabState, Selection};
 use crate::lab::viewport::{Layout, Viewport};
+use crate::stage::client::Person;
 use crate::stage::illustration::{self, Illustration, Overlay};
 use crate::stage::layout::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
 use crate::stage::scenes::replicas::{ReplicaScene, writer_colour_class};
+use crate::stage::scenes::ring::{RingScene, draw_server_mark};
 use crate::stage::{message, node, stream, words};
 
 /// The input for drawing the stage, derived from the snapshot, selection, picked sides and viewport.
@@ -47,8 +49,7 @@ pub(crate) struct Picture {
     is_hero: bool,
     names: Vec<String>,
     named_clients: People,
-    /// The number of cells drawn per log; 0 if the story is about people rather than logs.
-    log_cell_count: usize,
+    ring: RingScene,
     /// Whether the story is about one key.
     one_key: bool,
     min_visible_wait: Span,
@@ -82,9 +83,10 @@ pub(crate) const STREAMS_LAYER: usize = 3;
 pub(crate) const LOGS_LAYER: usize = 4;
 
 /// The index of the clients in [`LAYERS`].
-pub(crate) const CLIENTS_LAYER: usize = 5;
+const CLIENTS_LAYER: usize = 5;
 
-/// The layers, bottom first. Messages are drawn just above the nodes.
+/// The layers, bottom first. Messages are drawn just above the nodes, or on a ring below all processes, so that their
+/// words hide no name.
 pub(crate) static LAYERS: [Layer; 9] = [
     Layer { name: "rows", keyed_items: row_keys, draw: draw_row },
     Layer { name: "links", keyed_items: link_keys, draw: draw_link },
@@ -114,6 +116,7 @@ impl Picture {
     /// `same` is the last picture, if it had this scene.
     fn with_scene(state: &LabState, snapshot: Arc<Snapshot>, scene: Arc<Scene>, same: Option<&Self>) -> Self {
         let (picked, min_visible_wait) = (state.selection.get(), min_visible_wait(state));
+        let has_queues = scene.has_ring() && state.lab().scenario.protocol.tier_count() > 0;
         // Reuse the last result, because a crowd has thousands of links.
         let links = same.filter(|last| last.selection == picked);
         let (apart, mesh) = links.map_or_else(
@@ -126,11 +129,7 @@ impl Picture {
             illustration: None,
             is_hero: state.lab().size == Size::Hero,
             names: words::process_names(&snapshot.view),
-            log_cell_count: if state.lesson_text.stake.is_of_machines() {
-                scene.viewport.visible_log_cell_count()
-            } else {
-                0
-            },
+            ring: RingScene::of(&snapshot.view, &scene, has_queues, state.lesson_text.stake.is_of_machines()),
             named_clients: state.lesson_text.stake.people.clone(),
             one_key: state.lesson_text.stake.copies().is_some(),
             min_visible_wait,
@@ -154,7 +153,8 @@ impl Picture {
             illustration: None,
             is_hero: false,
             names: words::process_names(view),
-            log_cell_count: frame.visible_log_cell_count(),
+            // A view doesn't say whether there are queues, but servers with logs have none.
+ring: RingScene::of(view, &scene, view.nodes.iter().all(|node| !node.keeps_log), true),
             named_clients: People::default(),
             one_key: false,
             min_visible_wait: Span::ZERO,
@@ -182,11 +182,9 @@ impl Picture {
         self.snapshot.view.clients.iter().filter(|client| self.process_area(client.id) != Some(ProcessArea::default()))
     }
 
-    /// Returns the servers that get a label. A phone has room only for those with a caption.
+    /// Returns the servers that get a label. A crowd has room for none.
     fn labelled_servers(&self) -> impl Iterator<Item = &NodeView> {
-        self.visible_servers().filter(|node| {
-            !self.scene.is_crowd() && (!self.scene.viewport.fits_only_rings() || !node.caption.is_empty())
-        })
+        self.visible_servers().filter(|_| !self.scene.is_crowd())
     }
 
     /// Returns the messages in flight that the illustration doesn't omit.
@@ -218,15 +216,16 @@ impl Picture {
         let frame = self.scene.viewport;
         let (width, height) = frame.size();
         let view = &self.snapshot.view;
+        let below_messages = if self.scene.has_ring() { LOGS_LAYER } else { NODES_LAYER };
         // Screen readers get only the focusable layers. A poster's clients aren't focusable.
         let is_told = |nth: usize| nth == NODES_LAYER || (nth == CLIENTS_LAYER && cfg!(feature = "csr"));
         html! {
             svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
-                .is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
+                .is-ring[self.scene.has_ring()].is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
                 role="group" aria-label=(words::stage_accessible_name(view)) {
                 @for (i, l) in LAYERS.iter().enumerate() {
                     g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { @for item in &drawn.layers[i] { (item.markup) } }
-                    @if i == NODES_LAYER {
+                    @if i == below_messages {
                         g.msgs.arrows[self.scene.is_crowd()] aria-hidden="true" {
                             @if self.scene.is_crowd() {
                                 (message::draw_batched_messages(&view.messages, &self.scene, self.selection, view.at, false))
@@ -245,8 +244,8 @@ impl Picture {
         }
     }
 
-    fn named_client(&self, client: &ClientView) -> Option<node::NamedClient<'_>> {
-        node::NamedClient::of(client, &self.named_clients, self.snapshot.view.at, self.min_visible_wait)
+    fn person<'a>(&'a self, client: &'a ClientView) -> Person<'a> {
+        Person::of(client, &self.named_clients, self.snapshot.view.at, self.min_visible_wait)
     }
 
     /// Returns a process's area, if an illustration has placed it.
@@ -378,8 +377,8 @@ fn stream_keys(pic: &Picture) -> Vec<(u32, u64)> {
         .collect()
 }
 
-fn draw_stream(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
-    stream::draw(&pic.snapshot.view.message_streams[nth], &pic.scene)
+fn draw_stream(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
+    stream::draw(&pic.snapshot.view.message_streams[nth], &pic.scene, canvas)
 }
 
 fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -389,10 +388,10 @@ fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
     if let Some((markup, _)) = &pic.illustration {
         return vec![(0, hash_text(markup))];
     }
-    pic.labelled_servers().map(|n| (n.id.0.into(), node::log_fingerprint(n, &pic.scene, pic.log_cell_count))).collect()
+    pic.labelled_servers().map(|n| (n.id.0.into(), pic.ring.details_fingerprint(n, &pic.scene))).collect()
 }
 
-fn draw_data_layer_item(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_data_layer_item(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     if let Some(replicas) = &pic.replicas {
         return replicas.draw_data_item(nth);
     }
@@ -401,7 +400,7 @@ fn draw_data_layer_item(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Mark
     }
     pic.labelled_servers()
         .nth(nth)
-        .map_or_else(Markup::default, |node| node::draw_label_and_log(node, &pic.scene, pic.log_cell_count))
+        .map_or_else(Markup::default, |node| pic.ring.draw_details(node, &pic.scene, canvas))
 }
 
 fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -418,14 +417,16 @@ fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_servers().map(of).collect()
 }
 
-fn draw_node(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_node(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let view = &pic.snapshot.view;
     let draw = |node: &NodeView| {
         if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
             return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
         }
         let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(node));
-        node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), ring)
+        let ring = ring.unwrap_or_else(|| draw_server_mark(node, &pic.scene, view, canvas));
+        canvas.reserve_process(Rect::around(pic.scene.position(node.id), pic.scene.ring_radius, pic.scene.ring_radius));
+        node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), &ring)
     };
     pic.visible_servers().nth(nth).map_or_else(Markup::default, draw)
 }
@@ -442,24 +443,25 @@ fn draw_lost_message(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup 
 fn client_keys(pic: &Picture) -> Vec<(u32, u64)> {
     let of = |c: &ClientView| {
         let waits = c.pending_op.as_ref().map_or(0, |(op, since)| fingerprint(&[hash_text(op), since.0]));
-        let state = u64::from(pic.selected == Some(c.id)) << 8 | pic.named_client(c).map_or(0, |who| who.fingerprint());
+        let state = u64::from(pic.selected == Some(c.id)) << 8 | pic.person(c).fingerprint(&pic.scene);
         let note = pic.replicas.as_ref().map_or(0, |replicas| replicas.client_note_fingerprint(c));
         (c.id.0.into(), fingerprint(&[hash_point(pic.scene.position(c.id)), hash_text(&c.name), waits, state, note]))
     };
     pic.visible_clients().map(of).collect()
 }
 
-fn draw_client(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_client(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let Some(client) = pic.visible_clients().nth(nth) else { return Markup::default() };
     let selected = pic.selected == Some(client.id);
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
         return (overlay.client)(client, body, selected);
     }
     let note = pic.replicas.as_ref().map(|replicas| replicas.draw_client_note(client));
-    let mark = match pic.named_client(client) {
-        Some(who) => node::draw_client_as_person(client, who, &pic.scene, pic.snapshot.view.at, selected, note),
-        None => node::draw_client_square(client, &pic.scene, pic.snapshot.view.at, selected, note),
-    };
+    let person = pic.person(client);
+    if pic.replicas.is_none() {
+        person.add_label(&pic.scene, pic.snapshot.view.at, canvas);
+    }
+    let mark = html! { g { (person.draw(&pic.scene, selected, canvas)) (note.unwrap_or_default()) } };
     match pic.replicas.as_ref().and_then(|_| writer_colour_class(&pic.snapshot, client.id)) {
         Some(hue) => html! { g.writer.(hue) { (mark) } },
         None => mark,

@@ -5,7 +5,7 @@ use model::quorum::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
-use crate::canvas::Canvas;
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::dom::number::Coord;
 use crate::stage::layout::Side;
@@ -38,27 +38,36 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
 }
 
 /// Draws a side's label: how many servers are running, and what they can do.
-pub(super) fn draw_side_label(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+pub(super) fn draw_side_label(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let side = &pic.scene.sides[nth];
     if pic.scene.rows.is_some() {
         return draw_label_along_cut(pic, side);
     }
-    let anchor = if side.anchor_end { "end" } else { "start" };
-    html! {
-        g text-anchor=(anchor) {
-            text.side-n x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
-                (running_count(pic, side)) " of " (pic.snapshot.view.nodes.len())
-                @let roll = member_names_text(pic, side);
-                @if !roll.is_empty() { tspan.side-who dx="7" { (roll) } }
-            }
-            text.side x=(Coord(side.at.x)) y=(Coord(side.at.y + 18.0)) {
-                // Short lines keep clear of the nodes' labels.
-                @for (i, line) in capability_text(pic, side).split(", ").enumerate() {
-                    @if i == 0 { (line) } @else { tspan x=(Coord(side.at.x)) dy="15" { (line) } }
-                }
-            }
-        }
+    canvas.label(corner_label(pic, side));
+    html! { g {} }
+}
+
+/// Makes a side's label for its corner of the picture, or for as near to that as there is room.
+fn corner_label(pic: &Picture, side: &Side) -> Label {
+    let count = format!("{} of {}", running_count(pic, side), pic.snapshot.view.nodes.len());
+    let count = Wording::new(TextStyle::STRONG.larger(1).class("halo"), &count);
+    let (names, able) = (member_names_text(pic, side), capability_text(pic, side));
+    let style = TextStyle::FAINT.class("halo");
+    let in_full = |head: Wording| able.split(", ").fold(head, |all, line| all.line(style, line));
+    let mut label = Label::of(Wording::default());
+    if !names.is_empty() {
+        label = label.or(in_full(count.clone().then(TextStyle::NAME.class("halo"), &[" ", &names].concat())));
     }
+    let brief = count.clone().line(style, able.rsplit(", ").next().unwrap_or_default());
+    label = label.or(in_full(count.clone())).or(brief).or(count).key(0);
+    let height = pic.scene.viewport.size().1;
+    for (across, along) in [(0.0, 1.0), (40.0, 1.0), (0.0, 44.0), (0.0, 64.0), (80.0, 1.0)] {
+        let is_low = side.at.y > height / 2.0;
+        let y = if is_low { height - along } else { along };
+        let anchor = if side.anchor_end { Anchor::end(point(side.at.x - across, y)) } else { Anchor::start(point(across, y)) };
+        label = label.at(if is_low { anchor.by_bottom() } else { anchor.by_top() });
+    }
+    label
 }
 
 /// Draws a side's label on one line, along the cut between two rows.
@@ -142,9 +151,7 @@ fn member_names_text(pic: &Picture, side: &Side) -> String {
 
 /// Describes what a side's servers can do.
 fn capability_text(pic: &Picture, side: &Side) -> &'static str {
-    // On a phone the clients take the right-hand corners.
-    let is_taken = pic.scene.viewport.fits_only_rings() && side.anchor_end && !pic.snapshot.view.clients.is_empty();
-    if is_taken { "" } else { side_status(pic, side).0 }
+    side_status(pic, side).0
 }
 
 /// Returns what a side can do (or, if unknown, whether it is a majority), and whether writes are blocked.

@@ -18,6 +18,7 @@ mod merge;
 mod pipeline;
 mod program;
 pub(crate) mod replicas;
+pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! An overlay of each server's requests: an arc on its ring for each active one, and a dot for each queued one.
+//! An overlay of each server's requests: an arc on its ring for each active one, and a dot in a pipe for each queued one.
 //! Abandoned requests are hollow. It is a separate part, because the stage must be drawn before the later chunks load.
 
 use core::f32::consts::TAU;
@@ -10,11 +10,13 @@ use model::view::{RequestCounts, ServerRequests};
 use model::words::join_with_and;
 use reactive_graph::prelude::*;
 
-use crate::canvas::{Point, point};
+use super::areas::{self, LINE_HEIGHT};
+use crate::canvas::symbols::pipe_path;
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, Rect, TextStyle, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
-use crate::stage::layout::{LabelSide, Scene};
+use crate::stage::layout::Scene;
 use crate::stage::picture as stage;
 
 /// The most arcs on a ring. With a larger capacity, each arc represents several requests.
@@ -26,7 +28,7 @@ const PITCH_MAX: f32 = 28.0;
 /// The maximum size of a dot.
 const DOT_MAX: f32 = 10.0;
 /// The row counts that a queue can have.
-const QUEUE_ROW_COUNTS: [u32; 5] = [1, 2, 5, 10, 20];
+const QUEUE_ROW_COUNTS: [u32; 8] = [1, 2, 4, 5, 10, 16, 20, 25];
 
 /// Draws the overlay for each viewport.
 #[must_use]
@@ -42,9 +44,17 @@ pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport,
     }
     let scene = Scene::of(view, frame);
     let (width, height) = frame.size();
+    let (areas, mut canvas) = (areas::for_queues(&scene), frame.canvas());
+    for one in all {
+        let at = scene.position(one.server);
+        canvas.add_markup(&html! {
+            g.work transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } { (draw_worker_arcs(one.active, &scene)) }
+        });
+        draw_queue(one, areas.get(one.server.index()).copied().flatten(), &scene, &mut canvas);
+    }
     html! {
         svg.stage-svg.(which).is-crowd[scene.is_crowd()] viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height)) aria-hidden="true" {
-            @for one in all { (draw_server_requests(one, &scene)) }
+            (canvas.finish(&mut AnchorMemory::default()))
         }
     }
 }
@@ -73,11 +83,27 @@ pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
     lists.into_iter().flatten().collect()
 }
 
-fn draw_server_requests(one: &ServerRequests, scene: &Scene) -> Markup {
-    let at = scene.position(one.server);
-    html! {
-        g.work transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } { (draw_worker_arcs(one.active, scene)) }
-        @if let Some(place) = QueueArea::of(one, scene) { (draw_queue_dots(one.queued, &place)) }
+/// Draws a server's queue, with the oldest request at the open end, which faces the server.
+fn draw_queue(one: &ServerRequests, area: Option<Rect>, scene: &Scene, canvas: &mut Canvas) {
+    let (queue, at, radius) = (one.queued, scene.position(one.server), scene.ring_radius);
+    let Some(slots) = queue.capacity.map(|capacity| capacity.max(queue.count)).filter(|slots| *slots > 0) else { return };
+    let below = area.filter(|area| area.top > at.y);
+    let room = match (below, area) {
+        (Some(area), _) => Rect { top: area.top + 6.0, right: at.x - 14.0, bottom: area.bottom - LINE_HEIGHT, ..area },
+        (_, Some(area)) => area.inflate(-1.0, 0.0),
+        // Without room of its own, it lies on the foot of the ring while requests wait.
+        _ if queue.count > 0 => Rect::around(point(at.x, at.y + radius), radius * 0.9, (radius * 0.22).max(3.5)),
+        _ => return,
+    };
+    let opens_right = room.left < at.x;
+    let (grid, pipe) = SlotGrid::in_pipe(slots, room, opens_right, below.is_some());
+    canvas.path("queue-pipe", &pipe_path(pipe, opens_right));
+    canvas.add_markup(&draw_queue_dots(queue, &grid));
+    if let Some(area) = below {
+        let (from, y, x, tip) = (Coord(pipe.right), Coord(pipe.centre().y), Coord(at.x), Coord(area.top + 2.0));
+        canvas.path("queue-outlet", &format!("M{from} {y}H{x}V{tip}m-3.5 5l3.5-5 3.5 5"));
+        let label = queue_label(queue).at(Anchor::end(point(pipe.right, pipe.bottom + 5.0)).by_top());
+        canvas.label(label.within(area).sliding().required());
     }
 }
 
@@ -125,62 +151,28 @@ fn arc_path(from: u32, to: u32, of: u32, r: f32) -> String {
 }
 
 /// The grid of slots for a server's queue, filled column by column from the head.
-struct QueueArea {
+struct SlotGrid {
     first_slot: Point,
     /// 1 if the queue grows to the right, otherwise -1.
     direction: f32,
     rows: u32,
     dot_spacing: f32,
-    /// The label's position and line count, if there is room for one.
-    label_area: Option<(Point, usize)>,
 }
 
-impl QueueArea {
-    fn of(one: &ServerRequests, scene: &Scene) -> Option<Self> {
-        let room = one.queued.capacity?.max(one.queued.count);
-        let (at, (width, height)) = (scene.position(one.server), scene.viewport.size());
-        if room == 0 {
-            return None;
+impl SlotGrid {
+    /// Returns a grid and the pipe around it. The pipe fills `room`, unless it `shrinks` to its upper right corner.
+    fn in_pipe(slots: u32, room: Rect, opens_right: bool, shrinks: bool) -> (Self, Rect) {
+        let (end, wall) = ((room.height() / 4.0).min(7.0), (room.height() / 10.0).min(3.0));
+        let (rows, dot_spacing) = best_rows_and_spacing(slots, room.width() - 3.0 * end, room.height() - 2.0 * wall);
+        let mut pipe = room;
+        if shrinks {
+            pipe.left = room.right - dot_spacing * slots.div_ceil(rows) as f32 - 3.0 * end;
+            pipe.bottom = room.top + dot_spacing * rows as f32 + 2.0 * wall;
         }
-        if scene.is_crowd() {
-            let (rows, pitch) = best_rows_and_spacing(room, 2.0 * scene.ring_radius, 9.0);
-            let half = pitch * (room.div_ceil(rows) - 1) as f32 / 2.0;
-            return Some(Self {
-                first_slot: point(at.x - half, at.y + scene.link_end_radius() + 4.0),
-                direction: 1.0,
-                rows,
-                dot_spacing: pitch,
-                label_area: None,
-            });
-        }
-        if scene.label_sides.len() == 1 {
-            // A lone server has all the space below it.
-            let top = at.y + scene.link_end_radius() + 18.0;
-            let lines = if scene.viewport.is_narrow() { 2 } else { 1 };
-            let (rows, pitch) = best_rows_and_spacing(room, width - 28.0, height - top - 18.0 * lines as f32);
-            let foot = top + pitch * rows as f32 + 12.0;
-            let head = point(width - 14.0, top);
-            return Some(Self {
-                first_slot: head,
-                direction: -1.0,
-                rows,
-                dot_spacing: pitch,
-                label_area: Some((point(width - 12.0, foot), lines)),
-            });
-        }
-        let (rows, pitch) = best_rows_and_spacing(room, if scene.viewport.is_narrow() { 58.0 } else { 92.0 }, 17.0);
-        let (long, ground) = (pitch * (room.div_ceil(rows) - 1) as f32, scene.link_end_radius());
-        let head = match scene.label_sides[one.server.index()] {
-            LabelSide::Above => point(at.x - long / 2.0, at.y - ground - 25.0 - pitch * rows as f32),
-            LabelSide::Below => point(at.x - long / 2.0, at.y + ground + 28.0),
-            // The next server may be below it.
-            LabelSide::BelowRight if at.x + 62.0 + long < width => {
-                point(at.x + ground + 13.0, at.y - pitch * rows as f32 / 2.0)
-            }
-            LabelSide::Right => point(at.x + ground + 13.0, at.y + 9.0),
-            LabelSide::BelowRight => point((at.x - 10.0).min(width - long - 4.0), at.y + ground + 34.0),
-        };
-        Some(Self { first_slot: head, direction: 1.0, rows, dot_spacing: pitch, label_area: None })
+        let (mouth, direction) = if opens_right { (pipe.right, -1.0) } else { (pipe.left, 1.0) };
+        let x = mouth + direction * (2.0 * end + dot_spacing / 2.0);
+        let first_slot = point(x, pipe.centre().y - dot_spacing * (rows - 1) as f32 / 2.0);
+        (Self { first_slot, direction, rows, dot_spacing }, pipe)
     }
 
     /// Returns the path of dots `from..to`: one stroke per row, whose dashes are the dots.
@@ -214,7 +206,7 @@ fn best_rows_and_spacing(room: u32, width: f32, height: f32) -> (u32, f32) {
 }
 
 /// Draws a dot for each queued request, and a faint one for each free slot.
-fn draw_queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
+fn draw_queue_dots(queue: RequestCounts, place: &SlotGrid) -> Markup {
     let room = queue.capacity.unwrap_or(0).max(queue.count);
     let dot = |part: f32| Coord(part * place.dot_spacing.min(DOT_MAX / 0.76));
     html! {
@@ -223,22 +215,17 @@ fn draw_queue_dots(queue: RequestCounts, place: &QueueArea) -> Markup {
             path.queue-dot stroke-width=(dot(0.76)) d=(place.dot_path(0, queue.count)) {}
             @if queue.abandoned_by_caller > 0 { path.queue-hole stroke-width=(dot(0.4)) d=(place.dot_path(0, queue.abandoned_by_caller)) {} }
         }
-        @if let Some((at, lines)) = place.label_area {
-            @let (waits, vain) = queue_label_lines(queue);
-            text.role x=(Coord(at.x)) y=(Coord(at.y)) text-anchor="end" {
-                (waits)
-                @if lines > 1 { tspan x=(Coord(at.x)) dy="16" { (vain) } } @else { " " (vain) }
-            }
-        }
     }
 }
 
-fn queue_label_lines(queue: RequestCounts) -> (String, String) {
-    let vain = match queue.abandoned_by_caller {
-        0 => String::new(),
-        n => format!("{n} already timed out."),
+fn queue_label(queue: RequestCounts) -> Label {
+    let (count, capacity) = (queue.count, queue.capacity.unwrap_or(0));
+    let (full, short) = (format!("{count} waiting, room for {capacity}."), format!("{count} waiting"));
+    let wordings = match queue.abandoned_by_caller {
+        0 => vec![full, short],
+        late => vec![format!("{full} {late} already timed out."), format!("{short}, {late} timed out"), short],
     };
-    (format!("{} waiting, room for {}.", queue.count, queue.capacity.unwrap_or(0)), vain)
+    Label::new(TextStyle::MUTED, &wordings)
 }
 
 #[cfg(test)]
@@ -261,21 +248,11 @@ mod tests {
             scenario.nodes = (0..count).map(|i| char::from(b'A' + i).to_string()).collect();
             (scenario.clients, scenario.script) = (Vec::new(), Vec::new());
             let scene = Scene::of(&scenario.start().unwrap().view(), Viewport::WIDE);
-            for id in (0..count).map(sim::ProcessId) {
-                let queue = RequestCounts { capacity: Some(100), ..RequestCounts::default() };
-                let place = QueueArea::of(
-                    &ServerRequests { server: id, active: RequestCounts::default(), queued: queue },
-                    &scene,
-                )
-                .unwrap();
-                let (long, high) =
-                    (place.dot_spacing * (100 / place.rows) as f32, place.dot_spacing * place.rows as f32);
+            for (id, area) in areas::for_queues(&scene).into_iter().enumerate() {
+                let area = area.unwrap();
                 for other in (0..count).map(sim::ProcessId) {
                     let at = scene.position(other);
-                    let near = point(
-                        at.x.clamp(place.first_slot.x, place.first_slot.x + long),
-                        at.y.clamp(place.first_slot.y, place.first_slot.y + high),
-                    );
+                    let near = point(at.x.clamp(area.left, area.right), at.y.clamp(area.top, area.bottom));
                     assert!(
                         near.distance(at) > scene.ring_radius,
                         "{count} servers: the queue of {id:?} and {other:?}"
@@ -288,10 +265,17 @@ mod tests {
     #[test]
     fn a_queue_fills_column_by_column() {
         let place =
-            QueueArea { first_slot: point(0.0, 0.0), direction: -1.0, rows: 2, dot_spacing: 10.0, label_area: None };
+            SlotGrid { first_slot: point(0.0, 0.0), direction: -1.0, rows: 2, dot_spacing: 10.0 };
         assert_eq!(place.dot_path(0, 3), "M0 0h-13M0 10h-3", "two in the first row, one in the second");
         assert_eq!(place.dot_path(3, 4), "M-10 10h-3");
         assert_eq!(place.dot_path(4, 4), "");
+    }
+
+    #[test]
+    fn the_oldest_request_is_at_the_open_end_of_the_pipe() {
+        let room = Rect { left: 0.0, top: 0.0, right: 80.0, bottom: 20.0 };
+        let head = |opens_right| SlotGrid::in_pipe(100, room, opens_right, false).0.first_slot.x;
+        assert!(head(true) > 60.0 && head(false) < 20.0);
     }
 
     #[test]

@@ -1,0 +1,65 @@
+//! The scene that fits any protocol: servers in a line, on a ring, in a crowd or on the playground's map.
+//!
+//! [`crate::stage::layout`] places the processes. This module draws each server, and what goes beside it.
+
+mod areas;
+mod label;
+mod log;
+pub mod queues;
+mod server;
+
+use maud::{Markup, html};
+use model::View;
+use model::view::NodeView;
+
+pub(crate) use self::server::draw_server_mark;
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::{Canvas, Rect};
+use crate::stage::layout::Scene;
+
+/// The room beside each server, for its log or its queue.
+#[derive(Default)]
+pub(crate) struct RingScene {
+    areas: Vec<Option<Rect>>,
+    has_queues: bool,
+}
+
+impl RingScene {
+    /// Leaves room for queues, or else for logs, or for neither.
+    pub(crate) fn of(view: &View, scene: &Scene, has_queues: bool, shows_logs: bool) -> Self {
+        let has_logs = shows_logs && scene.viewport.has_room_for_logs() && view.nodes.iter().any(|it| it.keeps_log);
+        let areas = match () {
+            () if !scene.has_ring() => Vec::new(),
+            () if has_queues => areas::for_queues(scene),
+            () if has_logs => areas::for_logs(scene),
+            () => Vec::new(),
+        };
+        Self { areas, has_queues }
+    }
+
+    fn area(&self, node: &NodeView) -> Option<Rect> {
+        *self.areas.get(node.id.index())?
+    }
+
+    /// Hashes what [`Self::draw_details`] shows.
+    pub(crate) fn details_fingerprint(&self, node: &NodeView, scene: &Scene) -> u64 {
+        fingerprint(&[
+            self.area(node).map_or(0, |area| hash_point(area.centre()) ^ log::fingerprint_of(node)),
+            hash_text(&node.name),
+            hash_text(label::status_text(node, scene)),
+            hash_text(&crate::stage::node::describe_faults(node)),
+            hash_point(scene.position(node.id)),
+            scene.ring_radius.to_bits().into(),
+        ])
+    }
+
+    /// Draws a server's label and the end of its log, and keeps the room for its queue free.
+    pub(crate) fn draw_details(&self, node: &NodeView, scene: &Scene, canvas: &mut Canvas) -> Markup {
+        label::add_server_label(node, scene, canvas);
+        let area = self.area(node);
+        if let Some(area) = area {
+            canvas.reserve(area);
+        }
+        html! { g.strip { @if let Some(area) = area.filter(|_| !self.has_queues) { (log::draw_log(node, area, canvas)) } } }
+    }
+}
