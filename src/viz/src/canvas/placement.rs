@@ -175,7 +175,14 @@ impl<'a> Candidate<'a> {
                 (PreEscaped(text))
             }
         };
-        Some(PlacedLabel { key: label.key, bounds, wording, #[cfg(feature = "csr")] data: label.data.clone(), markup })
+        Some(PlacedLabel {
+            key: label.key,
+            bounds,
+            wording,
+            #[cfg(feature = "csr")]
+            data: label.data.clone(),
+            markup,
+        })
     }
 }
 

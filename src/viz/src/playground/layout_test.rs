@@ -60,7 +60,8 @@ fn the_map_is_legible_at_every_size() {
                 let shortened = shortened_names(&state, &markup).into_iter().filter(|_| count <= 5);
                 faults.extend(shortened.map(|name| format!("{name} is shortened")));
                 all.extend(faults.iter().map(|fault| format!("{count} × {prefix}, {:?}: {fault}", frame.size())));
-                write!(sheet, "<div class=stack style=position:relative;height:{}px>{markup}</div>", frame.height).unwrap();
+                write!(sheet, "<div class=stack style=position:relative;height:{}px>{markup}</div>", frame.height)
+                    .unwrap();
             }
         }
     }

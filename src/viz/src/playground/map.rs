@@ -74,8 +74,8 @@ impl MapTransform {
     }
 
     const fn is_rotated(self) -> bool {
- self.frame.is_narrow() && self.frame.height > self.frame.width
-}
+        self.frame.is_narrow() && self.frame.height > self.frame.width
+    }
 
     fn to_frame(self, spot: GridPoint) -> Point {
         let ((width, height), at) = (self.frame.size(), spot.point());
@@ -130,7 +130,7 @@ impl Map {
         }
         let (width, height) = frame.size();
         let margins = 2.0 * frame.ring_and_link_radii().1;
-let (along, across) = plain.to_map_offset(point(width - margins, height - margins));
+        let (along, across) = plain.to_map_offset(point(width - margins, height - margins));
         let zoom = (along / (high.x - low.x).max(1.0)).min(across.abs() / (high.y - low.y).max(1.0));
         MapTransform { frame, centre: low.lerp(high, 0.5), zoom: zoom.min(plain.zoom) }
     }
@@ -200,9 +200,16 @@ pub fn link_delays_from(scenario: &Scenario, from: ProcessId) -> Vec<(ProcessId,
 }
 
 /// Draws the scale, if the delays match the map, and the delays of the process `about`.
-pub fn draw_overlay(state: &LabState, scenario: &Scenario, frame: Viewport, about: Option<ProcessId>, which: &str) -> Markup {
+pub fn draw_overlay(
+    state: &LabState,
+    scenario: &Scenario,
+    frame: Viewport,
+    about: Option<ProcessId>,
+    which: &str,
+) -> Markup {
     draw_over_stage(state, frame, which, &|scene, canvas| {
-        if let Some(map) = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario)) {
+        if let Some(map) = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario))
+        {
             draw_scale_bar(&map, frame, canvas);
         }
         let Some(from) = about.filter(|from| from.index() < places::placed_count(scenario)) else { return };
@@ -224,7 +231,12 @@ pub fn draw_overlay(state: &LabState, scenario: &Scenario, frame: Viewport, abou
 }
 
 /// Returns an SVG that exactly covers the stage. Its labels keep clear of the stage's marks and words.
-pub(crate) fn draw_over_stage(state: &LabState, frame: Viewport, which: &str, draw: &dyn Fn(&Scene, &mut Canvas)) -> Markup {
+pub(crate) fn draw_over_stage(
+    state: &LabState,
+    frame: Viewport,
+    which: &str,
+    draw: &dyn Fn(&Scene, &mut Canvas),
+) -> Markup {
     let (picture, mut memory) = reactive_graph::graph::untrack(|| {
         (Picture::of(state, frame, None), state.anchor_memory("stage").borrow().clone())
     });
@@ -247,7 +259,10 @@ fn draw_scale_bar(map: &Map, frame: Viewport, canvas: &mut Canvas) {
         .map(|y| [half, canvas.width - half].map(|x| Rect::around(point(x, y), half, 11.0)));
     let Some(area) = canvas.reserve_first_free(places.as_flattened()) else { return };
     let x = area.centre().x;
-    canvas.path("map-scale", &format!("M{} {}v6h{}v-6", Coord(x - length / 2.0), Coord(area.bottom - 7.0), Coord(length)));
+    canvas.path(
+        "map-scale",
+        &format!("M{} {}v6h{}v-6", Coord(x - length / 2.0), Coord(area.bottom - 7.0), Coord(length)),
+    );
     let label = Label::new(TextStyle::PLAIN, &[delay]).at(Anchor::middle(point(x, area.top + 7.0)));
     canvas.label(label.within(area).required().data("scale".to_owned()));
 }

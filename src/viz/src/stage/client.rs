@@ -97,7 +97,11 @@ impl<'a> Person<'a> {
                 let with_wait = |start: Wording| {
                     let width = canvas.text_width(note, &["waiting ", &waited, "0 ms"].concat());
                     let width = width.max(canvas.text_width(note, "waiting 0000 ms"));
-                    start.line(note, "waiting ").then(note.class("waited"), &waited).then(note, " ms").with_min_width(width)
+                    start
+                        .line(note, "waiting ")
+                        .then(note.class("waited"), &waited)
+                        .then(note, " ms")
+                        .with_min_width(width)
                 };
                 if self.people.named.is_empty() {
                     label = label.or(with_wait(plain.clone().line(note, op)));
@@ -160,12 +164,11 @@ mod tests {
                 latest_timestamp: stamp,
             };
             let who = Person::of(&view, &people, Time(1_000_000), waiting_label_delay(slowed));
-(who.last_outcome, who.outcome_text().to_owned())
+            (who.last_outcome, who.outcome_text().to_owned())
         };
         let (open, solid) = ((None, String::new()), (Some(Verdict::Ok), "has paid".to_owned()));
         assert_eq!(waits(None, 0, 20), open, "nobody has answered yet");
         assert_eq!([waits(Some(Verdict::Ok), 5, 20), waits(Some(Verdict::Ok), 10, 20)], [solid.clone(), open.clone()]);
         assert_eq!([waits(Some(Verdict::Ok), 500, 0), waits(Some(Verdict::Ok), 800, 0)], [solid, open]);
     }
-
 }

@@ -4,8 +4,8 @@ use maud::{Markup, html};
 use model::view::{LostMessageView, MessageShape, MessageView};
 use sim::Time;
 
-use crate::canvas::{Anchor, Canvas, Metrics, Point, TextStyle, Wording, point};
 use crate::canvas::fingerprint::fingerprint;
+use crate::canvas::{Anchor, Canvas, Metrics, Point, TextStyle, Wording, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::Selection;
 use crate::stage::layout::Scene;
@@ -187,6 +187,11 @@ pub(crate) fn draw_lost(view: &LostMessageView, scene: &Scene) -> Markup {
     let at = scene.loss_point(&view.message, view.at);
     let heading = scene.position(view.message.from).direction_degrees(scene.position(view.message.to));
     let (sin, cos) = sin_cos(heading.to_radians());
+    // Where its link passes behind a server, so does the cross.
+    let servers = &scene.positions[..scene.label_sides.len()];
+    if scene.has_ring() && servers.iter().any(|server| server.distance(at) < scene.ring_radius) {
+        return html! { g {} };
+    }
     if scene.is_crowd() {
         return html! { path.lost-x transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } d="M-3-3 3 3M3-3-3 3" {} };
     }

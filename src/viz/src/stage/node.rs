@@ -77,13 +77,7 @@ pub(crate) fn fingerprint_of(view: &NodeView, scene: &Scene, shown: NodeFlags) -
 
 /// Draws a server's `ring` as a button. The stage has one tab stop, and the arrow keys move between servers.
 #[must_use]
-pub(crate) fn draw_server(
-    view: &NodeView,
-    scene: &Scene,
-    all: &View,
-    shown: NodeFlags,
-    ring: &Markup,
-) -> Markup {
+pub(crate) fn draw_server(view: &NodeView, scene: &Scene, all: &View, shown: NodeFlags, ring: &Markup) -> Markup {
     let epoch_word = all.epoch_word;
     let up = view.status.is_up_or_paused();
     let term = if up { epoch_class(view.epoch) } else { "t0" };

@@ -28,8 +28,8 @@ pub(crate) fn fingerprint_of(stream: &StreamView, scene: &Scene) -> u64 {
 pub(crate) fn draw(stream: &StreamView, scene: &Scene, canvas: &mut Canvas) -> Markup {
     let (from, to) = stream_ends(stream, scene);
     if !scene.is_crowd() {
-canvas.avoid_line(from, to);
-}
+        canvas.avoid_line(from, to);
+    }
     let turn = from.direction_degrees(to);
     html! {
         g.stream.(stream_class(&stream.shape)) data-stream=(stream.kind) {

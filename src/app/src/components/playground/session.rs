@@ -459,11 +459,7 @@ impl Playground {
             (state.snapshot.get_untracked(), state.scenario.scenario(), selected_process_untracked(state));
         self.set_inner_html_at(
             "[data-map]",
-            &map::draw_overlay(
-                state, &scenario, state.viewport.get_untracked(),
-                process,
-                "is-live",
-            ),
+            &map::draw_overlay(state, &scenario, state.viewport.get_untracked(), process, "is-live"),
         );
         let reconfigures = state.with_run(|run| run.supports(&Op::Admin(Admin::Remove(ProcessId(0)))));
         self.selection.set(SelectionTools {

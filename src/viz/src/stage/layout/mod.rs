@@ -16,7 +16,7 @@ use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
 pub(crate) use self::partition::connected_components;
 use self::partition::{cut_lines, place_side_labels, separating_line};
-use self::ring::{ClientLayout, place_clients, fitted_radius, place_crowd, place_nodes_on_ring};
+use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{CLIENT_NOTE_HEIGHT, RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
 use crate::canvas::{Point, closest_on_segment, intersection_fraction, line_path, point, side_of_line};
@@ -40,14 +40,16 @@ thread_local! {
 }
 
 impl Viewport {
-    /// Whether space is so tight that servers get smaller rings and no log cells.
+    /// Whether space is so tight that servers get smaller rings.
     #[must_use]
     pub(crate) const fn is_compact(self) -> bool {
         match self.layout {
             Layout::Line => self.height < 230,
+            Layout::Map if self.is_narrow() => self.height < 400,
             _ if self.is_narrow() => self.height < 300,
             Layout::Map => self.height < 400 || self.width < 860,
-            Layout::Ring | Layout::Rows | Layout::Illustrated => self.height < 390 || self.width < 560,
+            Layout::Ring => self.height < 350 || self.width < 540,
+            Layout::Rows | Layout::Illustrated => self.height < 390 || self.width < 560,
         }
     }
 
@@ -63,14 +65,18 @@ impl Viewport {
         // Leave room for a server's label above and below.
         let high = y - ground - 20.0;
         match (self.layout, self.is_narrow()) {
-            (Layout::Line, is_narrow) => {
-                (point(x - 8.0, (height * 0.424).max(ground + 26.0)), width * if is_narrow { 0.316 } else { 0.269 }, 60.0)
-            }
+            (Layout::Line, is_narrow) => (
+                point(x - 8.0, (height * 0.424).max(ground + 26.0)),
+                width * if is_narrow { 0.316 } else { 0.269 },
+                60.0,
+            ),
             (Layout::Map, false) => (point(x, y + 6.0), width * 0.239, high.min((height * 0.29).max(128.0))),
             (Layout::Map, true) => (point(x, y), x - 61.0, (high + 15.0).min(140.0)),
-            (_, false) => {
-                (point(x - 8.0, y + if self.is_compact() { 0.0 } else { 4.0 }), width * 0.269, high.min((height * 0.316).max(128.0)))
-            }
+            (_, false) => (
+                point(x - 8.0, y + if self.is_compact() { 0.0 } else { 4.0 }),
+                width * 0.269,
+                high.min((height * 0.316).max(128.0)),
+            ),
             (_, true) => (point(x, y + 2.0), x - 61.0, y - ground - 5.0),
         }
     }
@@ -78,7 +84,7 @@ impl Viewport {
     /// Whether log cells fit beside the servers.
     #[must_use]
     pub(crate) const fn has_room_for_logs(self) -> bool {
-        !self.fits_only_rings() && !self.is_compact()
+        !self.fits_only_rings() && !self.is_compact() && (self.height >= 390 || matches!(self.layout, Layout::Line))
     }
 
     /// Returns the y range in which a node's label and log fit above or below it, clear of the cut label at the top.
@@ -231,7 +237,7 @@ impl Scene {
         }
         let room = ClientLayout::around_ring(view, frame);
         let (mut at, mut beside, ring) = if servers > DETAILED_NODES_MAX {
-            place_crowd(servers, frame, room)
+            place_crowd(view, frame, room)
         } else {
             place_nodes_on_ring(view, frame, room)
         };

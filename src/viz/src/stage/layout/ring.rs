@@ -5,7 +5,7 @@ use core::f32::consts::PI;
 use model::View;
 use sim::ProcessId;
 
-use super::{LINK_END_RADIUS, LabelSide, RING_RADIUS};
+use super::{DETAILED_NODES_MAX, LINK_END_RADIUS, LabelSide, RING_RADIUS};
 use crate::canvas::{Point, point};
 use crate::dom::number::sin_cos;
 use crate::lab::sides::count_client_facing_servers;
@@ -41,6 +41,12 @@ pub(super) fn place_nodes_on_ring(
         at[1].x += frame.size().0 * 0.085;
     }
     if background == 0 {
+        if room.clients_are_below && at.len() <= 2 {
+            // Leave room for the clients' links.
+            for at in &mut at {
+                at.y = at.y.min((frame.size().1 - 150.0).max(60.0));
+            }
+        }
         return (at, beside, radius);
     }
     let ((width, _), (_, ground)) = (frame.size(), frame.ring_and_link_radii());
@@ -48,7 +54,8 @@ pub(super) fn place_nodes_on_ring(
     let left = if frame.is_narrow() { 64.0 } else { 110.0 };
     // Clients below the ring need room for their links.
     let height = frame.size().1 - room.reserved_margins().1;
-    let below = if room.clients_are_below { height * 0.72 } else { (height * 0.7).max(284.0).min(height - ground - 23.0) };
+    let below =
+        if room.clients_are_below { height * 0.72 } else { (height * 0.7).max(284.0).min(height - ground - 23.0) };
     at.iter_mut().for_each(|at| at.y = at.y.max(below));
     let mut kept = at.into_iter().zip(beside);
     let mut met = 0.0;
@@ -176,12 +183,13 @@ impl ClientLayout {
 
 /// Places many servers on up to three concentric rings, in id order. Consecutive ids are close together, so a straight
 /// line can separate one half from the other.
-pub(super) fn place_crowd(count: usize, frame: Viewport, room: ClientLayout) -> (Vec<Point>, Vec<LabelSide>, f32) {
+pub(super) fn place_crowd(view: &View, frame: Viewport, room: ClientLayout) -> (Vec<Point>, Vec<LabelSide>, f32) {
     let (width, height) = frame.size();
-    let (side, below) = room.reserved_margins();
+    let (count, (side, below)) = (view.nodes.len(), room.reserved_margins());
+    // One client fits in the corner that the ring leaves free.
+    let side = if view.clients.len() == 1 && has_clients_in_corners(view, frame) { 14.0 } else { side };
     let margin = if frame.is_narrow() || height < 340.0 { 22.0 } else { 34.0 };
-    let (rx, ry) =
-        ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin).max(60.0));
+    let (rx, ry) = ((width / 2.0 - side - margin).max(60.0), ((height - below) / 2.0 - margin).max(60.0));
     let centre = point(width / 2.0, (height - below) / 2.0);
     // Ramanujan's approximation of an ellipse's perimeter.
     let length = PI * (3.0 * (rx + ry) - ((3.0 * rx + ry) * (rx + 3.0 * ry)).sqrt());
@@ -252,11 +260,7 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
         return (0..view.clients.len()).map(place).collect();
     }
     let few = room.client_spacing > 40.0;
-    if few
-        && frame.fits_only_rings()
-        && !is_two_server_chain(view)
-        && view.nodes.iter().all(|node| !node.is_hidden_while_healthy)
-    {
+    if few && has_clients_in_corners(view, frame) {
         return place_clients_in_corners(view, servers, frame);
     }
     let on_right: Vec<bool> = view
@@ -294,8 +298,11 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
         placed[side] += 1;
         let (line, nth) = (nth / run.max(1), nth % run.max(1));
         let here = run.min(counts[side] - line * run);
-        let gap =
-            if few { room.client_spacing.min((height - 16.0).min(300.0) / here as f32) } else { room.client_spacing };
+        let gap = if few {
+            room.client_spacing.min((height - 16.0).min((height * 0.74).max(300.0)) / here as f32)
+        } else {
+            room.client_spacing
+        };
         let y =
             if frame.is_compact() && here > 1 { height / 2.0 - if gap > 66.0 { 14.0 } else { 0.0 } } else { centre.y }
                 + gap * (nth as f32 - (here as f32 - 1.0) / 2.0);
@@ -304,6 +311,10 @@ pub(super) fn place_clients(view: &View, servers: &[Point], frame: Viewport, roo
         at[i] = point(if right { width - x } else { x }, y);
     }
     at
+}
+
+fn has_clients_in_corners(view: &View, frame: Viewport) -> bool {
+    frame.fits_only_rings() && !is_two_server_chain(view) && view.nodes.iter().all(|node| !node.is_hidden_while_healthy)
 }
 
 /// Places the clients in a phone's corners, each on the same side of a cut as its servers.
@@ -324,7 +335,7 @@ fn place_clients_in_corners(view: &View, servers: &[Point], frame: Viewport) -> 
             (1..count_client_facing_servers(view)).contains(&near.len()) || near.len() == 1 && servers.len() > 2;
         let low = if has_side { mean(|at| at.y) > centre.y } else { nth % 2 == 1 };
         let level = |corner: &Point| (corner.y > centre.y) == low;
-        let left = has_side && !low && mean(|at| at.x) < centre.x - RING_RADIUS;
+        let left = has_side && !low && servers.len() <= DETAILED_NODES_MAX && mean(|at| at.x) < centre.x - RING_RADIUS;
         let nth = if left { free.iter().rposition(level) } else { free.iter().position(level) }.unwrap_or(0);
         if free.is_empty() { corners[0] } else { free.remove(nth) }
     };

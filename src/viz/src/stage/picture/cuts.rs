@@ -32,7 +32,9 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
     let last = pic.scene.cuts.iter().rposition(|c| c.event == mark.event) == Some(nth);
     if pic.scene.has_ring() {
         canvas.avoid_line(mark.from, mark.to);
-        if mark.loop_radius.is_none() && !pic.scene.is_crowd() { canvas.reserve(Rect::around(mark.to, 11.0, 11.0)); }
+        if mark.loop_radius.is_none() && !pic.scene.is_crowd() {
+            canvas.reserve(Rect::around(mark.to, 11.0, 11.0));
+        }
         if last && !pic.scene.viewport.is_narrow() && !pic.scene.viewport.is_compact() {
             canvas.label(cut_label(mark));
         }

@@ -154,7 +154,7 @@ impl Picture {
             is_hero: false,
             names: words::process_names(view),
             // A view doesn't say whether there are queues, but servers with logs have none.
-ring: RingScene::of(view, &scene, view.nodes.iter().all(|node| !node.keeps_log), true),
+            ring: RingScene::of(view, &scene, view.nodes.iter().all(|node| !node.keeps_log), true),
             named_clients: People::default(),
             one_key: false,
             min_visible_wait: Span::ZERO,
@@ -398,9 +398,7 @@ fn draw_data_layer_item(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Marku
     if let Some((markup, _)) = &pic.illustration {
         return PreEscaped(markup.clone());
     }
-    pic.labelled_servers()
-        .nth(nth)
-        .map_or_else(Markup::default, |node| pic.ring.draw_details(node, &pic.scene, canvas))
+    pic.labelled_servers().nth(nth).map_or_else(Markup::default, |node| pic.ring.draw_details(node, &pic.scene, canvas))
 }
 
 fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {

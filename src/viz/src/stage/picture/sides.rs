@@ -5,8 +5,8 @@ use model::quorum::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
-use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 use crate::stage::layout::Side;
 use crate::stage::scenes::replicas::ReplicaScene;
@@ -64,7 +64,8 @@ fn corner_label(pic: &Picture, side: &Side) -> Label {
     for (across, along) in [(0.0, 1.0), (40.0, 1.0), (0.0, 44.0), (0.0, 64.0), (80.0, 1.0)] {
         let is_low = side.at.y > height / 2.0;
         let y = if is_low { height - along } else { along };
-        let anchor = if side.anchor_end { Anchor::end(point(side.at.x - across, y)) } else { Anchor::start(point(across, y)) };
+        let anchor =
+            if side.anchor_end { Anchor::end(point(side.at.x - across, y)) } else { Anchor::start(point(across, y)) };
         label = label.at(if is_low { anchor.by_bottom() } else { anchor.by_top() });
     }
     label

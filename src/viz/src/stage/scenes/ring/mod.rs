@@ -7,6 +7,8 @@ mod label;
 mod log;
 pub mod queues;
 mod server;
+#[cfg(all(test, feature = "ssr"))]
+mod tests;
 
 use maud::{Markup, html};
 use model::View;
@@ -16,9 +18,9 @@ pub(crate) use self::server::draw_server_mark;
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::canvas::{Canvas, Rect};
 use crate::stage::layout::Scene;
+use crate::stage::node::describe_faults;
 
 /// The room beside each server, for its log or its queue.
-#[derive(Default)]
 pub(crate) struct RingScene {
     areas: Vec<Option<Rect>>,
     has_queues: bool,
@@ -47,7 +49,7 @@ impl RingScene {
             self.area(node).map_or(0, |area| hash_point(area.centre()) ^ log::fingerprint_of(node)),
             hash_text(&node.name),
             hash_text(label::status_text(node, scene)),
-            hash_text(&crate::stage::node::describe_faults(node)),
+            hash_text(&describe_faults(node)),
             hash_point(scene.position(node.id)),
             scene.ring_radius.to_bits().into(),
         ])

@@ -6,11 +6,12 @@ use core::fmt::Write as _;
 
 use maud::{Markup, html};
 use model::View;
-use model::view::{RequestCounts, ServerRequests};
+use model::view::{RequestCounts, ServerRequests, Status};
 use model::words::join_with_and;
 use reactive_graph::prelude::*;
 
 use super::areas::{self, LINE_HEIGHT};
+use super::server::draw_badge;
 use crate::canvas::symbols::pipe_path;
 use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, Rect, TextStyle, point};
 use crate::dom::number::{Coord, sin_cos};
@@ -48,7 +49,13 @@ pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport,
     for one in all {
         let at = scene.position(one.server);
         canvas.add_markup(&html! {
-            g.work transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } { (draw_worker_arcs(one.active, &scene)) }
+            g transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
+                g.work { (draw_worker_arcs(one.active, &scene)) }
+                // The arcs cover the stage's own badge.
+                @if let Some(node) = view.nodes.get(one.server.index()).filter(|node| node.status == Status::Paused) {
+                    (draw_badge(node, &scene))
+                }
+            }
         });
         draw_queue(one, areas.get(one.server.index()).copied().flatten(), &scene, &mut canvas);
     }
@@ -86,13 +93,15 @@ pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
 /// Draws a server's queue, with the oldest request at the open end, which faces the server.
 fn draw_queue(one: &ServerRequests, area: Option<Rect>, scene: &Scene, canvas: &mut Canvas) {
     let (queue, at, radius) = (one.queued, scene.position(one.server), scene.ring_radius);
-    let Some(slots) = queue.capacity.map(|capacity| capacity.max(queue.count)).filter(|slots| *slots > 0) else { return };
+    let Some(slots) = queue.capacity.map(|capacity| capacity.max(queue.count)).filter(|slots| *slots > 0) else {
+        return;
+    };
     let below = area.filter(|area| area.top > at.y);
     let room = match (below, area) {
         (Some(area), _) => Rect { top: area.top + 6.0, right: at.x - 14.0, bottom: area.bottom - LINE_HEIGHT, ..area },
         (_, Some(area)) => area.inflate(-1.0, 0.0),
         // Without room of its own, it lies on the foot of the ring while requests wait.
-        _ if queue.count > 0 => Rect::around(point(at.x, at.y + radius), radius * 0.9, (radius * 0.22).max(3.5)),
+        _ if queue.count > 0 => foot_of_ring(at, radius),
         _ => return,
     };
     let opens_right = room.left < at.x;
@@ -105,6 +114,10 @@ fn draw_queue(one: &ServerRequests, area: Option<Rect>, scene: &Scene, canvas: &
         let label = queue_label(queue).at(Anchor::end(point(pipe.right, pipe.bottom + 5.0)).by_top());
         canvas.label(label.within(area).sliding().required());
     }
+}
+
+fn foot_of_ring(at: Point, radius: f32) -> Rect {
+    Rect::around(point(at.x, at.y + radius), radius * 0.9, (radius * 0.22).max(3.5))
 }
 
 /// Draws an arc for each worker slot or, if concurrency is unlimited, for each active request.
@@ -249,8 +262,9 @@ mod tests {
             (scenario.clients, scenario.script) = (Vec::new(), Vec::new());
             let scene = Scene::of(&scenario.start().unwrap().view(), Viewport::WIDE);
             for (id, area) in areas::for_queues(&scene).into_iter().enumerate() {
-                let area = area.unwrap();
-                for other in (0..count).map(sim::ProcessId) {
+                let others = (0..count).map(sim::ProcessId).filter(|other| area.is_some() || other.index() != id);
+                let area = area.unwrap_or_else(|| foot_of_ring(scene.positions[id], scene.ring_radius));
+                for other in others {
                     let at = scene.position(other);
                     let near = point(at.x.clamp(area.left, area.right), at.y.clamp(area.top, area.bottom));
                     assert!(
@@ -264,8 +278,7 @@ mod tests {
 
     #[test]
     fn a_queue_fills_column_by_column() {
-        let place =
-            SlotGrid { first_slot: point(0.0, 0.0), direction: -1.0, rows: 2, dot_spacing: 10.0 };
+        let place = SlotGrid { first_slot: point(0.0, 0.0), direction: -1.0, rows: 2, dot_spacing: 10.0 };
         assert_eq!(place.dot_path(0, 3), "M0 0h-13M0 10h-3", "two in the first row, one in the second");
         assert_eq!(place.dot_path(3, 4), "M-10 10h-3");
         assert_eq!(place.dot_path(4, 4), "");

@@ -34,7 +34,7 @@ pub(super) fn whole_name(node: &NodeView, scene: &Scene) -> Option<Wording> {
     let styles = [
         (30.0, 0.7, TextStyle::INITIAL.larger(5)),
         (17.0, 0.7, TextStyle::INITIAL),
-        (10.0, 1.0, TextStyle::NAME),
+        (10.0, 0.85, TextStyle::NAME),
         (7.0, 1.0, TextStyle::SMALL_NAME),
     ];
     let (.., style) = styles.into_iter().find(|(radius_min, share, style)| {
@@ -60,8 +60,13 @@ pub(crate) fn draw_server_mark(node: &NodeView, scene: &Scene, view: &View, canv
         }
         (draw_name_and_epoch(node, scene, view, canvas))
         @if scene.is_crowd() && node.machine.is_faulty() { circle.odd cx=(Coord(radius * 0.75)) cy=(Coord(-radius * 0.75)) r="2.2" {} }
-        (draw_fault_badge(node.status, fault_badge_circle(body(0.88, 0.88))))
+        (draw_badge(node, scene))
     }
+}
+
+pub(super) fn draw_badge(node: &NodeView, scene: &Scene) -> Markup {
+    let half = scene.ring_radius * 0.88;
+    draw_fault_badge(node.status, fault_badge_circle(Rect::around(Point::default(), half, half)))
 }
 
 fn draw_name_and_epoch(node: &NodeView, scene: &Scene, view: &View, canvas: &mut Canvas) -> Markup {
@@ -77,7 +82,7 @@ fn draw_name_and_epoch(node: &NodeView, scene: &Scene, view: &View, canvas: &mut
             _ if node.keeps_log || node.epoch > 0 => epoch_ring_label(view.epoch_word, node.epoch),
             _ => String::new(),
         };
-        if canvas.text_width(TextStyle::MUTED, &epoch) <= width {
+        if canvas.text_width(TextStyle::MUTED, &epoch) <= 1.8 * scene.ring_radius {
             words = words.line(TextStyle::MUTED, &epoch);
         }
     }

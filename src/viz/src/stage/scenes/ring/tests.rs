@@ -1,0 +1,70 @@
+//! Rings that the layout test doesn't reach: those behind a lab's drawing, and those of other sizes.
+
+use std::fmt::Write as _;
+
+use reactive_graph::prelude::*;
+use sim::{Action, ProcessId, Time};
+
+use super::queues::draw_overlay;
+use crate::canvas::audit::audit;
+use crate::lab::fixture::{course_lab, two_leaders_lab};
+use crate::lab::viewport::{Layout, Viewport};
+use crate::ssr::layout_test::save_sheet;
+use crate::stage::layout::Scene;
+use crate::stage::picture::{Picture, wide_viewport};
+
+fn viewports(layout: Layout) -> [Viewport; 4] {
+    let (wide, narrow) = (Viewport::WIDE, Viewport::NARROW);
+    [(wide, 860, 520), (wide, 466, 232), (narrow, 354, 330), (narrow, 324, 220)]
+        .map(|(screen, width, height)| screen.with_layout(layout, width, height))
+}
+
+#[test]
+fn queues_and_labels_keep_clear_of_each_other() {
+    let (mut all, mut sheet) = (Vec::new(), String::new());
+    for id in ["bring-it-back", "a-cold-cache", "sinkhole", "one-slow-machine"] {
+        let state = course_lab(id);
+        state.seek(Time(1_000_000));
+        state.apply_action(Action::Pause(ProcessId(0).into()));
+        state.seek(Time(2_000_000));
+        for frame in viewports(wide_viewport(&state).layout) {
+            let (markup, faults) = audit(|| {
+                let queues = draw_overlay(&state.server_requests(), &state.snapshot.get().view, frame, "");
+                Picture::of(&state, frame, None).draw_svg("").0 + &queues.0
+            });
+            assert!(markup.contains("queue-pipe"), "{id}, {frame:?}");
+            all.extend(faults.iter().map(|fault| format!("{id}, {frame:?}: {fault}")));
+            write!(sheet, "<div class=stack>{markup}</div>").unwrap();
+        }
+    }
+    save_sheet("queues", &sheet);
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+#[test]
+fn servers_never_touch_however_many_there_are() {
+    for count in (2..=32).chain([48, 64]) {
+        let mut scenario = two_leaders_lab(lesson::Size::Full).scenario;
+        scenario.nodes = (0..count).map(|nth| format!("n{nth}")).collect();
+        scenario.clients.truncate(1);
+        scenario.script.clear();
+        let view = scenario.start().unwrap().brief_view();
+        for frame in viewports(Layout::Ring) {
+            let scene = Scene::of(&view, frame);
+            for (nth, one) in scene.positions[..count].iter().enumerate() {
+                let is_clear =
+                    scene.positions[..nth].iter().all(|it| it.distance(*one) >= 2.0 * scene.ring_radius + 3.0);
+                assert!(is_clear, "{count} servers, {frame:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_database_is_a_cylinder_and_a_crash_has_the_badge() {
+    let state = course_lab("twice");
+    assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
+    let markup = Picture::of(&state, Viewport::WIDE, None).draw_svg("").0;
+    let counts = ["<circle class=\"ring\"", "<path class=\"ring\"", "fault-badge"].map(|it| markup.matches(it).count());
+    assert_eq!(counts, [1, 1, 1]);
+}
