@@ -261,7 +261,7 @@ impl Scene {
             arrangement: None,
         };
         scene.links = scene.drawn_links(view);
-        scene.sides = place_side_labels(&parts, &scene.positions, frame);
+        scene.sides = place_side_labels(&parts, &scene.positions, &scene.cuts, frame);
         scene
     }
 

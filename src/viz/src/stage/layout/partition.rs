@@ -7,7 +7,7 @@ use model::view::{CutView, LinkView};
 use sim::ProcessId;
 
 use super::{CutLine, Side};
-use crate::canvas::{Point, point};
+use crate::canvas::{Point, point, side_of_line};
 use crate::dom::number::sin_cos;
 use crate::lab::viewport::Viewport;
 use crate::stage::order::insertion_sort_by_key;
@@ -71,7 +71,7 @@ pub(super) fn cut_lines(
         let clients = client_positions_and_sides(c, side, all, at.len());
         let side: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < at.len()).collect();
         let (from, to, around) = match (separating_line(at, &side, &clients, frame, ring), side.as_slice()) {
-            (Some((from, to)), _) => (from, to, None),
+            (Some((from, to)), _) => (clip_end(to, from, frame, -4.0), clip_end(from, to, frame, 14.0), None),
             (None, &[one]) => (at[one.index()], at[one.index()], Some(ring * 1.2 + 16.0)),
             (None, _) => return None,
         };
@@ -114,6 +114,24 @@ pub(super) fn cut_lines(
         marks.extend(view.cuts.last().and_then(|c| mark(c, &parts[0])));
     }
     marks
+}
+
+/// Returns where a line that runs towards `to` comes within `inset` of the picture's edge, or else `to`.
+fn clip_end(from: Point, to: Point, frame: Viewport, inset: f32) -> Point {
+    let (width, height) = frame.size();
+    let part = |start: f32, end: f32, size: f32| match () {
+        () if end < inset && inset < start => (inset - start) / (end - start),
+        () if start < size - inset && size - inset < end => (size - inset - start) / (end - start),
+        () => 1.0,
+    };
+    from.lerp(to, part(from.x, to.x, width).min(part(from.y, to.y, height)))
+}
+
+impl CutLine {
+    /// Whether it is a straight line between two points.
+    pub(crate) fn separates(&self, one: Point, other: Point) -> bool {
+        side_of_line(self.from, self.to, one) * side_of_line(self.from, self.to, other) < 0.0
+    }
 }
 
 /// Returns the position of a blocked sender, if the cut is one-way.
@@ -189,8 +207,13 @@ pub(super) fn separating_line(
     }
 }
 
-/// Places each side's label in the free corner nearest to its members.
-pub(super) fn place_side_labels(parts: &[Vec<ProcessId>], at: &[Point], frame: Viewport) -> Vec<Side> {
+/// Places each side's label in the free corner nearest to its members, on their side of the cuts if it can.
+pub(super) fn place_side_labels(
+    parts: &[Vec<ProcessId>],
+    at: &[Point],
+    cuts: &[CutLine],
+    frame: Viewport,
+) -> Vec<Side> {
     if parts.len() < 2 {
         return Vec::new();
     }
@@ -202,22 +225,19 @@ pub(super) fn place_side_labels(parts: &[Vec<ProcessId>], at: &[Point], frame: V
     let (y, left) = (10.0, 0.0);
     let low = height - 41.0;
     let mut corners = vec![point(left, y), point(width, y), point(left, low), point(width, low)];
-    if let [a, b] = parts {
-        // Two sides use the top corners, unless one is above the other.
-        let beside = (mean(a).x - mean(b).x).abs() >= 40.0;
-        corners = vec![point(left, y), if beside { point(width, y) } else { point(left, low) }];
-    }
     // The largest side chooses first.
     let mut order: Vec<&Vec<ProcessId>> = parts.iter().collect();
     insertion_sort_by_key(&mut order, |members| core::cmp::Reverse(members.len()));
     let mut found = Vec::new();
     for members in order {
         let near = mean(members);
-        let Some((i, _)) =
-            corners.iter().enumerate().min_by(|a, b| near.distance(*a.1).total_cmp(&near.distance(*b.1)))
-        else {
-            break;
+        let cost = |corner: &Point| {
+            let label = [*corner, point(corner.x.max(70.0).min(width - 70.0), corner.y + 20.0)];
+            let beyond = label.iter().filter(|end| cuts.iter().any(|cut| cut.separates(near, **end))).count();
+            // The top corners are preferred.
+            near.distance(*corner) + corner.y / 2.0 + (width + height) * beyond as f32
         };
+        let Some((i, _)) = corners.iter().enumerate().min_by(|a, b| cost(a.1).total_cmp(&cost(b.1))) else { break };
         let at = corners.remove(i);
         found.push(Side { members: members.clone(), at, anchor_end: at.x >= width });
     }

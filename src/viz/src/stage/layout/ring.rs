@@ -142,7 +142,7 @@ impl ClientLayout {
             // Put the clients below, because the server that they all call takes their usual place.
             return Self {
                 client_half_size: 15.0,
-                client_spacing: if clients > 5 { 50.0 } else { 56.0 },
+                client_spacing: ((width - 4.0) / clients as f32).min(56.0),
                 clients_per_line: clients,
                 line_count: 1,
                 clients_are_below: true,

@@ -26,7 +26,7 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
         (
             key,
             fingerprint(&[
-                hash_point(side.at),
+                pic.scene.cuts.iter().fold(hash_point(side.at), |all, cut| fingerprint(&[all, hash_point(cut.to)])),
                 count,
                 replicas.count() as u64,
                 all_able,
@@ -61,11 +61,14 @@ fn corner_label(pic: &Picture, side: &Side) -> Label {
     let brief = count.clone().line(style, able.rsplit(", ").next().unwrap_or_default());
     label = label.or(in_full(count.clone())).or(brief).or(count).key(0);
     let height = pic.scene.viewport.size().1;
-    for (across, along) in [(0.0, 1.0), (40.0, 1.0), (0.0, 44.0), (0.0, 64.0), (80.0, 1.0)] {
+    for (across, along) in [(0.0, 1.0), (40.0, 1.0), (0.0, 44.0), (0.0, 64.0), (80.0, 1.0), (0.0, 90.0)] {
         let is_low = side.at.y > height / 2.0;
         let y = if is_low { height - along } else { along };
-        let anchor =
-            if side.anchor_end { Anchor::end(point(side.at.x - across, y)) } else { Anchor::start(point(across, y)) };
+        let at = point(if side.anchor_end { side.at.x - across } else { across }, y);
+        if pic.scene.cuts.iter().any(|cut| cut.separates(side.at, at)) {
+            continue;
+        }
+        let anchor = if side.anchor_end { Anchor::end(at) } else { Anchor::start(at) };
         label = label.at(if is_low { anchor.by_bottom() } else { anchor.by_top() });
     }
     label

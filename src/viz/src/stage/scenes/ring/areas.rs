@@ -57,7 +57,8 @@ pub(super) fn for_queues(scene: &Scene) -> Vec<Option<Rect>> {
             sides.reverse();
         }
         for (edge, direction) in sides {
-            let lengths = [2.5, 1.8, 1.2].map(|radii| radii * scene.ring_radius * direction);
+            let longest = if scene.viewport.is_narrow() { 2.0 } else { 2.5 };
+            let lengths = [longest, 1.6, 1.2].map(|radii| radii * scene.ring_radius * direction);
             places.extend(lengths.map(|length| Rect::between(point(edge, y - half), point(edge + length, y + half))));
         }
         places

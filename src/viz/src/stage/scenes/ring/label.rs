@@ -35,6 +35,10 @@ pub(super) fn add_server_label(node: &NodeView, scene: &Scene, canvas: &mut Canv
         label.or(named).or(Wording::in_two_lines(name_style, name))
     };
     let mark = outer_bounds(scene.position(node.id), scene);
+    if node.is_hidden_while_healthy {
+        // Its links, and the other servers, are below it.
+        label = label.at(Anchor::above(mark)).at(Anchor::right_of(mark)).at(Anchor::left_of(mark));
+    }
     let preferred = match scene.label_sides[node.id.index()] {
         LabelSide::Above => Anchor::above(mark),
         LabelSide::Right => Anchor::right_of(mark),

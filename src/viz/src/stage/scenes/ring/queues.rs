@@ -25,7 +25,7 @@ const ARCS_MAX: u32 = 60;
 /// The number of slots on the ring of a server with no concurrency limit. More requests shrink the arcs.
 const UNLIMITED_SERVER_SLOTS: u32 = 16;
 /// The maximum spacing between dots.
-const PITCH_MAX: f32 = 28.0;
+const PITCH_MAX: f32 = 18.0;
 /// The maximum size of a dot.
 const DOT_MAX: f32 = 10.0;
 /// The row counts that a queue can have.
@@ -247,8 +247,8 @@ mod tests {
 
     #[test]
     fn dots_stand_as_far_apart_as_there_is_room() {
-        assert_eq!(best_rows_and_spacing(20, 560.0, 80.0), (1, 28.0), "in a line, if they can");
-        assert_eq!(best_rows_and_spacing(50, 560.0, 80.0), (2, 22.4));
+        assert_eq!(best_rows_and_spacing(20, 560.0, 80.0), (1, PITCH_MAX), "in a line, if they can");
+        assert_eq!(best_rows_and_spacing(50, 400.0, 40.0), (2, 16.0));
         assert_eq!(best_rows_and_spacing(1_000, 560.0, 80.0), (10, 5.6));
         let (rows, pitch) = best_rows_and_spacing(100, 92.0, 17.0);
         assert!(pitch * rows as f32 <= 17.0 && pitch * (100 / rows) as f32 <= 92.0);

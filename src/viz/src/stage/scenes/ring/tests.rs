@@ -6,8 +6,9 @@ use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
 
 use super::queues::draw_overlay;
+use crate::canvas::Rect;
 use crate::canvas::audit::audit;
-use crate::lab::fixture::{course_lab, two_leaders_lab};
+use crate::lab::fixture::{course_lab, two_leaders_lab, unscripted_lab};
 use crate::lab::viewport::{Layout, Viewport};
 use crate::ssr::layout_test::save_sheet;
 use crate::stage::layout::Scene;
@@ -67,4 +68,20 @@ fn a_database_is_a_cylinder_and_a_crash_has_the_badge() {
     let markup = Picture::of(&state, Viewport::WIDE, None).draw_svg("").0;
     let counts = ["<circle class=\"ring\"", "<path class=\"ring\"", "fault-badge"].map(|it| markup.matches(it).count());
     assert_eq!(counts, [1, 1, 1]);
+}
+
+#[test]
+fn the_scissors_are_in_the_picture_and_each_count_is_on_its_side() {
+    for id in (0..5).map(ProcessId) {
+        let state = unscripted_lab(two_leaders_lab(lesson::Size::Full));
+        assert!(state.apply_action(Action::Isolate(id.into())));
+        for frame in viewports(Layout::Ring) {
+            let scene = Scene::of(&state.snapshot.get().view, frame);
+            let cut = &scene.cuts[0];
+            assert!(frame.canvas().bounds().contains(&Rect::around(cut.to, 12.0, 12.0)), "{id:?}, {frame:?}");
+            for side in &scene.sides {
+                assert!(!cut.separates(side.at, scene.position(side.members[0])), "{id:?}, {frame:?}");
+            }
+        }
+    }
 }
