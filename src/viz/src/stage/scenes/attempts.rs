@@ -7,26 +7,36 @@ use model::view::scene::AttemptsView;
 use model::words::count_with_noun;
 use sim::Time;
 
-use super::scene_canvas::{Fill, SceneCanvas, TimeAxis};
-use crate::canvas::point;
+use super::scene_canvas::{Fill, SceneCanvas};
+use crate::canvas::{Anchor, Label, Priority, Scale, TextStyle, point};
 use crate::dom::number::Coord;
 
-pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
+/// Draws the crowd, the service, and the database with its row.
+fn draw_header(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
     let (width, y) = (canvas.width, 22.0);
-    canvas.draw_service(view.service, point(width * 0.4, y), 20.0, "is-plain", "");
-    canvas.draw_database(view.database, point(width * 0.66 - 21.0, y - 17.0), point(width * 0.66 + 21.0, y + 18.0));
+    canvas.draw_service(view.service, point(width * 0.38, y), 20.0, "is-plain", "");
+    let right = (width * 0.66 + 21.0).min(width - 86.0);
+    let left = right - 2.0 * canvas.database_half_width(view.database, 37.0);
+    canvas.draw_database(view.database, point(left, y - 18.5), point(right, y + 18.5));
     canvas.route_straight(view.service, view.database);
     canvas.draw_unplaced_clients(view.service, point(width * 0.12, y), point(30.0, 0.0), true);
-    let row = point(width * 0.66 + 48.0, y);
+    let row = point(right + 27.0, y);
     canvas.cell("t1", Fill::Solid, row, 36.0, &view.row.1.to_string());
-    canvas.old_label("sql muted", point(row.x + 24.0, y), width - row.x - 24.0, &[&view.row.0]);
+    let name = Label::new(TextStyle::CODE.class("muted"), &[&view.row.0]).at(Anchor::start(point(row.x + 24.0, y)));
+    canvas.label(name.at(Anchor::start(point(row.x - 18.0, y + 18.0))));
+}
 
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
+    draw_header(canvas, view);
+    let width = canvas.width;
     let (top, bottom) = (82.0, canvas.height - 22.0);
-    let axis = TimeAxis { left: 0.0, right: width, span: canvas.end };
-    canvas.old_text("muted", point(0.0, top - 12.0), "one line for each request");
-    canvas.old_text("strong end", point(width, top - 12.0), &format!("at {}", view.isolation));
+    let axis = Scale::until(canvas.end, 0.0, width);
+    canvas
+        .label(Label::new(TextStyle::MUTED, &["one line for each request"]).at(Anchor::start(point(0.0, top - 12.0))));
+    let level = Label::new(TextStyle::STRONG, &[format!("at {}", view.isolation)]);
+    canvas.label(level.at(Anchor::end(point(width, top - 12.0))).required());
     canvas.line("axis", point(0.0, bottom + 4.0), point(width, bottom + 4.0));
-    canvas.old_text("muted end", point(width, bottom + 15.0), "time");
+    canvas.label(Label::new(TextStyle::MUTED, &["time"]).at(Anchor::end(point(width, bottom + 15.0))));
     canvas.add_to_key(
         html! { path.attempts.is-fault d="M-9 0h7m3 0h7" stroke-width="3" {} },
         if canvas.is_narrow { "aborted" } else { "aborted by a conflicting write" },
@@ -40,7 +50,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
         let y = top + pitch * (f32::from(nth) + 0.5);
         for attempt in attempts {
             let (from, to) =
-                (axis.x_at_time(attempt.from), axis.x_at_time(attempt.end.map_or(canvas.view.at, |(at, _)| at)));
+                (axis.at_time(attempt.from), axis.at_time(attempt.end.map_or(canvas.view.at, |(at, _)| at)));
             let path = match attempt.end {
                 Some((_, true)) => &mut succeeded,
                 Some((_, false)) => &mut aborted,
@@ -63,12 +73,12 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
         .filter(|_| half >= 10 && last_commit.is_some_and(|(.., nth)| usize::from(nth) + 1 == view.requests.len()))
     {
         let (corner, tries) = (
-            point(axis.x_at_time(end.0), top + pitch * half as f32),
+            point(axis.at_time(end.0), top + pitch * half as f32),
             view.requests[..half].iter().map(Vec::len).sum::<usize>(),
         );
         canvas.line(
             "strand is-plain",
-            point(axis.x_at_time(view.requests[0][0].from) - 4.0, corner.y),
+            point(axis.at_time(view.requests[0][0].from) - 4.0, corner.y),
             point(corner.x + 16.0, corner.y),
         );
         let wordings = [
@@ -76,22 +86,21 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &AttemptsView) {
             format!("first {half}: {tries} in all"),
             format!("{tries} in all"),
         ];
-        canvas.old_label("strong", point(corner.x + 22.0, corner.y), width - corner.x - 22.0, &wordings);
+        let beside = Anchor::start(point(corner.x + 22.0, corner.y));
+        canvas.label(Label::new(TextStyle::STRONG, &wordings).at(beside).priority(Priority::High));
     }
     let first = view.requests.first().and_then(|attempts| attempts.last()?.end).map_or(Time::ZERO, |(at, _)| at);
     if let Some((at, tries, nth)) = last_commit {
         let tries = count_with_noun(tries as u64, "attempt");
-        let x = at.x.max(axis.x_at_time(canvas.view.at).min(at.x + 12.0)) + 10.0;
-        canvas.old_label(
-            "strong",
-            point(x, at.y.min(bottom - 7.0)),
-            width - x,
-            &[format!("request {}: {tries}", nth + 1), tries],
-        );
+        let x = at.x.max(axis.at_time(canvas.view.at).min(at.x + 12.0)) + 10.0;
+        let room = (width - x).max(canvas.text_width(TextStyle::STRONG, &tries));
+        let label = Label::new(TextStyle::STRONG.class("halo"), &[format!("request {}: {tries}", nth + 1), tries]);
+        canvas.label(label.at(Anchor::start(point(x, at.y.min(bottom - 7.0)))).max_width(room).sliding().required());
         if at.y > top + 24.0 {
-            let x = axis.x_at_time(first) + (at.x - axis.x_at_time(first)) * 14.0 / (at.y - top) + 22.0;
+            let x = axis.at_time(first) + (at.x - axis.at_time(first)) * 14.0 / (at.y - top) + 22.0;
             let tries = count_with_noun(view.requests[0].len() as u64, "attempt");
-            canvas.old_label("strong", point(x, top + 5.0), width - x, &[format!("request 1: {tries}")]);
+            let label = Label::new(TextStyle::STRONG, &[format!("request 1: {tries}"), tries]);
+            canvas.label(label.at(Anchor::start(point(x, top + 5.0))));
         }
     }
 }

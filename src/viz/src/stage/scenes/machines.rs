@@ -1,8 +1,9 @@
 //! The marks of processes: a ring runs code, a cylinder holds rows, a pipe holds messages, and a client is a person.
 
 use maud::html;
+use model::Op;
 use model::view::{Role, Status};
-use sim::ProcessId;
+use sim::{Action, ProcessId};
 
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::symbols::{self, PERSON_HALF_SIZE, PERSON_PATH, cylinder_path, fault_badge_circle, pipe_path};
@@ -14,6 +15,10 @@ use crate::stage::layout::ProcessArea;
 pub(super) const REPLICA_RADIUS: f32 = 11.0;
 /// The greatest width that a mark stretches to for a name. A longer one takes two lines.
 const NAME_WIDTH_MAX: f32 = 64.0;
+/// The same for a name that can't take two lines.
+const ONE_LINE_NAME_WIDTH_MAX: f32 = 88.0;
+/// The distance between the servers of a replicated service, where they are stacked.
+const STACKED_REPLICA_SPACING: f32 = 18.0;
 
 impl SceneCanvas<'_> {
     pub(super) fn server_status(&self, id: ProcessId) -> Status {
@@ -29,6 +34,24 @@ impl SceneCanvas<'_> {
         let (name, padding) = (self.process_name(id), self.desktop_or_phone(8.0, 6.0));
         let fitted = self.metrics.fit_name(&name, "", point(NAME_WIDTH_MAX, 2.0 * radius - 4.0));
         radius.max(fitted.map_or(NAME_WIDTH_MAX, |it| it.size(self.metrics).x) / 2.0 + padding)
+    }
+
+    /// Returns the width that a whole name needs within a height.
+    fn whole_name_width(&self, id: ProcessId, height: f32) -> f32 {
+        let name = self.process_name(id);
+        let in_one_line = || (self.text_width(TextStyle::SMALL_NAME, &name) + 0.5).min(ONE_LINE_NAME_WIDTH_MAX);
+        let fitted = self.metrics.fit_name(&name, "", point(NAME_WIDTH_MAX, height));
+        fitted.map_or_else(in_one_line, |it| it.size(self.metrics).x)
+    }
+
+    /// Returns half the width of a ring that [`Self::draw_service_in_row`] draws.
+    pub(super) fn row_ring_half_width(&self, id: ProcessId, radius: f32) -> f32 {
+        radius.max(self.whole_name_width(id, 2.0 * radius - 4.0) / 2.0 + self.desktop_or_phone(8.0, 6.0))
+    }
+
+    /// Returns half the width that a small database needs for its name.
+    pub(super) fn database_half_width(&self, id: ProcessId, height: f32) -> f32 {
+        (self.whole_name_width(id, height - 10.0) / 2.0 + 4.0).max(21.0)
     }
 
     /// Writes a name in its mark, abbreviated if `room` is too small. Returns whether it is whole.
@@ -59,9 +82,19 @@ impl SceneCanvas<'_> {
         if version.is_empty() {
             self.draw_name(id, "", Rect::around(at, half.x - 3.0, radius - 2.0));
         } else {
-            self.draw_name(id, "", Rect::around(point(at.x, at.y - 7.0), half.x - 3.0, 13.0));
-            self.fitted_text(TextStyle::MUTED, Anchor::middle(point(at.x, at.y + 9.0)), 2.0 * half.x - 8.0, &[version]);
+            let room = Rect::around(point(at.x, at.y - 6.0), half.x - 3.0, 13.5);
+            let name = self.metrics.fit_name(&self.process_name(id), "", point(room.width(), room.height()));
+            let below = point(at.x, at.y + 2.0 + name.map_or(7.0, |it| it.size(self.metrics).y / 2.0));
+            self.draw_name(id, "", room);
+            self.fitted_text(TextStyle::MUTED, Anchor::middle(below), 2.0 * half.x - 8.0, &[version]);
         }
+    }
+
+    /// Draws a service's ring in a row. If that is too low for a name in two lines, the ring stretches further.
+    pub(super) fn draw_service_in_row(&mut self, id: ProcessId, at: Point, radius: f32, class: &str) {
+        let half = point(self.row_ring_half_width(id, radius), radius);
+        self.draw_plain_ring(id, ProcessArea { at, half_size: half }, class);
+        self.draw_name(id, "", Rect::around(at, half.x - 4.5, radius - 2.0));
     }
 
     /// Draws a round ring with its name, whose class is `tone`. A ring that is smaller than a finger gets a larger body.
@@ -76,13 +109,33 @@ impl SceneCanvas<'_> {
 
     /// Draws a server of a replicated service. The leader's ring is heavier.
     pub(super) fn draw_replica(&mut self, id: ProcessId, at: Point) {
+        let room = self.draw_replica_ring(id, at, point(REPLICA_RADIUS, REPLICA_RADIUS));
+        self.draw_name(id, "", room);
+    }
+
+    /// The same without its name. Returns the room for that.
+    pub(super) fn draw_replica_ring(&mut self, id: ProcessId, at: Point, half_size: Point) -> Rect {
         let is_leader = self.view.nodes[id.index()].role == Role::Leader;
-        self.draw_plain_ring(
-            id,
-            ProcessArea { at, half_size: point(REPLICA_RADIUS, REPLICA_RADIUS) },
-            if is_leader { "is-plain is-leading" } else { "is-plain" },
-        );
-        self.draw_name(id, "", Rect::around(at, REPLICA_RADIUS - 2.0, 6.5));
+        let class = if is_leader { "is-plain is-leading" } else { "is-plain" };
+        self.draw_plain_ring(id, ProcessArea { at, half_size }, class);
+        Rect::around(at, half_size.x - 2.0, 6.5)
+    }
+
+    /// Returns half the size of a stack of these servers, if their names are too long for round rings.
+    pub(super) fn replica_stack_half_size(&self, servers: &[ProcessId]) -> Option<Point> {
+        let widths = servers.iter().map(|id| self.text_width(TextStyle::SMALL_NAME, &self.process_name(*id)));
+        let half = widths.fold(0.0, f32::max).min(ONE_LINE_NAME_WIDTH_MAX) / 2.0;
+        (half > REPLICA_RADIUS - 2.0).then(|| point(half + 6.0, STACKED_REPLICA_SPACING * servers.len() as f32 / 2.0))
+    }
+
+    /// Draws the servers of a replicated service one below the other.
+    pub(super) fn draw_replica_stack(&mut self, servers: &[ProcessId], bounds: Rect) {
+        for (nth, &id) in servers.iter().enumerate() {
+            let at = point(bounds.centre().x, bounds.top + STACKED_REPLICA_SPACING * (nth as f32 + 0.5));
+            let room = self.draw_replica_ring(id, at, point(bounds.width() / 2.0, STACKED_REPLICA_SPACING / 2.0 - 1.0));
+            self.draw_name_in_mark(id, "", room.inflate(-3.5, -0.4));
+            self.arrangement.bodies[id.index()].half_size.y = 10.0;
+        }
     }
 
     /// Adds the heavier ring of a replicated service's leader to the key.
@@ -133,12 +186,17 @@ impl SceneCanvas<'_> {
         self.register_area_and_badge(id, ProcessArea { at, half_size: half });
     }
 
-    /// Draws a client: one person, or a group if it sends requests by itself or has sent many.
+    /// Whether a client stands for many people: it sends requests by itself, or its script sends several at once.
+    fn is_crowd(&self, id: ProcessId) -> bool {
+        let scenario = &self.state.lab().scenario;
+        let sends_several = |action: &Action<Op>| matches!(action, Action::Request { to, op: Op::Take { count: 2.., .. } } if *to == sim::Target::from(id));
+        scenario.clients.get(id.index() - self.view.nodes.len()).is_some_and(|it| it.op_interval.is_some())
+            || scenario.script.iter().any(|step| sends_several(&step.action))
+    }
+
+    /// Draws a client as one person, or as a crowd.
     pub(super) fn draw_client(&mut self, id: ProcessId, at: Point) {
-        let clients = &self.state.lab().scenario.clients;
-        let is_regular = clients.get(id.index() - self.view.nodes.len()).is_some_and(|it| it.op_interval.is_some());
-        let is_plural = self.process_name(id).ends_with('s') && self.process_name(id).len() > 4;
-        if is_regular || is_plural {
+        if self.is_crowd(id) {
             for side in [-9.0, 9.0] {
                 self.add_markup(&html! { path.figure d=(PERSON_PATH) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
             }
@@ -195,7 +253,7 @@ impl SceneCanvas<'_> {
             Status::Down => "crashed",
         };
         let (at, radius) = fault_badge_circle(body.bounds());
-        let at = point(at.x, at.y.max(radius));
+        let at = point(at.x.min(self.width - radius), at.y.max(radius));
         self.add_markup(&symbols::draw_fault_badge(status, (at, radius)));
         // Only the part that sticks out, because the rest is within the machine's bounds.
         self.reserve(Rect::between(at, point(at.x + radius, at.y - radius)));

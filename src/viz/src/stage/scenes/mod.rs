@@ -4,6 +4,7 @@
 //! so that the stage can make them pressable ([`crate::stage::illustration`]).
 
 mod attempts;
+mod bars;
 mod chain;
 mod commit;
 mod designs;

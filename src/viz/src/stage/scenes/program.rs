@@ -3,7 +3,7 @@
 use model::view::scene::{Instance, LineState};
 
 use super::scene_canvas::SceneCanvas;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Point, Rect, TextStyle, point};
 use crate::stage::node::epoch_class;
 
 /// The distance between two lines.
@@ -33,9 +33,11 @@ impl SceneCanvas<'_> {
         let first = all.iter().position(is_pending).map_or(all.len(), |next| next + 1).saturating_sub(rows.max(1));
         for (nth, line) in (0_u8..).zip(all.into_iter().skip(first).take(rows.max(1))) {
             let y = at.y + LINE_HEIGHT * f32::from(nth);
+            let start = Anchor::start(point(at.x + 16.0, y));
+            self.reserve(Rect::around(point(at.x + 5.0, y), 5.0, 5.0));
             let Some((line, state)) = line else {
                 self.cross(point(at.x + 5.0, y));
-                self.old_label("strong is-fault", point(at.x + 16.0, y), width - 16.0, &["crashed here", "crashed"]);
+                self.fitted_text(TextStyle::FAULT, start, width - 16.0, &["crashed here", "crashed"]);
                 continue;
             };
             if line.is_in_transaction {
@@ -46,17 +48,17 @@ impl SceneCanvas<'_> {
                 );
                 self.explain_cell("wash", "part of the transaction");
             }
-            let class = match state {
-                LineState::Done => "sql muted",
-                LineState::Current => "sql strong",
-                LineState::Upcoming => "sql faint",
+            let style = match state {
+                LineState::Done => TextStyle::CODE.class("muted"),
+                LineState::Current => TextStyle::STRONG_CODE,
+                LineState::Upcoming => TextStyle::CODE.class("faint"),
             };
             match state {
                 LineState::Done => self.symbol("tick", point(at.x + 5.0, y), "M-4 0-1.5 3 4-4"),
                 LineState::Current => self.symbol("solid is-plain", point(at.x + 5.0, y), "M-3.5-4.5 4.5 0-3.5 4.5Z"),
                 LineState::Upcoming => {}
             }
-            self.old_label(class, point(at.x + 16.0, y), width - 18.0, &line.text);
+            self.fitted_text(style, start, width - 18.0, &line.text);
         }
     }
 }

@@ -3,7 +3,7 @@
 use model::view::LinkView;
 use model::view::scene::{DatabaseView, Instance, LineState, QueueView, ServicesView};
 
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::node::epoch_class;
 use crate::stage::scenes::program::LINE_HEIGHT;
 use crate::stage::scenes::scene_canvas::{CELL_HEIGHT, Fill, SceneCanvas};
@@ -16,10 +16,20 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
     let ([front, .., consumer], Some(queue)) = (&view.instances[..], view.queues.last()) else { return };
     let (width, height, radius) = (canvas.width, canvas.height, canvas.desktop_or_phone(27.0, 22.0));
     let spare = ((height - canvas.desktop_or_phone(250.0, 330.0)) / 4.0).clamp(0.0, 34.0);
-    let (upper, lower) = (46.0 + spare * 0.8, height - canvas.desktop_or_phone(52.0, 104.0) - spare * 0.7);
-    let (has_relay, store) =
-        (view.instances.len() == 3, point(width * canvas.desktop_or_phone(0.63, 0.53), 2.0 + spare * 0.4));
-    let floor = store.y + spare + if has_relay { 122.0 } else { 104.0 };
+    let has_relay = view.instances.len() == 3;
+    // On a phone the relay's program is under the lower row, and gives up lines before anything else does.
+    let margin = (height - 196.0)
+        .clamp(canvas.desktop_or_phone(52.0, 47.0), if has_relay && canvas.is_narrow { 100.0 } else { 52.0 });
+    let (upper, lower) = (46.0 + spare * 0.8, height - margin - spare * 0.7);
+    let floor = spare * 1.4 + if has_relay { 124.0 } else { 106.0 };
+    let lines_from = |y: f32| ((lower - PIPE_HALF_HEIGHT - y + 6.0) / LINE_HEIGHT) as usize;
+    let is_listed_below = canvas.is_narrow && !has_relay && lines_from(floor + 16.0) >= 3;
+    let left = match (canvas.is_narrow, has_relay || is_listed_below) {
+        (false, _) => width * 0.63,
+        (true, true) => width * 0.53,
+        (true, false) => width - 118.0,
+    };
+    let store = point(left, 2.0 + spare * 0.4);
     canvas.draw_database(database.id, store, point(width - 1.0, floor));
     draw_tables(canvas, database, view.queues.first().filter(|_| has_relay), store, floor);
 
@@ -33,17 +43,12 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
         point(store.x, upper),
         Point::default(),
     );
-    let (listing, right) = match (has_relay, canvas.is_narrow) {
+    let (listing, right) = match (has_relay, is_listed_below) {
         (true, _) => (point(shop.x - canvas.desktop_or_phone(50.0, 70.0), upper + 46.0), store.x),
         (false, false) => (point(shop.x + 12.0, upper + 42.0), store.x),
         (false, true) => (point(shop.x + 14.0, floor + 16.0), width),
     };
-    canvas.draw_program_listing(
-        front,
-        listing,
-        (right - listing.x - 8.0).min(200.0),
-        ((lower - PIPE_HALF_HEIGHT - listing.y + 6.0) / LINE_HEIGHT) as usize,
-    );
+    canvas.draw_program_listing(front, listing, (right - listing.x - 8.0).min(200.0), lines_from(listing.y));
 
     // With a relay the lower row runs back from right to left.
     let [start, end, receiver] = match (has_relay, canvas.is_narrow) {
@@ -59,7 +64,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
         !has_relay,
     );
     let name = canvas.process_name(queue.store);
-    canvas.old_label("mid name", point(start.midpoint(end), lower + PIPE_HALF_HEIGHT + 11.0), 100.0, &[name]);
+    let pipe = canvas.process_area(queue.store).bounds();
+    canvas.label(Label::name(&name, "").around(pipe.inflate(0.0, 1.0)).required());
     canvas.draw_service(consumer.id, point(receiver, lower), radius, "is-plain", "");
     canvas.route_straight(queue.store, consumer.id);
     draw_queued_messages(canvas, queue, point(start.midpoint(end), lower));
@@ -77,9 +83,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
         canvas.draw_service(relay.id, at, radius, "is-plain", "");
         canvas.route_straight(relay.id, queue.store);
         draw_relay_pickup_arrows(canvas, outbox, relay, point(at.x, floor + 1.0));
-        let listing =
-            if canvas.is_narrow { point(at.x - 30.0, lower + 42.0) } else { point(at.x + radius + 10.0, lower - 22.0) };
-        canvas.draw_program_listing(relay, listing, width - listing.x, 4);
+        let beside = point(canvas.process_area(relay.id).bounds().right + 10.0, lower - 22.0);
+        let listing = if canvas.is_narrow { point(at.x - 30.0, lower + 38.0) } else { beside };
+        let lines = ((height - listing.y) / LINE_HEIGHT + 0.5) as usize;
+        canvas.draw_program_listing(relay, listing, width - listing.x, lines.min(4));
     } else {
         draw_publish_link(
             canvas,
@@ -96,17 +103,19 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
 fn draw_publish_link(canvas: &mut SceneCanvas<'_>, front: &Instance, queue: &QueueView, from: Point, to: Point) {
     canvas.route_link(front.id, queue.store, from, to, Point::default());
     let side = if queue.messages.is_empty() { -9.0 } else { arrow_offset_from_link(canvas) };
-    let (from, to, label) = (
+    let (from, to, beside) = (
         point(from.x + side, from.y),
         point(to.x + side, to.y),
-        point(from.x + side - 8.0, from.y.midpoint(to.y) + 12.0),
+        Anchor::end(point(from.x + side - 8.0, from.y.midpoint(to.y) + 12.0)),
     );
     if !queue.messages.is_empty() {
         canvas.arrow("t1", from, to);
-        canvas.old_text("muted end", label, "published");
+        canvas.label(Label::new(TextStyle::MUTED, &["published"]).at(beside));
     } else if front.crashed_after.is_some() {
         canvas.line("strand absent is-fault", from, to);
-        canvas.old_label("strong is-fault end", label, label.x, &["never published", "not published"]);
+        let words = "never published";
+        let label = Label::new(TextStyle::FAULT, &[words]).or(Wording::in_two_lines(TextStyle::FAULT, words));
+        canvas.label(label.at(beside).required());
     }
 }
 
@@ -151,8 +160,11 @@ fn draw_tables(
     let (x, top) = (left + canvas.desktop_or_phone(56.0, 47.0) + MESSAGE_WIDTH / 2.0, corner.y + 34.0);
     let (beside, pitch) = (x + MESSAGE_WIDTH / 2.0 + 8.0, (floor - top - 28.0) / 2.0);
     let [first, second] = [0.5, 1.5].map(|nth| top + pitch * nth);
+    let (inside, code) =
+        (Rect { left, top: corner.y, right: right + 3.0, bottom: floor }, TextStyle::CODE.class("muted"));
+    let remark = |style, wordings: &[&str], anchor| Label::new(style, wordings).at(anchor).within(inside);
     if let Some(row) = database.rows.first() {
-        canvas.old_label("sql muted", point(left, first), x - left - MESSAGE_WIDTH / 2.0, &[&row.name]);
+        canvas.fitted_text(code, Anchor::start(point(left, first)), x - left - MESSAGE_WIDTH / 2.0, &[&row.name]);
         let (fill, value) = row.uncommitted.map_or((Fill::Solid, row.value), |value| (Fill::Hollow, value));
         canvas.cell("t1", fill, point(x, first), MESSAGE_WIDTH, &value.to_string());
         if fill == Fill::Hollow {
@@ -161,23 +173,24 @@ fn draw_tables(
         match (row.rolled_back, outbox) {
             (Some(value), None) => {
                 canvas.cell("is-fault", Fill::Dashed, point(x, second), MESSAGE_WIDTH, &value.to_string());
-                canvas.old_label(
-                    "mid strong is-fault",
-                    point(x, second + CELL_HEIGHT + 1.0),
-                    right - left,
-                    &["rolled back"],
-                );
+                let below = Anchor::middle(point(x, second + CELL_HEIGHT + 1.0));
+                canvas.label(remark(TextStyle::FAULT, &["rolled back"], below).sliding().required());
             }
             (Some(_), Some(_)) => {
-                canvas.old_label("strong is-fault", point(beside, first), right - beside, &["rolled back", "undone"]);
+                let label = remark(TextStyle::FAULT, &["rolled back"], Anchor::start(point(beside - 3.0, first)));
+                canvas.label(label.or(Wording::in_two_lines(TextStyle::FAULT, "rolled back")).required());
             }
-            (None, None) if fill == Fill::Hollow => canvas.old_text("mid muted", point(x, second), "not committed yet"),
+            (None, None) if fill == Fill::Hollow => {
+                canvas.label(
+                    remark(TextStyle::MUTED, &["not committed yet"], Anchor::middle(point(x, second))).sliding(),
+                );
+            }
             _ => {}
         }
     }
     canvas.explain_cell("solid t1", "stored");
     let Some(outbox) = outbox else { return };
-    canvas.old_text("sql muted", point(left, second), "outbox");
+    canvas.text(code, Anchor::start(point(left, second)), "outbox");
     let unsent = outbox.messages.iter().filter(|message| message.removed_at.is_none());
     let (fill, order, state) = match (database.uncommitted_message, unsent.clone().next(), outbox.messages.last()) {
         (Some(order), ..) => (Fill::Hollow, order, "not committed yet".to_owned()),
@@ -190,23 +203,17 @@ fn draw_tables(
         (None, None, None) => return canvas.cell("t0", Fill::Dashed, point(x, second), MESSAGE_WIDTH, "empty"),
     };
     canvas.cell("t1", fill, point(x, second), MESSAGE_WIDTH, &format!("order {order}"));
-    canvas.old_label(
-        if fill == Fill::Solid { "mid strong" } else { "mid muted" },
-        point(left.midpoint(right), second + CELL_HEIGHT + 2.0),
-        right - left,
-        &[state],
-    );
+    let style = if fill == Fill::Solid { TextStyle::STRONG } else { TextStyle::MUTED };
+    let below = Anchor::middle(point(left.midpoint(right), second + CELL_HEIGHT + 2.0));
+    canvas.label(remark(style, &[&state], below).required());
     let is_together = database.rows.first().is_some_and(|row| row.uncommitted.is_some())
         || (database.wrote_both && fill != Fill::Hollow);
     if is_together && database.rows.iter().all(|row| row.rolled_back.is_none()) {
         let (from, to) = (point(beside - 4.0, first - 9.0), second + 9.0);
         canvas.symbol("axis", from, &format!("M0 0h4v{}h-4", crate::dom::number::Coord(to - from.y)));
-        canvas.old_text("muted", point(beside + 5.0, first.midpoint(second) - 7.0), "one");
-        canvas.old_label(
-            "muted",
-            point(beside + 5.0, first.midpoint(second) + 7.0),
-            right - beside,
-            &["transaction", "commit"],
+        let [long, short] = ["one transaction", "one commit"].map(|it| Wording::in_two_lines(TextStyle::MUTED, it));
+        canvas.label(
+            Label::of(long).or(short).at(Anchor::start(point(beside + 4.0, first.midpoint(second)))).within(inside),
         );
     }
 }
@@ -218,7 +225,7 @@ fn draw_relay_pickup_arrows(canvas: &mut SceneCanvas<'_>, outbox: &QueueView, re
     let (count, y) = (outbox.messages.last().map_or(0, |message| message.deliveries), from.y.midpoint(to.y));
     if count > 0 {
         canvas.arrow("t1", point(from.x - 11.0, from.y), point(to.x - 11.0, to.y + 2.0));
-        canvas.old_text("muted end", point(from.x - 19.0, y), "picked up");
+        canvas.label(Label::new(TextStyle::MUTED, &["picked up"]).at(Anchor::end(point(from.x - 19.0, y))));
     }
     if count > 1 {
         canvas.arrow("t2", point(from.x + 11.0, from.y), point(to.x + 11.0, to.y + 2.0));
@@ -227,7 +234,8 @@ fn draw_relay_pickup_arrows(canvas: &mut SceneCanvas<'_>, outbox: &QueueView, re
         } else {
             [format!("picked up {count} times"), format!("{count} times")]
         };
-        canvas.old_label("strong", point(from.x + 19.0, y), canvas.width - from.x - 19.0, &wordings);
+        let beside = Anchor::start(point(from.x + 19.0, y));
+        canvas.label(Label::new(TextStyle::STRONG, &wordings).at(beside).priority(Priority::High));
         canvas.explain_cell("solid t2", "duplicate");
     }
 }
@@ -259,7 +267,7 @@ fn draw_queued_messages(canvas: &mut SceneCanvas<'_>, queue: &QueueView, at: Poi
         }
     }
     if shown.is_empty() {
-        canvas.old_text("mid faint", at, "empty");
+        canvas.text(TextStyle::FAINT, Anchor::middle(at), "empty");
     }
 }
 
@@ -287,21 +295,18 @@ fn draw_sent_items(canvas: &mut SceneCanvas<'_>, consumer: &Instance, database: 
             );
         }
     }
-    let (class, words) = match shown.last() {
-        Some(last) if last.is_skipped => ("strong", "duplicate skipped"),
-        Some(last) if last.is_repeat => ("strong is-fault", "same order, twice"),
-        Some(_) if surplus > 0 => ("strong is-fault", "not in the database"),
-        Some(_) if surplus < 0 => ("strong is-fault", "not all were sent"),
-        None if is_wrong => ("strong is-fault", "never sent"),
+    let (style, words) = match shown.last() {
+        Some(last) if last.is_skipped => (TextStyle::STRONG, "duplicate skipped"),
+        Some(last) if last.is_repeat => (TextStyle::FAULT, "same order, twice"),
+        Some(_) if surplus > 0 => (TextStyle::FAULT, "not in the database"),
+        Some(_) if surplus < 0 => (TextStyle::FAULT, "not all were sent"),
+        None if is_wrong => (TextStyle::FAULT, "never sent"),
         _ => return,
     };
     if shown.is_empty() {
         canvas.draw_parcel("is-fault absent", at, scale);
     }
-    let (x, side) = if at.x < canvas.width / 2.0 { (0.0, "") } else { (canvas.width, " end") };
-    canvas.old_text(
-        &[class, side].concat(),
-        point(x, at.y + if shown.len() > 1 || canvas.is_narrow { 46.0 } else { 32.0 }),
-        words,
-    );
+    let depth = (11.0 * scale + if shown.len() > 1 { 12.0 * scale } else { 0.0 }).max(PIPE_HALF_HEIGHT);
+    let (parcels, label) = (Rect::around(at, 10.0 * scale, depth), Label::new(style, &[words]));
+    canvas.label(label.at(Anchor::below(parcels)).at(Anchor::above(parcels)).sliding().required());
 }

@@ -2,7 +2,7 @@
 
 use model::view::scene::{Instance, QueueView, QueuedMessage, ServicesView};
 
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::layout::ProcessArea;
 use crate::stage::scenes::program::{version_hue, version_hue_and_name};
 use crate::stage::scenes::scene_canvas::{CELL_HEIGHT, Fill, SceneCanvas};
@@ -20,18 +20,19 @@ pub(super) fn draw_one_topic(
     ends: [&Instance; 2],
     topic: &QueueView,
 ) {
-    let (width, radius) = (canvas.width, canvas.desktop_or_phone(29.0, 25.0));
+    let (width, radius) = (canvas.width, canvas.desktop_or_phone(29.0, 26.0));
     let spare = ((canvas.height - 250.0) / 4.0).clamp(0.0, 40.0);
-    let (top, y) = (18.0 + spare * 0.5, 140.0 + spare * 2.4);
+    let (top, y) = (18.0 + spare * 0.5, (140.0 + spare * 2.4).min(canvas.height - 99.0));
     let [producer, consumer] = ends;
-    let places = [radius + 2.0, width - canvas.ring_half_width(consumer.id, radius) - 2.0];
+    let halves = ends.map(|instance| canvas.ring_half_width(instance.id, radius));
+    let places = [halves[0] + 2.0, width - halves[1] - 2.0];
     for (instance, x) in ends.into_iter().zip(places) {
         let (hue, version) = version_hue_and_name(instance);
-        canvas.draw_service(instance.id, point(x, y), radius, &[hue, " is-versioned"].concat(), version);
+        canvas.draw_service(instance.id, point(x, y), radius, hue, version);
     }
     let (left, right) = (
-        places[0] + radius + canvas.desktop_or_phone(26.0, 14.0),
-        places[1] - radius - canvas.desktop_or_phone(30.0, 18.0),
+        places[0] + halves[0] + canvas.desktop_or_phone(26.0, 14.0),
+        places[1] - halves[1] - canvas.desktop_or_phone(28.0, 16.0),
     );
     canvas.draw_pipe(topic.store, point(left, y - PIPE_HALF_HEIGHT), point(right, y + PIPE_HALF_HEIGHT), true);
     canvas.route_straight(producer.id, topic.store);
@@ -39,21 +40,18 @@ pub(super) fn draw_one_topic(
     canvas.draw_unplaced_clients(producer.id, point(places[0], y + 62.0 + spare * 0.5), point(30.0, 0.0), true);
     let waiting: Vec<&QueuedMessage> = topic.messages.iter().filter(|message| message.removed_at.is_none()).collect();
     let name = canvas.process_name(topic.store);
-    canvas.old_label("name", point(left + 4.0, y - PIPE_HALF_HEIGHT - 11.0), 70.0, &[name]);
+    let above = y - PIPE_HALF_HEIGHT - 11.0;
+    canvas.label(Label::name(&name, "").at(Anchor::start(point(left + 4.0, above))).required());
     let head = draw_backlog(canvas, &waiting, left + 8.0, point(right - 18.0, y));
     if let Some(stuck) = waiting.first().filter(|message| message.failures > 0) {
         let times = stuck.failures;
         let wordings = [
             format!("poison message: failed {times}×, and blocks the rest"),
             format!("poison message: failed {times}×"),
+            format!("poison: failed {times}×"),
             format!("failed {times}×"),
         ];
-        canvas.old_label(
-            "strong is-fault end",
-            point(right, y - PIPE_HALF_HEIGHT - 11.0),
-            right - left - 54.0,
-            &wordings,
-        );
+        canvas.label(Label::new(TextStyle::FAULT, &wordings).at(Anchor::end(point(right, above))).required());
     }
     if let Some(message) = waiting.first().copied().or(topic.messages.last()) {
         draw_field_comparison(
@@ -86,7 +84,7 @@ pub(super) fn draw_one_topic(
         draw_version_history(
             canvas,
             instance,
-            point(ring.x + side * canvas.desktop_or_phone(44.0, 30.0), y - 58.0),
+            point(width / 2.0 - side * (width / 2.0 - canvas.desktop_or_phone(75.0, 52.0)), y - 58.0),
             side,
         );
     }
@@ -110,10 +108,11 @@ fn draw_backlog(canvas: &mut SceneCanvas<'_>, waiting: &[&QueuedMessage], left: 
         );
     }
     if shown < waiting.len() {
-        canvas.old_text("mid strong", place(shown).lerp(place(shown + 1), 0.5), &format!("+{}", waiting.len() - shown));
+        let middle = Anchor::middle(place(shown).lerp(place(shown + 1), 0.5));
+        canvas.text(TextStyle::STRONG, middle, &format!("+{}", waiting.len() - shown));
     }
     if waiting.is_empty() {
-        canvas.old_text("mid faint", point(left.midpoint(mouth.x), mouth.y), "empty");
+        canvas.text(TextStyle::FAINT, Anchor::middle(point(left.midpoint(mouth.x), mouth.y)), "empty");
     }
     if waiting.first()?.failures > 0 {
         canvas.draw_harm_outline(place(0), pitch - 3.0);
@@ -129,7 +128,8 @@ fn draw_version_history(canvas: &mut SceneCanvas<'_>, instance: &Instance, at: P
     let left = if side > 0.0 { at.x } else { at.x - pitch * shown.len() as f32 + 10.0 };
     if at.y > 112.0 && !shown.is_empty() {
         let words = format!("{} has run", canvas.process_name(instance.id));
-        canvas.old_label(if side > 0.0 { "muted" } else { "muted end" }, point(at.x, at.y - 19.0), 110.0, &[words]);
+        let above = if side > 0.0 { Anchor::start } else { Anchor::end }(point(at.x, at.y - 19.0));
+        canvas.label(Label::new(TextStyle::MUTED, &[&words, "has run"]).at(above));
     }
     for (nth, (version, name)) in (0_u8..).zip(shown) {
         let x = left + pitch * f32::from(nth);
@@ -154,8 +154,10 @@ fn draw_field_comparison(
     if let Some(from) = from {
         canvas.line("axis", point(from.x, from.y + CELL_HEIGHT / 2.0 + 3.0), point(x + 16.0, at.y - 9.0));
     }
-    canvas.old_text("mid muted", point(x, at.y), &format!("order {} has", message.order));
-    canvas.old_text("mid muted", at, "knows");
+    canvas.label(
+        Label::new(TextStyle::MUTED, &[format!("order {} has", message.order)]).at(Anchor::middle(point(x, at.y))),
+    );
+    canvas.label(Label::new(TextStyle::MUTED, &["knows"]).at(Anchor::middle(at)));
     for (nth, field) in (1_u8..).zip(message.fields.iter().take(FIELDS_MAX)) {
         let (y, is_known) = (at.y + (CELL_HEIGHT + 3.0) * f32::from(nth) - 2.0, known.contains(field));
         canvas.cell(version_hue(message.version), Fill::Solid, point(x, y), FIELD_WIDTH, field);
@@ -172,7 +174,8 @@ fn draw_field_comparison(
         );
         if hue == "is-fault" {
             canvas.cross(point(at.x, y));
-            canvas.old_text("strong is-fault end", point(x - FIELD_WIDTH / 2.0 - 7.0, y), "unknown field");
+            let beside = Anchor::end(point(x - FIELD_WIDTH / 2.0 - 7.0, y));
+            canvas.label(Label::new(TextStyle::FAULT, &["unknown field", "unknown"]).at(beside).required());
         }
     }
 }
@@ -184,10 +187,12 @@ pub(super) fn draw_two_topics(
     topics: [&QueueView; 2],
 ) {
     let (width, height, radius) = (canvas.width, canvas.height, canvas.desktop_or_phone(28.0, 23.0));
-    let reach = (height * 0.25).min(96.0);
-    let (centre, store) = (height / 2.0 - 8.0, topics[0].store);
-    let (x, left, right) =
-        (width * canvas.desktop_or_phone(0.21, 0.27), width * canvas.desktop_or_phone(0.33, 0.38), width * 0.8);
+    let reach = (height / 2.0 - 47.0).min(96.0);
+    let (centre, store) = (height / 2.0 - 4.0, topics[0].store);
+    let half = canvas.ring_half_width(producer.id, radius).max(canvas.ring_half_width(consumer.id, radius));
+    let x = (width * canvas.desktop_or_phone(0.21, 0.27)).max(canvas.desktop_or_phone(74.0, 56.0) + half);
+    let left = (width * canvas.desktop_or_phone(0.33, 0.38)).max(x + half + 12.0);
+    let right = (width * 0.8).max(left + 146.0);
     let turn =
         point(width - canvas.ring_half_width(middle.id, radius).max(canvas.desktop_or_phone(38.0, 32.0)) - 1.0, centre);
     for (instance, at) in [(producer, point(x, centre - reach)), (middle, turn), (consumer, point(x, centre + reach))] {
@@ -219,12 +224,11 @@ pub(super) fn draw_two_topics(
             canvas.route_with_bend(middle.id, store, [far[2], far[1], far[0]]);
             canvas.route_link(store, consumer.id, near, canvas.edge_point_facing(consumer.id, near), Point::default());
         }
-        let title = format!(
-            "{} for {}",
-            canvas.process_name(store),
-            canvas.process_name(if is_first { middle.id } else { consumer.id })
-        );
-        canvas.old_label("mid name", point(left.midpoint(right), y - PIPE_HALF_HEIGHT - 13.0), right - left, &[title]);
+        let name = canvas.process_name(store);
+        let title = format!("{name} for {}", canvas.process_name(if is_first { middle.id } else { consumer.id }));
+        let [small, short] = [&title, &name].map(|text| Wording::new(TextStyle::SMALL_NAME, text));
+        let above = Anchor::above(canvas.process_area(store).bounds().inflate(0.0, 2.0));
+        canvas.label(Label::new(TextStyle::NAME, &[title]).or(small).or(short).at(above).required());
         let is_passed_on = topic.messages.last().is_some_and(|last| {
             (last.removed_at.is_some() && !last.is_lost)
                 || (is_first && topics[1].messages.iter().any(|it| it.order == last.order))
@@ -239,24 +243,22 @@ pub(super) fn draw_two_topics(
         at: point(left.midpoint(right), centre),
         half_size: point((right - left) / 2.0, reach + PIPE_HALF_HEIGHT + 2.0),
     };
+    let dropped_y = centre + (reach - 54.0).min(22.0);
     if let Some(fields) = &middle.known_fields {
-        let end = point(turn.x - canvas.process_area(middle.id).half_size.x - 8.0, centre - 8.0);
-        canvas.old_label("muted end", end, end.x - left, &[format!("knows only: {}", fields.join(", "))]);
+        let end = point(turn.x - canvas.process_area(middle.id).half_size.x - 8.0, dropped_y - 28.0);
+        let label = Label::new(TextStyle::MUTED, &[format!("knows only: {}", fields.join(", "))]);
+        canvas.label(label.at(Anchor::end(end)).max_width(end.x).or_truncated().priority(Priority::High));
     }
     let known = consumer.known_fields.iter().flatten();
     let lacks = |field: &&String| topics[1].messages.last().is_some_and(|last| !last.fields.contains(field));
     if let Some(field) = known.clone().find(lacks).filter(|_| !consumer.effects.is_empty()) {
-        canvas.old_label(
-            "strong is-fault",
-            point(0.0, centre + reach + 46.0),
-            left + 20.0,
-            &[format!("packed without “{field}”")],
-        );
+        let label = Label::new(TextStyle::FAULT, &[format!("packed without “{field}”"), format!("no “{field}”")]);
+        canvas.label(label.at(Anchor::start(point(0.0, centre + reach + 43.0))).required());
     }
     let last = topics[1].messages.last();
     let dropped = sent.zip(last).and_then(|(sent, last)| sent.fields.iter().find(|field| !last.fields.contains(field)));
     if let Some(field) = dropped {
-        let at = point(turn.x - canvas.process_area(middle.id).half_size.x - FIELD_WIDTH / 2.0 - 26.0, centre + 22.0);
+        let at = point(turn.x - canvas.process_area(middle.id).half_size.x - FIELD_WIDTH / 2.0 - 26.0, dropped_y);
         canvas.arrow(
             "is-fault",
             canvas.edge_point_facing(middle.id, at),
@@ -264,7 +266,8 @@ pub(super) fn draw_two_topics(
         );
         canvas.cell(version_hue(1), Fill::Solid, at, FIELD_WIDTH, field);
         canvas.draw_harm_outline(at, FIELD_WIDTH);
-        canvas.old_text("strong is-fault end", point(at.x - FIELD_WIDTH / 2.0 - 8.0, at.y), "dropped");
+        let outline = Rect::around(at, FIELD_WIDTH / 2.0 + 3.0, CELL_HEIGHT / 2.0);
+        canvas.label(Label::new(TextStyle::FAULT, &["dropped"]).at(Anchor::left_of(outline)).required());
     }
     draw_parcels(canvas, consumer, point(canvas.desktop_or_phone(20.0, 14.0), centre + reach));
 }
@@ -277,11 +280,13 @@ fn draw_message_fields(
     fill: Fill,
     at: Point,
 ) {
-    let Some((message, sent)) = message.zip(sent) else { return canvas.old_text("mid faint", at, "empty") };
+    let Some((message, sent)) = message.zip(sent) else {
+        return canvas.text(TextStyle::FAINT, Anchor::middle(at), "empty");
+    };
     let (width, fields) =
         (canvas.desktop_or_phone(FIELD_WIDTH, 34.0), &sent.fields[..sent.fields.len().min(FIELDS_MAX)]);
-    let left = at.x - (width + 4.0) * fields.len() as f32 / 2.0 + 25.0;
-    canvas.old_text("muted end", point(left - 3.0, at.y), &format!("order {}", message.order));
+    let left = at.x - (width + 4.0) * fields.len() as f32 / 2.0 + 21.0;
+    canvas.text(TextStyle::MUTED, Anchor::end(point(left - 3.0, at.y)), &format!("order {}", message.order));
     for (nth, field) in (0_u8..).zip(fields) {
         let at = point(left + (width + 4.0) * (f32::from(nth) + 0.5), at.y);
         if message.fields.contains(field) {
@@ -289,11 +294,9 @@ fn draw_message_fields(
         } else {
             canvas.cell("is-fault", Fill::Dashed, at, width, "");
             canvas.cross(at);
-            canvas.old_text(
-                "mid strong is-fault",
-                point(at.x, at.y + PIPE_HALF_HEIGHT + 14.0 * f32::from(nth.max(1))),
-                &format!("{field} is missing"),
-            );
+            let [below, lower] = [14.0, 28.0].map(|gap| Anchor::middle(point(at.x, at.y + PIPE_HALF_HEIGHT + gap)));
+            let label = Label::new(TextStyle::FAULT, &[&format!("{field} is missing"), "missing"]);
+            canvas.label(label.at(below).at(lower).required());
         }
     }
 }

@@ -7,9 +7,10 @@ mod versions;
 use model::view::scene::{ColumnState, ColumnView, Instance, RequestResult, ServicesView};
 use sim::{Span, Time};
 
-use super::program::{version_hue, version_hue_and_name};
-use super::scene_canvas::{SceneCanvas, TimeAxis};
-use crate::canvas::{Point, point};
+use super::bars::{draw_segment, draw_solid_segment};
+use super::program::{LINE_HEIGHT, version_hue, version_hue_and_name};
+use super::scene_canvas::SceneCanvas;
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::stage::layout::ProcessArea;
 
 /// The axis shows at least this much time, and grows with the run.
@@ -19,11 +20,14 @@ const AXIS_TIME_AFTER_LAST_CHANGE: Span = Span::from_secs(3);
 
 /// The distance between two instances that have no rows of their own.
 const GROUPED_INSTANCE_SPACING: f32 = 24.0;
+/// The least height of a row that has words above its bar.
+const HEADED_ROW_HEIGHT_MIN: f32 = 31.0;
+const DATABASE_HEIGHT: f32 = 40.0;
 
 /// One row of the chart.
 #[derive(Clone, Copy)]
 struct Row {
-    axis: TimeAxis,
+    axis: Scale,
     /// The upper and the lower edge of its bar.
     top: f32,
     bottom: f32,
@@ -36,43 +40,46 @@ impl Row {
         self.top.midpoint(self.bottom)
     }
 
-    /// Draws a part of the bar, with the first wording that fits it.
-    fn draw_segment(
-        self,
-        canvas: &mut SceneCanvas<'_>,
-        [shape, words]: [&str; 2],
-        [from, to]: [f32; 2],
-        wordings: &[&str],
-    ) {
-        canvas.rect(shape, point(from, self.top), point(to.max(from + 1.5), self.bottom));
-        canvas.old_draw_label_if_fits(
-            &["mid ", words].concat(),
-            point(from.midpoint(to), self.middle_y()),
-            to - from - 6.0,
-            wordings,
-        );
+    /// Returns the bounds of a part of the bar.
+    fn segment(self, [from, to]: [f32; 2]) -> Rect {
+        Rect { left: from, top: self.top, right: to.max(from + 1.5), bottom: self.bottom }
     }
 }
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     let Some(database) = &view.database else { return };
-    let (width, top) = (canvas.width, if view.deployer.is_some() { 70.0 } else { 4.0 });
-    let (columns, rings) = (&database.columns[..database.columns.len().min(3)], canvas.desktop_or_phone(112.0, 58.0));
-    let (lanes, now) =
-        (columns.len().max(2), deployment_settled_time(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0));
-    let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
-    let axis = TimeAxis { left: rings + canvas.desktop_or_phone(68.0, 42.0), right: width, span };
-    let pitch = (canvas.height - top - 10.0) / (lanes + view.instances.len()) as f32;
-    let row = |nth: usize| {
-        let bottom = top + pitch * (nth + 1) as f32 + if nth < lanes { -4.0 } else { 6.0 };
-        Row { axis, top: bottom - (pitch - 22.0).clamp(14.0, 22.0), bottom, has_heading: pitch >= 29.0 }
-    };
     let spans = versions::version_time_spans(view, canvas.view.at);
     // A lane for each instance is clear only for a single change of version.
     let is_scripted = !canvas.state.lab().scenario.script.is_empty();
     let is_deployed = view.instances.iter().any(|instance| !instance.versions.is_empty());
     let by_version = is_deployed && (!is_scripted || spans.len() > 2 || view.instances.iter().any(was_rolled_back));
-    let versions_top = top + pitch * lanes as f32 + 4.0;
+    let (width, columns) = (canvas.width, &database.columns[..database.columns.len().min(3)]);
+    let (lanes, count) = (columns.len().max(2), view.instances.len() as f32);
+    // A low picture lists fewer steps, and then drops the instances' headings. The columns keep theirs.
+    let step_rows = if canvas.height - 80.0 >= HEADED_ROW_HEIGHT_MIN * (lanes as f32 + count) { 3 } else { 2 };
+    let top = if view.deployer.is_some() { 19.0 + LINE_HEIGHT * step_rows as f32 } else { 4.0 };
+    let column_pitch = ((canvas.height - top - 10.0) / (lanes as f32 + count)).max(HEADED_ROW_HEIGHT_MIN);
+    let versions_top = top + column_pitch * lanes as f32 + 4.0;
+    let pitch = (canvas.height - versions_top - 6.0) / count;
+    let radius = if by_version { 10.5 } else { (pitch / 2.0 - 3.0).clamp(10.0, canvas.desktop_or_phone(19.0, 16.0)) };
+    let ring_half = view.instances.iter().map(|it| canvas.row_ring_half_width(it.id, radius)).fold(0.0, f32::max);
+    let database_half = canvas.database_half_width(database.id, DATABASE_HEIGHT);
+    let rings = canvas.desktop_or_phone(112.0, 58.0).max(ring_half + canvas.desktop_or_phone(80.0, 42.0));
+    let now = deployment_settled_time(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0);
+    let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
+    let axis = Scale::until(span, rings + ring_half.max(database_half) + canvas.desktop_or_phone(47.0, 23.0), width);
+    let row = |nth: usize| {
+        let (pitch, bottom) = match nth.checked_sub(lanes) {
+            None => (column_pitch, top + column_pitch * (nth + 1) as f32 - 2.0),
+            Some(nth) => (pitch, versions_top + pitch * (nth + 1) as f32 + 2.0),
+        };
+        Row {
+            axis,
+            top: bottom - (pitch - 22.0).clamp(14.0, 22.0),
+            bottom,
+            has_heading: pitch >= HEADED_ROW_HEIGHT_MIN,
+        }
+    };
     let headings =
         (0..lanes + if by_version { 0 } else { view.instances.len() }).map(row).filter(|row| row.has_heading);
     let headings = headings.map(|row| [row.top - 15.0, row.top]);
@@ -80,33 +87,26 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
         headings.chain(by_version.then_some([versions_top, versions_top + versions::HEADING_HEIGHT])).collect();
     steps::draw_step_markers(canvas, &view.deploy_steps, axis, [top - 8.0, canvas.height - 4.0], &headings);
     let store = row(0).top.midpoint(row(lanes - 1).bottom) - 4.0;
-    canvas.draw_database(database.id, point(rings - 21.0, store - 20.0), point(rings + 21.0, store + 20.0));
+    let body = Rect::around(point(rings, store), database_half, DATABASE_HEIGHT / 2.0);
+    canvas.draw_database(database.id, point(body.left, body.top), point(body.right, body.bottom));
     for (nth, column) in columns.iter().enumerate() {
         draw_column_states(canvas, view, column, row(nth));
     }
     // Beside versions, the instances stand together in a frame, so that no bar is taken for one of theirs.
-    let group_top = versions_top.midpoint(canvas.height) - GROUPED_INSTANCE_SPACING * view.instances.len() as f32 / 2.0;
+    let group_top = versions_top.midpoint(canvas.height) - GROUPED_INSTANCE_SPACING * count / 2.0;
     if by_version {
-        let half = view.instances.iter().map(|it| canvas.ring_half_width(it.id, 11.0)).fold(0.0, f32::max) + 5.0;
-        let bottom = group_top + GROUPED_INSTANCE_SPACING * view.instances.len() as f32;
+        let half = ring_half + 5.0;
+        let bottom = group_top + GROUPED_INSTANCE_SPACING * count;
         canvas.rect("wash", point(rings - half, group_top - 4.0), point(rings + half, bottom + 4.0));
-        canvas.old_text("mid muted halo", point(rings - 4.0, group_top - 13.0), "instances");
+        let above = Anchor::middle(point(rings - 4.0, group_top - 13.0));
+        canvas.label(Label::new(TextStyle::MUTED.class("halo"), &["instances"]).at(above));
     }
     for (nth, instance) in view.instances.iter().enumerate() {
-        let (row, radius) = (row(lanes + nth), (pitch / 2.0 - 3.0).clamp(10.0, canvas.desktop_or_phone(19.0, 16.0)));
-        let (y, radius) = match by_version {
-            true => (group_top + GROUPED_INSTANCE_SPACING * (nth as f32 + 0.5), 10.5),
-            false => (row.bottom - radius + 2.0, radius),
-        };
-        canvas.draw_service(
-            instance.id,
-            point(rings, y),
-            radius,
-            &[version_hue_and_name(instance).0, " is-versioned"].concat(),
-            "",
-        );
+        let (row, in_group) = (row(lanes + nth), group_top + GROUPED_INSTANCE_SPACING * (nth as f32 + 0.5));
+        let y = if by_version { in_group } else { row.bottom - radius + 2.0 };
+        canvas.draw_service_in_row(instance.id, point(rings, y), radius, version_hue_and_name(instance).0);
         let (from, to) =
-            (point(rings + canvas.process_area(instance.id).half_size.x + 3.0, y), point(rings + 23.0, store));
+            (point(rings + canvas.process_area(instance.id).half_size.x + 3.0, y), point(body.right + 2.0, store));
         canvas.route_link(
             instance.id,
             database.id,
@@ -123,10 +123,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     }
     draw_clients(canvas, &view.instances, row(lanes).top.midpoint(canvas.height) - 6.0);
     if let Some(deployer) = &view.deployer {
-        let at = point(width - canvas.desktop_or_phone(86.0, 62.0), 17.0);
+        let half = canvas.ring_half_width(deployer.id, 16.0);
+        let at = point(width - half - canvas.desktop_or_phone(64.0, 42.0), 17.0);
         canvas.draw_service(deployer.id, at, 16.0, "is-plain", "");
         canvas.draw_unplaced_clients(deployer.id, point(width - 13.0, at.y), point(0.0, 28.0), false);
-        steps::draw_step_list(canvas, &view.deploy_steps, at.x - 30.0);
+        steps::draw_step_list(canvas, &view.deploy_steps, at.x - half - 6.0, step_rows);
     }
 }
 
@@ -147,15 +148,17 @@ fn deployment_settled_time(view: &ServicesView) -> Option<Time> {
 /// Draws a column's states over time, and names the instances that it fails.
 fn draw_column_states(canvas: &mut SceneCanvas<'_>, view: &ServicesView, column: &ColumnView, row: Row) {
     let (axis, now) = (row.axis, canvas.view.at);
-    canvas.rect("track", point(axis.left, row.top), point(axis.right, row.bottom));
-    canvas.line("axis absent", point(axis.left, row.middle_y()), point(axis.x_at_time(now), row.middle_y()));
+    canvas.rect("track", point(axis.start, row.top), point(axis.end, row.bottom));
+    canvas.line("axis absent", point(axis.start, row.middle_y()), point(axis.at_time(now), row.middle_y()));
     for (nth, &(since, state)) in column.states.iter().enumerate() {
-        let ends = [since, column.states.get(nth + 1).map_or(now, |(next, _)| *next)].map(|at| axis.x_at_time(at));
+        let ends = [since, column.states.get(nth + 1).map_or(now, |(next, _)| *next)].map(|at| axis.at_time(at));
         match state {
             ColumnState::Absent => {}
-            ColumnState::HasNulls => row.draw_segment(canvas, ["tinted t0", "strong"], ends, &["has NULLs", "NULLs"]),
+            ColumnState::HasNulls => {
+                draw_segment(canvas, "tinted t0", TextStyle::STRONG, row.segment(ends), &["has NULLs", "NULLs"]);
+            }
             ColumnState::Filled => {
-                row.draw_segment(canvas, ["solid is-plain", "on-solid is-plain"], ends, &[&column.name]);
+                draw_solid_segment(canvas, "is-plain", row.segment(ends), &[&column.name]);
             }
         }
     }
@@ -165,23 +168,16 @@ fn draw_column_states(canvas: &mut SceneCanvas<'_>, view: &ServicesView, column:
     };
     let users = view.instances.iter().filter(|instance| instance.columns.iter().any(fails));
     let users = users.map(|instance| canvas.process_name(instance.id)).collect::<Vec<_>>().join(", ");
-    if !row.has_heading {
-        return;
-    }
-    let (title, y) = (format!("column “{}”", column.name), row.top - 8.0);
-    let room = axis.right - axis.left - canvas.old_text_width("", &title) - 10.0;
-    canvas.old_label("strong", point(axis.left, y), axis.right - axis.left, &[title]);
+    let (start, end) = (Anchor::start(point(axis.start, row.top - 8.0)), Anchor::end(point(axis.end, row.top - 8.0)));
+    let titles = [format!("column “{}”", column.name), format!("“{}”", column.name)];
+    canvas.label(Label::new(TextStyle::STRONG, &titles).at(start).required());
     if !users.is_empty() {
         let what = if state == ColumnState::Absent { "no such column" } else { "NULLs" };
-        canvas.old_label(
-            "strong is-fault end",
-            point(axis.right, y),
-            room,
-            &[&format!("{what}, but used by {users}"), &format!("{what} for {users}"), what],
-        );
+        let wordings = [&format!("{what}, but used by {users}"), &format!("{what} for {users}"), what];
+        canvas.label(Label::new(TextStyle::FAULT, &wordings).at(end).required());
     } else if state != ColumnState::Absent {
         let wordings = describe_column_use(canvas, view, &column.name);
-        canvas.old_draw_label_if_fits("muted end", point(axis.right, y), room, &wordings);
+        canvas.label(Label::new(TextStyle::MUTED, &wordings).at(end));
     }
 }
 
@@ -205,8 +201,8 @@ fn describe_column_use(canvas: &SceneCanvas<'_>, view: &ServicesView, column: &s
 
 /// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
 fn draw_instance_row(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row) {
-    let mut from = row.axis.left;
-    canvas.rect("track", point(row.axis.left, row.top), point(row.axis.right, row.bottom));
+    let mut from = row.axis.start;
+    canvas.rect("track", point(row.axis.start, row.top), point(row.axis.end, row.bottom));
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
     let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
     while let Some(run) = runs.next() {
@@ -214,22 +210,17 @@ fn draw_instance_row(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row
         let next = runs.peek().map(|next| (next[0].at, next[0].version));
         let current = instance.versions.last().map_or(last.version, |(version, _)| *version);
         let (until, successor) = next.unwrap_or((canvas.view.at, current));
-        let mut ends = [from, row.axis.x_at_time(until)];
+        let mut ends = [from, row.axis.at_time(until)];
         // Failures end with the last one, if their version has been replaced since.
         if last.succeeded == Some(false) && successor != last.version {
-            ends[1] = row.axis.x_at_time(last.at).max(from + 3.0).min(ends[1]);
+            ends[1] = row.axis.at_time(last.at).max(from + 3.0).min(ends[1]);
             if next.is_none() {
-                draw_version_segment(canvas, instance, row, current, [ends[1], row.axis.x_at_time(until)]);
+                draw_version_segment(canvas, instance, row, current, [ends[1], row.axis.at_time(until)]);
             }
         }
         if last.succeeded == Some(false) {
             let count = run.len().to_string();
-            row.draw_segment(
-                canvas,
-                ["solid is-fault", "on-solid is-fault"],
-                ends,
-                &[&format!("{count} failed"), &count],
-            );
+            draw_solid_segment(canvas, "is-fault", row.segment(ends), &[&format!("{count} failed"), &count]);
         } else {
             draw_version_segment(canvas, instance, row, last.version, ends);
         }
@@ -239,15 +230,14 @@ fn draw_instance_row(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row
         canvas.explain_cell(&["solid ", version_hue(*index)].concat(), name);
     }
     if row.has_heading {
-        draw_instance_heading(canvas, instance, point(row.axis.left, row.top - 8.0), row.axis.right - row.axis.left);
+        draw_instance_heading(canvas, instance, point(row.axis.start, row.top - 8.0));
     }
 }
 
 /// Draws a part of an instance's bar in the colour of a version, with its name.
 fn draw_version_segment(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row, version: u8, ends: [f32; 2]) {
     let name = instance.versions.iter().find(|(index, _)| *index == version).map(|(_, name)| name.as_str());
-    let [shape, words] = ["solid ", "on-solid "].map(|class| [class, version_hue(version)].concat());
-    row.draw_segment(canvas, [&shape, &words], ends, name.as_slice());
+    draw_solid_segment(canvas, version_hue(version), row.segment(ends), name.as_slice());
 }
 
 /// Lists the columns that a program writes, and those that it reads.
@@ -259,17 +249,21 @@ fn written_and_read_columns(columns: &[(String, bool)]) -> [String; 2] {
 }
 
 /// Writes an instance's version, and what that does with the columns.
-fn draw_instance_heading(canvas: &mut SceneCanvas<'_>, instance: &Instance, at: Point, width: f32) {
+fn draw_instance_heading(canvas: &mut SceneCanvas<'_>, instance: &Instance, at: Point) {
     let (version, [writes, reads]) = (version_hue_and_name(instance).1, written_and_read_columns(&instance.columns));
-    let (class, wordings) = match (&*writes, &*reads) {
-        (_, "") => ("sql muted", [format!("INSERT INTO orders ({writes})"), format!("INSERT {writes}")]),
-        ("", _) => ("sql muted", [format!("SELECT {reads} FROM orders"), format!("SELECT {reads}")]),
-        _ => ("muted", [format!("writes {writes}; reads {reads}"), format!("reads {reads}")]),
+    let (style, wordings) = match (&*writes, &*reads) {
+        (_, "") => {
+            (TextStyle::CODE.class("muted"), [format!("INSERT INTO orders ({writes})"), format!("INSERT {writes}")])
+        }
+        ("", _) => (TextStyle::CODE.class("muted"), [format!("SELECT {reads} FROM orders"), format!("SELECT {reads}")]),
+        _ => (TextStyle::MUTED, [format!("writes {writes}; reads {reads}"), format!("reads {reads}")]),
     };
-    let version = if version.is_empty() { String::new() } else { format!("runs “{version}”:") };
-    let indent = if version.is_empty() { 0.0 } else { canvas.old_text_width("", &version) + 6.0 };
-    canvas.old_label("strong", at, width, &[version]);
-    canvas.old_label(class, point(at.x + indent, at.y), width - indent, &wordings);
+    let runs = |end: &str| match version {
+        "" => Wording::default(),
+        _ => Wording::new(TextStyle::STRONG, &format!("runs “{version}”{end}")),
+    };
+    let [long, short] = wordings.map(|text| runs(": ").then(style, &text));
+    canvas.label(Label::of(long).or(short).or(runs("")).at(Anchor::start(at)).priority(Priority::High));
 }
 
 /// Draws the clients, whose links leave level, clear of their name.

@@ -5,9 +5,10 @@ use model::view::scene::ServicesView;
 use sim::Time;
 
 use super::written_and_read_columns;
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, point};
+use crate::stage::scenes::bars::draw_solid_segment;
 use crate::stage::scenes::program::version_hue;
-use crate::stage::scenes::scene_canvas::{SceneCanvas, TimeAxis};
+use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 pub(super) const HEADING_HEIGHT: f32 = 18.0;
 /// The number of rows that there is always room for, so that the bars keep their places.
@@ -46,15 +47,16 @@ pub(super) fn version_time_spans(view: &ServicesView, now: Time) -> Vec<VersionS
     spans
 }
 
-pub(super) fn draw(canvas: &mut SceneCanvas<'_>, spans: &[VersionSpan<'_>], axis: TimeAxis, [top, bottom]: [f32; 2]) {
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, spans: &[VersionSpan<'_>], axis: Scale, [top, bottom]: [f32; 2]) {
     let wordings =
         ["one bar per version: two that overlap must both work", "one bar per version of the code", "versions"];
-    canvas.old_label("strong", point(axis.left, top + 8.0), axis.right - axis.left, &wordings);
+    canvas.label(Label::new(TextStyle::STRONG, &wordings).at(Anchor::start(point(axis.start, top + 8.0))));
     let pitch = (bottom - top - HEADING_HEIGHT) / spans.len().max(ROWS_MIN) as f32;
-    let (half, y) =
-        ((pitch / 2.0 - 4.0).clamp(7.0, 12.0), |nth: usize| top + HEADING_HEIGHT + pitch * (nth as f32 + 0.5));
+    let (half, y) = ((pitch / 2.0 - 4.0).clamp(7.0, 12.0).min(pitch / 2.0), |nth: usize| {
+        top + HEADING_HEIGHT + pitch * (nth as f32 + 0.5)
+    });
     for (nth, pair) in spans.windows(2).enumerate() {
-        let (left, right) = (axis.x_at_time(pair[1].from), axis.x_at_time(pair[0].to.min(pair[1].to)));
+        let (left, right) = (axis.at_time(pair[1].from), axis.at_time(pair[0].to.min(pair[1].to)));
         if left < right {
             canvas.rect("both-in-use", point(left, y(nth)), point(right, y(nth + 1)));
             let words = if canvas.is_narrow { "both in use" } else { "both in use, during a rollout or a rollback" };
@@ -66,34 +68,32 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, spans: &[VersionSpan<'_>], axis
     }
 }
 
-fn draw_bar(canvas: &mut SceneCanvas<'_>, span: &VersionSpan<'_>, axis: TimeAxis, y: f32, half: f32) {
-    let (left, right, hue) = (axis.x_at_time(span.from), axis.x_at_time(span.to), version_hue(span.index));
-    canvas.rect(&["solid ", hue].concat(), point(left, y - half), point(right.max(left + 1.5), y + half));
-    for x in span.failures.iter().map(|at| axis.x_at_time(*at)).filter(|x| *x < axis.right) {
+fn draw_bar(canvas: &mut SceneCanvas<'_>, span: &VersionSpan<'_>, axis: Scale, y: f32, half: f32) {
+    let (left, right, hue) = (axis.at_time(span.from), axis.at_time(span.to), version_hue(span.index));
+    let bar = Rect { left, top: y - half, right: right.max(left + 1.5), bottom: y + half };
+    let is_named = draw_solid_segment(canvas, hue, bar, span.failures.is_empty().then_some(span.name).as_slice());
+    canvas.reserve(bar);
+    for x in span.failures.iter().map(|at| axis.at_time(*at)).filter(|x| *x < axis.end) {
         canvas.rect("solid is-fault", point(x - 1.5, y - half), point(x + 1.5, y + half));
-    }
-    let is_named = span.failures.is_empty() && canvas.old_text_width("", span.name) + 6.0 <= right - left;
-    if is_named {
-        canvas.old_text(&["mid on-solid ", hue].concat(), point(left.midpoint(right), y), span.name);
     }
     let [writes, reads] = written_and_read_columns(span.columns);
     let uses = [("writes ", &writes), ("reads ", &reads)].into_iter().filter(|(_, columns)| !columns.is_empty());
     let uses: Vec<_> = uses.map(|(verb, columns)| [verb, columns].concat()).collect();
-    let (tone, details) = match span.failures.len() {
-        0 => ("muted", vec![uses.join("; "), uses.last().cloned().unwrap_or_default()]),
-        count => ("strong is-fault", vec![format!("{count} failed")]),
+    let (style, priority, details) = match span.failures.len() {
+        0 => (TextStyle::MUTED, Priority::Normal, vec![uses.join("; "), uses.last().cloned().unwrap_or_default()]),
+        count => (TextStyle::FAULT, Priority::High, vec![format!("{count} failed")]),
     };
     let name = format!("“{}”", span.name);
     let mut wordings: Vec<_> =
         details.into_iter().map(|it| if is_named { it } else { [&name, ": ", &it].concat() }).collect();
     wordings.extend((!is_named).then(|| name.clone()));
-    let (before, after) = (left - axis.left - 6.0, axis.right - right - 6.0);
-    if !is_named && before.max(after) < canvas.old_text_width("", &name) {
+    let (before, after) = (left - axis.start - 6.0, axis.end - right - 6.0);
+    if !is_named && before.max(after) < canvas.text_width(style, &name) {
         canvas.explain_cell(&["solid ", hue].concat(), span.name);
-    } else if before > after {
-        canvas.old_draw_label_if_fits(&["end halo ", tone].concat(), point(left - 6.0, y), before, &wordings);
     } else {
-        canvas.old_draw_label_if_fits(&["halo ", tone].concat(), point(right + 6.0, y), after, &wordings);
+        let label = Label::new(style.class("halo"), &wordings).at(Anchor::left_of(bar)).at(Anchor::right_of(bar));
+        let chart = Rect { left: axis.start, ..canvas.bounds() };
+        canvas.label(label.within(chart).priority(priority).key(span.index.into()));
     }
     if !span.failures.is_empty() {
         canvas.explain_cell("solid is-fault", "failed requests");

@@ -10,7 +10,7 @@ use model::view::scene::{Access, Activity, LaneStep, LanesView, RaceWindow, Tone
 
 use self::rows::Rows;
 use super::scene_canvas::{CELL_HEIGHT, CROSS_PATH, Fill, SceneCanvas};
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 
 const PADLOCK_PATH: &str = "M-5-1h10v8h-10ZM-3-1v-2.5a3 3 0 0 1 6 0V-1";
@@ -32,12 +32,12 @@ impl ColumnPositions {
         let (count, middle) = (view.tracks.len(), canvas.width / 2.0);
         let (pitch, offset) = match (count, canvas.is_narrow) {
             (1, false) => (0.0, 74.0),
-            (2, false) => (76.0, 112.0),
-            (_, false) => (66.0, 128.0),
+            (2, false) => (76.0, (middle - 140.0).clamp(98.0, 112.0)),
+            (_, false) => (66.0, (middle - 130.0).clamp(120.0, 128.0)),
             (1, true) => (0.0, 58.0),
             (2, true) if has_lock_service(view) => (56.0, 78.0),
             (2, true) => (50.0, 69.0),
-            (_, true) if has_lock_service(view) => (42.0, 86.0),
+            (_, true) if has_lock_service(view) => (42.0, (middle - 91.0).clamp(76.0, 86.0)),
             (_, true) => (39.0, 78.0),
         };
         let tracks = (0_u8..).take(count).map(|nth| middle + pitch * (f32::from(nth) - (count - 1) as f32 / 2.0));
@@ -86,7 +86,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     let columns = ColumnPositions::new(canvas, view);
     let names = header::draw(canvas, view, &columns) + 9.0;
     let (verdict, tone) = view.anomaly.as_ref().map_or((&view.safeguard, ""), |anomaly| (&anomaly.text, "is-fault"));
-    let (top, floor) = (names + 19.0, canvas.height - 28.0);
+    let footer_gap = (canvas.height - 260.0).clamp(12.0, 20.0);
+    let (top, floor) = (names + 19.0, canvas.height - footer_gap - 8.0);
     // The guarantee gives way to a verdict if there is room for only one.
     let rows_above = |bottom: f32| Rows::new(view, bottom - top - CELL_HEIGHT / 2.0);
     let has_two_lines = rows_above(floor - FOOTER_LINE_HEIGHT - 12.0).hidden_step_count == 0;
@@ -110,16 +111,13 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     for lane in 0..2 {
         draw_activities(canvas, lane, columns.lanes[lane], &timeline);
         for (y, text) in rows.upcoming_offsets[lane].iter().zip(&view.upcoming[lane]) {
-            draw_lane_label(canvas, &columns, lane, top + y, "sql faint", text);
+            canvas.label(lane_label(canvas, &columns, (lane, top + y), false, (TextStyle::CODE, "faint"), text));
         }
     }
     for (index, x) in columns.tracks.iter().enumerate() {
-        canvas.old_label(
-            "mid muted",
-            point(*x, names),
-            track_name_max_width(canvas, view, &columns, index),
-            &view.tracks[index].name,
-        );
+        // An outer name may move a little, to clear its neighbour.
+        let [above, aside] = [0.0, 0.2].map(|share| Anchor::middle(point(x + share * (x - canvas.width / 2.0), names)));
+        canvas.label(Label::new(TextStyle::MUTED, &view.tracks[index].name).at(above).at(aside).required());
         draw_value_lifetimes(canvas, view, index, *x, &timeline);
     }
     for (nth, &(y, step)) in timeline.steps.iter().enumerate() {
@@ -144,13 +142,15 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     for &(y, step) in timeline.steps.iter().filter(|(_, step)| !step.text.is_empty()) {
         draw_statement(canvas, &columns, y, step);
     }
-    let mut at = point(canvas.width / 2.0, end.min(bottom) + 20.0);
+    let mut at = point(canvas.width / 2.0, end.min(bottom) + footer_gap);
     if has_two_lines || verdict.is_empty() {
-        canvas.old_label("mid muted", at, canvas.width, &view.guarantee);
+        canvas.label(Label::new(TextStyle::MUTED, &view.guarantee).at(Anchor::middle(at)).or_truncated());
         at.y += FOOTER_LINE_HEIGHT;
     }
-    if !verdict.is_empty() {
-        canvas.old_label(&["mid strong is-large ", tone].concat(), at, canvas.width, verdict);
+    if let Some(shortest) = verdict.last() {
+        let style = TextStyle::STRONG.class(tone);
+        let label = Label::new(style.larger(1), verdict).or(Wording::new(style, shortest));
+        canvas.label(label.or_truncated().at(Anchor::middle(at)).required());
     }
 }
 
@@ -161,17 +161,6 @@ fn draw_transaction_snapshot(canvas: &mut SceneCanvas<'_>, columns: &ColumnPosit
         rect.snapshot.(writer_hue(Some(lane))) x=(Coord(left)) y=(Coord(y - 6.0)) width=(Coord(right - left)) height="12" rx="6" {}
     });
     canvas.add_to_key(html! { rect.snapshot.t0 x="-10" y="-5" width="20" height="10" rx="5" {} }, "takes its snapshot");
-}
-
-/// Returns the room for a track's name. An outer one gets what the second track's name leaves.
-fn track_name_max_width(canvas: &SceneCanvas<'_>, view: &LanesView, columns: &ColumnPositions, track: usize) -> f32 {
-    let [first, second, ..] = columns.tracks[..] else { return 100.0 };
-    let room = second - first + 3.0;
-    if track == 1 {
-        room
-    } else {
-        2.0 * room - canvas.old_text_width("", &canvas.old_longest_fitting_text("", room, &view.tracks[1].name)) - 6.0
-    }
 }
 
 /// Returns a track's values from the top down. `None` ends the one before it.
@@ -220,7 +209,8 @@ fn draw_value_lifetimes(
         canvas.path(&["solid ", hue].concat(), &d);
         if let Some((_, words)) = lease {
             canvas.add_to_key(html! { path.solid.(hue) d="M-7-8H7L3 8H-3Z" {} }, "lease running down");
-            canvas.old_text("mid strong halo", point(x, to + 9.0), words);
+            let label = Label::new(TextStyle::STRONG.class("halo"), &[words]);
+            canvas.label(label.at(Anchor::middle(point(x, to + 9.0))).priority(Priority::High));
         }
     }
 }
@@ -238,7 +228,7 @@ fn activity_spans(lane: usize, timeline: &StepLayout<'_>) -> Vec<(f32, f32, Acti
 }
 
 fn draw_activities(canvas: &mut SceneCanvas<'_>, lane: usize, x: f32, timeline: &StepLayout<'_>) {
-    canvas.line("guide", point(x, timeline.top - 26.0), point(x, timeline.bottom));
+    canvas.line("guide", point(x, timeline.top - 10.0), point(x, timeline.bottom));
     for (from, to, activity) in activity_spans(lane, timeline) {
         if matches!(activity, Activity::Paused(_)) {
             canvas.rect("area t0", point(x - 8.0, from), point(x + 8.0, to));
@@ -299,10 +289,13 @@ fn shade_race_window(
     let ends: Vec<f32> = [from - 16.0].into_iter().chain(own.map(|(y, _)| *y)).chain([to + 6.0]).collect();
     let gap = ends.windows(2).max_by(|one, other| (one[1] - one[0]).total_cmp(&(other[1] - other[0])));
     let room = columns.lanes[0] - columns.lane_half_width() - 8.0;
-    let fits = text[1..].last().is_some_and(|it| canvas.old_text_width("", it) <= room);
+    let fits = text[1..].last().is_some_and(|it| canvas.text_width(TextStyle::FAULT, it) <= room);
     let gap = gap.filter(|gap| fits && gap[1] - gap[0] >= 32.0);
     match gap {
-        Some(gap) => draw_lane_label(canvas, columns, *lane, gap[0].midpoint(gap[1]), "strong is-fault", &text[1..]),
+        Some(gap) => {
+            let place = (*lane, gap[0].midpoint(gap[1]));
+            canvas.label(lane_label(canvas, columns, place, false, (TextStyle::STRONG, "is-fault"), &text[1..]));
+        }
         None => canvas.explain_cell("band", &text[0]),
     }
 }
@@ -393,19 +386,20 @@ fn draw_lost_value(canvas: &mut SceneCanvas<'_>, at: Point, width: f32, cell: &V
 }
 
 fn draw_statement(canvas: &mut SceneCanvas<'_>, columns: &ColumnPositions, y: f32, step: &LaneStep) {
-    let class = match step.tone {
-        _ if step.turns_stale => "strong is-fault",
-        Tone::Statement => "sql",
-        Tone::Remark => "muted",
-        Tone::Warning => "strong",
-        Tone::Fault => "strong is-fault",
+    let (font, colour, priority) = match if step.turns_stale { Tone::Fault } else { step.tone } {
+        Tone::Statement => (TextStyle::CODE, "", Priority::Required),
+        Tone::Remark => (TextStyle::PLAIN, "muted", Priority::High),
+        Tone::Warning => (TextStyle::STRONG, "", Priority::Required),
+        Tone::Fault => (TextStyle::STRONG, "is-fault", Priority::Required),
     };
     let Some(lane) = step.lane else {
-        let room = columns.lanes[1] - columns.lanes[0];
-        return canvas.old_label(&[class, " mid halo"].concat(), point(canvas.width / 2.0, y), room, &step.text);
+        let least = step.text.last().map_or(0.0, |text| canvas.text_width(font, text));
+        let label =
+            Label::new(font.class(colour).class("halo"), &step.text).at(Anchor::middle(point(canvas.width / 2.0, y)));
+        return canvas.label(label.max_width(least.max(columns.lanes[1] - columns.lanes[0])).priority(priority));
     };
-    let at = point(columns.lanes[lane], y);
-    draw_lane_label(canvas, columns, lane, y, class, &step.text);
+    let (at, has_cell) = (point(columns.lanes[lane], y), step.held.is_some() && columns.has_held_values);
+    canvas.label(lane_label(canvas, columns, (lane, y), has_cell, (font, colour), &step.text).priority(priority));
     if let Some(cell) = step.held.as_ref().filter(|_| columns.has_held_values) {
         draw_value(canvas, at, columns.cell_width, cell);
     }
@@ -418,17 +412,22 @@ fn draw_statement(canvas: &mut SceneCanvas<'_>, columns: &ColumnPositions, y: f3
     }
 }
 
-/// Writes beside a lane, on its outer side.
-fn draw_lane_label(
-    canvas: &mut SceneCanvas<'_>,
+/// Returns a label for the outer side of a lane. If even its shortest wording is too wide, it moves closer to the lane,
+/// unless there is a cell, and then takes the narrowest font.
+fn lane_label(
+    canvas: &SceneCanvas<'_>,
     columns: &ColumnPositions,
-    lane: usize,
-    y: f32,
-    class: &str,
-    wordings: &[impl AsRef<str>],
-) {
-    let x = columns.lanes[lane]
-        + ColumnPositions::label_direction(lane) * (columns.lane_half_width() + canvas.desktop_or_phone(9.0, 6.0));
-    let room = if lane == 0 { x } else { canvas.width - x };
-    canvas.old_label(&[class, if lane == 0 { " end" } else { "" }].concat(), point(x, y), room, wordings);
+    (lane, y): (usize, f32),
+    has_cell: bool,
+    (font, colour): (TextStyle, &'static str),
+    wordings: &[String],
+) -> Label {
+    let (mut label, shortest) = (Label::new(font.class(colour), wordings), wordings.last().map_or("", String::as_str));
+    let mut indent = columns.lane_half_width() + canvas.desktop_or_phone(9.0, 6.0);
+    if canvas.text_width(font, shortest) > columns.lanes[0] - indent {
+        label = label.or(Wording::new(TextStyle::PLAIN.class(colour), shortest)).or_truncated();
+        indent = if has_cell { indent } else { 11.0 };
+    }
+    let at = point(columns.lanes[lane] + ColumnPositions::label_direction(lane) * indent, y);
+    label.at(if lane == 0 { Anchor::end(at) } else { Anchor::start(at) }).max_width(columns.lanes[0] - indent)
 }
