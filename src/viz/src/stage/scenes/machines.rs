@@ -75,6 +75,13 @@ impl SceneCanvas<'_> {
         }
     }
 
+    /// Draws a service's ring in a row. If that is too low for a name in two lines, the ring stretches further.
+    pub(super) fn draw_service_in_row(&mut self, id: ProcessId, at: Point, radius: f32, class: &str) {
+        let half = point(self.row_ring_half_width(id, radius), radius);
+        self.draw_plain_ring(id, ProcessArea { at, half_size: half }, class);
+        self.draw_name(id, "", Rect::around(at, half.x - 4.5, radius - 2.0));
+    }
+
     /// Draws a service's ring, with its version under its name if it has one.
     pub(super) fn draw_service(&mut self, id: ProcessId, at: Point, radius: f32, class: &str, version: &str) {
         let half = point(self.ring_half_width(id, radius), radius);
@@ -88,13 +95,6 @@ impl SceneCanvas<'_> {
             self.draw_name(id, "", room);
             self.fitted_text(TextStyle::MUTED, Anchor::middle(below), 2.0 * half.x - 8.0, &[version]);
         }
-    }
-
-    /// Draws a service's ring in a row. If that is too low for a name in two lines, the ring stretches further.
-    pub(super) fn draw_service_in_row(&mut self, id: ProcessId, at: Point, radius: f32, class: &str) {
-        let half = point(self.row_ring_half_width(id, radius), radius);
-        self.draw_plain_ring(id, ProcessArea { at, half_size: half }, class);
-        self.draw_name(id, "", Rect::around(at, half.x - 4.5, radius - 2.0));
     }
 
     /// Draws a round ring with its name, whose class is `tone`. A ring that is smaller than a finger gets a larger body.
@@ -115,10 +115,22 @@ impl SceneCanvas<'_> {
 
     /// The same without its name. Returns the room for that.
     pub(super) fn draw_replica_ring(&mut self, id: ProcessId, at: Point, half_size: Point) -> Rect {
-        let is_leader = self.view.nodes[id.index()].role == Role::Leader;
-        let class = if is_leader { "is-plain is-leading" } else { "is-plain" };
-        self.draw_plain_ring(id, ProcessArea { at, half_size }, class);
+        self.draw_plain_ring(id, ProcessArea { at, half_size }, self.replica_class(id));
         Rect::around(at, half_size.x - 2.0, 6.5)
+    }
+
+    /// Draws a server of a replicated service with its badge on the left, because it has neighbours on the right.
+    pub(super) fn draw_leftmost_replica(&mut self, id: ProcessId, at: Point) {
+        let body = ProcessArea { at, half_size: point(REPLICA_RADIUS, REPLICA_RADIUS) };
+        self.draw_ring_outline(id, body, self.replica_class(id));
+        self.register_area(id, body);
+        self.draw_name(id, "", Rect::around(at, REPLICA_RADIUS - 2.0, 6.5));
+        let shifted = ProcessArea { at: point(at.x - 2.0 * (REPLICA_RADIUS - 1.0), at.y), ..body };
+        self.draw_fault_badge(shifted, self.server_status(id));
+    }
+
+    fn replica_class(&self, id: ProcessId) -> &'static str {
+        if self.view.nodes[id.index()].role == Role::Leader { "is-plain is-leading" } else { "is-plain" }
     }
 
     /// Returns half the size of a stack of these servers, if their names are too long for round rings.

@@ -31,6 +31,8 @@ impl SceneCanvas<'_> {
         let all: Vec<_> = before.chain(cut_short.map(|_| None)).chain(after).collect();
         let is_pending = |line: &Option<(_, LineState)>| line.is_some_and(|(_, state)| state != LineState::Done);
         let first = all.iter().position(is_pending).map_or(all.len(), |next| next + 1).saturating_sub(rows.max(1));
+        // Once all lines are done, the crash matters more than the last of them.
+        let first = cut_short.filter(|_| !all.iter().any(is_pending)).map_or(first, |crash| first.min(crash));
         for (nth, line) in (0_u8..).zip(all.into_iter().skip(first).take(rows.max(1))) {
             let y = at.y + LINE_HEIGHT * f32::from(nth);
             let start = Anchor::start(point(at.x + 16.0, y));
@@ -48,10 +50,14 @@ impl SceneCanvas<'_> {
                 );
                 self.explain_cell("wash", "part of the transaction");
             }
+            // The code font is wide, and a whole line matters more.
+            let fits = line.text.iter().any(|text| self.text_width(TextStyle::CODE, text) <= width - 18.0);
+            let (usual, strong) =
+                if fits { (TextStyle::CODE, TextStyle::STRONG_CODE) } else { (TextStyle::PLAIN, TextStyle::STRONG) };
             let style = match state {
-                LineState::Done => TextStyle::CODE.class("muted"),
-                LineState::Current => TextStyle::STRONG_CODE,
-                LineState::Upcoming => TextStyle::CODE.class("faint"),
+                LineState::Done => usual.class("muted"),
+                LineState::Current => strong,
+                LineState::Upcoming => usual.class("faint"),
             };
             match state {
                 LineState::Done => self.symbol("tick", point(at.x + 5.0, y), "M-4 0-1.5 3 4-4"),

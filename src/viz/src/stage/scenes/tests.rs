@@ -429,9 +429,12 @@ fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
 #[test]
 fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token() {
     let said = words(&solved_challenge_lab("the-right-pause"), 6_000);
-    for part in
-        ["|sends, then crashes|", "|late write|", "|token 1 ≥ 0: accepted|", "a gap between B’s read and its write"]
-    {
+    for part in [
+        "|sends its write, crashes|",
+        "|late write|",
+        "|token 1 ≥ 0: accepted|",
+        "a gap between B’s read and its write",
+    ] {
         assert!(said.contains(part), "{part}: {said}");
     }
     assert!(!said.contains("B thinks"), "{said}");

@@ -26,7 +26,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
     let is_listed_below = canvas.is_narrow && !has_relay && lines_from(floor + 16.0) >= 3;
     let left = match (canvas.is_narrow, has_relay || is_listed_below) {
         (false, _) => width * 0.63,
-        (true, true) => width * 0.53,
+        (true, true) => (width * 0.53).min(width - 162.0),
         (true, false) => width - 118.0,
     };
     let store = point(left, 2.0 + spare * 0.4);
@@ -68,7 +68,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
     canvas.label(Label::name(&name, "").around(pipe.inflate(0.0, 1.0)).required());
     canvas.draw_service(consumer.id, point(receiver, lower), radius, "is-plain", "");
     canvas.route_straight(queue.store, consumer.id);
-    draw_queued_messages(canvas, queue, point(start.midpoint(end), lower));
+    draw_queued_messages(canvas, queue, point(start.midpoint(end) + 5.0_f32.copysign(start - end), lower));
     draw_sent_items(
         canvas,
         consumer,

@@ -106,14 +106,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
         let y = if by_version { in_group } else { row.bottom - radius + 2.0 };
         canvas.draw_service_in_row(instance.id, point(rings, y), radius, version_hue_and_name(instance).0);
         let (from, to) =
-            (point(rings + canvas.process_area(instance.id).half_size.x + 3.0, y), point(body.right + 2.0, store));
-        canvas.route_link(
-            instance.id,
-            database.id,
-            from,
-            to,
-            point(canvas.desktop_or_phone(7.0, 5.0) * (nth + 1) as f32, 0.0),
-        );
+            (point(canvas.process_area(instance.id).bounds().right + 3.0, y), point(body.right + 2.0, store));
+        // A link bends further if it has to pass wider rings.
+        let detour = (rings + ring_half + 3.0 - from.x.midpoint(to.x)).max(0.0);
+        let bend = point(canvas.desktop_or_phone(7.0, 5.0) * (nth + 1) as f32 + detour, 0.0);
+        canvas.route_link(instance.id, database.id, from, to, bend);
         if !by_version {
             draw_instance_row(canvas, instance, row);
         }

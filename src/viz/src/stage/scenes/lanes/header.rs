@@ -28,7 +28,7 @@ struct Store<'a> {
 
 /// Places each store above its tracks, or as near to them as the names allow.
 fn place_stores<'a>(canvas: &SceneCanvas<'_>, view: &'a LanesView, columns: &ColumnPositions) -> Vec<Store<'a>> {
-    let (mut stores, mut shift) = (Vec::<Store<'_>>::new(), 0.0);
+    let (mut stores, mut shift) = (Vec::<Store<'_>>::new(), 0.0_f32);
     for servers in view.tracks.iter().map(|track| &track.owners[..]) {
         if stores.iter().any(|store| store.servers == servers) {
             continue;
@@ -44,6 +44,12 @@ fn place_stores<'a>(canvas: &SceneCanvas<'_>, view: &'a LanesView, columns: &Col
         let x = stores.last().map_or(middle, |last| middle.max(last.x + last.half_width + STORE_GAP + half_width));
         shift = (x - middle) / 2.0;
         stores.push(Store { servers, x, half_width });
+    }
+    // Where the actors would be short of room, they share what there is.
+    if let Some((first, last)) = stores.first().zip(stores.last()) {
+        let [left, right] = view.actors.map(|actor| 2.0 * canvas.ring_half_width(actor, RADIUS) + LINK_LENGTH_MIN);
+        let (before, after) = (first.x - first.half_width - left, canvas.width - last.x - last.half_width - right);
+        shift = if before + after < 0.0 { (before - after) / 2.0 } else { shift.min(before).max(-after) };
     }
     for store in &mut stores {
         store.x -= shift;
@@ -88,13 +94,16 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView, columns: &Col
 fn draw_clients(canvas: &mut SceneCanvas<'_>, actor: ProcessId, outward: f32) {
     let ProcessArea { at, half_size: half } = canvas.process_area(actor);
     let x = at.x + outward * (half.x + canvas.desktop_or_phone(44.0, 30.0));
-    let at = point(x.max(PERSON_HALF_SIZE).min(canvas.width - PERSON_HALF_SIZE), at.y);
+    let x = x.max(PERSON_HALF_SIZE).min(canvas.width - PERSON_HALF_SIZE);
+    // Without room beside its ring, a client goes below it.
+    let at =
+        point(x, if (x - at.x).abs() < half.x + PERSON_HALF_SIZE { at.y + half.y + PERSON_HALF_SIZE } else { at.y });
     if let [client] = canvas.clients_of(actor)[..]
         && canvas.process_area(client) == ProcessArea::default()
     {
         let person = Rect::around(at, PERSON_HALF_SIZE - 3.0, PERSON_HALF_SIZE + 2.0);
         let beside = if outward < 0.0 { Anchor::left_of(person) } else { Anchor::right_of(person) };
-        canvas.label(Label::name(&canvas.process_name(client), "").at(beside).at(Anchor::below(person)));
+        canvas.label(Label::name(&canvas.process_name(client), "").at(beside).around(person));
     }
     canvas.draw_unplaced_clients(actor, at, point(outward * 2.0 * (PERSON_HALF_SIZE + 2.0), 0.0), false);
 }
@@ -108,7 +117,12 @@ fn draw_lock_service(canvas: &mut SceneCanvas<'_>, servers: &[ProcessId], [near,
         (point(stack.left, at.y), point(stack.right + 2.0, stack.top + 10.0))
     } else {
         for (&id, offset) in shown.iter().zip(LOCK_SERVER_OFFSETS) {
-            canvas.draw_replica(id, point(at.x + offset.x, at.y + offset.y));
+            let at = point(at.x + offset.x, at.y + offset.y);
+            if offset.x < 0.0 {
+                canvas.draw_leftmost_replica(id, at);
+            } else {
+                canvas.draw_replica(id, at);
+            }
         }
         (point(at.x - 16.0, at.y - 10.0), point(at.x + 12.0, at.y - 23.0))
     };

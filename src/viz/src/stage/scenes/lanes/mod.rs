@@ -110,6 +110,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     shade_race_window(canvas, view, &columns, &timeline);
     for lane in 0..2 {
         draw_activities(canvas, lane, columns.lanes[lane], &timeline);
+        label_earlier_interruption(canvas, &columns, lane, &timeline);
         for (y, text) in rows.upcoming_offsets[lane].iter().zip(&view.upcoming[lane]) {
             canvas.label(lane_label(canvas, &columns, (lane, top + y), false, (TextStyle::CODE, "faint"), text));
         }
@@ -125,7 +126,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
             draw_transaction_snapshot(canvas, &columns, lane, y);
         }
         if let Some((lane, access)) = step.lane.zip(step.access) {
-            let sent_y = crash_y_if_down(&timeline.steps[..nth], lane).filter(|_| access.0 != Access::Expired);
+            let sent_y = crash_y_if_down(&timeline, nth, lane).filter(|_| access.0 != Access::Expired);
             draw_access_arrow(canvas, &columns, lane, [sent_y.unwrap_or(y), y], step, access);
         }
     }
@@ -264,6 +265,21 @@ fn draw_activities(canvas: &mut SceneCanvas<'_>, lane: usize, x: f32, timeline: 
     }
 }
 
+/// Repeats at the top why a lane is paused, waiting or down, if the step that says so is out of sight.
+fn label_earlier_interruption(
+    canvas: &mut SceneCanvas<'_>,
+    columns: &ColumnPositions,
+    lane: usize,
+    timeline: &StepLayout<'_>,
+) {
+    let latest = timeline.earlier_steps.iter().rfind(|step| step.lane == Some(lane) && step.activity.is_some());
+    if let Some(LaneStep { activity: Some(Activity::Paused(_) | Activity::Waiting | Activity::Down), text, .. }) =
+        latest
+    {
+        canvas.label(lane_label(canvas, columns, (lane, timeline.top), false, (TextStyle::STRONG, ""), text));
+    }
+}
+
 /// Shades the window in which things can go wrong. It is labelled in a gap between a lane's steps, or else in the key,
 /// which gets its first wording.
 fn shade_race_window(
@@ -300,11 +316,13 @@ fn shade_race_window(
     }
 }
 
-/// Returns the place of a lane's crash, if it is down after these steps.
-fn crash_y_if_down(steps: &[(f32, &LaneStep)], lane: usize) -> Option<f32> {
-    let mut own = steps.iter().rev().filter(|(_, step)| step.lane == Some(lane));
+/// Returns the place of a lane's crash, if it is down before the nth step in sight. An earlier crash is at the top.
+fn crash_y_if_down(timeline: &StepLayout<'_>, nth: usize, lane: usize) -> Option<f32> {
+    let earlier = timeline.earlier_steps.iter().map(|step| (timeline.top, step));
+    let mut own =
+        earlier.chain(timeline.steps[..nth].iter().copied()).rev().filter(|(_, step)| step.lane == Some(lane));
     let (y, latest) = own.find(|(_, step)| step.activity.is_some())?;
-    (latest.activity == Some(Activity::Down)).then_some(*y)
+    (latest.activity == Some(Activity::Down)).then_some(y)
 }
 
 /// Draws an access that leaves its lane at `sent_y`, and reaches its track at `y`.
@@ -394,8 +412,8 @@ fn draw_statement(canvas: &mut SceneCanvas<'_>, columns: &ColumnPositions, y: f3
     };
     let Some(lane) = step.lane else {
         let least = step.text.last().map_or(0.0, |text| canvas.text_width(font, text));
-        let label =
-            Label::new(font.class(colour).class("halo"), &step.text).at(Anchor::middle(point(canvas.width / 2.0, y)));
+        let label = Label::new(font.class(colour).class("halo on-line"), &step.text)
+            .at(Anchor::middle(point(canvas.width / 2.0, y)));
         return canvas.label(label.max_width(least.max(columns.lanes[1] - columns.lanes[0])).priority(priority));
     };
     let (at, has_cell) = (point(columns.lanes[lane], y), step.held.is_some() && columns.has_held_values);

@@ -197,8 +197,9 @@ fn draw_value_row(
             draw_solid_segment(canvas, value_colour_class(view, value), bounds, &[&value.to_string()]);
         } else {
             let middle = bounds.centre().y;
-            draw_segment(canvas, "backdrop", TextStyle::FAULT.class("halo"), bounds, &["down"]);
+            draw_segment(canvas, "backdrop", TextStyle::PLAIN.class("is-fault halo on-line"), bounds, &["down"]);
             canvas.line("lifeline is-down", point(from, middle), point(to, middle));
+            canvas.add_to_key(html! { path.lifeline.is-down d="M-10 0H10" {} }, "down");
         }
     }
 }

@@ -69,8 +69,11 @@ impl Source {
         canvas.cell(value_colour_class(view, latest), Fill::Solid, value, 30.0, &price_text(latest));
         canvas.draw_client(view.operator, operator);
         let person = canvas.process_area(view.operator).bounds();
-        let name = Label::name(&canvas.process_name(view.operator), "halo").at(Anchor::above(person));
-        canvas.label(name.at(Anchor::left_of(person)).around(person).priority(Priority::High));
+        let name =
+            Label::name(&canvas.process_name(view.operator), "halo").at(Anchor::above(person.inflate(0.0, -2.0)));
+        canvas.label(
+            name.at(Anchor::left_of(person)).at(Anchor::right_of(person)).around(person).priority(Priority::High),
+        );
         let bounds = frame.unwrap_or_else(|| Rect::around(centre, STORE_RADIUS, STORE_RADIUS));
         let source = Self { processes: view.servers.clone(), bounds, is_round: frame.is_none() };
         let from = canvas.edge_point_facing(view.operator, centre);

@@ -77,13 +77,15 @@ impl Wheel {
             if let Some(words) = self.customer.and_then(|_| propagation_delay_text(view, watcher)) {
                 // Watchers that waited equally long share one label, on any of their links.
                 let shared = delays.iter().position(|(other, _)| *other == words).map(|nth| delays.remove(nth).1);
-                let label = shared
-                    .unwrap_or_else(|| Label::new(TextStyle::MUTED.class("halo"), &[&words]).key(watcher.id.0.into()));
-                let label = label.at(Anchor::middle(to.lerp(from, 0.55))).at(Anchor::middle(to.lerp(from, 0.4)));
-                let ring = canvas.process_area(watcher.id).bounds();
-                let beside = Anchor::right_of(ring);
-                delays
-                    .push((words, if is_visited { label.at(beside).at(beside.by_top()).around(ring) } else { label }));
+                let mut label = shared.unwrap_or_else(|| {
+                    let style = TextStyle::MUTED.class("halo on-line");
+                    Label::new(style, &[&words]).or(Wording::in_two_lines(style, &words)).key(watcher.id.0.into())
+                });
+                for share in [0.55, 0.4] {
+                    label = label.at(Anchor::middle(to.lerp(from, share)));
+                }
+                let beside = Anchor::right_of(canvas.process_area(watcher.id).bounds());
+                delays.push((words, if is_visited { label.at(beside) } else { label }));
             }
             if view.watchers.len() <= WATCHERS_WITH_REMARKS_MAX && has_slow_link(canvas, watcher.id) {
                 self.label_slow_link(canvas, watcher.id);
