@@ -20,6 +20,7 @@ mod program;
 pub(crate) mod replicas;
 mod scene_canvas;
 mod sites;
+mod stretched;
 #[cfg(test)]
 mod tests;
 mod topic;

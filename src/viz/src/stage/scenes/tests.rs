@@ -1,6 +1,7 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
 mod off_the_path;
+mod tight_spaces;
 
 use lesson::course::LabBlock;
 use model::rng::SeededRng;
@@ -330,7 +331,7 @@ fn a_slow_consumer_works_through_its_batch_loses_its_partition_and_has_its_commi
         (6_210, "|missed its deadline|", false),
         (7_255, "|late commit rejected|", false),
     ] {
-        assert_eq!(words(&state, at).matches(status).count(), 2, "{}", words(&state, at));
+        assert_eq!(words(&state, at).replace('|', "||").matches(status).count(), 2, "{}", words(&state, at));
         let routes = draw_scene(&state, DESK).unwrap().arrangement.routes;
         assert_eq!(routes.iter().any(|route| route.callees == [ProcessId(2)]), has_partition, "at {at}");
     }
@@ -501,6 +502,11 @@ fn membership_lab(id: &str) -> LabState {
     )
 }
 
+/// Returns the role of one of four servers. The roles are a membership scene's last words.
+fn role_in_ring(said: &str, server: usize) -> &str {
+    said.rsplit('|').nth(4 - server).unwrap_or_default()
+}
+
 #[test]
 fn a_voter_that_never_starts_raises_the_majority_and_stops_writes() {
     let state = membership_lab("the-typo");
@@ -535,10 +541,11 @@ fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
     assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
     let said = words(&state, 8_500);
     assert!(
-        said.contains("|A is cut off|B|D|A|stop for 0.") && said.contains("|no leader|B is elected|B|D|A|go on|"),
+        said.contains("|A is cut off|B|D|A|stop for 0.")
+            && said.contains("|needs a new leader|B is elected|B|D|A|go on|"),
         "{said}"
     );
-    assert!(said.contains("|A|cut off|") && !said.contains("loads snapshot"), "{said}");
+    assert!(role_in_ring(&said, 0) == "cut off" && !said.contains("loads snapshot"), "{said}");
 }
 
 #[test]
@@ -561,7 +568,7 @@ fn a_cut_that_is_wholly_healed_keeps_its_row_and_no_longer_counts() {
     state.seek(ms(3_500));
     assert!(state.apply_action(Action::HealAll));
     let said = words(&state, 4_900);
-    assert!(said.contains("|A is cut off|B|A|") && !said.contains("|A|cut off|"), "{said}");
+    assert!(said.contains("|A is cut off|B|A|") && role_in_ring(&said, 0) != "cut off", "{said}");
 }
 
 #[test]

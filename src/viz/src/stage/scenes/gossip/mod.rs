@@ -5,6 +5,7 @@
 
 mod chart;
 mod grid;
+mod names;
 mod sizes;
 mod timeouts;
 
@@ -16,7 +17,7 @@ use sim::{Action, ProcessId};
 
 use self::grid::Grid;
 use super::scene_canvas::SceneCanvas;
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
 use crate::lab::state::LabState;
 use crate::stage::layout::ProcessArea;
 use crate::stage::node::epoch_class;
@@ -24,6 +25,8 @@ use crate::stage::node::epoch_class;
 const TITLE_HEIGHT: f32 = 20.0;
 /// The height that the grid needs before the timeouts get any.
 const GRID_MIN: f32 = 130.0;
+/// The area that each node needs before the chart gets any.
+const NODE_AREA_MIN: f32 = 22.0 * 21.0;
 /// The number of nodes whose probes are drawn.
 const PROBES_SHOWN: usize = 4;
 
@@ -39,20 +42,22 @@ enum Mode {
 }
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView) {
+    let mut bottom = canvas.height;
     if compares_cluster_sizes(canvas.state, view) && canvas.state.lesson_text.stake.has_scene() {
-        canvas.height -= sizes::HEIGHT;
-        sizes::draw(canvas, view, canvas.height);
+        bottom -= sizes::HEIGHT;
+        sizes::draw(canvas, view, bottom);
     }
-    let has_room_for_times = compares_cluster_sizes(canvas.state, view) && canvas.height >= 260.0;
+    let has_room_for_times = compares_cluster_sizes(canvas.state, view) && bottom >= 260.0;
     let least_chart = if has_room_for_times { chart::HEIGHT_WITH_TIMES } else { 52.0 };
-    let chart_top = canvas.height - (canvas.height * 0.24).clamp(least_chart, 96.0);
+    let chart_top = bottom - (bottom * 0.24).clamp(least_chart, 96.0);
+    let has_room_for_chart = (chart_top - TITLE_HEIGHT - 4.0) * canvas.width >= NODE_AREA_MIN * view.nodes.len() as f32;
     // Where a stall meets a crash, the timeouts explain both, and take the chart's place.
-    let has_chart = view.busy.is_none() || !has_scripted_crash(canvas.state);
+    let has_chart = has_room_for_chart && (view.busy.is_none() || !has_scripted_crash(canvas.state));
     let (floor, timeouts_height) =
-        if has_chart { (chart_top, timeouts::HEIGHT_MIN) } else { (canvas.height, canvas.height - chart_top + 4.0) };
+        if has_chart { (chart_top, timeouts::HEIGHT_MIN) } else { (bottom, bottom - chart_top + 4.0) };
     let stall = view.busy.map(|(_, stall)| stall).filter(|_| floor >= TITLE_HEIGHT + GRID_MIN + timeouts_height);
     let grid_bottom = floor - 4.0 - if stall.is_some() { timeouts_height } else { 0.0 };
-    let grid = Grid::fit_nodes(view.nodes.len(), point(0.0, TITLE_HEIGHT), point(canvas.width, grid_bottom));
+    let (grid, names) = names::fit_named_grid(canvas, point(0.0, TITLE_HEIGHT), point(canvas.width, grid_bottom));
     if let Some(stall) = stall {
         timeouts::draw(canvas, view, stall, grid_bottom + 2.0, timeouts_height);
     }
@@ -83,7 +88,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView) {
     };
     draw_title(canvas, view, mode, has_accusations && !stalled.is_some_and(shares_verdicts));
     for id in grid.node_ids() {
-        draw_node(canvas, view, grid, mode, id, has_accusations);
+        draw_node(canvas, view, grid, mode, id, &names[id.index()], has_accusations);
     }
     // After the rings, whose meanings matter more when the key is short of room.
     if !has_accusations && !draw_crash_confirmations(canvas, view, grid, mode) {
@@ -91,7 +96,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView) {
     }
     grid.draw_cuts(canvas);
     if has_chart {
-        chart::draw(canvas, view, chart_top);
+        chart::draw(canvas, view, chart_top, bottom);
     }
     canvas.arrangement.is_mesh = true;
 }
@@ -119,7 +124,9 @@ fn draw_title(canvas: &mut SceneCanvas<'_>, view: &GossipView, mode: Mode, is_ta
     };
     let untold = if let Mode::SeenBy(id) = mode { unshared_dead_verdict_count(view, id) } else { 0 };
     let remarks = match (mode, view.busy) {
-        (Mode::Clusters, _) if canvas.view.has_cut_link() => vec!["each has declared the other nodes dead".to_owned()],
+        (Mode::Clusters, _) if canvas.view.has_cut_link() => {
+            vec!["each has declared the other nodes dead".to_owned(), "each thinks the others are dead".to_owned()]
+        }
         (Mode::Clusters, _) => vec![
             "the network works, but each thinks that the others are dead".to_owned(),
             "though the network works".to_owned(),
@@ -127,6 +134,7 @@ fn draw_title(canvas: &mut SceneCanvas<'_>, view: &GossipView, mode: Mode, is_ta
         (Mode::SeenBy(_), _) if !is_tally && untold > 0 => vec![
             format!("{untold} wrongly dead, to be sent when its stall ends"),
             format!("{untold} wrongly dead, not yet sent"),
+            format!("{untold} wrongly dead"),
         ],
         (Mode::NewsOf(_), _) if has_confirmations(view) => match view.witnesses.len() {
             1 => vec!["one accuser so far, who has to wait".to_owned(), "one accuser".to_owned()],
@@ -140,16 +148,16 @@ fn draw_title(canvas: &mut SceneCanvas<'_>, view: &GossipView, mode: Mode, is_ta
                 format!("{name} stalls"),
             ]
         }
-        _ => vec!["each node probes one other at a time".to_owned(), String::new()],
+        _ => vec!["each node probes one other at a time".to_owned()],
     };
-    let room = canvas.width - canvas.old_text_width("is-large", &title) - 14.0;
-    canvas.old_text("strong is-large", point(0.0, 8.0), &title);
-    canvas.old_label(
-        if untold > 0 && !is_tally { "end strong is-fault" } else { "end muted" },
-        point(canvas.width, 8.0),
-        room,
-        &remarks,
-    );
+    let title = Label::new(TextStyle::STRONG.larger(1), &[title]).or_truncated();
+    canvas.label(title.at(Anchor::start(point(0.0, 8.0))).required());
+    let (style, priority) = if untold > 0 && !is_tally {
+        (TextStyle::FAULT, Priority::Required)
+    } else {
+        (TextStyle::MUTED, Priority::Normal)
+    };
+    canvas.label(Label::new(style, &remarks).at(Anchor::end(point(canvas.width, 8.0))).priority(priority));
 }
 
 /// Returns the number of running nodes that a stalled node lists as dead, if no other node lists any of them so.
@@ -191,9 +199,9 @@ fn draw_crash_confirmations(canvas: &mut SceneCanvas<'_>, view: &GossipView, gri
     }
     for &witness in &view.witnesses {
         grid.draw_arrow(canvas, "t1", witness, crashed);
-        canvas.dot("ring", grid.node_centre(witness), grid.radius + 3.0);
+        grid.draw_outline(canvas, "strand is-plain", witness, grid.radius + 3.0);
     }
-    canvas.add_to_key(html! { circle.ring r="7" {} }, "its own probe failed too");
+    canvas.add_to_key(html! { circle.strand.is-plain r="7" {} }, "its own probe failed too");
     true
 }
 
@@ -251,6 +259,7 @@ fn draw_node(
     grid: Grid,
     mode: Mode,
     id: ProcessId,
+    name: &str,
     marks_wronged: bool,
 ) {
     let node = &view.nodes[id.index()];
@@ -273,38 +282,33 @@ fn draw_node(
             Belief::Suspect => ("is-suspect", "", "suspects it"),
             Belief::Dead => ("is-filled", "t1", "knows it"),
         },
-        (Mode::SeenBy(observer), _) if observer == id => ("is-leading", "", ""),
+        (Mode::SeenBy(observer), _) if observer == id && !marks_wronged => ("is-observer", "", "observer"),
         (Mode::SeenBy(observer), _) => match belief(id, observer) {
             Belief::Alive => ("is-member", "", "alive"),
             Belief::Suspect => ("is-suspect", "", "suspect"),
             Belief::Dead => ("is-dead", "", "dead"),
         },
     };
-    let (at, radius) = (grid.node_centre(id), grid.radius * if is_busy { 1.25 } else { 1.0 });
+    let (at, radius) = (grid.node_centre(id), if is_busy { grid.busy_radius() } else { grid.radius });
     let classes = [class, " ", if hue.is_empty() { "t0" } else { hue }].concat();
-    // The number says enough, and leaves room for a hundred.
-    let name = canvas.process_name(id);
-    let name = name.strip_prefix('n').filter(|rest| rest.parse::<u8>().is_ok()).unwrap_or(&name);
-    let name_width = canvas.old_text_width("", name);
-    let is_named = name_width <= 2.0 * radius;
-    let half_width = if is_named && name.len() > 2 { radius.max(name_width / 2.0 + 6.0) } else { radius };
-    canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
+    // Three digits need a slightly wider ring.
+    let half_width = (radius + grid.stretch).max(canvas.text_width(TextStyle::STRONG, name) / 2.0 + 1.5);
+    canvas.draw_pressable_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
     if is_wronged {
-        canvas.dot("harm", at, radius);
+        grid.draw_outline(canvas, "harm", id, radius);
     }
-    canvas.arrangement.bodies[id.index()].half_size = point(radius.max(10.0), radius.max(10.0));
     if !meaning.is_empty() {
         canvas.add_to_key(
             html! { rect.machine-outline.(classes) x="-7" y="-7" width="14" height="14" rx="7" {} },
             meaning,
         );
     }
-    if is_named {
-        let tone = match class {
-            "is-dead" => "muted struck",
-            _ if hue.is_empty() => "muted",
-            _ => "on-solid",
-        };
-        canvas.old_text(&["mid ", tone, " ", hue].concat(), at, name);
-    }
+    let style = match mode {
+        _ if !hue.is_empty() => TextStyle::STRONG.class("on-solid").class(hue),
+        Mode::SeenBy(by) if belief(id, by) == Belief::Dead && (is_doubted || !canvas.is_down(id)) => {
+            TextStyle::MUTED.class("struck")
+        }
+        _ => TextStyle::MUTED,
+    };
+    canvas.text(style, Anchor::middle(at), name);
 }

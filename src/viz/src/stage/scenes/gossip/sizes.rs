@@ -8,7 +8,7 @@ use model::view::scene::GossipView;
 use registry::Scenario;
 use sim::By;
 
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const ROW_HEIGHT: f32 = 17.0;
@@ -55,16 +55,18 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, top: f32) {
         let seconds = column.seconds.map_or_else(|| "…".to_owned(), |seconds| format!("{seconds} s"));
         let rate = if column.packet_rate == 0 { "…".to_owned() } else { column.packet_rate.to_string() };
         for (row, text) in (0_u8..).zip([column.nodes.to_string(), rate, seconds]) {
-            canvas.old_text("mid strong is-large", point(x + pitch / 2.0, y(row.into())), &text);
+            canvas.text(TextStyle::STRONG.larger(1), Anchor::middle(point(x + pitch / 2.0, y(row.into()))), &text);
         }
     }
     for (row, wordings) in (0_u8..).zip(titles) {
         canvas.line("guide", point(0.0, y(f32::from(row) - 0.5)), point(canvas.width, y(f32::from(row) - 0.5)));
-        canvas.old_label(if row == 0 { "strong" } else { "muted" }, point(0.0, y(row.into())), left, wordings);
+        let style = if row == 0 { TextStyle::STRONG } else { TextStyle::MUTED };
+        canvas.fitted_text(style, Anchor::start(point(0.0, y(row.into()))), left - 2.0, wordings);
     }
     if columns.len() == 1 {
         let at = point(left + 2.0 * pitch, y(0.0));
-        canvas.old_label("mid faint", at, 2.0 * pitch, &["try another size"]);
+        canvas
+            .label(Label::new(TextStyle::FAINT, &["try another size"]).at(Anchor::middle(at)).priority(Priority::Low));
     }
 }
 

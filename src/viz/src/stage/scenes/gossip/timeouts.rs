@@ -5,7 +5,7 @@ use model::headline::format_span;
 use model::view::scene::GossipView;
 use sim::Span;
 
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Rect, Scale, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 pub(super) const HEIGHT_MIN: f32 = 50.0;
@@ -25,11 +25,15 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, stall: Span,
         (["timeout once others confirm", "timeout, confirmed"], confirmed, "solid t1"),
     ];
     let left = canvas.desktop_or_phone(176.0, 110.0);
-    let unit = (canvas.width - left - canvas.desktop_or_phone(190.0, 44.0)) / lone.max(stall).0.max(1) as f32;
+    let scale = Scale::new((0.0, lone.max(stall).0 as f32), left, canvas.width - canvas.desktop_or_phone(190.0, 48.0));
     for (nth, (wordings, length, class)) in (0_u8..).zip(bars) {
-        let (y, right) = (top + pitch * (f32::from(nth) + 0.6), left + unit * length.0 as f32);
-        canvas.old_label("muted", point(0.0, y), left - 2.0, &wordings);
-        canvas.rect(class, point(left, y - pitch / 3.0), point(right, y + pitch / 3.0));
+        let (y, right) = (top + pitch * (f32::from(nth) + 0.6), scale.at(length.0 as f32));
+        canvas.label(
+            Label::new(TextStyle::MUTED, &wordings).at(Anchor::start(point(0.0, y))).max_width(left - 2.0).required(),
+        );
+        let (from, to) = (point(left, y - pitch / 3.0), point(right, y + pitch / 3.0));
+        canvas.rect(class, from, to);
+        canvas.reserve(Rect::between(from, to));
         let seconds = format_span(length);
         let remark = match nth {
             1 if is_too_short => ": ends within a stall",
@@ -37,12 +41,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, stall: Span,
             2 if confirmed == lone => ": the same",
             _ => "",
         };
-        let class = if nth == 1 && is_too_short { "strong is-fault" } else { "strong" };
-        canvas.old_label(
-            class,
-            point(right + 6.0, y),
-            canvas.width - right - 6.0,
-            &[[&seconds, remark].concat(), seconds],
-        );
+        let style = if nth == 1 && is_too_short { TextStyle::FAULT } else { TextStyle::STRONG };
+        let label = Label::new(style, &[[&seconds, remark].concat(), seconds]);
+        canvas.label(label.at(Anchor::right_of(Rect::between(from, to))).required());
     }
 }

@@ -7,9 +7,8 @@ use sim::{ProcessId, Span};
 
 use super::NEVER_STARTED_LABEL;
 use super::steps::{Change, Step};
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Point, Rect, TextStyle, point};
 use crate::dom::number::Coord;
-use crate::stage::name::abbreviate;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const HEADER_HEIGHT: f32 = 20.0;
@@ -23,7 +22,7 @@ const ROWS_MIN: usize = 6;
 const NOTICEABLE_STALL_MIN: Span = Span::from_millis(150);
 
 /// The left edges of the columns, and the sizes within a row.
-struct Columns {
+struct Columns<'a> {
     step: f32,
     voters: f32,
     writes: f32,
@@ -31,18 +30,22 @@ struct Columns {
     row_height: f32,
     /// The distance between two voters.
     pitch: f32,
+    /// The text in each server's disc.
+    short_names: &'a [String],
 }
 
 /// Draws the latest steps that fit between a corner and the opposite corner of the canvas.
-pub(super) fn draw(canvas: &mut SceneCanvas<'_>, steps: &[Step], corner: Point) {
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, steps: &[Step], short_names: &[String], corner: Point) {
     let (width, height) = (canvas.width - corner.x, canvas.height - corner.y - HEADER_HEIGHT - 2.0);
-    let steps = &steps[steps.len().saturating_sub(((height / ROW_MIN) as usize).max(1))..];
-    let row_height = (height / steps.len().max(ROWS_MIN) as f32).clamp(ROW_MIN, ROW_MAX);
-    let (voters, writes) = (corner.x + width * 0.31, canvas.width - (width * 0.31).max(104.0));
+    let row_min =
+        short_names.iter().map(|name| canvas.text_width(TextStyle::STRONG, name) + 9.0).fold(ROW_MIN, f32::max);
+    let steps = &steps[steps.len().saturating_sub(((height / row_min) as usize).max(1))..];
+    let row_height = (height / steps.len().max(ROWS_MIN) as f32).clamp(row_min, ROW_MAX);
+    let (voters, writes) = (corner.x + (width * 0.31).max(89.0), canvas.width - (width * 0.31).max(94.0));
     let pitch = ((writes - voters - 14.0) / canvas.view.nodes.len() as f32).min(row_height - 5.0).min(30.0);
-    let columns = Columns { step: corner.x + 5.0, voters, writes, right: canvas.width, row_height, pitch };
+    let columns = Columns { step: corner.x + 5.0, voters, writes, right: canvas.width, row_height, pitch, short_names };
     for (x, title) in [(columns.step, "Step"), (voters, "Voters"), (writes, "Writes")] {
-        canvas.old_text("faint", point(x, corner.y + 9.0), title);
+        canvas.text(TextStyle::FAINT, Anchor::start(point(x, corner.y + 9.0)), title);
     }
     let top = |row: usize| corner.y + HEADER_HEIGHT + row_height * row as f32;
     for row in 0..=(height / row_height + 0.01) as usize {
@@ -59,25 +62,25 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, steps: &[Step], corner: Point) 
     }
 }
 
-fn draw_row(canvas: &mut SceneCanvas<'_>, columns: &Columns, step: &Step, y: f32, verdict: String, is_stalled: bool) {
+fn draw_row(
+    canvas: &mut SceneCanvas<'_>,
+    columns: &Columns<'_>,
+    step: &Step,
+    y: f32,
+    verdict: String,
+    is_stalled: bool,
+) {
     let has_two_lines = columns.row_height >= TWO_LINE_ROW_HEIGHT_MIN;
-    let (names, remark) = step_names_and_remark(canvas, step);
-    let step_width = columns.voters - columns.step;
-    if let Some(remark) = remark.filter(|_| has_two_lines) {
-        canvas.old_label("strong", point(columns.step, y - 6.5), step_width, &names[names.len() - 1..]);
-        canvas.old_label("muted", point(columns.step, y + 6.0), step_width, &[remark]);
-    } else {
-        canvas.old_label(
-            if step.is_refused { "muted struck" } else { "strong" },
-            point(columns.step, y),
-            step_width,
-            &names,
-        );
-    }
+    draw_step_name(canvas, columns, step, y);
     if step.is_refused {
         let wordings: &[&str] =
             if step.lacks_majority() { &["refused: that needs a majority too", "refused"] } else { &["refused"] };
-        return canvas.old_label("strong is-fault", point(columns.voters, y), columns.right - columns.voters, wordings);
+        return canvas.fitted_text(
+            TextStyle::FAULT,
+            Anchor::start(point(columns.voters, y)),
+            columns.right - columns.voters,
+            wordings,
+        );
     }
     draw_voters_and_learners(canvas, columns, step, y);
     let is_split = !step.cut_off.intersection(step.voters).is_empty();
@@ -96,17 +99,45 @@ fn draw_row(canvas: &mut SceneCanvas<'_>, columns: &Columns, step: &Step, y: f32
         let (count, majority) = (step.ready_voter_count(), step.majority_size());
         [format!("{count} {ready}, needs {majority}"), format!("has {count}, needs {majority}")]
     };
-    let (class, width) = (if is_stalled { "strong is-fault" } else { "strong" }, columns.right - columns.writes);
+    let (style, width) =
+        (if is_stalled { TextStyle::FAULT } else { TextStyle::STRONG }, columns.right - columns.writes);
     if has_two_lines {
-        canvas.old_label(class, point(columns.writes, y - 6.5), width, &[verdict]);
-        canvas.old_label("muted", point(columns.writes, y + 6.0), width, &reasons);
+        canvas.fitted_text(style, Anchor::start(point(columns.writes, y - 6.5)), width, &[verdict]);
+        canvas.fitted_text(TextStyle::MUTED, Anchor::start(point(columns.writes, y + 6.0)), width, &reasons);
     } else {
         let share = if awaits_election {
             format!("{verdict}: no leader")
         } else {
             format!("{verdict}: {} of {} {ready}", step.ready_voter_count(), voters.len())
         };
-        canvas.old_label(class, point(columns.writes, y), width, &[share, verdict]);
+        canvas.fitted_text(style, Anchor::start(point(columns.writes, y)), width, &[share, verdict]);
+    }
+}
+
+/// Writes what happened. It uses a server's short name only if the whole one doesn't fit, even in two lines.
+fn draw_step_name(canvas: &mut SceneCanvas<'_>, columns: &Columns<'_>, step: &Step, y: f32) {
+    let style = if step.is_refused { TextStyle::MUTED.class("struck") } else { TextStyle::STRONG };
+    let (mut names, remark) = step_names_and_remark(canvas, step, columns.short_names);
+    let (width, has_two_lines) = (columns.voters - columns.step - 3.0, columns.row_height >= TWO_LINE_ROW_HEIGHT_MIN);
+    let [upper, middle, lower] = [-6.5, 0.0, 6.0].map(|shift| Anchor::start(point(columns.step, y + shift)));
+    let fits = |text: &str| canvas.text_width(style, text) <= width;
+    let mut halves = names[0].match_indices(' ').map(|(at, _)| [&names[0][..at], &names[0][at + 1..]]);
+    let needs_break = has_two_lines && !fits(&names[0]);
+    match (remark, halves.find(|lines| needs_break && lines.iter().all(|line| fits(line)))) {
+        (Some(remark), _) if has_two_lines => {
+            canvas.fitted_text(style, upper, width, &names);
+            canvas.fitted_text(TextStyle::MUTED, lower, width, &[remark]);
+        }
+        (_, Some([first, second])) => {
+            canvas.text(style, upper, first);
+            canvas.text(style, lower, second);
+        }
+        (remark, None) => {
+            if let Some(remark) = remark {
+                names.insert(0, [&names[0], ", ", &remark].concat());
+            }
+            canvas.fitted_text(style, middle, width, &names);
+        }
     }
 }
 
@@ -126,8 +157,12 @@ fn write_availability_verdict(step: &Step) -> (String, bool) {
     }
 }
 
-/// Returns a step's names, longest first, and a remark that can stand under the shortest.
-fn step_names_and_remark(canvas: &SceneCanvas<'_>, step: &Step) -> (Vec<String>, Option<String>) {
+/// Returns a step's names, longest first, and a remark on it.
+fn step_names_and_remark(
+    canvas: &SceneCanvas<'_>,
+    step: &Step,
+    short_names: &[String],
+) -> (Vec<String>, Option<String>) {
     let (before, id, after) = match step.change {
         Change::Start => return (vec!["at first".to_owned()], None),
         Change::Reconfigure => return (vec!["change voters".to_owned(), "change".to_owned()], None),
@@ -149,7 +184,7 @@ fn step_names_and_remark(canvas: &SceneCanvas<'_>, step: &Step) -> (Vec<String>,
         Change::Becomes(id, Status::Paused) => ("", id, " pauses"),
         Change::Becomes(id, Status::Up) => ("", id, " is up"),
     };
-    let name = [before, &canvas.process_name(id), after].concat();
+    let names = [&canvas.process_name(id), &short_names[id.index()]].map(|name| [before, name, after].concat());
     let is_absent = !step.running.contains(id) && canvas.state.snapshot.get_untracked().was_never_up(id, step.at);
     let remark = match step.change {
         _ if step.is_refused => None,
@@ -158,11 +193,11 @@ fn step_names_and_remark(canvas: &SceneCanvas<'_>, step: &Step) -> (Vec<String>,
         Change::AddVoter(_) if is_absent => Some(canvas.in_lesson_terms(NEVER_STARTED_LABEL)),
         _ => None,
     };
-    (remark.iter().map(|remark| [&name, ", ", remark].concat()).chain([name.clone()]).collect(), remark)
+    (names.into(), remark)
 }
 
 /// Draws the deciding voters, ready ones first, then any other voters, and then the learners.
-fn draw_voters_and_learners(canvas: &mut SceneCanvas<'_>, columns: &Columns, step: &Step, y: f32) {
+fn draw_voters_and_learners(canvas: &mut SceneCanvas<'_>, columns: &Columns<'_>, step: &Step, y: f32) {
     let (deciding, _) = step.deciding_list();
     let (mut seats, mut down): (Vec<_>, Vec<_>) = deciding.iter().partition(|id| step.is_server_ready(*id));
     down.sort_by_key(|id| step.behind != Some(*id));
@@ -189,20 +224,22 @@ fn draw_voters_and_learners(canvas: &mut SceneCanvas<'_>, columns: &Columns, ste
             } else {
                 3.0
             };
-        draw_member(canvas, step, id, point(x, y), pitch / 2.0 - 1.5);
+        draw_member(canvas, step, id, &columns.short_names[id.index()], point(x, y), pitch / 2.0 - 1.5);
     }
 }
 
-fn draw_member(canvas: &mut SceneCanvas<'_>, step: &Step, id: ProcessId, at: Point, radius: f32) {
-    let (shape, text, meaning) = match (step.voters.contains(id), step.running.contains(id)) {
-        (false, _) => ("tinted t3", "strong", "learner: no vote"),
-        (true, true) if step.cut_off.contains(id) => ("hollow is-fault", "strong is-fault", "cut off"),
-        (true, true) if step.behind == Some(id) => ("hollow t3", "strong", "catching up"),
-        (true, true) => ("solid t3", "on-solid t3", "voter, up"),
-        (true, false) => ("hollow absent is-fault", "strong is-fault", "voter, down"),
+fn draw_member(canvas: &mut SceneCanvas<'_>, step: &Step, id: ProcessId, name: &str, at: Point, radius: f32) {
+    let (shape, style, meaning) = match (step.voters.contains(id), step.running.contains(id)) {
+        (false, _) => ("tinted t3", TextStyle::STRONG, "learner: no vote"),
+        (true, true) if step.cut_off.contains(id) => ("hollow is-fault", TextStyle::FAULT, "cut off"),
+        (true, true) if step.behind == Some(id) => ("hollow t3", TextStyle::STRONG, "catching up"),
+        (true, true) => ("solid t3", TextStyle::STRONG.class("on-solid t3"), "voter, up"),
+        (true, false) => ("hollow absent is-fault", TextStyle::FAULT, "voter, down"),
     };
     canvas.dot(shape, at, radius);
     canvas.add_to_key(html! { circle class=(shape) r="7" {} }, meaning);
-    let letters = (2.0 * radius / canvas.old_text_width("", "n")).max(2.0) as usize - 1;
-    canvas.old_text(&["mid ", text].concat(), at, &abbreviate(&canvas.process_name(id), letters, &canvas.view.nodes));
+    canvas.reserve(Rect::around(at, radius, radius));
+    if radius >= 4.5 {
+        canvas.text(style, Anchor::middle(at), &canvas.metrics.abbreviate(style, 2.0 * radius, name, &[]));
+    }
 }

@@ -4,7 +4,7 @@ use model::view::scene::{CounterReplica, CounterUpdate, CounterView, Received};
 use sim::ProcessId;
 
 use super::{Rows, draw_replica_network, replica_colour_class};
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -18,21 +18,22 @@ const PERSON_PATH: &str = "M-.34 0-.2-.52H.2L.34 0ZM-.21-.78a.21 .21 0 1 0 .42 0
 
 /// The scale of all rows.
 #[derive(Clone, Copy)]
-struct Scale {
-    left: f32,
-    px_per_count: f32,
-}
+struct CountScale(Scale);
 
-impl Scale {
+impl CountScale {
     fn x_at_count(self, count: u32) -> f32 {
-        self.left + self.px_per_count * count as f32
+        self.0.unclamped(count as f32)
+    }
+
+    fn width_of(self, count: u32) -> f32 {
+        self.x_at_count(count) - self.0.start
     }
 
     fn people_per_column(self) -> u32 {
-        if self.px_per_count >= 9.0 {
+        if self.width_of(1) >= 6.5 {
             1
         } else {
-            (9.0 / self.px_per_count / COLUMN_MAX as f32).ceil() as u32 * COLUMN_MAX
+            (9.0 / self.width_of(1) / COLUMN_MAX as f32).ceil() as u32 * COLUMN_MAX
         }
     }
 
@@ -53,19 +54,14 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Counte
     while span < most {
         span += span.div_ceil(2);
     }
-    let scale = Scale { left: rows.left, px_per_count: (canvas.width - TOTALS_COLUMN_WIDTH - rows.left) / span as f32 };
+    let scale = CountScale(Scale::new((0.0, span as f32), rows.left, canvas.width - TOTALS_COLUMN_WIDTH));
     let has_shares = view.replicas.iter().any(|replica| replica.free.is_some());
     let title = if has_shares {
-        ["each one’s share of the limit", "each one’s share"]
+        ["each one’s share of the limit", "each one’s share", "shares"]
     } else {
-        ["what each one has counted", "each one’s count"]
+        ["what each one has counted", "each one’s count", "counts"]
     };
-    canvas.old_label(
-        "muted",
-        point(rows.left, 8.0),
-        scale.x_at_count(view.limit.unwrap_or(span)) - rows.left - 30.0,
-        &title,
-    );
+    canvas.label(Label::new(TextStyle::MUTED, &title).at(Anchor::start(point(rows.left, 8.0))));
     if let Some(line) = view.limit.or((came > 0).then_some(came)) {
         canvas.line(
             "limit",
@@ -83,7 +79,12 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Counte
     if let Some(limit) = view.limit {
         let at =
             if has_shares { point(scale.x_at_count(limit), floor + 9.0) } else { point(scale.x_at_count(limit), 8.0) };
-        canvas.old_text("mid strong", at, &format!("limit {limit}"));
+        canvas.label(
+            Label::new(TextStyle::STRONG, &[format!("limit {limit}")])
+                .at(Anchor::middle(at))
+                .at(Anchor::end(at))
+                .required(),
+        );
     }
 }
 
@@ -97,12 +98,22 @@ fn bar_half_height_and_middle(rows: Rows, nth: usize) -> (f32, f32) {
 }
 
 /// Draws a segment, with the first of its labels that fits.
-fn draw_segment(canvas: &mut SceneCanvas<'_>, hue: &str, from: Point, to: Point, labels: &[String]) {
-    canvas.rect(&["solid ", hue].concat(), from, point(to.x - 1.5, to.y));
-    let fits = |label: &&String| canvas.old_text_width("", label) + 4.0 <= to.x - from.x && to.y - from.y >= 13.0;
+fn draw_segment(canvas: &mut SceneCanvas<'_>, hue: &'static str, from: Point, to: Point, labels: &[String]) {
+    let (style, to) = (TextStyle::STRONG.class("on-solid").class(hue), point(to.x - 1.5, to.y));
+    canvas.rect(&["solid ", hue].concat(), from, to);
+    let fits = |label: &&String| canvas.text_width(style, label) + 1.0 <= to.x - from.x && to.y - from.y >= 13.0;
     if let Some(label) = labels.iter().find(fits) {
-        canvas.old_text(&["mid on-solid ", hue].concat(), from.lerp(to, 0.5), label);
+        canvas.text(style, Anchor::middle(from.lerp(to, 0.5)), label);
     }
+}
+
+/// Writes a total at the right edge, in large figures if its row is high enough.
+fn draw_total(canvas: &mut SceneCanvas<'_>, total: u32, is_wrong: bool, y: f32, row_height: f32) {
+    let (text, tone) = (total.to_string(), if is_wrong { "is-fault" } else { "" });
+    let label =
+        Label::new(TextStyle::TOTAL.class(tone), &[&text]).or(Wording::new(TextStyle::STRONG.class(tone), &text));
+    let at = point(canvas.width, y);
+    canvas.label(label.at(Anchor::end(at)).within(Rect::around(at, TOTALS_COLUMN_WIDTH, row_height / 2.0)).required());
 }
 
 fn draw_replica_count(
@@ -111,7 +122,7 @@ fn draw_replica_count(
     truth: &[u32],
     nth: usize,
     rows: Rows,
-    scale: Scale,
+    scale: CountScale,
 ) {
     let (replica, (half, y)) = (&view.replicas[nth], bar_half_height_and_middle(rows, nth));
     let corners = |from: u32, length: u32| {
@@ -145,19 +156,12 @@ fn draw_replica_count(
         canvas.rect("harm", point(from.x, from.y - 2.0), point(to.x + 1.0, to.y + 2.0));
     }
     let is_wrong = total > correct || view.limit.is_some_and(|limit| total > limit);
-    canvas.old_text(
-        if is_wrong { "end total is-fault" } else { "end total" },
-        point(canvas.width, y + 3.0),
-        &total.to_string(),
-    );
+    canvas.reserve(Rect::between(corners(0, total).0, corners(0, total).1));
+    draw_total(canvas, total, is_wrong, y, rows.row_spacing);
     if let Some(free) = view.limit.and_then(|limit| limit.checked_sub(total)).filter(|free| *free > 0) {
         let wordings = [format!("sees {free} free"), format!("{free} free")];
-        canvas.old_draw_label_if_fits(
-            "muted end",
-            point(scale.x_at_count(total + free) - 5.0, y),
-            scale.px_per_count * free as f32 - 8.0,
-            &wordings,
-        );
+        let anchor = Anchor::end(point(scale.x_at_count(total + free) - 5.0, y));
+        canvas.label(Label::new(TextStyle::MUTED, &wordings).at(anchor).max_width(scale.width_of(free) - 7.0));
     }
     if let Some(Received { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) = replica.received {
         let (start, end) = corners(total, more);
@@ -168,50 +172,54 @@ fn draw_replica_count(
         );
     }
     if rows.row_spacing >= 40.0 {
-        draw_last_merge_note(canvas, replica, total > correct, point(scale.left, y + half + 11.0));
+        draw_last_merge_note(canvas, replica, total > correct, point(scale.x_at_count(0), y + half + 11.0));
     }
 }
 
 /// Says what a replica was sent last, and what it made of that; or else whom it turned away.
 fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, has_excess: bool, at: Point) {
+    let after_symbol = Anchor::start(point(at.x + 19.0, at.y));
     let Some(Received { from, content, is_in_flight, is_repeat }) = replica.received else {
         if let Some(from) = replica.lost_ack_from {
             let name = canvas.process_name(from);
             canvas.cross(point(at.x + 7.0, at.y));
-            let wordings = [format!("{name}’s confirmation was lost"), format!("{name}’s reply was lost")];
-            canvas.old_label("is-fault halo", point(at.x + 19.0, at.y), canvas.width - at.x - 19.0, &wordings);
+            let wordings = [
+                format!("{name}’s confirmation was lost"),
+                format!("{name}’s reply was lost"),
+                "a reply was lost".to_owned(),
+            ];
+            canvas.label(Label::new(TextStyle::PLAIN.class("is-fault halo"), &wordings).at(after_symbol).required());
         } else if replica.turned_away > 0 {
-            canvas.old_text("strong is-fault", at, &format!("{} turned away", replica.turned_away));
+            canvas.label(turned_away_label(replica).at(Anchor::start(at)));
         }
         return;
     };
     let (name, known) = (canvas.process_name(from), replica.by_author[from.index()]);
     let (said, effect) = match content {
         CounterUpdate::Increment(more) => {
-            (format!("+{more}"), if is_repeat && has_excess { ": counted twice" } else { "" }.to_owned())
+            (format!("+{more}"), if is_repeat && has_excess { "counted twice" } else { "" }.to_owned())
         }
         CounterUpdate::Total(total) if is_in_flight || is_repeat => {
-            (format!("total {total}"), format!(": max({known}, {total})"))
+            (format!("total {total}"), format!("max({known}, {total})"))
         }
         CounterUpdate::Total(total) => (format!("total {total}"), String::new()),
     };
     let (verb, again) = (if is_in_flight { "sends" } else { "sent" }, if is_repeat { " again" } else { "" });
-    let class = if has_excess && is_repeat {
-        "strong is-fault halo"
-    } else if is_repeat {
-        "strong halo"
-    } else {
-        "muted halo"
+    let (style, priority) = match (is_repeat, has_excess) {
+        (true, true) => (TextStyle::FAULT, Priority::Required),
+        (true, false) => (TextStyle::STRONG, Priority::Required),
+        (false, _) => (TextStyle::MUTED, Priority::Normal),
     };
     canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS_COLUMN_WIDTH, at.y + 8.0));
     canvas.draw_envelope(replica_colour_class(from.index()), point(at.x + 7.0, at.y));
-    let words = format!("{name} {verb} “{said}”{again}");
-    canvas.old_label(
-        class,
-        point(at.x + 19.0, at.y),
-        canvas.width - at.x - 19.0,
-        &[[&*words, &effect].concat(), words],
-    );
+    let message = format!("“{said}”{again}{}{effect}", if effect.is_empty() { "" } else { ": " });
+    let wordings = [format!("{name} {verb} {message}"), message, effect];
+    canvas.label(Label::new(style.class("halo"), &wordings).at(after_symbol).priority(priority));
+}
+
+fn turned_away_label(replica: &CounterReplica) -> Label {
+    let wordings = ["turned away", "refused"].map(|words| format!("{} {words}", replica.turned_away));
+    Label::new(TextStyle::FAULT, &wordings).or(Wording::in_two_lines(TextStyle::FAULT, &wordings[1])).required()
 }
 
 /// Draws a replica's share of the limit: what it has used, and what is left.
@@ -221,43 +229,42 @@ fn draw_escrow_share(
     free: u32,
     nth: usize,
     rows: Rows,
-    scale: Scale,
+    scale: CountScale,
 ) {
     let (used, (half, y)) = (replica.by_author[nth], bar_half_height_and_middle(rows, nth));
-    let end = scale.x_at_count(used + free).max(scale.left + 2.0);
-    canvas.rect(&["hollow ", replica_colour_class(nth)].concat(), point(scale.left, y - half), point(end, y + half));
+    let end = scale.x_at_count(used + free).max(scale.x_at_count(0) + 2.0);
+    canvas.rect(
+        &["hollow ", replica_colour_class(nth)].concat(),
+        point(scale.x_at_count(0), y - half),
+        point(end, y + half),
+    );
     draw_segment(
         canvas,
         replica_colour_class(nth),
-        point(scale.left, y - half),
+        point(scale.x_at_count(0), y - half),
         point(scale.x_at_count(used) + 1.5, y + half),
         &[format!("{used} let in"), used.to_string()],
     );
     let words = if used + free == 0 { "no share".to_owned() } else { format!("{free} free") };
-    let (width, mut x) = (canvas.old_text_width("", &words) + 8.0, end + 7.0);
-    if width <= scale.px_per_count * free as f32 {
-        canvas.old_text("mid", point(scale.x_at_count(used).midpoint(end), y), &words);
-    } else if replica.turned_away == 0 || free > 0 {
-        canvas.old_text("muted", point(x, y), &words);
+    canvas.reserve(Rect::between(point(scale.x_at_count(0), y - half), point(end, y + half)));
+    let refusal_width = canvas.text_width(TextStyle::FAULT, &format!("{} turned away", replica.turned_away)) + 12.0;
+    let (width, mut x) = (canvas.text_width(TextStyle::PLAIN, &words) + 8.0, end + 7.0);
+    if width <= scale.width_of(free) {
+        canvas.text(TextStyle::PLAIN, Anchor::middle(point(scale.x_at_count(used).midpoint(end), y)), &words);
+    } else if replica.turned_away == 0 || (free > 0 && x + width + refusal_width <= canvas.width) {
+        canvas.label(Label::new(TextStyle::MUTED, &[words]).at(Anchor::start(point(x, y))));
         x += width;
     }
     if replica.turned_away > 0 {
-        let words = format!("{} turned away", replica.turned_away);
         // They queue in two lines, as far as the words leave room.
-        let room = ((canvas.width - x - canvas.old_text_width("", &words) - 12.0) / 8.0) as u32;
+        let room = ((canvas.width - x - refusal_width) / 8.0) as u32;
         let figures = replica.turned_away.div_ceil(scale.people_per_icon()).min(2 * room).max(1);
         for nth in 0..figures {
             let feet = point(x + 4.0 + 8.0 * (nth / 2) as f32, y + 11.0 - 11.0 * (nth % 2) as f32);
             draw_person(canvas, "solid is-fault", feet, 10.5);
         }
         x += 8.0 * figures.div_ceil(2) as f32;
-        let x = x + 3.0;
-        canvas.old_label(
-            "strong is-fault",
-            point(x, y),
-            canvas.width - x,
-            &[words, format!("{} refused", replica.turned_away)],
-        );
+        canvas.label(turned_away_label(replica).at(Anchor::start(point(x + 3.0, y))));
     }
 }
 
@@ -272,11 +279,11 @@ fn draw_actual_visitors(
     canvas: &mut SceneCanvas<'_>,
     truth: &[u32],
     limit: Option<u32>,
-    scale: Scale,
+    scale: CountScale,
     [top, floor]: [f32; 2],
 ) {
     let (came, per_column) = (truth.iter().sum::<u32>(), scale.people_per_column());
-    let (lines, pitch) = (per_column.min(COLUMN_MAX), scale.px_per_count * per_column as f32);
+    let (lines, pitch) = (per_column.min(COLUMN_MAX), scale.width_of(per_column));
     let (each, size) = (scale.people_per_icon(), ((floor - top - 2.0) / lines as f32).min(pitch * 1.3).min(32.0));
     if each > 1 {
         let symbol = maud::html! { path.solid.t0 d=(PERSON_PATH) transform="translate(0 7) scale(14)" {} };
@@ -294,7 +301,10 @@ fn draw_actual_visitors(
             before += count;
             nth * each < before
         });
-        let feet = point(scale.left + pitch * ((nth / lines) as f32 + 0.5), floor - 1.0 - size * (nth % lines) as f32);
+        let feet = point(
+            scale.x_at_count(0) + pitch * ((nth / lines) as f32 + 0.5),
+            floor - 1.0 - size * (nth % lines) as f32,
+        );
         let class =
             author.map_or_else(|| "tinted t0".to_owned(), |author| ["solid ", replica_colour_class(author)].concat());
         draw_person(canvas, &class, feet, size - 1.0);
@@ -306,14 +316,15 @@ fn draw_actual_visitors(
         );
     }
     canvas.line("axis", point(0.0, floor), point(canvas.width, floor));
-    canvas.old_text("strong", point(0.0, floor - 11.0), if limit.is_some() { "really inside" } else { "really came" });
-    let excess = limit.map_or(0, |limit| came.saturating_sub(limit));
-    canvas.old_text(
-        if excess > 0 { "end total is-fault" } else { "end total" },
-        point(canvas.width, floor - 10.0),
-        &came.to_string(),
+    let title = Label::new(
+        TextStyle::STRONG,
+        if limit.is_some() { &["really inside", "inside"] } else { &["really came", "came"] },
     );
+    canvas.label(title.at(Anchor::start(point(0.0, floor - 11.0))).max_width(scale.x_at_count(0)).required());
+    let excess = limit.map_or(0, |limit| came.saturating_sub(limit));
+    draw_total(canvas, came, excess > 0, floor - 14.0, floor - top);
     if excess > 0 {
-        canvas.old_text("end strong is-fault", point(canvas.width, floor + 9.0), &format!("{excess} too many"));
+        let label = Label::new(TextStyle::FAULT, &[format!("{excess} too many"), format!("+{excess}")]);
+        canvas.label(label.at(Anchor::end(point(canvas.width, floor + 9.0))).required());
     }
 }

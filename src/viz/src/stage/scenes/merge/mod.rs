@@ -12,6 +12,9 @@ use super::scene_canvas::SceneCanvas;
 use crate::canvas::point;
 use crate::stage::layout::ProcessArea;
 
+/// The room for the clients and their links.
+const CLIENTS_WIDTH: f32 = 38.0;
+
 /// The rows of the replicas.
 #[derive(Clone, Copy)]
 struct Rows {
@@ -35,14 +38,17 @@ fn replica_colour_class(replica: usize) -> &'static str {
 /// no link passes behind one. It starts at the right, so that with three no link crosses a client's.
 fn draw_replica_network(canvas: &mut SceneCanvas<'_>, top: f32, bottom: f32, moves: &[Move]) -> Rows {
     let count = canvas.view.nodes.len();
-    let (pitch, first) = ((bottom - top) / count as f32, canvas.desktop_or_phone(72.0, 54.0));
-    let (radius, swing) = (
-        (pitch / 2.0 - 1.0).min(canvas.desktop_or_phone(18.0, 14.0)),
-        if count > 2 { canvas.desktop_or_phone(50.0, 32.0) } else { 0.0 },
-    );
+    let pitch = (bottom - top) / count as f32;
+    let radius = (pitch / 2.0 - 1.0).min(canvas.desktop_or_phone(18.0, 14.5));
     let ids = || (0..=u8::MAX).map(ProcessId).take(count);
-    let widest = ids().map(|id| canvas.ring_half_width(id, radius)).fold(radius, f32::max);
-    let rows = Rows { top, row_spacing: pitch, left: first + swing + widest + canvas.desktop_or_phone(20.0, 10.0) };
+    let half_widths: Vec<f32> =
+        ids().map(|id| canvas.stretched_half_width(id, radius).min(canvas.width / 7.5)).collect();
+    let widest_from = |row: usize| half_widths.iter().skip(row).step_by(2).copied().fold(radius, f32::max);
+    let (widest_right, widest_left) = (widest_from(0), widest_from(1));
+    let swing = if count > 2 { canvas.desktop_or_phone(50.0, 32.0).max(widest_left + 5.0) } else { 0.0 };
+    let first = canvas.desktop_or_phone(72.0, 54.0).max(CLIENTS_WIDTH + widest_left.max(widest_right - swing));
+    let left = first + widest_left.max(swing + widest_right) + canvas.desktop_or_phone(20.0, 10.0);
+    let rows = Rows { top, row_spacing: pitch, left };
     let is_apart = |row: usize| {
         let mut across =
             canvas.view.links.iter().filter(|link| link.a.index() < row && (row..count).contains(&link.b.index()));
@@ -59,11 +65,8 @@ fn draw_replica_network(canvas: &mut SceneCanvas<'_>, top: f32, bottom: f32, mov
     }
     for id in ids() {
         let at = point(first + swing * (1 - id.index() % 2) as f32, rows.row_y(id.index()));
-        if canvas.process_name(id).chars().count() > 2 {
-            canvas.draw_service(id, at, radius, &[replica_colour_class(id.index()), " is-disc"].concat(), "");
-        } else {
-            canvas.draw_named_ring(id, at, radius, replica_colour_class(id.index()));
-        }
+        let class = [replica_colour_class(id.index()), " is-disc"].concat();
+        canvas.draw_stretched_ring(id, at, point(half_widths[id.index()], radius), &class);
         let area =
             ProcessArea { at: point(canvas.width / 2.0, at.y), half_size: point(canvas.width / 2.0, pitch / 2.0) };
         canvas.arrangement.moves.extend(moves.iter().filter(|it| it.onto == id).map(|it| (it.clone(), area)));

@@ -5,7 +5,7 @@ use model::testing::{A, B, C, D, ms};
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId};
 
-use super::{DESK, draw_scene, lab, membership_lab, words};
+use super::{DESK, draw_scene, lab, membership_lab, role_in_ring, words};
 use crate::lab::state::{LabState, Selection};
 
 fn act(state: &LabState, at: u64, action: Action<Op>) {
@@ -65,7 +65,7 @@ fn a_transfer_shows_pauses_and_erased_disks() {
     assert!(words(&state, 2_000).contains("|North is paused|"));
     act(&state, 3_200, Action::Wipe(B.into()));
     let said = words(&state, 3_400);
-    assert!(said.contains("|North crashes|erased|") && said.contains("|has lost its half|"), "{said}");
+    assert!(said.contains("|North crashes|North loses its data|") && said.contains("|has lost its half|"), "{said}");
 }
 
 #[test]
@@ -84,5 +84,5 @@ fn a_paused_newcomer_is_a_member_in_the_ring_as_in_the_table() {
     act(&state, 2_400, Action::Restart(D.into()));
     act(&state, 2_450, Action::Pause(D.into()));
     let said = words(&state, 4_000);
-    assert!(said.contains("needs 3") && said.contains("|D|paused|") && !said.contains("not a member"), "{said}");
+    assert!(said.contains("needs 3") && role_in_ring(&said, 3) == "paused" && !said.contains("not a member"), "{said}");
 }
