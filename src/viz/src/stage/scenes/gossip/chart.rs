@@ -96,7 +96,7 @@ fn draw_shaded_periods(canvas: &mut SceneCanvas<'_>, view: &GossipView, plot: Pl
     for (from, to, class, words) in bands {
         let band = Rect { left: plot.x.at_time(from), right: plot.x.at_time(to), ..plot.area() };
         canvas.rect(class, point(band.left, band.top), point(band.right, band.bottom));
-        let y = if view.busy.is_some() { band.top + 10.0 } else { band.bottom - 10.0 };
+        let y = if view.busy.is_some() { band.top + 10.0 } else { band.bottom - (band.height() / 4.0).min(10.0) };
         let label = Label::new(TextStyle::MUTED, words).at(Anchor::middle(point(band.centre().x, y)));
         canvas.label(label.within(band).priority(Priority::Low));
     }

@@ -150,14 +150,18 @@ fn draw_title(canvas: &mut SceneCanvas<'_>, view: &GossipView, mode: Mode, is_ta
         }
         _ => vec!["each node probes one other at a time".to_owned()],
     };
-    let title = Label::new(TextStyle::STRONG.larger(1), &[title]).or_truncated();
+    let title_style = TextStyle::STRONG.larger(1);
+    let room = canvas.width - canvas.text_width(title_style, &title) - 14.0;
+    let title = Label::new(title_style, &[title]).or_truncated();
     canvas.label(title.at(Anchor::start(point(0.0, 8.0))).required());
     let (style, priority) = if untold > 0 && !is_tally {
         (TextStyle::FAULT, Priority::Required)
     } else {
         (TextStyle::MUTED, Priority::Normal)
     };
-    canvas.label(Label::new(style, &remarks).at(Anchor::end(point(canvas.width, 8.0))).priority(priority));
+    canvas.label(
+        Label::new(style, &remarks).at(Anchor::end(point(canvas.width, 8.0))).max_width(room).priority(priority),
+    );
 }
 
 /// Returns the number of running nodes that a stalled node lists as dead, if no other node lists any of them so.

@@ -24,7 +24,7 @@ pub(super) fn fit_named_grid(canvas: &SceneCanvas<'_>, from: Point, to: Point) -
     let shorten = |name: &String| match split_number(name) {
         (stem, Some(number)) if uses[usize::from(number)] == 1 => {
             let digits = &name[stem.len()..];
-            if canvas.text_width(TextStyle::STRONG, digits) <= 2.0 * grid.radius + 1.0 { digits } else { "" }.to_owned()
+            if canvas.text_width(TextStyle::STRONG, digits) <= 2.0 * grid.radius + 2.0 { digits } else { "" }.to_owned()
         }
         _ => canvas.metrics.abbreviate(TextStyle::STRONG, 2.0 * grid.radius - 2.0, name, nodes),
     };

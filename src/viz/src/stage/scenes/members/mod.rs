@@ -145,7 +145,7 @@ fn anchor_outside_ring(canvas: &SceneCanvas<'_>, label: Label, body: ProcessArea
     let (beside, area) = match offset {
         ..-1.0 => (Anchor::left_of(bounds), Rect { right: ring.centre.x - margin, ..ring.area }),
         1.0.. => (Anchor::right_of(bounds), Rect { left: ring.centre.x + margin, ..ring.area }),
-        _ => (Anchor::left_of(bounds).by_bottom(), ring.area),
+        _ => (Anchor::left_of(bounds.translate(point(0.0, -8.0))), ring.area),
     };
     let anchor = if canvas.is_narrow {
         beside

@@ -22,7 +22,7 @@ const SIZES: [(Viewport, u16, u16); 8] = [
     (Viewport::WIDE, 900, 700),
 ];
 
-/// Asserts that a scene has no fault of layout at any size, and that it always has some words.
+/// Asserts that a scene has no fault of layout at any size, and that it always contains `parts`.
 fn assert_legible(state: &LabState, parts: &[&str]) {
     for (kind, width, height) in SIZES {
         let (drawn, faults) = audit(|| draw_scene(state, kind.with_layout(Layout::Illustrated, width, height)));
