@@ -22,6 +22,7 @@ pub(crate) mod replicas;
 pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
+mod stretched;
 #[cfg(test)]
 mod tests;
 mod topic;
