@@ -7,11 +7,14 @@ use model::words::with_commas;
 use sim::{Action, By};
 
 use super::scene_canvas::SceneCanvas;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, point};
 
 const ROW_HEIGHT: f32 = 18.0;
 const ROW_MAX: f32 = 30.0;
 const HEADER_HEIGHT: f32 = 17.0;
+/// The least length of the longest bar, and the space on each side of the bars.
+const BAR_MIN: f32 = 24.0;
+const BAR_GAP: f32 = 6.0;
 /// The hues of the parts of a result that has several. The last part is the harm.
 const RESULT_PART_HUES: [&str; 3] = ["t1", "t2", "is-fault"];
 /// The most designs that are remembered.
@@ -97,15 +100,17 @@ impl DesignComparison {
         HEADER_HEIGHT + self.row_height * self.designs.len() as f32
     }
 
-    /// Names a design by the settings in which the designs differ.
-    pub(super) fn design_name(&self, design: &Design) -> String {
+    /// Names a design by the settings in which the designs differ. The longer wordings add its first setting and its remark.
+    pub(super) fn design_names(&self, design: &Design) -> [String; 3] {
         let differs = |nth: usize| self.designs.iter().any(|other| other.settings.get(nth) != design.settings.get(nth));
-        let is_told = |nth: usize| nth == 0 || differs(nth);
-        let told = design.settings.iter().enumerate().filter(|(nth, words)| is_told(*nth) && !words.is_empty());
-        told.map(|(_, words)| words.as_str())
-            .chain(Some(&*design.remark).filter(|it| !it.is_empty()))
-            .collect::<Vec<_>>()
-            .join(", ")
+        let name = |has_first: bool, remark: &str| {
+            let settings =
+                design.settings.iter().enumerate().filter(|(nth, _)| (has_first && *nth == 0) || differs(*nth));
+            let parts = settings.map(|(_, words)| words.as_str()).chain([remark]);
+            parts.filter(|words| !words.is_empty()).collect::<Vec<_>>().join(", ")
+        };
+        let shortest = name(false, "");
+        [name(true, &design.remark), name(true, ""), if shortest.is_empty() { name(true, "") } else { shortest }]
     }
 
     /// Adds its length to each result that covers much less time than another. Unless its run is still going, it loses
@@ -118,7 +123,9 @@ impl DesignComparison {
                 design.parts.clear();
             }
             let share = design.short_result.as_ref().unwrap_or(&design.result);
-            design.result = format!("{share} in the first {} s", design.duration.0 / 1_000_000);
+            let seconds = design.duration.0 / 1_000_000;
+            (design.result, design.short_result) =
+                (format!("{share} in the first {seconds} s"), Some(format!("{share} in {seconds} s")));
         }
         self
     }
@@ -133,50 +140,62 @@ impl DesignComparison {
         [&design.result, self.metric.trim_start_matches("hours"), self.unfinished_run_suffix(design)].concat()
     }
 
+    /// Returns each design's name and result, in the longest wordings that leave room for the bars.
+    fn fit_columns(&self, canvas: &SceneCanvas<'_>, width: f32) -> [Column; 2] {
+        let columns = |name: usize, is_short: bool| {
+            let result = |design: &Design| {
+                let result = design.short_result.as_ref().filter(|_| is_short).unwrap_or(&design.result);
+                [result, self.unfinished_run_suffix(design)].concat()
+            };
+            let names = self.designs.iter().map(|design| self.design_names(design)[name].clone());
+            [Column::new(canvas, names.collect()), Column::new(canvas, self.designs.iter().map(result).collect())]
+        };
+        let fits = |[names, results]: &[Column; 2]| names.width + BAR_MIN + results.width <= width;
+        (0..3).map(|name| columns(name, false)).find(fits).unwrap_or_else(|| columns(2, true))
+    }
+
+    /// Returns the width that the bars need with their longest wordings.
+    pub(super) fn full_width(&self, canvas: &SceneCanvas<'_>) -> f32 {
+        let [names, results] = self.fit_columns(canvas, f32::MAX);
+        (names.width + BAR_MIN + results.width).max(canvas.text_width(TextStyle::STRONG, &self.metric))
+    }
+
     /// Draws the bars from a corner on. `parts` names the parts of a result that has several.
     pub(super) fn draw(&self, canvas: &mut SceneCanvas<'_>, from: Point, right: f32, parts: &[&str]) {
-        let names: Vec<String> = self.designs.iter().map(|design| self.design_name(design)).collect();
-        let widest = |texts: &mut dyn Iterator<Item = &String>| {
-            texts.map(|text| canvas.old_text_width("", text) + 8.0).fold(0.0, f32::max)
-        };
-        let result = |design: &Design| [&design.result, self.unfinished_run_suffix(design)].concat();
-        let results: Vec<String> = self.designs.iter().map(result).collect();
-        let result_width = widest(&mut results.iter()) + 8.0;
-        let left = from.x + (widest(&mut names.iter()) + 4.0).min(right - from.x - result_width - 24.0);
+        let [names, results] = self.fit_columns(canvas, right - from.x);
+        let left = (from.x + names.width).min(right - results.width - BAR_MIN);
         let totals = || self.designs.iter().map(Design::total);
         let (most, least) = (totals().max().unwrap_or(0).max(1), totals().min().unwrap_or(0));
-        let unit = (right - result_width - left) / most as f32;
-        self.draw_header(canvas, point(from.x, from.y + 7.0), left, right, parts);
+        let scale = Scale::new((0.0, most as f32), left, right - results.width);
+        let area = Rect::between(from, point(right, from.y + self.height()));
+        canvas.reserve(area);
+        let heading = Label::new(if parts.is_empty() { TextStyle::MUTED } else { TextStyle::STRONG }, &[&self.metric]);
+        canvas.label(
+            heading.at(Anchor::start(point(left, from.y + 7.0))).within(area).sliding().or_truncated().required(),
+        );
         let mut is_labelled = [false; RESULT_PART_HUES.len()];
-        for (nth, (design, name)) in self.designs.iter().zip(&names).enumerate() {
+        for (nth, design) in self.designs.iter().enumerate() {
             let (mut x, y) = (left, from.y + HEADER_HEIGHT + self.row_height * (nth as f32 + 0.5));
-            let is_current = nth == self.current;
-            canvas.old_label(if is_current { "strong" } else { "muted" }, point(from.x, y), left - from.x, &[name]);
-            let half = self.row_height / 2.0 - 3.0;
+            let style = if nth == self.current { TextStyle::STRONG } else { TextStyle::MUTED };
+            canvas.fitted_text(style, Anchor::start(point(from.x, y)), left - from.x - 3.0, &[&names.texts[nth]]);
+            let (half, mut sum) = (self.row_height / 2.0 - 3.0, 0);
             for (index, (amount, hue)) in design.parts.iter().zip(RESULT_PART_HUES).enumerate() {
-                let end = x + unit * *amount as f32;
+                sum += amount;
+                let end = scale.at(sum as f32);
                 let class = ["solid ", if parts.is_empty() { "is-fault" } else { hue }].concat();
                 // A result of nothing is a sliver, but a part of nothing is left out.
                 let least_width = if parts.is_empty() || *amount > 0 { 1.0 } else { 0.0 };
                 canvas.rect(&class, point(x, y - half), point(end.max(x + least_width), y + half));
-                if let Some(part) =
-                    parts.get(index).filter(|part| canvas.old_text_width("", part) + 6.0 < end - x && half >= 7.0)
-                {
-                    canvas.old_text(&["mid on-solid ", hue].concat(), point(x.midpoint(end), y), part);
-                    is_labelled[index] = true;
+                if let Some(part) = parts.get(index).filter(|_| half >= 7.0) {
+                    is_labelled[index] |= draw_text_in_bar(canvas, hue, [x, end], y, part);
                 }
                 x = end;
             }
-            canvas.old_text(if is_current { "strong" } else { "muted" }, point(x + 6.0, y), &results[nth]);
+            canvas.text(style, Anchor::start(point(x + BAR_GAP, y)), &results.texts[nth]);
             let is_best = self.has_several_designs() && design.total() == least && least < most && design.is_conclusive;
-            let after = x + 14.0 + canvas.old_text_width("", &design.result);
             if is_best && !parts.is_empty() {
-                canvas.old_draw_label_if_fits(
-                    "strong",
-                    point(after, y),
-                    right - after,
-                    &["cheapest so far", "cheapest"],
-                );
+                let after = Anchor::start(point(x + 14.0 + canvas.text_width(style, &results.texts[nth]), y));
+                canvas.label(Label::new(TextStyle::STRONG, &["cheapest so far", "cheapest"]).at(after).within(area));
             }
         }
         for (index, (part, hue)) in parts.iter().zip(RESULT_PART_HUES).enumerate() {
@@ -186,16 +205,39 @@ impl DesignComparison {
             }
         }
     }
+}
 
-    fn draw_header(&self, canvas: &mut SceneCanvas<'_>, at: Point, bars_left: f32, right: f32, parts: &[&str]) {
-        let x = bars_left.min(right - canvas.old_text_width("", &self.metric)).max(at.x);
-        canvas.old_label(
-            if parts.is_empty() { "muted" } else { "strong" },
-            point(x, at.y),
-            right - x + 8.0,
-            &[&self.metric],
-        );
+/// A text for each design, and the width that they take beside the bars.
+struct Column {
+    texts: Vec<String>,
+    width: f32,
+}
+
+impl Column {
+    fn new(canvas: &SceneCanvas<'_>, texts: Vec<String>) -> Self {
+        let widest = texts.iter().map(|text| canvas.text_width(TextStyle::STRONG, text)).fold(0.0, f32::max);
+        Self { texts, width: widest + BAR_GAP + 1.0 }
     }
+}
+
+/// Returns the style of words on a bar.
+pub(super) const fn bar_text_style(hue: &'static str) -> TextStyle {
+    TextStyle::STRONG.class("on-solid").class(hue)
+}
+
+/// Writes a text in the middle of a bar, if it fits whole. Returns whether it does.
+pub(super) fn draw_text_in_bar(
+    canvas: &mut SceneCanvas<'_>,
+    hue: &'static str,
+    [left, right]: [f32; 2],
+    y: f32,
+    text: &str,
+) -> bool {
+    let fits = canvas.text_width(bar_text_style(hue), text) + 4.0 <= right - left;
+    if fits {
+        canvas.text(bar_text_style(hue), Anchor::middle(point(left.midpoint(right), y)), text);
+    }
+    fits
 }
 
 /// Marks the room for designs that haven't been tried with an empty row for each that fits.
@@ -215,11 +257,9 @@ pub(super) fn draw_untried_design_slots(canvas: &mut SceneCanvas<'_>, from: Poin
         );
     }
     let wordings = ["Try another design, and it appears here for comparison", "Try another design to compare"];
-    canvas.old_label(
-        "mid faint",
-        point(from.x.midpoint(to.x), from.y + (pitch - ROW_GAP) / 2.0),
-        to.x - from.x - 8.0,
-        &wordings,
+    let slot = Rect::between(from, point(to.x, from.y + pitch - ROW_GAP)).inflate(-4.0, 0.0);
+    canvas.label(
+        Label::new(TextStyle::FAINT, &wordings).at(Anchor::middle(slot.centre())).within(slot).priority(Priority::Low),
     );
 }
 

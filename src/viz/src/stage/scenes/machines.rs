@@ -64,13 +64,12 @@ impl SceneCanvas<'_> {
         }
     }
 
-    /// Draws a round ring with its name, whose class is `tone`. A ring that is smaller than a finger gets a larger body.
+    /// Draws a round ring with its name. A ring that is smaller than a finger gets a larger body.
     pub(super) fn draw_named_ring(&mut self, id: ProcessId, at: Point, radius: f32, class: &str) {
         self.draw_plain_ring(id, ProcessArea { at, half_size: point(radius, radius) }, &[class, " is-disc"].concat());
         self.arrangement.bodies[id.index()].half_size = point(radius.max(10.0), radius.max(10.0));
-        let tone = ["on-dark", "is-off", "is-idle"].into_iter().find(|tone| class.contains(tone)).unwrap_or_default();
         if radius >= 7.5 {
-            self.draw_name(id, tone, Rect::around(at, radius - 1.5, radius - 1.5));
+            self.draw_name(id, "", Rect::around(at, radius - 1.5, radius - 1.5));
         }
     }
 
@@ -104,12 +103,7 @@ impl SceneCanvas<'_> {
     /// Draws a ring without any words.
     pub(super) fn draw_plain_ring(&mut self, id: ProcessId, body: ProcessArea, class: &str) {
         self.draw_ring_outline(id, body, class);
-        // A dark zone says by itself that its machines are down.
-        if class.contains("on-dark") && body.half_size.y < 15.0 {
-            self.register_area(id, body);
-        } else {
-            self.register_area_and_badge(id, body);
-        }
+        self.register_area_and_badge(id, body);
     }
 
     /// Draws a database between two corners, with its name on its lid if it is large, and else on its side.

@@ -15,6 +15,7 @@ mod lanes;
 mod machines;
 mod members;
 mod merge;
+mod named_rings;
 mod pipeline;
 mod program;
 pub(crate) mod replicas;

@@ -1,5 +1,6 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
+mod infrastructure;
 mod off_the_path;
 
 use lesson::course::LabBlock;

@@ -2,13 +2,14 @@
 
 use core::fmt::Write as _;
 
-use maud::html;
+use maud::{Markup, html};
 use model::view::scene::MachineLoad;
 use model::words::with_commas;
 use sim::ProcessId;
 
 use super::scene_canvas::SceneCanvas;
-use crate::canvas::{Point, point};
+use crate::canvas::symbols::{PERSON_HALF_SIZE, PERSON_PATH, pipe_path};
+use crate::canvas::{Point, Rect, point};
 use crate::dom::number::Coord;
 use crate::stage::layout::ProcessArea;
 
@@ -18,6 +19,8 @@ const DOT_PITCH: f32 = 22.0;
 const GOLDEN_RATIO: f32 = 0.618;
 /// The width of a stream for each file of dots.
 const FILE_WIDTH: f32 = 9.0;
+/// Half of the width and the height of a group of persons.
+pub(super) const GROUP_HALF_SIZE: Point = point(17.0, PERSON_HALF_SIZE);
 
 /// A stream of requests.
 #[derive(Clone, Copy)]
@@ -50,6 +53,22 @@ pub(super) fn rate_text(rate: u32) -> String {
 /// Whether a machine refuses calls: it gets more than it can serve, and its queue is all but full.
 pub(super) fn is_overflowing(load: MachineLoad) -> bool {
     load.excess() > 0 && load.queued + (load.queue_capacity / 5).min(20) >= load.queue_capacity
+}
+
+/// Returns the values of a history with their times in µs, and the time at which its last step ends.
+pub(super) fn timed_steps(step_us: f32, values: impl Iterator<Item = f32>) -> (Vec<(f32, f32)>, f32) {
+    let steps: Vec<_> = values.enumerate().map(|(nth, value)| (step_us * nth as f32, value)).collect();
+    let end = step_us * steps.len() as f32;
+    (steps, end)
+}
+
+/// Draws a pipe that is filled to a share of its length, from its open end at the right.
+fn draw_filled_pipe(bounds: Rect, share: f32) -> Markup {
+    let filled = Rect { left: bounds.right - bounds.width() * share, ..bounds };
+    html! {
+        path.waiting d=[(share > 0.0).then(|| pipe_path(filled, true))] {}
+        path.queue-pipe d=(pipe_path(bounds, true)) {}
+    }
 }
 
 impl SceneCanvas<'_> {
@@ -86,21 +105,20 @@ impl SceneCanvas<'_> {
         }
     }
 
-    /// Draws a queue between two corners. It fills from its right end, or from its bottom if it stands upright.
-    pub(super) fn draw_queue(&mut self, load: MachineLoad, from: Point, to: Point) {
+    /// Draws a machine's queue as a pipe, whose requests leave to the right or downwards.
+    pub(super) fn draw_queue(&mut self, load: MachineLoad, bounds: Rect, is_downward: bool) {
         let share = (load.queued as f32 / load.queue_capacity.max(1) as f32).min(1.0);
-        let is_upright = to.y - from.y > to.x - from.x;
-        let end = if is_upright {
-            point(from.x, to.y - (to.y - from.y) * share)
+        if is_downward {
+            let transposed = Rect { left: bounds.top, top: bounds.left, right: bounds.bottom, bottom: bounds.right };
+            self.add_markup(&html! { g transform="matrix(0 1 1 0 0 0)" { (draw_filled_pipe(transposed, share)) } });
         } else {
-            point(to.x - (to.x - from.x) * share, from.y)
-        };
-        self.rect("queue", from, to);
-        self.rect("waiting", end, to);
-        self.add_to_key(
-            html! { rect.queue x="-10" y="-5" width="20" height="10" {} rect.waiting y="-5" width="10" height="10" {} },
-            "queue",
-        );
+            self.add_markup(&draw_filled_pipe(bounds, share));
+        }
+        self.reserve(bounds);
+    }
+
+    pub(super) fn explain_queue(&mut self) {
+        self.add_to_key(draw_filled_pipe(Rect::around(Point::default(), 10.0, 5.0), 0.6), "queue");
     }
 
     /// Draws the requests that don't fit into a queue, as they spill from a corner and fall. They spread to the right, or
@@ -123,21 +141,18 @@ impl SceneCanvas<'_> {
         self.view.at.0 as f32 / 1e6 * (self.state.lab().slowed as f32).max(0.25)
     }
 
-    /// Draws a client that sends a stream, as a box around `at`, and any further clients beside it. Returns the first.
-    pub(super) fn draw_traffic_source(&mut self, at: Point, half: Point) -> ProcessId {
-        let clients: Vec<ProcessId> = self.view.clients.iter().map(|client| client.id).collect();
-        for (nth, id) in clients.iter().enumerate().rev() {
-            let at = point(at.x + 3.0 * nth as f32, at.y + 3.0 * nth as f32);
-            self.rect(
-                "machine-outline is-plain",
-                point(at.x - half.x, at.y - half.y),
-                point(at.x + half.x, at.y + half.y),
-            );
-            self.arrangement.bodies[id.index()] = ProcessArea { at, half_size: half };
+    /// Draws the clients as one group of persons around `at`. Returns the first, whose links carry the streams.
+    pub(super) fn draw_traffic_source(&mut self, at: Point) -> ProcessId {
+        for side in [-9.0, 9.0] {
+            self.add_markup(&html! { path.figure d=(PERSON_PATH) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
         }
-        let name = self.process_name(clients[0]);
-        self.old_label("mid name", at, 2.0 * half.x, &[name]);
-        clients[0]
+        self.draw_person_icon(at);
+        self.reserve_process(Rect::around(at, GROUP_HALF_SIZE.x, GROUP_HALF_SIZE.y));
+        for (nth, client) in self.view.clients.iter().enumerate() {
+            let at = point(at.x + 3.0 * nth as f32, at.y + 3.0 * nth as f32);
+            self.arrangement.bodies[client.id.index()] = ProcessArea { at, half_size: GROUP_HALF_SIZE };
+        }
+        self.view.clients[0].id
     }
 
     /// Fills the area between two series of heights, which advance in equal steps from `origin`.

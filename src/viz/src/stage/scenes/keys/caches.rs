@@ -8,9 +8,12 @@ use model::headline::format_span;
 use model::view::scene::{KeyHome, KeysView, MachineLoad};
 use sim::Span;
 
+use super::label_above_database;
 use super::ring::Ring;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
 use crate::dom::number::Coord;
+use crate::stage::layout::ProcessArea;
+use crate::stage::scenes::named_rings::{NameWidths, TWO_LINE_RADIUS, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::{Stream, is_overflowing};
 
@@ -19,6 +22,9 @@ const KEY_DOT_COUNT: u32 = 100;
 /// The time that keys take to fly to their new homes, in µs.
 const FLIGHT_US: f32 = 900_000.0;
 const ROW_MIN: f32 = 24.0;
+/// The least height of a row whose shelf has a caption.
+const CAPTIONED_ROW_MIN: f32 = 38.0;
+const SHELF_WIDTH_MIN: f32 = 36.0;
 
 /// Returns a cache's hue. The fifth isn't umber, which is too like the second.
 fn cache_hue(cache: usize) -> &'static str {
@@ -57,23 +63,24 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
     let (ring, width) = (Ring::lay_out(canvas, floor), canvas.width);
     let rows = (view.homes.len() + usize::from(view.next.is_some())).min((floor / ROW_MIN) as usize);
     let homes = &view.homes[..view.homes.len().min(rows)];
-    let (x, pitch) =
-        (ring.right_edge_x() + width * canvas.desktop_or_phone(0.11, 0.09), ((floor - 8.0) / rows as f32).min(76.0));
-    let radius = (pitch / 2.0 - 2.0).min(canvas.desktop_or_phone(15.0, 12.0));
-    let shelves = lay_out_caches(
-        homes,
-        point(x + radius + 4.0, ring.centre.y - pitch * rows as f32 / 2.0),
-        width * canvas.desktop_or_phone(0.7, 0.68),
-        pitch,
-    );
     let unit =
         2.0 * (ring.client_half_size.y - 2.0) / homes.iter().map(|home| home.load.calls).sum::<u32>().max(1) as f32;
+    let all_keys: u32 = view.homes.iter().map(KeyHome::keys).sum();
     let stayed: u32 = view.homes.iter().enumerate().filter_map(|(row, home)| home.keys_by_origin.get(row)).sum();
-    let moved = if view.placement.is_some() { shelves.all_keys.saturating_sub(stayed) } else { 0 };
+    let moved = if view.placement.is_some() { all_keys.saturating_sub(stayed) } else { 0 };
     explain_keys(canvas, moved > 0);
     let entrance =
         super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desktop_or_phone(40.0, 24.0));
-    draw_queue_wait_label(canvas, database, view.database_timeout, point(width - 1.0, ring.centre.y - 67.0));
+    draw_queue_wait_label(canvas, database, view.database_timeout, ring.centre.y - 67.0);
+    let names = NameWidths::of(canvas, homes.iter().map(|home| home.load.id).chain(view.next));
+    let pitch = ((floor - 8.0) / rows as f32).min(76.0);
+    let radius = (pitch / 2.0 - 2.0).min(if canvas.is_narrow && !names.can_wrap() { 12.0 } else { TWO_LINE_RADIUS });
+    let (left, right) =
+        (ring.right_edge_x() + 12.0, (width * canvas.desktop_or_phone(0.7, 0.68)).min(entrance.x - 16.0));
+    let half_size = names.ring_half_size(radius, right - left - SHELF_WIDTH_MIN - 4.0);
+    let x = (ring.right_edge_x() + width * canvas.desktop_or_phone(0.11, 0.09)).max(left + half_size.x);
+    let corner = point(x + half_size.x + 4.0, ring.centre.y - pitch * rows as f32 / 2.0);
+    let shelves = lay_out_caches(homes, corner, right, pitch);
     let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
     let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
     let misses =
@@ -84,28 +91,30 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
         (hue, true) if moved > 0 => ([hue, " is-unchanged"].concat(), false),
         (hue, is_same) => (hue.to_owned(), !is_same),
     });
-    let client = canvas.draw_traffic_source(ring.centre, ring.client_half_size);
+    let client = ring.draw_client(canvas);
     for (row, home) in homes.iter().enumerate() {
         let (id, y) = (home.load.id, shelves.row_y(row));
         let (calls, missed) =
             (unit * home.load.calls as f32, if canvas.is_down(id) { 0.0 } else { miss_unit * misses(home) });
-        let (from, to) = (point(ring.centre.x + ring.client_half_size.x, outlet + calls / 2.0), point(x - radius, y));
+        let (from, to) =
+            (point(ring.centre.x + ring.client_half_size.x, outlet + calls / 2.0), point(x - half_size.x, y));
         let fate = if canvas.is_down(id) { "is-fault" } else { "t0" };
         canvas.draw_stream(client, id, Stream { from, to, width: calls, is_downward: false, hue: fate });
         let (from, to) = (point(shelves.right, y), point(entrance.x, inlet + missed / 2.0));
         canvas.draw_stream(id, database.id, Stream { from, to, width: missed, is_downward: false, hue: "t0" });
         (outlet, inlet) = (outlet + calls, inlet + missed);
-        canvas.draw_named_ring(id, point(x, y), radius, cache_hue(row));
+        canvas.draw_toned_ring(id, ProcessArea { at: point(x, y), half_size }, cache_hue(row), Tone::Plain);
         draw_cache(canvas, &shelves, home, row, flown < 1.0 && has_remapped_keys(homes, row));
     }
     if let Some(next) = view.next.filter(|_| homes.len() < rows) {
-        canvas.draw_named_ring(next, point(x, shelves.row_y(homes.len())), radius, "t0 absent is-idle");
-        canvas.old_text("faint", point(shelves.left + 2.0, shelves.row_y(homes.len())), "not in use");
+        let body = ProcessArea { at: point(x, shelves.row_y(homes.len())), half_size };
+        canvas.draw_toned_ring(next, body, "t0 absent is-idle", Tone::Faint);
+        canvas.label(Label::new(TextStyle::FAINT, &["not in use"]).at(Anchor::right_of(body.bounds())));
     }
     draw_keys(canvas, &shelves, homes, flown);
     if moved > 0 {
-        ring.draw_caption(canvas, "strong", 0, &format!("{}% of keys", shelves.dot_count(moved)));
-        ring.draw_caption(canvas, "strong", 1, "have a new home");
+        let percent = (100 * moved + all_keys / 2) / all_keys;
+        ring.draw_caption(canvas, [&format!("{percent}% of keys"), "have a new home"], &format!("{percent}% moved"));
     }
 }
 
@@ -121,18 +130,20 @@ fn explain_keys(canvas: &mut SceneCanvas<'_>, has_moved: bool) {
 }
 
 /// Says how long a call that joins the database's queue now will wait, unless that is next to nothing.
-fn draw_queue_wait_label(canvas: &mut SceneCanvas<'_>, database: MachineLoad, timeout: Span, at: Point) {
+fn draw_queue_wait_label(canvas: &mut SceneCanvas<'_>, database: MachineLoad, timeout: Span, y: f32) {
     let tenths = database.capacity.and_then(|capacity| (10 * database.queued).checked_div(capacity)).unwrap_or(0);
     if tenths > 0 {
-        let class = if is_overflowing(database) { "end strong is-fault halo" } else { "end strong halo" };
-        canvas.old_text(class, at, &format!("{}.{} s in queue", tenths / 10, tenths % 10));
+        let style = if is_overflowing(database) { TextStyle::FAULT } else { TextStyle::STRONG };
+        canvas.label(label_above_database(canvas, y, style, &[&format!("{}.{} s in queue", tenths / 10, tenths % 10)]));
     }
     if (1..u64::from(tenths) * 100_000).contains(&timeout.0) {
-        let class = "end strong is-fault halo";
-        canvas.old_text(class, point(at.x, at.y - 14.0), &["timeout ", &format_span(timeout)].concat());
-        if at.y >= 34.0 {
-            canvas.old_text(class, point(at.x, at.y - 28.0), "too late to cache");
-        }
+        canvas.label(label_above_database(
+            canvas,
+            y - 14.0,
+            TextStyle::FAULT,
+            &[&["timeout ", &format_span(timeout)].concat()],
+        ));
+        canvas.label(label_above_database(canvas, y - 28.0, TextStyle::FAULT, &["too late to cache", "too late"]));
     }
 }
 
@@ -146,7 +157,7 @@ fn has_remapped_keys(homes: &[KeyHome], row: usize) -> bool {
 /// Places the shelves from a corner on, with the largest dots that fit the fullest.
 fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> CacheGrid {
     let all_keys = homes.iter().map(KeyHome::keys).sum::<u32>().max(1);
-    let height = if pitch >= 42.0 { (pitch - 20.0).min(34.0) } else { pitch - 6.0 };
+    let height = if pitch >= CAPTIONED_ROW_MIN { (pitch - 20.0).min(34.0) } else { pitch - 6.0 };
     let mut shelves =
         CacheGrid { left: corner.x, right, top: corner.y, dot_spacing: pitch, height, dot_pitch: 15.5, all_keys };
     let most = homes.iter().map(|home| shelves.dot_count(home.keys())).max().unwrap_or(0).max(24);
@@ -160,11 +171,20 @@ fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> C
 fn draw_cache(canvas: &mut SceneCanvas<'_>, shelves: &CacheGrid, home: &KeyHome, row: usize, is_changing: bool) {
     let (y, half) = (shelves.row_y(row), shelves.height / 2.0);
     canvas.rect("queue", point(shelves.left, y - half), point(shelves.right, y + half));
-    if shelves.dot_spacing >= 42.0 {
+    canvas.reserve(Rect { left: shelves.left, top: y - half, right: shelves.right, bottom: y + half });
+    if shelves.dot_spacing >= CAPTIONED_ROW_MIN {
         let percent = (100 * home.cached.unwrap_or(0) + home.keys() / 2) / home.keys().max(1);
-        let class = if percent < 50 && !is_changing { "strong is-fault" } else { "muted" };
-        let words = if is_changing { "keys remapped".to_owned() } else { format!("{percent}% cached") };
-        canvas.old_text(class, point(shelves.left, y - half - 8.0), &words);
+        let style = if percent < 50 && !is_changing { TextStyle::FAULT } else { TextStyle::MUTED }.class("halo");
+        let label = if is_changing {
+            Label::new(style, &["keys remapped", "remapped"])
+        } else {
+            Label::new(style, &[format!("{percent}% cached"), format!("{percent}%")])
+        };
+        canvas.label(
+            label
+                .at(Anchor::start(point(shelves.left + 1.0, y - half - 8.0)))
+                .max_width(shelves.right - shelves.left + 16.0),
+        );
     }
 }
 

@@ -4,8 +4,9 @@ use core::f32::consts::TAU;
 use core::fmt::Write as _;
 
 use model::view::scene::{KeysView, Placement};
+use sim::ProcessId;
 
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -27,13 +28,27 @@ impl Ring {
         Self {
             centre: point(radius + MOVED_KEY_OFFSET + 7.0, floor / 2.0 + 6.0),
             radius,
-            client_half_size: point(20.0, (radius * 0.4).min(25.0)),
+            client_half_size: point(20.0, (radius * 0.4).min(22.0)),
         }
     }
 
     /// Returns the right edge.
     pub(super) fn right_edge_x(self) -> f32 {
         self.centre.x + self.radius + MOVED_KEY_OFFSET + 5.0
+    }
+
+    fn bounds(self) -> Rect {
+        let half = self.radius + MOVED_KEY_OFFSET + 4.5;
+        Rect::around(self.centre, half, half)
+    }
+
+    /// Draws the client in the middle, and returns its id.
+    pub(super) fn draw_client(self, canvas: &mut SceneCanvas<'_>) -> ProcessId {
+        let id = canvas.draw_traffic_source(point(self.centre.x, self.centre.y - 6.0));
+        let name = Label::name(&canvas.process_name(id), "halo").at(Anchor::below(canvas.process_area(id).bounds()));
+        let (left, right) = (self.centre.x - self.radius + 7.0, self.centre.x + self.client_half_size.x - 1.0);
+        canvas.label(name.within(Rect { left, right, ..self.bounds() }).or_truncated().priority(Priority::High));
+        id
     }
 
     fn point_at_turn(self, turn: f32, radius: f32) -> Point {
@@ -63,28 +78,16 @@ impl Ring {
         for (class, d) in paths {
             canvas.path(&["arc ", &class].concat(), &d);
         }
-        let top = self.centre.y - self.radius - MOVED_KEY_OFFSET - 14.0;
-        for (class, words, y) in [("strong", &title[0], top - 14.0), ("muted", &title[1], top)] {
-            let words = canvas.old_longest_fitting_text(
-                class,
-                self.right_edge_x() + 16.0,
-                &[words.as_str(), words.trim_end_matches(" each")],
-            );
-            canvas.old_text(
-                class,
-                point((self.centre.x - canvas.old_text_width(class, &words) / 2.0).max(0.0), y),
-                &words,
-            );
-        }
+        canvas.reserve(self.bounds());
+        let rule = Wording::new(TextStyle::STRONG.class("halo"), &title[0]);
+        let label = Label::of(rule.clone().line(TextStyle::MUTED.class("halo"), &title[1])).or(rule);
+        canvas.label(label.at(Anchor::above(self.bounds())).sliding().required());
     }
 
-    /// Writes a caption under the ring.
-    pub(super) fn draw_caption(self, canvas: &mut SceneCanvas<'_>, class: &str, line: u8, words: &str) {
-        let x = (self.centre.x - canvas.old_text_width(class, words) / 2.0).max(0.0);
-        canvas.old_text(
-            &[class, " halo"].concat(),
-            point(x, self.centre.y + self.radius + MOVED_KEY_OFFSET + 14.0 * f32::from(line + 1)),
-            words,
-        );
+    /// Writes a caption of two lines under the ring, or else a short one.
+    pub(super) fn draw_caption(self, canvas: &mut SceneCanvas<'_>, [first, second]: [&str; 2], short: &str) {
+        let style = TextStyle::STRONG.class("halo");
+        let label = Label::of(Wording::new(style, first).line(style, second)).or(Wording::new(style, short));
+        canvas.label(label.at(Anchor::below(self.bounds())).sliding().required());
     }
 }

@@ -6,11 +6,11 @@ use model::view::scene::{KeyHome, KeysView, MachineLoad};
 use model::words::count_with_noun;
 
 use super::FLAME_PATH;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::stage::scenes::designs::DesignComparison;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
-use crate::stage::scenes::traffic::{Stream, rate_text};
+use crate::stage::scenes::traffic::{Stream, rate_text, timed_steps};
 
 /// The width of the stream of all requests.
 const TOTAL_STREAM_WIDTH: f32 = 30.0;
@@ -34,26 +34,30 @@ pub(super) fn draw(
     let entrance = super::draw_database(canvas, database, y, unit, canvas.desktop_or_phone(56.0, 34.0));
     let stream = |from, to, width, hue| Stream { from, to, width, is_downward: false, hue };
     let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { "t0" });
-    canvas.draw_stream(client, id, stream(point(46.0, y), point(x - half + 8.0, y), TOTAL_STREAM_WIDTH, hue));
+    canvas.draw_stream(client, id, stream(point(40.0, y), point(x - half + 8.0, y), TOTAL_STREAM_WIDTH, hue));
     let width = (unit * database.calls as f32).min(1.3 * TOTAL_STREAM_WIDTH);
     let to = point(entrance.x, y.max(entrance.y + width / 2.0));
     canvas.draw_stream(id, database.id, stream(point(x + half - 8.0, y), to, width, "t0"));
-    canvas.draw_traffic_source(point(24.0, y), point(22.0, 20.0));
+    canvas.draw_traffic_source(point(19.0, y));
     canvas.draw_service(id, point(x, y), 22.0, "is-plain", "");
-    canvas.old_text("strong", point(0.0, y - 31.0), &rate_text(cache.load.calls));
+    let source = canvas.process_area(client).bounds().inflate(0.0, 3.0);
+    canvas.label(
+        Label::new(TextStyle::STRONG, &[rate_text(cache.load.calls)]).at(Anchor::above(source)).sliding().required(),
+    );
+    canvas.label(Label::name(&canvas.process_name(client), "").at(Anchor::below(source)).priority(Priority::High));
     draw_cache_status(canvas, cache, point(x, y - 37.0));
     let below = y + 32.0;
     if cache.waiting > 0 {
         draw_waiting_requests(canvas, cache.waiting, point(x, below));
     }
     let top = below + 58.0;
-    if floor - top >= 44.0 {
+    if floor - top >= 56.0 {
         draw_load_chart(
             canvas,
             view,
             database,
             comparison,
-            point(canvas.desktop_or_phone(70.0, 40.0), top + 4.0),
+            point(canvas.desktop_or_phone(70.0, 48.0), top + 4.0),
             point(canvas.width - 1.0, floor - 17.0),
         );
     }
@@ -61,15 +65,20 @@ pub(super) fn draw(
 
 /// Says whether the cache has its keys.
 fn draw_cache_status(canvas: &mut SceneCanvas<'_>, cache: &KeyHome, at: Point) {
+    const MISSING: &str = "hot key: missing";
     let (cached, keys) = (cache.cached.unwrap_or(0), cache.keys());
     let words = match (keys, cached) {
-        (1, 0) => "hot key: missing".to_owned(),
+        (1, 0) => MISSING.to_owned(),
         (1, _) => "hot key: cached".to_owned(),
         _ => format!("{}% cached", 100 * cached / keys.max(1)),
     };
-    let left = at.x - canvas.old_text_width("", &words) / 2.0;
+    // The flame keeps its place when the words change.
+    let left = at.x - canvas.text_width(TextStyle::STRONG, MISSING) / 2.0;
     canvas.symbol(if cached == 0 { "flame absent" } else { "flame" }, point(left - 4.0, at.y), FLAME_PATH);
-    canvas.old_text(if cached == 0 { "strong is-fault" } else { "strong" }, point(left + 8.0, at.y), &words);
+    let flame = Rect::around(point(left - 4.0, at.y), 7.0, 9.0);
+    canvas.reserve(flame);
+    let style = if cached == 0 { TextStyle::FAULT } else { TextStyle::STRONG };
+    canvas.label(Label::new(style, &[words]).at(Anchor::right_of(flame)).required());
 }
 
 fn draw_waiting_requests(canvas: &mut SceneCanvas<'_>, count: u32, top: Point) {
@@ -79,7 +88,8 @@ fn draw_waiting_requests(canvas: &mut SceneCanvas<'_>, count: u32, top: Point) {
         let _ = write!(d, "M{} {}h0", Coord(x), Coord(top.y + 12.0 + DOT_PITCH * (nth / DOTS_PER_LINE) as f32));
     }
     canvas.path("flow-dots", &d);
-    canvas.old_text("mid muted", top, &(count_with_noun(count.into(), "request") + " waiting"));
+    let wordings = [count_with_noun(count.into(), "request") + " waiting", format!("{count} waiting")];
+    canvas.label(Label::new(TextStyle::MUTED, &wordings).at(Anchor::middle(top)).priority(Priority::High));
 }
 
 fn draw_load_chart(
@@ -100,21 +110,18 @@ fn draw_load_chart(
         .chain(rates())
         .fold(view.homes[0].load.calls.max(1) as f32, f32::max);
     let most = (most / 200.0).ceil() * 200.0;
-    let (origin, unit) = (point(from.x, to.y), (to.y - from.y - 18.0) / most);
-    let step = (to.x - from.x) * STEP_US / canvas.end.0.max(1) as f32;
+    let plot = Plot::new(Rect::between(point(from.x, from.y + 18.0), to), canvas.end.0 as f32, most);
     for history in earlier {
-        canvas.draw_stepped_area("is-earlier", origin, step, history.iter().map(|rate| (0.0, unit * *rate as f32)));
+        let (calls, end) = timed_steps(STEP_US, history.iter().map(|rate| *rate as f32));
+        canvas.path("is-earlier", &plot.step_area_path(&[], &calls, end));
         canvas.explain_cell("is-earlier", "the other setting");
     }
-    canvas.draw_stepped_area("solid t0", origin, step, rates().map(|rate| (0.0, unit * rate.min(capacity))));
-    canvas.draw_stepped_area(
-        "solid is-fault",
-        origin,
-        step,
-        rates().map(|rate| (unit * rate.min(capacity), unit * rate)),
-    );
-    canvas.old_draw_seconds_axis(origin, to.x);
-    canvas.line("guide", origin, point(from.x, from.y + 6.0));
+    let (calls, end) = timed_steps(STEP_US, rates());
+    let (served, _) = timed_steps(STEP_US, rates().map(|rate| rate.min(capacity)));
+    canvas.path("solid t0", &plot.step_area_path(&[], &served, end));
+    canvas.path("solid is-fault", &plot.step_area_path(&served, &calls, end));
+    canvas.draw_seconds_axis(plot.x, to.y);
+    canvas.line("guide", point(from.x, to.y), point(from.x, from.y + 6.0));
     // When the key goes missing, the calls leap from next to nothing.
     let leaps = view
         .database_history
@@ -122,24 +129,16 @@ fn draw_load_chart(
         .zip(1..)
         .filter(|(pair, _)| pair[0] as f32 <= capacity && pair[1] as f32 > capacity);
     for (_, nth) in leaps {
-        canvas.symbol("flame absent", point(from.x + step * (nth + 1) as f32, from.y + 14.0), FLAME_PATH);
+        canvas.symbol("flame absent", point(plot.x.at(STEP_US * (nth + 1) as f32), from.y + 14.0), FLAME_PATH);
         canvas.add_to_key(maud::html! { path.flame.absent d=(FLAME_PATH) {} }, "key missing: stampede");
     }
-    canvas.old_text("faint end", point(from.x - 5.0, from.y + 18.0), &rate_text(most as u32));
-    canvas.old_text(
-        "muted",
-        point(from.x, from.y - 5.0),
-        &format!("calls that reach {}", canvas.process_name(database.id)),
-    );
+    canvas.label_y_value(plot, most, &rate_text(most as u32));
+    let heading = Label::new(TextStyle::MUTED, &[format!("calls that reach {}", canvas.process_name(database.id))]);
+    canvas.label(heading.at(Anchor::start(point(from.x, from.y - 4.0))).sliding().priority(Priority::High));
     if capacity < most {
-        let y = to.y - unit * capacity;
+        let y = plot.y.at(capacity);
         canvas.line("limit", point(from.x, y), point(to.x, y));
-        if y - from.y > 36.0 {
-            canvas.old_text(
-                "muted end",
-                point(from.x - 5.0, y - 2.0),
-                if canvas.is_narrow { "limit" } else { "capacity" },
-            );
-        }
+        canvas
+            .label(Label::new(TextStyle::MUTED, &["capacity", "limit"]).at(Anchor::end(point(from.x - 5.0, y - 2.0))));
     }
 }

@@ -1,36 +1,26 @@
 //! The expected cost of each design by number of teams. The point where two curves cross is the tipping point.
 
-use core::fmt::Write as _;
-
 use maud::html;
 use model::view::Figure;
 use model::view::scene::{CostCurve, PipelineView};
 
 use super::design_name;
-use crate::canvas::{Point, point};
-use crate::dom::number::Coord;
+use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::stage::figures::split_currency_sign;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const HUES: [&str; 2] = ["t0", "t3"];
+/// The least height of the chart, with its heading and its axis.
+const HEIGHT_MIN: f32 = 70.0;
+/// The height below which the axis shares a line with its title, and the key repeats labels that may have no room.
+const ROOMY_HEIGHT: f32 = 170.0;
 
-/// The plotted area, from its upper left to its lower right corner, and the values at its upper and right edges.
+/// The plot, and the cost at its upper edge.
 #[derive(Clone, Copy)]
 struct Chart {
-    from: Point,
-    to: Point,
-    most_teams: f32,
+    plot: Plot,
     max_cost: f32,
-}
-
-impl Chart {
-    fn point_for(self, teams: f32, cost: f32) -> Point {
-        let Self { from, to, most_teams, max_cost: limit } = self;
-        point(
-            from.x + (to.x - from.x) * (teams - 1.0).max(0.0) / (most_teams - 1.0),
-            to.y - (to.y - from.y) * (cost / limit).min(1.0),
-        )
-    }
+    is_small: bool,
 }
 
 /// Returns a curve's cost for a number of teams.
@@ -59,151 +49,154 @@ pub(super) fn format_amount(value: f32) -> String {
 /// Draws the chart from a corner to the canvas's right edge, and down to `bottom`. The curves predict the last figure.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &[Figure], corner: Point, bottom: f32) {
     let (Some(last), Some(figure)) = (view.curves.last(), figures.last()) else { return };
+    if bottom - corner.y < HEIGHT_MIN {
+        return;
+    }
     let (usual, most_teams) = (cost_at(last, 5.0).max(1.0), last.points[last.points.len() - 1].0);
     let highest = view.curves.iter().map(|curve| cost_at(curve, view.teams)).fold(0.0, f32::max);
-    let chart = Chart {
-        from: point(corner.x + 34.0, corner.y + 22.0),
-        to: point(canvas.width - 8.0, bottom - 34.0),
-        most_teams,
-        max_cost: (1.25 * highest).clamp(1.8 * usual, 4.0 * usual),
+    let (max_cost, is_small) = ((1.25 * highest).clamp(1.8 * usual, 4.0 * usual), bottom - corner.y < ROOMY_HEIGHT);
+    let margin = if is_small { point(44.0, 18.0) } else { point(34.0, 34.0) };
+    let plot = Plot {
+        x: Scale::new((1.0, most_teams), corner.x + margin.x, canvas.width - 8.0),
+        y: Scale::new((0.0, max_cost), bottom - margin.y, corner.y + 22.0),
     };
+    let chart = Chart { plot, max_cost, is_small };
     let wordings = match split_currency_sign(&canvas.in_lesson_terms(&figure.name)) {
         ("", name) => [format!("{name}, expected"), name.to_owned()],
         (unit, _) => [format!("The average bill, in {unit}"), format!("Bill in {unit}")],
     };
-    canvas.old_label("strong", point(corner.x, corner.y + 7.0), canvas.width - corner.x, &wordings);
+    let heading = Label::new(TextStyle::STRONG, &wordings).at(Anchor::start(point(corner.x, corner.y + 7.0)));
+    canvas.label(heading.max_width(canvas.width - corner.x).or_truncated().required());
     match &view.curves[..] {
-        [one, split] => shade_cheaper_side(canvas, [one, split], chart),
+        [one, split] => {
+            draw_curve_names(canvas, [one, split], chart);
+            shade_cheaper_side(canvas, [one, split], chart);
+        }
         _ => shade_overload(canvas, last, chart),
     }
     draw_axes(canvas, chart, view.teams);
     for (curve, hue) in view.curves.iter().zip(if view.curves.len() > 1 { HUES } else { ["t1"; 2] }) {
-        canvas.path(&["strand is-heavy ", hue].concat(), &curve_path(curve, chart));
-        if cost_at(curve, view.teams) <= chart.max_cost {
-            canvas.dot(&["solid ", hue].concat(), chart.point_for(view.teams, cost_at(curve, view.teams)), 5.0);
+        let values = visible_values(curve, max_cost);
+        canvas.path(&["strand is-heavy ", hue].concat(), &plot.line_path(&values));
+        for pair in values.windows(2) {
+            canvas.avoid_line(plot.point(pair[0].0, pair[0].1), plot.point(pair[1].0, pair[1].1));
+        }
+        if cost_at(curve, view.teams) <= max_cost {
+            let at = plot.point(view.teams, cost_at(curve, view.teams));
+            canvas.dot(&["solid ", hue].concat(), at, 5.0);
+            canvas.reserve(Rect::around(at, 4.0, 4.0));
         }
     }
-    match &view.curves[..] {
-        [one, split] => draw_curve_names(canvas, [one, split], chart),
-        _ => draw_curve_values(canvas, last, chart),
+    if view.curves.len() != 2 {
+        draw_curve_values(canvas, last, chart, view.teams);
     }
 }
 
-/// Returns a curve's path, which ends where it leaves the chart.
-fn curve_path(curve: &CostCurve, chart: Chart) -> String {
-    let (mut d, mut before) = (String::new(), None::<(f32, f32)>);
-    for &(teams, cost) in &curve.points {
-        let leaves_at =
-            before.filter(|_| cost > chart.max_cost).map(|(x, y)| x + (teams - x) * (chart.max_cost - y) / (cost - y));
-        let at = chart.point_for(leaves_at.unwrap_or(teams), cost);
-        let _ = write!(d, "{}{} {}", if d.is_empty() { 'M' } else { 'L' }, Coord(at.x), Coord(at.y));
-        if cost > chart.max_cost {
-            break;
-        }
-        before = Some((teams, cost));
+/// Returns a curve's values up to the point where it leaves the chart.
+fn visible_values(curve: &CostCurve, max_cost: f32) -> Vec<(f32, f32)> {
+    let mut values: Vec<_> = curve.points.iter().copied().take_while(|(_, cost)| *cost <= max_cost).collect();
+    if let Some((&(x, y), &(teams, cost))) = values.last().zip(curve.points.get(values.len())) {
+        values.push((x + (teams - x) * (max_cost - y) / (cost - y), max_cost));
     }
-    d
+    values
 }
 
-/// Names two curves at their left ends, or else in the key.
+/// Names two curves at their left ends, each on the side away from the other if there is room.
 fn draw_curve_names(canvas: &mut SceneCanvas<'_>, curves: [&CostCurve; 2], chart: Chart) {
-    let starts = curves.map(|curve| chart.point_for(1.0, cost_at(curve, 1.0)));
+    let starts = curves.map(|curve| chart.plot.point(1.0, cost_at(curve, 1.0)));
     for (nth, (curve, hue)) in curves.into_iter().zip(HUES).enumerate() {
         let (at, other, name) = (starts[nth], starts[1 - nth], design_name(curve));
-        let is_lower = at.y > other.y || (nth == 0 && at.y >= other.y);
-        let y = at.y + if is_lower && chart.to.y - at.y >= 20.0 { 11.0 } else { -13.0 };
-        if y >= chart.from.y + 22.0 && (!is_lower || y > at.y || y - other.y >= 10.0) {
-            canvas.old_text("strong", point(at.x + 6.0, y), &name);
+        let (mut area, is_lower) = (chart.plot.area(), at.y > other.y || (nth == 0 && at.y >= other.y));
+        if is_lower {
+            area.top = other.y;
         } else {
+            area.bottom = other.y;
+        }
+        let offsets = if is_lower { [9.0, -12.0] } else { [-12.0, 9.0] };
+        let anchors = offsets.map(|offset| Anchor::start(point(at.x + 6.0, at.y + offset)));
+        let label = anchors.into_iter().fold(Label::new(TextStyle::STRONG, &[&name]), Label::at);
+        canvas.label(label.within(area).priority(Priority::High));
+        if chart.is_small || area.height() < 36.0 {
             canvas.add_to_key(html! { path.strand.is-heavy.(hue) d="M-10 0H10" {} }, &name);
         }
     }
 }
 
 /// Writes a single curve's value at each number of teams.
-fn draw_curve_values(canvas: &mut SceneCanvas<'_>, curve: &CostCurve, chart: Chart) {
-    for teams in team_axis_ticks(chart).skip(1).filter(|teams| cost_at(curve, *teams) <= chart.max_cost * 0.9) {
-        let at = chart.point_for(teams, cost_at(curve, teams));
+fn draw_curve_values(canvas: &mut SceneCanvas<'_>, curve: &CostCurve, chart: Chart, chosen: f32) {
+    for teams in team_axis_ticks(chart).filter(|teams| *teams > 1.0 && cost_at(curve, *teams) <= chart.max_cost * 0.9) {
+        let at = chart.plot.point(teams, cost_at(curve, teams));
         canvas.dot("solid t1", at, 3.5);
-        canvas.old_text("strong end", point(at.x - 5.0, at.y - 10.0), &format_amount(cost_at(curve, teams)));
+        let label = Label::new(TextStyle::STRONG, &[format_amount(cost_at(curve, teams))]);
+        let priority = if (teams - chosen).abs() < 0.1 { Priority::Required } else { Priority::High };
+        let label = label.at(Anchor::end(point(at.x - 5.0, at.y - 10.0))).around(Rect::around(at, 4.0, 4.0));
+        canvas.label(label.priority(priority));
     }
 }
 
 /// Shades the numbers of teams that send more changes than a pipeline can release.
 fn shade_overload(canvas: &mut SceneCanvas<'_>, curve: &CostCurve, chart: Chart) {
-    let x = chart.point_for(curve.capacity, 0.0).x;
-    if x < chart.to.x - 16.0 {
-        canvas.rect("band", point(x, chart.from.y), chart.to);
-        canvas.line("strand absent is-fault", point(x, chart.from.y), point(x, chart.to.y));
-        canvas.old_text(
-            "mid strong is-fault",
-            point(x.midpoint(chart.to.x), chart.from.y.midpoint(chart.to.y)),
-            "over",
-        );
-        canvas.old_text(
-            "mid strong is-fault",
-            point(x.midpoint(chart.to.x), chart.from.y.midpoint(chart.to.y) + 14.0),
-            "100%",
-        );
+    let band = Rect { left: chart.plot.x.at(curve.capacity), ..chart.plot.area() };
+    if band.width() > 16.0 {
+        canvas.rect("band", point(band.left, band.top), point(band.right, band.bottom));
+        canvas.line("strand absent is-fault", point(band.left, band.top), point(band.left, band.bottom));
+        let label = Label::of(Wording::in_two_lines(TextStyle::FAULT, "over 100%")).at(Anchor::middle(band.centre()));
+        canvas.label(label.within(Rect { left: band.left + 2.0, ..canvas.bounds() }).sliding());
         canvas.explain_cell("band", "overload: more changes than it can release");
     }
 }
 
 /// Shades the side of the chart on which splitting is cheaper, and marks the tipping point.
 fn shade_cheaper_side(canvas: &mut SceneCanvas<'_>, [one, split]: [&CostCurve; 2], chart: Chart) {
-    let Chart { from, to, .. } = chart;
-    let crossing = break_even_team_count([one, split]).map(|teams| chart.point_for(teams, cost_at(split, teams)));
+    let area = chart.plot.area();
+    let crossing = break_even_team_count([one, split]).map(|teams| chart.plot.point(teams, cost_at(split, teams)));
     let always = cost_at(split, 1.0) <= cost_at(one, 1.0);
-    let x = crossing.map_or(if always { from.x } else { to.x }, |at| at.x);
-    canvas.rect("solid t3 is-pale", point(x, from.y), to);
-    if to.x - x >= 52.0 {
-        canvas.old_label("muted end", point(to.x - 3.0, to.y - 9.0), to.x - x, &["splitting wins", "split"]);
-    }
-    if x - from.x >= 56.0 {
-        canvas.old_label(
-            "muted halo",
-            point(from.x + 5.0, from.y + 9.0),
-            x - from.x - 5.0,
-            &["monolith wins", "monolith"],
-        );
-    }
+    let x = crossing.map_or(if always { area.left } else { area.right }, |at| at.x);
+    canvas.rect("solid t3 is-pale", point(x, area.top), point(area.right, area.bottom));
+    let label = Label::new(TextStyle::MUTED, &["splitting wins", "split"]).within(Rect { left: x, ..area });
+    canvas.label(label.at(Anchor::end(point(area.right - 3.0, area.bottom - 9.0))));
+    let label = Label::new(TextStyle::MUTED.class("halo"), &["monolith wins"])
+        .or(Wording::in_two_lines(TextStyle::MUTED.class("halo"), "monolith wins"));
+    canvas.label(
+        label.at(Anchor::start(point(area.left + 5.0, area.top + 2.0)).by_top()).within(Rect { right: x, ..area }),
+    );
     let Some(at) = crossing else { return };
+    let ring = Rect::around(at, 8.0, 8.0);
     canvas.dot("ring", at, 8.0);
+    canvas.reserve(ring);
     // Both curves rise, so there is room above on the left, and below on the right.
-    if at.x - from.x >= 108.0 && at.y - from.y >= 58.0 {
-        canvas.line("axis", point(at.x - 6.0, at.y - 6.0), point(at.x - 18.0, at.y - 24.0));
-        canvas.old_text("name end", point(at.x - 14.0, at.y - 33.0), "tipping point");
-    } else if to.y - at.y >= 42.0 {
-        canvas.old_text(
-            "name halo",
-            point((at.x + 8.0).clamp(from.x + 76.0, to.x - 90.0), at.y + 18.0),
-            "tipping point",
-        );
-    } else {
+    let style = TextStyle::NAME.class("halo");
+    let label = Label::new(style, &["tipping point"]).at(Anchor::end(point(at.x, ring.top - 3.0)).by_bottom());
+    let label = label.at(Anchor::start(point(at.x, ring.bottom + 2.0)).by_top()).around(ring);
+    canvas.label(label.within(area.inflate(0.0, 2.0)).sliding().priority(Priority::High));
+    if chart.is_small {
         canvas.add_to_key(html! { circle.ring r="7" {} }, "tipping point");
     }
 }
 
 /// Returns the numbers of teams that the axis names.
 fn team_axis_ticks(chart: Chart) -> impl Iterator<Item = f32> {
-    let stride = (chart.most_teams / 10.0).ceil() as usize;
-    (1_u16..).map(f32::from).take_while(move |teams| *teams <= chart.most_teams + 0.01).step_by(stride)
+    chart.plot.x.ticks(chart.plot.x.tick_step(20.0)).map(|teams| teams as f32)
 }
 
 fn draw_axes(canvas: &mut SceneCanvas<'_>, chart: Chart, chosen: f32) {
-    let steps = (0..12).flat_map(|power| [1.0, 2.0, 5.0].map(|factor| factor * 10.0_f32.powi(power)));
-    let lines_max = ((chart.to.y - chart.from.y) / 44.0).clamp(2.5, 5.0);
-    let step = steps.into_iter().find(|step| chart.max_cost / step <= lines_max).unwrap_or(chart.max_cost);
-    for value in (0_u8..).map(|nth| f32::from(nth) * step).take_while(|value| *value <= chart.max_cost) {
-        let (from, to) = (chart.point_for(1.0, value), chart.point_for(chart.most_teams, value));
-        canvas.line(if value > 0.0 { "guide" } else { "axis" }, from, to);
-        canvas.old_text("muted end", point(from.x - 5.0, from.y), &format_amount(value));
+    let (plot, area) = (chart.plot, chart.plot.area());
+    let lines_max = (area.height() / 44.0).clamp(2.5, 5.0);
+    for value in plot.y.ticks(plot.y.tick_step(area.height() / lines_max)).map(|value| value as f32) {
+        let y = plot.y.at(value);
+        canvas.line(if value > 0.0 { "guide" } else { "axis" }, point(area.left, y), point(area.right, y));
+        canvas.label_y_value(plot, value, &format_amount(value));
     }
-    canvas.line("axis absent", chart.point_for(chosen, 0.0), chart.point_for(chosen, chart.max_cost));
+    canvas.line("axis absent", plot.point(chosen, 0.0), plot.point(chosen, chart.max_cost));
+    let y = area.bottom + 12.0;
     for teams in team_axis_ticks(chart) {
-        let (at, class) =
-            (chart.point_for(teams, 0.0), if (teams - chosen).abs() < 0.1 { "mid strong" } else { "mid muted" });
-        canvas.old_text(class, point(at.x, at.y + 13.0), &format_amount(teams));
+        let style = if (teams - chosen).abs() < 0.1 { TextStyle::STRONG } else { TextStyle::MUTED };
+        canvas.label(Label::new(style, &[format_amount(teams)]).at(Anchor::middle(point(plot.x.at(teams), y))));
     }
-    canvas.old_text("mid muted", point(chart.from.x.midpoint(chart.to.x), chart.to.y + 27.0), "teams");
+    let anchor = if chart.is_small {
+        Anchor::end(point(area.left - 9.0, y))
+    } else {
+        Anchor::middle(point(area.centre().x, y + 15.0))
+    };
+    canvas.label(Label::new(TextStyle::MUTED, &["teams"]).at(anchor).required());
 }

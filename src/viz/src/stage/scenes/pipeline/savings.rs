@@ -5,8 +5,9 @@ use model::view::scene::{CostCurve, PipelineView};
 use model::words::count_with_noun;
 
 use super::curves::format_amount;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
 use crate::stage::figures::split_currency_sign;
+use crate::stage::scenes::designs::draw_text_in_bar;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const HUES: [&str; 4] = ["t2", "is-fault", "t0", "t4"];
@@ -42,32 +43,37 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
     let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], split_currency_sign(&total.name).0);
     let (price, width) = (|amount: f32| [unit, &format_amount(amount)].concat(), to.x - from.x);
     let most = bars[0].total().max(bars[1].total()).max(1.0);
+    let line = |style, y, wordings: &[String]| {
+        Label::new(style, wordings).at(Anchor::start(point(from.x, y))).max_width(width).or_truncated().required()
+    };
     if room >= HEIGHT_WITH_WORDS {
         let height = room.min(HEIGHT_MAX);
         let (top, pitch) = (from.y + (room - height) / 2.0, (height - 38.0) / 2.0);
         let teams = count_with_noun((view.teams + 0.5) as u64, "team");
         let design = format!("with {teams}, a split into {}", split.services);
-        canvas.old_label("strong", point(from.x, top + 7.0), width, &[["On average, ", &design].concat(), design]);
+        canvas.label(line(TextStyle::STRONG, top + 7.0, &[["On average, ", &design].concat(), design]));
         for (nth, bar) in (0_u8..).zip(&bars) {
             let y = top + 18.0 + pitch * f32::from(nth) + (pitch - 36.0) / 4.0;
             let (amount, names) = (price(bar.total()), bar.parts.iter().map(|(name, ..)| *name).collect::<Vec<_>>());
             let short = [bar.verb, " ", &amount].concat();
             let long = if names.is_empty() { short.clone() } else { [&short, " in ", &names.join(" and ")].concat() };
-            canvas.old_label("", point(from.x, y + 7.0), width, &[long, short]);
+            canvas.label(line(TextStyle::PLAIN, y + 7.0, &[long, short]));
             draw_bar(canvas, bar, point(from.x, y + 16.0), point(width / most, (pitch - 20.0).min(28.0)));
         }
         let gain = bars[0].total() - bars[1].total();
-        let (class, verdict) = match gain {
-            0.0.. => ("strong is-large", format!("so it pays, by {}", price(gain))),
-            _ => ("strong is-large is-fault", format!("so it doesn’t pay: {} more", price(-gain))),
+        let (style, verdict) = match gain {
+            0.0.. => (TextStyle::STRONG, format!("so it pays, by {}", price(gain))),
+            _ => (TextStyle::FAULT, format!("so it doesn’t pay: {} more", price(-gain))),
         };
-        canvas.old_label(class, point(from.x, top + height - 8.0), width, &[verdict]);
+        canvas.label(line(style.larger(2), top + height - 8.0, &[verdict]));
     } else if room >= HEIGHT_MIN {
-        let left = from.x + canvas.old_text_width("", "splitting saves €999k") + 4.0;
-        for (nth, bar) in (0_u8..).zip(&bars) {
+        let texts = [("splitting ", &bars[0]), ("and ", &bars[1])]
+            .map(|(start, bar)| [start, bar.verb, " ", &price(bar.total())].concat());
+        let left =
+            from.x + texts.iter().map(|text| canvas.text_width(TextStyle::STRONG, text)).fold(0.0, f32::max) + 8.0;
+        for ((nth, bar), words) in (0_u8..).zip(&bars).zip(texts) {
             let y = from.y + HEIGHT_MIN / 2.0 * f32::from(nth);
-            let words = [if nth == 0 { "splitting " } else { "and " }, bar.verb, " ", &price(bar.total())].concat();
-            canvas.old_label("strong", point(from.x, y + 8.0), left - from.x, &[words]);
+            canvas.label(line(TextStyle::STRONG, y + 8.0, &[words]));
             draw_bar(canvas, bar, point(left, y), point((to.x - left) / most, 16.0));
         }
     }
@@ -78,9 +84,8 @@ fn draw_bar(canvas: &mut SceneCanvas<'_>, bar: &Bar<'_>, mut at: Point, scale: P
     for &(name, hue, amount) in &bar.parts {
         let (width, class) = (scale.x * amount, ["solid ", hue].concat());
         canvas.rect(&class, at, point(at.x + (width - 1.0).max(1.5), at.y + scale.y));
-        if width >= canvas.old_text_width("", name) + 6.0 {
-            canvas.old_text(&["mid on-solid ", hue].concat(), point(at.x + width / 2.0, at.y + scale.y / 2.0), name);
-        } else {
+        canvas.reserve(Rect::between(at, point(at.x + width, at.y + scale.y)));
+        if !draw_text_in_bar(canvas, hue, [at.x, at.x + width - 1.0], at.y + scale.y / 2.0, name) {
             canvas.explain_cell(&class, name);
         }
         at.x += width;

@@ -3,7 +3,7 @@
 use maud::html;
 use model::view::scene::{Membership, ZoneMachine, ZonesView};
 
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Rect, Scale, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::rate_text;
 
@@ -14,7 +14,9 @@ const BAR_BOTTOM: f32 = 13.0;
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ZonesView, left: f32, right: f32) {
     let machines = || view.zones.iter().flat_map(|zone| &zone.machines);
     let Some(all) = machines().map(|machine| machine.load.capacity).sum::<Option<u32>>() else { return };
-    let x = |rate: u32| left + (right - left) * rate as f32 / all.max(view.demand).max(1) as f32;
+    let scale = Scale::new((0.0, all.max(view.demand) as f32), left, right);
+    let x = |rate: u32| scale.at(rate as f32);
+    canvas.reserve(Rect { left, top: BAR_TOP, right, bottom: BAR_BOTTOM });
     let mut alive: Vec<&ZoneMachine> = machines().filter(|machine| !canvas.is_down(machine.load.id)).collect();
     let is_serving = |machine: &ZoneMachine| machine.membership == Membership::InRotation;
     alive.sort_by_key(|machine| !is_serving(machine));
@@ -44,12 +46,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ZonesView, left: f32, ri
         format!("{has}, needs {needs}"),
         has.clone(),
     ];
-    canvas.old_label(
-        if is_short { "strong is-fault" } else { "muted" },
-        point(left, BAR_BOTTOM + 9.0),
-        right - left,
-        &wordings,
-    );
+    let label = Label::new(if is_short { TextStyle::FAULT } else { TextStyle::MUTED }, &wordings);
+    canvas.label(label.at(Anchor::start(point(left, BAR_BOTTOM + 9.0))).required());
 }
 
 /// Adds the block of a machine that doesn't serve to the key.

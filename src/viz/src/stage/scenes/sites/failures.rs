@@ -6,15 +6,17 @@ use maud::html;
 use model::view::scene::{SharedCause, SitesView};
 use sim::{ProcessId, Time};
 
-use crate::canvas::point;
+use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::dom::number::Coord;
-use crate::stage::scenes::scene_canvas::{SceneCanvas, TimeAxis};
+use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The height of the line that names the causes of outages.
 const CAUSES_LINE_HEIGHT: f32 = 15.0;
 const STRIP_MIN: f32 = 13.5;
 const STRIP_MAX: f32 = 26.0;
+/// The usual least height of the pile, and the height below which it is left out.
 const PILE_MIN: f32 = 46.0;
+const PILE_LEGIBLE_MIN: f32 = 28.0;
 /// The most outages that get a band through the whole chart.
 const BANDS_MAX: usize = 16;
 /// The least width of a mark, so that the shortest outage can be seen.
@@ -26,14 +28,8 @@ pub(super) fn full_height(view: &SitesView, has_pile: bool) -> f32 {
     causes + STRIP_MAX * view.machines.len() as f32 + if has_pile { PILE_MIN + 14.0 } else { 0.0 }
 }
 
-pub(super) fn draw(
-    canvas: &mut SceneCanvas<'_>,
-    view: &SitesView,
-    axis: TimeAxis,
-    [top, base]: [f32; 2],
-    has_pile: bool,
-) {
-    let count = view.machines.len();
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Scale, [top, base]: [f32; 2], has_pile: bool) {
+    let (count, has_pile) = (view.machines.len(), has_pile && base - top >= PILE_LEGIBLE_MIN);
     let outages: Vec<_> = view.outages.iter().copied().filter(|(from, _)| !is_failover(view, *from)).collect();
     // Every failure of a single machine is an outage, so none is singled out.
     let named = &outages[..if count > 1 { outages.len().min(BANDS_MAX) } else { 0 }];
@@ -74,7 +70,7 @@ fn survived_power_cuts(view: &SitesView) -> Vec<(ProcessId, Time)> {
 fn draw_survived_power_cuts(
     canvas: &mut SceneCanvas<'_>,
     survived: &[(ProcessId, Time)],
-    axis: TimeAxis,
+    axis: Scale,
     [top, base]: [f32; 2],
 ) {
     let mut bands = String::new();
@@ -116,10 +112,10 @@ fn time_spans_overlap(one: (Time, Time), other: (Time, Time)) -> bool {
 }
 
 /// Adds a span of time to a path, as a rectangle that is wider by `margin` on both sides.
-fn add_span_rect(d: &mut String, axis: TimeAxis, (from, to): (Time, Time), top: f32, bottom: f32, margin: f32) {
-    let width = (axis.x_at_time(to) - axis.x_at_time(from)).max(MARK_MIN) + 2.0 * margin;
+fn add_span_rect(d: &mut String, axis: Scale, (from, to): (Time, Time), top: f32, bottom: f32, margin: f32) {
+    let width = (axis.at_time(to) - axis.at_time(from)).max(MARK_MIN) + 2.0 * margin;
     let _ =
-        write!(d, "M{} {}h{}V{}h-{2}Z", Coord(axis.x_at_time(from) - margin), Coord(top), Coord(width), Coord(bottom));
+        write!(d, "M{} {}h{}V{}h-{2}Z", Coord(axis.at_time(from) - margin), Coord(top), Coord(width), Coord(bottom));
 }
 
 /// Whether an outage of the service was only the time that a failover took.
@@ -136,14 +132,14 @@ fn machines_down_at(view: &SitesView, at: Time) -> impl Iterator<Item = (Process
     })
 }
 
-/// Names what was down during an outage of the service, such as `North+C`.
-fn outage_cause_names(canvas: &SceneCanvas<'_>, view: &SitesView, outage: (Time, Time)) -> String {
+/// Names what was down during an outage of the service, such as `North+C`, or more briefly `3 down`.
+fn outage_cause_names(canvas: &SceneCanvas<'_>, view: &SitesView, outage: (Time, Time)) -> Vec<String> {
     let (at, mut names) = (outage.0, Vec::new());
     if machines_down_at(view, at).any(|(_, is_shared)| is_shared) {
         let latest = |cause: &&SharedCause| cause.failed_at.iter().copied().rfind(|failed| *failed <= at);
-        let Some(cause) = view.rooms.iter().chain(&view.shared_by_all).max_by_key(latest) else { return String::new() };
+        let Some(cause) = view.rooms.iter().chain(&view.shared_by_all).max_by_key(latest) else { return Vec::new() };
         if machines_down_at(view, at).count() == view.machines.len() && cause.failed_at.contains(&at) {
-            return shared_failure_name(canvas, view, cause);
+            return vec![shared_failure_name(canvas, view, cause)];
         }
         names.push(canvas.process_name(cause.id));
     }
@@ -157,52 +153,13 @@ fn outage_cause_names(canvas: &SceneCanvas<'_>, view: &SitesView, outage: (Time,
         down += 1;
         names.extend((!is_shared).then(|| canvas.process_name(machine.id)));
     }
-    if names.len() > 3 { format!("{down} down") } else { names.join("+") }
-}
-
-/// The place of a label in a line of labels.
-#[derive(Clone, Copy)]
-struct LabelPlace {
-    /// The point that it names, which it has to stay over.
-    anchor: f32,
-    x: f32,
-    half_width: f32,
-}
-
-impl LabelPlace {
-    fn overlap_width(self, other: Self) -> f32 {
-        self.half_width + other.half_width - (self.x - other.x).abs()
+    let (listed, counted) = (names.join("+"), format!("{down} down"));
+    let is_shorter = canvas.text_width(TextStyle::FAULT, &counted) < canvas.text_width(TextStyle::FAULT, &listed);
+    match names.len() {
+        4.. => vec![counted],
+        _ if is_shorter => vec![listed, counted],
+        _ => vec![listed],
     }
-
-    /// Returns it moved by a share of its half width.
-    fn shifted(self, share: f32) -> Self {
-        Self { x: self.x + share * self.half_width, ..self }
-    }
-}
-
-/// Adds a label to a line of some width. It and a label in its way step apart, but neither may end up nearer to one of
-/// the `unrelated` points than to its own. Returns whether there was room.
-fn try_place_label(taken: &mut Vec<LabelPlace>, new: LabelPlace, width: f32, unrelated: &[f32]) -> bool {
-    let Some(nth) = taken.iter().position(|other| other.overlap_width(new) > 0.0) else {
-        taken.push(new);
-        return true;
-    };
-    let old = taken[nth];
-    let share = (old.overlap_width(new) / (old.half_width + new.half_width)).copysign(new.x - old.x);
-    let (old, new) = (old.shifted(-share), new.shifted(share));
-    let is_free = |place: LabelPlace| {
-        let shift = (place.x - place.anchor).abs();
-        shift <= place.half_width
-            && unrelated.iter().all(|x| (place.x - x).abs() >= shift)
-            && (place.half_width..=width - place.half_width).contains(&place.x)
-            && taken.iter().enumerate().all(|(index, other)| index == nth || other.overlap_width(place) <= 0.0)
-    };
-    let fits = is_free(old) && is_free(new);
-    if fits {
-        taken[nth] = old;
-        taken.push(new);
-    }
-    fits
 }
 
 /// Names the causes of outages above the chart, as far as there is room for their names.
@@ -211,35 +168,44 @@ fn draw_outage_cause_labels(
     view: &SitesView,
     outages: &[(Time, Time)],
     survived: &[(ProcessId, Time)],
-    axis: TimeAxis,
+    axis: Scale,
     top: f32,
 ) {
-    let mut labels: Vec<(bool, Time, String)> =
-        outages.iter().map(|&outage| (false, outage.0, outage_cause_names(canvas, view, outage))).collect();
-    labels.extend(survived.iter().map(|&(room, at)| (true, at, canvas.process_name(room) + " off")));
-    // Those that stopped the service come first, and among them the shared causes.
-    labels.sort_unstable_by_key(|&(is_masked, at, _)| {
-        (is_masked, !machines_down_at(view, at).any(|(_, is_shared)| is_shared), at)
-    });
-    let survived: Vec<f32> = survived.iter().map(|(_, at)| axis.x_at_time(*at)).collect();
-    let mut taken = Vec::new();
-    labels.retain(|(_, at, words)| {
-        let half_width = canvas.old_text_width("", words) / 2.0 + 7.0;
-        let x = axis.x_at_time(*at).min(canvas.width - half_width).max(half_width);
-        try_place_label(&mut taken, LabelPlace { anchor: x, x, half_width }, canvas.width, &survived)
-    });
-    for ((is_masked, _, words), place) in labels.iter().zip(taken) {
-        canvas.old_text(if *is_masked { "mid muted" } else { "mid strong is-fault" }, point(place.x, top + 5.0), words);
+    let mut labels = Vec::new();
+    for &outage in outages {
+        let is_shared = machines_down_at(view, outage.0).any(|(_, is_shared)| is_shared);
+        let label = Label::new(TextStyle::FAULT, &outage_cause_names(canvas, view, outage));
+        labels.push((if is_shared { Priority::High } else { Priority::Normal }, outage.0, label));
+    }
+    for &(room, at) in survived.iter().take(BANDS_MAX) {
+        labels.push((Priority::Low, at, Label::new(TextStyle::MUTED, &[canvas.process_name(room) + " off"])));
+    }
+    let times: Vec<_> = labels.iter().map(|&(priority, at, _)| (priority, at)).collect();
+    for (priority, at, label) in labels {
+        // A label keeps clear of the other bands of its kind, so two that are close are named on either side.
+        let (x, y, mut area) = (axis.at_time(at), top + 5.0, canvas.bounds());
+        for &(_, other) in times.iter().filter(|other| other.0 == priority && other.1 != at) {
+            let band = axis.at_time(other);
+            let margin = ((band - x).abs() / 2.0 + 4.0).min(14.0);
+            if other < at {
+                area.left = area.left.max(band + margin);
+            } else {
+                area.right = area.right.min(band - margin);
+            }
+        }
+        let label =
+            label.at(Anchor::middle(point(x, y))).at(Anchor::end(point(x + 3.0, y))).at(Anchor::start(point(x, y)));
+        canvas.label(label.within(area).sliding().priority(priority).key(at.0));
     }
 }
 
-fn draw_machine_strips(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: TimeAxis, top: f32, pitch: f32) {
+fn draw_machine_strips(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Scale, top: f32, pitch: f32) {
     let mut machines: Vec<_> = view.machines.iter().collect();
     machines.sort_by_key(|machine| machine.room);
     let (mut shared, mut has_masked) = (String::new(), false);
     for (row, machine) in machines.iter().enumerate() {
         let (y, half) = (top + pitch * (row as f32 + 0.5), (pitch / 2.0 - 1.5).min(9.0));
-        canvas.rect("track", point(axis.left, y - half), point(axis.right, y + half));
+        canvas.rect("track", point(axis.start, y - half), point(axis.end, y + half));
         let [mut own, mut fatal, mut failovers] = [String::new(), String::new(), String::new()];
         for &(from, to, is_shared) in &machine.outages {
             // A shared outage is one bar through all its machines.
@@ -265,10 +231,10 @@ fn draw_machine_strips(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Tim
         }
         let name = canvas.process_name(machine.id);
         let is_first = row == 0 || machines[row - 1].room != machine.room;
-        let room = machine.room.filter(|_| is_first && name.chars().count() == 1).map(|room| canvas.process_name(room));
-        canvas.old_label("end muted", point(axis.left - 6.0, y), axis.left - 6.0, &[name]);
-        if let Some(room) = room {
-            canvas.old_label("faint", point(0.0, y), axis.left - 18.0, &[room]);
+        canvas.fitted_text(TextStyle::MUTED, Anchor::end(point(axis.start - 6.0, y)), axis.start - 6.0, &[name]);
+        if let Some(room) = machine.room.filter(|_| is_first) {
+            let label = Label::new(TextStyle::FAINT, &[canvas.process_name(room)]).at(Anchor::start(point(0.0, y)));
+            canvas.label(label.priority(Priority::Low));
         }
     }
     canvas.path("solid is-plain", &shared);
@@ -281,11 +247,11 @@ fn draw_machine_strips(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Tim
 }
 
 /// Draws how many machines were down at once.
-fn draw_machines_down_chart(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: TimeAxis, top: f32, base: f32) {
+fn draw_machines_down_chart(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Scale, top: f32, base: f32) {
     let (count, too_many) = (view.machines.len(), view.machines.len() + 1 - view.needed);
     // The scale ends just above the line. A taller pile is cut off there.
     let levels = count.min(too_many + 1);
-    let unit = ((base - top) / levels as f32).min(40.0);
+    let scale = Scale::new((0.0, levels as f32), base, top.max(base - 40.0 * levels as f32));
     let outages = view.machines.iter().flat_map(|machine| &machine.outages).filter(|(from, to, _)| from < to);
     let mut changes: Vec<(Time, bool)> = outages.flat_map(|&(from, to, _)| [(from, true), (to, false)]).collect();
     changes.sort_unstable();
@@ -294,7 +260,7 @@ fn draw_machines_down_chart(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis
         down = if pair[0].1 { down + 1 } else { down - 1 };
         if down > 0 && pair[0].0 < pair[1].0 {
             let d = if down >= too_many { &mut fatal } else { &mut masked };
-            add_span_rect(d, axis, (pair[0].0, pair[1].0), base - unit * down.min(levels) as f32, base, 0.0);
+            add_span_rect(d, axis, (pair[0].0, pair[1].0), scale.at(down as f32), base, 0.0);
         }
     }
     if !masked.is_empty() {
@@ -302,13 +268,12 @@ fn draw_machines_down_chart(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis
     }
     canvas.path("solid t0", &masked);
     canvas.path("solid is-fault", &fatal);
-    let y = base - unit * (too_many as f32 - 0.5);
-    canvas.line("limit", point(axis.left, y), point(axis.right, y));
-    let rest: &[&str] = if base - top >= 56.0 { &["at once", "= outage"] } else { &["= outage"] };
-    let label = y.min(base - 5.0 - 14.0 * rest.len() as f32) - 7.0;
-    canvas.old_text("strong", point(0.0, label), &format!("{too_many} down"));
-    for (nth, words) in (1_u8..).zip(rest) {
-        canvas.old_text("muted", point(0.0, label + 14.0 * f32::from(nth)), words);
-    }
-    canvas.line("guide", point(axis.left, base), point(axis.right, base));
+    let y = scale.at(too_many as f32 - 0.5);
+    canvas.line("limit", point(axis.start, y), point(axis.end, y));
+    let first = Wording::new(TextStyle::STRONG, &format!("{too_many} down"));
+    let long = first.clone().line(TextStyle::MUTED, "at once").line(TextStyle::MUTED, "= outage");
+    let label = Label::of(long).or(first.line(TextStyle::MUTED, "= outage"));
+    let label = label.at(Anchor::start(point(0.0, y))).at(Anchor::start(point(0.0, top - 2.0)).by_top());
+    canvas.label(label.within(Rect { left: 0.0, top: top - 2.0, right: axis.start, bottom: base }).required());
+    canvas.line("guide", point(axis.start, base), point(axis.end, base));
 }

@@ -2,6 +2,7 @@
 
 mod capacity;
 mod failures;
+mod requests;
 mod rooms;
 mod uptime;
 mod zones;
@@ -10,8 +11,8 @@ use model::view::scene::SitesView;
 
 pub(super) use self::zones::draw as draw_zones;
 use super::designs::{DesignComparison, draw_untried_design_slots};
-use super::scene_canvas::{Fill, SceneCanvas, TimeAxis};
-use crate::canvas::point;
+use super::scene_canvas::{Fill, SceneCanvas};
+use crate::canvas::{Anchor, Label, Priority, Scale, TextStyle, point};
 
 /// The height of the calendar under the charts.
 const CALENDAR_HEIGHT: f32 = 17.0;
@@ -25,7 +26,10 @@ const SERVICE_STRIP_HEIGHT: f32 = 14.0;
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &SitesView) {
     let below = rooms::draw(canvas, view);
     draw_service_status(canvas, view, below + 15.0);
-    let axis = TimeAxis { left: canvas.desktop_or_phone(70.0, 54.0), right: canvas.width - 2.0, span: canvas.end };
+    let names =
+        view.machines.iter().map(|machine| canvas.text_width(TextStyle::MUTED, &canvas.process_name(machine.id)));
+    let left = (names.fold(0.0, f32::max) + 7.0).min(canvas.width * 0.3).max(canvas.desktop_or_phone(70.0, 54.0));
+    let axis = Scale::until(canvas.end, left, canvas.width - 2.0);
     let room = [below + 32.0, canvas.height - CALENDAR_HEIGHT];
     if view.bill.is_empty() {
         draw_uptimes(canvas, view, axis, room);
@@ -36,7 +40,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &SitesView) {
 }
 
 /// Draws the machines' failures, and under them what they did to each design.
-fn draw_uptimes(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
+fn draw_uptimes(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Scale, [top, floor]: [f32; 2]) {
     let fitting = ((floor - top - CHART_MIN) / uptime::ROW_HEIGHT_RANGE.0) as usize;
     let comparison = DesignComparison::record_and_take_latest(canvas, &view.designs, fitting.min(DESIGNS_MAX));
     let rows = comparison.designs().count() as f32;
@@ -52,20 +56,20 @@ fn draw_uptimes(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: TimeAxis, 
 }
 
 /// Draws each design's bill. It is the result, so it comes before the failures that have caused it.
-fn draw_bills(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: TimeAxis, [top, floor]: [f32; 2]) {
+fn draw_bills(canvas: &mut SceneCanvas<'_>, view: &SitesView, axis: Scale, [top, floor]: [f32; 2]) {
     let room = (floor - top - SERVICE_STRIP_HEIGHT - 10.0).min(150.0);
     let comparison = DesignComparison::record_and_fit_height(canvas, &view.designs, room);
     comparison.draw(canvas, point(0.0, top), canvas.width, view.bill);
     let (bars_end, strip) = (top + comparison.height() + 6.0, floor - SERVICE_STRIP_HEIGHT);
     let lanes_top = (strip - 4.0 - failures::full_height(view, false)).max(bars_end);
     if !comparison.has_several_designs() {
-        draw_untried_design_slots(canvas, point(axis.left, bars_end), point(axis.right, lanes_top - 6.0));
+        draw_untried_design_slots(canvas, point(axis.start, bars_end), point(axis.end, lanes_top - 6.0));
     }
     failures::draw(canvas, view, axis, [lanes_top, strip - 4.0], false);
     if let Some(design) = view.designs.all.last() {
         uptime::draw_strip(canvas, design, axis, [strip, floor - 1.0]);
     }
-    canvas.old_text("strong", point(0.0, strip + SERVICE_STRIP_HEIGHT / 2.0), "Service");
+    uptime::label_service_strip(canvas, strip + SERVICE_STRIP_HEIGHT / 2.0);
 }
 
 /// Says whether the service is up.
@@ -75,25 +79,29 @@ fn draw_service_status(canvas: &mut SceneCanvas<'_>, view: &SitesView, y: f32) {
     let (running, all) = (view.machines.iter().filter(|machine| machine.is_running).count(), view.machines.len());
     let needed = view.needed;
     let wordings = match view.active.map(|id| canvas.process_name(id)) {
-        Some(name) if view.is_down && running > 0 => vec![format!("failing over from {name}")],
-        Some(name) => vec![format!("{name} serves, {running} of {all} running")],
+        Some(name) if view.is_down && running > 0 => {
+            vec![format!("failing over from {name}"), "failing over".to_owned()]
+        }
+        Some(name) => vec![format!("{name} serves, {running} of {all} running"), format!("{running} of {all} running")],
         None => {
             vec![format!("{running} of {all} running, {needed} needed"), format!("{running} of {all}, needs {needed}")]
         }
     };
-    canvas.old_label("muted", point(98.0, y), canvas.width - 98.0, &wordings);
+    canvas.label(Label::new(TextStyle::MUTED, &wordings).at(Anchor::start(point(98.0, y))).required());
 }
 
-fn draw_calendar_axis(canvas: &mut SceneCanvas<'_>, axis: TimeAxis, y: f32) {
+fn draw_calendar_axis(canvas: &mut SceneCanvas<'_>, axis: Scale, y: f32) {
     let Some(calendar) = canvas.view.calendar else { return };
     let periods = calendar.periods();
-    let pitch = (axis.right - axis.left) / periods.len() as f32;
-    let each = ((if calendar.years > 1 { 20.0 } else { 28.0 }) / pitch).ceil() as usize;
+    let pitch = (axis.end - axis.start) / periods.len() as f32;
+    let widest = periods.iter().map(|(_, name)| canvas.text_width(TextStyle::FAINT, name)).fold(0.0, f32::max);
+    let each = ((widest + 5.0) / pitch).ceil() as usize;
     for (start, name) in periods.iter().step_by(each.max(1)) {
-        canvas.line("axis", point(axis.x_at_time(*start), y), point(axis.x_at_time(*start), y + 4.0));
-        canvas.old_text("faint mid", point(axis.x_at_time(*start) + pitch.max(14.0) / 2.0, y + 10.0), name);
+        canvas.line("axis", point(axis.at_time(*start), y), point(axis.at_time(*start), y + 4.0));
+        let anchor = Anchor::middle(point(axis.at_time(*start) + pitch.max(14.0) / 2.0, y + 10.0));
+        canvas.label(Label::new(TextStyle::FAINT, &[name]).at(anchor).priority(Priority::Low));
     }
     if calendar.years > 1 {
-        canvas.old_text("faint", point(0.0, y + 10.0), "year");
+        canvas.label(Label::new(TextStyle::FAINT, &["year"]).at(Anchor::start(point(0.0, y + 10.0))));
     }
 }

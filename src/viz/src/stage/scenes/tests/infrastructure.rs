@@ -1,0 +1,114 @@
+//! The scenes of sites, keys and pipelines in states that the layout test doesn't reach.
+
+use std::collections::BTreeSet;
+
+use lesson::lab::Drawing;
+use model::testing::ms;
+use sim::Time;
+
+use super::{DESK, draw_scene, lab};
+use crate::canvas::audit::audit;
+use crate::lab::state::LabState;
+use crate::lab::viewport::{Layout, Viewport};
+
+/// Returns the faults of a scene at small and odd sizes. Words that are cut short count as faults.
+fn layout_faults(state: &LabState) -> Vec<String> {
+    let phones =
+        [(320, 280), (324, 220), (354, 250), (354, 290), (430, 220), (324, 420)].map(|size| (Viewport::NARROW, size));
+    let desks = [(466, 232), (466, 300), (588, 380), (900, 232), (900, 700)].map(|size| (Viewport::WIDE, size));
+    let mut all = Vec::new();
+    for (kind, (width, height)) in phones.into_iter().chain(desks) {
+        let frame = kind.with_layout(Layout::Illustrated, width, height);
+        let (markup, mut faults) = audit(|| draw_scene(state, frame).expect("a scene").markup);
+        faults.extend(
+            markup.split(['<', '>']).filter(|text| text.contains('…')).map(|text| format!("“{text}” is cut short")),
+        );
+        all.extend(faults.iter().map(|fault| format!("{}, {width} × {height}: {fault}", state.lab().id)));
+    }
+    all
+}
+
+#[test]
+fn tried_designs_are_legible_at_every_size() {
+    let cases: [(&str, &[(&str, &str)]); 9] = [
+        ("four-machines", &[("fleet.machines", "5"), ("fleet.machines", "9")]),
+        ("one-room", &[("fleet.rooms", "2"), ("fleet.rooms", "3")]),
+        ("better-machines", &[("fleet.machines", "3"), ("fleet.needs", "majority"), ("fleet.needs", "one")]),
+        (
+            "your-year",
+            &[
+                ("fleet.prices.hour_down", "20000"),
+                ("fleet.machines", "2"),
+                ("fleet.machines", "3"),
+                ("fleet.needs", "majority"),
+                ("fleet.machines", "5"),
+            ],
+        ),
+        ("the-fifth-cache", &[("load.client.calls.home", "many_points"), ("load.client.calls.home", "ring")]),
+        ("twice-the-machines", &[("load.client.calls.home", "ring")]),
+        ("the-stampede", &[("load.tier.0.cache.coalesce", "true"), ("load.tier.0.cache.coalesce", "false")]),
+        ("the-checker 2", &[("load.client.check.may_remove", "34%"), ("load.client.check.may_remove", "0%")]),
+        ("the-autoscaler", &[("load.control.zone", "3")]),
+    ];
+    let mut faults = BTreeSet::new();
+    for (id, changes) in cases {
+        let state = lab(id, &[]);
+        for change in changes.iter().map(Some).chain([None]) {
+            let end = state.lab().scenario.until;
+            for at in [Time(end.0 / 3), end] {
+                state.seek(at);
+                faults.extend(layout_faults(&state));
+            }
+            if let Some((key, value)) = change {
+                state.set_setting(key, value).unwrap();
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn every_split_into_services_is_legible_at_every_size() {
+    for services in ["1", "2", "3", "4", "5"] {
+        let state = lab("the-bill", &[("programs.number.0.value", services)]);
+        state.seek(ms(3_000));
+        assert_eq!(layout_faults(&state), [""; 0], "{services} services");
+    }
+}
+
+#[test]
+fn a_few_machines_in_zones_have_whole_names() {
+    let names = ["checkout-api", "payments-db-1", "payments-db-2", "inventory", "auth-gateway", "orders-eu"];
+    let text = format!(
+        r#"id = "a"
+        title = "A"
+        caption = "A."
+        seed = 1
+        until = "3s"
+        protocol = "load"
+        nodes = {names:?}
+        clients = [{{ name = "edge-proxy" }}]
+        [load]
+        tier = [{{ name = "t", nodes = {names:?} }}]
+        zone = [{{ name = "eu-west-1a" }}, {{ name = "eu-west-1b", fails_at = "1s" }}, {{ name = "eu-west-1c" }}]"#
+    );
+    let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+    let run = lab.start();
+    let picture = Drawing::scene_of(&run);
+    let mut state = LabState::new(lab, run);
+    state.lesson_text.stake.picture = picture;
+    state.seek(ms(2_000));
+    for frame in [DESK, Viewport::NARROW.with_layout(Layout::Illustrated, 354, 300)] {
+        let (markup, faults) = audit(|| draw_scene(&state, frame).unwrap().markup);
+        let words: String = markup.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).collect();
+        assert!(faults.is_empty() && names.iter().all(|name| words.contains(name)), "{faults:?} {words}");
+    }
+}
+
+#[test]
+fn traffic_comes_from_persons_and_waits_in_pipes() {
+    for id in ["the-fifth-cache", "twice-the-machines", "the-stampede", "need-nobody"] {
+        let markup = draw_scene(&lab(id, &[]), DESK).unwrap().markup;
+        assert!(markup.matches("class=\"figure\"").count() == 3 && markup.contains("queue-pipe"), "{id}");
+    }
+}
