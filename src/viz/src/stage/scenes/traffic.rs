@@ -72,13 +72,17 @@ fn draw_filled_pipe(bounds: Rect, share: f32) -> Markup {
 }
 
 impl SceneCanvas<'_> {
+    /// Whether the link between two processes is cut in either direction.
+    pub(super) fn is_stream_cut(&self, caller: ProcessId, callee: ProcessId) -> bool {
+        let ends = (caller.min(callee), caller.max(callee));
+        self.view.links.iter().any(|link| (link.a, link.b) == ends && (link.a_to_b_cut || link.b_to_a_cut))
+    }
+
     /// Draws the link between two processes as a stream. A link that is cut has none.
     pub(super) fn draw_stream(&mut self, caller: ProcessId, callee: ProcessId, stream: Stream) {
         self.route_link(caller, callee, stream.from, stream.to, Point::default());
         self.arrangement.has_streams = true;
-        let mut links =
-            self.view.links.iter().filter(|link| (link.a, link.b) == (caller.min(callee), caller.max(callee)));
-        if links.any(|link| link.a_to_b_cut || link.b_to_a_cut) {
+        if self.is_stream_cut(caller, callee) {
             return;
         }
         if stream.width > 2.0 {

@@ -94,8 +94,13 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, floor: f32) {
     }
 }
 
+/// Whether all calls to a machine fail, because it is down or cut off.
+fn is_unreachable(canvas: &SceneCanvas<'_>, home: &KeyHome) -> bool {
+    canvas.is_down(home.load.id) || canvas.is_stream_cut(canvas.view.clients[0].id, home.load.id)
+}
+
 fn traffic_hue(canvas: &SceneCanvas<'_>, home: &KeyHome) -> &'static str {
-    if canvas.is_down(home.load.id) {
+    if is_unreachable(canvas, home) {
         "is-fault"
     } else if home.has_hot_key {
         HOT_KEY_HUE
@@ -146,7 +151,7 @@ fn draw_machine_row(
 
 /// Draws a machine's calls: the hot key's writes, the others that it serves, and those beyond its capacity.
 fn draw_load_bar(canvas: &mut SceneCanvas<'_>, home: &KeyHome, hot_writes: u32, scale: Scale, y: f32, half: f32) {
-    let (load, is_lost) = (home.load, canvas.is_down(home.load.id));
+    let (load, is_lost) = (home.load, is_unreachable(canvas, home));
     let hue = traffic_hue(canvas, home);
     let [left, served, end] = [0, load.calls - load.excess(), load.calls].map(|rate| scale.at(rate as f32));
     let bar = Rect::between(point(left, y - half), point(end, y + half));

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use lesson::lab::Drawing;
-use model::testing::ms;
-use sim::Time;
+use model::testing::{C, ms};
+use sim::{Action, Time};
 
-use super::{DESK, draw_scene, lab};
+use super::{DESK, draw_scene, lab, words};
 use crate::canvas::audit::audit;
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
@@ -111,4 +111,12 @@ fn traffic_comes_from_persons_and_waits_in_pipes() {
         let markup = draw_scene(&lab(id, &[]), DESK).unwrap().markup;
         assert!(markup.matches("class=\"figure\"").count() == 3 && markup.contains("queue-pipe"), "{id}");
     }
+}
+
+#[test]
+fn a_machine_that_is_cut_off_is_not_overloaded() {
+    let state = lab("cool-the-lamp", &[]);
+    assert!(words(&state, 13_000).contains("too many"));
+    assert!(state.apply_action(Action::Isolate(C.into())));
+    assert!(!words(&state, 14_000).contains("too many"));
 }
