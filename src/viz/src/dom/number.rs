@@ -72,6 +72,20 @@ fn sin(radians: f32) -> f32 {
     x * (1.0 - q / 6.0 * (1.0 - q / 20.0 * (1.0 - q / 42.0 * (1.0 - q / 72.0))))
 }
 
+/// Rounds up to 1, 2 or 5 times a power of ten.
+pub(crate) fn round_up_to_nice(value: i64) -> i64 {
+    let mut ten: i64 = 1;
+    loop {
+        for step in [1, 2, 5] {
+            let round = ten.saturating_mul(step);
+            if round >= value || round == i64::MAX {
+                return round;
+            }
+        }
+        ten = ten.saturating_mul(10);
+    }
+}
+
 /// Converts a time to whole milliseconds.
 #[must_use]
 pub const fn whole_ms(at: Time) -> u64 {

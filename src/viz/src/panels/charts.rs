@@ -9,11 +9,12 @@ use model::view::EventKind;
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use crate::dom::number::Coord;
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Plot, Scale, TextStyle, point};
+use crate::dom::number::{Coord, round_up_to_nice};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::timeline::lanes::draw_ruler;
 use crate::stage::timeline::path::Path;
+use crate::stage::timeline::ruler::draw_ruler;
 use crate::stage::timeline::{Axis, chart_widths};
 
 /// The height of the plot area.
@@ -41,7 +42,7 @@ pub fn render_charts(state: &LabState) -> Markup {
                         p.panel-title { (chart.title) " " span { (chart.unit) } }
                         (render_legend(chart, snapshot.view.at))
                     }
-                    @for &(width, class) in chart_widths(state) { (draw_chart(chart, &snapshot, width.axis(snapshot.overview.simulated_until, snapshot.end), width.px(), class)) }
+                    @for &(width, class) in chart_widths(state) { (draw_chart(chart, &snapshot, width.axis(&snapshot), width.px(), class)) }
                     (render_data_table(chart))
                 }
             }
@@ -116,127 +117,81 @@ fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &s
     let most = round_up_to_nice(
         chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0),
     );
-    let field = PlotArea { axis, max_value: most, bottom: foot };
+    let plot = Plot { x: axis.scale(), y: Scale::new((0.0, most as f32), foot, TOP_MARGIN) };
+    let (mut canvas, style) = (Canvas::new((px, foot), Metrics::DESK), TextStyle::FAINT.class("halo"));
+    canvas.text(
+        style,
+        Anchor::start(point(axis.left + 3.0, TOP_MARGIN + 7.0)),
+        &format_value(most, chart.decimal_places),
+    );
+    for limit in chart.reference_lines.iter().filter(|limit| limit.value <= most) {
+        let y = plot.y.at(limit.value as f32);
+        canvas.line("chart-limit", point(axis.left, y), point(axis.right, y));
+        let [above, below] = [-8.0, 8.0].map(|offset| Anchor::end(point(axis.right, y + offset)));
+        canvas.label(Label::new(style, &[&*limit.label]).at(above).at(below));
+    }
     let bundle = chart.series.len() > LINE_STYLE_COUNT;
     let now = axis.x(snapshot.view.at);
     html! {
         svg class={ "overview-svg chart-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
-            path.chart-grid d=(grid_lines_path(&field).d_attribute()) {}
-            path.chart-faults d=(fault_lines_path(snapshot, &field).d_attribute()) {}
+            path.chart-grid d=(grid_lines_path(plot).d_attribute()) {}
+            path.chart-faults d=(fault_lines_path(snapshot, plot).d_attribute()) {}
             @for (nth, series) in chart.series.iter().enumerate() {
                 @let after = chart.series.get(nth + 1);
-                @if let Some(area) = area_path(series, after, &field) { path class={ "chart-area " (stroke_class(nth, bundle)) } d=(area.d_attribute()) {} }
-                path class={ "chart-line " (stroke_class(nth, bundle)) } d=(polyline_path(&field.series_points(series)).d_attribute()) {}
-            }
-            @for limit in chart.reference_lines.iter().filter(|limit| limit.value <= most) {
-                path.chart-limit d={ "M" (Coord(axis.left)) " " (Coord(field.y_of_value(limit.value))) "H" (Coord(axis.right)) } {}
-                text.chart-n x=(Coord(axis.right)) y=(Coord(field.y_of_value(limit.value) - 4.0)) text-anchor="end" { (limit.label) }
+                @if let Some(area) = area_path(series, after, plot) { path class={ "chart-area " (stroke_class(nth, bundle)) } d=(area) {} }
+                path class={ "chart-line " (stroke_class(nth, bundle)) } d=(plot.line_path(&merged_points(series, plot.x))) {}
             }
             rect.veil x=(Coord(now)) y="0" width=(Coord((axis.right + 4.0 - now).max(0.0))) height=(Coord(foot - 1.0)) {}
-            text.chart-n x=(Coord(axis.left + 3.0)) y=(Coord(TOP_MARGIN + 11.0)) { (format_value(most, chart.decimal_places)) }
-            (draw_ruler(axis, Time::ZERO, foot, 74.0))
+            (canvas.finish(&mut AnchorMemory::default()))
+            (draw_ruler(axis.scale(), foot))
             path.cursor-line d={ "M" (Coord(now)) " 0V" (Coord(foot)) } {}
         }
     }
 }
 
-/// Maps times and values to coordinates.
-struct PlotArea {
-    axis: Axis,
-    /// The value at the top edge.
-    max_value: i64,
-    bottom: f32,
-}
-
-impl PlotArea {
-    fn y_of_value(&self, value: i64) -> f32 {
-        self.bottom - PLOT_HEIGHT * (value.clamp(0, self.max_value) as f32 / self.max_value as f32)
-    }
-
-    /// Returns a series' coordinates, with points that are too close merged into their mean.
-    fn series_points(&self, series: &Series) -> Vec<(f32, f32)> {
-        let mut places: Vec<(f32, f32)> = Vec::new();
-        let mut met = 1.0;
-        let mut began = f32::MIN;
-        for &(at, value) in &series.points {
-            let (x, y) = (self.axis.x(at), self.y_of_value(value));
-            match places.last_mut().filter(|_| x - began < POINT_SPACING_MIN) {
-                Some(place) => {
-                    met += 1.0;
-                    place.1 += (y - place.1) / met;
-                }
-                None => {
-                    (met, began) = (1.0, x);
-                    places.push((x, y));
-                }
-            }
+/// Returns a series' points. Those that are too close on a scale of time are merged into their mean.
+fn merged_points(series: &Series, scale: Scale) -> Vec<(f32, f32)> {
+    let (mut points, mut count): (Vec<(f32, f32)>, f32) = (Vec::new(), 1.0);
+    for &(at, value) in &series.points {
+        if let Some(last) = points.last_mut().filter(|last| scale.at_time(at) - scale.at(last.0) < POINT_SPACING_MIN) {
+            count += 1.0;
+            last.1 += (value as f32 - last.1) / count;
+        } else {
+            count = 1.0;
+            points.push((at.0 as f32, value as f32));
         }
-        places
     }
+    points
 }
 
 /// Returns lines at the maximum and at half of it.
-fn grid_lines_path(field: &PlotArea) -> Path {
+fn grid_lines_path(plot: Plot) -> Path {
     let mut path = Path::default();
     for y in [TOP_MARGIN, TOP_MARGIN + PLOT_HEIGHT / 2.0] {
-        path.move_to(field.axis.left, y).horizontal_to(field.axis.right);
+        path.move_to(plot.x.start, y).horizontal_to(plot.x.end);
     }
     path
 }
 
 /// Returns a vertical line at each fault.
-fn fault_lines_path(snapshot: &Snapshot, field: &PlotArea) -> Path {
+fn fault_lines_path(snapshot: &Snapshot, plot: Plot) -> Path {
     let mut path = Path::default();
     for mark in snapshot.overview.marks.iter().filter(|mark| mark.event.kind == EventKind::Fault) {
-        path.move_to(field.axis.x(mark.event.at), TOP_MARGIN).vertical_to(field.bottom);
-    }
-    path
-}
-
-fn polyline_path(places: &[(f32, f32)]) -> Path {
-    let mut path = Path::default();
-    for (nth, &(x, y)) in places.iter().enumerate() {
-        if nth == 0 {
-            path.move_to(x, y)
-        } else {
-            path.line_to(x, y)
-        };
+        path.move_to(plot.x.at_time(mark.event.at), TOP_MARGIN).vertical_to(plot.y.start);
     }
     path
 }
 
 /// Returns the area under a series, or between it and the next series.
-fn area_path(series: &Series, after: Option<&Series>, field: &PlotArea) -> Option<Path> {
-    let places = field.series_points(series);
-    let (&(first, _), &(last, _)) = (places.first()?, places.last()?);
-    let mut path = polyline_path(&places);
+fn area_path(series: &Series, after: Option<&Series>, plot: Plot) -> Option<String> {
+    let mut points = merged_points(series, plot.x);
+    let (first, last) = (points.first()?.0, points.last()?.0);
     match (series.kind, after) {
         (SeriesKind::Line, _) => return None,
-        (SeriesKind::BandToNextSeries, Some(after)) => {
-            for (x, y) in field.series_points(after).into_iter().rev() {
-                path.line_to(x, y);
-            }
-        }
-        (SeriesKind::Area | SeriesKind::BandToNextSeries, _) => {
-            path.line_to(last, field.bottom).line_to(first, field.bottom);
-        }
+        (SeriesKind::BandToNextSeries, Some(after)) => points.extend(merged_points(after, plot.x).into_iter().rev()),
+        (SeriesKind::Area | SeriesKind::BandToNextSeries, _) => points.extend([(last, 0.0), (first, 0.0)]),
     }
-    path.push_relative("z");
-    Some(path)
-}
-
-/// Rounds up to 1, 2 or 5 times a power of ten.
-pub(super) fn round_up_to_nice(value: i64) -> i64 {
-    let mut ten: i64 = 1;
-    loop {
-        for step in [1, 2, 5] {
-            let round = ten.saturating_mul(step);
-            if round >= value || round == i64::MAX {
-                return round;
-            }
-        }
-        ten = ten.saturating_mul(10);
-    }
+    Some(plot.line_path(&points) + "z")
 }
 
 /// Formats a fixed-point number, with at most one decimal below 10: `1200`, `38`, `4.2`.
@@ -278,12 +233,10 @@ mod tests {
 
     #[test]
     fn points_too_close_to_tell_apart_are_drawn_as_their_mean() {
-        let axis = Axis { left: 0.0, right: 10.0, end_time: Time(1_000_000) };
-        let field = PlotArea { axis, max_value: 10, bottom: PLOT_HEIGHT };
         let points = (0..10).map(|nth| (Time(nth * 100_000), i64::from(nth % 2 == 0) * 10)).collect();
         let series = Series { name: "x".into(), kind: SeriesKind::Line, node: None, points, metric: None };
-        let places = field.series_points(&series);
+        let places = merged_points(&series, Scale::until(Time(1_000_000), 0.0, 10.0));
         assert_eq!(places.len(), 5);
-        assert!(places.iter().all(|(_, y)| (y - PLOT_HEIGHT / 2.0).abs() < 0.01));
+        assert!(places.iter().all(|(_, y)| (y - 5.0).abs() < 0.01));
     }
 }

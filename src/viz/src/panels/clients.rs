@@ -14,8 +14,8 @@ use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::lanes::draw_ruler;
 use crate::stage::timeline::path::PathsByStyle;
+use crate::stage::timeline::ruler::draw_ruler;
 use crate::stage::timeline::{Axis, chart_widths};
 use crate::stage::words::split_letter_and_subscript;
 
@@ -42,7 +42,7 @@ fn draw_lanes_at_width(
     class: &str,
 ) -> Markup {
     let story = &snapshot.overview;
-    let axis = width.axis(story.simulated_until, snapshot.end);
+    let axis = width.axis(snapshot);
     let strip = FIRST_LANE_Y + LANE_HEIGHT * story.client_lanes.len() as f32 + 10.0;
     let foot = strip + availability::strip_height(story);
     html! {
@@ -53,7 +53,7 @@ fn draw_lanes_at_width(
             (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
             (availability::draw_availability_strip(story, axis, strip))
             (draw_future_overlay(axis, snapshot.view.at, foot))
-            (draw_ruler(axis, Time::ZERO, foot, 74.0))
+            (draw_ruler(axis.scale(), foot))
             path.cursor-line d={ "M" (Coord(axis.x(snapshot.view.at))) " 0V" (Coord(foot)) } {}
         }
     }

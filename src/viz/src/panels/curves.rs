@@ -6,10 +6,11 @@ use model::chart::{Chart, METRICS_WINDOW, Metric, Series, SeriesKind};
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use super::charts::{format_value, round_up_to_nice, value_at};
+use super::charts::{format_value, value_at};
+use crate::canvas::{Plot, Point, Rect, point};
+use crate::dom::number::round_up_to_nice;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
-use crate::stage::timeline::path::Path;
 
 /// The number of charts shown.
 const CHARTS_SHOWN: usize = 2;
@@ -41,12 +42,8 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
     let has_points = most > 0;
     let limit = chart.reference_lines.first();
     let most = round_up_to_nice(most.max(limit.map_or(0, |limit| limit.value)));
-    let place = |at: Time, value: i64| {
-        (
-            at.0 as f32 / span.0.max(1) as f32 * VIEWBOX_WIDTH,
-            VIEWBOX_HEIGHT - VIEWBOX_HEIGHT * (value as f32 / most.max(1) as f32),
-        )
-    };
+    let plot =
+        Plot::new(Rect::between(Point::default(), point(VIEWBOX_WIDTH, VIEWBOX_HEIGHT)), span.0 as f32, most as f32);
     let told = SERIES_SHOWN
         .iter()
         .filter_map(|(metric, words)| Some((*words, chart.series.iter().find(|one| one.metric == Some(*metric))?)));
@@ -59,9 +56,9 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
             }
             @if has_points { span.curve-top { (format_value(most, chart.decimal_places)) } } @else { span.curve-top.is-empty { (chart.unit.replace("a second", "req/s")) } }
             svg viewBox={ "0 0 " (VIEWBOX_WIDTH as u32) " " (VIEWBOX_HEIGHT as u32) } preserveAspectRatio="none" aria-hidden="true" {
-                @for (nth, (_, series)) in told.enumerate() { (draw_series(series, nth, &place)) }
+                @for (nth, (_, series)) in told.enumerate() { (draw_series(series, nth, plot)) }
                 @if let Some(limit) = limit {
-                    @let (_, y) = place(Time::ZERO, limit.value);
+                    @let y = plot.y.at(limit.value as f32);
                     line.curve-limit x1="0" x2=(VIEWBOX_WIDTH as u32) y1=(y as i32) y2=(y as i32) {}
                 }
             }
@@ -81,24 +78,12 @@ fn recent_value(series: &Series, at: Time) -> Option<i64> {
     value_at(series, at).filter(|_| last.last().is_some_and(|(from, _)| at.since(*from).0 <= 3 * METRICS_WINDOW.0))
 }
 
-fn draw_series(series: &Series, nth: usize, place: &dyn Fn(Time, i64) -> (f32, f32)) -> Markup {
-    let mut path = Path::default();
-    let mut last = f32::MIN;
-    for &(at, value) in &series.points {
-        let (x, y) = place(at, value);
-        if x - last < 1.5 {
-            continue;
-        }
-        if path.is_empty() {
-            path.move_to(x, y)
-        } else {
-            path.line_to(x, y)
-        };
-        last = x;
+fn draw_series(series: &Series, nth: usize, plot: Plot) -> Markup {
+    let mut points: Vec<(f32, f32)> = series.points.iter().map(|(at, value)| (at.0 as f32, *value as f32)).collect();
+    points.dedup_by(|next, last| plot.x.at(next.0) - plot.x.at(last.0) < 1.5);
+    let filled_to = points.last().filter(|_| series.kind == SeriesKind::Area).map(|last| last.0);
+    if let Some(end) = filled_to {
+        points.extend([(end, 0.0), (0.0, 0.0), points[0]]);
     }
-    let filled = series.kind == SeriesKind::Area && !path.is_empty();
-    if filled {
-        path.line_to(last, VIEWBOX_HEIGHT).line_to(0.0, VIEWBOX_HEIGHT).push_relative("z");
-    }
-    html! { path.curve-line.is-second[nth > 0].is-filled[filled] d=(path.d_attribute()) {} }
+    html! { path.curve-line.is-second[nth > 0].is-filled[filled_to.is_some()] d=(plot.line_path(&points)) {} }
 }

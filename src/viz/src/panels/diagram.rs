@@ -100,7 +100,7 @@ fn draw_diagram_at_width(
                 (stamps)
                 (draw_future_overlay(field, snapshot.view.at))
                 (lanes::draw_lane_labels(snapshot, people, field))
-                (field.draw_time_axis())
+                (field.draw_time_axis(&mut width.canvas(1.0)))
                 (notes::draw_annotations(snapshot, picked, field))
                 @if detail == DetailLevel::None { (notes::draw_zoom_in_hint(field)) }
                 (draw_playhead(field, snapshot.view.at))

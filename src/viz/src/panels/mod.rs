@@ -6,7 +6,6 @@ pub mod clients;
 pub mod compare;
 pub mod curves;
 pub mod diagram;
-pub mod drawings;
 pub mod history;
 pub mod legend;
 pub mod menu;

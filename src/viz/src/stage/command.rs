@@ -299,7 +299,7 @@ impl Command {
 mod tests {
     /// The sources that write prerendered controls.
     const SOURCES: [&str; 12] = [
-        include_str!("../panels/drawings.rs"),
+        include_str!("scenes/drawings/machine.rs"),
         include_str!("../panels/menu.rs"),
         include_str!("../panels/sides.rs"),
         include_str!("../panels/text_view.rs"),

@@ -6,10 +6,13 @@
 pub(crate) mod band;
 pub(crate) mod guess;
 pub mod jumps;
+mod labels;
 pub(crate) mod lanes;
 pub(crate) mod line;
 mod marks;
+pub(crate) mod names;
 pub(crate) mod path;
+pub(crate) mod ruler;
 pub mod runs;
 mod scripted;
 mod zoom;
@@ -18,6 +21,7 @@ use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::Time;
 
+use crate::canvas::{AnchorMemory, Canvas, Metrics, Scale};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -50,10 +54,16 @@ impl ChartWidth {
         }
     }
 
-    /// Returns the axis for a run that has been simulated up to `frontier`.
+    /// Returns an empty canvas of this width.
+    pub(crate) fn canvas(self, height: f32) -> Canvas {
+        Canvas::new((self.px(), height), Metrics::DESK)
+    }
+
+    /// Returns the axis for a run so far, to the right of its lanes' names.
     #[must_use]
-    pub(crate) fn axis(self, frontier: Time, end: Time) -> Axis {
-        Axis { left: 22.0, right: self.px() - 10.0, end_time: rounded_end_time(frontier, end) }
+    pub(crate) fn axis(self, snapshot: &Snapshot) -> Axis {
+        let end_time = rounded_end_time(snapshot.overview.simulated_until, snapshot.end);
+        Axis { left: names::margin_of(&snapshot.overview), right: self.px() - 10.0, end_time }
     }
 }
 
@@ -75,9 +85,13 @@ fn end_time_for_story(story: Time, frontier: Time, end: Time) -> Time {
 }
 
 impl Axis {
+    pub(crate) fn scale(&self) -> Scale {
+        Scale::until(self.end_time, self.left, self.right)
+    }
+
     #[must_use]
     pub(crate) fn x(&self, at: Time) -> f32 {
-        self.left + (self.right - self.left) * (at.0 as f32 / self.end_time.0.max(1) as f32)
+        self.scale().unclamped(at.0 as f32)
     }
 
     #[must_use]
@@ -140,7 +154,7 @@ pub fn draw_static_lanes(state: &LabState) -> Markup {
         @for &(width, class) in chart_widths(state) {
             svg class={ "overview-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(plan.height)) } aria-hidden="true" {
                 rect.time-ground x="0" y="0" width=(Coord(width.px())) height=(Coord(plan.ruler_y)) {}
-                (lanes::draw_lanes(&snapshot.overview, width.axis(snapshot.overview.simulated_until, snapshot.end), &plan, snapshot.view.calendar))
+                (lanes::draw_lanes(&mut width.canvas(plan.height), &snapshot, width.axis(&snapshot), &plan))
             }
         }
     }
@@ -153,15 +167,28 @@ pub fn draw_lanes_overlay(state: &LabState) -> Markup {
     let (plan, now) = (LanesLayout::of(&snapshot), snapshot.view.at);
     html! {
         @for &(width, class) in chart_widths(state) {
-            @let axis = width.axis(snapshot.overview.simulated_until, snapshot.end);
+            @let axis = width.axis(&snapshot);
             svg class={ "overview-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(plan.height)) } aria-hidden="true" {
                 (draw_future_overlay(axis, &plan, now))
-                (marks::draw_epoch_labels(&snapshot.overview, axis, &plan, snapshot.view.epoch_word, now))
-                (runs::draw_branch_tree(&snapshot, axis, &plan))
+                (draw_epoch_labels(width.canvas(plan.height), &snapshot, axis, &plan))
+                (runs::draw_branch_tree(width.canvas(plan.height), &snapshot, axis, &plan))
                 path.cursor-line data-lanes-now d={ "M0 18V" (Coord(plan.ruler_y)) } transform={ "translate(" (Coord(axis.x(now))) " 0)" } {}
             }
         }
     }
+}
+
+fn draw_epoch_labels(mut canvas: Canvas, snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
+    for (row, &i) in plan.lane_order.iter().enumerate() {
+        lanes::label_epochs(
+            &mut canvas,
+            &snapshot.overview.server_lanes[i],
+            plan.lane_y(row),
+            axis,
+            snapshot.view.epoch_word,
+        );
+    }
+    canvas.finish(&mut AnchorMemory::default())
 }
 
 /// Draws the veil that fades everything after the cursor to 42 %. It moves in every frame.
@@ -197,7 +224,7 @@ mod tests {
 
     #[test]
     fn a_place_on_the_axis_is_the_moment_that_stands_there() {
-        let axis = ChartWidth::Column.axis(Time(3_600_000), Time(60_000_000));
+        let axis = Axis { left: 22.0, right: 578.0, end_time: Time(5_000_000) };
         for at in [0, 1_000_000, 4_999_000] {
             let back = axis.time_at(axis.x(Time(at))).0;
             assert!(back.abs_diff(at) < 1_000, "{at} came back as {back}");

@@ -124,7 +124,7 @@ pub(super) fn axis_in_window_px(handle: &LabHandle, drawing: &Element) -> Axis {
     let snapshot = state.snapshot.get_untracked();
     if drawing.get_attribute("data-timeline").as_deref() == Some("lanes") {
         let width = state.chart_width.get_untracked();
-        let (axis, scale) = (width.axis(snapshot.overview.simulated_until, snapshot.end), px / width.px());
+        let (axis, scale) = (width.axis(&snapshot), px / width.px());
         return Axis { left: axis.left * scale, right: axis.right * scale, end_time: axis.end_time };
     }
     Axis { left: 0.0, right: px.max(1.0), end_time: state.timeline_scale.get().end }

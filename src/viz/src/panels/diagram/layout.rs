@@ -4,11 +4,13 @@ use maud::{Markup, html};
 use model::view::RunOverview;
 use sim::{ProcessId, Span, Time};
 
+use crate::canvas::{Anchor, Canvas, Label, Scale, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::Axis;
-use crate::stage::timeline::lanes::{draw_ruler, lane_order, tick_label, tick_step_us};
+use crate::stage::timeline::lanes::lane_order;
+use crate::stage::timeline::names::margin_of;
+use crate::stage::timeline::ruler::{STEP_MIN_US, draw_ruler, tick_label};
 
 /// The first lane's y, below the playhead's label.
 const FIRST_LANE_Y: f32 = 44.0;
@@ -53,7 +55,7 @@ impl DiagramLayout {
         let last = lanes.last().map_or(FIRST_LANE_Y, |l| l.cross_position);
         let (start, end) = match width {
             ChartWidth::Narrow => (FIRST_LANE_Y, FIRST_LANE_Y + VERTICAL_AXIS_LENGTH),
-            ChartWidth::Column => (42.0, width.px() - 10.0),
+            ChartWidth::Column => (margin_of(&snapshot.overview) + 20.0, width.px() - 10.0),
         };
         let height = if turned { end + 34.0 } else { last + 78.0 };
         Some(Self { is_vertical: turned, from, to, height, lanes, start, end })
@@ -62,8 +64,11 @@ impl DiagramLayout {
     /// Converts a time to a position along the time axis.
     #[must_use]
     pub(crate) fn position_of_time(&self, at: Time) -> f32 {
-        let part = (at.0 as f32 - self.from.0 as f32) / self.to.since(self.from).0.max(1) as f32;
-        self.start + (self.end - self.start) * part
+        self.scale().unclamped(at.0 as f32)
+    }
+
+    fn scale(&self) -> Scale {
+        Scale::new((self.from.0 as f32, self.to.0 as f32), self.start, self.end)
     }
 
     /// Converts a position along the time axis to a time.
@@ -123,23 +128,17 @@ impl DiagramLayout {
 
     /// Draws the time axis.
     #[must_use]
-    pub(crate) fn draw_time_axis(&self) -> Markup {
-        let span = Time(self.to.since(self.from).0);
+    pub(crate) fn draw_time_axis(&self, canvas: &mut Canvas) -> Markup {
+        let scale = self.scale();
         if !self.is_vertical {
-            let axis = Axis { left: self.start, right: self.end, end_time: span };
-            return draw_ruler(axis, self.from, self.lane_extent().1 + 10.0, 74.0);
+            return draw_ruler(scale, self.lane_extent().1 + 10.0);
         }
-        let step = tick_step_us(self.units_per_us(), 54.0);
-        let first = self.from.0.div_ceil(step);
-        html! {
-            g.ruler {
-                @for us in (first..=self.to.0 / step).map(|i| i * step) {
-                    @let y = self.position_of_time(Time(us));
-                    path d={ "M38 " (Coord(y)) "H46" } {}
-                    text x="34" y=(Coord(y + 4.0)) text-anchor="end" { (tick_label(us)) }
-                }
-            }
+        let step = scale.tick_step(54.0).max(STEP_MIN_US);
+        for us in scale.ticks(step) {
+            let anchor = Anchor::end(point(34.0, scale.at(us as f32)));
+            canvas.label(Label::new(TextStyle::FAINT.class("halo"), &[tick_label(us)]).at(anchor).sliding());
         }
+        html! { g.ruler { path d={ @for us in scale.ticks(step) { "M38 " (Coord(scale.at(us as f32))) "H46" } } {} } }
     }
 }
 

@@ -7,6 +7,7 @@ mod attempts;
 mod chain;
 mod commit;
 mod designs;
+pub mod drawings;
 mod fan;
 mod fleet;
 mod gossip;

@@ -4,16 +4,18 @@ use maud::{Markup, html};
 use model::view::{AvailabilitySpan, ClientLane, OpEnd, Role, RunOverview, Verdict};
 use sim::{Span, Time};
 
-use super::lanes::is_leader_span;
+use super::lanes::{is_leader_span, style_on_epoch};
 use super::{BAND_TOP, RULER_Y};
+use crate::canvas::{Anchor, AnchorMemory, Label, Rect, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::node::epoch_class;
 
-/// The width of an average letter.
-const CHAR_WIDTH: f32 = 6.2;
+const ON_INK: TextStyle = TextStyle::STRONG.class("on-ink");
+/// A bar that is narrower than this gets no label.
+const LABELLED_WIDTH_MIN: f32 = 12.0;
 /// The class of a period without a leader.
 const NO_LEADER_CLASS: &str = "line-answers is-refused";
 
@@ -33,7 +35,7 @@ struct BandSpan {
     class: String,
     /// Its label in several wordings, longest first.
     label_variants: Vec<String>,
-    text_class: String,
+    style: TextStyle,
 }
 
 pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: TimelineScale) -> Markup {
@@ -59,7 +61,7 @@ pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: Tim
             bar.lane = BandLane::Upper;
         }
         let stall = |(from, to)| {
-            BandSpan::new(from, to, BandLane::Lower, "line-stalled", "on-ink", &["writes stalled", "stalled"])
+            BandSpan::new(from, to, BandLane::Lower, "line-stalled", ON_INK, &["writes stalled", "stalled"])
         };
         bars.extend(commit_stalls(&snapshot.overview, snapshot.overview.simulated_until).into_iter().map(stall));
     }
@@ -80,9 +82,9 @@ pub(crate) fn commit_stalls(story: &RunOverview, until: Time) -> Vec<(Time, Time
 }
 
 impl BandSpan {
-    fn new(from: Time, to: Time, lane: BandLane, class: &str, text_class: &str, texts: &[&str]) -> Self {
+    fn new(from: Time, to: Time, lane: BandLane, class: &str, style: TextStyle, texts: &[&str]) -> Self {
         let texts = texts.iter().map(|text| (*text).to_owned()).collect();
-        Self { from, to, lane, class: class.to_owned(), label_variants: texts, text_class: text_class.to_owned() }
+        Self { from, to, lane, class: class.to_owned(), label_variants: texts, style }
     }
 
     fn overlaps(&self, other: &Self) -> bool {
@@ -102,13 +104,13 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
             match bars.last_mut().filter(|last| is_same_epoch && last.to == span.from) {
                 Some(last) => last.to = span.to,
                 None => {
-                    let (class, on) = (["line-leads ", colour].concat(), ["on-", colour].concat());
+                    let (class, on) = (["line-leads ", colour].concat(), style_on_epoch(span.epoch));
                     bars.push(BandSpan::new(
                         span.from,
                         span.to,
                         BandLane::Both,
                         &class,
-                        &on,
+                        on,
                         &[&long, &short, &lane.name],
                     ));
                 }
@@ -127,7 +129,7 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
         let long = (first.saturating_add(1) < last)
             .then(|| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
         let texts: Vec<&str> = long.as_deref().into_iter().chain(["no leader"]).collect();
-        BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, "is-failing", &texts)
+        BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, TextStyle::FAULT, &texts)
     };
     for mut bar in ordered {
         all.extend((covered < bar.from).then(|| gap(covered, bar.from)));
@@ -216,10 +218,10 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
     }
     let bar = |(nth, (from, to, outcome))| {
         let (class, ink, words, word) = match outcome {
-            RequestOutcome::Succeeded => ("line-answers", "on-ink", "requests succeed", "OK"),
-            RequestOutcome::Stale => ("line-stalled", "on-ink", "reads are stale", "stale"),
-            RequestOutcome::Failed => ("line-stalled", "on-ink", "requests fail", "fail"),
-            RequestOutcome::Unknown => ("line-answers is-refused", "is-failing", "outcome is unknown", "unknown"),
+            RequestOutcome::Succeeded => ("line-answers", ON_INK, "requests succeed", "OK"),
+            RequestOutcome::Stale => ("line-stalled", ON_INK, "reads are stale", "stale"),
+            RequestOutcome::Failed => ("line-stalled", ON_INK, "requests fail", "fail"),
+            RequestOutcome::Unknown => ("line-answers is-refused", TextStyle::FAULT, "outcome is unknown", "unknown"),
         };
         let Some(name) = name else { return BandSpan::new(from, to, lane, class, ink, &[words, word]) };
         // The bare name says whose lane this is, which is needed only once.
@@ -236,13 +238,21 @@ fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Markup {
         BandLane::Upper => (BAND_TOP, half - 0.5),
         BandLane::Lower => (BAND_TOP + half + 0.5, half - 0.5),
     };
+    let mut canvas = scale.canvas();
+    let add_label = |bar: &BandSpan| {
+        let (top, height) = place(bar);
+        let area = Rect { left: scale.x_px(bar.from), top, right: scale.x_px(bar.to) - 2.0, bottom: top + height };
+        let anchor = Anchor::start(point(area.left + 4.0, area.centre().y));
+        let label = || Label::new(bar.style, &bar.label_variants).at(anchor).within(area).key(bar.from.0);
+        (area.width() >= LABELLED_WIDTH_MIN).then(|| canvas.label(label()))
+    };
+    let labels: Vec<Option<usize>> = bars.iter().map(add_label).collect();
+    let placed = canvas.place_labels(&mut AnchorMemory::default());
     html! {
-        @for bar in bars {
-            @let ((top, height), room) = (place(bar), scale.x_px(bar.to) - scale.x_px(bar.from));
+        @for (bar, label) in bars.iter().zip(labels) {
+            @let (top, height) = place(bar);
             rect class=(bar.class) x=(scale.x_percent(bar.from)) y=(Coord(top)) width=(scale.width_percent(bar.from, bar.to)) height=(Coord(height)) {}
-            @if let Some(text) = bar.label_variants.iter().find(|text| text.chars().count() as f32 * CHAR_WIDTH + 8.0 <= room) {
-                text.band-n.(bar.text_class) x=(scale.x_percent(bar.from)) dx="4" y=(Coord(top + height / 2.0 + 4.3)) { (text) }
-            }
+            (scale.draw_label_at(bar.from, label.and_then(|nth| placed[nth].as_ref())))
         }
     }
 }

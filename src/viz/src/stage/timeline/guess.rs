@@ -7,12 +7,15 @@ use reactive_graph::prelude::*;
 use sim::{Span, Time};
 use web_sys::{Element, HtmlElement};
 
+use super::labels::ROW_Y;
+use crate::canvas::{Anchor, Metrics, PlacedLabel, TextStyle, Wording, point};
+use crate::dom::number::Coord;
 use crate::lab::hooks::is_lesson_scenario;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 
-/// The width of the label beside the letter. It goes on the right, unless the timeline ends there.
-const LABEL_WIDTH: f32 = 74.0;
+/// The radius of the disc under the letter.
+pub(super) const DISC_RADIUS: f32 = 8.5;
 
 /// Returns the time that the guess is about.
 #[must_use]
@@ -20,26 +23,17 @@ pub(super) fn guess_time(state: &LabState) -> Option<Time> {
     state.guess.with(|guess| guess.as_ref().map(|guess| guess.0))
 }
 
-/// Whether a label spanning `from..to`, in px, would overlap the guess.
-pub(super) fn overlaps_guess(state: &LabState, scale: TimelineScale, from: f32, to: f32) -> bool {
-    let Some(x) = guess_time(state).filter(|_| state.is_lesson_run.get()).map(|at| scale.x_px(at)) else {
-        return false;
-    };
-    let (left, right) = if x + LABEL_WIDTH < scale.width_px { (10.0, LABEL_WIDTH) } else { (LABEL_WIDTH, 10.0) };
-    from < x + right && x - left < to
-}
-
-/// Draws the letter and its label above the band. The guess is about the lesson's run, so other runs omit it.
+/// Draws the letter and its label above the band.
 #[must_use]
-pub(super) fn draw_guess(state: &LabState, scale: TimelineScale) -> Markup {
-    let Some((at, letter)) = state.guess.get().filter(|_| state.is_lesson_run.get()) else { return html! {} };
+pub(super) fn draw_guess(scale: TimelineScale, at: Time, letter: &str, label: Option<&PlacedLabel>) -> Markup {
     html! {
-        svg.guess x=(scale.x_percent(at)) overflow="visible" role="img" aria-label={ "Your guess, " (letter) ", at " (at.0 / 1_000) " ms" } {
-            path.guess-stem d="M0 17V45" {}
-            circle.guess-ground cy="8" r="8.5" {}
-            text.guess-letter y="12" text-anchor="middle" { (letter) }
-            @if scale.x_px(at) + LABEL_WIDTH < scale.width_px { text.guess-words x="12" y="12" { "your guess" } }
-            @else { text.guess-words x="-12" y="12" text-anchor="end" { "your guess" } }
+        g.guess role="img" aria-label={ "Your guess, " (letter) ", at " (at.0 / 1_000) " ms" } {
+            svg x=(scale.x_percent(at)) overflow="visible" {
+                path.guess-stem d="M0 18V45" {}
+                circle.guess-ground cy=(Coord(ROW_Y)) r=(Coord(DISC_RADIUS)) {}
+                (Wording::new(TextStyle::STRONG.class("guess-letter"), letter).draw(Metrics::DESK, Anchor::middle(point(0.0, ROW_Y))))
+            }
+            (scale.draw_label_at(at, label))
         }
     }
 }

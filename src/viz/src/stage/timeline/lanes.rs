@@ -1,12 +1,16 @@
 //! The static part of the lanes: server lanes, the cuts between them, client operations and the ruler.
 
 use maud::{Markup, html};
-use model::view::{Calendar, CutSpan, LaneView, Role, RoleSpan, RunOverview, Status, Verdict};
+use model::view::{CutSpan, LaneView, Role, RoleSpan, RunOverview, Status, Verdict};
 use sim::{ProcessId, Time};
 
+use super::names::lane_name;
 use super::path::{Path, PathsByStyle};
+use super::ruler::{draw_calendar_ruler, draw_ruler};
 use super::{Axis, LANE_HEIGHT, LanesLayout};
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Rect, TextStyle, point};
 use crate::dom::number::Coord;
+use crate::lab::snapshot::Snapshot;
 use crate::stage::node::{epoch_class, role_class};
 use crate::stage::order::insertion_sort_by_key;
 use crate::stage::words::split_letter_and_subscript;
@@ -38,28 +42,37 @@ pub(crate) fn cut_side_index(cut: &CutSpan, id: ProcessId) -> Option<usize> {
 
 /// Draws the lanes, cuts, client operations and ruler.
 #[must_use]
-pub(super) fn draw_lanes(story: &RunOverview, axis: Axis, plan: &LanesLayout, calendar: Option<Calendar>) -> Markup {
+pub(super) fn draw_lanes(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
+    let story = &*snapshot.overview;
+    let mut write_name = |name, class, y| {
+        canvas.styled_text(Anchor::end(point(axis.left - 5.0, y)), &lane_name(name, class, &snapshot.view.nodes))
+    };
+    for (row, &i) in plan.lane_order.iter().enumerate() {
+        write_name(&story.server_lanes[i].name, "", plan.lane_y(row));
+    }
+    if let Some((first, y)) = story.client_lanes.first().zip(plan.clients_y) {
+        write_name(split_letter_and_subscript(&first.name).0.trim_end_matches(['-', '_', ' ']), "muted", y);
+    }
     html! {
         @for (row, &i) in plan.lane_order.iter().enumerate() { (draw_server_lane(&story.server_lanes[i], plan.lane_y(row), axis)) }
         @for c in &story.cuts { (draw_cut_marks(c, story, axis, plan)) }
         @if let Some(y) = plan.clients_y { (draw_operations_row(story, y, axis)) }
-        (calendar.map_or_else(|| draw_ruler(axis, Time::ZERO, plan.ruler_y, 74.0), |calendar| draw_calendar_ruler(axis, calendar, plan.ruler_y)))
+        (snapshot.view.calendar.map_or_else(|| draw_ruler(axis.scale(), plan.ruler_y), |calendar| draw_calendar_ruler(axis, calendar, plan.ruler_y)))
+        (canvas.finish(&mut AnchorMemory::default()))
     }
 }
 
-/// Draws a ruler of months or years.
-fn draw_calendar_ruler(axis: Axis, calendar: Calendar, y: f32) -> Markup {
-    let mut periods = calendar.periods();
-    periods.retain(|(start, _)| *start < axis.end_time);
-    let each = (34.0 * periods.len() as f32 / (axis.right - axis.left)) as usize + 1;
-    html! {
-        g.ruler {
-            path d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.right)) } {}
-            @for (start, name) in periods.iter().step_by(each) {
-                path d={ "M" (Coord(axis.x(*start))) " " (Coord(y)) "v9" } {}
-                @if axis.x(*start) < axis.right - 18.0 { text x=(Coord(axis.x(*start))) y=(Coord(y + 22.0)) { (name) } }
-            }
-        }
+/// Returns the style of words on an epoch's colour.
+pub(super) fn style_on_epoch(epoch: u64) -> TextStyle {
+    if epoch == 0 { TextStyle::STRONG } else { TextStyle::STRONG.class("on-solid").class(epoch_class(epoch)) }
+}
+
+/// Labels each band in which a server leads with its epoch, which the protocol calls `word`.
+pub(crate) fn label_epochs(canvas: &mut Canvas, lane: &LaneView, y: f32, axis: Axis, word: &str) {
+    for span in lane.role_spans.iter().filter(|span| is_leader_span(span)) {
+        let band = Rect::between(point(axis.x(span.from), y - 6.0), point(axis.x(span.to) - 2.0, y + 6.0));
+        let label = Label::new(style_on_epoch(span.epoch), &[format!("{word} {}", span.epoch), span.epoch.to_string()]);
+        canvas.label(label.at(Anchor::start(point(axis.x(span.from) + 4.0, y))).within(band).key(span.from.0));
     }
 }
 
@@ -74,11 +87,8 @@ fn draw_server_lane(view: &LaneView, y: f32, axis: Axis) -> Markup {
             last = x;
         }
     }
-    let long = view.name.len() > 2;
     html! {
         (strokes.draw())
-        // A long name overlaps the start of its lane.
-        text.pt.is-lane.is-long[long] x=(if long { "0" } else { "14" }) y=(Coord(y + if long { 4.0 } else { 5.0 })) { (view.name) }
         @if !commits.is_empty() { path.commit d=(commits.d_attribute()) {} }
         (draw_crash_marks(view, y, axis))
     }
@@ -190,80 +200,9 @@ fn draw_operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
         }
     }
     html! {
-        @if let Some(first) = story.client_lanes.first() {
-            text.pt.is-lane.is-faint x="14" y=(Coord(y + 4.0)) { (split_letter_and_subscript(&first.name).0) }
-        }
         path.lane-client d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.x(story.simulated_until))) } {}
         (strokes.draw())
     }
-}
-
-/// Returns the smallest round step, in µs, that leaves `room` px for each label.
-#[must_use]
-pub(crate) fn tick_step_us(px_per_us: f32, room: f32) -> u64 {
-    const STEPS_US: [u64; 18] = [
-        200,
-        500,
-        1_000,
-        2_000,
-        5_000,
-        10_000,
-        20_000,
-        50_000,
-        100_000,
-        200_000,
-        500_000,
-        1_000_000,
-        2_000_000,
-        5_000_000,
-        10_000_000,
-        20_000_000,
-        50_000_000,
-        100_000_000,
-    ];
-    STEPS_US.into_iter().find(|&us| us as f32 * px_per_us >= room).unwrap_or(200_000_000)
-}
-
-/// Draws a ruler in ms below the lanes. `room` is the width that a label needs.
-pub(crate) fn draw_ruler(axis: Axis, from: Time, y: f32, room: f32) -> Markup {
-    let px_per_us = (axis.right - axis.left) / axis.end_time.0.max(1) as f32;
-    let step = tick_step_us(px_per_us, room);
-    let small = (step / 5).max(1);
-    let mut path = Path::default();
-    path.move_to(axis.left, y).horizontal_to(axis.right);
-    let first = from.0.div_ceil(small);
-    let mut figures = Vec::new();
-    for i in first..=(from.0 + axis.end_time.0) / small {
-        let x = axis.left + (i * small - from.0) as f32 * px_per_us;
-        let tall = i % 5 == 0;
-        path.move_to(x, y).push_relative(if tall { "v9" } else { "v4" });
-        if tall && x < axis.right - 12.0 {
-            figures.push((x, i * small));
-        }
-    }
-    html! {
-        g.ruler {
-            path d=(path.d_attribute()) {}
-            @for (x, us) in figures {
-                @if us == 0 {
-                    text x=(Coord(x)) y=(Coord(y + 22.0)) { "0 ms" }
-                } @else {
-                    text x=(Coord(x)) y=(Coord(y + 22.0)) text-anchor="middle" { (tick_label(us)) }
-                }
-            }
-        }
-    }
-}
-
-/// Formats a ruler label in ms, with one decimal if needed.
-#[must_use]
-pub(crate) fn tick_label(us: u64) -> String {
-    let mut said = (us / 1_000).to_string();
-    if !us.is_multiple_of(1_000) {
-        said.push('.');
-        said.push(char::from(b'0' + (us % 1_000 / 100) as u8));
-    }
-    said
 }
 
 #[must_use]

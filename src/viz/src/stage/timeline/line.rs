@@ -9,7 +9,10 @@ use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
 use super::band::draw_status_band;
-use super::{BAND_TOP, RULER_Y, guess, marks, scripted, zoom};
+use super::{BAND_TOP, RULER_Y, guess, labels, marks, scripted, zoom};
+use crate::canvas::{
+    Anchor, AnchorMemory, Canvas, Label, Metrics, PlacedLabel, Rect, Scale, TextStyle, Wording, point,
+};
 use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -47,13 +50,27 @@ impl TimelineScale {
     /// Returns a time's position as a share of the width.
     #[must_use]
     pub(crate) fn x_percent(&self, at: Time) -> Percent {
-        Percent(at.0 as f32 / self.end.0.max(1) as f32)
+        Percent(Scale::until(self.end, 0.0, 1.0).unclamped(at.0 as f32))
     }
 
     /// Returns a time's position in px.
     #[must_use]
     pub(crate) fn x_px(&self, at: Time) -> f32 {
         self.x_percent(at).0 * self.width_px
+    }
+
+    /// Returns an empty canvas of the timeline's size.
+    pub(super) fn canvas(&self) -> Canvas {
+        Canvas::new((self.width_px, HEIGHT), Metrics::DESK)
+    }
+
+    /// Draws a label so that it keeps its distance from a moment at any width, which a poster can't know.
+    pub(super) fn draw_label_at(&self, at: Time, label: Option<&PlacedLabel>) -> Markup {
+        html! {
+            @if let Some(label) = label {
+                svg x=(self.x_percent(at)) overflow="visible" { g transform={ "translate(" (Coord(-self.x_px(at))) ")" } { (label.markup) } }
+            }
+        }
     }
 
     pub(super) fn width_percent(&self, from: Time, to: Time) -> Percent {
@@ -88,7 +105,7 @@ pub(crate) fn draw_static_timeline(state: &LabState) -> Markup {
 
 /// Returns the interval between the ruler's labels, in µs.
 fn ruler_step_us(scale: TimelineScale) -> u64 {
-    super::lanes::tick_step_us(scale.width_px / scale.end.0.max(1) as f32, 62.0)
+    Scale::until(scale.end, 0.0, scale.width_px).tick_step(62.0).max(1_000)
 }
 
 /// Draws the ruler, with five ticks from one label to the next.
@@ -111,28 +128,28 @@ fn draw_ruler(scale: TimelineScale) -> Markup {
 
 /// Draws the ruler's labels, except those that the flag would overlap.
 fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
-    /// Half the width of a label. The first label is to the right of its tick.
-    const LABEL_HALF_WIDTH: f32 = 15.0;
-    let (each, flag) = (ruler_step_us(scale).max(1), scale.x_px(now) + playhead_flag_offset(scale, now));
+    let mut canvas = scale.canvas();
+    let (each, flag) = (ruler_step_us(scale), scale.x_px(now) + playhead_flag_offset(scale, now));
     let (unit, word) = if scale.end.0 > 10_000_000 { (1_000_000, " s") } else { (1_000, " ms") };
     let labels: Vec<(Time, String)> = if let Some(calendar) = scale.calendar {
         let periods = calendar.periods();
-        let (middle, each) =
-            (Span(scale.end.0 / periods.len() as u64 / 2), 32.0 * periods.len() as f32 / scale.width_px);
-        periods.into_iter().step_by(each as usize + 1).map(|(start, name)| (start + middle, name)).collect()
+        let middle = Span(scale.end.0 / periods.len() as u64 / 2);
+        let each = super::ruler::periods_per_label(&periods, scale.width_px);
+        periods.into_iter().step_by(each).map(|(start, name)| (start + middle, name)).collect()
     } else {
         let label = |nth: u64| (nth * each / unit).to_string() + if nth == 0 { word } else { "" };
         (0..=scale.end.0 / each).map(|nth| (Time(nth * each), label(nth))).collect()
     };
+    let y = RULER_Y + 17.0;
+    canvas.reserve(Rect::around(point(flag, y), FLAG_WIDTH / 2.0 + 3.0, 12.0));
+    for (at, text) in &labels {
+        let anchor = if *at == Time::ZERO { Anchor::start } else { Anchor::middle }(point(scale.x_px(*at), y));
+        let label = Label::new(TextStyle::FAINT, &[text.as_str()]).at(anchor).key(at.0);
+        canvas.label(if scale.calendar.is_some() { label.sliding() } else { label });
+    }
+    let placed = canvas.place_labels(&mut AnchorMemory::default());
     html! {
-        g.ruler aria-hidden="true" {
-            @for (at, label) in labels {
-                @let middle = scale.x_px(at).max(LABEL_HALF_WIDTH);
-                @if scale.width_px - middle >= LABEL_HALF_WIDTH && (middle - flag).abs() > FLAG_WIDTH / 2.0 + LABEL_HALF_WIDTH {
-                    text x=(scale.x_percent(at)) y=(Coord(RULER_Y + 21.0)) text-anchor=(if at == Time::ZERO { "start" } else { "middle" }) { (label) }
-                }
-            }
-        }
+        g.ruler aria-hidden="true" { @for ((at, _), label) in labels.iter().zip(&placed) { (scale.draw_label_at(*at, label.as_ref())) } }
     }
 }
 
@@ -142,14 +159,17 @@ pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
     let now = snapshot.view.at;
-    let next = scripted::next_scripted_time(state, now).map_or(scale.width_px, |at| scale.x_px(at));
-    let (marks, words_to) = marks::draw_timeline_marks(state, &snapshot.overview, scale, now, next);
+    let mut past = marks::timeline_marks(state, &snapshot.overview, now);
+    let upcoming = scripted::upcoming_actions_in_lab(state, now, scale.end);
+    let guess = state.guess.get().filter(|_| state.is_lesson_run.get());
+    let memory = state.anchor_memory("timeline");
+    let placed = labels::place(scale, &mut past, &upcoming, guess.as_ref().map(|it| it.0), &mut memory.borrow_mut());
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="What happens" {
             (draw_ruler_labels(scale, now))
-            g aria-hidden="true" { (marks) }
-            (scripted::draw_upcoming_actions(state, scale, now, words_to))
-            (guess::draw_guess(state, scale))
+            g aria-hidden="true" { (marks::draw_marks(&past, &placed.marks, scale, now)) }
+            (scripted::draw_upcoming_actions(state, scale, &upcoming, &placed.upcoming))
+            g { @if let Some((at, letter)) = &guess { (guess::draw_guess(scale, *at, letter, placed.guess.as_ref())) } }
             @if snapshot.zoomed_span.to > snapshot.zoomed_span.from { (zoom::draw_zoom_window(&snapshot.zoomed_span, scale)) }
         }
     }
@@ -179,13 +199,14 @@ pub(crate) fn draw_playhead(state: &LabState) -> Markup {
 /// Draws the flag, with a step button at each end.
 fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
     let (half, now) = (FLAG_WIDTH / 2.0, snapshot.view.at);
+    let time = Wording::new(TextStyle::STRONG.class("cursor-n"), &scale.format_time(now));
     html! {
         g.cursor data-playhead role="slider" tabindex="0" aria-label="Time" aria-valuemin="0" aria-valuemax=(snapshot.end.0 / 1_000)
             aria-valuenow=(now.0 / 1_000) aria-valuetext={ @if scale.calendar.is_some() { (scale.format_time(now)) } @else { (now.0 / 1_000) " milliseconds" } } {
             rect.flag-hit x=(Coord(-half)) y="-10" width=(Coord(FLAG_WIDTH)) height="44" {}
             rect.focus-ring x=(Coord(-half - 4.0)) y="-4" width=(Coord(FLAG_WIDTH + 8.0)) height="32" {}
             path.cursor-flag d={ "M-" (Coord(half)) " 0H" (Coord(half)) "V24H-" (Coord(half)) "Z" } {}
-            text.cursor-n y="16" text-anchor="middle" { (scale.format_time(now)) }
+            (time.draw(Metrics::DESK, Anchor::middle(point(0.0, 12.0))))
         }
         @for (does, x, arrow) in [("step-back", -half, "M14 8 10 12l4 4"), ("step-on", half - 24.0, "M10 8l4 4-4 4")] {
             g.cursor-step data-do=(does) transform={ "translate(" (Coord(x)) " 0)" } aria-hidden="true" {

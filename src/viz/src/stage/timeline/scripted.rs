@@ -6,16 +6,12 @@ use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, By, ProcessId, Target, Time};
 
-use super::guess;
-use crate::dom::number::Percent;
+use super::labels::STEM_GAP;
+use crate::canvas::PlacedLabel;
+use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
-
-/// The width of a character, in px.
-const CHAR_WIDTH: f32 = 6.4;
-/// The width of a button that says only "skip".
-const SKIP_BUTTON_WIDTH: f32 = 40.0;
 
 /// Returns an action's label, if it changes what the reader sees.
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {
@@ -72,36 +68,30 @@ fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessI
     all.into_iter().map(|(at, words)| (at, words.join(", "))).collect()
 }
 
-fn upcoming_actions_in_lab(state: &LabState, now: Time) -> Vec<(Time, String)> {
+pub(super) fn upcoming_actions_in_lab(state: &LabState, now: Time, end: Time) -> Vec<(Time, String)> {
     let snapshot = state.snapshot.get();
-    state.with_script(|script| upcoming_actions(script, now, &|id| snapshot.is_unused(id)))
+    let mut all = state.with_script(|script| upcoming_actions(script, now, &|id| snapshot.is_unused(id)));
+    all.retain(|(at, _)| *at <= end);
+    all
 }
 
-/// Returns the time of the lesson's next scripted action.
+/// Draws the upcoming actions, with a button in the place of each label. Pressing one removes the action from the run.
 #[must_use]
-pub(super) fn next_scripted_time(state: &LabState, now: Time) -> Option<Time> {
-    upcoming_actions_in_lab(state, now).first().map(|act| act.0)
-}
-
-/// Draws the upcoming actions, with labels only after `words_to`. Pressing one removes it from the run.
-#[must_use]
-pub(super) fn draw_upcoming_actions(state: &LabState, scale: TimelineScale, now: Time, words_to: f32) -> Markup {
-    let live = state.is_live();
-    let mut free_from = words_to;
-    let all = upcoming_actions_in_lab(state, now);
+pub(super) fn draw_upcoming_actions(
+    state: &LabState,
+    scale: TimelineScale,
+    all: &[(Time, String)],
+    labels: &[Option<PlacedLabel>],
+) -> Markup {
     html! {
-        @for (at, said) in all.iter().filter(|(at, _)| *at <= scale.end) {
-            // If the label doesn't fit, show only the word that skips the action.
-            @let (x, whole) = (scale.x_px(*at), said.len() as f32 * CHAR_WIDTH + 48.0);
-            @let fits = |x: f32, room: f32| x > free_from && x + room <= scale.width_px && !guess::overlaps_guess(state, scale, x, x + room - 12.0);
-            @let (text, left, room) = if fits(x, whole) { (&**said, x, whole) } else { ("", if x + SKIP_BUTTON_WIDTH > scale.width_px { x - SKIP_BUTTON_WIDTH } else { x }, SKIP_BUTTON_WIDTH) };
-            line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if x > free_from { 4 } else { 18 }) y2="45" aria-hidden="true" {}
-            @if fits(left, room) {
-                ({ free_from = left + room; html! {} })
-                foreignObject x=(Percent(left / scale.width_px)) y="-2" width=(room as u32) height="24" {
-                    button.coming type="button" data-do="take-out" data-us=(at.0) disabled[!live]
+        @for ((at, said), label) in all.iter().zip(labels) {
+            line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if label.is_some() { 4 } else { 18 }) y2="45" aria-hidden="true" {}
+            @if let Some(label) = label {
+                @let (button, is_whole) = (label.bounds.inflate(STEM_GAP, 0.0), label.wording == 0);
+                foreignObject x=(Percent(button.left / scale.width_px)) y="-2.5" width=(Coord(button.width())) height="24" {
+                    button.coming.font-sans type="button" data-do="take-out" data-us=(at.0) disabled[!state.is_live()]
                         title="The lesson will do this. Press to skip it."
-                        aria-label={ @if text.is_empty() { "skip " (said) } @else { (said) " (skip)" } " at " (at.0 / 1_000) " ms" } { @if text.is_empty() { u { "skip" } } @else { (text) " (" u { "skip" } ")" } }
+                        aria-label={ @if is_whole { (said) " (skip)" } @else { "skip " (said) } " at " (at.0 / 1_000) " ms" } { @if is_whole { (said) " (" u { "skip" } ")" } @else { u { "skip" } } }
                 }
             }
         }

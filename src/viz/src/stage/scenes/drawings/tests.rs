@@ -10,9 +10,7 @@ use registry::ProtocolConfig;
 use sim::{Action, ProcessId, Span};
 
 use super::*;
-use crate::dom::number::Percent;
 use crate::lab::fixture::{course_lab, deposed_leader_lab, two_leaders_lab, unscripted_lab};
-use crate::stage::timeline::line::draw_actions_layer;
 
 /// Two machines that can do 100 requests a second each, and get 150 together.
 fn loaded(drawing: Drawing) -> LabState {
@@ -77,6 +75,29 @@ fn load_is_told_against_what_the_machines_can_do() {
     state.seek(ms(10_000));
     let said = read(&render_stage_replacement(&state));
     assert!(said.contains("150 retries/s 0 in time/s") && said.contains("timed out"), "{said}");
+}
+
+#[test]
+fn a_stopped_machine_has_a_badge() {
+    for drawing in [Drawing::Load, Drawing::Traffic] {
+        let state = loaded(drawing);
+        let count = |class| render_stage_replacement(&state).0.matches(class).count();
+        assert_eq!(count("fault-badge"), 0);
+        assert!(state.apply_action(Action::Pause(ProcessId(0).into())));
+        assert!(state.apply_action(Action::Crash(ProcessId(1).into())));
+        assert_eq!([count("fault-badge"), count("is-crashed")], [2, 1]);
+    }
+}
+
+#[test]
+fn timed_out_requests_are_at_the_head_of_the_queue() {
+    let state = loaded(Drawing::Load);
+    (0..2).for_each(|id| assert!(state.apply_action(Action::Pause(ProcessId(id).into()))));
+    state.seek(ms(8_000));
+    let drawn = render_stage_replacement(&state).0;
+    let starts: Vec<f32> =
+        drawn.split(" x=\"").skip(1).take(2).map(|rest| rest.split('"').next().unwrap().parse().unwrap()).collect();
+    assert!(starts[0] < starts[1] && read(&maud::PreEscaped(drawn)).contains("timed out"), "{starts:?}");
 }
 
 #[test]

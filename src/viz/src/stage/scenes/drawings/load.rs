@@ -5,14 +5,15 @@ use maud::{Markup, html};
 use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::view::Status;
 use reactive_graph::prelude::*;
-use sim::Time;
 
-use super::{rate_per_second, render_machine_button, with_thousands_separators};
-use crate::dom::number::Percent;
+use super::machine::render_machine_button;
+use super::{draw_pinned_text, rate_per_second, with_thousands_separators};
+use crate::canvas::symbols::pipe_path;
+use crate::canvas::{Anchor, Plot, Point, Rect, Scale, TextStyle, Wording, point};
+use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
-use crate::stage::timeline::path::Path;
 use crate::stage::words::render_process_name;
 
 /// The number of windows in a curve's moving average.
@@ -49,20 +50,22 @@ pub(super) fn render_load_picture(state: &LabState) -> Markup {
     }
 }
 
-/// Draws all queued requests, including those for a paused machine.
+/// Draws all queued requests, including those for a paused machine, in a pipe. The oldest are nearest to the machines.
 fn render_queue_bar(state: &LabState) -> Markup {
     let work = state.server_requests();
     let sum = |of: fn(&model::view::RequestCounts) -> u32| work.iter().map(|one| of(&one.queued)).sum::<u32>();
     let (waiting, in_vain) = (sum(|queue| queue.count), sum(|queue| queue.abandoned_by_caller));
     let room = sum(|queue| queue.capacity.unwrap_or(0));
-    let share = |count: u32| Percent(count as f32 / room.max(waiting).max(1) as f32);
+    let scale = Scale::new((0.0, room.max(waiting) as f32), 388.0, 5.0);
     html! {
         div.load-queue {
             b { "Queue" }
-            svg.bar-svg aria-hidden="true" {
-                rect.is-room width="100%" height="100%" {}
-                rect width=(share(waiting)) height="100%" {}
-                rect.is-in-vain width=(share(in_vain)) height="100%" {}
+            svg.bar-svg viewBox="0 0 400 20" preserveAspectRatio="none" aria-hidden="true" {
+                path.is-room d=(pipe_path(Rect::between(Point::default(), point(400.0, 20.0)), true)) {}
+                @for (count, is_in_vain) in [(waiting, false), (in_vain, true)] {
+                    @let x = scale.at(count as f32);
+                    rect.is-in-vain[is_in_vain] x=(Coord(x)) y="3.5" width=(Coord(scale.start - x)) height="13" {}
+                }
             }
             span.load-machines { @for node in state.snapshot.get().view.nodes.iter().take(MACHINES_MAX) { (render_machine_button(state, node)) } }
             p {
@@ -83,21 +86,15 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
     // Round to half the capacity, so that the scale rarely changes.
     let step = capacity.div_ceil(2).max(1);
     let top = (ends.clone().map(|end| at(end, ALL_ATTEMPTS)).max().unwrap_or(0).div_ceil(step).max(3) * step) as f32;
-    let height = |value: u32| 1.0 - value as f32 / top;
+    let plot = Plot::new(Rect::between(Point::default(), point(VIEWBOX_SIZE, VIEWBOX_SIZE)), scale.end.0 as f32, top);
     let area = |count| {
-        let mut path = Path::default();
-        path.move_to(0.0, VIEWBOX_SIZE);
-        for (nth, end) in ends.clone().enumerate() {
-            let y = height(at(end, count)) * VIEWBOX_SIZE;
-            if nth == 0 {
-                path.vertical_to(y);
-            }
-            path.line_to(scale.x_percent(Time(end as u64 * METRICS_WINDOW.0)).0 * VIEWBOX_SIZE, y);
-        }
-        path.vertical_to(VIEWBOX_SIZE);
-        path
+        let mut values = vec![(0.0, 0.0)];
+        values.extend(ends.clone().next().map(|first| (0.0, at(first, count) as f32)));
+        values.extend(ends.clone().map(|end| ((end as u64 * METRICS_WINDOW.0) as f32, at(end, count) as f32)));
+        plot.line_path(&values) + "V1000"
     };
-    let (all, limit, now) = (area(ALL_ATTEMPTS), Percent(height(capacity)), snapshot.view.at);
+    let (all, limit, now) = (area(ALL_ATTEMPTS), Percent(plot.y.at(capacity as f32) / VIEWBOX_SIZE), snapshot.view.at);
+    let beside_axis = Anchor::end(point(-6.0, 0.0));
     let stops = snapshot
         .overview
         .server_lanes
@@ -108,10 +105,10 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
         div.load-chart {
             // The hatched background shows only between first attempts and all attempts.
             svg.load-areas viewBox="0 0 1000 1000" preserveAspectRatio="none" aria-hidden="true" {
-                path.is-sky d={ (all.d_attribute()) "v9H1009V-9H-9V1000z" } {}
-                path.is-first d=(area(FIRST_ATTEMPTS).d_attribute()) {}
-                path.is-good d=(area(ANSWERED_IN_TIME).d_attribute()) {}
-                path.is-all d=(all.d_attribute()) {}
+                path.is-sky d={ (all) "v9H1009V-9H-9V1000z" } {}
+                path.is-first d=(area(FIRST_ATTEMPTS)) {}
+                path.is-good d=(area(ANSWERED_IN_TIME)) {}
+                path.is-all d=(all) {}
             }
             svg.load-over aria-hidden="true" {
                 g {
@@ -121,10 +118,11 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
                 }
                 @if capacity > 0 {
                     line x2="100%" y1=(limit) y2=(limit) {}
-                    text x="-6" y=(limit) dy="-3" { "capacity" }
-                    text.is-figure x="-6" y=(limit) dy="13" { (with_thousands_separators(capacity)) "/s" }
+                    @let figure = with_thousands_separators(capacity) + "/s";
+                    (draw_pinned_text((0.0, limit.0), beside_axis, &Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &figure)))
                 }
-                text x="-6" y="100%" { "0" }
+                // In a low chart, a capacity near the bottom needs this place.
+                @if capacity == 0 || limit.0 < 0.76 { (draw_pinned_text((0.0, 1.0), beside_axis, &Wording::new(TextStyle::MUTED, "0"))) }
             }
             p.load-who { @if let [node] = &nodes[..] { "Demand for " (render_process_name(&node.name)) } @else { "Demand for " (nodes.len()) " machines" } }
             @if capacity > 0 { p.vh { "Capacity: " (capacity) " requests a second." } }

@@ -7,6 +7,8 @@ use model::view::{OpSpan, Verdict};
 use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 
+use super::draw_pinned_text;
+use crate::canvas::{Anchor, Metrics, Point, TextStyle, Wording};
 use crate::dom::number::Percent;
 use crate::lab::state::LabState;
 use crate::stage::scenes::replicas::{op_label, writer_colour_class};
@@ -17,6 +19,8 @@ const BARS_MAX: usize = 3;
 const REQUESTS_SEARCHED: usize = 8;
 /// The shortest time that a full-length bar represents.
 const SCALE_MIN: Span = Span::from_millis(100);
+/// The width of the columns beside the bars, in px.
+const COLUMNS_WIDTH: f32 = 200.0;
 
 struct Request<'a> {
     id: ProcessId,
@@ -70,6 +74,11 @@ pub(super) fn render_latency_bars(state: &LabState) -> Markup {
         let end = op.completion.as_ref().filter(|end| end.at <= now);
         end.map(|end| state.with_run(|run| run.critical_path(end.event, op.from))).unwrap_or_default()
     };
+    let bar_width = state.viewport.get().size().0 - COLUMNS_WIDTH;
+    let draw_words = |style, middle: f32, width: f32, wordings: &[&str]| {
+        let fitting = wordings.iter().find(|text| Metrics::DESK.width(style, text) <= width * bar_width);
+        draw_pinned_text((middle, 0.5), Anchor::middle(Point::default()), &Wording::new(style, fitting.unwrap_or(&"")))
+    };
     html! {
         div.stakes.latencies {
             p { b { "Response times" } @if let Some(deadline) = deadline { span { "the line is the goal: " (deadline.0 / 1_000) " ms" } } span { "one block for each message" } }
@@ -84,7 +93,8 @@ pub(super) fn render_latency_bars(state: &LabState) -> Markup {
                             @let starts = [op.from].into_iter().chain(hops.iter().map(|hop| hop.delivered_at));
                             @let ends = hops.iter().map(|hop| hop.sent_at).chain([op.from + wait(op)]);
                             @for (from, to) in starts.zip(ends).filter(|(from, to)| share(to.since(*from)) > 0.3) {
-                                text.is-waiting x=(Percent(share(from.since(op.from)) + share(to.since(from)) / 2.0)) y="50%" dy=".35em" { "waiting" }
+                                @let width = share(to.since(from));
+                                (draw_words(TextStyle::STRONG.class("is-waiting"), share(from.since(op.from)) + width / 2.0, width, &["waiting"]))
                             }
                             @for hop in hops {
                                 @let (left, width) = (share(hop.sent_at.since(op.from)), share(hop.delivered_at.since(hop.sent_at)));
@@ -93,7 +103,8 @@ pub(super) fn render_latency_bars(state: &LabState) -> Markup {
                                     // The label keeps to the longer side of the deadline.
                                     @let line = deadline.map(share).filter(|x| (left..left + width).contains(x));
                                     @let middle = line.map_or(left + width / 2.0, |x| if x - left < width / 2.0 { x.midpoint(left + width) } else { x.midpoint(left) });
-                                    text x=(Percent(middle)) y="50%" dy=".35em" { (name(hop.from)) " to " (name(hop.to)) }
+                                    @let (to, room) = (["to ", name(hop.to)].concat(), 2.0 * (middle - left).min(left + width - middle));
+                                    (draw_words(TextStyle::STRONG, middle, room, &[&[name(hop.from), " ", &to].concat(), &to]))
                                 }
                             }
                             @if let Some(x) = deadline.map(share) { line x1=(Percent(x)) x2=(Percent(x)) y2="100%" {} }

@@ -4,8 +4,10 @@ use maud::{Markup, html};
 use model::view::Status;
 use reactive_graph::prelude::*;
 
-use super::{rate_per_second, render_machine_button, with_thousands_separators};
-use crate::dom::number::Percent;
+use super::machine::{is_word, render_machine_button};
+use super::{rate_per_second, with_thousands_separators};
+use crate::canvas::{Metrics, Scale, TextStyle};
+use crate::dom::number::{Percent, round_up_to_nice};
 use crate::lab::state::LabState;
 
 /// The number of windows in the mean rate.
@@ -23,7 +25,10 @@ pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
     let can: Vec<Option<u32>> =
         state.scenario.with(|run| measured.iter().map(|node| run.protocol.node_capacity_rps(node.id)).collect());
     let most = calls.iter().chain(can.iter().flatten()).max().copied().unwrap_or(0);
-    let whole = crate::panels::charts::round_up_to_nice(i64::from(most) + 1) as f32;
+    let scale = Scale::new((0.0, round_up_to_nice(i64::from(most) + 1) as f32), 0.0, 1.0);
+    // Each row keeps room for the widest name, so that the bars share one scale.
+    let names = snapshot.view.nodes.iter().take(MACHINES_MAX).map(|node| &*node.name).filter(|name| is_word(name));
+    let widest = names.max_by_key(|name| Metrics::DESK.width(TextStyle::NAME, name) as u32);
     let peers = |nth: usize| {
         (0..measured.len())
             .filter(|other| measured[*other].peer_group_id == measured[nth].peer_group_id)
@@ -37,10 +42,10 @@ pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
                 @let all = peers.iter().map(|peer| calls[*peer]).sum::<u32>().max(1);
                 @let queue = work.iter().find(|one| one.server == node.id).map(|one| one.queued).unwrap_or_default();
                 li data-traffic=(node.name) {
-                    (render_machine_button(state, node))
+                    span.machine-place data-widest=[widest] { (render_machine_button(state, node)) }
                     svg.bar-svg aria-hidden="true" {
-                        rect width=(Percent(calls[nth] as f32 / whole)) height="100%" {}
-                        @if let Some(at) = can[nth].map(|can| Percent(can as f32 / whole)) {
+                        rect width=(Percent(scale.at(calls[nth] as f32))) height="100%" {}
+                        @if let Some(at) = can[nth].map(|can| Percent(scale.at(can as f32))) {
                             line.is-ground x1=(at) x2=(at) y2="100%" {}
                             line x1=(at) x2=(at) y1="-30%" y2="130%" {}
                         }

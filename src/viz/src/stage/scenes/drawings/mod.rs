@@ -4,17 +4,18 @@
 
 use lesson::lab::{Drawing, Holdings};
 use maud::{Markup, html};
-use model::view::NodeView;
 
+use crate::canvas::{Anchor, Metrics, Wording};
+use crate::dom::number::Percent;
 use crate::lab::state::LabState;
 use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration;
-use crate::stage::node::{epoch_class, role_class};
 use crate::stage::picture::{draw_rows_without_network, has_rows};
 
 mod copies;
 mod latencies;
 mod load;
+mod machine;
 mod standstill;
 #[cfg(test)]
 mod tests;
@@ -57,13 +58,9 @@ pub fn render_strip_below_picture(state: &LabState) -> Markup {
     }
 }
 
-/// Draws a machine as a button with its ring from the stage. Pressing it selects the machine.
-fn render_machine_button(state: &LabState, node: &NodeView) -> Markup {
-    let is_selected = if state.selected_process() == Some(node.id) { "true" } else { "false" };
-    html! {
-        button.machine.(role_class(node.status, node.role)).(epoch_class(node.epoch)) type="button" translate="no" data-do="choose"
-            data-process=(node.id.0) aria-pressed=(is_selected) disabled[!state.is_live()] { (node.name) }
-    }
+/// Draws words in an SVG that CSS stretches. The anchor is relative to a point, given as shares of the SVG's size.
+fn draw_pinned_text((x, y): (f32, f32), anchor: Anchor, wording: &Wording) -> Markup {
+    html! { svg x=(Percent(x)) y=(Percent(y)) overflow="visible" { g.pinned { (wording.draw(Metrics::DESK, anchor)) } } }
 }
 
 /// Formats a number like `1,997`.

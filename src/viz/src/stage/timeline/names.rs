@@ -1,0 +1,34 @@
+//! The names of lanes, and the margin that holds them.
+
+use model::view::{NodeView, RunOverview};
+
+use crate::canvas::{Metrics, TextStyle, Wording};
+use crate::stage::words::split_letter_and_subscript;
+
+/// A name that is wider than this is abbreviated.
+pub(crate) const NAME_WIDTH_MAX: f32 = 104.0;
+
+/// Returns a lane's name. One like `A` or `c1` is large, with its number as a subscript.
+pub(crate) fn lane_name(name: &str, class: &'static str, servers: &[NodeView]) -> Wording {
+    let ((letter, number), small) = (split_letter_and_subscript(name), TextStyle::SMALL_NAME.class(class));
+    if letter.len() == 1 && (number.is_empty() || number.parse::<u16>().is_ok()) {
+        Wording::new(TextStyle::NAME.larger(1).class(class), letter).then(small.class("subscript"), number)
+    } else {
+        Wording::new(small, &Metrics::DESK.abbreviate(small, NAME_WIDTH_MAX, name, servers))
+    }
+}
+
+/// Returns the width of a margin that holds each of these names.
+pub(crate) fn margin_for(names: &mut dyn Iterator<Item = &str>) -> f32 {
+    let width = |name| match Metrics::DESK.width(TextStyle::SMALL_NAME, name) {
+        NAME_WIDTH_MAX.. => NAME_WIDTH_MAX,
+        _ => lane_name(name, "", &[]).size(Metrics::DESK).x,
+    };
+    names.fold(22.0, |most, name| (width(name) + 6.0).ceil().max(most))
+}
+
+/// Returns the width of the margin for a run's servers and clients.
+pub(crate) fn margin_of(story: &RunOverview) -> f32 {
+    let clients = story.client_lanes.iter().map(|lane| &*lane.name);
+    margin_for(&mut story.server_lanes.iter().map(|lane| &*lane.name).chain(clients))
+}
