@@ -22,6 +22,10 @@ pub(crate) fn course_labs() -> impl Iterator<Item = &'static LabBlock> {
     COURSE.pages().flat_map(Page::labs)
 }
 
+pub(crate) fn course_boards() -> impl Iterator<Item = &'static lesson::board::Board> {
+    COURSE.pages().flat_map(Page::boards).map(|block| &block.board)
+}
+
 /// Starts a lab of the course, with some settings changed.
 pub(crate) fn start_lab_with_settings(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
     let mut lab = block.lab.clone();

@@ -54,7 +54,7 @@ impl SheetPlayheads {
             |selector: &str| figure.query_selector(selector).ok().flatten().and_then(|el| first_svg_transform(&el));
         let width = state.chart_width.get_untracked();
         let lanes = LanesPlayhead {
-            axis: width.axis(&snapshot),
+            axis: width.axis(snapshot),
             line: moved("[data-lanes-now]"),
             future_overlay: moved("[data-lanes-veil]"),
         };

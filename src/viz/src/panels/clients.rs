@@ -10,21 +10,20 @@ use reactive_graph::prelude::*;
 use sim::Time;
 
 use self::verdict::ConsistencyVerdict;
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::ChartWidth;
+use crate::stage::timeline::names::{lane_name, margin_for};
 use crate::stage::timeline::path::PathsByStyle;
 use crate::stage::timeline::ruler::draw_ruler;
 use crate::stage::timeline::{Axis, chart_widths};
-use crate::stage::words::split_letter_and_subscript;
 
 const FIRST_LANE_Y: f32 = 16.0;
 const LANE_HEIGHT: f32 = 30.0;
 /// Operations narrower than this are drawn as ticks, in shared paths.
 const TICK_WIDTH_MAX: f32 = 7.0;
-/// The width of a monospace character.
-const CHAR_WIDTH: f32 = 7.0;
 
 /// Draws a lane for each client, and the availability strip.
 #[must_use]
@@ -42,16 +41,24 @@ fn draw_lanes_at_width(
     class: &str,
 ) -> Markup {
     let story = &snapshot.overview;
-    let axis = width.axis(snapshot);
+    let names = story.client_lanes.iter().map(|lane| people.name_of(lane.process).unwrap_or(&lane.name));
+    let mut axis = width.axis(snapshot);
+    axis.left = axis.left.max(margin_for(&mut names.clone()));
     let strip = FIRST_LANE_Y + LANE_HEIGHT * story.client_lanes.len() as f32 + 10.0;
     let foot = strip + availability::strip_height(story);
+    let canvas = &mut width.canvas(foot);
+    for (row, name) in names.enumerate() {
+        let anchor = Anchor::end(point(axis.left - 5.0, FIRST_LANE_Y + LANE_HEIGHT * row as f32));
+        canvas.styled_text(anchor, &lane_name(name, "", &[]));
+    }
     html! {
         svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
             role="img" aria-label="What the clients asked, and what came of it: told in words below" {
             (judged.draw_conflict_window(axis, strip - 4.0))
-            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(client, people, FIRST_LANE_Y + LANE_HEIGHT * i as f32, axis, story.simulated_until)) }
+            @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(canvas, client, FIRST_LANE_Y + LANE_HEIGHT * i as f32, axis, story.simulated_until)) }
             (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
-            (availability::draw_availability_strip(story, axis, strip))
+            (availability::draw_availability_strip(canvas, snapshot, axis, strip))
+            (canvas.finish(&mut AnchorMemory::default()))
             (draw_future_overlay(axis, snapshot.view.at, foot))
             (draw_ruler(axis.scale(), foot))
             path.cursor-line d={ "M" (Coord(axis.x(snapshot.view.at))) " 0V" (Coord(foot)) } {}
@@ -64,8 +71,7 @@ fn draw_future_overlay(axis: Axis, now: Time, foot: f32) -> Markup {
     html! { rect.veil x=(Coord(x)) y="0" width=(Coord((axis.right + 4.0 - x).max(0.0))) height=(Coord(foot - 1.0)) {} }
 }
 
-fn draw_client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, frontier: Time) -> Markup {
-    let (letter, index) = split_letter_and_subscript(&view.name);
+fn draw_client_lane(canvas: &mut Canvas, view: &ClientLane, y: f32, axis: Axis, frontier: Time) -> Markup {
     let mut narrow = PathsByStyle::default();
     let mut wide = Vec::new();
     let mut last = f32::MIN;
@@ -79,11 +85,9 @@ fn draw_client_lane(view: &ClientLane, people: &People, y: f32, axis: Axis, fron
         }
     }
     html! {
-        @if let Some(person) = people.name_of(view.process) { text.pt.is-lane.is-long y=(Coord(y + 4.0)) { (person) } }
-        @else { text.pt.is-lane x="14" y=(Coord(y + 5.0)) { (letter) tspan.sub dy="3" { (index) } } }
         path.lane-client d={ "M" (Coord(axis.left)) " " (Coord(y)) "H" (Coord(axis.x(frontier))) } {}
         (narrow.draw())
-        @for op in wide { (draw_operation_bar(op, y, axis, frontier)) }
+        @for op in wide { (draw_operation_bar(canvas, op, y, axis, frontier)) }
     }
 }
 
@@ -97,7 +101,7 @@ fn draw_operation_tick(to: &mut PathsByStyle, op: &OpSpan, x: f32, y: f32) {
 }
 
 /// Draws a bar from invocation to response: solid if OK, struck if failed, hollow and open-ended if unknown.
-fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup {
+fn draw_operation_bar(canvas: &mut Canvas, op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup {
     let end = op.completion.as_ref();
     let (x, to) = (axis.x(op.from), axis.x(end.map_or(frontier, |e| e.at)));
     let (class, open) = match end.map(|e| e.verdict) {
@@ -106,7 +110,8 @@ fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup
         Some(Verdict::Unknown) => ("is-unknown", true),
         None => ("is-waiting", true),
     };
-    let room = op.label.len() as f32 * CHAR_WIDTH + 22.0 < to - x;
+    let label = Wording::new(TextStyle::STRONG_CODE.class("op-text"), &op.label);
+    let fits = label.size(Metrics::DESK).x + if open { 20.0 } else { 12.0 } < to - x;
     let box_path = if open {
         [
             "M",
@@ -138,10 +143,10 @@ fn draw_operation_bar(op: &OpSpan, y: f32, axis: Axis, frontier: Time) -> Markup
             rect.op-hit x=(Coord(x - 2.0)) y=(Coord(y - 13.0)) width=(Coord((to - x + 4.0).max(26.0))) height="26" {}
             path.op-box d=(box_path) {}
             @if class == "is-failed" { path.op-strike d={ "M" (Coord(x)) " " (Coord(y + 8.0)) "L" (Coord(to)) " " (Coord(y - 8.0)) } {} }
-            @if room { text.op-text x=(Coord(x + 6.0)) y=(Coord(y + 4.0)) { (op.label) } }
+            @if fits { (canvas.text_in_group(Point::default(), Anchor::start(point(x + 6.0, y)), &label)) }
             @if open {
-                @let inside = to - x > 20.0;
-                text.op-open x=(Coord(if inside { to - 4.0 } else { to + 4.0 })) y=(Coord(y + 4.5)) text-anchor=(if inside { "end" } else { "start" }) { "?" }
+                @let anchor = Anchor::middle(point((to - 7.0).max(x.midpoint(to)), y));
+                (canvas.text_in_group(Point::default(), anchor, &Wording::new(TextStyle::STRONG.class("op-open"), "?")))
             }
         }
     }

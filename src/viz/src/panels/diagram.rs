@@ -15,6 +15,7 @@ use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::Time;
 
+use crate::canvas::{Anchor, AnchorMemory, Metrics, TextStyle, Wording, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
@@ -78,13 +79,23 @@ fn draw_diagram_at_width(
     let detail =
         DetailLevel::for_scale(near.diagram.arrows.len(), near.diagram.is_truncated, field.units_per_us() * 1_000.0);
     let lit = !snapshot.explanation.causal_past.is_empty();
-    let mut words = arrows::LabelPlacer::default();
-    let arrows = arrows::draw_message_arrows(snapshot, field, detail, &mut words);
-    let stamps = if detail == DetailLevel::Marks {
-        stamps::draw_timestamps(snapshot, field, &mut words)
-    } else {
-        html! {}
-    };
+    let canvas = &mut width.canvas(field.height);
+    let badges = lanes::draw_lane_labels(canvas, snapshot, people, field);
+    let (axis, notes) = (field.draw_time_axis(canvas), notes::draw_annotations(canvas, snapshot, picked, field));
+    let mut event_labels = Vec::new();
+    let arrows = arrows::draw_message_arrows(snapshot, field, detail, &mut event_labels);
+    match detail {
+        DetailLevel::Marks => event_labels.extend(stamps::timestamp_labels(snapshot, field)),
+        DetailLevel::Lines => {}
+        DetailLevel::None => notes::add_zoom_in_hint(canvas, field),
+    }
+    let event_count = event_labels.len();
+    for (key, label) in (0..).zip(event_labels) {
+        canvas.label(label.key(key));
+    }
+    // Only the labels of events are dimmed while they lie ahead.
+    let placed = canvas.place_labels(&mut AnchorMemory::default());
+    let (over_veil, under_veil) = placed.split_at(placed.len() - event_count);
     html! {
         svg class={ "spacetime-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(field.height)) } role="application" tabindex="0"
             aria-label={ "Space-time diagram, " (whole_ms(near.from)) " to " (whole_ms(near.to)) " milliseconds. Left and Right go from event to event, Enter goes to its moment." }
@@ -97,12 +108,10 @@ fn draw_diagram_at_width(
                     g.arrows.has-past[lit].is-thin[detail == DetailLevel::Lines] { (arrows) }
                 }))
                 (lanes::draw_local_events(snapshot, field, detail == DetailLevel::Marks))
-                (stamps)
+                g { @for label in under_veil.iter().flatten() { (label.markup) } }
                 (draw_future_overlay(field, snapshot.view.at))
-                (lanes::draw_lane_labels(snapshot, people, field))
-                (field.draw_time_axis(&mut width.canvas(1.0)))
-                (notes::draw_annotations(snapshot, picked, field))
-                @if detail == DetailLevel::None { (notes::draw_zoom_in_hint(field)) }
+                (badges) (axis) (notes)
+                g { @for label in over_veil.iter().flatten() { (label.markup) } }
                 (draw_playhead(field, snapshot.view.at))
             }
         }
@@ -132,16 +141,18 @@ fn draw_future_overlay(field: &DiagramLayout, now: Time) -> Markup {
 fn draw_playhead(field: &DiagramLayout, now: Time) -> Markup {
     let (x, y) = field.playhead_offset_at(now);
     let (x0, y0, width, height) = field.plot_bounds();
+    let time = Wording::new(TextStyle::STRONG.class("cursor-n"), &format!("{} ms", whole_ms(now)));
+    let flag_width = (time.size(Metrics::DESK).x + 4.0).max(54.0);
     html! {
         g data-near-now transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {
             @if field.is_vertical {
                 path.cursor-line d={ "M" (Coord(x0 - 6.0)) " 0H" (Coord(x0 + width)) } {}
-                rect.cursor-flag x="0" y="-9.5" width="54" height="19" {}
-                text.cursor-n x="27" y="4" text-anchor="middle" { (whole_ms(now)) " ms" }
+                rect.cursor-flag x="0" y="-9.5" width=(Coord(flag_width)) height="19" {}
+                (time.draw(Metrics::DESK, Anchor::middle(point(flag_width / 2.0, 0.0))))
             } @else {
                 path.cursor-line d={ "M0 18V" (Coord(y0 + height)) } {}
                 rect.cursor-flag x="-33" y="0" width="66" height="19" {}
-                text.cursor-n x="0" y="13.5" text-anchor="middle" { (whole_ms(now)) " ms" }
+                (time.draw(Metrics::DESK, Anchor::middle(point(0.0, 9.5))))
             }
         }
     }

@@ -7,6 +7,8 @@ pub mod compare;
 pub mod curves;
 pub mod diagram;
 pub mod history;
+#[cfg(test)]
+mod layout_test;
 pub mod legend;
 pub mod menu;
 pub mod share_link;

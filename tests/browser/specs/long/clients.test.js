@@ -147,7 +147,7 @@ describe('the clients', () => {
         const [[t0, x0], [t1, x1]] = [labels[0], labels.at(-1)];
         const x = x0 + (at - t0) * (x1 - x0) / (t1 - t0);
         return Object.fromEntries([...svg.querySelectorAll('.able-k')].map((key) => {
-          const y = Number(key.getAttribute('y')) - 3.5;
+          const y = Number(key.getAttribute('y')) - 4.3;
           const found = [...svg.querySelectorAll('.able')].filter((path) => [...path.getAttribute('d').matchAll(/M(\S+) (\S+?)H([^M]+)/g)]
             .some(([, from, row, to]) => Math.abs(Number(row) - y) < 0.1 && Number(from) <= x && x < Number(to)));
           return [key.textContent, found.map((path) => path.classList[1]).join()];

@@ -65,7 +65,7 @@ fn on_key(editor: Editor, event: &KeyboardEvent) -> Option<()> {
 fn time_at_pointer(editor: Editor, event: &PointerEvent) -> Option<i64> {
     let (bounds, width) = (editor.find_element(".board-svg")?.get_bounding_client_rect(), editor.width.get());
     let x = (f64::from(event.client_x()) - bounds.left()) * f64::from(width.px()) / bounds.width().max(1.0);
-    Some(width.time_at_x(editor.history.read().board.until, x as f32).into())
+    Some(width.time_at_x(&editor.history.read().board, x as f32).into())
 }
 
 fn start_drag(editor: Editor, event: &PointerEvent) -> Option<()> {

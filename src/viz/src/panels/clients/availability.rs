@@ -4,13 +4,15 @@ use maud::{Markup, html};
 use model::view::{AvailabilitySpan, RunOverview};
 use sim::{ProcessId, Time};
 
-use crate::dom::number::{Coord, whole_ms};
+use crate::canvas::{Anchor, Canvas, Label, Rect, TextStyle, point};
+use crate::dom::number::whole_ms;
+use crate::lab::snapshot::Snapshot;
 use crate::stage::timeline::Axis;
 use crate::stage::timeline::lanes::lane_order;
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
 /// The height of a server's row.
-const ROW_HEIGHT: f32 = 11.0;
+const ROW_HEIGHT: f32 = 12.0;
 
 /// Returns the strip's height, or 0 if the run has no availability data.
 #[must_use]
@@ -21,7 +23,8 @@ pub(super) fn strip_height(story: &RunOverview) -> f32 {
 /// Draws a row for each server: thick where its side could commit, thin where it could only read, and otherwise dotted,
 /// even if it is unknown whether the side could read.
 #[must_use]
-pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32) -> Markup {
+pub(super) fn draw_availability_strip(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, top: f32) -> Markup {
+    let story = &*snapshot.overview;
     if story.availability.is_empty() {
         return html! {};
     }
@@ -51,15 +54,14 @@ pub(super) fn draw_availability_strip(story: &RunOverview, axis: Axis, top: f32)
             before = side;
         }
     }
+    let style = TextStyle::SMALL_NAME.class("able-k muted");
+    for (row, &i) in order.iter().enumerate() {
+        let name = canvas.metrics.abbreviate(style, axis.left - 5.0, &story.server_lanes[i].name, &snapshot.view.nodes);
+        canvas.text(style, Anchor::end(point(axis.left - 5.0, top + 6.0 + ROW_HEIGHT * row as f32)), &name);
+    }
     html! {
-        @for (row, &i) in order.iter().enumerate() {
-            @let name = &story.server_lanes[i].name;
-            // A long name needs the whole left margin.
-            @let (x, anchor) = if name.len() > 2 { (0.0, "start") } else { (axis.left - 8.0, "end") };
-            text.able-k x=(Coord(x)) y=(Coord(top + 9.5 + ROW_HEIGHT * row as f32)) text-anchor=(anchor) { (name) }
-        }
         (strokes.draw())
-        (draw_commit_outages(story, axis, top + ROW_HEIGHT * order.len() as f32 + 8.0))
+        (draw_commit_outages(canvas, story, axis, top + ROW_HEIGHT * order.len() as f32 + 8.0))
     }
 }
 
@@ -68,10 +70,10 @@ fn side_index(span: &AvailabilitySpan, id: ProcessId) -> Option<usize> {
 }
 
 /// Marks each span in which no side could commit with its duration.
-fn draw_commit_outages(story: &RunOverview, axis: Axis, y: f32) -> Markup {
+fn draw_commit_outages(canvas: &mut Canvas, story: &RunOverview, axis: Axis, y: f32) -> Markup {
     let all = outage_spans(story, story.simulated_until, can_commit);
-    let (mut line, mut words) = (Path::default(), Vec::new());
-    for (i, (from, to)) in all.iter().enumerate() {
+    let mut line = Path::default();
+    for (from, to) in &all {
         let (x, end) = (axis.x(*from), axis.x(*to));
         line.move_to(x, y - 4.0)
             .push_relative("v8")
@@ -79,14 +81,12 @@ fn draw_commit_outages(story: &RunOverview, axis: Axis, y: f32) -> Markup {
             .horizontal_to(end.max(x + 1.0))
             .push_relative("m0-4v8");
         let said = [&whole_ms(Time(to.since(*from).0)).to_string(), " ms nobody"].concat();
-        let next = all.get(i + 1).map_or(axis.right, |(next, _)| axis.x(*next));
-        if end + 10.0 + said.len() as f32 * 6.2 < next {
-            words.push((end + 5.0, said));
-        }
+        let bracket = Rect::between(point(x, y - 4.0), point(end.max(x + 1.0), y + 4.0));
+        canvas.reserve(bracket);
+        canvas.label(Label::new(TextStyle::MUTED, &[said]).at(Anchor::right_of(bracket)).key(from.0));
     }
     html! {
         @if !line.is_empty() { path.able-gap d=(line.d_attribute()) {} }
-        @for (x, said) in words { text.able-n x=(Coord(x)) y=(Coord(y + 4.0)) { (said) } }
     }
 }
 

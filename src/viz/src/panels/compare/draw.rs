@@ -1,15 +1,19 @@
 //! Draws two compared runs, each with its stage, lanes and summary.
 
 use maud::{Markup, html};
-use model::view::{Role, RunOverview, Status};
+use model::view::{RunOverview, Status};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, point};
 use crate::dom::number::Coord;
 use crate::lab::comparison::{ComparedRun, ComparedRuns, RunSummary};
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::node::{epoch_class, role_class};
+use crate::stage::timeline::Axis;
+use crate::stage::timeline::lanes::label_epochs;
+use crate::stage::timeline::names::{lane_name, margin_of};
 use crate::stage::{picture, queues, words};
 
 /// Draws each of the two runs, if there are two.
@@ -77,36 +81,43 @@ fn request_outcomes_text(offered: u32, in_time: u32, slowest: Option<Span>) -> S
 }
 
 const WIDTH: f32 = 560.0;
-const LEFT_MARGIN: f32 = 22.0;
 const LANE_HEIGHT: f32 = 15.0;
 
 /// Draws a run's lanes, on the same scale for both runs, with the playhead and their divergence.
 fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
     let span = pair.runs.iter().map(|s| s.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
-    let x = |at: Time| LEFT_MARGIN + (WIDTH - LEFT_MARGIN) * (at.0 as f32 / span as f32).min(1.0);
+    let left = pair.runs.iter().fold(0.0, |most, run| margin_of(&run.overview).max(most));
+    let axis = Axis { left, right: WIDTH, end_time: Time(span) };
+    let x = |at: Time| axis.scale().at_time(at);
     let height = LANE_HEIGHT * side.overview.server_lanes.len() as f32 + 10.0;
+    let mut canvas = Canvas::new((WIDTH, height), Metrics::DESK);
+    for (nth, lane) in side.overview.server_lanes.iter().enumerate() {
+        canvas.styled_text(Anchor::end(point(left - 5.0, lane_y(nth))), &lane_name(&lane.name, "", &side.view.nodes));
+        label_epochs(&mut canvas, lane, lane_y(nth), axis, side.view.epoch_word);
+    }
     let down = |at: Time| ["M", &Coord(x(at)).to_string(), " 0V", &Coord(height).to_string()].concat();
     html! {
         svg.compare-lanes translate="no" viewBox={ "0 0 " (Coord(WIDTH)) " " (Coord(height)) } aria-hidden="true" {
             (draw_role_bands(&side.overview, x))
+            (canvas.finish(&mut AnchorMemory::default()))
             @if let Some(parted) = &pair.divergence { path.compare-parted d=(down(parted.at)) {} }
             path.cursor-line d=(down(side.view.at)) {}
         }
     }
 }
 
+fn lane_y(nth: usize) -> f32 {
+    LANE_HEIGHT * (nth as f32 + 0.5) + 5.0
+}
+
 fn draw_role_bands(story: &RunOverview, x: impl Fn(Time) -> f32) -> Markup {
     html! {
         @for (nth, lane) in story.server_lanes.iter().enumerate() {
-            @let y = LANE_HEIGHT * (nth as f32 + 0.5) + 5.0;
-            text.pt.compare-lane x="0" y=(Coord(y + 4.0)) { (lane.name) }
+            @let y = lane_y(nth);
             @for band in &lane.role_spans {
                 @let down = band.status == Status::Down;
                 path.band.(role_class(band.status, band.role)).(epoch_class(if down { 0 } else { band.epoch })).is-down[down]
                     d={ "M" (Coord(x(band.from))) " " (Coord(y)) "H" (Coord(x(band.to))) } {}
-                @if !down && band.role == Role::Leader && x(band.to) - x(band.from) > 14.0 {
-                    text.band-n.{ "on-" (epoch_class(band.epoch)) } x=(Coord(x(band.from) + 4.0)) y=(Coord(y + 4.0)) { (band.epoch) }
-                }
             }
         }
     }

@@ -8,21 +8,17 @@ use sim::Time;
 use super::DetailLevel;
 use super::lanes::cut_line_positions;
 use super::layout::DiagramLayout;
-use crate::canvas::{Point, point};
-use crate::dom::number::Coord;
+use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
 use crate::lab::snapshot::Snapshot;
 use crate::stage::message;
 use crate::stage::timeline::path::PathsByStyle;
 
 /// The gap between an arrowhead and its lane.
 const ARROWHEAD_GAP: f32 = 4.0;
-/// The most operation labels that are drawn beside marks.
-const NAMED_MAX: usize = 60;
+/// The most operation labels that are offered to the canvas.
+const NAMED_MAX: usize = 120;
 /// The smallest scale at which operations are labelled, in SVG units per ms.
 const LABELS_SCALE_MIN: f32 = 3.0;
-/// A label's character width and line height.
-const CHAR_WIDTH: f32 = 6.6;
-const LINE_HEIGHT: f32 = 13.0;
 
 /// A message's line in the drawing.
 #[derive(Clone, Copy, Debug)]
@@ -89,36 +85,20 @@ fn loss_cross_position(
     }
 }
 
-/// The labels placed so far, as (left, baseline, width).
-#[derive(Default)]
-pub(super) struct LabelPlacer(Vec<(f32, f32, f32)>);
-
-impl LabelPlacer {
-    /// Reserves room for a label. Returns `false` if it is taken.
-    pub(super) fn try_place(&mut self, at: Point, width: f32) -> bool {
-        let over = |&(left, foot, other): &(f32, f32, f32)| {
-            (foot - at.y).abs() < LINE_HEIGHT && left < at.x + width && at.x < left + other
-        };
-        let free = !self.0.iter().any(over);
-        if free {
-            self.0.push((at.x, at.y, width));
-        }
-        free
-    }
-}
-
+/// Draws the messages, and adds the labels of their operations to `labels`.
 #[must_use]
 pub(super) fn draw_message_arrows(
     snapshot: &Snapshot,
     field: &DiagramLayout,
     detail: DetailLevel,
-    words: &mut LabelPlacer,
+    labels: &mut Vec<Label>,
 ) -> Markup {
     if detail == DetailLevel::None {
         return html! {};
     }
     let (mut lines, mut marks, mut past) = (PathsByStyle::default(), PathsByStyle::default(), PathsByStyle::default());
-    let mut named = Vec::new();
+    let (x, y, width, height) = field.plot_bounds();
+    let plot = Rect::between(point(x, y), point(x + width, y + height));
     let room = field.units_per_us() * 1_000.0 >= LABELS_SCALE_MIN && !field.is_vertical;
     for arrow in &snapshot.zoomed_span.diagram.arrows {
         let Some(l) = message_line(arrow, snapshot, field) else { continue };
@@ -127,12 +107,9 @@ pub(super) fn draw_message_arrows(
         if detail == DetailLevel::Marks {
             let (at, label) = (l.middle(), arrow.label.as_str());
             message::draw_small_message(&mut marks, &arrow.shape, arrow.epoch, at, (l.from, l.to));
-            // A label that starts left of the plot area would be clipped.
-            let width = CHAR_WIDTH * label.len() as f32;
-            let left = point(at.x - width / 2.0, at.y - 9.0);
-            let is_named = room && !label.is_empty() && left.x >= field.plot_bounds().0 && named.len() < NAMED_MAX;
-            if is_named && words.try_place(left, width) {
-                named.push((at, label));
+            if room && !label.is_empty() && labels.len() < NAMED_MAX {
+                let label = Label::new(TextStyle::STRONG_CODE.class("halo"), &[label]);
+                labels.push(label.at(Anchor::above(Rect::around(at, 4.0, 4.0))).within(plot));
             }
         }
     }
@@ -140,7 +117,6 @@ pub(super) fn draw_message_arrows(
         (lines.draw())
         (past.draw())
         (marks.draw())
-        @for (at, label) in named { text.op-label x=(Coord(at.x)) y=(Coord(at.y - 9.0)) { (label) } }
     }
 }
 

@@ -5,13 +5,14 @@ use maud::{Markup, html};
 use model::view::{CutSpan, EventKind, LaneView, RoleSpan, Status};
 use sim::Time;
 
-use super::layout::{DiagramLayout, Lane};
+use super::layout::{DiagramLayout, Lane, NAME_ROW_HEIGHT};
+use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Wording, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
-use crate::stage::timeline::lanes::{band_class, cut_side_index};
+use crate::stage::timeline::lanes::{band_class, cut_side_index, style_on_epoch};
+use crate::stage::timeline::names::lane_name;
 use crate::stage::timeline::path::{Path, PathsByStyle};
-use crate::stage::words::split_letter_and_subscript;
 
 /// Draws each lane's line.
 #[must_use]
@@ -103,35 +104,49 @@ pub(super) fn cut_line_positions(cut: &CutSpan, field: &DiagramLayout) -> Vec<f3
 
 /// Draws the lanes' names, and a badge for the first term and each new one.
 #[must_use]
-pub(super) fn draw_lane_labels(snapshot: &Snapshot, people: &People, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_lane_labels(
+    canvas: &mut Canvas,
+    snapshot: &Snapshot,
+    people: &People,
+    field: &DiagramLayout,
+) -> Markup {
+    for (nth, lane) in field.lanes.iter().enumerate() {
+        let name = people.name_of(lane.process).unwrap_or_else(|| process_name(snapshot, lane));
+        let class = if lane.server_index.is_some() { "halo" } else { "muted halo" };
+        let anchor = if field.is_vertical {
+            Anchor::middle(point(lane.cross_position, 10.0 + NAME_ROW_HEIGHT * (nth % field.name_rows) as f32))
+        } else {
+            Anchor::end(point(field.position_of_time(field.from) - 23.0, lane.cross_position))
+        };
+        let mut label = Label::of(lane_name(name, class, &snapshot.view.nodes)).at(anchor);
+        if field.is_vertical {
+            // The row of the badges is free above a client's lane.
+            label = label.at(Anchor::middle(point(lane.cross_position, field.position_of_time(field.from) - 12.0)));
+        }
+        canvas.label(label.sliding().priority(Priority::High));
+    }
     html! {
         @for lane in &field.lanes {
-            @let name = lane_name(snapshot, lane);
-            @let (letter, index) = split_letter_and_subscript(name);
-            @let (x, y) = if field.is_vertical { (lane.cross_position, 15.0) } else { (14.0, lane.cross_position + 5.0) };
-            @if let Some(person) = people.name_of(lane.process) {
-                text.pt.is-lane.is-long x=(Coord(x - 14.0)) y=(Coord(y)) { (person) }
-            } @else {
-                text.pt.is-lane.is-faint[lane.server_index.is_none()] x=(Coord(x)) y=(Coord(y)) { (letter) @if !index.is_empty() { tspan.sub dy="3" { (index) } } }
-            }
-            @if let Some(i) = lane.server_index { (draw_epoch_badges(&snapshot.overview.server_lanes[i], lane.cross_position, field)) }
+            @if let Some(i) = lane.server_index { (draw_epoch_badges(canvas, &snapshot.overview.server_lanes[i], lane.cross_position, field)) }
         }
     }
 }
 
-fn lane_name<'s>(snapshot: &'s Snapshot, lane: &Lane) -> &'s str {
+fn process_name<'s>(snapshot: &'s Snapshot, lane: &Lane) -> &'s str {
     match lane.server_index {
         Some(i) => &snapshot.overview.server_lanes[i].name,
         None => snapshot.view.clients.iter().find(|c| c.id == lane.process).map_or("", |c| &c.name),
     }
 }
 
-fn draw_epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
+fn draw_epoch_badges(canvas: &mut Canvas, view: &LaneView, place: f32, field: &DiagramLayout) -> Markup {
     let head = if field.is_vertical {
         field.position_of_time(field.from) - 12.0
     } else {
-        (field.position_of_time(field.from) - 15.0).max(34.5)
+        field.position_of_time(field.from) - 7.5
     };
+    let (metrics, number) = (canvas.metrics, |epoch: u64| Wording::new(style_on_epoch(epoch), &epoch.to_string()));
+    let width = |epoch| (number(epoch).size(metrics).x + 2.0).max(15.0);
     let mut chips: Vec<(f32, u64)> = Vec::new();
     let within = view.role_spans.iter().filter(|b: &&RoleSpan| b.to > field.from && b.from < field.to);
     let mut epoch = 0;
@@ -142,7 +157,7 @@ fn draw_epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Mark
         epoch = b.epoch;
         let along = if b.from <= field.from { head } else { field.position_of_time(b.from) };
         // If two badges would overlap, keep the newer.
-        if chips.last().is_some_and(|last| along - last.0 < 16.0) {
+        if chips.last().is_some_and(|last| along - last.0 < width(epoch) + 1.0) {
             chips.pop();
         }
         chips.push((along, epoch));
@@ -150,10 +165,8 @@ fn draw_epoch_badges(view: &LaneView, place: f32, field: &DiagramLayout) -> Mark
     html! {
         @for (along, epoch) in chips {
             @let (x, y) = field.to_xy(along, place);
-            g.cell.is-known.(epoch_class(epoch)) transform={ "translate(" (Coord(x)) " " (Coord(y)) ")" } {
-                rect x="-7.5" y="-7.5" width="15" height="15" {}
-                text y="4" { (epoch) }
-            }
+            rect.epoch-badge.(epoch_class(epoch)) x=(Coord(x - width(epoch) / 2.0)) y=(Coord(y - 7.5)) width=(Coord(width(epoch))) height="15" {}
+            (canvas.text_in_group(Point::default(), Anchor::middle(point(x, y)), &number(epoch)))
         }
     }
 }

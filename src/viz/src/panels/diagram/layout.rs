@@ -14,6 +14,7 @@ use crate::stage::timeline::ruler::{STEP_MIN_US, draw_ruler, tick_label};
 
 /// The first lane's y, below the playhead's label.
 const FIRST_LANE_Y: f32 = 44.0;
+pub(super) const NAME_ROW_HEIGHT: f32 = 15.0;
 /// The length of a vertical time axis.
 const VERTICAL_AXIS_LENGTH: f32 = 600.0;
 
@@ -29,6 +30,8 @@ pub(crate) struct DiagramLayout {
     pub(crate) height: f32,
     /// The lanes, in display order.
     pub(crate) lanes: Vec<Lane>,
+    /// The rows over which the names of vertical lanes are staggered.
+    pub(super) name_rows: usize,
     start: f32,
     end: f32,
 }
@@ -53,12 +56,17 @@ impl DiagramLayout {
         let turned = width == ChartWidth::Narrow;
         let lanes = lay_out_lanes(snapshot, turned);
         let last = lanes.last().map_or(FIRST_LANE_Y, |l| l.cross_position);
+        let margin = margin_of(&snapshot.overview);
+        let gap = lanes.get(1).map_or(margin, |second| second.cross_position - lanes[0].cross_position);
+        // A long name at the edge slides inwards, which takes up to half its width again.
+        let name_rows = (((1.5 * margin - 16.0) / gap).ceil() as usize).clamp(1, 5);
+        let top = FIRST_LANE_Y + NAME_ROW_HEIGHT * (name_rows - 1) as f32;
         let (start, end) = match width {
-            ChartWidth::Narrow => (FIRST_LANE_Y, FIRST_LANE_Y + VERTICAL_AXIS_LENGTH),
-            ChartWidth::Column => (margin_of(&snapshot.overview) + 20.0, width.px() - 10.0),
+            ChartWidth::Narrow => (top, top + VERTICAL_AXIS_LENGTH),
+            ChartWidth::Column => (margin + 20.0, width.px() - 10.0),
         };
         let height = if turned { end + 34.0 } else { last + 78.0 };
-        Some(Self { is_vertical: turned, from, to, height, lanes, start, end })
+        Some(Self { is_vertical: turned, from, to, height, lanes, name_rows, start, end })
     }
 
     /// Converts a time to a position along the time axis.

@@ -7,7 +7,7 @@ use sim::{ProcessId, Time};
 use super::arrows::message_line;
 use super::lanes::is_time_visible;
 use super::layout::DiagramLayout;
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::Selection;
@@ -16,18 +16,23 @@ use crate::stage::timeline::path::Path;
 const SELECTION_BRACKETS_PATH: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
 
 #[must_use]
-pub(super) fn draw_annotations(snapshot: &Snapshot, picked: Selection, field: &DiagramLayout) -> Markup {
+pub(super) fn draw_annotations(
+    canvas: &mut Canvas,
+    snapshot: &Snapshot,
+    picked: Selection,
+    field: &DiagramLayout,
+) -> Markup {
     if let Selection::Message(id) = picked {
         let arrow = snapshot.zoomed_span.diagram.arrows.iter().find(|a| a.id == id);
         let place = arrow.and_then(|a| Some((message_line(a, snapshot, field)?.middle(), a)));
-        return html! { @if let Some((at, arrow)) = place { (draw_selection_brackets(at)) (draw_callout(at, field, arrow.message_kind)) } };
+        return html! { @if let Some((at, arrow)) = place { (draw_selection_brackets(at)) (draw_callout(canvas, at, field, arrow.message_kind)) } };
     }
     let steps = &snapshot.explanation.steps;
     let selected = steps.first().map(|s| &s.event).filter(|e| is_time_visible(field, e.at));
     html! {
-        (draw_silence_duration(snapshot, field))
+        (draw_silence_duration(canvas, snapshot, field))
         (draw_cause_rings(snapshot, field))
-        @if let Some(e) = selected { (draw_selection_marks(e, field)) }
+        @if let Some(e) = selected { (draw_selection_marks(canvas, e, field)) }
     }
 }
 
@@ -49,13 +54,13 @@ fn draw_cause_rings(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     html! { @if !rings.is_empty() { path.step-ring d=(rings.d_attribute()) {} } }
 }
 
-fn draw_selection_marks(event: &EventView, field: &DiagramLayout) -> Markup {
+fn draw_selection_marks(canvas: &mut Canvas, event: &EventView, field: &DiagramLayout) -> Markup {
     let place = event.process.and_then(|id| field.position_of_lane(id));
     let (x, y) = field.to_xy(field.position_of_time(event.at), place.unwrap_or(field.lane_extent().0));
     let text = [event.text.as_str(), ", ", &whole_ms(event.at).to_string(), " ms"].concat();
     html! {
         @if place.is_some() { (draw_selection_brackets(point(x, y))) }
-        g data-picked-event=(event.id.0) { (draw_callout(point(x, y), field, &text)) }
+        g data-picked-event=(event.id.0) { (draw_callout(canvas, point(x, y), field, &text)) }
     }
 }
 
@@ -63,41 +68,28 @@ fn draw_selection_brackets(at: Point) -> Markup {
     html! { path.select d=(SELECTION_BRACKETS_PATH) transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {} }
 }
 
-/// The widths of a character and of the prefix "selected: ".
-const CHAR_WIDTH: f32 = 6.6;
-const SELECTED_PREFIX_WIDTH: f32 = 60.0;
-
 /// Labels the selection below the diagram, on the side of `at` that has room.
-fn draw_callout(at: Point, field: &DiagramLayout, text: &str) -> Markup {
-    let (x, y, width, height) = field.plot_bounds();
-    let edge = x + width;
-    if field.is_vertical {
-        return html! { text.callout-label x="2" y=(Coord(y + height + 20.0)) { (truncate_to_fit(text, edge)) } };
-    }
-    let row = field.height - 6.0;
-    let needed = text.len() as f32 * CHAR_WIDTH + SELECTED_PREFIX_WIDTH;
-    let left = at.x > needed.min(edge / 2.0);
-    let room = if left { at.x } else { edge - at.x };
+fn draw_callout(canvas: &mut Canvas, at: Point, field: &DiagramLayout, text: &str) -> Markup {
+    let (row, style) = (field.height - 10.0, TextStyle::PLAIN);
+    let text = [if field.is_vertical { "" } else { "selected: " }, text].concat();
+    let (anchor, room) = if field.is_vertical {
+        (Anchor::start(point(2.0, row - 4.0)), canvas.width - 2.0)
+    } else if at.x - 7.0 > canvas.text_width(style, &text).min(canvas.width / 2.0) {
+        let end = (at.x - 7.0).min(canvas.width);
+        (Anchor::end(point(end, row)), end)
+    } else {
+        let start = (at.x + 7.0).max(0.0);
+        (Anchor::start(point(start, row)), canvas.width - start)
+    };
+    let words = Wording::new(style, &canvas.metrics.truncate(style, room, &text));
     html! {
-        path.callout d={ "M" (Coord(at.x)) " " (Coord(at.y + 15.0)) "V" (Coord(row - 4.0)) } {}
-        text.callout-label x=(Coord(if left { at.x - 7.0 } else { at.x + 7.0 })) y=(Coord(row)) text-anchor=(if left { "end" } else { "start" }) {
-            "selected: " (truncate_to_fit(text, room - SELECTED_PREFIX_WIDTH))
-        }
+        @if !field.is_vertical { path.callout d={ "M" (Coord(at.x)) " " (Coord(at.y + 15.0)) "V" (Coord(row)) } {} }
+        (canvas.text_in_group(Point::default(), anchor, &words))
     }
-}
-
-/// Truncates at a word boundary, with an ellipsis.
-fn truncate_to_fit(text: &str, room: f32) -> String {
-    let most = (room / CHAR_WIDTH) as usize;
-    if text.len() <= most {
-        return text.to_owned();
-    }
-    let end = text.match_indices(' ').map(|(at, _)| at).take_while(|at| *at < most).last().unwrap_or(0);
-    [text[..end].trim_end_matches([',', ':']), "…"].concat()
 }
 
 /// Draws a dimension line for the first wait among the causes in which a process heard nothing.
-fn draw_silence_duration(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
+fn draw_silence_duration(canvas: &mut Canvas, snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let silence = snapshot.explanation.steps.iter().find_map(|step| match step.link_to_cause {
         Some(CauseLink::NothingHeardSince(since)) => Some((step.event.process?, since, step.event.at)),
         _ => None,
@@ -107,10 +99,11 @@ fn draw_silence_duration(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     if until <= field.from || since >= field.to {
         return html! {};
     }
-    draw_dimension_line(snapshot, field, who, place, (since, until))
+    draw_dimension_line(canvas, snapshot, field, who, place, (since, until))
 }
 
 fn draw_dimension_line(
+    canvas: &mut Canvas,
     snapshot: &Snapshot,
     field: &DiagramLayout,
     who: ProcessId,
@@ -120,7 +113,7 @@ fn draw_dimension_line(
     let (start, end) = (field.position_of_time(since.max(field.from)), field.position_of_time(until.min(field.to)));
     let off = place + 22.0;
     let name = snapshot.node(who).map_or("", |n| n.name.as_str());
-    let long = whole_ms(Time(until.since(since).0)).to_string();
+    let long = whole_ms(Time(until.since(since).0)).to_string() + " ms";
     let (mut path, mut heads) = (Path::default(), Path::default());
     let ((x0, y0), (x1, y1)) = (field.to_xy(start, off), field.to_xy(end, off));
     path.move_to(x0, y0).line_to(x1, y1);
@@ -134,28 +127,29 @@ fn draw_dimension_line(
         let ((ax, ay), (bx, by)) = (field.to_xy(at, place + 8.0), field.to_xy(at, off + 5.0));
         path.move_to(ax, ay).line_to(bx, by);
     }
-    let middle = f32::midpoint(start, end);
+    let (style, middle) = (TextStyle::STRONG.class("wide-halo"), point(x0, y0).lerp(point(x1, y1), 0.5));
+    let label = if field.is_vertical {
+        Label::of(Wording::new(style, &long).line(style, "of silence"))
+    } else {
+        let room = (end - start - 24.0).max(canvas.text_width(style, &long) + 1.0);
+        Label::new(style, &[format!("{long} in which {name} hears nothing"), long]).max_width(room)
+    };
+    let label = label.at(Anchor::middle(middle)).around(Rect::around(middle, 8.0, 8.0));
+    canvas.label(label.sliding().priority(Priority::High));
     html! {
         g.dim data-wait-us=(until.since(since).0) {
             path d=(path.d_attribute()) {}
             path.dim-head d=(heads.d_attribute()) {}
-            @if field.is_vertical {
-                text x=(Coord(off - 4.0)) y=(Coord(middle)) text-anchor="middle" { (long) " ms" }
-                text x=(Coord(off - 4.0)) y=(Coord(middle + 15.0)) text-anchor="middle" { "of silence" }
-            } @else if end - start > 210.0 {
-                text x=(Coord(middle)) y=(Coord(off + 4.5)) text-anchor="middle" { (long) " ms in which " tspan.pt-in { (name) } " hears nothing" }
-            } @else {
-                text x=(Coord(middle)) y=(Coord(off + 4.5)) text-anchor="middle" { (long) " ms" }
-            }
         }
     }
 }
 
-/// Draws the hint that replaces too many messages.
-#[must_use]
-pub(super) fn draw_zoom_in_hint(field: &DiagramLayout) -> Markup {
+/// Adds the hint that replaces too many messages.
+pub(super) fn add_zoom_in_hint(canvas: &mut Canvas, field: &DiagramLayout) {
     let (x, y, width, height) = field.plot_bounds();
-    html! {
-        text.too-many x=(Coord(x + width / 2.0)) y=(Coord(y + height / 2.0)) text-anchor="middle" { "Zoom in to see messages" }
-    }
+    let centre = point(x + width / 2.0, y + height / 2.0);
+    let label = Label::new(TextStyle::NAME.class("wide-halo"), &["Zoom in to see messages"]).at(Anchor::middle(centre));
+    canvas.label(
+        label.around(Rect::around(centre, 0.0, 10.0)).at(Anchor::middle(point(centre.x, y))).sliding().required(),
+    );
 }

@@ -1,21 +1,14 @@
 //! The timestamps that processes give their events, drawn beside the lanes where they fit.
 
-use maud::{Markup, html};
 use model::view::ArrowEnd;
 use sim::{ProcessId, Time};
 
-use super::arrows::LabelPlacer;
 use super::layout::DiagramLayout;
-use crate::canvas::point;
-use crate::dom::number::Coord;
+use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
 use crate::lab::snapshot::Snapshot;
 
-/// The width of a timestamp's character.
-const CHAR_WIDTH: f32 = 6.4;
-
-/// Draws the zoomed span's timestamps.
-#[must_use]
-pub(super) fn draw_timestamps(snapshot: &Snapshot, field: &DiagramLayout, words: &mut LabelPlacer) -> Markup {
+/// Returns a label for each timestamp in the zoomed span, earlier ones first.
+pub(super) fn timestamp_labels(snapshot: &Snapshot, field: &DiagramLayout) -> Vec<Label> {
     let mut all: Vec<(ProcessId, Time, &str)> = Vec::new();
     for arrow in &snapshot.zoomed_span.diagram.arrows {
         all.push((arrow.from, arrow.sent_at, &arrow.send_stamp));
@@ -33,16 +26,11 @@ pub(super) fn draw_timestamps(snapshot: &Snapshot, field: &DiagramLayout, words:
     );
     all.retain(|(_, at, stamp)| !stamp.is_empty() && field.from <= *at && *at <= field.to);
     all.sort_by_key(|(who, at, _)| (*who, *at));
-    let wide = |stamp: &str| CHAR_WIDTH * stamp.chars().count() as f32 + 5.0;
-    let mut shown: Vec<(f32, f32, &str)> = Vec::new();
-    for (who, at, stamp) in all {
-        let Some(place) = field.position_of_lane(who) else { continue };
-        let (x, y) = field.to_xy(field.position_of_time(at), place);
-        let (x, y) = if field.is_vertical { (x + 7.0, y + 4.0) } else { (x, y - 8.0) };
-        // If timestamps would overlap, keep the first.
-        if words.try_place(point(x, y), wide(stamp)) {
-            shown.push((x, y, stamp));
-        }
-    }
-    html! { @for (x, y, stamp) in shown { text.stamp x=(Coord(x)) y=(Coord(y)) { (stamp) } } }
+    let label = |(who, at, stamp): (ProcessId, Time, &str)| {
+        let (x, y) = field.to_xy(field.position_of_time(at), field.position_of_lane(who)?);
+        let start = if field.is_vertical { point(x + 7.0, y) } else { point(x, y - 13.0) };
+        let label = Label::new(TextStyle::STRONG_CODE.class("muted halo"), &[stamp]);
+        Some(label.at(Anchor::start(start)).sliding().priority(Priority::Low))
+    };
+    all.into_iter().filter_map(label).collect()
 }

@@ -6,9 +6,10 @@ use maud::{Markup, html};
 
 use super::pins::linearization_points;
 use super::verdicts::Verdicts;
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Point, Rect, Scale, TextStyle, Wording, point};
 use crate::dom::number::Coord;
+use crate::stage::timeline::names::{lane_name, margin_for};
 use crate::stage::timeline::path::Path;
-use crate::stage::words::split_letter_and_subscript;
 
 /// A lane's height, large enough for touch.
 const LANE_HEIGHT: f32 = 58.0;
@@ -16,8 +17,7 @@ const FIRST_LANE_Y: f32 = 34.0;
 /// Half the height of a bar, and of its touch target.
 const BAR_HALF_HEIGHT: f32 = 15.0;
 const TOUCH_HALF_HEIGHT: f32 = 22.0;
-/// The width of a monospace character.
-const CHAR_WIDTH: f32 = 7.0;
+pub(super) const BAR_TEXT: TextStyle = TextStyle::STRONG_CODE.class("hop-text");
 
 /// The two widths at which a history is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,20 +37,22 @@ impl PictureWidth {
         }
     }
 
-    /// Converts a time to an x.
-    fn x_at_time(self, until: u32, at: u32) -> f32 {
-        LEFT_MARGIN + (self.px() - LEFT_MARGIN - RIGHT_MARGIN) * at as f32 / until.max(1) as f32
+    /// Returns a history's scale of time, to the right of its names.
+    fn scale(self, board: &Board) -> Scale {
+        let left = margin_for(&mut board.processes.iter().map(String::as_str)) + NAME_GAP;
+        Scale::new((0.0, board.until as f32), left.max(LEFT_MARGIN), self.px() - RIGHT_MARGIN)
     }
 
     /// Converts an x to a time.
     #[cfg(any(feature = "csr", test))]
-    pub fn time_at_x(self, until: u32, x: f32) -> u32 {
-        let part = ((x - LEFT_MARGIN) / (self.px() - LEFT_MARGIN - RIGHT_MARGIN)).clamp(0.0, 1.0);
-        (part * until as f32).round() as u32
+    pub fn time_at_x(self, board: &Board, x: f32) -> u32 {
+        let Scale { start, end, .. } = self.scale(board);
+        Scale::new((start, end), 0.0, board.until as f32).at(x).round() as u32
     }
 }
 
 const LEFT_MARGIN: f32 = 40.0;
+const NAME_GAP: f32 = 6.0;
 const RIGHT_MARGIN: f32 = 16.0;
 
 /// What a history's picture is drawn from.
@@ -72,38 +74,44 @@ impl HistoryPicture<'_> {
     pub fn draw(&self, width: PictureWidth, class: &str) -> Markup {
         let lanes = self.board.processes.len();
         let foot = FIRST_LANE_Y + LANE_HEIGHT * lanes as f32 - LANE_HEIGHT / 2.0 + 8.0;
-        let (left, right) = (width.x_at_time(1, 0), width.x_at_time(1, 1));
+        let (scale, canvas) = (width.scale(self.board), &mut Canvas::new((width.px(), foot + 22.0), Metrics::DESK));
+        let (left, right) = (scale.start, scale.end);
+        for (row, name) in self.board.processes.iter().enumerate() {
+            canvas.styled_text(
+                Anchor::start(point(2.0, FIRST_LANE_Y + LANE_HEIGHT * row as f32)),
+                &lane_name(name, "", &[]),
+            );
+        }
+        canvas.text(TextStyle::MUTED, Anchor::end(point(right - 2.0, foot + 12.0)), "time");
         let label = if self.is_editable { "Operations" } else { &*self.history_description() };
         html! {
             svg.board-svg.(class) translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 22.0)) } role=(if self.is_editable { "group" } else { "img" }) aria-label=(label) {
                 g {
                     @if let Some((from, to)) = self.verdicts.conflict_span {
-                        @let (x, end) = (width.x_at_time(self.board.until, from), width.x_at_time(self.board.until, to));
+                        @let (x, end) = (scale.at(from as f32), scale.at(to as f32));
                         rect.misfit-window x=(Coord(x)) y="2" width=(Coord(end - x)) height=(Coord(foot - 2.0)) {}
                         path.misfit-edge d={ "M" (Coord(x)) " 2V" (Coord(foot)) "M" (Coord(end)) " 2V" (Coord(foot)) } {}
                     }
                 }
-                @for (row, process) in self.board.processes.iter().enumerate() {
+                @for row in 0..lanes {
                     @let y = FIRST_LANE_Y + LANE_HEIGHT * row as f32;
-                    @let (letter, index) = split_letter_and_subscript(process);
-                    text.pt.is-lane.is-named[process.len() > 2] x="14" y=(Coord(y + 6.0)) aria-hidden="true" { (letter) tspan.sub dy="3" { (index) } }
                     path.board-lane d={ "M" (Coord(left)) " " (Coord(y)) "H" (Coord(right)) } {}
                 }
                 path.board-time d={ "M" (Coord(left)) " " (Coord(foot)) "H" (Coord(right)) "m-6-4l6 4l-6 4" } {}
-                text.board-n x=(Coord(right - 2.0)) y=(Coord(foot + 16.0)) text-anchor="end" aria-hidden="true" { "time" }
-                path.board-found d=(self.reads_from_arrows_path(width).d_attribute()) {}
-                path.board-pins d=(self.linearization_pins_path(width, foot).d_attribute()) {}
-                @for place in 0..self.operations.len() { (self.draw_operation_bar(place, width)) }
+                path.board-found d=(self.reads_from_arrows_path(scale).d_attribute()) {}
+                path.board-pins d=(self.linearization_pins_path(scale, foot).d_attribute()) {}
+                @for place in 0..self.operations.len() { (self.draw_operation_bar(canvas, place, scale)) }
+                g.labels aria-hidden="true" { (canvas.finish(&mut AnchorMemory::default())) }
             }
         }
     }
 
     /// Returns an arrow to each read from the write that it saw, if that is unique and in another lane.
-    fn reads_from_arrows_path(&self, width: PictureWidth) -> Path {
+    fn reads_from_arrows_path(&self, scale: Scale) -> Path {
         let until = self.board.until;
         let spot = |act: &Act, side: f32| {
             (
-                width.x_at_time(2 * until, act.from + act.to.unwrap_or(until)),
+                scale.at((act.from + act.to.unwrap_or(until)) as f32 / 2.0),
                 FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by) + side * (BAR_HALF_HEIGHT + 1.0),
             )
         };
@@ -128,16 +136,13 @@ impl HistoryPicture<'_> {
     }
 
     /// Returns a pin at each linearization point, and its tick on the time axis.
-    fn linearization_pins_path(&self, width: PictureWidth, foot: f32) -> Path {
+    fn linearization_pins_path(&self, scale: Scale, foot: f32) -> Path {
         let until = self.board.until;
         let mut path = Path::default();
         for (place, at) in
             if self.verdicts.is_linearizable { linearization_points(self.operations, until) } else { Vec::new() }
         {
-            let (x, y) = (
-                width.x_at_time(until * 10, (at * 10.0) as u32),
-                FIRST_LANE_Y + LANE_HEIGHT * f32::from(self.operations[place].by),
-            );
+            let (x, y) = (scale.at(at), FIRST_LANE_Y + LANE_HEIGHT * f32::from(self.operations[place].by));
             path.circle(x, y - BAR_HALF_HEIGHT - 8.0, 3.0)
                 .move_to(x, y - BAR_HALF_HEIGHT - 5.0)
                 .vertical_to(y + BAR_HALF_HEIGHT + 7.0)
@@ -147,15 +152,13 @@ impl HistoryPicture<'_> {
         path
     }
 
-    fn draw_operation_bar(&self, place: usize, width: PictureWidth) -> Markup {
+    fn draw_operation_bar(&self, canvas: &mut Canvas, place: usize, scale: Scale) -> Markup {
         let act = &self.operations[place];
         let y = FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by);
-        let (x, end) = (
-            width.x_at_time(self.board.until, act.from),
-            width.x_at_time(self.board.until, act.to.unwrap_or(self.board.until)),
-        );
+        let (x, end) = (scale.at(act.from as f32), scale.at(act.to.unwrap_or(self.board.until) as f32));
         let several = self.operations.iter().any(|other| other.does.key != self.operations[0].does.key);
-        let fits = |text: &str| text.chars().count() as f32 * CHAR_WIDTH + 10.0 <= end - x;
+        let fits =
+            |text: &str| Metrics::DESK.width(BAR_TEXT, text) + if act.to.is_some() { 8.0 } else { 19.0 } <= end - x;
         let text =
             ["nothing", "–"].map(|nothing| bar_label_text(act, several, nothing)).into_iter().find(|text| fits(text));
         // The hollow bar already marks a read.
@@ -164,6 +167,16 @@ impl HistoryPicture<'_> {
         });
         let room = text.is_some();
         let text = text.unwrap_or_else(|| bar_label_text(act, several, "–"));
+        let bar = Rect::between(point(x, y - BAR_HALF_HEIGHT), point(end, y + BAR_HALF_HEIGHT));
+        if !room {
+            let label =
+                Label::new(BAR_TEXT.class("is-above halo"), &[&*text]).at(Anchor::start(point(x, bar.top - 11.0)));
+            canvas.label(label.around(bar.inflate(0.0, 2.0)).sliding().or_truncated().required());
+        }
+        canvas.reserve(bar);
+        let mut write = |style, x, text| {
+            canvas.text_in_group(Point::default(), Anchor::start(point(x, y)), &Wording::new(style, text))
+        };
         let edge = match act.to {
             Some(_) => [
                 "M",
@@ -200,9 +213,8 @@ impl HistoryPicture<'_> {
                 @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - TOUCH_HALF_HEIGHT)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * TOUCH_HALF_HEIGHT)) {} }
                 path.hop-box d=(edge) {}
                 g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} } }
-                @let (text_x, text_y) = if room { (x + 6.0, y + 4.5) } else { (x, y - BAR_HALF_HEIGHT - 6.0) };
-                text.hop-text.is-above[!room] x=(Coord(text_x)) y=(Coord(text_y)) { (text) }
-                g { @if act.to.is_none() { text.hop-text.is-asking x=(Coord(end - 12.0)) y=(Coord(y + 4.5)) { "?" } } }
+                g { @if room { (write(BAR_TEXT, x + 5.0, &*text)) } }
+                g { @if act.to.is_none() { (write(BAR_TEXT.class("is-asking"), end - 12.0, "?")) } }
                 @if self.is_editable {
                     rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - BAR_HALF_HEIGHT - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 14.0)) {}
                     g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - BAR_HALF_HEIGHT - 7.0, end + 7.0, y + BAR_HALF_HEIGHT + 7.0)) {} } }
@@ -276,9 +288,10 @@ mod tests {
 
     #[test]
     fn a_place_is_the_moment_that_stands_there() {
+        let board = &Board { until: 100, ..crate::lab::fixture::course_boards().next().unwrap().clone() };
         for width in [PictureWidth::Column, PictureWidth::Narrow] {
             for at in [0, 1, 37, 99, 100] {
-                assert_eq!(width.time_at_x(100, width.x_at_time(100, at)), at);
+                assert_eq!(width.time_at_x(board, width.scale(board).at(at as f32)), at);
             }
         }
     }

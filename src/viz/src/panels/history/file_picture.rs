@@ -3,7 +3,10 @@
 use lesson::file_report::{Bar, Judged, Role};
 use maud::{Markup, html};
 
+use super::draw::BAR_TEXT;
+use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, Scale, Wording, point};
 use crate::dom::number::Coord;
+use crate::stage::timeline::names::{lane_name, margin_for};
 
 /// In px: a lane of the strip, the gap below the strip, an enlarged lane, half a bar, and the right margin.
 const STRIP_LANE_HEIGHT: f32 = 10.0;
@@ -11,12 +14,10 @@ const GAP_BELOW_STRIP: f32 = 30.0;
 const LANE_HEIGHT: f32 = 44.0;
 const BAR_HALF_HEIGHT: f32 = 14.0;
 const RIGHT_MARGIN: f32 = 8.0;
-/// In px: a letter of a label, a bar's padding, and the least distances between events and between the bars of a lane.
-const CHAR_WIDTH: f32 = 7.0;
+/// In px: a bar's padding, and the least distances between events and between the bars of a lane.
 const BAR_PADDING: f32 = 12.0;
 const EVENT_GAP: f32 = 7.0;
 const BAR_GAP: f32 = 12.0;
-const NAME_MAX: usize = 10;
 /// With this many lanes, none is added for a bar that is only context.
 const LANES_MAX: usize = 6;
 /// The share of the width that bars may fill before stretching, so that overlaps stay visible.
@@ -29,7 +30,7 @@ struct PlacedBar<'a> {
     to: f32,
 }
 
-/// Shortens a text to `max` characters, with an ellipsis.
+/// Limits a file's text, where the page wraps it, to `max` characters, with an ellipsis.
 pub fn truncate_with_ellipsis(text: &str, max: usize) -> String {
     if text.chars().nth(max).is_some() { text.chars().take(max - 1).chain(['…']).collect() } else { text.to_owned() }
 }
@@ -46,7 +47,7 @@ fn pack_bars(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>,
             .zip(&spans)
             .filter(|(bar, _)| bar.who == bars[nth].who)
             .fold(0.0, |end, (_, span)| f32::max(end, span.1 + BAR_GAP));
-        let label_end = spans[nth].0 + label(bars[nth]).chars().count() as f32 * CHAR_WIDTH + BAR_PADDING;
+        let label_end = spans[nth].0 + Metrics::DESK.width(BAR_TEXT, &label(bars[nth])) + BAR_PADDING;
         x = (x + EVENT_GAP).max(if is_end { label_end } else { lane_end });
         *(if is_end { &mut spans[nth].1 } else { &mut spans[nth].0 }) = x;
     }
@@ -103,13 +104,13 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
             .filter(|_| is_narrow)
             .unwrap_or(&bar.what);
         let key = if has_keys {
-            truncate_with_ellipsis(bar.key.as_deref().unwrap_or_default(), 12) + ": "
+            Metrics::DESK.truncate(BAR_TEXT, 88.0, bar.key.as_deref().unwrap_or_default()) + ": "
         } else {
             String::new()
         };
-        truncate_with_ellipsis(&(key + what), if is_narrow { 18 } else { 44 })
+        Metrics::DESK.truncate(BAR_TEXT, if is_narrow { 130.0 } else { 318.0 }, &(key + what))
     };
-    let left = 18.0 + 8.0 * bars.iter().map(|bar| bar.who.chars().count().min(NAME_MAX)).max().unwrap_or(0) as f32;
+    let left = 8.0 + margin_for(&mut bars.iter().map(|bar| &*bar.who));
     let strip_width = room - left - RIGHT_MARGIN;
     let (placed, width) = lay_out_bars(bars, &label, strip_width);
     let names = lane_names(placed.iter().map(|one| one.bar));
@@ -117,13 +118,19 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
     let (top, bottom) = (foot + GAP_BELOW_STRIP, foot + GAP_BELOW_STRIP + 4.0 + LANE_HEIGHT * names.len() as f32);
     let lane_y =
         |who: &str| top + 2.0 + LANE_HEIGHT * (names.iter().position(|name| *name == who).unwrap_or(0) as f32 + 0.5);
-    let in_strip = |place: Option<u32>| left + strip_width * place.unwrap_or(0) as f32 / strip.places.max(1) as f32;
+    let in_strip = |place: Option<u32>| {
+        Scale::new((0.0, strip.places as f32), left, left + strip_width).at(place.unwrap_or(0) as f32)
+    };
     let first = in_strip(placed.iter().map(|one| one.bar.from).min());
     let last = in_strip(placed.iter().map(|one| one.bar.to).max()).max(first + 3.0);
     let conflicting =
         placed.iter().filter(|one| one.bar.role == Role::Core).map(|one| (left + one.from, left + one.to));
     let conflict = conflicting.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)));
     let enlarged = if *core > 0 { "those that can’t be ordered, which are listed below" } else { "the first ones" };
+    let canvas = &mut Canvas::new((right + RIGHT_MARGIN, bottom + 2.0), Metrics::DESK);
+    for who in &names {
+        canvas.styled_text(Anchor::start(point(1.0, lane_y(who))), &lane_name(who, "", &[]));
+    }
     html! {
         svg.judged-svg width=(Coord(right + RIGHT_MARGIN)) height=(Coord(bottom + 2.0)) role="img" aria-label={ (size) ". Enlarged: " (enlarged) "." } translate="no" {
             @for (nth, [reads, writes]) in strip.lanes.iter().enumerate() {
@@ -139,16 +146,16 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
                 path.misfit-edge d={ @for x in [from, to] { "M" (Coord(x)) " " (Coord(top)) "V" (Coord(bottom)) } } {}
             }
             @for who in &names {
-                @let name = truncate_with_ellipsis(who, NAME_MAX);
-                text.judged-name x="1" y=(Coord(lane_y(who) + 5.0)) { @match client_number(&name) { Some(number) => { "C" tspan dy="3" { (number) } }, None => (name) } }
                 path.board-lane d={ "M" (Coord(left)) " " (Coord(lane_y(who))) "H" (Coord(right)) } {}
             }
-            @for one in &placed { (draw_bar(one, left, right, lane_y(&one.bar.who), *core > 0)) }
+            @for one in &placed { (draw_bar(canvas, one, left, right, lane_y(&one.bar.who), *core > 0)) }
+            (canvas.finish(&mut AnchorMemory::default()))
         }
     }
 }
 
 fn draw_bar(
+    canvas: &mut Canvas,
     PlacedBar { bar, label, from, to }: &PlacedBar<'_>,
     left: f32,
     right: f32,
@@ -167,7 +174,7 @@ fn draw_bar(
             @if bar.open { path.judged-open d={ "M" (Coord(x + width)) " " (Coord(y)) "H" (Coord(right)) } {} }
             rect.hop-box x=(Coord(x)) y=(Coord(y - BAR_HALF_HEIGHT)) width=(Coord(width)) height=(Coord(2.0 * BAR_HALF_HEIGHT)) {}
             @if bar.role == Role::Core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(width + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} }
-            text.hop-text x=(Coord(x + 6.0)) y=(Coord(y + 4.0)) { (label) }
+            (canvas.text_in_group(Point::default(), Anchor::start(point(x + 6.0, y)), &Wording::new(BAR_TEXT, label)))
         }
     }
 }

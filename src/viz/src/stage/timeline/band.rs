@@ -14,6 +14,7 @@ use crate::lab::viewport::TimelineScale;
 use crate::stage::node::epoch_class;
 
 const ON_INK: TextStyle = TextStyle::STRONG.class("on-ink");
+const ON_OUTLINED: TextStyle = TextStyle::PLAIN.class("is-fault");
 /// A bar that is narrower than this gets no label.
 const LABELLED_WIDTH_MIN: f32 = 12.0;
 /// The class of a period without a leader.
@@ -129,7 +130,7 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
         let long = (first.saturating_add(1) < last)
             .then(|| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
         let texts: Vec<&str> = long.as_deref().into_iter().chain(["no leader"]).collect();
-        BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, TextStyle::FAULT, &texts)
+        BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, ON_OUTLINED, &texts)
     };
     for mut bar in ordered {
         all.extend((covered < bar.from).then(|| gap(covered, bar.from)));
@@ -221,7 +222,7 @@ fn lane_outcome_bars(clients: &[ClientLane], gap: Span, lane: BandLane, name: Op
             RequestOutcome::Succeeded => ("line-answers", ON_INK, "requests succeed", "OK"),
             RequestOutcome::Stale => ("line-stalled", ON_INK, "reads are stale", "stale"),
             RequestOutcome::Failed => ("line-stalled", ON_INK, "requests fail", "fail"),
-            RequestOutcome::Unknown => ("line-answers is-refused", TextStyle::FAULT, "outcome is unknown", "unknown"),
+            RequestOutcome::Unknown => ("line-answers is-refused", ON_OUTLINED, "outcome is unknown", "unknown"),
         };
         let Some(name) = name else { return BandSpan::new(from, to, lane, class, ink, &[words, word]) };
         // The bare name says whose lane this is, which is needed only once.
@@ -241,9 +242,10 @@ fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Markup {
     let mut canvas = scale.canvas();
     let add_label = |bar: &BandSpan| {
         let (top, height) = place(bar);
-        let area = Rect { left: scale.x_px(bar.from), top, right: scale.x_px(bar.to) - 2.0, bottom: top + height };
-        let anchor = Anchor::start(point(area.left + 4.0, area.centre().y));
-        let label = || Label::new(bar.style, &bar.label_variants).at(anchor).within(area).key(bar.from.0);
+        let area =
+            Rect { left: scale.x_px(bar.from) + 1.0, top, right: scale.x_px(bar.to) - 1.0, bottom: top + height };
+        let anchor = Anchor::start(point(area.left + 3.0, area.centre().y));
+        let label = || Label::new(bar.style, &bar.label_variants).at(anchor).within(area).sliding().key(bar.from.0);
         (area.width() >= LABELLED_WIDTH_MIN).then(|| canvas.label(label()))
     };
     let labels: Vec<Option<usize>> = bars.iter().map(add_label).collect();

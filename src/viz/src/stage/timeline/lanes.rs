@@ -63,7 +63,7 @@ pub(super) fn draw_lanes(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, p
 }
 
 /// Returns the style of words on an epoch's colour.
-pub(super) fn style_on_epoch(epoch: u64) -> TextStyle {
+pub(crate) fn style_on_epoch(epoch: u64) -> TextStyle {
     if epoch == 0 { TextStyle::STRONG } else { TextStyle::STRONG.class("on-solid").class(epoch_class(epoch)) }
 }
 

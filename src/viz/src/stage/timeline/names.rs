@@ -6,7 +6,7 @@ use crate::canvas::{Metrics, TextStyle, Wording};
 use crate::stage::words::split_letter_and_subscript;
 
 /// A name that is wider than this is abbreviated.
-pub(crate) const NAME_WIDTH_MAX: f32 = 104.0;
+const NAME_WIDTH_MAX: f32 = 104.0;
 
 /// Returns a lane's name. One like `A` or `c1` is large, with its number as a subscript.
 pub(crate) fn lane_name(name: &str, class: &'static str, servers: &[NodeView]) -> Wording {
@@ -14,6 +14,8 @@ pub(crate) fn lane_name(name: &str, class: &'static str, servers: &[NodeView]) -
     if letter.len() == 1 && (number.is_empty() || number.parse::<u16>().is_ok()) {
         Wording::new(TextStyle::NAME.larger(1).class(class), letter).then(small.class("subscript"), number)
     } else {
+        // A name from a file can be of any length, and `abbreviate` tries each shorter one.
+        let name = name.char_indices().nth(64).map_or(name, |(end, _)| &name[..end]);
         Wording::new(small, &Metrics::DESK.abbreviate(small, NAME_WIDTH_MAX, name, servers))
     }
 }

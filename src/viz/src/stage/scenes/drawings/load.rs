@@ -122,7 +122,7 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
                     (draw_pinned_text((0.0, limit.0), beside_axis, &Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &figure)))
                 }
                 // In a low chart, a capacity near the bottom needs this place.
-                @if capacity == 0 || limit.0 < 0.76 { (draw_pinned_text((0.0, 1.0), beside_axis, &Wording::new(TextStyle::MUTED, "0"))) }
+                @if capacity == 0 || limit.0 < 0.72 { (draw_pinned_text((0.0, 1.0), beside_axis, &Wording::new(TextStyle::MUTED, "0"))) }
             }
             p.load-who { @if let [node] = &nodes[..] { "Demand for " (render_process_name(&node.name)) } @else { "Demand for " (nodes.len()) " machines" } }
             @if capacity > 0 { p.vh { "Capacity: " (capacity) " requests a second." } }
