@@ -22,9 +22,9 @@ pub mod stage;
 #[cfg(feature = "ssr")]
 pub use {
     dom::icon::draw_sprite,
+    panels::drawings::has_drawings,
     panels::history::{render_history_challenge, render_history_figure},
     playground::poster::{ProtocolPreset, playground_caption, render_playground_poster},
     ssr::poster::{render_poster, stage_svg_and_description},
     ssr::skeleton::{LessonMarkup, render_shared_templates},
-    stage::scenes::drawings::has_drawings,
 };

@@ -165,3 +165,12 @@ impl Canvas {
         html! { (self.draw_marks()) g { @for label in self.place_labels(memory).iter().flatten() { (label.markup) } } }
     }
 }
+
+impl Wording {
+    /// Draws it without a canvas, for a mark that the page moves or lays out, such as a playhead's flag.
+    pub(crate) fn draw(&self, metrics: Metrics, anchor: Anchor) -> Markup {
+        let mut markup = String::new();
+        self.write(&mut markup, metrics, anchor.bounds(self.size(metrics)), anchor.pivot.x);
+        PreEscaped(markup)
+    }
+}

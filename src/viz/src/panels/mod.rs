@@ -6,6 +6,7 @@ pub mod clients;
 pub mod compare;
 pub mod curves;
 pub mod diagram;
+pub mod drawings;
 pub mod history;
 #[cfg(test)]
 mod layout_test;

@@ -7,7 +7,7 @@ use maud::{Markup, PreEscaped, html};
 
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
-use crate::panels::{curves, share_link, text_view};
+use crate::panels::{curves, drawings, share_link, text_view};
 use crate::ssr::rows::{
     render_default_controls, render_details_placeholder, render_figure_body, render_live_regions, render_playback_row,
     render_stage,
@@ -40,13 +40,13 @@ pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
     match part {
         "now" => transport::render_status_line(state),
         "curves" => curves::render_small_charts(state),
-        "drawing" => scenes::drawings::render_stage_replacement(state),
+        "drawing" => drawings::render_stage_replacement(state),
         "stage" => picture::draw_stage(state),
         "key" => key::render_legend(state),
         "scene-key" => scenes::render_scene_legend(state),
         "figures" => scenes::render_scene_statistics(state),
         "work" => queues::draw_request_queues(state),
-        "strip" => scenes::drawings::render_strip_below_picture(state),
+        "strip" => drawings::render_strip_below_picture(state),
         "stakes" => stakes::render_business_impact(state),
         "line" => timeline::line::draw_static_timeline(state),
         "acts" => timeline::line::draw_actions_layer(state),

@@ -7,7 +7,7 @@ mod attempts;
 mod chain;
 mod commit;
 mod designs;
-pub mod drawings;
+pub(crate) mod drawings;
 mod fan;
 mod fleet;
 mod gossip;

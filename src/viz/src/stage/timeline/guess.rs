@@ -7,15 +7,12 @@ use reactive_graph::prelude::*;
 use sim::{Span, Time};
 use web_sys::{Element, HtmlElement};
 
-use super::labels::ROW_Y;
+use super::labels::{DISC_RADIUS, ROW_Y};
 use crate::canvas::{Anchor, Metrics, PlacedLabel, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 use crate::lab::hooks::is_lesson_scenario;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
-
-/// The radius of the disc under the letter.
-pub(super) const DISC_RADIUS: f32 = 8.5;
 
 /// Returns the time that the guess is about.
 #[must_use]

@@ -2,13 +2,14 @@
 
 use sim::Time;
 
-use super::guess::DISC_RADIUS;
 use super::marks::{Mark, Rank};
 use crate::canvas::{Anchor, AnchorMemory, Label, Metrics, PlacedLabel, Priority, Rect, TextStyle, point};
 use crate::lab::viewport::TimelineScale;
 
 /// The middle of the row.
 pub(super) const ROW_Y: f32 = 9.5;
+/// The radius of the disc under a guess's letter.
+pub(super) const DISC_RADIUS: f32 = 8.5;
 /// The space between a stem and its label.
 pub(super) const STEM_GAP: f32 = 3.0;
 
@@ -67,7 +68,12 @@ fn beside_stem(x: f32) -> [Anchor; 2] {
 
 impl Mark<'_> {
     const fn style(&self) -> TextStyle {
-        if self.is_harm { TextStyle::FAULT } else { TextStyle::MUTED }.class("halo")
+        let style = match self.rank {
+            Rank::Violation => TextStyle::FAULT,
+            _ if self.is_harm => TextStyle::PLAIN.class("is-fault"),
+            _ => TextStyle::MUTED,
+        };
+        style.class("halo")
     }
 
     fn label(&self) -> Label {
@@ -108,10 +114,12 @@ fn mark_label(scale: TimelineScale, marks: &[Mark<'_>], nth: usize) -> Label {
     });
     // Before its stem, its label would seem to belong to the previous mark.
     let shares_stem = marks[..nth].last().is_some_and(|last| last.rank >= mark.rank && x - scale.x_px(last.at) < 5.0);
-    let next = marks[nth + 1..].iter().find(|next| next.rank > Rank::Minor);
-    if (shares_stem && mark.rank < Rank::Crash) || (mark.rank == Rank::Minor && end < scale.width_px) {
+    let next = marks[nth + 1..].iter().find(|next| next.rank > Rank::Minor).filter(|next| scale.x_px(next.at) < end);
+    // A minor mark just before a violation is often its cause.
+    let is_minor = mark.rank == Rank::Minor && next.is_none_or(|next| next.rank != Rank::Violation);
+    if (shares_stem && mark.rank < Rank::Crash) || (is_minor && end < scale.width_px) {
         label.at(after)
-    } else if next.is_some_and(|next| scale.x_px(next.at) < end) {
+    } else if next.is_some() {
         label.at(before).at(after)
     } else {
         label.at(after).at(before)

@@ -7,7 +7,7 @@ use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::words::{process_names, render_process_name};
 
-pub(super) fn render_replica_values(state: &LabState, key: &str) -> Markup {
+pub(crate) fn render_replica_values(state: &LabState, key: &str) -> Markup {
     let snapshot = state.full_snapshot();
     let nodes = &snapshot.view.nodes;
     // If some machines keep logs, one without a log is only a monitor.

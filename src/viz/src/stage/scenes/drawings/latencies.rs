@@ -37,7 +37,7 @@ fn response_time_goal(state: &LabState) -> Option<Span> {
     })
 }
 
-pub(super) fn render_latency_bars(state: &LabState) -> Markup {
+pub(crate) fn render_latency_bars(state: &LabState) -> Markup {
     let (snapshot, people) = (state.snapshot.get(), &state.lesson_text.stake.people);
     let now = snapshot.view.at;
     let verdict = |op: &OpSpan| op.completion.as_ref().filter(|end| end.at <= now).map(|end| end.verdict);

@@ -7,7 +7,7 @@ use crate::lab::state::LabState;
 use crate::stage::timeline::band::commit_stalls;
 use crate::stage::words::render_caption;
 
-pub(super) fn render_total_stall_time(state: &LabState, words: &str) -> Markup {
+pub(crate) fn render_total_stall_time(state: &LabState, words: &str) -> Markup {
     let snapshot = state.snapshot.get();
     let now = snapshot.view.at;
     let stuck: u64 = commit_stalls(&snapshot.overview, now).iter().map(|(from, to)| to.since(*from).0).sum();

@@ -56,7 +56,7 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     state.lesson_text.stake = Stake { standstill: Some("Stuck".into()), ..Stake::default() };
     let tenths = |at| {
         state.seek(ms(at));
-        let said = read(&render_strip_below_picture(&state));
+        let said = read(&standstill::render_total_stall_time(&state, "Stuck"));
         said.split(' ').nth(2).unwrap().replace('.', "").parse::<u32>().unwrap()
     };
     let election = tenths(3_000);
