@@ -59,7 +59,7 @@ impl DiagramLayout {
         let margin = margin_of(&snapshot.overview);
         let gap = lanes.get(1).map_or(margin, |second| second.cross_position - lanes[0].cross_position);
         // A long name at the edge slides inwards, which takes up to half its width again.
-        let name_rows = (((1.5 * margin - 16.0) / gap).ceil() as usize).clamp(1, 5);
+        let name_rows = (((1.5 * margin - 12.0) / gap).ceil() as usize).clamp(1, 5);
         let top = FIRST_LANE_Y + NAME_ROW_HEIGHT * (name_rows - 1) as f32;
         let (start, end) = match width {
             ChartWidth::Narrow => (top, top + VERTICAL_AXIS_LENGTH),
