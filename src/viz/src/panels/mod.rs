@@ -8,6 +8,8 @@ pub mod curves;
 pub mod diagram;
 pub mod drawings;
 pub mod history;
+#[cfg(test)]
+mod layout_test;
 pub mod legend;
 pub mod menu;
 pub mod share_link;

@@ -8,6 +8,7 @@ mod bars;
 mod chain;
 mod commit;
 mod designs;
+pub(crate) mod drawings;
 mod fan;
 mod fleet;
 mod gossip;
