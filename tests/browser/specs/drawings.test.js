@@ -159,7 +159,7 @@ describe('what is at stake', () => {
     await press(plate.root, 'Mia writes');
     await press(plate.root, 'Wait 50 ms');
     await stopsAt(plate, 555);
-    assert.deepEqual(await plate.root.locator('[data-copy] :is(.value .is-strong, .no-value text)').allTextContents(), ['paid', 'paid', 'nothing']);
+    assert.deepEqual(await plate.root.locator('[data-copy] :is(.value .font-bold, .no-value text)').allTextContents(), ['paid', 'paid', 'nothing']);
     assert.equal(await solution.isVisible(), false);
     await press(plate.root, 'Omar');
     await stopsAt(plate, 585);

@@ -14,6 +14,7 @@ use crate::lab::state::LabState;
 use crate::live::frame;
 use crate::live::playhead::ElementCache;
 use crate::live::scheduler::{self, RenderTask};
+use crate::stage::key::expect_entries;
 use crate::stage::parts::Part;
 
 /// Calls [`keep_part_drawn`] for each of these parts that `root` has a place for.
@@ -29,6 +30,9 @@ pub(crate) fn keep_parts_drawn(
 /// Draws a part, and redraws it when a signal that it read changes: at once after input, and when the [`scheduler`]
 /// allows during playback. An immediate effect needs no async executor, which the first chunk lacks.
 pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part) -> ImmediateEffect {
+    if let Some(list) = place.get_attribute("data-expected") {
+        expect_entries(state, &list);
+    }
     // The sentence can quote the figures above it, so they share one turn and always show the same moment.
     let task: Rc<RenderTask> =
         if matches!(name, "now" | "figures" | "strip") { state.extensions.get_or_default() } else { Rc::default() };

@@ -20,11 +20,11 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
     ("<circle r='11' stroke-width='3' stroke-dasharray='5.2 3.4'/>", SymbolMeaning::Its(NodeMark::DashedRing)),
     ("<circle r='10' stroke-width='6'/>", SymbolMeaning::Its(NodeMark::HeavyRing)),
     (
-        "<circle class='is-faint' r='11' stroke-width='1.5' stroke-dasharray='1.5 3'/><path class='is-fault' d='m-8-8 16 16m0-16-16 16' stroke-width='2'/>",
+        "<circle class='is-faint' r='11' stroke-width='1.5' stroke-dasharray='1.5 3'/><g class='fault-badge' transform='translate(9 -9)'><circle r='7' stroke='none'/><path d='M-3-3 3 3M3-3-3 3'/></g>",
         SymbolMeaning::Always("crashed"),
     ),
     (
-        "<circle r='11' stroke-width='2'/><path d='M-3-15V15M3-15V15' stroke-width='2'/>",
+        "<circle r='11' stroke-width='2'/><g class='fault-badge' transform='translate(9 -9)'><circle r='7' stroke='none'/><path d='M-2-3.5v7M2-3.5v7'/></g>",
         SymbolMeaning::Always("paused: alive, and takes no step"),
     ),
     (
@@ -41,7 +41,10 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
     ),
     ("<circle class='is-solid' r='5'/>", SymbolMeaning::Its(NodeMark::Dot)),
     ("<circle r='5' stroke-width='1.5'/>", SymbolMeaning::Its(NodeMark::HollowDotOrSegment)),
-    ("<path d='M-10-10H10V10H-10Z' stroke-width='1.5'/>", SymbolMeaning::Always("a client")),
+    (
+        "<path d='M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z' stroke-width='1.5'/>",
+        SymbolMeaning::Always("a client"),
+    ),
     ("<path class='is-solid' d='M-13-8H13V8H-13Z'/>", SymbolMeaning::Its(NodeMark::SolidLogCell)),
     ("<path d='M-13-8H13V8H-13Z' stroke-width='1.5'/>", SymbolMeaning::Its(NodeMark::HollowLogCell)),
     (
@@ -90,6 +93,11 @@ mod tests {
     use protocol_app::AppConfig;
     use protocol_load::LoadConfig;
     use protocol_raft::RaftConfig;
+
+    #[test]
+    fn a_client_is_the_person_that_the_pictures_draw() {
+        assert!(MARKS.iter().any(|(mark, _)| mark.contains(crate::canvas::symbols::PERSON_PATH)));
+    }
 
     #[test]
     fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {

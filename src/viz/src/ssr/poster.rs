@@ -9,7 +9,7 @@ use crate::lab::state::{ControlHooks, LabState};
 use crate::lab::viewport::Viewport;
 use crate::ssr::skeleton::{LessonMarkup, figure_class, render_figure_content};
 use crate::stage::scenes;
-use crate::stage::{illustration, picture as stage, queues, words};
+use crate::stage::{illustration, key, picture as stage, queues, words};
 
 /// A poster's hooks, which announce nothing.
 pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, _, _| {});
@@ -19,12 +19,17 @@ pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, 
 /// For mounting, `data-lab` holds the encoded lab without its caption, which is already in the figure. `data-code`
 /// names its protocol's chunk, and `data-telling` holds the lesson's text.
 pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup<'_>) -> String {
-    let mut own = run.scenario().start_unchecked();
-    own.seek(lab.poster);
-    let mut state = LabState::new(lab.clone(), own);
-    state.lesson_text = telling.clone();
-    state.hooks.set(Some(&POSTER_HOOKS));
+    let start = || {
+        let mut own = run.scenario().start_unchecked();
+        own.seek(lab.poster);
+        let mut state = LabState::new(lab.clone(), own);
+        state.lesson_text = telling.clone();
+        state.hooks.set(Some(&POSTER_HOOKS));
+        state
+    };
     illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
+    let state = start();
+    key::expect_entries(&state, &key::find_expected_entries(&start()));
     let inside = render_figure_content(&state, inserts).into_string();
     let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
     let telling = lesson::encode_telling(telling);

@@ -8,6 +8,7 @@ use reactive_graph::prelude::*;
 
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
+use crate::stage::key::expected_entries;
 use crate::stage::picture::has_strip;
 use crate::stage::{transport, words};
 
@@ -67,7 +68,7 @@ fn render_legend(state: &LabState, draw: DrawPart) -> Markup {
     html! {
         p.stage-key.is-marks {
             @if state.allows_cuts() && state.lab().size != Size::Hero { span.needs-script { span.only-narrow { "Swipe across links to cut" } } }
-            span data-part=(part) { (draw(state, part)) }
+            span data-part=(part) data-expected=(expected_entries(state)) { (draw(state, part)) }
         }
     }
 }

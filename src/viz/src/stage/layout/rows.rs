@@ -17,15 +17,19 @@ use crate::lab::viewport::Viewport;
 const HEADER_HEIGHT: f32 = 18.0;
 /// The header's height when each key has a policy under its name, or each quorum its client's name.
 pub(crate) const TWO_LINE_HEADER: f32 = 31.0;
-/// The minimum height of a row that fits its status line and its log.
+/// The space above the first row, where the indexes have no room.
+const TOP_MARGIN: f32 = 2.0;
+/// The height of a row that fits its status line and its log with ease, and of one that only just does.
 const ROW_MIN: f32 = 40.0;
+const TIGHT_ROW_MIN: f32 = 27.0;
 const ROW_MAX: f32 = 124.0;
 /// The gap between two sides, which holds a label on each side of the cut.
 const SIDE_GAP: f32 = 32.0;
+const TIGHT_SIDE_GAP: f32 = 28.0;
 /// The gap without labels, used when the rows would get too short.
 const SIDE_GAP_WITHOUT_LABELS: f32 = 6.0;
 /// The space that a client's note takes above or below it.
-pub(crate) const CLIENT_NOTE_HEIGHT: f32 = 47.0;
+const CLIENT_NOTE_HEIGHT: f32 = 48.0;
 /// The x of each of five rings around a hub, as fractions of the width. No link passes behind the hub.
 const X_SHARES_AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
 /// A ring's minimum x, so that a finger can hit the link from a client. Neighbouring rings shift with it.
@@ -62,9 +66,6 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let groups =
         if parts.len() > 1 { parts.clone() } else { incomplete_partition_sides(view).unwrap_or_else(|| parts.clone()) };
     let regions = servers_of_two_regions(view);
-    let has_two_lines =
-        !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
-    let header = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER_HEIGHT };
     let regions = regions.filter(|_| groups.len() < 2);
     let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
     // With five servers, the hub goes in the middle.
@@ -74,14 +75,12 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         groups[0].insert(2, hub);
     }
     let gaps = groups.len().saturating_sub(1) as f32;
-    let row_height = |gap: f32| ((height - header - gaps * gap) / count.max(1) as f32).min(ROW_MAX);
-    let has_words = parts.len() > 1 && row_height(SIDE_GAP) >= ROW_MIN - 0.5;
-    let gap = if has_words || has_regions { SIDE_GAP } else { SIDE_GAP_WITHOUT_LABELS };
-    let row = row_height(gap);
+    let (header, gap, row) = divide_height(view, height, gaps, parts.len() > 1 || has_regions);
+    let has_words = parts.len() > 1 && gap >= TIGHT_SIDE_GAP;
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
     // A cut doesn't change the size of the rings.
-    let ring =
-        ((height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32 * 0.38).min(width * 0.047).clamp(14.0, 29.0).floor();
+    let share = (height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32;
+    let ring = (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).floor();
 
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);
@@ -102,8 +101,8 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         // A side with one server has an empty span, which rounding must not reverse.
         spans.push((first, first.max(y - row / 2.0)));
         if has_words {
-            let baseline = if index == 0 { y + gap / 2.0 - 4.5 } else { first - row / 2.0 - 3.0 };
-            sides.push(Side { members: group.clone(), at: point(log_left, baseline), anchor_end: false });
+            let middle = if index == 0 { y + gap / 4.0 - 0.5 } else { first - row / 2.0 - gap / 4.0 + 0.5 };
+            sides.push(Side { members: group.clone(), at: point(log_left, middle), anchor_end: false });
         }
         if index + 1 < groups.len() {
             cuts.push(y + gap / 2.0);
@@ -132,7 +131,9 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     } else {
         (0.0, height - 30.0)
     };
-    at.extend(clients.into_iter().map(|at| point(at.x, at.y.max(highest).min(lowest))));
+    // A client makes room for its note, but stays on its side of a cut.
+    let shift = |y: f32| (y.max(highest).min(lowest) - y).max(-row / 2.0).min(row / 2.0);
+    at.extend(clients.into_iter().map(|at| point(at.x, at.y + shift(at.y))));
     let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border });
     Scene {
         viewport: frame,
@@ -146,6 +147,27 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         rows,
         arrangement: None,
     }
+}
+
+/// Returns the heights of the header, of a gap between two sides, and of a row. A low picture gives up the indexes
+/// first, and then the labels in the gaps.
+fn divide_height(view: &View, height: f32, gaps: f32, has_labels: bool) -> (f32, f32, f32) {
+    let count = view.nodes.len();
+    let has_two_lines =
+        !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
+    let usual = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER_HEIGHT };
+    // Values mean nothing without their keys.
+    let least = if view.has_leaders { TOP_MARGIN } else { HEADER_HEIGHT };
+    let row = |header: f32, gap: f32| ((height - header - gaps * gap) / count.max(1) as f32).min(ROW_MAX);
+    let choices = [
+        (usual, SIDE_GAP, ROW_MIN),
+        (usual, TIGHT_SIDE_GAP, TIGHT_ROW_MIN + 4.0),
+        (least, TIGHT_SIDE_GAP, TIGHT_ROW_MIN),
+        (usual, SIDE_GAP_WITHOUT_LABELS, TIGHT_ROW_MIN),
+    ];
+    let fits = |&(header, gap, min): &_| (has_labels || gap < TIGHT_SIDE_GAP) && row(header, gap) >= min;
+    let (header, gap, _) = choices.into_iter().find(fits).unwrap_or((least, 2.0, 0.0));
+    (header, gap, row(header, gap))
 }
 
 /// Lays out the rows without rings, links and clients.

@@ -76,10 +76,10 @@ pub(super) fn link_keys(pic: &Picture) -> Vec<(u32, u64)> {
     all
 }
 
-pub(super) fn draw_link(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+pub(super) fn draw_link(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let nth = if pic.scene.is_crowd() { nth.checked_sub(1) } else { Some(nth) };
     match nth.and_then(|nth| pic.individual_links.get(nth)) {
-        Some(&i) => draw_individual_link(pic, &pic.scene.links[i]),
+        Some(&i) => draw_individual_link(pic, &pic.scene.links[i], canvas),
         None => draw_batched_links(pic),
     }
 }
@@ -143,7 +143,7 @@ fn cut_tick_path(link: &LinkGeometry, at: Point) -> String {
     line_path(point(at.x + dx, at.y + dy), point(at.x - dx, at.y - dy))
 }
 
-fn draw_individual_link(pic: &Picture, mark: &LinkGeometry) -> Markup {
+fn draw_individual_link(pic: &Picture, mark: &LinkGeometry, canvas: &mut Canvas) -> Markup {
     let cut = match (mark.ab_cut, mark.ba_cut) {
         (false, false) => "none",
         (true, true) => "both",
@@ -173,7 +173,7 @@ fn draw_individual_link(pic: &Picture, mark: &LinkGeometry) -> Markup {
         g.(relation.map_or("", Relation::colour_class)).is-related[relation.is_some()].is-severed[pic.is_drawn_as_stubs(mark)].is-picked[picked].is-one-way[one_way].is-idle[has_down_end(pic, mark)].is-partial[is_in_partial_partition(pic, mark)] data-link={ (name(mark.a)) "-" (name(mark.b)) } data-cut=(cut) data-a=(mark.a.0) data-b=(mark.b.0) {
             path.link.is-client[mark.is_client_link] d=(line) {}
             @if !breaks.is_empty() { path.break.is-preview[!severed] d=(breaks) {} }
-            @if let Some(relation) = relation { (relation.draw(mark, pic.snapshot.view.epoch_word)) }
+            @if let Some(relation) = relation { (relation.draw(canvas, mark, pic.snapshot.view.epoch_word)) }
             path.link-hit d=(whole) {}
             @if one_way || (!mark.is_client_link && pic.can_cut && pic.scene.arrangement.is_none() && cfg!(feature = "csr")) {
                 (draw_direction_arrowhead(mark, "ab", mark.ab_cut))

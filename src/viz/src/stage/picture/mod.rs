@@ -364,8 +364,8 @@ fn row_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.replicas.as_ref().map(ReplicaScene::background_keys).unwrap_or_default()
 }
 
-fn draw_row(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
-    pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(nth)).unwrap_or_default()
+fn draw_row(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
+    pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(canvas, nth)).unwrap_or_default()
 }
 
 fn stream_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -392,9 +392,9 @@ fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.labelled_servers().map(|n| (n.id.0.into(), node::log_fingerprint(n, &pic.scene, pic.log_cell_count))).collect()
 }
 
-fn draw_data_layer_item(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_data_layer_item(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     if let Some(replicas) = &pic.replicas {
-        return replicas.draw_data_item(nth);
+        return replicas.draw_data_item(canvas, nth);
     }
     if let Some((markup, _)) = &pic.illustration {
         return PreEscaped(markup.clone());
@@ -418,13 +418,13 @@ fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_servers().map(of).collect()
 }
 
-fn draw_node(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_node(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let view = &pic.snapshot.view;
     let draw = |node: &NodeView| {
         if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
             return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
         }
-        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(node));
+        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(canvas, node));
         node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), ring)
     };
     pic.visible_servers().nth(nth).map_or_else(Markup::default, draw)
@@ -449,13 +449,16 @@ fn client_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.visible_clients().map(of).collect()
 }
 
-fn draw_client(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+fn draw_client(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let Some(client) = pic.visible_clients().nth(nth) else { return Markup::default() };
     let selected = pic.selected == Some(client.id);
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
         return (overlay.client)(client, body, selected);
     }
-    let note = pic.replicas.as_ref().map(|replicas| replicas.draw_client_note(client));
+    let note = pic.replicas.as_ref().map(|replicas| {
+        replicas.add_client_note(canvas, client);
+        html! {}
+    });
     let mark = match pic.named_client(client) {
         Some(who) => node::draw_client_as_person(client, who, &pic.scene, pic.snapshot.view.at, selected, note),
         None => node::draw_client_square(client, &pic.scene, pic.snapshot.view.at, selected, note),

@@ -5,8 +5,8 @@ use model::quorum::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
-use crate::canvas::Canvas;
-use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording};
 use crate::dom::number::Coord;
 use crate::stage::layout::Side;
 use crate::stage::scenes::replicas::ReplicaScene;
@@ -20,6 +20,9 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
         pic.scene.sides.iter().fold(0, |all, side| fingerprint(&[all, hash_text(capability_text(pic, side))]));
     let of = |side: &Side| {
         let key = side.members.first().map_or(0, |id| u32::from(id.0));
+        if pic.scene.rows.is_some() {
+            return (key, hash_point(side.at) ^ hash_value(&words_along_cut(pic, side)));
+        }
         let count = (running_count(pic, side) as u64) << 1
             | u64::from(pic.replicas.as_ref().is_some_and(ReplicaScene::needs_leader));
         let replicas = side.members.iter().filter(|id| pic.replicas.as_ref().is_some_and(|rows| rows.is_replica(**id)));
@@ -38,10 +41,10 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
 }
 
 /// Draws a side's label: how many servers are running, and what they can do.
-pub(super) fn draw_side_label(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
+pub(super) fn draw_side_label(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let side = &pic.scene.sides[nth];
     if pic.scene.rows.is_some() {
-        return draw_label_along_cut(pic, side);
+        return draw_label_along_cut(pic, side, canvas);
     }
     let anchor = if side.anchor_end { "end" } else { "start" };
     html! {
@@ -62,7 +65,25 @@ pub(super) fn draw_side_label(pic: &Picture, nth: usize, _canvas: &mut Canvas) -
 }
 
 /// Draws a side's label on one line, along the cut between two rows.
-fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
+fn draw_label_along_cut(pic: &Picture, side: &Side, canvas: &mut Canvas) -> Markup {
+    let (wordings, is_stuck) = words_along_cut(pic, side);
+    let (strong, plain) = if is_stuck {
+        (TextStyle::FAULT, TextStyle::PLAIN.class("is-stuck"))
+    } else {
+        (TextStyle::STRONG, TextStyle::MUTED)
+    };
+    let mut label = Label::of(Wording::default());
+    for (count, words) in &wordings {
+        label = label.or(Wording::new(strong, count).then(plain, words));
+    }
+    // The scissors are at the end of the cut.
+    canvas.label(label.at(Anchor::start(side.at)).max_width(canvas.width - 24.0 - side.at.x).required());
+    html! { g {} }
+}
+
+/// Returns the wordings of a side's label in the rows, each a count and what follows it, and whether it is in trouble.
+fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) {
+    let uncounted = |all: &[&str]| all.iter().map(|words| (String::new(), (*words).to_owned())).collect::<Vec<_>>();
     let able = capability_text(pic, side).rsplit(", ").next().unwrap_or_default();
     let nodes = &pic.snapshot.view.nodes;
     let is_replica = |node: &NodeView| pic.replicas.as_ref().is_none_or(|rows| rows.is_replica(node.id));
@@ -80,13 +101,12 @@ fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
         let is_needed = pic.replicas.as_ref().is_some_and(ReplicaScene::needs_leader);
         let is_cut_off = is_needed && !side.members.contains(&decider.id);
         let role = decider.role_name.to_ascii_lowercase();
-        return html! {
-            text.side.is-stuck[is_cut_off] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
-                @if is_cut_off { "cannot reach the " (role) } @else if !is_needed {
-                    @if pic.scene.viewport.is_narrow() { "writes on its own" } @else { "this side accepts writes on its own" }
-                }
-            }
+        let wordings = match (is_needed, is_cut_off) {
+            (_, true) => uncounted(&[&["cannot reach the ", &role].concat(), "cut off"]),
+            (false, _) => uncounted(&["this side accepts writes on its own", "writes on its own"]),
+            (true, false) => Vec::new(),
         };
+        return (wordings, is_cut_off);
     }
     let view = &pic.snapshot.view;
     // Two sides that both commit are a split brain.
@@ -97,17 +117,18 @@ fn draw_label_along_cut(pic: &Picture, side: &Side) -> Markup {
     };
     if commits(side) && pic.scene.sides.iter().filter(|side| commits(side)).count() > 1 {
         let is_first = pic.scene.sides.iter().find(|side| commits(side)) == Some(side);
-        return html! {
-            text.side.is-stuck x=(Coord(side.at.x)) y=(Coord(side.at.y)) { @if is_first { "this side commits" } @else { "and so does this one" } }
-        };
+        return (uncounted(&[if is_first { "this side commits" } else { "and so does this one" }]), true);
     }
-    html! {
-        text.side.is-stuck[has_writes_blocked(pic, side)] x=(Coord(side.at.x)) y=(Coord(side.at.y)) {
-            // Without votes, the size of a side doesn't decide what it can do.
-            @if up > 0 && pic.snapshot.view.has_leaders && !pic.snapshot.view.elects_by_vote { @if !able.is_empty() { "this side " (able) } }
-            @else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) { tspan.side-n { (up) " of " (logs.count()) (unit) } " " (able) }
-        }
-    }
+    // Without votes, the size of a side doesn't decide what it can do.
+    let wordings = if up > 0 && view.has_leaders && !view.elects_by_vote {
+        if able.is_empty() { Vec::new() } else { uncounted(&[&["this side ", able].concat(), able]) }
+    } else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) {
+        let count = format!("{up} of {}", logs.count());
+        [[&count, unit, " "].concat(), count + " ", String::new()].map(|count| (count, able.to_owned())).to_vec()
+    } else {
+        Vec::new()
+    };
+    (wordings, has_writes_blocked(pic, side))
 }
 
 /// Whether a side can't accept writes.

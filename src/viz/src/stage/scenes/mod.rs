@@ -26,18 +26,36 @@ mod topic;
 mod traffic;
 mod watchers;
 
+use core::cell::RefCell;
+
 use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use sim::Time;
 
 use self::scene_canvas::SceneCanvas;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
-use crate::stage::illustration::{Illustration, draw_legend_symbol};
+use crate::stage::illustration::Illustration;
+use crate::stage::key::render_scene_marks;
+
+/// The marks of the scene that was drawn last, so that its key needn't draw it again during playback.
+#[derive(Default)]
+struct DrawnMarks {
+    at: Option<Time>,
+    marks: Vec<(Markup, String)>,
+}
 
 /// Draws a lab's scene at its cursor.
 pub fn draw_scene(state: &LabState, frame: Viewport) -> Option<Illustration> {
+    let illustration = illustrate(state, frame)?;
+    let drawn = DrawnMarks { at: Some(state.snapshot.get().view.at), marks: illustration.legend_entries.clone() };
+    state.extensions.get_or_default::<RefCell<DrawnMarks>>().replace(drawn);
+    Some(illustration)
+}
+
+fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
     let snapshot = state.snapshot.get();
     let mut canvas = SceneCanvas::new(state, &snapshot, frame);
     if state.lesson_text.stake.picture == Some(Drawing::Members) {
@@ -86,20 +104,11 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
 
 /// Draws the key of the marks that are in the scene.
 pub fn render_scene_legend(state: &LabState) -> Markup {
-    let frame = state.viewport.get();
-    let key = draw_scene(state, frame).map(|illustration| illustration.legend_entries).unwrap_or_default();
-    // The key is one line, or two on a phone and in a tall window.
-    let (letter, width) = (if frame.is_narrow() { 5.7 } else { 6.2 }, frame.size().0 + 8.0);
-    let (mut line, mut used) = (0, 0.0);
-    let line_of = |words: &str| {
-        let own = 32.0 + letter * words.chars().count() as f32;
-        (line, used) = if used + own < width { (line, used + own) } else { (line + 1, own) };
-        line
+    let drawn = state.extensions.get_or_default::<RefCell<DrawnMarks>>().take();
+    let marks = if state.playing.get() && drawn.at == Some(state.snapshot.get().view.at) {
+        drawn.marks
+    } else {
+        illustrate(state, state.viewport.get()).map(|illustration| illustration.legend_entries).unwrap_or_default()
     };
-    let lines = key.iter().map(|(_, words)| &**words).map(line_of);
-    html! {
-        @for (slot, ((symbol, words), line)) in key.iter().zip(lines).enumerate().take_while(|(_, (_, line))| *line < 2) {
-            span.is-extra[line > 0] data-slot=(slot) { (draw_legend_symbol(symbol)) (words) }
-        }
-    }
+    render_scene_marks(state, &marks)
 }

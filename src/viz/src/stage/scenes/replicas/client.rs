@@ -1,20 +1,19 @@
-//! The note beside a client: its last request and the outcome.
+//! The note beside a client: its name, its last request and the outcome.
 
 use lesson::lab::People;
-use maud::{Markup, html};
 use model::view::{ClientView, OpEnd, OpSpan, Verdict};
 use sim::Span;
 
+use super::ReplicaScene;
 use super::marks::short_label;
-use super::{ReplicaScene, truncate};
 use crate::canvas::fingerprint::hash_value;
-use crate::canvas::{Point, point};
-use crate::dom::number::Coord;
-use crate::stage::layout::CLIENT_NOTE_HEIGHT;
-use crate::stage::name;
+use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, Wording, point};
+use crate::stage::words::split_letter_and_subscript;
 
 /// Operations are frequent if they are closer together than this.
 const FREQUENT_OPS_INTERVAL: Span = Span::from_millis(900);
+/// The distance from a client's centre to its note.
+const NOTE_OFFSET: f32 = 17.0;
 
 impl ReplicaScene {
     /// Returns the operation that a client's note shows, and its end unless it is pending. Among frequent operations, a
@@ -36,78 +35,114 @@ impl ReplicaScene {
         removed.any(|one| one.lost_acked_write == Some(op.invoke_event))
     }
 
-    /// Hashes what [`Self::draw_client_note`] shows.
+    /// Hashes what [`Self::add_client_note`] shows.
     pub(crate) fn client_note_fingerprint(&self, client: &ClientView) -> u64 {
         // With another setting, a request that begins at the same moment can end differently.
         let outcome = |end: &OpEnd| hash_value(&(end.at.0, end.verdict, &end.result_label, end.is_stale_read));
-        hash_value(&(
-            self.shown_op(client)
-                .map(|(op, end)| (op.from.0, &op.label, end.map(outcome), self.is_acked_write_lost(op))),
-            self.note_position_and_capacity(client).1,
-            self.note_position_and_capacity(client).0.y.to_bits(),
-        ))
+        let shown = self.shown_op(client).map(|(op, end)| {
+            let state = end.map_or_else(|| wait_digits(self.waited_ms(op)).into(), outcome);
+            (op.from.0, &op.label, state, self.is_acked_write_lost(op))
+        });
+        let area = self.client_note_area(client);
+        hash_value(&(shown, [area.top, area.right, area.bottom].map(f32::to_bits)))
     }
 
-    /// Returns the start of a client's two-line note, and how many characters fit. The outermost clients have it above
-    /// or below, clear of their links.
-    fn note_position_and_capacity(&self, client: &ClientView) -> (Point, usize) {
-        let (at, ground, height) =
-            (self.scene.position(client.id), self.scene.link_end_radius(), self.scene.viewport.size().1);
-        let is_free = |side: f32| {
-            let is_near = |y: f32, reach: f32| (0.0..reach).contains(&((y - at.y) * side));
-            let mut others = self.snapshot.view.clients.iter().filter(|other| other.id != client.id);
-            (0.0..=height).contains(&(at.y + side * CLIENT_NOTE_HEIGHT))
-                && !others.any(|other| is_near(self.scene.position(other.id).y, 2.0 * CLIENT_NOTE_HEIGHT + 4.0))
-                && !self.scene.cuts.iter().any(|cut| is_near(cut.from.y, CLIENT_NOTE_HEIGHT + 2.0))
-        };
-        let start = match at.y < height * 0.6 {
-            true if is_free(-1.0) => point(2.0, at.y - 39.0),
-            false if is_free(1.0) => point(2.0, at.y + 31.0),
-            _ => point(at.x + 17.0, at.y - 4.0),
-        };
-        let in_the_way = self
-            .scene
-            .positions
-            .iter()
-            .filter(|other| other.x > at.x && (other.y - start.y - 4.0).abs() < ground + 12.0);
-        let right = in_the_way.map(|other| other.x - ground).fold(self.rows.log_left - 44.0, f32::min);
-        (start, self.chars_that_fit(right - start.x + 1.0))
+    fn waited_ms(&self, op: &OpSpan) -> u64 {
+        self.snapshot.view.at.since(op.from).0 / 1_000
     }
 
-    pub(crate) fn draw_client_note(&self, client: &ClientView) -> Markup {
-        let (at, (start, room)) = (self.scene.position(client.id), self.note_position_and_capacity(client));
-        let (x, shown) = (Coord(start.x), self.shown_op(client).filter(|_| room >= 9));
-        let long_name = name::is_too_long_for_square(&client.name).then_some(&*client.name);
-        let name = self.named_clients.name_of(client.id).or(long_name);
-        let label = shown.map(|(op, _)| op_label(&self.named_clients, op));
-        // If both fit, the name goes before the request, clear of the client's link.
-        let label_length = label.as_ref().map_or(0, |label| label.chars().count());
-        let leading = name.filter(|name| room >= 16 && name.len() + 2 + label_length <= room);
-        let indent = leading.map_or(0.0, |name| self.text_width(name) * 1.1 + 7.0);
-        html! {
-            @if let Some(name) = leading {
-                text.client-name x=(x) y=(Coord(start.y)) { (name) }
-            } @else if let Some(name) = name {
-                text.client-name x=(Coord((at.x - name.len() as f32 * 3.3).max(0.0))) y=(Coord(at.y + if start.y > at.y { -19.0 } else { 28.0 })) { (name) }
-            }
-            @if let Some(((op, end), label)) = shown.zip(label) {
-                text.client-note.is-strong data-told=(client.name) x=(Coord(start.x + indent)) y=(Coord(start.y)) { (truncate(&label, room)) }
-                @if self.is_acked_write_lost(op) {
-                    (self.draw_violation_badge(start.x, start.y + 11.0, if room >= 19 { "confirmed, but lost" } else { "OK, lost" }))
-                } @else if let Some(end) = end.filter(|end| end.is_stale_read) {
-                    (self.draw_violation_badge(start.x, start.y + 11.0, &outcome_text(op, end, room)))
-                } @else { text.client-note.is-fault[end.is_some_and(|end| end.verdict != Verdict::Ok)] x=(x) y=(Coord(start.y + 15.0)) {
-                    @if let Some(end) = end {
-                        (outcome_text(op, end, room))
-                    } @else if room >= 15 {
-                        "waiting " tspan.waited { (self.snapshot.view.at.since(op.from).0 / 1_000) } " ms"
-                    } @else {
-                        "waiting"
-                    }
-                } }
+    /// Returns the area in which a note plainly belongs to a client: on its side of the cuts, and nearer to it than to
+    /// the clients above and below.
+    fn client_note_area(&self, client: &ClientView) -> Rect {
+        let y = self.scene.position(client.id).y;
+        let mut area =
+            Rect { left: 0.0, top: 0.0, right: self.rows.log_left - 8.0, bottom: self.scene.viewport.size().1 };
+        let halfway = self.snapshot.view.clients.iter().map(|other| self.scene.position(other.id).y.midpoint(y));
+        for border in halfway.chain(self.scene.cuts.iter().map(|cut| cut.from.y)) {
+            if border < y - 1.0 {
+                area.top = area.top.max(border + 1.0);
+            } else if border > y + 1.0 {
+                area.bottom = area.bottom.min(border - 1.0);
             }
         }
+        area
     }
+
+    /// Adds a client's note. It prefers the side that faces away from the client's links.
+    pub(crate) fn add_client_note(&self, canvas: &mut Canvas, client: &ClientView) {
+        let (at, shown) = (self.scene.position(client.id), self.shown_op(client));
+        let is_harm =
+            shown.is_some_and(|(op, end)| self.is_acked_write_lost(op) || end.is_some_and(|end| end.is_stale_read));
+        let above = Anchor::start(point(at.x - 13.0, at.y - NOTE_OFFSET)).by_bottom();
+        let below = Anchor::start(point(at.x - 13.0, at.y + NOTE_OFFSET)).by_top();
+        let beside = Anchor::start(point(at.x + NOTE_OFFSET, at.y));
+        let (outer, inner) = if at.y < canvas.height * 0.6 { (above, below) } else { (below, above) };
+        let label = self
+            .client_label(canvas, client, is_harm)
+            .at(outer)
+            .at(beside)
+            .at(inner)
+            .at(beside.by_bottom())
+            .at(beside.by_top());
+        let area = self.client_note_area(client);
+        // A place that suits a bare name may be too small for a whole note.
+        let key = hash_value(&(shown.is_some(), is_harm, [at.y, area.top, area.bottom].map(f32::to_bits)));
+        let label = label.within(area).key(key).data(format!("wait-{}", client.id.0));
+        canvas.label(if is_harm { label.badge().required() } else { label.priority(Priority::High) });
+    }
+
+    /// Returns the wordings of a client's note. The shorter ones leave out the request, and then the outcome.
+    fn client_label(&self, canvas: &Canvas, client: &ClientView, is_harm: bool) -> Label {
+        let (halo, name) = (if is_harm { "" } else { "halo" }, self.client_name(client.id));
+        let (name_style, strong) = (TextStyle::NAME.class(halo), TextStyle::STRONG.class(halo));
+        let short_name = Wording::new(name_style, &canvas.metrics.abbreviate(name_style, 30.0, name, &[]));
+        let name = match split_letter_and_subscript(name) {
+            (letter, index) if letter.len() == 1 => {
+                Wording::new(name_style, letter).then(TextStyle::SMALL_NAME.class("subscript"), index)
+            }
+            _ => Wording::new(name_style, name),
+        };
+        let Some((op, end)) = self.shown_op(client) else { return Label::of(name).or(short_name) };
+        let outcomes = match end {
+            _ if self.is_acked_write_lost(op) => {
+                ["confirmed, but lost", "OK, but lost", "lost"].map(str::to_owned).to_vec()
+            }
+            Some(end) => outcome_wordings(op, end),
+            None => vec!["waiting".to_owned()],
+        };
+        let has_failed = is_harm || end.is_some_and(|end| end.verdict != Verdict::Ok);
+        let style = if has_failed { TextStyle::FAULT } else { TextStyle::MUTED }.class(halo);
+        let request = op_label(&self.named_clients, op);
+        let in_one_line = name.clone().then(TextStyle::STRONG, &[" ", &request].concat());
+        let mut label = Label::of(Wording::default());
+        for head in [in_one_line, name.clone().line(strong, &request), name.clone()] {
+            if end.is_none() {
+                label = label.or(with_wait_counter(head.clone(), style, self.waited_ms(op)));
+            }
+            for outcome in &outcomes {
+                label = label.or(head.clone().line(style, outcome));
+            }
+        }
+        if is_harm {
+            outcomes.iter().fold(label, |label, outcome| label.or(Wording::new(style, outcome)))
+        } else {
+            label.or(name).or(short_name)
+        }
+    }
+}
+
+/// Returns the number of digits that a wait counter has room for.
+fn wait_digits(ms: u64) -> u32 {
+    (2 * ms).max(1_000).ilog10() + 1
+}
+
+/// Adds the line that a live lab counts up in place. Its trailing spaces, three to a digit, keep room for that.
+fn with_wait_counter(head: Wording, style: TextStyle, ms: u64) -> Wording {
+    let number = ms.to_string();
+    let room = "   ".repeat(wait_digits(ms) as usize - number.len());
+    head.line(style, "waiting ")
+        .then(TextStyle::MUTED.class("waited"), &number)
+        .then(TextStyle::MUTED, &[" ms", &room].concat())
 }
 
 /// Returns an operation's label, in the lesson's words if it has some.
@@ -116,31 +151,20 @@ pub(crate) fn op_label(people: &People, op: &OpSpan) -> String {
     phrase.map_or_else(|| short_label(&op.label), |(_, phrase)| phrase.clone())
 }
 
-/// Describes an operation's outcome and duration, in the longest wording that fits in `letters`.
-fn outcome_text(op: &OpSpan, end: &OpEnd, letters: usize) -> String {
-    let (long, short) = match end.verdict {
-        Verdict::Ok if end.is_stale_read && end.found_nothing => return truncate("got nothing", letters),
-        Verdict::Ok if end.is_stale_read => {
-            let long = ["got ", &end.result_label, ": stale"].concat();
-            return if long.len() <= letters {
-                long
-            } else {
-                truncate(&["stale: ", &end.result_label].concat(), letters)
-            };
-        }
-        Verdict::Ok if end.result_label.is_empty() => ("confirmed".to_owned(), "OK"),
+/// Describes an operation's outcome and duration, longest wording first.
+fn outcome_wordings(op: &OpSpan, end: &OpEnd) -> Vec<String> {
+    let (result, took) = (&*end.result_label, [" in ", &(end.at.since(op.from).0 / 1_000).to_string(), " ms"].concat());
+    let wordings: &[&[&str]] = match end.verdict {
+        Verdict::Ok if end.is_stale_read && end.found_nothing => &[&["got nothing"], &["stale"]],
+        Verdict::Ok if end.is_stale_read => &[&["got ", result, ": stale"], &["stale: ", result], &["stale"]],
+        Verdict::Ok if result.is_empty() => &[&["confirmed", &took], &["OK", &took], &["OK"]],
         // Unquoted, a word would run on from the verb: "got paid".
-        Verdict::Ok if !end.found_nothing && end.result_label.starts_with(char::is_alphabetic) => {
-            (["got “", &end.result_label, "”"].concat(), "")
+        Verdict::Ok if !end.found_nothing && result.starts_with(char::is_alphabetic) => {
+            &[&["got “", result, "”", &took], &["got “", result, "”"], &["answered"]]
         }
-        Verdict::Ok => (["got ", &end.result_label].concat(), ""),
-        Verdict::Failed => return "refused".to_owned(),
-        Verdict::Unknown => return "timed out".to_owned(),
+        Verdict::Ok => &[&["got ", result, &took], &["got ", result], &["answered"]],
+        Verdict::Failed => &[&["refused"]],
+        Verdict::Unknown => &[&["timed out"]],
     };
-    let took = [" in ", &(end.at.since(op.from).0 / 1_000).to_string(), " ms"].concat();
-    let mut timed = [Some(&*long), Some(short).filter(|short| !short.is_empty())]
-        .into_iter()
-        .flatten()
-        .map(|words| [words, &took].concat());
-    timed.find(|words| words.chars().count() <= letters).unwrap_or_else(|| truncate(&long, letters))
+    wordings.iter().map(|parts| parts.concat()).collect()
 }

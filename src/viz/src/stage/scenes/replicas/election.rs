@@ -6,10 +6,10 @@ use model::view::{Decision, ElectionState, NodeView, Role, Status, TimerView};
 use sim::{ProcessId, Time};
 
 use super::ReplicaScene;
-use super::marks::{CellRow, TWO_LINE_CELL_HEIGHT_MIN};
+use super::marks::{CellRow, TWO_LINE_CELL_HEIGHT_MIN, draw_centred_text};
+use crate::canvas::{Anchor, Canvas, Label, Rect, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
-use crate::stage::name;
 use crate::stage::node::{epoch_class, timer_dash_array};
 
 /// The state of a voter's vote for a candidate or a leader.
@@ -58,14 +58,14 @@ pub(crate) fn late_votes(snapshot: &Snapshot, leader: &NodeView) -> Members {
 
 impl ReplicaScene {
     /// Draws a server's votes or timer left of its log. Only a lab without clients has room for them.
-    pub(super) fn draw_election(&self, node: &NodeView, band: CellRow) -> Markup {
+    pub(super) fn draw_election(&self, canvas: &mut Canvas, node: &NodeView, band: CellRow) -> Markup {
         let replica = self.replica(node);
         let (left, width) = (self.rows.log_left, self.election_width - 12.0);
         let is_at_risk = replica.is_vote_unsynced || matches!(replica.decision, Some(Decision::ForgotVote(_)));
         match self.election_timer(node) {
             _ if node.status == Status::Down => html! {},
             _ if node.role != Role::Follower => {
-                html! { g.(epoch_class(node.epoch)) { (self.draw_voter_discs(&self.voter_statuses(node), (left, width), band)) } }
+                html! { g.(epoch_class(node.epoch)) { (self.draw_voter_discs(canvas, &self.voter_statuses(node), (left, width), band)) } }
             }
             _ if (is_at_risk || self.on_disks.votes && replica.election.voted_for.is_some())
                 && band.height >= TWO_LINE_CELL_HEIGHT_MIN =>
@@ -74,28 +74,39 @@ impl ReplicaScene {
                     ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.short_server_name(id)));
                 html! {
                     g.cell.value.t0.is-unsynced[is_at_risk] {
-                        (band.rect(left, left + half))
-                        (band.draw_cell_text(left + half / 2.0 - 1.0, vote, if half > 54.0 { "memory" } else { "RAM" }, false))
+                        (band.rect(canvas, left, left + half))
+                        (band.draw_cell_text(canvas, (left, left + half), TextStyle::STRONG, vote, &["memory", "RAM"]))
                     }
-                    g.cell.value.t0 { (band.rect(left + half, left + 2.0 * half)) (band.draw_cell_text(left + half * 1.5 - 1.0, if is_at_risk { "–" } else { vote }, "disk", false)) }
+                    g.cell.value.t0 { (band.rect(canvas, left + half, left + 2.0 * half)) (band.draw_cell_text(canvas, (left + half, left + 2.0 * half), TextStyle::STRONG, if is_at_risk { "–" } else { vote }, &["disk"])) }
                 }
             }
             Some(timer) => {
-                let line = format!("M{} {}h{}", Coord(left), Coord(band.middle_y() - 6.0), Coord(width));
+                let has_label = band.height >= 22.0;
+                let y = band.middle_y() - if has_label { 6.0 } else { 0.0 };
+                let line = format!("M{} {}h{}", Coord(left), Coord(y), Coord(width));
+                canvas.reserve(Rect::between(point(left, y - 4.0), point(left + width, y + 4.0)));
+                if has_label {
+                    canvas.label(
+                        self.timeout_label(node, timer).at(Anchor::start(point(left, y + 12.0))).max_width(width),
+                    );
+                }
                 html! {
                     path.gauge-track d=(line) {}
                     path.timer-bar.(epoch_class(node.epoch)) d=(line) pathLength="100" stroke-dasharray=(timer_dash_array(timer, self.snapshot.view.at)) {}
-                    @if band.height >= 22.0 {
-                        text.log-note x=(Coord(left)) y=(Coord(band.middle_y() + 13.0)) {
-                            @if width > 150.0 && timer.set_at > Time::ZERO { "timeout reset to " } @else if width > 105.0 { "timeout: " }
-                            (timer.fires_at.since(timer.set_at).0 / 1_000) " ms"
-                            @if width > 220.0 && self.first_to_time_out() == Some(node.id) { tspan.is-strong { ", fires first" } }
-                        }
-                    }
                 }
             }
             None => html! {},
         }
+    }
+
+    fn timeout_label(&self, node: &NodeView, timer: TimerView) -> Label {
+        let ms = (timer.fires_at.since(timer.set_at).0 / 1_000).to_string();
+        let verb = if timer.set_at > Time::ZERO { "timeout reset to " } else { "timeout: " };
+        let first = if self.first_to_time_out() == Some(node.id) { ", fires first" } else { "" };
+        let wording = |before: &str, after: &str| {
+            Wording::new(TextStyle::MUTED, &[before, &ms, " ms"].concat()).then(TextStyle::STRONG, after)
+        };
+        Label::of(wording(verb, first)).or(wording("timeout: ", first)).or(wording("", first)).or(wording("", ""))
     }
 
     /// Returns a server's election timer, unless it is longer than the whole run.
@@ -129,8 +140,16 @@ impl ReplicaScene {
     }
 
     /// Draws a disc for each of these servers.
-    fn draw_voter_discs(&self, all: &[(ProcessId, VoteStatus)], (left, width): (f32, f32), band: CellRow) -> Markup {
+    fn draw_voter_discs(
+        &self,
+        canvas: &mut Canvas,
+        all: &[(ProcessId, VoteStatus)],
+        (left, width): (f32, f32),
+        band: CellRow,
+    ) -> Markup {
         let pitch = (width / all.len().max(1) as f32).min(band.height + 4.0).min(36.0);
+        canvas.reserve(band.bounds(left, left + pitch * all.len() as f32 - 1.0));
+        let servers = &self.snapshot.view.nodes;
         let has_voted_twice = |id: ProcessId| {
             self.logs.replicas.get(id.index()).is_some_and(|one| matches!(one.decision, Some(Decision::VotedTwice(..))))
         };
@@ -145,15 +164,17 @@ impl ReplicaScene {
                         path d={ "M" (x) " " (Coord(band.middle_y())) "m" (Coord(inner)) "-" (Coord(inner)) "l" (Coord(outer)) "-" (Coord(outer))
                             "M" (x) " " (Coord(band.middle_y())) "m-" (Coord(inner)) " " (Coord(inner)) "l-" (Coord(outer)) " " (Coord(outer)) } {}
                     }
-                    @let letters = self.chars_that_fit(pitch - 6.0);
-                    @if letters > 0 { text x=(x) y=(band.baseline()) { (name::initials(self.short_server_name(id), letters, all.iter().map(|(id, _)| self.short_server_name(*id)))) } }
+                    @let style = if matches!(ballot, VoteStatus::Cast | VoteStatus::Opposed) { TextStyle::STRONG } else { TextStyle::PLAIN };
+                    @let name = self.snapshot.node(id).map_or("", |voter| &voter.name);
+                    @let name = canvas.metrics.abbreviate(TextStyle::STRONG, pitch * 0.78, name, servers);
+                    (draw_centred_text(canvas, point(x.0, band.middle_y()), style, &name))
                 }
             }
         }
     }
 
     /// Draws the row of the monitor, which chooses the primary and the in-sync set.
-    pub(super) fn draw_monitor_row(&self, node: &NodeView) -> Markup {
+    pub(super) fn draw_monitor_row(&self, canvas: &mut Canvas, node: &NodeView) -> Markup {
         let (y, left) = (self.scene.position(node.id).y, self.rows.log_left);
         let servers = self.snapshot.view.nodes.iter().filter(|other| other.keeps_log);
         let choice = match self.replica(node).decision {
@@ -164,19 +185,14 @@ impl ReplicaScene {
             }
             _ => None,
         };
-        let band = CellRow { top: y - 1.0, height: 20.0 };
-        html! {
-            g.replica.(epoch_class(node.epoch)) data-log=(node.name) {
-                (self.draw_status_line(node, y + if choice.is_some() { -8.0 } else { 4.0 }))
-                @if let Some((words, all, reason)) = choice {
-                    @let start = left + self.text_width(words) + 6.0;
-                    text.is-strong x=(Coord(left)) y=(band.baseline()) { (words) }
-                    (self.draw_voter_discs(&all, (start, self.rows.log_right - start), band))
-                    @if !reason.is_empty() && start + 30.0 + self.text_width(reason) <= self.rows.log_right {
-                        text.log-note x=(Coord(start + 30.0)) y=(band.baseline()) { (reason) }
-                    }
-                }
-            }
-        }
+        let band = CellRow { top: y, height: (self.rows.height / 2.0).min(20.0) };
+        self.add_status_line(canvas, node, if choice.is_some() { y - band.height / 2.0 } else { y });
+        let discs = choice.map(|(words, all, reason)| {
+            let start = left + canvas.text_width(TextStyle::STRONG, words) + 6.0;
+            canvas.label(Label::new(TextStyle::STRONG, &[words]).at(band.start(left)).required());
+            canvas.label(Label::new(TextStyle::MUTED, &[reason]).at(band.start(start + 30.0)));
+            self.draw_voter_discs(canvas, &all, (start, self.rows.log_right - start), band)
+        });
+        html! { g.replica.(epoch_class(node.epoch)) data-log=(node.name) { (discs.unwrap_or_default()) } }
     }
 }

@@ -5,10 +5,11 @@ use model::view::{LogCell, NodeView, RemovedEntry, ReplicaView, Status};
 
 use super::columns::{Column, entries_x_range};
 use super::marks::{
-    CellRow, LARGE_CELL_HEIGHT, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, TALL_CELL_HEIGHT, TWO_LINE_CELL_HEIGHT_MIN,
-    short_label,
+    CellRow, LARGE_CELL_HEIGHT, LARGE_VALUE, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, Severity, TALL_CELL_HEIGHT,
+    TEXT_CELL_HEIGHT_MIN, TWO_LINE_CELL_HEIGHT_MIN, draw_centred_text, removal_note, short_label, text_room,
 };
-use super::{ReplicaScene, VoteStatus, truncate};
+use super::{ReplicaScene, VoteStatus};
+use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, point, symbols::cylinder_path};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
@@ -27,15 +28,17 @@ pub(crate) fn is_known_committed(node: &NodeView, replica: &ReplicaView, entry: 
 
 impl ReplicaScene {
     /// Draws a server's status line and log.
-    pub(super) fn draw_log(&self, node: &NodeView) -> Markup {
+    pub(super) fn draw_log(&self, canvas: &mut Canvas, node: &NodeView) -> Markup {
         let replica = self.replica(node);
-        let room = self.rows.height - 3.0 - STATUS_LINE_HEIGHT;
+        let room = self.height_under_status();
         // A short row gets a second line only for removed entries, and its cells shrink to make room.
         let is_tall = room >= TWO_LINE_CELL_HEIGHT_MIN + LOW_CELL_HEIGHT;
         let below = if is_tall {
             LOW_CELL_HEIGHT
         } else if replica.removed.is_empty() {
             0.0
+        } else if room < 2.0 * TEXT_CELL_HEIGHT_MIN {
+            (room - TEXT_CELL_HEIGHT_MIN).clamp(0.0, 7.0)
         } else {
             (room / 2.0).min(LOW_CELL_HEIGHT)
         };
@@ -50,22 +53,25 @@ impl ReplicaScene {
             self.scene.position(node.id).y - (STATUS_LINE_HEIGHT + height + below) / 2.0 - spacing + spacing.min(1.0);
         let cells = CellRow { top: top + STATUS_LINE_HEIGHT + spacing, height };
         let under = CellRow { top: cells.top + height + spacing, height: below };
-        html! {
+        let status_y = top + 6.5;
+        let markup = html! {
             g.replica.is-down[node.status == Status::Down] data-log=(node.name) {
-                (self.draw_status_line(node, top + 10.0))
-                @if self.election_width > 0.0 { (self.draw_election(node, cells)) }
-                @if self.on_disks.entries { (self.draw_persisted_tray(node, cells, spacing.min(4.0))) }
-                (self.draw_snapshot(node, cells))
-                @for column in &self.columns { (self.draw_column(node, column, cells)) }
-                (self.draw_log_end(node, cells, under))
-                @if replica.removed.is_empty() { (self.draw_log_annotation(node, cells, under)) } @else { (self.draw_removed_entries(node, under)) }
+                @if self.election_width > 0.0 { (self.draw_election(canvas, node, cells)) }
+                @if self.on_disks.entries { (self.draw_persisted_tray(canvas, node, cells, spacing.min(4.0))) }
+                (self.draw_snapshot(canvas, node, cells))
+                @for column in &self.columns { (self.draw_column(canvas, node, column, cells)) }
+                (self.draw_log_end(canvas, node, cells))
+                @if replica.removed.is_empty() { (self.draw_log_annotation(canvas, node, cells, under, status_y)) } @else { (self.draw_removed_entries(canvas, node, under, status_y)) }
                 @if let Some(next) = self.probed_index(node) { path.probe d=(self.next_index_marker_path(next, cells)) {} }
             }
-        }
+        };
+        // Last, so that a note about harm gets its room first.
+        self.add_status_line(canvas, node, status_y);
+        markup
     }
 
     /// Draws a tray around the entries that are on disk.
-    fn draw_persisted_tray(&self, node: &NodeView, band: CellRow, margin: f32) -> Markup {
+    fn draw_persisted_tray(&self, canvas: &mut Canvas, node: &NodeView, band: CellRow, margin: f32) -> Markup {
         let (left, right) =
             (self.entries_left - DISK_LABEL_WIDTH, self.entry_left_edge(self.replica(node).synced_index + 1));
         let (x, has_icon) = (left + DISK_LABEL_WIDTH / 2.0, band.height >= TALL_CELL_HEIGHT);
@@ -73,29 +79,29 @@ impl ReplicaScene {
             g.disk {
                 rect x=(Coord(left)) y=(Coord(band.top - margin)) width=(Coord(right - left - 0.5)) height=(Coord(band.height + 2.0 * margin)) rx="2" {}
                 @if has_icon {
-                    path d={ "M" (Coord(x - 6.0)) " " (Coord(band.middle_y() - 11.0)) "a6 2.5 0 0 0 12 0a6 2.5 0 0 0-12 0v9a6 2.5 0 0 0 12 0v-9" } {}
+                    path d=(cylinder_path(Rect::around(point(x, band.middle_y() - 6.5), 6.0, 7.0), 2.5)) {}
                 }
-                text x=(Coord(x)) y=(Coord(band.middle_y() + if has_icon { 13.0 } else { 4.0 })) { "disk" }
+                (draw_centred_text(canvas, point(x, band.middle_y() + if has_icon { 9.0 } else { 0.0 }), TextStyle::PLAIN, "disk"))
             }
         }
     }
 
-    fn draw_snapshot(&self, node: &NodeView, band: CellRow) -> Markup {
+    fn draw_snapshot(&self, canvas: &mut Canvas, node: &NodeView, band: CellRow) -> Markup {
         let Some((left, right)) = entries_x_range(&self.columns, 1, node.log.first_index - 1) else { return html! {} };
-        let label = ["snapshot", "snap."].into_iter().find(|label| label.len() < self.chars_that_fit(right - left));
+        canvas.reserve(band.bounds(left, right));
         html! {
             g.snapshot {
                 rect x=(Coord(left + 0.75)) y=(Coord(band.top + 0.75)) width=(Coord(right - left - 2.0)) height=(Coord(band.height - 1.5)) rx="7" {}
-                @if let Some(label) = label { text x=(Coord(left.midpoint(right))) y=(band.baseline()) { (label) } }
+                (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &["snapshot", "snap.", ""]))
             }
         }
     }
 
-    fn draw_column(&self, node: &NodeView, column: &Column, band: CellRow) -> Markup {
+    fn draw_column(&self, canvas: &mut Canvas, node: &NodeView, column: &Column, band: CellRow) -> Markup {
         let replica = self.replica(node);
         if column.is_full {
             let entry = replica.key_entries.iter().find(|entry| entry.index == column.first);
-            return html! { @if let Some(entry) = entry { (self.draw_entry(node, entry, column, band)) } };
+            return html! { @if let Some(entry) = entry { (self.draw_entry(canvas, node, entry, column, band)) } };
         }
         let (first, last) = (column.first.max(node.log.first_index), column.last.min(node.log.last_index));
         let mut runs = Vec::new();
@@ -110,6 +116,9 @@ impl ReplicaScene {
             runs = vec![(start, end, 0, true)];
         }
         let (left, right) = (column.entry_x(first.min(column.last)), column.entry_x(last.max(column.first) + 1) - 2.5);
+        if first <= last {
+            canvas.reserve(band.bounds(left, right));
+        }
         html! {
             @for (start, end, epoch, is_committed) in runs {
                 @let (left, right) = (column.entry_x(start), column.entry_x(end + 1));
@@ -120,16 +129,15 @@ impl ReplicaScene {
     }
 
     /// Draws what follows a log's last entry: an empty slot for what it lacks, or else where it ends within a fold.
-    fn draw_log_end(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
-        const END_WIDTH: f32 = 76.0;
+    fn draw_log_end(&self, canvas: &mut Canvas, node: &NodeView, cells: CellRow) -> Markup {
         let last = node.log.last_index;
         let left = self.entry_left_edge(last + 1);
-        let slot = |right: f32, is_needed: bool, wordings: &[&str]| {
-            let text = wordings.iter().find(|text| self.text_width(text) + 5.0 <= right - left);
+        let mut slot = |right: f32, is_needed: bool, wordings: &[&str]| {
+            let style = if is_needed { TextStyle::FAULT } else { TextStyle::FAINT };
             html! {
                 g.no-value.is-needed[is_needed] {
-                    (cells.rect(left, right))
-                    @if let Some(text) = text { text x=(Coord(left.midpoint(right) - 1.0)) y=(cells.baseline()) { (text) } }
+                    (cells.rect(canvas, left, right))
+                    (cells.draw_text(canvas, (left, right), style, wordings))
                 }
             }
         };
@@ -146,10 +154,11 @@ impl ReplicaScene {
             return slot(self.entry_left_edge(newest + 1), false, &wordings[if newest == last + 1 { 2 } else { 0 }..]);
         }
         let is_folded = self.columns.iter().any(|it| (it.first.max(node.log.first_index)..it.last).contains(&last));
-        let is_shown = is_folded
-            && left + 3.5 + END_WIDTH < self.rows.log_right
-            && (under.height >= LOW_CELL_HEIGHT || self.log_annotation(node).texts.is_empty());
-        html! { @if is_shown { text.log-note x=(Coord(left + 3.5)) y=(cells.baseline()) { "ends at " (last) } } }
+        if is_folded {
+            let label = Label::new(TextStyle::MUTED, &[&*["ends at ", &last.to_string()].concat()]);
+            canvas.label(label.at(cells.start(left + 3.5)).priority(Priority::Low));
+        }
+        Markup::default()
     }
 
     /// Whether a candidate lacks an entry that costs it a vote.
@@ -165,41 +174,43 @@ impl ReplicaScene {
         (progress.index > node.log.last_index).then_some(progress.index)
     }
 
-    fn draw_entry(&self, node: &NodeView, entry: &LogCell, column: &Column, band: CellRow) -> Markup {
+    fn draw_entry(
+        &self,
+        canvas: &mut Canvas,
+        node: &NodeView,
+        entry: &LogCell,
+        column: &Column,
+        band: CellRow,
+    ) -> Markup {
         let replica = self.replica(node);
         let is_unsynced = entry.index > replica.synced_index;
         let is_settled = entry.index <= self.settled_index;
         let is_committed = entry.index <= replica.committed_anywhere;
         let is_doomed = replica.acked_indexes_that_leader_lacks.contains(&entry.index);
         let is_known = is_settled || is_known_committed(node, replica, entry);
-        let (middle, word) = (column.left + column.width / 2.0 - 1.25, self.snapshot.view.epoch_word);
-        let letters = self.chars_that_fit(column.width - 3.0);
-        let (label, number) = (short_label(&entry.label), entry.epoch.to_string());
-        // A label that is cut short fills its cell, so there is no slack for its wide letters and its ellipsis.
-        let wide = label.chars().take(letters).filter(|c| matches!(c, 'm' | 'w') || c.is_uppercase()).count();
-        let fitting =
-            if label.chars().count() > letters && letters > 8 { letters - 1 - wide.div_ceil(3) } else { letters };
-        let label = truncate(&label, fitting);
+        let (word, number) = (self.snapshot.view.epoch_word, entry.epoch.to_string());
+        let (long, short) = ([word, " ", &number].concat(), [word.get(..1).unwrap_or_default(), &number].concat());
         // The epoch of its last entry decides whom a server votes for.
-        let epoch = if is_settled && entry.index < node.log.last_index {
-            String::new()
-        } else if word.len() + number.len() < letters {
-            [word, " ", &number].concat()
-        } else {
-            [word.get(..1).unwrap_or_default(), &number].concat()
+        let epoch: &[&str] = if is_settled && entry.index < node.log.last_index { &[] } else { &[&long, &short] };
+        let is_large = band.height >= LARGE_CELL_HEIGHT && self.large_label_width + 2.0 <= text_room(column.width);
+        let style = match (is_settled, is_large) {
+            (true, true) => TextStyle::PLAIN.larger(3),
+            (true, false) => TextStyle::PLAIN,
+            (false, true) => LARGE_VALUE,
+            (false, false) => TextStyle::STRONG,
         };
         html! {
             g.cell.(if is_known { "is-known" } else { "is-held" }).is-settled[is_settled].(epoch_class(entry.epoch)).is-unsynced[is_unsynced].is-doomed[is_doomed] data-entry=(entry.index) {
-                (band.rect(column.left, column.left + column.width))
+                (band.rect(canvas, column.left, column.left + column.width))
                 @if !is_known && !is_committed && band.height >= TWO_LINE_CELL_HEIGHT_MIN { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
                 @if is_committed && !is_known { (band.draw_unheard_commit_corner(column.left)) }
-                (band.draw_cell_text(middle, &label, &epoch, band.height >= LARGE_CELL_HEIGHT && self.longest_label * 5 <= letters * 4))
+                (band.draw_cell_text(canvas, (column.left, column.left + column.width), style, &short_label(&entry.label), epoch))
             }
         }
     }
 
     /// Draws a server's removed entries at their old indexes, with the reason beside them.
-    fn draw_removed_entries(&self, node: &NodeView, band: CellRow) -> Markup {
+    fn draw_removed_entries(&self, canvas: &mut Canvas, node: &NodeView, band: CellRow, status_y: f32) -> Markup {
         let removed = &self.replica(node).removed;
         let (Some(first), Some(last)) = (removed.first(), removed.last()) else { return html! {} };
         let place = |one: &RemovedEntry| entries_x_range(&self.columns, one.entry.index, one.entry.index);
@@ -209,7 +220,7 @@ impl ReplicaScene {
         let is_harm = is_lost || removed.iter().any(|one| one.was_acked && one.is_overwritten);
         let has_other_copy = self.logs.replicas.iter().any(|one| !one.acked_indexes_that_leader_lacks.is_empty());
         let reason: &[&str] = match (is_harm, last.is_overwritten) {
-            (true, true) if !is_lost || has_other_copy => &["confirmed, then overwritten", "overwritten"],
+            (true, true) if !is_lost || has_other_copy => &["confirmed, then overwritten", "overwritten", "gone"],
             (true, true) => &["confirmed, then overwritten", "confirmed, but lost", "overwritten", "lost"],
             (true, false) if self.was_wiped(node) => &["confirmed, but lost", "wiped"],
             (true, false) => &["confirmed, then lost in a crash", "confirmed, but lost", "lost in a crash", "lost"],
@@ -220,37 +231,18 @@ impl ReplicaScene {
             (false, false) if self.was_wiped(node) => &["lost with its disk", "lost"],
             (false, false) => &["lost in a crash", "lost"],
         };
+        let severity = if is_harm { Severity::Harm } else { Severity::Plain };
+        let note = removal_note(band.bounds(span.0, span.1), reason, severity);
+        let is_low = band.height < TEXT_CELL_HEIGHT_MIN;
+        let note = if is_low { note.at(Anchor::end(point(self.rows.log_right, status_y))) } else { note };
+        self.add_note(canvas, node, note, severity, status_y);
         html! {
             @for (one, (left, right)) in removed.iter().filter_map(|one| Some((one, place(one)?))) {
                 g.removed.is-tinted.(epoch_class(one.entry.epoch)).is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {
-                    (band.rect(left, right))
+                    (band.rect(canvas, left, right))
                     @if is_full(one.entry.index) {
-                        text x=(Coord(left.midpoint(right))) y=(band.baseline()) { (truncate(&short_label(&one.entry.label), self.chars_that_fit(right - left - 3.0))) }
+                        (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&short_label(&one.entry.label)]))
                     }
-                }
-            }
-            (self.draw_note_beside(span, band, reason, is_harm))
-        }
-    }
-
-    /// Draws the first of `texts` that fits right of a span, or else left. If none fits, the legend explains the mark.
-    pub(super) fn draw_note_beside(
-        &self,
-        (left, right): (f32, f32),
-        band: CellRow,
-        texts: &[&str],
-        is_harm: bool,
-    ) -> Markup {
-        let (after, before) = (self.rows.log_right - right, left - self.rows.log_left);
-        let fits = |text: &str, room: f32| self.badge_width(text) + 2.0 <= room;
-        html! {
-            @if let Some(text) = texts.iter().find(|text| fits(text, after.max(before))) {
-                @let is_after = fits(text, after);
-                @if is_harm && band.height >= LOW_CELL_HEIGHT {
-                    (self.draw_violation_badge(if is_after { right + 4.0 } else { left - 6.0 - self.badge_width(text) }, band.middle_y(), text))
-                    path.badge-tip d={ "M" (Coord(if is_after { right - 2.0 } else { left })) " " (Coord(band.middle_y())) (if is_after { "l8-7v14Z" } else { "l-8-7v14Z" }) } {}
-                } @else {
-                    text.log-note.is-fault[is_harm].is-end[!is_after] x=(Coord(if is_after { right + 2.0 } else { left - 4.0 })) y=(band.baseline()) { (text) }
                 }
             }
         }

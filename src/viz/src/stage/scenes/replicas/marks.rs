@@ -1,8 +1,10 @@
-//! The marks that all rows use: cells, and the violation badge.
+//! The marks that all rows use: cells, and the notes beside them.
 
 use maud::{Markup, html};
+use model::view::NodeView;
 
 use super::ReplicaScene;
+use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 
 /// The height of the status line above a log.
@@ -13,6 +15,30 @@ pub(super) const TALL_CELL_HEIGHT: f32 = 30.0;
 pub(super) const LOW_CELL_HEIGHT: f32 = 16.0;
 /// The minimum height of a two-line cell.
 pub(super) const TWO_LINE_CELL_HEIGHT_MIN: f32 = 26.0;
+
+/// The minimum height of a cell with text.
+pub(super) const TEXT_CELL_HEIGHT_MIN: f32 = 13.0;
+/// The space after a cell.
+const CELL_GAP: f32 = 2.5;
+/// The style of a value in a large cell.
+pub(super) const LARGE_VALUE: TextStyle = TextStyle::STRONG.larger(3);
+
+/// The weight of a note.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) enum Severity {
+    #[default]
+    Plain,
+    /// Something is failing or at risk.
+    Fault,
+    /// Safety is violated.
+    Harm,
+}
+
+impl Severity {
+    pub(super) const fn style(self) -> TextStyle {
+        if matches!(self, Self::Plain) { TextStyle::MUTED } else { TextStyle::FAULT }
+    }
+}
 
 /// The top and the height of a line of cells.
 #[derive(Clone, Copy)]
@@ -27,8 +53,14 @@ impl CellRow {
         html! { path.is-untold d={ "M" (Coord(left + 1.0)) " " (Coord(self.top + 1.0)) "h11l-11 11Z" } {} }
     }
 
-    pub(super) fn rect(self, left: f32, right: f32) -> Markup {
-        html! { rect x=(Coord(left + 0.75)) y=(Coord(self.top + 0.75)) width=(Coord((right - left - 4.0).max(0.5))) height=(Coord(self.height - 1.5)) {} }
+    pub(super) fn bounds(self, left: f32, right: f32) -> Rect {
+        Rect { left, top: self.top, right, bottom: self.top + self.height }
+    }
+
+    /// Draws a cell, and keeps labels off it.
+    pub(super) fn rect(self, canvas: &mut Canvas, left: f32, right: f32) -> Markup {
+        canvas.reserve(self.bounds(left, right - CELL_GAP));
+        html! { rect x=(Coord(left + 0.75)) y=(Coord(self.top + 0.75)) width=(Coord((right - left - 4.0).max(0.5))) height=(Coord((self.height - 1.5).max(0.5))) {} }
     }
 
     /// Draws the lower half of a hollow cell in the colour of its entry's epoch.
@@ -41,30 +73,54 @@ impl CellRow {
         self.top + self.height / 2.0
     }
 
-    /// Returns the baseline for a single line of text.
-    pub(super) fn baseline(self) -> Coord {
-        Coord(self.middle_y() + 4.2)
+    /// Returns the anchor of words that start at `x`.
+    pub(super) fn start(self, x: f32) -> Anchor {
+        Anchor::start(point(x, self.middle_y()))
     }
 
-    /// Draws a cell's value and, if it fits, a detail under it.
-    pub(super) fn draw_cell_text(self, middle: f32, value: &str, detail: &str, is_large: bool) -> Markup {
-        let centre = self.middle_y();
-        let spread = if self.height >= LARGE_CELL_HEIGHT {
-            3.0
-        } else if self.height > TALL_CELL_HEIGHT {
-            1.5
-        } else {
-            0.0
-        };
+    /// Draws the first wording that fits a cell. The last one is truncated if it has to be.
+    pub(super) fn draw_text(
+        self,
+        canvas: &mut Canvas,
+        (left, right): (f32, f32),
+        style: TextStyle,
+        wordings: &[&str],
+    ) -> Markup {
+        if self.height < TEXT_CELL_HEIGHT_MIN {
+            return Markup::default();
+        }
+        let text = canvas.metrics.fit(style, text_room(right - left), wordings);
+        draw_centred_text(canvas, point(left.midpoint(right - CELL_GAP), self.middle_y()), style, &text)
+    }
+
+    /// Draws a cell's value and, if the cell is tall enough, a wording of its detail under it.
+    pub(super) fn draw_cell_text(
+        self,
+        canvas: &mut Canvas,
+        span: (f32, f32),
+        style: TextStyle,
+        value: &str,
+        details: &[&str],
+    ) -> Markup {
+        if self.height < TWO_LINE_CELL_HEIGHT_MIN || details.iter().all(|detail| detail.is_empty()) {
+            return self.draw_text(canvas, span, style, &[value]);
+        }
+        let offset = (self.height * 0.2).max(5.75);
         html! {
-            @if self.height >= TWO_LINE_CELL_HEIGHT_MIN && !detail.is_empty() {
-                text.is-strong.is-large[is_large] x=(Coord(middle)) y=(Coord(centre - 2.0)) { (value) }
-                text x=(Coord(middle)) y=(Coord(centre + 10.0 + spread)) { (detail) }
-            } @else {
-                text.is-strong.is-large[is_large] x=(Coord(middle)) y=(Coord(centre + if is_large { 5.2 } else { 4.2 })) { (value) }
-            }
+            (Self { top: self.top - offset, ..self }.draw_text(canvas, span, style, &[value]))
+            (Self { top: self.top + offset, ..self }.draw_text(canvas, span, TextStyle::PLAIN, details))
         }
     }
+}
+
+/// Returns the width that text can take in a column of cells.
+pub(super) fn text_room(column_width: f32) -> f32 {
+    column_width - CELL_GAP - 2.5
+}
+
+/// Draws a mark's text.
+pub(super) fn draw_centred_text(canvas: &mut Canvas, at: Point, style: TextStyle, text: &str) -> Markup {
+    canvas.text_in_group(Point::default(), Anchor::middle(at), &Wording::new(style, text))
 }
 
 /// Shortens `x = 7` to `x=7`.
@@ -73,30 +129,41 @@ pub(super) fn short_label(label: &str) -> String {
 }
 
 impl ReplicaScene {
-    /// Estimates the width of a label in bold.
-    pub(super) fn text_width(&self, text: &str) -> f32 {
-        let ems = |letter| match letter {
-            ' ' | ',' | ':' | '’' | 'i' | 'l' => 0.28,
-            'f' | 'r' | 't' => 0.39,
-            'm' | 'w' | 'M' | 'W' => 0.88,
-            'a'..='z' => 0.57,
-            _ => 0.65,
-        };
-        text.chars().map(ems).sum::<f32>() * if self.scene.viewport.is_narrow() { 11.0 } else { 12.0 }
+    /// Returns the part of a server's row that is right of the network.
+    pub(super) fn row_area(&self, node: &NodeView) -> Rect {
+        let (y, half) = (self.scene.position(node.id).y, self.rows.height / 2.0 + 1.0);
+        Rect { left: self.rows.log_left, top: y - half, right: self.rows.log_right + 3.0, bottom: y + half }
     }
 
-    pub(super) fn badge_width(&self, text: &str) -> f32 {
-        self.text_width(text) + 10.0
+    /// Returns the height that a row has under its status line.
+    pub(super) fn height_under_status(&self) -> f32 {
+        let room = self.rows.height - STATUS_LINE_HEIGHT;
+        room - (room - LOW_CELL_HEIGHT).clamp(0.0, 3.0)
     }
 
-    /// Draws text on red, for what must never happen: a lost write, a stale read, two leaders in one term.
-    pub(super) fn draw_violation_badge(&self, left: f32, middle: f32, text: &str) -> Markup {
-        let width = self.badge_width(text);
-        html! {
-            g.badge {
-                rect x=(Coord(left)) y=(Coord(middle - 7.5)) width=(Coord(width)) height="15" {}
-                text x=(Coord(left + width / 2.0)) y=(Coord(middle + 4.2)) { (text) }
-            }
-        }
+    /// Adds a note to a row. A fault may also go at the end of the status line, whose middle is at `status_y`.
+    pub(super) fn add_note(
+        &self,
+        canvas: &mut Canvas,
+        node: &NodeView,
+        label: Label,
+        severity: Severity,
+        status_y: f32,
+    ) {
+        let (label, after_status) =
+            (label.within(self.row_area(node)), Anchor::end(point(self.rows.log_right, status_y)));
+        canvas.label(match severity {
+            Severity::Plain => label,
+            Severity::Fault => label.at(after_status).priority(Priority::High),
+            Severity::Harm => label.at(after_status).required(),
+        });
     }
+}
+
+/// Makes the note about entries that are gone, for either side of their cells.
+pub(super) fn removal_note(cells: Rect, texts: &[&str], severity: Severity) -> Label {
+    let label = Label::new(severity.style(), texts)
+        .at(Anchor::right_of(cells.inflate(-CELL_GAP, 0.0)))
+        .at(Anchor::left_of(cells));
+    if severity == Severity::Harm && cells.height() >= LOW_CELL_HEIGHT { label.badge() } else { label }
 }

@@ -36,14 +36,13 @@ pub(crate) use self::relation::{ARROWHEAD_PATH, Relation};
 pub(crate) use self::ring::vote_segments_path;
 use self::status::pending_vote_candidate;
 pub(crate) use self::writers::{client_colour_number, writer_colour_class};
-use crate::canvas::fingerprint::{fingerprint, hash_point, hash_value};
-use crate::canvas::{Point, side_of_line};
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
+use crate::canvas::{Anchor, Canvas, Label, Point, Priority, TextStyle, point, side_of_line};
 use crate::dom::number::Coord;
 use crate::lab::lesson_run::UnsyncedState;
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::layout::{RowLayout, Scene, linked_majority};
-use crate::stage::name;
 use crate::stage::node::epoch_class;
 
 /// The input for drawing the rows.
@@ -55,16 +54,18 @@ pub(crate) struct ReplicaScene {
     scene: Arc<Scene>,
     rows: RowLayout,
     columns: Vec<Column>,
-    /// The servers' names as the rings show them, if any is long.
+    /// The servers' names as the rings show them.
     abbreviations: Vec<String>,
+    /// Whether the rings have room for the epoch. Otherwise the status line shows it.
+    has_large_rings: bool,
     /// The width reserved left of the logs for votes and timers, or 0.
     election_width: f32,
     /// What is drawn on disks, because this run or the lesson's can lose it.
     on_disks: UnsyncedState,
     /// The left edge of the first entry.
     entries_left: f32,
-    /// The length of the longest entry label, in characters.
-    longest_label: usize,
+    /// The width of the longest entry label, in large text.
+    large_label_width: f32,
     /// The last index of the prefix that all logs share, excluding the newest entry.
     settled_index: u64,
     named_clients: People,
@@ -93,8 +94,9 @@ impl ReplicaScene {
         let removed = || logs.replicas.iter().flat_map(|replica| &replica.removed).map(|removed| &removed.entry);
         let ends = snapshot.view.nodes.iter().map(|node| node.log.last_index).chain(removed().map(|entry| entry.index));
         let entries = logs.replicas.iter().flat_map(|replica| &replica.key_entries).chain(removed());
-        let width = |label: String| label.chars().count() + label.matches(['m', 'w']).count() / 2;
-        let letters = entries.map(|entry| width(marks::short_label(&entry.label))).max().unwrap_or(0);
+        let metrics = scene.viewport.metrics();
+        let widths = entries.map(|entry| metrics.width(TextStyle::STRONG, &marks::short_label(&entry.label)));
+        let label_width = widths.fold(0.0, f32::max);
         let is_election = snapshot.view.elects_by_vote && snapshot.view.clients.is_empty() && scene.ring_radius > 0.0;
         let is_hidden = is_election && is_only_election(&snapshot.view);
         let last = ends.max().filter(|_| values.is_none() && !is_hidden).unwrap_or(0);
@@ -106,7 +108,7 @@ impl ReplicaScene {
             votes: lessons.votes || logs.grants_unsynced_votes,
         };
         let entries_left = rows.log_left + election_width + if on_disks.entries { log::DISK_LABEL_WIDTH } else { 0.0 };
-        let (letter, room) = (letter_width(scene), rows.log_right - entries_left);
+        let room = rows.log_right - entries_left;
         // A short log has room for larger cells.
         let least = if last <= 3 {
             (room / 3.2).min(92.0)
@@ -115,10 +117,10 @@ impl ReplicaScene {
         } else {
             ((room - 28.0) / 4.0).clamp(52.0, 72.0)
         };
-        let cell = (letters as f32 * letter + 11.0).min(room / 2.0 - 5.0).max(least).floor();
+        let cell = (label_width + 11.0).min(room / 2.0 - 5.0).max(least).floor();
         let columns = columns::lay_out(&logs.key_indexes, last, cell, entries_left, rows.log_right);
-        let measures =
-            [rows.top, rows.height, entries_left, cell, letters as f32].map(|measure| u64::from(measure.to_bits()));
+        let measures = [rows.top, rows.height, entries_left, cell, label_width, election_width]
+            .map(|measure| u64::from(measure.to_bits()));
         let of_column =
             |all, one: &Column| fingerprint(&[all, one.last, one.is_full.into(), one.width.to_bits().into()]);
         let layout_fingerprint = columns.iter().fold(fingerprint(&measures), of_column);
@@ -130,11 +132,13 @@ impl ReplicaScene {
             scene: Arc::clone(scene),
             rows,
             columns,
-            abbreviations: name::abbreviations(&snapshot.view.nodes, scene.ring_radius),
+            abbreviations: ring::abbreviations(&snapshot.view, scene),
+            has_large_rings: ring::has_room_for_epoch(&snapshot.view, scene),
             election_width,
             on_disks,
             entries_left,
-            longest_label: letters,
+            large_label_width: label_width * metrics.font_size(marks::LARGE_VALUE)
+                / metrics.font_size(TextStyle::STRONG),
             settled_index,
             named_clients: state.lesson_text.stake.people.clone(),
             stock_key: state.lesson_text.stake.shelf.as_ref().map(|shelf| (shelf.key.clone(), shelf.thing)),
@@ -150,10 +154,6 @@ impl ReplicaScene {
     /// Whether a server only watches the others, which keep logs.
     fn is_monitor(&self, node: &NodeView) -> bool {
         !node.keeps_log && !self.has_values()
-    }
-
-    fn chars_that_fit(&self, width: f32) -> usize {
-        (width / letter_width(&self.scene)) as usize
     }
 
     /// Whether a write of any of the values has to go through the leader.
@@ -192,12 +192,12 @@ impl ReplicaScene {
     }
 
     /// Draws the nth item of [`Self::background_keys`].
-    pub(crate) fn draw_background_item(&self, nth: usize) -> Markup {
+    pub(crate) fn draw_background_item(&self, canvas: &mut Canvas, nth: usize) -> Markup {
         let Some(node) = self.snapshot.view.nodes.get(nth) else {
-            return self
-                .values
-                .as_ref()
-                .map_or_else(|| self.draw_index_header(), |values| self.draw_column_headings(values));
+            return match &self.values {
+                Some(values) => self.draw_column_headings(canvas, values),
+                None => self.draw_index_header(canvas),
+            };
         };
         let (at, half) = (self.scene.position(node.id), self.rows.height / 2.0 - 1.0);
         let epoch = self.tint_epoch(node);
@@ -242,33 +242,26 @@ impl ReplicaScene {
         html! { polygon.majority points={ @for at in around { (Coord(at.x)) "," (Coord(at.y)) " " } } {} }
     }
 
-    /// Draws the indexes above the logs. The first folded run shows its range if that fits.
-    fn draw_index_header(&self) -> Markup {
-        let y = Coord(self.rows.top - 5.0);
-        let label = |column: &Column| {
+    /// Draws the indexes above the logs. Of the folded runs only the first shows its range: the others lie between
+    /// numbered cells.
+    fn draw_index_header(&self, canvas: &mut Canvas) -> Markup {
+        let mut add = |text: &str, anchor: fn(Point) -> Anchor, x: f32, priority| {
+            canvas.label(
+                Label::new(TextStyle::FAINT, &[text]).at(anchor(point(x, self.rows.top - 9.0))).priority(priority),
+            );
+        };
+        for column in self.columns.iter().filter(|column| column.is_full || column.first == 1) {
             let mut text = column.first.to_string();
             if column.last > column.first {
                 text = [&text, "–", &column.last.to_string()].concat();
             }
-            // The first run's label may overflow a little. Later runs need none: the cells around them are numbered.
-            let room = if column.is_full {
-                column.width
-            } else if column.first == 1 {
-                column.width + 10.0
-            } else {
-                0.0
-            };
-            (text.chars().count() <= self.chars_that_fit(room)).then_some(text)
-        };
-        html! {
-            g.indexes {
-                @if let Some(majority) = self.connected_majority() { (self.draw_majority_area(majority)) }
-                @if !self.columns.is_empty() && self.scene.ring_radius > 0.0 { text.is-end x=(Coord(self.entries_left - 14.0)) y=(y) { "entry" } }
-                @for column in &self.columns {
-                    @if let Some(text) = label(column) { text x=(Coord(column.left + column.width / 2.0)) y=(y) { (text) } }
-                }
-            }
+            let priority = if column.is_full { Priority::Normal } else { Priority::Low };
+            add(&text, Anchor::middle, column.left + column.width / 2.0, priority);
         }
+        if !self.columns.is_empty() {
+            add("entry", Anchor::end, self.entries_left - 14.0, Priority::Low);
+        }
+        html! { g { @if let Some(majority) = self.connected_majority() { (self.draw_majority_area(majority)) } } }
     }
 
     /// Returns the key and fingerprint of each item on the right: a server's status line, and its log or values.
@@ -279,7 +272,7 @@ impl ReplicaScene {
             .leader()
             .map(|leader| (leader.epoch, self.replica(leader).commit_progress.map(|last| last.index)));
         let twice = self.logs.replicas.iter().filter(|one| matches!(one.decision, Some(Decision::VotedTwice(..))));
-        let shared = hash_value(&(leader, twice.count(), self.settled_index, &self.values, self.scene.sides.len()));
+        let shared = hash_value(&(leader, twice.count(), self.settled_index, &self.values));
         let shared = (shared, (self.election_width > 0.0).then(|| (self.first_to_time_out(), self.on_disks.votes)));
         let of = |node: &NodeView| {
             let (log, place) = (&node.log, hash_point(self.scene.position(node.id)));
@@ -293,13 +286,16 @@ impl ReplicaScene {
                 timer,
                 shared,
                 self.voter_statuses(node),
+                self.has_values() && self.is_cut_off_from_home(node),
+                self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some()),
+                hash_text(&node.name),
             );
             (
                 node.id.0.into(),
                 fingerprint(&[
                     self.layout_fingerprint,
                     place,
-                    hash_value(&(self.replica(node), ends, self.server_status(node), self.log_annotation(node))),
+                    hash_value(&(self.replica(node), ends, self.server_status(node, false), self.log_annotation(node))),
                 ]),
             )
         };
@@ -307,12 +303,12 @@ impl ReplicaScene {
     }
 
     /// Draws the nth item of [`Self::data_keys`].
-    pub(crate) fn draw_data_item(&self, nth: usize) -> Markup {
+    pub(crate) fn draw_data_item(&self, canvas: &mut Canvas, nth: usize) -> Markup {
         let node = &self.snapshot.view.nodes[nth];
         match &self.values {
-            Some(values) => self.draw_stored_values(node, values),
-            None if node.keeps_log => self.draw_log(node),
-            None => self.draw_monitor_row(node),
+            Some(values) => self.draw_stored_values(canvas, node, values),
+            None if node.keeps_log => self.draw_log(canvas, node),
+            None => self.draw_monitor_row(canvas, node),
         }
     }
 }
@@ -336,17 +332,4 @@ pub(crate) fn settled_index(state: &LabState, snapshot: &Snapshot) -> u64 {
 /// Whether the run is only an election: no clients, and at most the first leader's no-op in the logs.
 pub(crate) fn is_only_election(view: &View) -> bool {
     view.elects_by_vote && view.clients.is_empty() && view.nodes.iter().all(|node| node.log.last_index <= 1)
-}
-
-/// Returns the width of an average character, with a little to spare.
-fn letter_width(scene: &Scene) -> f32 {
-    if scene.viewport.is_narrow() { 5.9 } else { 6.5 }
-}
-
-/// Shortens a text to `letters` characters, with an ellipsis.
-fn truncate(text: &str, letters: usize) -> String {
-    if text.chars().count() <= letters {
-        return text.to_owned();
-    }
-    text.chars().take(letters.saturating_sub(1)).chain(['…']).collect()
 }

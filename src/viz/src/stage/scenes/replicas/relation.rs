@@ -4,10 +4,9 @@ use maud::{Markup, html};
 use model::view::{Decision, MessageShape, NodeView, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
-use super::marks::CellRow;
 use super::status::old_and_new_leader_obeyed_by;
 use super::{ReplicaScene, pending_vote_candidate};
-use crate::canvas::{Point, point};
+use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::layout::LinkGeometry;
@@ -85,7 +84,7 @@ impl Relation {
     }
 
     /// Draws its arrowhead or label on a link. `word` is the protocol's name for an epoch.
-    pub(crate) fn draw(self, link: &LinkGeometry, word: &str) -> Markup {
+    pub(crate) fn draw(self, canvas: &mut Canvas, link: &LinkGeometry, word: &str) -> Markup {
         let toward = |id| if id == link.b { (link.from, link.to) } else { (link.to, link.from) };
         let arrowhead = |to, part: f32| {
             let (from, end) = toward(to);
@@ -97,39 +96,32 @@ impl Relation {
             Self::Vote { to, .. } | Self::DoubleVote { to } => arrowhead(to, 0.6),
             Self::Refuses { by } => {
                 let (from, end) = toward(by);
-                let at = end.lerp(from, (9.0 / from.distance(end).max(1.0)).min(0.5));
-                html! { g.badge { circle cx=(Coord(at.x)) cy=(Coord(at.y)) r="10" {} text x=(Coord(at.x)) y=(Coord(at.y + 3.5)) { "no" } } }
+                let mut label = Label::new(TextStyle::STRONG, &["no"]).badge().priority(Priority::High);
+                for distance in [10.0, 18.0, 28.0, 40.0] {
+                    label = label.at(Anchor::middle(end.lerp(from, (distance / from.distance(end).max(1.0)).min(0.5))));
+                }
+                canvas.label(label);
+                html! {}
             }
             Self::Deposes { leader, epoch } => {
-                let band = |y: f32| CellRow { top: y - 9.0, height: 18.0 };
-                let words = [word, " ", &epoch.to_string()].concat();
-                let half = words.len() as f32 * 3.3 + 5.0;
-                let at = label_centre_beside(link, point(half, 9.0));
-                html! {
-                    g.is-deposing { (arrowhead(leader, 1.0)) }
-                    @if link.from.distance(link.to) > 2.0 * half + 24.0 {
-                        g.cell.is-known.(epoch_class(epoch)) { (band(at.y).rect(at.x - half, at.x + half + 2.0)) (band(at.y).draw_cell_text(at.x, &words, "", false)) }
-                    }
-                }
+                add_label_beside(canvas, link, &[word, " ", &epoch.to_string()].concat());
+                html! { g.is-deposing { (arrowhead(leader, 1.0)) } }
             }
-            Self::Follows { latency: Some(latency), .. }
-                if link.quality_overrides == (None, None) && link.from.distance(link.to) > 36.0 =>
-            {
-                let at = link.from.lerp(link.to, 0.5);
-                let is_left = (link.to.x - link.from.x) * (link.to.y - link.from.y) < 1.0;
-                let (dx, dy) = if is_left { (-10.0, -3.0) } else { (9.0, 0.0) };
-                html! { text.latency.is-end[is_left] x=(Coord(at.x + dx)) y=(Coord(at.y + dy)) { (latency.to_string()) } }
+            Self::Follows { latency: Some(latency), .. } if link.quality_overrides == (None, None) => {
+                add_label_beside(canvas, link, &latency.to_string());
+                html! {}
             }
             Self::Follows { .. } | Self::Asks => html! {},
         }
     }
 }
 
-/// Returns the centre of a label of some half size, above the middle of a link and clear of its messages.
-fn label_centre_beside(link: &LinkGeometry, half: Point) -> Point {
-    const CLEARANCE: f32 = 5.0;
-    let (middle, length) = (link.from.lerp(link.to, 0.5), link.from.distance(link.to).max(1.0));
-    let (dx, dy) = ((link.to.x - link.from.x) / length, (link.to.y - link.from.y) / length);
-    let distance = (half.x * dy.abs() + half.y * dx.abs() + CLEARANCE).copysign(dx);
-    point(middle.x + dy * distance, middle.y - dx * distance)
+/// Adds a label beside the middle of a link, clear of its messages if there is room.
+fn add_label_beside(canvas: &mut Canvas, link: &LinkGeometry, text: &str) {
+    let middle = Rect::around(link.from.lerp(link.to, 0.5), 3.0, 3.0);
+    let (left, right) = (Anchor::left_of(middle), Anchor::right_of(middle));
+    let rises = (link.to.x - link.from.x) * (link.to.y - link.from.y) < 1.0;
+    let (upper, lower) = if rises { (left, right) } else { (right, left) };
+    let label = Label::new(TextStyle::STRONG.class("halo"), &[text]);
+    canvas.label(label.at(upper.by_bottom()).at(lower.by_top()).at(Anchor::middle(middle.centre())));
 }

@@ -5,8 +5,9 @@ use model::quorum::QuorumSizeRule;
 use model::view::{CommitProgress, Decision, MessageShape, NodeView, ReadLease, Refusal, Role, Status};
 use sim::{ProcessId, Span};
 
-use super::marks::{CellRow, LOW_CELL_HEIGHT};
+use super::marks::{CellRow, LOW_CELL_HEIGHT, Severity, draw_centred_text};
 use super::{ReplicaScene, pending_vote_candidate};
+use crate::canvas::{Canvas, Label, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
@@ -16,19 +17,9 @@ const EPOCH_CHIP_WIDTH: f32 = 20.0;
 /// One annotation in several wordings, longest first.
 #[derive(Debug, Default, Hash)]
 pub(super) struct LogAnnotation {
-    pub(super) texts: Vec<String>,
+    texts: Vec<String>,
     severity: Severity,
     gauge: Option<Gauge>,
-}
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-enum Severity {
-    #[default]
-    Plain,
-    /// Something is failing or at risk.
-    Fault,
-    /// Safety is violated.
-    Harm,
 }
 
 /// A small drawing in front of an annotation.
@@ -65,7 +56,11 @@ impl Gauge {
         }
     }
 
-    fn draw(self, left: f32, width: f32, y: f32) -> Markup {
+    fn draw(self, canvas: &mut Canvas, left: f32, width: f32, band: CellRow) -> Markup {
+        let y = band.middle_y();
+        let height = band.height.min(LOW_CELL_HEIGHT);
+        let band = CellRow { top: y - height / 2.0, height };
+        canvas.reserve(band.bounds(left, left + width));
         let line = |share: f32| format!("M{} {}h{}", Coord(left), Coord(y), Coord((width - 6.0) * share));
         match self {
             Self::Copies(CommitProgress { copies, servers, epoch, .. }) => html! {
@@ -74,11 +69,10 @@ impl Gauge {
                 }
             },
             Self::LastEpochs(candidate, voter) => html! {
-                @let band = CellRow { top: y - LOW_CELL_HEIGHT / 2.0, height: LOW_CELL_HEIGHT };
                 @for (epoch, x) in [(candidate, left), (voter, left + EPOCH_CHIP_WIDTH + 15.0)] {
-                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(x, x + EPOCH_CHIP_WIDTH + 2.0)) (band.draw_cell_text(x + EPOCH_CHIP_WIDTH / 2.0, &epoch.to_string(), "", false)) }
+                    g.cell.is-known.(epoch_class(epoch)) { (band.rect(canvas, x, x + EPOCH_CHIP_WIDTH + 2.0)) (band.draw_text(canvas, (x, x + EPOCH_CHIP_WIDTH + 2.0), TextStyle::STRONG, &[&epoch.to_string()])) }
                 }
-                text.is-strong x=(Coord(left + EPOCH_CHIP_WIDTH + 3.5)) y=(band.baseline()) { ">" }
+                (draw_centred_text(canvas, point(left + EPOCH_CHIP_WIDTH + 7.5, y), TextStyle::STRONG, ">"))
             },
             Self::Lease(ReadLease { remaining, duration }) => html! {
                 path.gauge-track d=(line(1.0)) {}
@@ -101,7 +95,9 @@ impl ReplicaScene {
             }
             return LogAnnotation::harm(&[
                 &["confirmed, but ", name, " doesn’t have it"],
-                &["confirmed, not on ", name],
+                &["confirmed, not on ", self.short_server_name(leader.id)],
+                &["not on ", self.short_server_name(leader.id)],
+                &["at risk"],
             ]);
         }
         let is_rival = |other: &&NodeView| {
@@ -110,7 +106,11 @@ impl ReplicaScene {
         };
         if let Some(rival) = self.snapshot.view.nodes.iter().find(is_rival) {
             let word = self.snapshot.view.epoch_word;
-            return LogAnnotation::harm(&[&[&rival.name, " leads the same ", word], &["so does ", &rival.name]]);
+            return LogAnnotation::harm(&[
+                &[&rival.name, " leads the same ", word],
+                &[self.short_server_name(rival.id), " leads too"],
+                &["2 leaders"],
+            ]);
         }
         if replica.synced_index < node.log.last_index {
             let acked = if self.logs.acks_unsynced_entries && node.role == Role::Follower { "acked, but " } else { "" };
@@ -129,7 +129,7 @@ impl ReplicaScene {
             let remark = match (lease.remaining, newer_leader) {
                 (Span::ZERO, _) => LogAnnotation::plain(&[&["lease expired"]]),
                 (_, None) => LogAnnotation::plain(&[&["read lease: ", &ms, " ms left"], &short]),
-                _ => LogAnnotation::harm(&[&["thinks its lease has ", &ms, " ms left"], &short]),
+                _ => LogAnnotation::harm(&[&["thinks its lease has ", &ms, " ms left"], &short, &["old lease"]]),
             };
             return LogAnnotation { gauge: Some(Gauge::Lease(lease)), ..remark };
         }
@@ -163,9 +163,11 @@ impl ReplicaScene {
             Some(Decision::LostQuorum) if node.machine.is_faulty() => {
                 LogAnnotation::plain(&[&["no majority responded"], &["no majority"]])
             }
-            Some(Decision::ReadLocally) if newer_leader.is_some() => {
-                LogAnnotation::harm(&[&["answered from its own, outdated copy"], &["read its own copy"]])
-            }
+            Some(Decision::ReadLocally) if newer_leader.is_some() => LogAnnotation::harm(&[
+                &["answered from its own, outdated copy"],
+                &["read its own copy"],
+                &["stale read"],
+            ]),
             Some(Decision::ReadLocally) => {
                 LogAnnotation::plain(&[&["answered from its own copy"], &["read its own copy"]])
             }
@@ -343,35 +345,39 @@ impl ReplicaScene {
     }
 
     /// Draws the annotation under the log, or else after its last entry, if it fits.
-    pub(super) fn draw_log_annotation(&self, node: &NodeView, cells: CellRow, under: CellRow) -> Markup {
+    pub(super) fn draw_log_annotation(
+        &self,
+        canvas: &mut Canvas,
+        node: &NodeView,
+        cells: CellRow,
+        under: CellRow,
+        status_y: f32,
+    ) -> Markup {
         let LogAnnotation { texts, severity, gauge } = self.log_annotation(node);
-        let synced = self.replica(node).synced_index;
-        let (left, band) = match severity {
-            _ if under.height < LOW_CELL_HEIGHT => (self.entry_left_edge(node.log.last_index + 1) + 3.0, cells),
-            Severity::Fault if synced < node.log.last_index => {
-                (self.entry_left_edge(synced + 1).min(self.rows.log_right - 64.0), under)
-            }
-            _ => (self.rows.log_left, under),
-        };
+        let Some(shortest) = texts.last() else { return Markup::default() };
         if let Some(Gauge::Lease(lease)) = gauge
-            && let Some(clocks) = self.draw_lease_bars(node, lease, under)
+            && let Some(clocks) = self.draw_lease_bars(canvas, node, lease, under)
         {
             return clocks;
         }
-        let x = left + gauge.map_or(0.0, |gauge| gauge.width(self.rows.log_right - left));
-        let width = |text| if severity == Severity::Harm { self.badge_width(text) } else { self.text_width(text) };
-        html! {
-            @if let Some(text) = texts.iter().find(|text| x + width(text) <= self.rows.log_right + 2.0) {
-                @if let Some(gauge) = gauge { (gauge.draw(left, x - left, band.middle_y())) }
-                @if severity == Severity::Harm {
-                    // Keep the badge as close as possible to the write that it describes.
-                    @let doomed = self.replica(node).acked_indexes_that_leader_lacks.iter().min().filter(|_| under.height >= LOW_CELL_HEIGHT);
-                    (self.draw_violation_badge(doomed.map_or(x, |index| self.entry_left_edge(*index).min(self.rows.log_right - width(text)).max(x)), band.middle_y(), text))
-                } @else {
-                    text.log-note.is-fault[severity == Severity::Fault] x=(Coord(x)) y=(band.baseline()) { (text) }
-                }
-            }
-        }
+        let (replica, has_own_line) = (self.replica(node), under.height >= LOW_CELL_HEIGHT);
+        // The note stays close to the entry that it describes.
+        let subject = match severity {
+            Severity::Harm => replica.acked_indexes_that_leader_lacks.iter().min().copied(),
+            _ => Some(replica.synced_index + 1).filter(|index| *index <= node.log.last_index),
+        };
+        let (left, band) = if has_own_line {
+            (subject.map_or(self.rows.log_left, |index| self.entry_left_edge(index)), under)
+        } else {
+            (self.entry_left_edge(node.log.last_index + 1) + 3.0, cells)
+        };
+        let room = self.rows.log_right - left;
+        let gauge = gauge.filter(|gauge| gauge.width(room) + canvas.text_width(severity.style(), shortest) <= room);
+        let indent = gauge.map_or(0.0, |gauge| gauge.width(room));
+        let label = Label::new(severity.style(), &texts).at(band.start(left + indent)).sliding();
+        let label = if severity == Severity::Harm && has_own_line { label.badge() } else { label };
+        self.add_note(canvas, node, label, severity, status_y);
+        gauge.map(|gauge| gauge.draw(canvas, left, indent, band)).unwrap_or_default()
     }
 
     fn vote_refusal_note(&self, node: &NodeView, sender: ProcessId, reason: Refusal) -> LogAnnotation {

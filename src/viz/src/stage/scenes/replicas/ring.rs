@@ -3,61 +3,69 @@
 use core::f32::consts::TAU;
 
 use maud::{Markup, html};
-use model::view::{NodeView, Role, RoleDetail, Status};
+use model::view::{NodeView, Role, RoleDetail, Status, View};
 use model::words::epoch_ring_label;
 
 use super::ReplicaScene;
 use crate::canvas::fingerprint::hash_value;
+use crate::canvas::symbols::{draw_fault_badge, fault_badge_circle};
+use crate::canvas::{Anchor, Canvas, Point, Rect, TextStyle, Wording, point};
 use crate::dom::number::{Coord, sin_cos};
-use crate::stage::name;
+use crate::stage::layout::Scene;
 use crate::stage::node::timer_arc_path;
 
-impl ReplicaScene {
-    /// Whether the rings have room for the epoch. Otherwise the status line shows it.
-    pub(super) fn has_large_rings(&self) -> bool {
-        let view = &self.snapshot.view;
-        let digits = view.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).max(1).ilog10() as usize + 1;
-        let letters = if self.has_values() { 6 } else { view.epoch_word.len() + 1 + digits };
-        // Two digits are spaced tightly, so they count as one.
-        let letters = letters - usize::from(digits == 2);
-        self.scene.ring_radius >= 25.0 + 2.5 * (letters as f32 - 6.0)
-    }
+/// The width of an abbreviated name, in rows that have no rings.
+const SHORT_NAME_WIDTH: f32 = 90.0;
 
+/// Returns the width that a name can take in a ring.
+fn name_room(radius: f32) -> f32 {
+    radius * 1.7
+}
+
+/// Returns each server's name as its ring shows it.
+pub(super) fn abbreviations(view: &View, scene: &Scene) -> Vec<String> {
+    let width = if scene.ring_radius > 0.0 { name_room(scene.ring_radius) } else { SHORT_NAME_WIDTH };
+    let metrics = scene.viewport.metrics();
+    view.nodes.iter().map(|node| metrics.abbreviate(TextStyle::SMALL_NAME, width, &node.name, &view.nodes)).collect()
+}
+
+/// Whether the latest epoch fits under the name in a ring.
+pub(super) fn has_room_for_epoch(view: &View, scene: &Scene) -> bool {
+    let label = epoch_ring_label(view.epoch_word, view.nodes.iter().map(|node| node.epoch).fold(1, u64::max));
+    scene.ring_radius >= 22.0
+        && scene.viewport.metrics().width(TextStyle::PLAIN, &label) <= 2.0 * scene.ring_radius - 7.0
+}
+
+impl ReplicaScene {
     /// Hashes what [`Self::draw_ring`] shows beyond the server's view.
     pub(crate) fn ring_fingerprint(&self, node: &NodeView) -> u64 {
-        hash_value(&(self.replica(node).election, node.role_detail, self.has_large_rings(), self.is_unstarted(node)))
+        hash_value(&(self.replica(node).election, node.role_detail, self.has_large_rings, self.is_unstarted(node)))
     }
 
-    pub(crate) fn draw_ring(&self, node: &NodeView) -> Markup {
+    pub(crate) fn draw_ring(&self, canvas: &mut Canvas, node: &NodeView) -> Markup {
         let (view, radius, election) = (&self.snapshot.view, self.scene.ring_radius, self.replica(node).election);
         let is_up = node.status != Status::Down;
         let timer = self.election_timer(node).filter(|_| is_up && node.heartbeat_timer.is_none());
-        let has_epoch = self.has_large_rings() && is_up && node.epoch > 0 && !self.is_monitor(node);
+        let has_epoch = self.has_large_rings && is_up && node.epoch > 0 && !self.is_monitor(node);
         let epoch = epoch_ring_label(view.epoch_word, node.epoch);
         let is_candidate = is_up && node.role == Role::Candidate && !election.voters.is_empty();
         let voters = election.deciding_voters(election.votes);
-        let corner = Coord(radius * 0.78);
+        let (at, room) = (self.scene.position(node.id), point(name_room(radius), 2.0 * radius));
+        let name = canvas.metrics.fit_name(self.short_server_name(node.id), "", room).unwrap_or_default();
+        let badge = fault_badge_circle(Rect::around(Point::default(), radius, radius));
+        let has_badge = node.status != Status::Up && !self.is_unstarted(node);
+        if has_badge {
+            canvas.reserve(Rect::between(badge.0, point(badge.0.x + badge.1, badge.0.y - badge.1)).translate(at));
+        }
         html! {
             @if let Some(timer) = timer { path.timer d=(timer_arc_path(timer, view.at, self.scene.timer_radius())) {} }
             circle.focus-ring r=(Coord(radius + 7.0)) {}
-            @if self.is_monitor(node) {
-                @let half = radius * 0.8;
-                rect.ring.t0 x=(Coord(-half)) y=(Coord(-half)) width=(Coord(2.0 * half)) height=(Coord(2.0 * half)) rx="6" {}
-            } @else {
-                circle.ring r=(Coord(radius)) {}
-            }
+            circle.ring.t0[self.is_monitor(node)] r=(Coord(radius)) {}
             @if node.role_detail == Some(RoleDetail::Learner) { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }
             @if is_candidate { path.votes-won d=(vote_segments_path(election.votes.intersection(voters).len(), voters.len(), radius)) {} }
-            @if node.status == Status::Paused {
-                path.bars d={ "M" (Coord(-radius * 0.5)) " " (Coord(-radius * 0.86)) "v" (Coord(radius * 1.72)) "m" (Coord(radius)) " 0v" (Coord(-radius * 1.72)) } {}
-            }
-            @if let Some(name) = name::draw_condensed_name(self.short_server_name(node.id), if self.is_monitor(node) { radius * 0.8 } else { radius }, 6.0, if has_epoch { -1.0 } else { 4.5 }) { (name) } @else {
-                text.pt.is-long[node.name.len() > 2].is-alone[!has_epoch] y=(if has_epoch { "-1" } else { "6.5" }) { (self.short_server_name(node.id)) }
-            }
-            @if has_epoch { " " text.pt-term.is-tight[node.epoch >= 10] y="12.5" { (epoch) } }
-            @if !is_up && !self.is_unstarted(node) {
-                g.crashed transform={ "translate(" (corner) " -" (corner) ")" } { circle r="9" {} path.fault-x d="M-4-4 4 4M4-4-4 4" {} }
-            }
+            (canvas.text_in_group(at, Anchor::middle(point(0.0, if has_epoch { -8.0 } else { 0.0 })), &name))
+            @if has_epoch { " " (canvas.text_in_group(at, Anchor::middle(point(0.0, 7.5)), &Wording::new(TextStyle::MUTED, &epoch))) }
+            @if has_badge { (draw_fault_badge(node.status, badge)) }
         }
     }
 }

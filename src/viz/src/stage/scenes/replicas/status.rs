@@ -1,11 +1,10 @@
 //! The status line above a log: what the server is doing, and what is wrong with it.
 
-use maud::{Markup, html};
 use model::view::{Decision, MarkKind, NodeView, ReplicaView, Role, RoleDetail, Status};
 use sim::ProcessId;
 
-use super::{ReplicaScene, truncate};
-use crate::dom::number::Coord;
+use super::ReplicaScene;
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::describe_faults;
 
@@ -13,13 +12,34 @@ use crate::stage::node::describe_faults;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct StatusLine {
     /// An activity that should stand out: `leads term 3`.
-    pub(super) emphasised_text: String,
+    strong: String,
+    /// The same in fewer words, if there are any.
+    brief: &'static str,
     /// The rest: `follows A`.
-    pub(super) plain_text: String,
-    /// Any fault: `is down`.
-    pub(super) fault_text: String,
-    /// Whether the server's whole name would leave no room for these.
-    is_abbreviated: bool,
+    plain: String,
+    /// A detail for where there is room: `, term 3`.
+    extra: String,
+    /// Any faults, the cause first: `is down`.
+    fault: String,
+}
+
+impl StatusLine {
+    /// Returns its strong, plain, extra and fault parts, in ever shorter forms.
+    fn forms(&self) -> [[&str; 4]; 6] {
+        let Self { strong, brief, plain, extra, fault } = self;
+        let brief = if brief.is_empty() { strong.as_str() } else { *brief };
+        let cause = fault.split(", ").next().unwrap_or_default();
+        let last =
+            if fault.is_empty() { [brief, "", "", ""] } else { ["", "", "", cause.split(':').next().unwrap_or(cause)] };
+        [
+            [strong, plain, extra, fault],
+            [strong, plain, "", fault],
+            [strong, "", "", fault],
+            [strong, "", "", cause],
+            [brief, "", "", cause],
+            last,
+        ]
+    }
 }
 
 /// Returns the candidate that a follower has voted for, until it hears from a leader.
@@ -48,20 +68,35 @@ pub(super) fn old_and_new_leader_obeyed_by(
 }
 
 impl ReplicaScene {
-    /// Draws a server's name and status.
-    pub(super) fn draw_status_line(&self, node: &NodeView, baseline: f32) -> Markup {
-        let status = self.server_status(node);
-        html! {
-            text.status x=(Coord(self.rows.log_left)) y=(Coord(baseline)) {
-                tspan.who { (if status.is_abbreviated { self.short_server_name(node.id) } else { &node.name }) } " " tspan.is-strong { (status.emphasised_text) } (status.plain_text) tspan.is-fault { (status.fault_text) }
+    /// Adds a server's name and status, with their middle at `y`.
+    pub(super) fn add_status_line(&self, canvas: &mut Canvas, node: &NodeView, y: f32) {
+        let (area, lines) = (self.row_area(node), [false, true].map(|is_short| self.server_status(node, is_short)));
+        let is_long = self.short_server_name(node.id) != node.name;
+        let style = if is_long { TextStyle::SMALL_NAME } else { TextStyle::NAME }.class("muted");
+        let name = canvas.metrics.abbreviate(style, area.width() * 0.6, &node.name, &self.snapshot.view.nodes);
+        let (mut label, mut last_width) = (Label::of(Wording::default()), area.width());
+        let (whole, short) = (lines[0].forms(), lines[1].forms());
+        let mut forms: Vec<_> = whole.into_iter().zip(short).flat_map(<[_; 2]>::from).collect();
+        forms.dedup();
+        forms.retain(|form| *form != [""; 4]);
+        forms.push([""; 4]);
+        for [strong, plain, extra, fault] in forms {
+            let comma = if fault.is_empty() || strong.is_empty() && plain.is_empty() { "" } else { ", " };
+            let wording = Wording::new(style, &[&name, " "].concat())
+                .then(TextStyle::STRONG, strong)
+                .then(TextStyle::MUTED, &[plain, extra, comma].concat())
+                .then(TextStyle::FAULT, fault);
+            let width = wording.size(canvas.metrics).x;
+            if width < last_width {
+                (label, last_width) = (label.or(wording), width);
             }
         }
+        canvas.label(label.at(Anchor::start(point(area.left, y))).key(0).required());
     }
 
-    /// Returns a server's name, abbreviated if it is long.
+    /// Returns a server's name as its ring shows it.
     pub(super) fn short_server_name(&self, id: ProcessId) -> &str {
-        let full = || self.snapshot.node(id).map(|node| &node.name);
-        self.abbreviations.get(id.index()).or_else(full).map_or("", String::as_str)
+        self.abbreviations.get(id.index()).map_or("", String::as_str)
     }
 
     /// Whether the link between two servers is cut, in either direction.
@@ -98,14 +133,17 @@ impl ReplicaScene {
         self.snapshot.leader().filter(|leader| leader.epoch > node.epoch)
     }
 
-    pub(super) fn server_status(&self, node: &NodeView) -> StatusLine {
+    /// Describes a server. With `is_short`, it abbreviates the names of the others.
+    pub(super) fn server_status(&self, node: &NodeView, is_short: bool) -> StatusLine {
+        let name = |id| {
+            self.snapshot.node(id).filter(|_| !is_short).map_or_else(|| self.short_server_name(id), |one| &*one.name)
+        };
         let (view, replica) = (&self.snapshot.view, self.replica(node));
         let election = replica.election;
         let epoch = [view.epoch_word, " ", &node.epoch.to_string()].concat();
-        let in_epoch = if self.has_large_rings() || node.epoch == 0 { String::new() } else { [", ", &epoch].concat() };
+        let in_epoch = if self.has_large_rings || node.epoch == 0 { String::new() } else { [", ", &epoch].concat() };
         let role = |article: &str| ["is ", article, " ", &node.role_name.to_ascii_lowercase()].concat();
         let rule = || [", ", self.logs.commit_rule].concat();
-        // The last part is left out if there is no room for it.
         let (strong, plain, extra) = match node.role {
             _ if self.is_unstarted(node) && !self.snapshot.is_voter(node.id) => {
                 (String::new(), "isn’t running".to_owned(), ", and isn’t a member".to_owned())
@@ -127,8 +165,7 @@ impl ReplicaScene {
             }
             _ if !node.keeps_log => {
                 let is_silent = |other: &&NodeView| self.is_out_of_reach(node, other.id);
-                let silent: Vec<_> =
-                    view.nodes.iter().filter(is_silent).map(|other| self.short_server_name(other.id)).collect();
+                let silent: Vec<_> = view.nodes.iter().filter(is_silent).map(|other| name(other.id)).collect();
                 let extra = if silent.is_empty() {
                     String::new()
                 } else {
@@ -154,11 +191,9 @@ impl ReplicaScene {
                 let voters = [", ", &election.voters.len().to_string(), " voters"].concat();
                 let extra = match replica.decision {
                     _ if !is_all => voters,
-                    Some(Decision::Elected(_)) if self.election_width == 0.0 => [
-                        ", elected by ",
-                        &election.votes.iter().map(|id| self.short_server_name(id)).collect::<Vec<_>>().join(", "),
-                    ]
-                    .concat(),
+                    Some(Decision::Elected(_)) if self.election_width == 0.0 => {
+                        [", elected by ", &election.votes.iter().map(name).collect::<Vec<_>>().join(", ")].concat()
+                    }
                     _ => String::new(),
                 };
                 (["leads ", &epoch].concat(), String::new(), extra)
@@ -183,7 +218,7 @@ impl ReplicaScene {
             Role::Follower if let Some(Decision::SteppedDown(id)) = replica.decision => (
                 "stepped down".to_owned(),
                 String::new(),
-                [": ", self.short_server_name(id), " told it of a later ", view.epoch_word].concat(),
+                [": ", name(id), " told it of a later ", view.epoch_word].concat(),
             ),
             Role::Follower if replica.decision == Some(Decision::LostQuorum) => {
                 ("stepped down".to_owned(), String::new(), ": no majority responds".to_owned())
@@ -199,7 +234,7 @@ impl ReplicaScene {
                     (role("a"), String::new(), ": no vote".to_owned())
                 }
                 _ if !self.snapshot.is_voter(node.id) => (String::new(), "isn’t a member".to_owned(), String::new()),
-                (Some(id), _) => (["voted for ", self.short_server_name(id)].concat(), String::new(), in_epoch),
+                (Some(id), _) => (["voted for ", name(id)].concat(), String::new(), in_epoch),
                 (None, Some(id)) if id != node.id => {
                     let leads = self.snapshot.node(id).is_some_and(|one| one.role == Role::Leader);
                     let verb = if self.is_link_cut(node.id, id) {
@@ -211,7 +246,7 @@ impl ReplicaScene {
                     } else {
                         "waits for "
                     };
-                    (String::new(), [verb, self.short_server_name(id)].concat(), in_epoch)
+                    (String::new(), [verb, name(id)].concat(), in_epoch)
                 }
                 _ => (String::new(), "knows no leader".to_owned(), in_epoch),
             },
@@ -228,7 +263,7 @@ impl ReplicaScene {
                 if self.snapshot.is_voter(node.id) { "is a voter, but never ran" } else { "" }.to_owned()
             }
             Status::Down if self.is_empty_since_wipe(node) => "is down, its disk wiped".to_owned(),
-            Status::Up if self.is_empty_since_wipe(node) => ", has an empty disk".to_owned(),
+            Status::Up if self.is_empty_since_wipe(node) => "has an empty disk".to_owned(),
             Status::Down if matches!(replica.decision, Some(Decision::ForgotVote(_))) => {
                 "is down, its vote is lost".to_owned()
             }
@@ -237,53 +272,30 @@ impl ReplicaScene {
             }
             Status::Down => "is down".to_owned(),
             Status::Up if let Some(Decision::VotedTwice(first, second)) = replica.decision => {
-                [", voted twice: ", self.short_server_name(first), ", then ", self.short_server_name(second)].concat()
+                ["voted twice: ", name(first), ", then ", name(second)].concat()
             }
-            Status::Up if let Some(Decision::ForgotVote(id)) = replica.decision => [
-                if self.scene.viewport.is_narrow() { "" } else { ", restarted" },
-                ", forgot its vote for ",
-                self.short_server_name(id),
-            ]
-            .concat(),
+            Status::Up if let Some(Decision::ForgotVote(id)) = replica.decision => {
+                [if is_short { "" } else { "restarted and " }, "forgot its vote for ", name(id)].concat()
+            }
             Status::Up if let Some([old, new]) = old_and_new_leader_obeyed_by(&self.snapshot, node, replica) => {
-                ["obeys both ", self.short_server_name(old), " and ", self.short_server_name(new)].concat()
+                ["obeys both ", name(old), " and ", name(new)].concat()
             }
             Status::Paused if strong.is_empty() && plain.is_empty() => "is paused".to_owned(),
-            Status::Paused => ", paused".to_owned(),
+            Status::Paused => "paused".to_owned(),
             Status::Up if replica.is_vote_unsynced && pending_vote_candidate(node, replica).is_some() => {
-                ", not on disk".to_owned()
+                "not on disk".to_owned()
             }
-            Status::Up if node.machine.is_faulty() => [", ", &describe_faults(node)].concat(),
+            Status::Up if node.machine.is_faulty() => describe_faults(node),
             Status::Up => String::new(),
         };
-        let fault =
-            if strong.is_empty() && plain.is_empty() { fault.trim_start_matches(", ").to_owned() } else { fault };
-        // Running text has narrower letters than labels do.
-        let room = self.chars_that_fit((self.rows.log_right - self.rows.log_left) * 1.08);
-        let is_abbreviated = node.name.len() + 1 + strong.len() + plain.len() + fault.len() > room
-            && self.short_server_name(node.id) != node.name;
-        let own_name = if is_abbreviated { self.short_server_name(node.id) } else { &node.name };
-        let room = room.saturating_sub(own_name.chars().count() + 1 + strong.len() + plain.len());
-        if fault.len() > room && strong.is_empty() {
-            return StatusLine {
-                fault_text: fault.trim_start_matches(", ").to_owned(),
-                is_abbreviated,
-                ..StatusLine::default()
-            };
-        }
-        // Of several faults, the first is the cause of the others.
-        let fault = match fault.match_indices(", ").nth(1) {
-            Some((end, _)) if fault.len() > room => fault[..end].to_owned(),
-            _ => fault,
+        let brief = match node.role {
+            _ if strong.is_empty() || self.has_values() => "",
+            Role::Leader if view.elects_by_vote => "leads",
+            Role::Leader => "is primary",
+            Role::Candidate => "campaigns",
+            Role::Follower | Role::Standalone => "",
         };
-        let is_deposed = node.role == Role::Leader && self.values.is_none() && self.newer_leader(node).is_some();
-        let (strong, room) = if is_deposed && fault.len() > room {
-            ("leads".to_owned(), room + strong.len() - "leads".len())
-        } else {
-            (strong, room)
-        };
-        let plain = if extra.len() + fault.len() <= room { plain + &extra } else { plain };
-        StatusLine { emphasised_text: strong, plain_text: plain, fault_text: truncate(&fault, room), is_abbreviated }
+        StatusLine { strong, brief, plain, extra, fault }
     }
 
     /// Returns the leader, if it replicates to this server without counting its vote.

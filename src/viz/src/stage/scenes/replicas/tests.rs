@@ -13,16 +13,53 @@ use registry::ProtocolConfig;
 use sim::{Action, ClockChange, ProcessId, Span};
 
 use super::{VoteStatus, vote_status};
+use crate::canvas::audit::audit;
 use crate::lab::fixture::{
     course_lab, course_labs, deposed_leader_lab, solved_challenge_lab, two_leaders_lab, unscripted_lab,
 };
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::key::{render_legend, render_whole_legend};
-use crate::stage::picture::{LAYERS, Picture, wide_viewport};
+use crate::stage::picture::{LAYERS, Picture, draw_rows_without_network, wide_viewport};
 
 fn drawn(state: &LabState) -> String {
     Picture::of(state, wide_viewport(state), None).draw_svg("").into_string()
+}
+
+fn words(markup: &str) -> String {
+    markup.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).collect()
+}
+
+#[test]
+fn a_small_picture_says_which_side_cannot_commit_with_up_to_seven_servers() {
+    for (count, prefix) in [(5, "n"), (6, "n"), (7, "n"), (7, "payments-db-")] {
+        let mut lab = two_leaders_lab(Size::Small);
+        lab.scenario.nodes = (1..=count).map(|nth| format!("{prefix}{nth}")).collect();
+        lab.scenario.script.clear();
+        let run = lab.start();
+        let state = LabState::new(lab, run);
+        state.seek(ms(1_000));
+        let side = |is_minority| {
+            (0..count + 2)
+                .filter(|id| (*id < 2 || *id == count) == is_minority)
+                .map(|id| ProcessId(id).into())
+                .collect()
+        };
+        assert!(state.apply_action(Action::Partition { groups: vec![side(true), side(false)] }));
+        state.seek(ms(3_000));
+        let check = |(picture, faults): (maud::Markup, Vec<String>), place: &str| {
+            assert!(faults.is_empty(), "{count} servers, {place}: {faults:?}");
+            let words = words(&picture.0);
+            assert!(words.contains(&format!("2 of {count} cannot commit")), "{place}: {words}");
+            assert!(state.lab().scenario.nodes.iter().all(|name| words.contains(name)), "{place}: {words}");
+        };
+        check(audit(|| draw_rows_without_network(&state)), "beside the map");
+        for (screen, width) in [(Viewport::NARROW, 324), (Viewport::NARROW, 430), (Viewport::WIDE, 466)] {
+            for frame in (220..420).step_by(7).map(|height| screen.with_layout(Layout::Rows, width, height)) {
+                check(audit(|| Picture::of(&state, frame, None).draw_svg("")), &format!("{frame:?}"));
+            }
+        }
+    }
 }
 
 #[test]
@@ -82,20 +119,20 @@ fn a_server_that_never_ran_is_not_drawn_as_crashed_and_a_wiped_one_says_so() {
     let state = unscripted_lab(two_leaders_lab(Size::Small));
     assert!(state.apply_action(Action::Crash(ProcessId(4).into())));
     state.seek(ms(1_000));
-    assert!(drawn(&state).contains("is a voter, but never ran") && !drawn(&state).contains("class=\"crashed\""));
+    assert!(drawn(&state).contains("is a voter, but never ran") && !drawn(&state).contains("fault-badge"));
     assert!(
         state.apply_action(Action::Crash(ProcessId(3).into())) && state.apply_action(Action::Wipe(ProcessId(3).into()))
     );
     state.seek(ms(1_100));
     assert!(drawn(&state).contains("its disk wiped"));
-    assert_eq!(drawn(&state).matches("class=\"crashed\"").count(), 1);
+    assert_eq!(drawn(&state).matches("fault-badge").count(), 1);
 }
 
 #[test]
 fn only_the_side_without_a_majority_is_marked_as_stuck() {
     let picture = drawn(&deposed_leader_lab());
     assert_eq!(picture.matches("is-stuck").count(), 1);
-    assert!(picture.contains("1 of 5</tspan> cannot commit") && picture.contains("4 of 5</tspan> can commit"));
+    assert!(words(&picture).contains("1 of 5 cannot commit") && words(&picture).contains("4 of 5 can commit"));
 }
 
 #[test]

@@ -5,18 +5,21 @@ use model::view::{LostWrite, NodeView, ReplicaValues, Status, StoredVersion, Val
 use model::words::epoch_ring_label;
 use sim::ProcessId;
 
+use super::ReplicaScene;
 use super::marks::{
-    CellRow, LARGE_CELL_HEIGHT, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, TALL_CELL_HEIGHT, TWO_LINE_CELL_HEIGHT_MIN,
+    CellRow, LARGE_CELL_HEIGHT, LARGE_VALUE, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, Severity, TALL_CELL_HEIGHT,
+    TWO_LINE_CELL_HEIGHT_MIN, removal_note, text_room,
 };
 use super::writers::{UNITS_HEIGHT, client_colour_number};
-use super::{ReplicaScene, truncate};
+use crate::canvas::{Anchor, Canvas, Label, Priority, TextStyle, point};
 use crate::dom::number::Coord;
-use crate::stage::layout::TWO_LINE_HEADER;
-use crate::stage::name;
+use crate::stage::layout::{TWO_LINE_HEADER, connected_components};
 use crate::stage::node::epoch_class;
 
 /// The maximum width of a key's column, per version in it.
 const COLUMN_MAX: f32 = 116.0;
+/// The distance from the middle of the status line to the cells.
+const STATUS_OFFSET: f32 = 7.5;
 /// The most versions of a key that are drawn side by side.
 const SIBLINGS_MAX: usize = 2;
 
@@ -44,7 +47,7 @@ impl ReplicaScene {
 
     /// Returns where a row's cells go, leaving room for a status line above them if one is needed.
     pub(super) fn value_cell_row(&self, node: &NodeView) -> CellRow {
-        let room = self.rows.height - 4.0 - STATUS_LINE_HEIGHT;
+        let room = self.height_under_status();
         let height = if room >= LARGE_CELL_HEIGHT + 14.0 { LARGE_CELL_HEIGHT } else { room.min(TALL_CELL_HEIGHT) };
         let centre = self.scene.position(node.id).y;
         if node.epoch > 0 && !self.has_status_line(node) {
@@ -52,7 +55,7 @@ impl ReplicaScene {
         }
         // In a tall row the cells line up with the ring, as long as a line still fits under them.
         let (highest, lowest) = (
-            centre - self.rows.height / 2.0 + 2.0 + STATUS_LINE_HEIGHT + ((room - height) / 2.0).min(5.0),
+            centre + (STATUS_LINE_HEIGHT - room) / 2.0 + ((room - height) / 2.0).min(5.0),
             centre + self.rows.height / 2.0 - LOW_CELL_HEIGHT - height,
         );
         CellRow { top: (centre - height / 2.0).min(lowest).max(highest), height }
@@ -61,118 +64,166 @@ impl ReplicaScene {
     /// Whether a row has a status line. It always does if no ring shows the server's whole name.
     fn has_status_line(&self, node: &NodeView) -> bool {
         self.scene.ring_radius == 0.0
-            || name::is_too_long_for_ring(&node.name, self.scene.ring_radius)
-            || self.server_status(node) != super::status::StatusLine::default()
+            || self.short_server_name(node.id) != node.name
+            || self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some())
+            || self.server_status(node, false) != super::status::StatusLine::default()
     }
 
     /// Draws the border between two regions, with their names and the latency across it.
-    fn draw_region_border(&self, y: f32, values: &ValuesView) -> Markup {
+    fn draw_region_border(&self, canvas: &mut Canvas, y: f32, values: &ValuesView) -> Markup {
         let (left, right) = (self.rows.log_left, self.scene.viewport.size().0);
-        html! {
-            g.region-border {
-                path d={ "M0 " (Coord(y)) "H" (Coord(right)) } {}
-                @for (region, dy) in [(1, -4.5), (2, 12.5)].into_iter().filter(|_| !self.has_large_rings()) {
-                    text x=(Coord(left)) y=(Coord(y + dy)) { (epoch_ring_label(self.snapshot.view.epoch_word, region)) }
-                }
-                @if let Some(latency) = values.latency_between_regions {
-                    @let text = [&latency.to_string(), " each way"].concat();
-                    @let width = self.badge_width(&text) + 6.0;
-                    rect x=(Coord(right - width)) y=(Coord(y - 10.0)) width=(Coord(width)) height="20" {}
-                    text.is-strong x=(Coord(right - width / 2.0)) y=(Coord(y + 4.2)) { (text) }
-                }
-            }
+        for (region, dy) in [(1, -7.5), (2, 7.5)].into_iter().filter(|_| !self.has_large_rings) {
+            let name = epoch_ring_label(self.snapshot.view.epoch_word, region);
+            canvas.label(Label::new(TextStyle::PLAIN, &[name]).at(Anchor::start(point(left, y + dy))));
         }
+        let mut end = right;
+        if let Some(latency) = values.latency_between_regions {
+            let text = [&latency.to_string(), " each way"].concat();
+            end = self.rows.log_right - canvas.text_width(TextStyle::STRONG, &text) - 6.0;
+            canvas.label(Label::new(TextStyle::STRONG, &[text]).at(Anchor::end(point(self.rows.log_right, y))));
+        }
+        html! { path.region-border d={ "M0 " (Coord(y)) "H" (Coord(end)) } {} }
     }
 
     /// Draws the keys above their columns, and the quorum columns.
-    pub(super) fn draw_column_headings(&self, values: &ValuesView) -> Markup {
-        html! {
-            g.indexes {
-                @for (nth, key) in values.keys.iter().enumerate() {
-                    @let (left, width) = self.key_column_extent(values, nth);
-                    @let text = values.replication_factor.map_or_else(|| key.clone(), |n| [key, ", N=", &n.to_string()].concat());
-                    @let policy = values.replicas.iter().find_map(|replica| replica.needs_leader[nth]).filter(|_| self.rows.top >= TWO_LINE_HEADER);
-                    @if let Some(needs_home) = policy {
-                        @let is_conflict = values.replicas.iter().any(|replica| replica.versions[nth].len() > 1);
-                        text.is-conflict[is_conflict] x=(Coord(left + width / 2.0)) y=(Coord(self.rows.top - 5.0)) {
-                            (match (needs_home, width > 84.0) { _ if is_conflict => "conflict", (true, true) => "asks the home", (true, false) => "via home", (false, true) => "writes locally", (false, false) => "local" })
-                        }
-                    }
-                    text.is-strong x=(Coord(left + width / 2.0)) y=(Coord(self.rows.top - if policy.is_some() { 19.0 } else { 5.0 })) { (truncate(&text, self.chars_that_fit(width + 12.0))) }
+    pub(super) fn draw_column_headings(&self, canvas: &mut Canvas, values: &ValuesView) -> Markup {
+        for (nth, key) in values.keys.iter().enumerate() {
+            let (left, width) = self.key_column_extent(values, nth);
+            let mut add = |style, wordings: &[&str], height: f32| {
+                let label =
+                    Label::new(style, wordings).at(Anchor::middle(point(left + width / 2.0, self.rows.top - height)));
+                canvas.label(label.max_width(width + 12.0).or_truncated().priority(Priority::High));
+            };
+            let policy = values
+                .replicas
+                .iter()
+                .find_map(|replica| replica.needs_leader[nth])
+                .filter(|_| self.rows.top >= TWO_LINE_HEADER);
+            let text =
+                values.replication_factor.map_or_else(|| key.clone(), |n| [key, ", N=", &n.to_string()].concat());
+            add(TextStyle::STRONG, &[&text, key], if policy.is_some() { 23.0 } else { 9.0 });
+            match policy {
+                Some(_) if values.replicas.iter().any(|replica| replica.versions[nth].len() > 1) => {
+                    add(TextStyle::FAULT, &["conflict"], 9.0)
                 }
-                (self.draw_quorum_columns(values))
-                @if let Some(y) = self.rows.region_border { (self.draw_region_border(y, values)) }
+                Some(true) => add(TextStyle::FAINT, &["asks the home", "via home"], 9.0),
+                Some(false) => add(TextStyle::FAINT, &["writes locally", "local"], 9.0),
+                None => {}
+            }
+        }
+        html! {
+            g {
+                (self.draw_quorum_columns(canvas, values))
+                @if let Some(y) = self.rows.region_border { (self.draw_region_border(canvas, y, values)) }
             }
         }
     }
 
     /// Draws a server's status line and values.
-    pub(super) fn draw_stored_values(&self, node: &NodeView, values: &ValuesView) -> Markup {
+    pub(super) fn draw_stored_values(&self, canvas: &mut Canvas, node: &NodeView, values: &ValuesView) -> Markup {
         let band = self.value_cell_row(node);
+        let discarded = self.draw_discarded_write(canvas, node, values, band);
+        if self.has_status_line(node) {
+            self.add_status_line(canvas, node, band.top - STATUS_OFFSET);
+        }
         html! {
             g.replica.is-down[node.status == Status::Down] data-copy=(node.name) {
-                @if self.has_status_line(node) { (self.draw_status_line(node, band.top - 4.0)) }
                 @for (nth, versions) in values.replicas[node.id.index()].versions.iter().enumerate() {
                     @let (left, width) = self.key_column_extent(values, nth);
                     @let is_pending = values.replicas[node.id.index()].has_unapplied_write[nth];
                     @if versions.is_empty() {
-                        g.no-value { (band.rect(left, left + width)) text x=(Coord(left + width / 2.0)) y=(band.baseline()) { @if width <= 48.0 { "–" } @else if is_pending { "stored" } @else { "nothing" } } }
+                        g.no-value {
+                            (band.rect(canvas, left, left + width))
+                            (band.draw_text(canvas, (left, left + width), TextStyle::FAINT, &[if is_pending { "stored" } else { "nothing" }, "–"]))
+                        }
                     }
                     @let shown = &versions[versions.len().saturating_sub(SIBLINGS_MAX)..];
                     @for (place, version) in shown.iter().enumerate() {
                         @let each = width / shown.len() as f32;
                         @let span = (left + each * place as f32, each);
-                        @let sold = self.draw_sold_items(&values.keys[nth], &version.writers, band, left + width).filter(|_| nth + 1 == values.keys.len());
+                        @let sold = if nth + 1 == values.keys.len() { self.draw_sold_items(canvas, &values.keys[nth], &version.writers, band, left + width) } else { None };
                         @let note = self.cell_note(node, &values.replicas[node.id.index()], nth);
-                        (self.draw_version(version, note, sold.is_none(), band, span))
+                        (self.draw_version(canvas, version, note, sold.is_none(), band, span))
                         @if let Some(sold) = sold { (sold) }
                     }
                     @if is_pending { g.is-plain { (band.draw_unheard_commit_corner(left)) } }
                 }
-                (self.draw_discarded_write(node, values, band))
+                (discarded)
             }
         }
     }
 
-    /// Draws a lost write under the value of the server that its client talks to. Until it is lost, each server that has
-    /// acknowledged it without keeping it shows it.
-    fn draw_discarded_write(&self, node: &NodeView, values: &ValuesView, above: CellRow) -> Markup {
+    /// Returns a lost write and its key's index, at the server that its client talks to. Until it is lost, each server
+    /// that has acknowledged it without keeping it shows it.
+    pub(super) fn discarded_write<'a>(
+        &self,
+        node: &NodeView,
+        values: &'a ValuesView,
+    ) -> Option<(usize, &'a StoredVersion)> {
         let serves = |lost: &&LostWrite| {
             let client = self.snapshot.view.clients.iter().find(|one| one.id == lost.client);
             client.and_then(|client| client.target_server).unwrap_or(ProcessId(0)) == node.id
         };
-        let discarded = match &values.lost_write {
+        match &values.lost_write {
             Some(lost) => Some(lost).filter(serves).map(|lost| (lost.key_index, &lost.version)),
             None => ignored_write(values, node.id).map(|version| (0, version)),
-        };
-        let band = CellRow { top: above.top + above.height + 1.0, height: LOW_CELL_HEIGHT };
-        let has_room = band.top + LOW_CELL_HEIGHT <= self.scene.position(node.id).y + self.rows.height / 2.0 + 1.0;
-        let Some((key_index, version)) = discarded.filter(|_| has_room) else { return html! {} };
+        }
+    }
+
+    /// Draws a discarded write under a server's value. A low row names it in the status line.
+    fn draw_discarded_write(
+        &self,
+        canvas: &mut Canvas,
+        node: &NodeView,
+        values: &ValuesView,
+        above: CellRow,
+    ) -> Markup {
+        let Some((key_index, version)) = self.discarded_write(node, values) else { return html! {} };
+        let (band, status_y) =
+            (CellRow { top: above.top + above.height + 1.0, height: LOW_CELL_HEIGHT }, above.top - STATUS_OFFSET);
         let ((left, width), is_lost) = (self.key_column_extent(values, key_index), values.lost_write.is_some());
+        let (severity, notes) = if is_lost {
+            (Severity::Harm, ["confirmed, but lost", "lost"])
+        } else {
+            (Severity::Plain, ["looks older: not kept", "not kept"])
+        };
+        if band.top + LOW_CELL_HEIGHT > self.row_area(node).bottom {
+            let [long, short] = notes.map(|note| [&version.value, " ", note].concat());
+            let label = Label::new(severity.style(), &[&*long, &short, notes[1]]);
+            self.add_note(
+                canvas,
+                node,
+                label.at(Anchor::end(point(self.rows.log_right, status_y))),
+                severity,
+                status_y,
+            );
+            return html! {};
+        }
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
         // It may reach under the quorum columns.
         let room = if values.keys.len() == 1 { width.max((self.rows.log_right - left) * 0.62) } else { width };
-        let letters = self.chars_that_fit(room + 8.0);
-        let timestamp = timestamp_label(version, letters.saturating_sub(version.value.chars().count() + 2));
-        let text = truncate(&[&version.value, comma, &timestamp].concat(), letters);
-        let width = (self.text_width(&text) + 8.0).clamp(width, room);
-        let notes: &[&str] =
-            if is_lost { &["confirmed, but lost", "lost"] } else { &["looks older: not kept", "not kept"] };
+        let [long, short] = timestamp_wordings(version).map(|timestamp| [&version.value, comma, &timestamp].concat());
+        let right = left + (canvas.text_width(TextStyle::PLAIN, &long) + 10.0).max(width).min(room);
+        self.add_note(canvas, node, removal_note(band.bounds(left, right), &notes, severity), severity, status_y);
         html! {
             g.removed.is-harm[is_lost].is-ignored[!is_lost] data-removed=(version.value) {
-                (band.rect(left, left + width))
-                text x=(Coord(left + width / 2.0)) y=(band.baseline()) { (text) }
+                (band.rect(canvas, left, right))
+                (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&long, &short, &version.value]))
             }
-            (self.draw_note_beside((left, left + width), band, notes, is_lost))
         }
+    }
+
+    /// Whether a partition separates a server from the home.
+    pub(super) fn is_cut_off_from_home(&self, node: &NodeView) -> bool {
+        let view = &self.snapshot.view;
+        self.snapshot.leader().filter(|_| view.has_cut_link()).is_some_and(|home| {
+            connected_components(view).iter().any(|side| side.contains(&node.id) && !side.contains(&home.id))
+        })
     }
 
     /// Returns what is special about a server's copy of a key. Cut off from the home, it refuses what needs the home.
     fn cell_note(&self, node: &NodeView, replica: &ReplicaValues, key: usize) -> Option<Note> {
-        let is_cut_off = |home: &NodeView| {
-            self.scene.sides.iter().any(|side| side.members.contains(&node.id) && !side.members.contains(&home.id))
-        };
-        if replica.needs_leader[key] == Some(true) && self.snapshot.leader().is_some_and(is_cut_off) {
+        if replica.needs_leader[key] == Some(true) && self.is_cut_off_from_home(node) {
             return Some(if replica.reads_need_leader { Note::Unavailable } else { Note::Refuses });
         }
         (!replica.is_replica).then_some(Note::Hint)
@@ -180,46 +231,48 @@ impl ReplicaScene {
 
     fn draw_version(
         &self,
+        canvas: &mut Canvas,
         version: &StoredVersion,
         note: Option<Note>,
         shows_units: bool,
         band: CellRow,
         (left, width): (f32, f32),
     ) -> Markup {
-        let letters = self.chars_that_fit(width - 3.0);
-        let (colour, detail) = match (note, &version.writers[..]) {
-            (Some(Note::Hint), _) => (version.write_number, "a hint".to_owned()),
-            (Some(Note::Refuses), _) => (0, if letters >= 10 { "can’t write" } else { "no write" }.to_owned()),
-            (Some(Note::Unavailable), _) => (0, if letters >= 10 { "unavailable" } else { "refuses" }.to_owned()),
+        let (colour, [detail, short_detail]) = match (note, &version.writers[..]) {
+            (Some(Note::Hint), _) => (version.write_number, ["a hint", "hint"].map(str::to_owned)),
+            (Some(Note::Refuses), _) => (0, ["can’t write", "no write"].map(str::to_owned)),
+            (Some(Note::Unavailable), _) => (0, ["unavailable", "refuses"].map(str::to_owned)),
             (None, &[Writer { client, amount: None }]) => {
-                let by = if self.client_name(client).len() + 3 <= letters { "by " } else { "" };
-                (client_colour_number(&self.snapshot.view, client), [by, self.client_name(client)].concat())
+                let name = self.client_name(client);
+                let short = canvas.metrics.abbreviate(TextStyle::PLAIN, text_room(width), name, &[]);
+                (client_colour_number(&self.snapshot.view, client), [["by ", name].concat(), short])
             }
-            (None, _) => (version.write_number, timestamp_label(version, letters)),
+            (None, _) => (version.write_number, timestamp_wordings(version)),
         };
         // A negative count means that the system has gone wrong.
         let negative = version.value.strip_prefix('-').map(|digits| ["−", digits].concat());
-        let value = truncate(negative.as_ref().unwrap_or(&version.value), letters);
+        let value = negative.as_ref().unwrap_or(&version.value);
         let is_large = band.height >= TALL_CELL_HEIGHT
             && (detail.is_empty() || band.height >= LARGE_CELL_HEIGHT)
-            && value.chars().count() * 5 <= letters * 4;
+            && canvas.text_width(LARGE_VALUE, value) + 2.0 <= text_room(width);
+        let style = if is_large { LARGE_VALUE } else { TextStyle::STRONG };
         let has_units =
             shows_units && detail.is_empty() && !version.writers.is_empty() && band.height >= TWO_LINE_CELL_HEIGHT_MIN;
         let words = if has_units { CellRow { height: band.height - UNITS_HEIGHT - 2.0, ..band } } else { band };
         html! {
             g.cell.value.(epoch_class(colour)).is-known[colour > 0 && note.is_none()].is-hint[note == Some(Note::Hint)].is-negative[negative.is_some()].is-refusing[matches!(note, Some(Note::Refuses | Note::Unavailable))] {
-                (band.rect(left, left + width))
-                (words.draw_cell_text(left + width / 2.0 - 1.0, &value, &truncate(&detail, letters + 2), is_large))
+                (band.rect(canvas, left, left + width))
+                (words.draw_cell_text(canvas, (left, left + width), style, value, &[&detail, &short_detail]))
                 @if has_units { (self.draw_counter_units(&version.writers, band, (left, width))) }
             }
         }
     }
 }
 
-/// Returns a version's timestamp. If there is room, one that could be taken for a latency is marked `ts`.
-fn timestamp_label(version: &StoredVersion, letters: usize) -> String {
-    let is_marked = version.timestamp.ends_with(" ms") && version.timestamp.chars().count() + 3 <= letters;
-    [if is_marked { "ts " } else { "" }, &version.timestamp].concat()
+/// Returns a version's timestamp, at length and briefly. One that could be taken for a latency is marked `ts`.
+fn timestamp_wordings(version: &StoredVersion) -> [String; 2] {
+    let mark = if version.timestamp.ends_with(" ms") { "ts " } else { "" };
+    [[mark, &version.timestamp].concat(), version.timestamp.clone()]
 }
 
 /// Returns the latest write, if a server has acknowledged it but still holds only earlier ones.

@@ -7,6 +7,7 @@ use sim::ProcessId;
 
 use super::ReplicaScene;
 use super::marks::CellRow;
+use crate::canvas::{Canvas, Label, TextStyle};
 use crate::dom::number::Coord;
 use crate::lab::snapshot::Snapshot;
 use crate::stage::node::epoch_class;
@@ -53,17 +54,29 @@ impl ReplicaScene {
     }
 
     /// Draws the items that a server knows are sold, from `left`, if `key` is the lesson's stock and they all fit.
-    pub(super) fn draw_sold_items(&self, key: &str, writers: &[Writer], band: CellRow, left: f32) -> Option<Markup> {
-        const LABEL_WIDTH: f32 = 38.0;
+    pub(super) fn draw_sold_items(
+        &self,
+        canvas: &mut Canvas,
+        key: &str,
+        writers: &[Writer],
+        band: CellRow,
+        left: f32,
+    ) -> Option<Markup> {
+        const LABEL: &str = "sold:";
         let (_, thing) = self.stock_key.as_ref().filter(|(of, _)| of == key)?;
         let scale = (band.height / ITEM_HEIGHT).min(if self.scene.viewport.is_narrow() { 0.55 } else { 1.0 });
         let pitch = ITEM_WIDTH * scale;
         let buyers = writers.iter().flat_map(|writer| (0..writer.amount.unwrap_or(0)).map(|_| writer.client));
-        (left + LABEL_WIDTH + pitch * counter_total(writers) <= self.rows.log_right).then(|| html! {
-            @if !writers.is_empty() { text.log-note x=(Coord(left + 5.0)) y=(band.baseline()) { "sold:" } }
+        let start = left + canvas.text_width(TextStyle::MUTED, LABEL) + 11.0;
+        let end = Some(start + pitch * counter_total(writers)).filter(|end| *end <= self.rows.log_right)?;
+        if !writers.is_empty() {
+            canvas.reserve(band.bounds(start, end));
+            canvas.label(Label::new(TextStyle::MUTED, &[LABEL]).at(band.start(left + 5.0)));
+        }
+        Some(html! {
             @for (nth, buyer) in buyers.enumerate() {
                 path.sold.(epoch_class(client_colour_number(&self.snapshot.view, buyer))) d=(item_icon_path(*thing)) transform={
-                    "translate(" (Coord(left + LABEL_WIDTH + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle_y() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
+                    "translate(" (Coord(start + pitch * (nth as f32 + 0.5))) " " (Coord(band.middle_y() + scale * ITEM_HEIGHT / 2.0)) ") scale(" (Coord(scale)) ")"
                 } {}
             }
         })

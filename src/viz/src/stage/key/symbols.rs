@@ -1,15 +1,14 @@
-//! The legend under the picture. A mark joins it when it first appears, replacing one that is no longer visible.
-
-use core::cell::RefCell;
+//! The marks of the ring and the rows that the key explains.
 
 use maud::{Markup, html};
 use model::view::{LogCell, MessageShape, NodeView, ReplicaView, Role, RoleDetail, Status, Verdict, View};
-use reactive_graph::prelude::*;
 use sim::Time;
 
+use super::Entry;
+use crate::canvas::symbols::pipe_path;
+use crate::canvas::{Point, Rect};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::illustration;
 use crate::stage::layout::{connected_components, linked_majority};
 use crate::stage::message::{CROSS_PATH, draw_message_shape};
 use crate::stage::node::{draw_person_icon, epoch_class, outcome_class};
@@ -19,8 +18,8 @@ use crate::stage::scenes::replicas::{
     is_only_election, late_votes, settled_index, vote_segments_path, vote_status,
 };
 
-/// A mark that the legend can explain, most important first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// A mark that the legend can explain, most important first. From `Settled` on they are routine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum LegendSymbol {
     Served,
     Waiting,
@@ -68,58 +67,9 @@ enum LegendSymbol {
     NoLeader,
 }
 
-/// The legend's marks in slot order: the most important, and those that only a tall window has room for.
-#[derive(Default)]
-struct LegendEntries(RefCell<[Vec<LegendSymbol>; 2]>);
-
-pub(crate) fn render_legend(state: &LabState) -> Markup {
-    let snapshot = state.snapshot.get();
-    let visible = visible_symbols(state, &snapshot);
-    // One or two lines of five, or two lines of three.
-    let (slots, groups) = if state.viewport.get().is_narrow() { (6, 1) } else { (5, 2) };
-    let listed = state.extensions.get_or_default::<LegendEntries>();
-    let [first, second] = &mut *listed.0.borrow_mut();
-    // While paused, the legend doesn't depend on what was played before.
-    if !state.playing.get() || groups == 1 {
-        second.clear();
-    }
-    if !state.playing.get() {
-        first.clear();
-    }
-    let mut chunks = visible.chunks(slots).take(groups);
-    fill_slots(first, chunks.next().unwrap_or_default(), slots);
-    fill_slots(second, chunks.next().unwrap_or_default(), slots);
-    second.retain(|mark| !first.contains(mark));
-    html! {
-        @for (slot, mark) in first.iter().chain(second.iter()).enumerate() {
-            // `data-slot` keeps the patcher from moving an element to another slot.
-            span.is-extra[slot >= slots] data-slot=(slot) { (mark.render_entry(state, &snapshot)) }
-        }
-    }
-}
-
-/// Draws every mark that is in the picture, including those that the legend under it has no room for.
-pub fn render_whole_legend(state: &LabState) -> Markup {
-    let snapshot = state.snapshot.get();
-    let marks = html! {
-        @if let Some(illustration) = illustration::of(state, state.viewport.get()) {
-            @for (symbol, words) in &illustration.legend_entries { li { (illustration::draw_legend_symbol(symbol)) (words) } }
-        } @else if !state.lesson_text.stake.hides_stage() {
-            @for mark in visible_symbols(state, &snapshot) { li { (mark.render_entry(state, &snapshot)) } }
-        }
-    };
-    html! { @if !marks.0.is_empty() { h3 { "In the picture now" } ul.is-marks { (marks) } } }
-}
-
-/// Adds the visible marks to those that are listed. Once all slots are taken, they replace marks that are gone.
-fn fill_slots(listed: &mut Vec<LegendSymbol>, visible: &[LegendSymbol], slots: usize) {
-    for &mark in visible {
-        match listed.iter().position(|old| !visible.contains(old)) {
-            _ if listed.contains(&mark) => {}
-            Some(gone) if listed.len() >= slots => listed[gone] = mark,
-            _ => listed.push(mark),
-        }
-    }
+/// Returns an entry for each mark that is in the picture now, most important first.
+pub(super) fn visible_entries(state: &LabState, snapshot: &Snapshot) -> Vec<Entry> {
+    visible_symbols(state, snapshot).into_iter().map(|mark| mark.entry(state, snapshot)).collect()
 }
 
 /// Returns the marks of a server's log, and whether each is there.
@@ -168,7 +118,7 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     let mut marks: Vec<LegendSymbol> = Vec::new();
     let mut add = |is_there: bool, mark: LegendSymbol| {
         if is_there && !marks.contains(&mark) {
-            marks.insert(marks.partition_point(|other| (*other as u8) < mark as u8), mark);
+            marks.insert(marks.partition_point(|other| *other < mark), mark);
         }
     };
     let (view, people, has_rows) = (&snapshot.view, &state.lesson_text.stake.people, has_rows(state.lab()));
@@ -251,12 +201,14 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
 }
 
 impl LegendSymbol {
-    /// Draws the symbol and its label.
-    fn render_entry(self, state: &LabState, snapshot: &Snapshot) -> Markup {
+    fn entry(self, state: &LabState, snapshot: &Snapshot) -> Entry {
         let (symbol, words) = self.symbol_and_label(snapshot, has_rows(state.lab()));
-        html! {
-            svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.colour_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
-            (self.writer_name(state, &snapshot.view)) (words)
+        Entry {
+            symbol: html! {
+                svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.colour_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
+            },
+            words: [self.writer_name(state, &snapshot.view), words].concat(),
+            rank: (self < Self::Settled).then_some(self as usize),
         }
     }
 
@@ -313,7 +265,10 @@ impl LegendSymbol {
             Self::Refused => (someone(Some(Verdict::Failed)), "refused"),
             Self::Unanswered => (someone(Some(Verdict::Unknown)), "no response"),
             Self::Working => (html! { g.work { path d="M-8 5A9 9 0 0 1 8-3" {} } }, "request at work"),
-            Self::Queued => (html! { circle.odd r="4" {} }, "queued request"),
+            Self::Queued => (
+                html! { path.key-pipe d=(pipe_path(Rect::around(Point::default(), 11.0, 6.0), true)) {} circle.key-request cx="-2" r="3" {} },
+                "queued request",
+            ),
             Self::Overlap => (
                 html! { rect.overlap x="-12" y="-7" width="24" height="14" rx="7" {} g.member.is-write { rect x="-8.5" y="-3" width="7" height="6" rx="3" {} } g.member { rect x="1.5" y="-3" width="7" height="6" rx="3" {} } },
                 "in both quorums",

@@ -1,0 +1,48 @@
+//! The key, while the course's labs play.
+
+use sim::Time;
+
+use super::*;
+use crate::lab::fixture::{course_labs, start_lab_with_settings};
+use crate::ssr::poster::render_poster;
+use crate::ssr::skeleton::{LessonMarkup, render_part};
+use crate::stage::picture::{narrow_viewport, wide_viewport};
+
+/// Plays a lab with what its poster expects. Returns the key's last markup for each line, having checked that lines only
+/// ever grow at their ends.
+fn play(number: &str, viewport: fn(&LabState) -> Viewport) -> Vec<String> {
+    let block = course_labs().find(|block| block.lab.number == number).unwrap();
+    let poster = render_poster(&block.lab, &block.telling, &mut block.lab.start(), LessonMarkup::default());
+    let state = start_lab_with_settings(block, &[]);
+    expect_entries(&state, poster.split("data-expected=\"").nth(1).unwrap().split('"').next().unwrap());
+    state.viewport.set(viewport(&state));
+    let end = block.telling.says.last().unwrap().at;
+    let mut lines = vec![String::new(); 2];
+    for step in 0..=60 {
+        state.seek(Time(end.0 * step / 60));
+        state.playing.set(step > 0);
+        let key = render_part(&state, if block.telling.stake.has_scene() { "scene-key" } else { "key" }).0;
+        let now: Vec<_> =
+            key.split("<span class=\"key-line\"").skip(1).map(|line| line.replace("</span>", "")).collect();
+        assert!(now.len() == 2 && now.iter().zip(&lines).all(|(new, old)| new.starts_with(old)), "{number}: {key}");
+        lines = now;
+    }
+    lines
+}
+
+#[test]
+fn no_entry_moves_or_changes_while_a_lab_plays() {
+    for number in ["2-1", "10-1", "13-3", "18-1", "20-1", "22-1"] {
+        for viewport in [wide_viewport, narrow_viewport] {
+            assert!(play(number, viewport)[0].contains("<svg"), "{number}");
+        }
+    }
+}
+
+#[test]
+fn the_mark_that_makes_a_labs_point_finds_room_however_late_it_appears() {
+    for (number, words) in [("19-2", "overwritten"), ("19-4", "double vote"), ("18-1", "not committed")] {
+        assert!(play(number, wide_viewport)[0].contains(words), "{number}");
+        assert!(play(number, narrow_viewport).concat().contains(words), "{number}");
+    }
+}
