@@ -64,6 +64,15 @@ impl Key {
         }
     }
 
+    /// Corrects the figure in a listed entry, such as a scale that the picture has outgrown. Returns whether it did.
+    fn correct(&mut self, entry: &Entry, visible: &[Entry]) -> bool {
+        let letters = |one: &Entry| one.words.bytes().filter(|byte| !byte.is_ascii_digit()).collect::<Vec<_>>();
+        let is_outdated = |old: &&mut Entry| {
+            old.symbol.0 == entry.symbol.0 && letters(old) == letters(entry) && visible.iter().all(|one| one.words != old.words)
+        };
+        self.lines.iter_mut().flatten().find(is_outdated).map(|old| old.words.clone_from(&entry.words)).is_some()
+    }
+
     fn lists(&self, words: &str) -> bool {
         self.lines.iter().flatten().any(|entry| entry.words == words)
     }
@@ -104,7 +113,7 @@ fn render_entries(state: &LabState, visible: &[Entry]) -> Markup {
     let now = state.snapshot.get().view.at;
     let is_foreseen = state.is_lesson_run.get() && state.lesson_text.says.last().is_some_and(|last| now <= last.at);
     for entry in visible {
-        if key.lists(&entry.words) {
+        if key.lists(&entry.words) || key.correct(entry, visible) {
             continue;
         }
         let awaited = if is_foreseen {

@@ -46,3 +46,11 @@ fn the_mark_that_makes_a_labs_point_finds_room_however_late_it_appears() {
         assert!(play(number, narrow_viewport).concat().contains(words), "{number}");
     }
 }
+
+#[test]
+fn an_outdated_figure_is_corrected_in_its_place() {
+    let state = start_lab_with_settings(course_labs().next().unwrap(), &[]);
+    state.playing.set(true);
+    let key = |words: &str| render_scene_marks(&state, &[(html! { path {} }, words.to_owned())]).0;
+    assert_eq!(key("2 people").replace("2 people", "4 people"), key("4 people"));
+}

@@ -10,6 +10,7 @@ use super::partition::{connected_components, one_way_origin};
 use super::ring::linked_servers;
 use super::topology::hub_server;
 use super::{CutLine, LabelSide, Scene, Side};
+use crate::canvas::symbols::PERSON_HALF_SIZE;
 use crate::canvas::{Point, point};
 use crate::lab::viewport::Viewport;
 
@@ -124,16 +125,22 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         })
     };
     let region_border = if has_regions { cuts.pop() } else { None };
-    let cuts = cuts.into_iter().filter_map(line).collect();
+    let cuts: Vec<_> = cuts.into_iter().filter_map(line).collect();
     let clients = place_clients(view, &at, &groups, &spans);
     let (highest, lowest) = if clients.len() <= 2 || clients.len() == 3 && row >= 52.0 {
         (CLIENT_NOTE_HEIGHT, height - CLIENT_NOTE_HEIGHT)
     } else {
         (0.0, height - 30.0)
     };
-    // A client makes room for its note, but stays on its side of a cut.
-    let shift = |y: f32| (y.max(highest).min(lowest) - y).max(-row / 2.0).min(row / 2.0);
-    at.extend(clients.into_iter().map(|at| point(at.x, at.y + shift(at.y))));
+    // A client makes room for its note, but stays on its side of a cut and clear of the next client.
+    let shifted = |at: &Point| {
+        let shift = at.y.max(highest).min(lowest) - at.y;
+        let borders = clients.iter().map(|other| other.y.midpoint(at.y)).chain(cuts.iter().map(|cut| cut.from.y));
+        let ahead = borders.map(|y| (y - at.y) * shift.signum()).filter(|distance| *distance > 0.0);
+        let most = ahead.fold(shift.abs(), |most, distance| most.min(distance - PERSON_HALF_SIZE));
+        point(at.x, at.y + most.max(0.0).copysign(shift))
+    };
+    at.extend(clients.iter().map(shifted));
     let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border });
     Scene {
         viewport: frame,

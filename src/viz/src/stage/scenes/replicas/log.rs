@@ -6,10 +6,10 @@ use model::view::{LogCell, NodeView, RemovedEntry, ReplicaView, Status};
 use super::columns::{Column, entries_x_range};
 use super::marks::{
     CellRow, LARGE_CELL_HEIGHT, LARGE_VALUE, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, Severity, TALL_CELL_HEIGHT,
-    TEXT_CELL_HEIGHT_MIN, TWO_LINE_CELL_HEIGHT_MIN, draw_centred_text, removal_note, short_label, text_room,
+    TEXT_CELL_HEIGHT_MIN, TWO_LINE_CELL_HEIGHT_MIN, draw_centred_text, short_label, text_room,
 };
 use super::{ReplicaScene, VoteStatus};
-use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, point, symbols::cylinder_path};
+use crate::canvas::{Canvas, Label, Priority, Rect, TextStyle, point, symbols::cylinder_path};
 use crate::dom::number::Coord;
 use crate::stage::node::epoch_class;
 
@@ -53,7 +53,7 @@ impl ReplicaScene {
             self.scene.position(node.id).y - (STATUS_LINE_HEIGHT + height + below) / 2.0 - spacing + spacing.min(1.0);
         let cells = CellRow { top: top + STATUS_LINE_HEIGHT + spacing, height };
         let under = CellRow { top: cells.top + height + spacing, height: below };
-        let status_y = top + 6.5;
+        let status_y = top + STATUS_LINE_HEIGHT / 2.0;
         let markup = html! {
             g.replica.is-down[node.status == Status::Down] data-log=(node.name) {
                 @if self.election_width > 0.0 { (self.draw_election(canvas, node, cells)) }
@@ -232,10 +232,8 @@ impl ReplicaScene {
             (false, false) => &["lost in a crash", "lost"],
         };
         let severity = if is_harm { Severity::Harm } else { Severity::Plain };
-        let note = removal_note(band.bounds(span.0, span.1), reason, severity);
-        let is_low = band.height < TEXT_CELL_HEIGHT_MIN;
-        let note = if is_low { note.at(Anchor::end(point(self.rows.log_right, status_y))) } else { note };
-        self.add_note(canvas, node, note, severity, status_y);
+let note = self.removal_note(band.bounds(span.0, span.1), reason, severity, status_y);
+self.add_note(canvas, node, note, severity);
         html! {
             @for (one, (left, right)) in removed.iter().filter_map(|one| Some((one, place(one)?))) {
                 g.removed.is-tinted.(epoch_class(one.entry.epoch)).is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {

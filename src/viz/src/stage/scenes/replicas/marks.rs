@@ -115,7 +115,7 @@ impl CellRow {
 
 /// Returns the width that text can take in a column of cells.
 pub(super) fn text_room(column_width: f32) -> f32 {
-    column_width - CELL_GAP - 2.5
+    column_width - CELL_GAP - 1.5
 }
 
 /// Draws a mark's text.
@@ -141,29 +141,33 @@ impl ReplicaScene {
         room - (room - LOW_CELL_HEIGHT).clamp(0.0, 3.0)
     }
 
-    /// Adds a note to a row. A fault may also go at the end of the status line, whose middle is at `status_y`.
-    pub(super) fn add_note(
-        &self,
-        canvas: &mut Canvas,
-        node: &NodeView,
-        label: Label,
-        severity: Severity,
-        status_y: f32,
-    ) {
-        let (label, after_status) =
-            (label.within(self.row_area(node)), Anchor::end(point(self.rows.log_right, status_y)));
-        canvas.label(match severity {
-            Severity::Plain => label,
-            Severity::Fault => label.at(after_status).priority(Priority::High),
-            Severity::Harm => label.at(after_status).required(),
-        });
+    /// Returns the place of a note that has no room by its cells: the end of the status line, whose middle is at `y`.
+    pub(super) const fn after_status(&self, y: f32) -> Anchor {
+        Anchor::end(point(self.rows.log_right, y))
     }
-}
 
-/// Makes the note about entries that are gone, for either side of their cells.
-pub(super) fn removal_note(cells: Rect, texts: &[&str], severity: Severity) -> Label {
-    let label = Label::new(severity.style(), texts)
-        .at(Anchor::right_of(cells.inflate(-CELL_GAP, 0.0)))
-        .at(Anchor::left_of(cells));
-    if severity == Severity::Harm && cells.height() >= LOW_CELL_HEIGHT { label.badge() } else { label }
+    pub(super) fn add_note(&self, canvas: &mut Canvas, node: &NodeView, label: Label, severity: Severity) {
+        canvas.label(label.within(self.row_area(node)).priority(match severity {
+            Severity::Plain => Priority::Normal,
+            Severity::Fault => Priority::High,
+            Severity::Harm => Priority::Required,
+        }));
+    }
+
+    /// Makes the note about entries that are gone. It leaves their side only if it has to, because in the status line
+    /// it could be taken for a note about the cell below.
+    pub(super) fn removal_note(&self, cells: Rect, texts: &[&str], severity: Severity, status_y: f32) -> Label {
+        /// The space around a badge's words, and between it and the cells.
+        const MARGINS: f32 = 16.0;
+        let label = Label::new(severity.style(), texts).at(Anchor::right_of(cells.inflate(-CELL_GAP, 0.0))).at(Anchor::left_of(cells));
+        let room = (self.rows.log_right - cells.right).max(cells.left - self.rows.log_left) - MARGINS;
+        let fits = |text: &&str| self.scene.viewport.metrics().width(severity.style(), text) <= room;
+        if cells.height() < TEXT_CELL_HEIGHT_MIN || !texts.iter().any(fits) {
+            label.at(self.after_status(status_y))
+        } else if severity == Severity::Harm && cells.height() >= LOW_CELL_HEIGHT {
+            label.badge()
+        } else {
+            label
+        }
+    }
 }

@@ -21,12 +21,14 @@ pub(super) struct StatusLine {
     extra: String,
     /// Any faults, the cause first: `is down`.
     fault: String,
+    /// The cause in the fewest words.
+    brief_fault: &'static str,
 }
 
 impl StatusLine {
     /// Returns its strong, plain, extra and fault parts, in ever shorter forms.
-    fn forms(&self) -> [[&str; 4]; 6] {
-        let Self { strong, brief, plain, extra, fault } = self;
+    fn forms(&self) -> [[&str; 4]; 7] {
+        let Self { strong, brief, plain, extra, fault, brief_fault } = self;
         let brief = if brief.is_empty() { strong.as_str() } else { *brief };
         let cause = fault.split(", ").next().unwrap_or_default();
         let last =
@@ -37,7 +39,7 @@ impl StatusLine {
             [strong, "", "", fault],
             [strong, "", "", cause],
             [brief, "", "", cause],
-            last,
+alone(cause), alone(*brief_fault),
         ]
     }
 }
@@ -295,7 +297,23 @@ impl ReplicaScene {
             Role::Candidate => "campaigns",
             Role::Follower | Role::Standalone => "",
         };
-        StatusLine { strong, brief, plain, extra, fault }
+        StatusLine { strong, brief, plain, extra, fault, brief_fault: self.brief_fault(node) }
+    }
+
+    fn brief_fault(&self, node: &NodeView) -> &'static str {
+        let (replica, machine) = (self.replica(node), &node.machine);
+        match (node.status, replica.decision) {
+            (Status::Down, _) if self.is_unstarted(node) => "never ran",
+            (Status::Down, _) => "is down",
+            (Status::Paused, _) => "is paused",
+            _ if self.is_empty_since_wipe(node) => "was wiped",
+            (_, Some(Decision::VotedTwice(..))) => "voted twice",
+            (_, Some(Decision::ForgotVote(_))) => "forgot its vote",
+            _ if old_and_new_leader_obeyed_by(&self.snapshot, node, replica).is_some() => "obeys both",
+            _ if machine.slowdown_factor > 0 => "is slow",
+            _ if machine.clock_drift_ppm != 0 || machine.clock_offset_us != 0 => "clock is off",
+            _ => "",
+        }
     }
 
     /// Returns the leader, if it replicates to this server without counting its vote.

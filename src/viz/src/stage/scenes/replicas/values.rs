@@ -8,7 +8,7 @@ use sim::ProcessId;
 use super::ReplicaScene;
 use super::marks::{
     CellRow, LARGE_CELL_HEIGHT, LARGE_VALUE, LOW_CELL_HEIGHT, STATUS_LINE_HEIGHT, Severity, TALL_CELL_HEIGHT,
-    TWO_LINE_CELL_HEIGHT_MIN, removal_note, text_room,
+    TWO_LINE_CELL_HEIGHT_MIN, text_room,
 };
 use super::writers::{UNITS_HEIGHT, client_colour_number};
 use crate::canvas::{Anchor, Canvas, Label, Priority, TextStyle, point};
@@ -19,7 +19,9 @@ use crate::stage::node::epoch_class;
 /// The maximum width of a key's column, per version in it.
 const COLUMN_MAX: f32 = 116.0;
 /// The distance from the middle of the status line to the cells.
-const STATUS_OFFSET: f32 = 7.5;
+const STATUS_OFFSET: f32 = STATUS_LINE_HEIGHT / 2.0;
+/// A row of this height always has room for a line under its cells.
+const TALL_ROW_MIN: f32 = 82.0;
 /// The most versions of a key that are drawn side by side.
 const SIBLINGS_MAX: usize = 2;
 
@@ -65,7 +67,7 @@ impl ReplicaScene {
     fn has_status_line(&self, node: &NodeView) -> bool {
         self.scene.ring_radius == 0.0
             || self.short_server_name(node.id) != node.name
-            || self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some())
+            || self.rows.height < TALL_ROW_MIN && self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some())
             || self.server_status(node, false) != super::status::StatusLine::default()
     }
 
@@ -190,13 +192,7 @@ impl ReplicaScene {
         if band.top + LOW_CELL_HEIGHT > self.row_area(node).bottom {
             let [long, short] = notes.map(|note| [&version.value, " ", note].concat());
             let label = Label::new(severity.style(), &[&*long, &short, notes[1]]);
-            self.add_note(
-                canvas,
-                node,
-                label.at(Anchor::end(point(self.rows.log_right, status_y))),
-                severity,
-                status_y,
-            );
+            self.add_note(canvas, node, label.at(self.after_status(status_y)), severity);
             return html! {};
         }
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
@@ -204,7 +200,7 @@ impl ReplicaScene {
         let room = if values.keys.len() == 1 { width.max((self.rows.log_right - left) * 0.62) } else { width };
         let [long, short] = timestamp_wordings(version).map(|timestamp| [&version.value, comma, &timestamp].concat());
         let right = left + (canvas.text_width(TextStyle::PLAIN, &long) + 10.0).max(width).min(room);
-        self.add_note(canvas, node, removal_note(band.bounds(left, right), &notes, severity), severity, status_y);
+        self.add_note(canvas, node, self.removal_note(band.bounds(left, right), &notes, severity, status_y), severity);
         html! {
             g.removed.is-harm[is_lost].is-ignored[!is_lost] data-removed=(version.value) {
                 (band.rect(canvas, left, right))
