@@ -286,7 +286,7 @@ fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], span
         // There are too many for their side, so use two columns.
         let lines = count.div_ceil(2);
         let pitch = if lines > 1 { (to - from).max(28.0) } else { 0.0 };
-        point(15.0 + 34.0 * (rank % 2) as f32, from + pitch * (rank / 2) as f32)
+        point(15.0 + 25.0 * (rank % 2) as f32, from + pitch * (rank / 2) as f32)
     };
     homes.iter().enumerate().map(place).collect()
 }

@@ -117,7 +117,7 @@ impl ReplicaScene {
         let mut label = Label::of(Wording::default());
         for head in [in_one_line, name.clone().line(strong, &request), name.clone()] {
             if end.is_none() {
-                label = label.or(with_wait_counter(head.clone(), style, self.waited_ms(op)));
+                label = label.or(with_wait_counter(canvas, head.clone(), style, self.waited_ms(op)));
             }
             for outcome in &outcomes {
                 label = label.or(head.clone().line(style, outcome));
@@ -136,13 +136,10 @@ fn wait_digits(ms: u64) -> u32 {
     (2 * ms).max(1_000).ilog10() + 1
 }
 
-/// Adds the line that a live lab counts up in place. Its trailing spaces, three to a digit, keep room for that.
-fn with_wait_counter(head: Wording, style: TextStyle, ms: u64) -> Wording {
-    let number = ms.to_string();
-    let room = "   ".repeat(wait_digits(ms) as usize - number.len());
-    head.line(style, "waiting ")
-        .then(TextStyle::MUTED.class("waited"), &number)
-        .then(TextStyle::MUTED, &[" ms", &room].concat())
+/// Adds the line that a live lab counts up in place, with room to grow.
+fn with_wait_counter(canvas: &Canvas, head: Wording, style: TextStyle, ms: u64) -> Wording {
+    let width = canvas.text_width(style, "waiting  ms") + canvas.text_width(style, "0") * wait_digits(ms) as f32;
+    head.line(style, "waiting ").then(style.class("waited"), &ms.to_string()).then(style, " ms").with_min_width(width)
 }
 
 /// Returns an operation's label, in the lesson's words if it has some.

@@ -31,8 +31,7 @@ impl StatusLine {
         let Self { strong, brief, plain, extra, fault, brief_fault } = self;
         let brief = if brief.is_empty() { strong.as_str() } else { *brief };
         let cause = fault.split(", ").next().unwrap_or_default();
-        let last =
-            if fault.is_empty() { [brief, "", "", ""] } else { ["", "", "", cause.split(':').next().unwrap_or(cause)] };
+        let alone = |fault| if cause.is_empty() { [brief, "", "", ""] } else { ["", "", "", fault] };
         [
             [strong, plain, extra, fault],
             [strong, plain, "", fault],
