@@ -68,7 +68,9 @@ impl Key {
     fn correct(&mut self, entry: &Entry, visible: &[Entry]) -> bool {
         let letters = |one: &Entry| one.words.bytes().filter(|byte| !byte.is_ascii_digit()).collect::<Vec<_>>();
         let is_outdated = |old: &&mut Entry| {
-            old.symbol.0 == entry.symbol.0 && letters(old) == letters(entry) && visible.iter().all(|one| one.words != old.words)
+            old.symbol.0 == entry.symbol.0
+                && letters(old) == letters(entry)
+                && visible.iter().all(|one| one.words != old.words)
         };
         self.lines.iter_mut().flatten().find(is_outdated).map(|old| old.words.clone_from(&entry.words)).is_some()
     }

@@ -16,7 +16,7 @@ use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
 pub(crate) use self::partition::connected_components;
 use self::partition::{cut_lines, place_side_labels, separating_line};
-use self::ring::{ClientLayout, place_clients, fitted_radius, place_crowd, place_nodes_on_ring};
+use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
 use crate::canvas::{Point, closest_on_segment, intersection_fraction, line_path, point, side_of_line};

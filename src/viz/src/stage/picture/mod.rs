@@ -455,7 +455,9 @@ fn draw_client(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
         return (overlay.client)(client, body, selected);
     }
     let person = pic.person(client);
-    match &pic.replicas { Some(replicas) => replicas.add_client_note(canvas, client), None => person.add_label(&pic.scene, pic.snapshot.view.at, canvas),
+    match &pic.replicas {
+        Some(replicas) => replicas.add_client_note(canvas, client),
+        None => person.add_label(&pic.scene, pic.snapshot.view.at, canvas),
     }
     let mark = html! { g { (person.draw(&pic.scene, selected, canvas)) } };
     match pic.replicas.as_ref().and_then(|_| writer_colour_class(&pic.snapshot, client.id)) {

@@ -5,8 +5,8 @@ use model::quorum::QuorumSizeRule;
 use model::view::{NodeView, PartitionAvailability, Status};
 
 use super::Picture;
-use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
+use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::stage::layout::Side;
 use crate::stage::scenes::replicas::ReplicaScene;
 
@@ -23,15 +23,7 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
             return (key, hash_point(side.at) ^ hash_value(&words_along_cut(pic, side)));
         }
         let count = running_count(pic, side) as u64;
-        (
-            key,
-            fingerprint(&[
-                hash_point(side.at),
-                count,
-                all_able,
-                hash_text(&member_names_text(pic, side)),
-            ]),
-        )
+        (key, fingerprint(&[hash_point(side.at), count, all_able, hash_text(&member_names_text(pic, side))]))
     };
     pic.scene.sides.iter().map(of).collect()
 }

@@ -232,8 +232,8 @@ impl ReplicaScene {
             (false, false) => &["lost in a crash", "lost"],
         };
         let severity = if is_harm { Severity::Harm } else { Severity::Plain };
-let note = self.removal_note(band.bounds(span.0, span.1), reason, severity, status_y);
-self.add_note(canvas, node, note, severity);
+        let note = self.removal_note(band.bounds(span.0, span.1), reason, severity, status_y);
+        self.add_note(canvas, node, note, severity);
         html! {
             @for (one, (left, right)) in removed.iter().filter_map(|one| Some((one, place(one)?))) {
                 g.removed.is-tinted.(epoch_class(one.entry.epoch)).is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {

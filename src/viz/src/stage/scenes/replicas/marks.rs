@@ -159,7 +159,9 @@ impl ReplicaScene {
     pub(super) fn removal_note(&self, cells: Rect, texts: &[&str], severity: Severity, status_y: f32) -> Label {
         /// The space around a badge's words, and between it and the cells.
         const MARGINS: f32 = 16.0;
-        let label = Label::new(severity.style(), texts).at(Anchor::right_of(cells.inflate(-CELL_GAP, 0.0))).at(Anchor::left_of(cells));
+        let label = Label::new(severity.style(), texts)
+            .at(Anchor::right_of(cells.inflate(-CELL_GAP, 0.0)))
+            .at(Anchor::left_of(cells));
         let room = (self.rows.log_right - cells.right).max(cells.left - self.rows.log_left) - MARGINS;
         let fits = |text: &&str| self.scene.viewport.metrics().width(severity.style(), text) <= room;
         if cells.height() < TEXT_CELL_HEIGHT_MIN || !texts.iter().any(fits) {

@@ -375,12 +375,12 @@ impl ReplicaScene {
         let gauge = gauge.filter(|gauge| gauge.width(room) + canvas.text_width(severity.style(), shortest) <= room);
         let indent = gauge.map_or(0.0, |gauge| gauge.width(room));
         let label = Label::new(severity.style(), &texts).at(band.start(left + indent)).sliding();
-let label = match (severity, has_own_line) {
-(Severity::Harm, true) => label.badge(),
-(Severity::Harm | Severity::Fault, false) => label.at(self.after_status(status_y)),
-_ => label,
-};
-self.add_note(canvas, node, label, severity);
+        let label = match (severity, has_own_line) {
+            (Severity::Harm, true) => label.badge(),
+            (Severity::Harm | Severity::Fault, false) => label.at(self.after_status(status_y)),
+            _ => label,
+        };
+        self.add_note(canvas, node, label, severity);
         gauge.map(|gauge| gauge.draw(canvas, left, indent, band)).unwrap_or_default()
     }
 

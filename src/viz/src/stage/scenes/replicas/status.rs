@@ -38,7 +38,8 @@ impl StatusLine {
             [strong, "", "", fault],
             [strong, "", "", cause],
             [brief, "", "", cause],
-alone(cause), alone(*brief_fault),
+            alone(cause),
+            alone(*brief_fault),
         ]
     }
 }

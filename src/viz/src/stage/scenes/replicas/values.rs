@@ -67,7 +67,8 @@ impl ReplicaScene {
     fn has_status_line(&self, node: &NodeView) -> bool {
         self.scene.ring_radius == 0.0
             || self.short_server_name(node.id) != node.name
-            || self.rows.height < TALL_ROW_MIN && self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some())
+            || self.rows.height < TALL_ROW_MIN
+                && self.values.as_deref().is_some_and(|values| self.discarded_write(node, values).is_some())
             || self.server_status(node, false) != super::status::StatusLine::default()
     }
 
