@@ -30,7 +30,7 @@ const TIGHT_SIDE_GAP: f32 = 28.0;
 /// The gap without labels, used when the rows would get too short.
 const SIDE_GAP_WITHOUT_LABELS: f32 = 6.0;
 /// The space that a client's note takes above or below it.
-const CLIENT_NOTE_HEIGHT: f32 = 48.0;
+const CLIENT_NOTE_HEIGHT: f32 = 49.0;
 /// The x of each of five rings around a hub, as fractions of the width. No link passes behind the hub.
 const X_SHARES_AROUND_HUB: [f32; 5] = [0.435, 0.155, 0.335, 0.155, 0.435];
 /// A ring's minimum x, so that a finger can hit the link from a client. Neighbouring rings shift with it.
@@ -79,9 +79,9 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let (header, gap, row) = divide_height(view, height, gaps, parts.len() > 1 || has_regions);
     let has_words = parts.len() > 1 && gap >= TIGHT_SIDE_GAP;
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
-    // A cut doesn't change the size of the rings.
+    // A cut doesn't change the size of the rings, as long as they fit their rows.
     let share = (height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32;
-    let ring = (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).floor();
+    let ring = (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).min(row / 2.0).floor();
 
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);

@@ -101,8 +101,8 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
         let role = decider.role_name.to_ascii_lowercase();
         let wordings = match (is_needed, is_cut_off) {
             (_, true) => uncounted(&[&["cannot reach the ", &role].concat(), "cut off"]),
-            (false, _) => uncounted(&["this side accepts writes on its own", "writes on its own"]),
-            (true, false) => Vec::new(),
+            (false, _) if running_count(pic, side) > 0 => uncounted(&["this side accepts writes on its own", "writes on its own"]),
+            _ => Vec::new(),
         };
         return (wordings, is_cut_off);
     }

@@ -14,6 +14,8 @@ use crate::stage::words::split_letter_and_subscript;
 const FREQUENT_OPS_INTERVAL: Span = Span::from_millis(900);
 /// The distance from a client's centre to its note.
 const NOTE_OFFSET: f32 = 17.0;
+/// The share of the network's width that a note may take. Most links between servers run further right.
+const NOTE_WIDTH_SHARE: f32 = 0.66;
 
 impl ReplicaScene {
     /// Returns the operation that a client's note shows, and its end unless it is pending. Among frequent operations, a
@@ -56,7 +58,7 @@ impl ReplicaScene {
     fn client_note_area(&self, client: &ClientView) -> Rect {
         let y = self.scene.position(client.id).y;
         let mut area =
-            Rect { left: 0.0, top: 0.0, right: self.rows.log_left - 8.0, bottom: self.scene.viewport.size().1 };
+            Rect { left: 0.0, top: 0.0, right: self.rows.log_left * NOTE_WIDTH_SHARE, bottom: self.scene.viewport.size().1 };
         let halfway = self.snapshot.view.clients.iter().map(|other| self.scene.position(other.id).y.midpoint(y));
         for border in halfway.chain(self.scene.cuts.iter().map(|cut| cut.from.y)) {
             if border < y - 1.0 {

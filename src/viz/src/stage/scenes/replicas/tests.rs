@@ -31,6 +31,17 @@ fn words(markup: &str) -> String {
 }
 
 #[test]
+fn a_side_whose_servers_are_all_down_is_not_said_to_accept_writes() {
+    let state = course_lab("oversold");
+    state.seek(ms(10));
+    assert!(state.apply_action(Action::Isolate(A.into())));
+    let count = || drawn(&state).matches("writes on its own").count();
+    let before = count();
+    assert!(state.apply_action(Action::Crash(A.into())));
+    assert_eq!(count() + 1, before);
+}
+
+#[test]
 fn a_small_picture_says_which_side_cannot_commit_with_up_to_seven_servers() {
     for (count, prefix) in [(5, "n"), (6, "n"), (7, "n"), (7, "payments-db-")] {
         let mut lab = two_leaders_lab(Size::Small);
