@@ -81,7 +81,8 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
     // A cut doesn't change the size of the rings, as long as they fit their rows.
     let share = (height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32;
-    let ring = (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).min(row / 2.0).floor();
+    let ring =
+        (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).min(row / 2.0).floor();
 
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);

@@ -24,7 +24,7 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
         }
         let count = running_count(pic, side) as u64;
         let place = pic.scene.cuts.iter().fold(hash_point(side.at), |all, cut| fingerprint(&[all, hash_point(cut.to)]));
-(key, fingerprint(&[place, count, all_able, hash_text(&member_names_text(pic, side))]))
+        (key, fingerprint(&[place, count, all_able, hash_text(&member_names_text(pic, side))]))
     };
     pic.scene.sides.iter().map(of).collect()
 }
@@ -105,7 +105,9 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
         let role = decider.role_name.to_ascii_lowercase();
         let wordings = match (is_needed, is_cut_off) {
             (_, true) => uncounted(&[&["cannot reach the ", &role].concat(), "cut off"]),
-            (false, _) if running_count(pic, side) > 0 => uncounted(&["this side accepts writes on its own", "writes on its own"]),
+            (false, _) if running_count(pic, side) > 0 => {
+                uncounted(&["this side accepts writes on its own", "writes on its own"])
+            }
             _ => Vec::new(),
         };
         return (wordings, is_cut_off);

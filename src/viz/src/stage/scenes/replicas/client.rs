@@ -57,8 +57,12 @@ impl ReplicaScene {
     /// the clients above and below.
     fn client_note_area(&self, client: &ClientView) -> Rect {
         let y = self.scene.position(client.id).y;
-        let mut area =
-            Rect { left: 0.0, top: 0.0, right: self.rows.log_left * NOTE_WIDTH_SHARE, bottom: self.scene.viewport.size().1 };
+        let mut area = Rect {
+            left: 0.0,
+            top: 0.0,
+            right: self.rows.log_left * NOTE_WIDTH_SHARE,
+            bottom: self.scene.viewport.size().1,
+        };
         let halfway = self.snapshot.view.clients.iter().map(|other| self.scene.position(other.id).y.midpoint(y));
         for border in halfway.chain(self.scene.cuts.iter().map(|cut| cut.from.y)) {
             if border < y - 1.0 {

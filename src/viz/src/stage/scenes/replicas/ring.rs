@@ -39,7 +39,13 @@ pub(super) fn has_room_for_epoch(view: &View, scene: &Scene) -> bool {
 impl ReplicaScene {
     /// Hashes what [`Self::draw_ring`] shows beyond the server's view.
     pub(crate) fn ring_fingerprint(&self, node: &NodeView) -> u64 {
-        hash_value(&(self.replica(node).election, node.role_detail, self.scene.ring_radius.to_bits(), self.has_large_rings, self.is_unstarted(node)))
+        hash_value(&(
+            self.replica(node).election,
+            node.role_detail,
+            self.scene.ring_radius.to_bits(),
+            self.has_large_rings,
+            self.is_unstarted(node),
+        ))
     }
 
     pub(crate) fn draw_ring(&self, canvas: &mut Canvas, node: &NodeView) -> Markup {
