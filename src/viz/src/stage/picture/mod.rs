@@ -363,8 +363,8 @@ fn row_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.replicas.as_ref().map(ReplicaScene::background_keys).unwrap_or_default()
 }
 
-fn draw_row(pic: &Picture, nth: usize, _canvas: &mut Canvas) -> Markup {
-    pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(nth)).unwrap_or_default()
+fn draw_row(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
+    pic.replicas.as_ref().map(|replicas| replicas.draw_background_item(canvas, nth)).unwrap_or_default()
 }
 
 fn stream_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -393,7 +393,7 @@ fn data_layer_keys(pic: &Picture) -> Vec<(u32, u64)> {
 
 fn draw_data_layer_item(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     if let Some(replicas) = &pic.replicas {
-        return replicas.draw_data_item(nth);
+        return replicas.draw_data_item(canvas, nth);
     }
     if let Some((markup, _)) = &pic.illustration {
         return PreEscaped(markup.clone());
@@ -421,7 +421,7 @@ fn draw_node(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
         if let (Some(body), Some((_, overlay))) = (pic.process_area(node.id), &pic.illustration) {
             return (overlay.server)(node, &pic.scene, body, view.epoch_word, pic.node_flags(node.id));
         }
-        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(node));
+        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(canvas, node));
         let ring = ring.unwrap_or_else(|| draw_server_mark(node, &pic.scene, view, canvas));
         canvas.reserve_process(Rect::around(pic.scene.position(node.id), pic.scene.ring_radius, pic.scene.ring_radius));
         node::draw_server(node, &pic.scene, view, pic.node_flags(node.id), &ring)
@@ -454,12 +454,12 @@ fn draw_client(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
         return (overlay.client)(client, body, selected);
     }
-    let note = pic.replicas.as_ref().map(|replicas| replicas.draw_client_note(client));
     let person = pic.person(client);
-    if pic.replicas.is_none() {
-        person.add_label(&pic.scene, pic.snapshot.view.at, canvas);
+    match &pic.replicas {
+        Some(replicas) => replicas.add_client_note(canvas, client),
+        None => person.add_label(&pic.scene, pic.snapshot.view.at, canvas),
     }
-    let mark = html! { g { (person.draw(&pic.scene, selected, canvas)) (note.unwrap_or_default()) } };
+    let mark = html! { g { (person.draw(&pic.scene, selected, canvas)) } };
     match pic.replicas.as_ref().and_then(|_| writer_colour_class(&pic.snapshot, client.id)) {
         Some(hue) => html! { g.writer.(hue) { (mark) } },
         None => mark,
