@@ -2,7 +2,7 @@
 // A frame that was clicked has the keys, which the slides around it need back.
 
 /** What Escape closes or cancels first. */
-const OPEN = '[data-closer], [data-dragging], [data-sever], .menu, .sides, .why-note';
+const OPEN = '[data-closer], [data-dragging], [data-sever], .menu, .chosen, .sides, .why-note';
 
 const giveBack = () => {
   const focused = document.activeElement;

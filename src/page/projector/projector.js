@@ -3,6 +3,8 @@
 import { fill, filling, unfill } from './filling.js';
 import { areShown, offerToFill, showControls } from './tools.js';
 
+const PHONE_WIDTH_MAX = 480;
+
 const root = document.documentElement;
 const isProjector = () => root.classList.contains('is-projector');
 
@@ -45,7 +47,9 @@ const leave = how => {
 
 /** Follows the projector's switch and the browser's full screen. */
 const follow = () => {
-  const whole = plateOf(document.fullscreenElement);
+  // A phone has no room to spare, so there a lab keeps the page's rows, and only its picture grows.
+  const isPhone = Math.min(screen.width, screen.height) <= PHONE_WIDTH_MAX;
+  const whole = isPhone && !isProjector() ? null : plateOf(document.fullscreenElement);
   if (whole && whole !== filling()) {
     isForFullScreen = true;
     fill(whole);

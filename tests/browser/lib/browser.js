@@ -16,9 +16,9 @@ export const flags = [
 
 /** The widths that the pages are tested at. */
 export const wide = { width: 1440, height: 900 };
-export const narrow = { width: 390, height: 700 };
+export const narrow = { width: 390, height: 664 };
 
-/** A phone: narrow, and touched. */
+/** A phone, less its browser's bars. */
 export const phone = { viewport: narrow, hasTouch: true, isMobile: true };
 
 /** A desk in light and a phone in the dark, by name. */

@@ -23,7 +23,8 @@ const measureEachLab = ([measure, selectors]) => [...document.querySelectorAll('
 
 /**
  * Defines a test for each lesson. `options` are those of Playwright's context, and its viewport is the one in which labels
- * need `leastLabelPx`. Labs have to fit each of `windows`. `checkMore` adds subtests, before faults are injected.
+ * need `leastLabelPx`. Labs have to fit each of `windows`: a width, a height, and optionally the rows that have to.
+ * `checkMore` adds subtests, before faults are injected.
  */
 export function visitEachLesson(screen, { options, windows, leastLabelPx, checkMore }) {
   describe(`on ${screen}`, () => {
@@ -37,9 +38,9 @@ export function visitEachLesson(screen, { options, windows, leastLabelPx, checkM
 
     async function labsFit() {
       const measure = await page.evaluateHandle(`(${outOfSight})`);
-      for (const [width, height] of windows) {
+      for (const [width, height, wanted = rows] of windows) {
         await page.setViewportSize({ width, height });
-        const labs = await page.evaluate(measureEachLab, [measure, rows]);
+        const labs = await page.evaluate(measureEachLab, [measure, wanted]);
         labsMeasured += labs.length;
         assert.deepEqual({ width, height, outOfSight: labs.filter(([, away]) => away.length > 0) }, { width, height, outOfSight: [] });
       }

@@ -9,8 +9,9 @@ export const outOfSight = (plate, selectors) => {
   const bar = document.querySelector('.bar').getBoundingClientRect().bottom;
   return selectors.filter((selector) => {
     const { top, bottom, height } = plate.querySelector(selector).getBoundingClientRect();
-    // What is at stake stands last in the picture's row, and must not run into the sentence.
-    if (selector === '.stage' && plate.querySelector('.stakes-place').getBoundingClientRect().bottom > bottom + 1) return true;
+    // Drawings and what is at stake must not run into the sentence.
+    const spills = (one) => one.getBoundingClientRect().bottom > bottom + 1;
+    if (selector === '.stage' && [...plate.querySelectorAll('.stakes-place, .is-drawn > .drawing > *')].some(spills)) return true;
     return height === 0 || top < bar - 1 || bottom > innerHeight + 1;
   });
 };

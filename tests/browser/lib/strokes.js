@@ -10,8 +10,10 @@ export const spots = (plate) => plate.root.locator('.stage-svg').evaluate((stage
 });
 
 /** Draws a straight stroke. */
-export async function stroke(page, by, from, to) {
-  const points = Array.from({ length: 13 }, (_, nth) => ({ x: from.x + (to.x - from.x) * nth / 12, y: from.y + (to.y - from.y) * nth / 12 }));
+export const stroke = (page, by, from, to) => trace(page, by, Array.from({ length: 13 }, (_, nth) => ({ x: from.x + (to.x - from.x) * nth / 12, y: from.y + (to.y - from.y) * nth / 12 })));
+
+/** Draws a stroke through these points. */
+export async function trace(page, by, points) {
   const devtools = await page.context().newCDPSession(page);
   const touch = (type, touchPoints) => devtools.send('Input.dispatchTouchEvent', { type, touchPoints });
   for (const [nth, point] of points.entries()) {

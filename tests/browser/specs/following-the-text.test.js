@@ -54,7 +54,7 @@ describe('following the text', () => {
       const { page, plate, context } = await open(options);
       await plate.node('E').click();
       const offered = plate.root.getByRole('group', { name: 'E', exact: true }).getByRole('button');
-      assert.deepEqual(await offered.allTextContents(), ['Crash', 'Pause', 'Cut off', 'More…', 'Inspect']);
+      assert.deepEqual(await offered.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent)), ['Crash', 'Pause', 'Cut off', 'More…', 'Inspect', 'Close']);
       await offered.first().click();
       const left = await plate.until('the crash', ({ nodes }) => nodes.E.role === 'down');
       await page.reload();
@@ -77,7 +77,7 @@ describe('following the text', () => {
     });
   }
 
-  test('on a phone the text stays where it is when its lab appears under the bar', async () => {
+  test('on a phone the text stays where it is when its lab docks above it', async () => {
     const { page, plate, context } = await open({ ...phone, viewport: { width: 390, height: 844 } });
     await readOn(page);
     const act = word(page, 'leave D with two followers');
@@ -151,7 +151,7 @@ describe('following the text', () => {
     await context.close();
   });
 
-  test('a control whose lab is out of sight says where that is, and shows what it did under the bar', async () => {
+  test('a control whose lab is out of sight says where that is, and shows what it did beside the text', async () => {
     const { page, context } = await visit(browser, 'about:blank');
     // The lesson, with a control of its first lab in the text of a later one.
     await page.route(site.at(pages.lesson), async (route) => {
@@ -167,7 +167,7 @@ describe('following the text', () => {
     await away.getByRole('button').click();
     await plate.until('the crash', ({ nodes }) => nodes.C.role === 'down');
     const [lab, words] = [await plate.root.boundingBox(), await away.boundingBox()];
-    assert.ok(lab.y >= 0 && lab.y + lab.height <= words.y && words.y < 900, 'the lab and the words are both in sight');
+    assert.ok(lab.y >= 0 && lab.y + lab.height <= 900 && lab.x >= words.x + words.width && words.y < 900, 'the lab and the words are both in sight');
     await plate.root.locator('.undock').click();
     assert.ok((await plate.root.boundingBox()).y < 0, 'it is back in its place');
     await context.close();

@@ -15,7 +15,7 @@ const holdTheirContent = (all) => all.map((one) => {
 
 visitEachLesson('a phone', {
   options: phone,
-  windows: [[390, 844]],
+  windows: [[390, 844], [390, 664, ['.plate-head', '.stage', '.now', '.play']]],
   leastLabelPx: 11,
   checkMore: (t, page) => t.test('it names real systems, and their box and its code fit', async () => {
     const fits = await page.locator('.real, .code pre').evaluateAll(holdTheirContent);

@@ -6,3 +6,4 @@ pub(crate) mod markup;
 pub mod number;
 pub mod page;
 pub mod patch;
+pub mod sight;

@@ -16,7 +16,7 @@ use crate::lab::state::{ControlHooks, LabState, Selection};
 use crate::stage::command::{Command, DetailsCommand, ToolCommand};
 use crate::stage::handle::LabHandle;
 use crate::stage::parts::Part;
-use crate::stage::scene::Point;
+use crate::stage::stroke::Stroke;
 
 /// The chunk with keys, tools, narration, challenges and links. It is fetched once the first lab is mounted.
 pub struct ControlsChunk {
@@ -27,9 +27,8 @@ pub struct ControlsChunk {
     /// Takes whether the lab is visible. Returns whether it needs another frame.
     pub(crate) on_frame: fn(&LabHandle, bool) -> bool,
     pub(crate) hooks: ControlHooks,
-    pub(crate) draw_lasso: fn(&LabHandle, &[Point]),
-    /// Ends a lasso at a point. Returns whether it made a loop.
-    pub(crate) close_lasso: fn(&LabState, &[Point], Point) -> bool,
+    /// Ends a lasso. Returns whether it made a loop.
+    pub(crate) close_lasso: fn(&LabState, &Stroke) -> bool,
     /// Returns a link to the run as it was last drawn.
     pub share_link: fn(&LabState) -> String,
     /// Returns a text that changes with the run's settings and actions, but not with its moment.

@@ -1,16 +1,18 @@
 //! The chunk `controls`: features that a lab can start without. It is fetched once the first lab is mounted.
 
+use reactive_graph::prelude::*;
 use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement};
 
 use crate::dom::events::closest;
 use crate::dom::page::{find_in_page, for_each_match, now_ms, set_boolean_attribute};
+use crate::dom::sight;
 use crate::lab::state::{ControlHooks, LabState, Selection};
 use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
 use crate::live::parts::keep_parts_drawn;
-use crate::live::{buttons, input, motion, prose, tools};
+use crate::live::{buttons, input, menus, motion, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
 use crate::stage::command::{Command, DetailsCommand};
 use crate::stage::handle::LabHandle;
@@ -21,7 +23,7 @@ use crate::stage::{stakes, transport};
 const PARTS: &[Part] = &[
     ("trial", challenge::render_progress_line),
     ("sides", sides::render_side_picker),
-    ("chosen", menu::render_selection_toolbar),
+    ("chosen", menu::render_short_menu),
     ("stakes", stakes::render_business_impact),
     ("acts", line::draw_actions_layer),
     ("why-short", why::render_short_answer),
@@ -35,7 +37,6 @@ static CHUNK: ControlsChunk = ControlsChunk {
     run: tools::run_command,
     on_frame,
     hooks: ControlHooks::with_announcer(LabState::announce_new_events),
-    draw_lasso: lasso::update_path,
     close_lasso: lasso::pick_enclosed_processes,
     share_link: share_link::current_moment_url,
     run_changes: share_link::changed_run_link,
@@ -92,6 +93,9 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     all.listeners
         .extend(["click", "keydown"].map(|kind| handle.add_listener(figure, kind, buttons::move_focus_off_disabled)));
     all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.add_listener(figure, kind, prefetch_components)));
+    all.listeners.extend(["click", "change"].map(|kind| handle.add_listener(figure, kind, show_result_of_control)));
+    all.listeners.extend(menus::listen(handle));
+    all.listeners.extend(input::hold_page_during_strokes(handle));
     let challenge = find_in_page(&["[data-challenge=\"", &state.lab().id, "\"]"].concat());
     if let Some(section) = challenge.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {
         all.effects.extend(keep_parts_drawn(&section, state, &challenge::PARTS));
@@ -100,6 +104,15 @@ fn attach(handle: &LabHandle) -> Subscriptions {
         all.listeners.push(handle.add_listener(&section, "click", buttons::move_focus_off_disabled));
     }
     all
+}
+
+/// Scrolls to the picture and the sentence after a control has acted on them.
+fn show_result_of_control(handle: &LabHandle, event: &Event) {
+    const BUTTONS: &str = ".row button, .chosen button:not([data-do=dismiss]), .is-play, [data-do=reset], [data-do=network], [data-do=cut-sides]";
+    let has_acted = closest(event, if event.type_() == "click" { BUTTONS } else { ".row" }).is_some();
+    if has_acted && !menu::is_open(&handle.state) && handle.state.open_sheet.get_untracked().is_none() {
+        sight::show_result(&handle.figure);
+    }
 }
 
 /// Fetches components as soon as a reader reaches for them: with the pointer, a finger that touches down, or the keys.
@@ -130,6 +143,7 @@ fn on_frame(handle: &LabHandle, awake: bool) -> bool {
     if awake {
         state.judge_if_due();
     }
+    menus::follow_target(handle);
     let began = now_ms();
     // Minimize even while off screen, because the result is shown in the text.
     state.continue_minimizing(|| now_ms() - began >= SEARCH_MS)

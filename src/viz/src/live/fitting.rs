@@ -11,22 +11,12 @@ use web_sys::{Element, HtmlElement, ResizeObserver};
 use crate::dom::events::{Listener, with_current_figure};
 use crate::dom::page::{document, matches_media, window};
 use crate::lab::state::LabState;
-use crate::lab::viewport::{ChartWidth, Layout, Viewport};
+use crate::lab::viewport::{ChartWidth, Viewport};
 use crate::live::frame;
 use crate::live::playhead::ElementCache;
+use crate::stage::fit::fit_viewport;
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::{narrow_viewport, wide_viewport};
-use crate::stage::scene::RowLayout;
-
-/// The size of a label in the rows, in their own units.
-const LABEL_PX: f32 = 12.0;
-
-/// The minimum height of the other layouts. With less space they are scaled down.
-const RING_HEIGHT_MIN: f32 = 160.0;
-
-/// The minimum width and height of a scene, on a desktop and on a phone.
-const SCENE_WIDE_MIN: (f32, f32) = (466.0, 232.0);
-const SCENE_NARROW_MIN: (f32, f32) = (340.0, 255.0);
 
 /// The debounce delay for window resizes.
 const RESIZE_DEBOUNCE_MS: u32 = 100;
@@ -78,25 +68,7 @@ fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
     }
     // A full-screen lab sets its label size in `--px`.
     let label = figure.style().get_property_value("--px").map_or(f64::NAN, |px| js_sys::parse_float(&px)) as f32;
-    let (full_width, full_height) = frame.size();
-    let scale = (width / full_width).min(height / full_height);
-    let (least_width, least_height) = match (frame.layout, frame.is_narrow()) {
-        (Layout::Illustrated, true) => SCENE_NARROW_MIN,
-        (Layout::Illustrated, false) => SCENE_WIDE_MIN,
-        (_, is_narrow) => {
-            (if is_narrow { 330.0 } else { 400.0 }, RowLayout::min_picture_height(state.lab().scenario.nodes.len()))
-        }
-    };
-    let fills_room = matches!(frame.layout, Layout::Rows | Layout::Illustrated);
-    let (scale, least_height) = match frame.layout {
-        _ if fills_room && label > 0.0 => (label / LABEL_PX, least_height),
-        _ if fills_room => (scale.max(1.0), least_height),
-        _ if label > 0.0 || scale >= 1.0 => return frame,
-        _ => (1.0, RING_HEIGHT_MIN),
-    };
-    let scale = scale.min(width / least_width).min(height / least_height);
-    let height = if fills_room { height / scale } else { (height / scale).min(full_height) };
-    frame.with_layout(frame.layout, (width / scale) as u16, height as u16)
+    fit_viewport(frame, (width, height), (label > 0.0).then_some(label), state.lab().scenario.nodes.len())
 }
 
 fn find_stage_container(figure: &HtmlElement) -> Option<Element> {

@@ -20,7 +20,7 @@ use crate::stage::node::{
     elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
 };
 use crate::stage::picture::{CLIENTS_LAYER, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
-use crate::stage::scene::{Point, line_path};
+use crate::stage::scene::Point;
 use crate::stage::{illustration, message, stream, words};
 
 /// The maximum number of message elements kept for reuse.
@@ -450,19 +450,5 @@ impl AnimatedElements {
         if let Some(clock) = &self.clock {
             let _ = clock.set_attribute("data-us", &now.0.to_string());
         }
-    }
-}
-
-/// Draws the cut stroke while the reader drags it.
-pub(crate) fn show_cut_stroke(figure: &HtmlElement, from: Point, to: Point) {
-    if let Some(blade) = find_inside(figure, ".blade") {
-        let _ = blade.set_attribute("d", &line_path(from, to));
-    }
-}
-
-/// Hides the cut stroke.
-pub(crate) fn hide_cut_stroke(figure: &HtmlElement) {
-    if let Some(blade) = find_inside(figure, ".blade") {
-        let _ = blade.set_attribute("d", "");
     }
 }

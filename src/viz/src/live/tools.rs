@@ -23,9 +23,10 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
             None => state.notice.set("Click a machine first.".to_owned()),
         },
         ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
-        ToolCommand::ToggleSelected(id) => {
-            state.select(if state.selected_server() == Some(id) { Selection::Nothing } else { Selection::Process(id) });
+        ToolCommand::ToggleSelected(id) if menu::short_target(state) == Some(Selection::Process(id)) => {
+            deselect(handle)
         }
+        ToolCommand::ToggleSelected(id) => menu::open_short(state, Selection::Process(id)),
         ToolCommand::PerformMove(nth) => {
             if let Some(chosen) = menu::moves_of_selection(state).get(nth) {
                 state.perform_move(chosen);
@@ -82,6 +83,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         }
         ToolCommand::ToggleMenu if menu::is_open(state) => menu::close(handle),
         ToolCommand::ToggleMenu => handle.send(Command::OpenMenu(menu_target(state), None)),
+        ToolCommand::CloseShortMenu => _ = menu::close_short(handle),
         ToolCommand::ToggleFullScreen => toggle_full_screen(handle),
         ToolCommand::ToggleNetwork => _ = toggle_network_visibility(handle),
         ToolCommand::DismissLinkError => drop(handle.find(".link-note").inspect(web_sys::Element::remove)),
@@ -124,11 +126,16 @@ fn on_escape(handle: &LabHandle) {
         if has_sheet {
             handle.send(DetailsCommand::Close);
         }
-    } else if document().fullscreen_element().is_some() {
+    } else if document().fullscreen_element().is_some() && menu::short_target(state).is_none() {
         document().exit_fullscreen();
     } else {
-        state.select(Selection::Nothing);
+        deselect(handle);
     }
+}
+
+fn deselect(handle: &LabHandle) {
+    menu::close_short(handle);
+    handle.state.select(Selection::Nothing);
 }
 
 fn toggle_full_screen(handle: &LabHandle) {

@@ -1,8 +1,11 @@
-//! The toolbar of the selected machine, and whether a menu is open. The menus themselves are `app::components::menus`.
+//! The short menu that a press on a machine or a message opens, and which menu is open.
 //!
-//! The toolbar isn't a component, so that Crash and Pause work without another download.
+//! The short menu isn't a component, so that Crash and Pause work without another download. Its *More…* leads to the
+//! full one, in `app::components::menus`.
 
-use core::cell::RefCell;
+pub(crate) mod placement;
+
+use core::cell::{Cell, RefCell};
 
 use maud::{Markup, html};
 use model::view::Status;
@@ -13,6 +16,8 @@ use sim::MsgId;
 use web_sys::Element;
 
 use crate::dom::events::{number_attribute, process_id_attribute};
+use crate::dom::icon::icon;
+use crate::dom::page::focus_without_scrolling;
 use crate::lab::state::{LabState, Selection};
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::scene_of;
@@ -24,13 +29,15 @@ pub(crate) const MENU_TARGETS_SELECTOR: &str = "[data-node], [data-client], [dat
 /// A lab's open menu.
 #[derive(Default)]
 pub struct MenuState {
-    /// `None` while closed. [`Selection::Nothing`] is the network as a whole.
+    /// The target of the short menu, while that is open. The selection notifies of its changes.
+    short_target: Cell<Option<Selection>>,
+    /// The target of the full menu, while that is open. [`Selection::Nothing`] is the network as a whole.
     pub target: ArcRwSignal<Option<Selection>>,
     /// The element to focus when the menu closes.
     pub previous_focus: RefCell<Option<Element>>,
 }
 
-/// Whether a lab has a menu open.
+/// Whether a lab has a full menu open.
 pub fn is_open(state: &LabState) -> bool {
     state.extensions.get_or_default::<MenuState>().target.get_untracked().is_some()
 }
@@ -52,6 +59,55 @@ pub(crate) fn close_without_refocusing(state: &LabState) -> bool {
     was_open
 }
 
+/// Returns the target of the short menu, if that is open.
+pub(crate) fn short_target(state: &LabState) -> Option<Selection> {
+    state.extensions.get_or_default::<MenuState>().short_target.get()
+}
+
+fn set_short_target(state: &LabState, target: Option<Selection>) {
+    state.extensions.get_or_default::<MenuState>().short_target.set(target);
+    state.selection.notify();
+}
+
+/// Selects a target and opens its short menu. While the details are open, they show the selection instead.
+pub(crate) fn open_short(state: &LabState, target: Selection) {
+    state.select(target);
+    let is_free = state.open_sheet.get_untracked().is_none() && state.picked_sides.with_untracked(Option::is_none);
+    set_short_target(state, is_free.then_some(target));
+}
+
+/// Handles a press on a target: opens or closes its short menu, or changes its side while sides are being picked.
+pub(crate) fn toggle_short(handle: &LabHandle, target: Selection) {
+    let state = &handle.state;
+    match target {
+        Selection::Process(id) if state.picked_sides.with_untracked(Option::is_some) => state.toggle_side(id),
+        _ if short_target(state) == Some(target) => _ = close_short(handle),
+        _ => open_short(state, target),
+    }
+}
+
+/// Closes the short menu, and returns whether it was open. Its target stays selected, and gets the focus back.
+pub(crate) fn close_short(handle: &LabHandle) -> bool {
+    let Some(target) = short_target(&handle.state) else { return false };
+    let had_focus = handle.find(".chosen:focus-within").is_some();
+    set_short_target(&handle.state, None);
+    if had_focus {
+        element_of_target(handle, target).inspect(focus_without_scrolling);
+    }
+    true
+}
+
+/// Returns the element of the picture that draws a target.
+pub(crate) fn element_of_target(handle: &LabHandle, target: Selection) -> Option<Element> {
+    let own = match target {
+        Selection::Process(id) => format!(":is([data-node], [data-client], .machine)[data-process=\"{}\"]", id.0),
+        Selection::Link(a, b) => format!("[data-link][data-a=\"{}\"][data-b=\"{}\"]", a.0, b.0),
+        Selection::Message(id) => format!("[data-message=\"{}\"]:not([display=none])", id.0),
+        Selection::Event(_) | Selection::Nothing => return None,
+    };
+    handle.find(&[":is(.is-drawn > .drawing, .stage:not(.is-drawn) > .stage-stack) ", &own].concat())
+}
+
 /// Returns the process, link or message that an element of the stage draws.
 pub(crate) fn target_of_element(el: &Element) -> Option<Selection> {
     if let (Some(a), Some(b)) = (process_id_attribute(el, "data-a"), process_id_attribute(el, "data-b")) {
@@ -65,16 +121,16 @@ pub(crate) fn target_of_element(el: &Element) -> Option<Selection> {
     }
 }
 
-/// Draws the buttons for the selection, so that nobody has to know about right clicks and long presses.
-pub(crate) fn render_selection_toolbar(state: &LabState) -> Markup {
-    let is_free = state.open_sheet.get().is_none() && state.picked_sides.with(Option::is_none);
-    let name = match state.selection.get() {
-        Selection::Process(id) if is_free => {
+/// Renders the short menu, so that nobody has to know about right clicks and long presses.
+pub(crate) fn render_short_menu(state: &LabState) -> Markup {
+    state.selection.track();
+    let name = match short_target(state) {
+        Some(Selection::Process(id)) => {
             let names = state.snapshot.with_untracked(|snapshot| words::process_names(&snapshot.view));
             let person = state.lesson_text.stake.people.name_of(id);
             person.or(names.get(id.index()).map(String::as_str)).unwrap_or_default().to_owned()
         }
-        Selection::Message(_) if is_free => "this message".to_owned(),
+        Some(Selection::Message(_)) => "Message".to_owned(),
         _ => return html! {},
     };
     let server = state
@@ -84,18 +140,19 @@ pub(crate) fn render_selection_toolbar(state: &LabState) -> Markup {
     let can_be_cut_off = state.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_none());
     let act = |command: &str, label: &str| html! { button.btn type="button" data-do=(command) { (label) } };
     html! {
-        span.group.chosen role="group" aria-label=(name) {
-            @if server.is_some() { i aria-hidden="true" translate="no" { (name) } }
+        div.chosen role="group" aria-label=(name) {
+            p.menu-title aria-hidden="true" { i translate=[state.selected_process().map(|_| "no")] { (name) } }
             @match server {
                 Some(Status::Up) => { (act("crash", "Crash")) (act("pause", "Pause")) },
                 Some(Status::Paused) => { (act("crash", "Crash")) (act("resume", "Resume")) },
                 Some(Status::Down) => (act("restart", "Restart")),
                 None => {},
             }
-            @for (nth, it) in moves_of_selection(state).iter().enumerate() { button.btn type="button" data-do="move" data-nth=(nth) { (it.label) } }
             @if server.is_some() && can_be_cut_off { (act("isolate", "Cut off")) }
-            button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Act on " (name) "…" } }
+            @for (nth, it) in moves_of_selection(state).iter().enumerate() { button.btn type="button" data-do="move" data-nth=(nth) { (it.label) } }
+            button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Actions…" } }
             button.btn type="button" data-do="inspect" { "Inspect" }
+            button.btn.is-icon type="button" data-do="dismiss" aria-label="Close" { (icon("crash")) }
         }
     }
 }

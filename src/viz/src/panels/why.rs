@@ -5,6 +5,7 @@ use model::view::{CauseStep, EventKind};
 use reactive_graph::prelude::*;
 use sim::EventId;
 
+use crate::dom::sight;
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
 use crate::stage::words;
@@ -56,8 +57,7 @@ pub(crate) fn toggle_short_answer(handle: &LabHandle, event: EventId) {
     let opens = state.why_event.get_untracked() != Some(event);
     state.playing.set(false);
     state.why_event.set(opens.then_some(event));
-    // The answer refers to the picture.
-    if let Some(stage) = handle.find(".stage").filter(|stage| opens && stage.get_bounding_client_rect().top() < 0.0) {
-        stage.scroll_into_view();
+    if opens {
+        sight::show_with_picture(&handle.figure, ".now");
     }
 }

@@ -51,7 +51,7 @@ pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
                 (draw(state, STAGE_OVERLAY_PART))
             }
             (render_legend(state, draw))
-            div.chosen-place data-part="chosen" {}
+            div data-part="chosen" {}
             @if stake.has_scene() { div data-part="figures" { (draw(state, "figures")) } }
             @if has_strip(state.lab(), stake) { div data-part="strip" { (draw(state, "strip")) } }
             div.stakes-place data-part="stakes" { (draw(state, "stakes")) }
@@ -65,10 +65,7 @@ pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
 fn render_legend(state: &LabState, draw: DrawPart) -> Markup {
     let part = if state.lesson_text.stake.has_scene() { "scene-key" } else { "key" };
     html! {
-        p.stage-key.is-marks {
-            @if state.allows_cuts() && state.lab().size != Size::Hero { span.needs-script { span.only-narrow { "Swipe across links to cut" } } }
-            span data-part=(part) { (draw(state, part)) }
-        }
+        p.stage-key.is-marks { span data-part=(part) { (draw(state, part)) } }
     }
 }
 
@@ -131,6 +128,7 @@ fn render_footer(state: &LabState) -> Markup {
                 button.btn.is-quiet type="button" data-do="network" data-network aria-pressed="false" disabled title="Show the machines, their links and the messages" { "Network" }
             } @else if state.allows_cuts() {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
+                span.how-to-cut.only-narrow { "Swipe across links to cut, or circle a machine" }
             }
             (transport::render_speed_select(state))
             @if state.lesson_text.attack.is_offered(&state.snapshot.get().view) && state.lab().size != Size::Hero {

@@ -72,7 +72,7 @@ pub enum ToolCommand {
     OnSelected(ServerAction),
     /// Crashes a server, or restarts it if it is down.
     CrashOrRestart(ProcessId),
-    /// Selects a server, or deselects it.
+    /// Selects a server and opens its short menu, or undoes both.
     ToggleSelected(ProcessId),
     /// Performs the nth move that the scene offers for the selected process.
     PerformMove(usize),
@@ -131,6 +131,8 @@ pub enum ToolCommand {
     },
     /// Opens the menu of the selection, or closes the open one.
     ToggleMenu,
+    /// Closes the short menu.
+    CloseShortMenu,
     /// Enters or leaves full screen.
     ToggleFullScreen,
     /// Switches between a picture that replaces the stage and the stage itself.
@@ -279,6 +281,7 @@ impl Command {
             }
             "slide" => set(text("data-values")?.split(',').nth(chosen()? as usize)?.to_owned())?.into(),
             "menu" => Tool::ToggleMenu.into(),
+            "dismiss" => Tool::CloseShortMenu.into(),
             "menu-machine" => Self::OpenMenu(Selection::Process(ProcessId(chosen()? as u8)), None),
             "full-screen" => Tool::ToggleFullScreen.into(),
             "put-away" => Tool::DismissLinkError.into(),

@@ -2,6 +2,7 @@
 
 pub mod command;
 pub(crate) mod fingerprint;
+pub(crate) mod fit;
 pub mod handle;
 pub mod illustration;
 pub mod key;
@@ -17,6 +18,7 @@ pub mod scene;
 pub mod sides;
 pub(crate) mod stakes;
 pub(crate) mod stream;
+pub(crate) mod stroke;
 pub mod timeline;
 pub(crate) mod transport;
 pub mod words;

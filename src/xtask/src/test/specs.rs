@@ -30,12 +30,13 @@ const SMOKE: [&str; 9] = [
 /// The specs that visit every lesson.
 const LESSONS: [&str; 2] = ["lessons-on-a-laptop", "lessons-on-a-phone"];
 /// The other specs of the release tier.
-const RELEASE: [&str; 11] = [
+const RELEASE: [&str; 12] = [
     "attack",
     "budgets",
     "drawings",
     "dropped",
     "first-repair",
+    "in-sight",
     "lab-mounts",
     "looks",
     "offline",

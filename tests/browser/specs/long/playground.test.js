@@ -85,6 +85,7 @@ for (const [by, options] of [['mouse', { viewport: wide }], ['keys', { viewport:
       await play.use(play.root.getByRole('button', { name: by === 'touch' ? 'Move down' : 'Move right' }), by);
       assert.equal((await play.delays())[5], before[5] + 5, 'the client is straight behind it');
       assert.deepEqual([(await play.state()).nodes.D.role, await play.note()], ['down', REPLAYED]);
+      await (by === 'keys' ? play.keys('4') : play.use(play.node('D'), by));
       await play.use(play.root.locator('.chosen [data-do="restart"]'), by);
       assert.notEqual((await play.state()).nodes.D.role, 'down');
       await play.use(play.root.getByRole('button', { name: 'Done' }), by);

@@ -188,6 +188,7 @@ onProjector('by keys: the lab’s keys work, Tab stays in it, and Escape closes 
   await button(plate, 'Controls').press('Enter');
   await plate.keys('a');
   for (const open of ['.closer', '.chosen', '.row']) {
+    if (open === '.chosen') await plate.keys('3');
     await plate.root.locator(open).waitFor();
     await plate.keys('Escape');
     await plate.root.locator(open).waitFor({ state: 'hidden' });

@@ -19,6 +19,7 @@ use core::cell::{OnceCell, RefCell};
 use leptos::prelude::*;
 use strum::VariantArray;
 use viz::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
+use viz::dom::sight;
 use viz::lab::sheet::{Sheet, Tab};
 use viz::lab::snapshot::compute_details;
 use viz::lab::state::LabState;
@@ -241,6 +242,7 @@ fn show_sheet(handle: &LabHandle, sheet: Sheet) {
     }
     if state.open_sheet.get_untracked().is_none() {
         details.previous_focus.replace(document().active_element());
+        sight::show_picture_above_sheet(&handle.figure);
     }
     if sheet == Sheet::Share {
         state.playing.set(false);

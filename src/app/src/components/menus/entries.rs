@@ -4,6 +4,7 @@ use leptos::context::Provider;
 use leptos::prelude::*;
 use model::Op;
 use sim::{Action, Share, Span};
+use viz::dom::sight;
 use viz::forms::quantity;
 use viz::lab::state::Selection;
 use viz::panels::menu;
@@ -68,7 +69,11 @@ pub(super) fn Entry(
         let act =
             |action| lab.update(|state| if state.apply_action(action) { Ok(()) } else { Err(state.notice.get()) });
         match action.run(()).map_err(str::to_owned).and_then(act) {
-            Ok(()) => menu::close(&lab.handle()),
+            Ok(()) => {
+                let handle = lab.handle();
+                menu::close(&handle);
+                sight::show_result(&handle.figure);
+            }
             Err(why) => error.set(why),
         }
     };

@@ -14,22 +14,18 @@ use leptos::prelude::*;
 use viz::dom::events::closest;
 use viz::dom::page::focus;
 use viz::lab::state::{LabState, Selection};
+use viz::live::menus::position_full_menu;
 use viz::panels::menu::{self, MenuState};
 use viz::stage::command::Command;
 use viz::stage::handle::LabHandle;
 use viz::stage::words;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement, KeyboardEvent};
+use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 
 use self::entries::MenuError;
 use super::context::{provide_lab, use_lab};
 use super::mounting::{Mounted, after_render, mount};
 use super::widgets::{focusable_controls, markup_view, move_focus};
-
-/// How far a menu keeps from the centre of a process, from anything else, and from the window's top, in px.
-const MENU_DISTANCE_FROM_PROCESS: f64 = 56.0;
-const MENU_MARGIN: f64 = 12.0;
-const PAGE_BAR_HEIGHT: f64 = 56.0;
 
 /// The last menu that a lab opened.
 #[derive(Default)]
@@ -59,7 +55,7 @@ pub(crate) fn open(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>
     let handle = handle.clone();
     after_render(move || {
         if let Some(menu) = handle.find(".menu") {
-            position_menu(&handle, target, at, menu.unchecked_ref());
+            position_full_menu(&handle, &menu, target, at);
             focus_first_entry(&handle.state, &menu);
         }
     });
@@ -128,41 +124,4 @@ fn focus_first_entry(state: &LabState, menu: &Element) {
     let first = focusable_controls(menu).into_iter().find(|control| control.matches(skipped) == Ok(false));
     focus(first.as_ref().unwrap_or(menu));
     first.as_ref().and_then(JsCast::dyn_ref).map(HtmlInputElement::select);
-}
-
-/// Puts a menu beside its target, within the stage's width and the window's height. On a phone it is a bottom sheet, and
-/// the page scrolls until the target is above it.
-fn position_menu(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>, menu: &HtmlElement) {
-    let Some(stage) = handle.find(".stage").map(|stage| stage.get_bounding_client_rect()) else { return };
-    let centre = target_element(handle, target)
-        .map(|el| el.get_bounding_client_rect())
-        .map(|r| (r.left() + r.width() / 2.0, r.top() + r.height() / 2.0));
-    let (gap, anchor) = if matches!(target, Selection::Process(_)) {
-        (MENU_DISTANCE_FROM_PROCESS, centre.or(at))
-    } else {
-        (MENU_MARGIN, at.or(centre))
-    };
-    let (x, y) = anchor.map_or((stage.width() / 2.0, 0.0), |(x, y)| (x - stage.left(), y - stage.top()));
-    let (size, window_height) =
-        (menu.get_bounding_client_rect(), window().inner_height().ok().and_then(|px| px.as_f64()).unwrap_or_default());
-    let left = if x + gap + size.width() <= stage.width() { x + gap } else { (x - gap - size.width()).max(0.0) };
-    let top = (y - gap / 2.0)
-        .min(window_height - MENU_MARGIN - size.height() - stage.top())
-        .max(PAGE_BAR_HEIGHT - stage.top());
-    for (name, px) in [("--menu-x", left), ("--menu-y", top)] {
-        let _ = HtmlElement::style(menu).set_property(name, &format!("{}px", px as i32));
-    }
-    let covered = anchor.map_or(0.0, |(_, y)| y + gap - menu.get_bounding_client_rect().top());
-    if handle.state.viewport.get_untracked().is_narrow() && covered > 0.0 {
-        window().scroll_by_with_x_and_y(0.0, covered);
-    }
-}
-
-fn target_element(handle: &LabHandle, target: Selection) -> Option<Element> {
-    handle.find(&match target {
-        Selection::Process(id) => format!(":is([data-node], [data-client])[data-process=\"{}\"]", id.0),
-        Selection::Link(a, b) => format!("[data-link][data-a=\"{}\"][data-b=\"{}\"]", a.0, b.0),
-        Selection::Message(id) => format!(".stage [data-message=\"{}\"]:not([display=none])", id.0),
-        Selection::Event(_) | Selection::Nothing => return None,
-    })
 }

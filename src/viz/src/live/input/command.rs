@@ -9,6 +9,7 @@ use crate::dom::events::{closest, closest_process, number_attribute, process_id_
 use crate::dom::page::attribute;
 use crate::lab::state::{LabState, Selection};
 use crate::live::chunks::{self, DETAILS, MENUS};
+use crate::panels::menu;
 use crate::stage::command::{Command, CoreCommand, ToolCommand};
 use crate::stage::handle::LabHandle;
 
@@ -23,6 +24,10 @@ pub(crate) fn dispatch(handle: &LabHandle, command: Command) {
     }
     if let Some(missing) = chunks::missing_chunks(state, &command) {
         return chunks::defer_command(state, command, &missing);
+    }
+    // These two depend on whether the short menu is open.
+    if !matches!(command, Command::Tool(ToolCommand::ToggleSelected(_) | ToolCommand::Escape)) {
+        menu::close_short(handle);
     }
     match command {
         Command::Core(command) => {
@@ -79,9 +84,12 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
         state.select(u32::try_from(event).map_or(Selection::Nothing, |id| Selection::Event(EventId(id))));
     } else if let Some(message) = value_of("[data-message]", "data-message") {
         state.playing.set(false);
-        state.select(u32::try_from(message).map_or(Selection::Nothing, |id| Selection::Message(MsgId(id))));
+        menu::toggle_short(
+            handle,
+            u32::try_from(message).map_or(Selection::Nothing, |id| Selection::Message(MsgId(id))),
+        );
     } else if let Some(id) = closest_process(e, "[data-node], [data-client]") {
-        state.on_process_clicked(id);
+        menu::toggle_short(handle, Selection::Process(id));
     } else if closest(e, "[data-heal]").is_some() && state.allows_cuts() {
         state.heal_last_cut();
     } else if let Some(link) = closest(e, "[data-link]").filter(|_| state.allows_cuts())

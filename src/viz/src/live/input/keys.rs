@@ -151,7 +151,7 @@ fn on_process_key(handle: &LabHandle, id: ProcessId, key: &str) -> bool {
         "ArrowLeft" | "ArrowUp" => focus_next_process(handle, id, false),
         "ArrowRight" | "ArrowDown" => focus_next_process(handle, id, true),
         // Space toggles playback instead if this process or an event is selected.
-        " " if cutting || !selected => handle.state.on_process_clicked(id),
+        " " if cutting || !selected => menu::toggle_short(handle, Selection::Process(id)),
         _ => return false,
     }
     true
@@ -204,7 +204,7 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     }
     let names = words::process_names(&snapshot.view);
     let Some(name) = names.get(id.index()) else { return false };
-    state.select(Selection::Process(id));
+    menu::open_short(state, Selection::Process(id));
     state.notice.set([name, " is selected."].concat());
     if on_stage {
         focus_process(handle, id);
@@ -217,6 +217,7 @@ fn toggle_link_to(handle: &LabHandle, to: ProcessId) {
     let state = &handle.state;
     handle.figure.dataset().delete("sever");
     state.notice.set(String::new());
+    menu::close_short(handle);
     match state.selected_server().filter(|from| *from != to) {
         Some(from) => state.toggle_link(from.min(to), from.max(to)),
         None => state.notice.set("Select the node at one end first.".to_owned()),

@@ -1,5 +1,6 @@
 //! Turns clicks, keys and pointer gestures into actions on the lab. `data-` attributes identify their targets.
 
+mod blade;
 pub(crate) mod command;
 mod drags;
 pub(crate) mod keys;
@@ -30,4 +31,14 @@ pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {
 /// Listens for clicks on a lab's buttons outside its figure.
 pub(crate) fn listen_to_buttons(section: &HtmlElement, handle: &LabHandle) -> Listener {
     handle.add_listener(section, "click", command::on_click)
+}
+
+/// Keeps the page still when a finger's stroke curves up or down.
+pub(crate) fn hold_page_during_strokes(handle: &LabHandle) -> Option<Listener> {
+    let picture = handle.find(".stage-stack").filter(|_| handle.state.allows_cuts())?;
+    Some(handle.add_listener(&picture, "touchmove", |handle, event| {
+        if handle.figure.has_attribute("data-dragging") && event.cancelable() {
+            event.prevent_default();
+        }
+    }))
 }

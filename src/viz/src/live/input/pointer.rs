@@ -9,17 +9,18 @@ use sim::{Action, ProcessId};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, MouseEvent, PointerEvent};
 
-use super::drags::{TOUCH_SLOP_PX, client_position, has_moved_sideways, is_touch_event};
-use super::{command, drags};
+use super::drags::{client_position, has_moved_sideways, is_touch_event};
+use super::{blade, command, drags};
 use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
-use crate::dom::page::{document, for_each_match};
-use crate::lab::state::{LabState, Selection};
+use crate::dom::page::document;
+use crate::lab::state::Selection;
 use crate::live::{chunks, motion};
 use crate::panels::menu;
 use crate::stage::command::Command;
 use crate::stage::handle::LabHandle;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, Scene, line_path, point, side_of_line};
+use crate::stage::scene::{Point, point};
+use crate::stage::stroke::Stroke;
 
 /// The length of a press that opens a menu.
 const LONG_PRESS_MS: u32 = 500;
@@ -29,12 +30,10 @@ const MOUSE_DRAG_THRESHOLD: f32 = 6.0;
 /// The drag in progress.
 enum Drag {
     None,
-    /// A cut stroke from this point; `true` once it is long enough to count.
-    Blade(Point, bool),
+    /// A stroke, which is a lasso while sides are being picked; `true` once it is long enough to count.
+    Stroke(Stroke, bool),
     /// A stroke from this point, in a lab whose links can't be cut.
     InVain(Point),
-    /// A lasso through these points.
-    Lasso(Vec<Point>),
 }
 
 struct PointerState {
@@ -62,6 +61,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
         ("click", on_click),
         ("dblclick", |handle, _, e| {
             if let Some(id) = closest_process(e, "[data-node]") {
+                menu::close_short(handle);
                 handle.state.crash_or_restart(id);
             }
         }),
@@ -87,8 +87,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
 pub(super) fn cancel_stroke(handle: &LabHandle) -> bool {
     let was = handle.figure.has_attribute("data-dragging");
     let _ = handle.figure.remove_attribute("data-dragging");
-    motion::hide_cut_stroke(&handle.figure);
-    preview_cut(handle, &[], Point::default(), Point::default(), None);
+    blade::clear(handle);
     was
 }
 
@@ -129,7 +128,7 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
         .and_then(|e| message_at_position(handle, e).or_else(|| drawn_target_at(e).filter(|_| hand.is_touch.get())))
     {
         handle.state.playing.set(false);
-        handle.state.select(Selection::Message(id));
+        menu::toggle_short(handle, Selection::Message(id));
         return;
     }
     let pressed = closest(e, "[data-link]").filter(|_| on_stage);
@@ -159,29 +158,22 @@ fn drawn_target_at(e: &MouseEvent) -> Option<Selection> {
 fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: ProcessId, b: ProcessId) {
     let state = &handle.state;
     state.notice.set(String::new());
+    // Links catch most taps beside a machine, and such a tap is meant to dismiss its menu.
+    if menu::close_short(handle) && hand.is_touch.get() {
+        return state.select(Selection::Nothing);
+    }
     if hand.is_touch.get() || !state.allows_cuts() {
         open_menu(handle, Selection::Link(a, b), e.dyn_ref::<MouseEvent>().map(client_position));
         return;
     }
     let arrow = closest(e, "[data-arrow]").and_then(|head| head.get_attribute("data-arrow"));
-    let Some(arrow) = arrow else { return toggle_link(state, &scene_of(state), a, b) };
+    let Some(arrow) = arrow else { return blade::toggle_link(state, &scene_of(state), a, b) };
     let (from, to) = if arrow == "ab" { (a, b) } else { (b, a) };
     let cut = state.snapshot.with_untracked(|s| {
         s.view.links.iter().any(|l| l.a == a && l.b == b && if from == a { l.a_to_b_cut } else { l.b_to_a_cut })
     });
     let (from, to, both) = (from.into(), to.into(), false);
     state.apply_action(if cut { Action::Heal { from, to, both } } else { Action::Cut { from, to, both } });
-}
-
-/// Cuts or heals a link. A link to a replicated service represents the links to all its servers.
-fn toggle_link(state: &LabState, scene: &Scene, a: ProcessId, b: ProcessId) {
-    let Some(route) = scene.bundled_route(a, b) else { return state.toggle_link(a, b) };
-    if scene.links.iter().any(|link| (link.a, link.b) == (a, b) && !link.ab_cut && !link.ba_cut) {
-        return state.partition(&[vec![route.caller], route.callees.clone()]);
-    }
-    for &callee in &route.callees {
-        state.apply_action(Action::Heal { from: route.caller.into(), to: callee.into(), both: true });
-    }
 }
 
 fn on_context_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
@@ -241,11 +233,7 @@ fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Op
         || matches!(thing, Selection::Nothing | Selection::Link(..));
     let ground = closest(e, ".stage-svg").is_some() && is_free;
     let at = stage_position(handle, e).filter(|_| ground)?;
-    if !state.allows_cuts() {
-        return Some(Drag::InVain(at));
-    }
-    let picking = state.picked_sides.with_untracked(Option::is_some);
-    Some(if picking { Drag::Lasso(vec![at]) } else { Drag::Blade(at, false) })
+    Some(if state.allows_cuts() { Drag::Stroke(Stroke::starting_at(at), false) } else { Drag::InVain(at) })
 }
 
 fn start_long_press_timer(handle: &LabHandle, hand: &Rc<PointerState>, thing: Selection, at: (f64, f64)) {
@@ -279,37 +267,24 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
                 handle.state.notice.set("Dragging doesn’t cut links in this lab.".to_owned());
             }
         }
-        Drag::Blade(from, started) => {
+        Drag::Stroke(stroke, started) => {
             let Some(at) = stage_position(handle, e) else { return };
-            if start_or_continue_stroke(handle, started, means(from.distance(at))) {
-                motion::show_cut_stroke(&handle.figure, *from, at);
-                let StrokeCut { links, scene, .. } = plan_stroke_cut(handle, hand, *from, at);
-                preview_cut(handle, &links, *from, at, Some(&scene));
+            stroke.extend_to(at);
+            if !*started && e.buttons() != 0 && means(stroke.length()) {
+                *started = true;
+                menu::close_short(handle);
+                let _ = handle.figure.set_attribute("data-dragging", "");
+                // A loop around a machine at the edge leaves the figure.
+                let _ = handle.figure.set_pointer_capture(e.pointer_id());
             }
-        }
-        Drag::Lasso(points) => {
-            let Some(at) = stage_position(handle, e) else { return };
-            let mut started = points.len() > 1;
-            if start_or_continue_stroke(handle, &mut started, means(points[0].distance(at))) && points.len() < 400 {
-                points.push(at);
-                if let Some(controls) = chunks::attached_controls(&handle.state) {
-                    (controls.draw_lasso)(handle, points);
+            if handle.figure.has_attribute("data-dragging") {
+                blade::draw_path(handle, stroke.points());
+                if handle.state.picked_sides.with_untracked(Option::is_none) {
+                    blade::preview(handle, stroke, hand.is_touch.get());
                 }
             }
         }
     }
-}
-
-/// Whether a stroke is active: it started earlier and wasn't cancelled, or it starts now.
-fn start_or_continue_stroke(handle: &LabHandle, started: &mut bool, enough: bool) -> bool {
-    if *started {
-        return handle.figure.has_attribute("data-dragging");
-    }
-    if enough {
-        *started = true;
-        let _ = handle.figure.set_attribute("data-dragging", "");
-    }
-    enough
 }
 
 fn on_pointer_up(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
@@ -319,167 +294,17 @@ fn on_pointer_up(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     if hand.is_touch.get() && !hand.ignores_next_click.get() {
         dismiss_menu_if_outside(handle, hand, e);
     }
-    let done = hand.drag.replace(Drag::None);
-    let started = matches!(done, Drag::Blade(_, true)) || matches!(&done, Drag::Lasso(points) if points.len() > 1);
-    if !started {
-        return;
-    }
+    let Drag::Stroke(mut stroke, true) = hand.drag.replace(Drag::None) else { return };
     hand.ignores_next_click.set(true);
-    let going = cancel_stroke(handle);
-    let Some(to) = stage_position(handle, e).filter(|_| going) else { return };
-    match done {
-        Drag::Blade(from, _) => cut_along_stroke(handle, hand, from, to),
-        Drag::Lasso(points) => finish_lasso(handle, hand, &points, to),
-        Drag::None | Drag::InVain(_) => {}
-    }
-}
-
-/// Returns a stroke's effective end. A touch stroke ends just short of the finger.
-fn stroke_end(hand: &PointerState, from: Point, to: Point) -> Point {
-    if hand.is_touch.get() {
-        to.lerp(from, (TOUCH_SLOP_PX / from.distance(to).max(TOUCH_SLOP_PX)).min(1.0))
-    } else {
-        to
-    }
-}
-
-/// The effect of a cut stroke.
-struct StrokeCut {
-    /// The intact links that it cuts.
-    links: Vec<(ProcessId, ProcessId)>,
-    /// The number of links that it crossed.
-    crossed_count: usize,
-    /// The processes on each side, if the stroke separates them and more than one link joins them.
-    sides: Option<[Vec<ProcessId>; 2]>,
-    scene: Scene,
-}
-
-/// A stroke shorter than this, in user units, cuts one link unless it makes a partition, even if it crosses more.
-const SHORT_STROKE_LENGTH: f32 = 90.0;
-
-fn plan_stroke_cut(handle: &LabHandle, pointer: &PointerState, from: Point, to: Point) -> StrokeCut {
-    let to = stroke_end(pointer, from, to);
-    let snapshot = handle.state.snapshot.get_untracked();
-    let scene = scene_of(&handle.state);
-    let whole = || snapshot.view.links.iter().filter(|l| !l.a_to_b_cut && !l.b_to_a_cut);
-    if scene.arrangement.as_ref().is_some_and(|arrangement| arrangement.is_mesh) {
-        let servers = snapshot.view.nodes.iter().map(|node| node.id);
-        let sides: (Vec<_>, Vec<_>) = servers.partition(|id| side_of_line(from, to, scene.position(*id)) > 0.0);
-        let splits = from.distance(to) >= SHORT_STROKE_LENGTH && !sides.0.is_empty() && !sides.1.is_empty();
-        return StrokeCut { links: Vec::new(), crossed_count: 0, sides: splits.then(|| sides.into()), scene };
-    }
-    let drawn = || scene.links.iter().filter(|l| !l.ab_cut && !l.ba_cut);
-    let (from, to) = scene.extend_stroke(from, to);
-    let mut crossed = scene.links_crossed(from, to);
-    let is_along = crossed.is_empty() && pointer.is_touch.get();
-    // Vertical swipes scroll, so a finger can't cross a horizontal link. It swipes along the link instead.
-    if is_along {
-        crossed.extend(scene.horizontal_link_along(from, to).map(|link| (0.5, link.a, link.b)));
-    }
-    crossed.retain(|&(_, a, b)| drawn().any(|l| l.a == a && l.b == b));
-    let is_server = |id: ProcessId| id.index() < snapshot.view.nodes.len();
-    let left = |id: ProcessId| side_of_line(from, to, scene.position(id)) > 0.0;
-    // Not all links of a client are drawn. A stroke through those that are cuts it off.
-    let is_cut_off = |id: ProcessId| {
-        let count = crossed.iter().filter(|link| link.2 == id).count();
-        !is_server(id) && count > 0 && count == drawn().filter(|l| l.b == id).count()
-    };
-    let among_servers = crossed.iter().filter(|link| is_server(link.2)).count();
-    let hand = |id: ProcessId| if among_servers > 0 { left(id) } else { is_cut_off(id) };
-    let between = || whole().filter(|l| hand(l.a) != hand(l.b));
-    let parts = match among_servers {
-        0 => crossed.iter().all(|link| is_cut_off(link.2)),
-        count => count == between().filter(|l| is_server(l.b)).count(),
-    };
-    // An illustration omits links, so a stroke there cuts only those that it visibly crosses.
-    let parts = parts && scene.arrangement.is_none();
-    if parts && !is_along && between().count() > 1 {
-        let (one, other) = (0..=u8::MAX).map(ProcessId).take(scene.positions.len()).partition(|&id| hand(id));
-        let links: Vec<_> = drawn().filter(|l| hand(l.a) != hand(l.b)).map(|l| (l.a, l.b)).collect();
-        return StrokeCut { crossed_count: links.len(), links, sides: Some([one, other]), scene };
-    }
-    let met = crossed.len();
-    if !parts && from.distance(to) < SHORT_STROKE_LENGTH {
-        // As with a click, links between servers take priority over a client's.
-        crossed.retain(|link| among_servers == 0 || is_server(link.2));
-        let off = |part: f32| (part - 0.5).abs();
-        let meant = crossed.iter().fold(1.0, |best, link| off(link.0).min(best));
-        crossed.retain(|link| off(link.0) <= meant);
-    }
-    let links = crossed.into_iter().map(|(_, a, b)| (a, b)).collect();
-    StrokeCut { links, crossed_count: met, sides: None, scene }
-}
-
-/// Cuts the links that a stroke crossed: as one partition if it splits the cluster, or else one by one.
-fn cut_along_stroke(handle: &LabHandle, hand: &PointerState, from: Point, to: Point) {
+    let was_active = cancel_stroke(handle);
+    let Some(to) = stage_position(handle, e).filter(|_| was_active) else { return };
+    stroke.extend_to(to);
     let state = &handle.state;
-    let StrokeCut { links, crossed_count: met, sides, scene } = plan_stroke_cut(handle, hand, from, to);
-    match sides {
-        Some(side_picker) => return state.partition(&side_picker),
-        None if scene.arrangement.as_ref().is_some_and(|arrangement| arrangement.is_mesh) => {
-            return state.notice.set("To split the nodes, draw a longer stroke between them.".to_owned());
+    if state.picked_sides.with_untracked(Option::is_some) {
+        if chunks::attached_controls(state).is_none_or(|controls| (controls.close_lasso)(state, &stroke)) {
+            return;
         }
-        None if met == 0 => {
-            return state.notice.set("That stroke crossed no working link. To cut one link, press it.".to_owned());
-        }
-        None if state.would_waste_faults(links.len(), met) => {
-            let why =
-                "This stroke separates nobody and would use up your faults: nothing is cut. To cut one link, press it.";
-            return state.notice.set(why.to_owned());
-        }
-        None => {}
+        state.picked_sides.set(None);
     }
-    for (a, b) in links {
-        toggle_link(state, &scene, a, b);
-    }
-}
-
-/// Adds the processes in a lasso to the side being picked. A line that isn't a loop counts as a cut stroke.
-fn finish_lasso(handle: &LabHandle, hand: &PointerState, points: &[Point], to: Point) {
-    let is_stroke = chunks::attached_controls(&handle.state)
-        .is_some_and(|controls| !(controls.close_lasso)(&handle.state, points, to));
-    if is_stroke {
-        handle.state.picked_sides.set(None);
-        cut_along_stroke(handle, hand, points[0], to);
-    }
-}
-
-/// Highlights the links that would be cut, and draws break marks where the stroke crosses them.
-fn preview_cut(handle: &LabHandle, links: &[(ProcessId, ProcessId)], from: Point, to: Point, scene: Option<&Scene>) {
-    let state = &handle.state;
-    if state.cut_preview.with_untracked(|old| old != links) {
-        state.cut_preview.set(links.to_vec());
-        state.notice.set(match links.len() {
-            0 => String::new(),
-            1 => "Let go to cut this link, or drag back to cancel.".to_owned(),
-            n => ["Let go to cut these ", &n.to_string(), " links, or drag back to cancel."].concat(),
-        });
-    }
-    let Ok(Some(blade)) = handle.figure.query_selector(".blade") else { return };
-    let strokes = handle.figure.query_selector(".would").ok().flatten();
-    let strokes = strokes.or_else(|| {
-        let path = document().create_element_ns(blade.namespace_uri().as_deref(), "path").ok()?;
-        let _ = path.set_attribute("class", "break is-preview would");
-        let _ = blade.after_with_node_1(&path);
-        Some(path)
-    });
-    let mut d = String::new();
-    for &(a, b) in links {
-        let Some(scene) = scene.filter(|scene| scene.arrangement.is_none()) else { break };
-        let (one, other) = (scene.position(a), scene.position(b));
-        let (before, after) = (side_of_line(from, to, one), side_of_line(from, to, other));
-        let at = one.lerp(other, if before * after < 0.0 { before / (before - after) } else { 0.5 });
-        let gap = 9.5 / one.distance(other).max(1.0);
-        for at in [at.lerp(one, gap), at.lerp(other, gap)] {
-            d.push_str(&line_path(point(at.x + 0.5, at.y - 4.5), point(at.x - 0.5, at.y + 4.5)));
-        }
-    }
-    if let Some(strokes) = strokes {
-        let _ = strokes.set_attribute("d", &d);
-    }
-    for_each_match(&handle.figure, "[data-link]", |link| {
-        let ends = (process_id_attribute(link, "data-a"), process_id_attribute(link, "data-b"));
-        let would = links.iter().any(|&(a, b)| ends == (Some(a), Some(b)));
-        let _ = link.toggle_attribute_with_force("data-would", would);
-    });
+    blade::cut(state, &stroke, hand.is_touch.get());
 }

@@ -160,7 +160,7 @@ impl LinkGeometry {
     }
 
     /// Approximates it with four straight segments.
-    fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
+    pub(crate) fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
         let at = |quarter: u8| point_on_bent_line(self.from, self.to, self.bend, f32::from(quarter) / 4.0);
         (0..4).map(move |quarter| (at(quarter), at(quarter + 1)))
     }
@@ -470,17 +470,6 @@ impl Scene {
             }
             _ => (from, to),
         }
-    }
-
-    /// Returns the links that a straight stroke crosses, each with the fraction of the stroke before it.
-    #[must_use]
-    pub(crate) fn links_crossed(&self, from: Point, to: Point) -> Vec<(f32, ProcessId, ProcessId)> {
-        // Test from centre to centre, or a stroke that grazes a ring would miss a link that it separates.
-        let crossing = |l: &LinkGeometry| match self.arrangement {
-            Some(_) => l.segments().find_map(|(start, end)| intersection_fraction(from, to, start, end)),
-            None => intersection_fraction(from, to, self.position(l.a), self.position(l.b)),
-        };
-        self.links.iter().filter_map(|l| Some((crossing(l)?, l.a, l.b))).collect()
     }
 
     /// Returns the straight line that separates these servers from the others, if there is one.

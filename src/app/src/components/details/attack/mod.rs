@@ -12,6 +12,7 @@ use lesson::write::{Heading, lab_toml};
 use model::view::InvariantView;
 use sim::Time;
 use viz::dom::page::{focus, matches_media};
+use viz::dom::sight;
 use viz::lab::state::LabState;
 use viz::live::chunks::share_link_or_url;
 use viz::stage::command::DetailsCommand;
@@ -184,6 +185,13 @@ fn Buttons(session: Session) -> impl IntoView {
         session.restore_own_run(lab);
         lab.handle().find("[data-attack-go]").inspect(focus);
     };
+    let see_in_lab = move |_| {
+        let handle = lab.handle();
+        // Otherwise the focus would go back to *Attack it*, and take the page with it.
+        handle.restore_focus(None);
+        lab.send(DetailsCommand::Close);
+        sight::show_result(&handle.figure);
+    };
     let copy_link = move |_| {
         let copied = copy_to_clipboard(lab.with_untracked(share_link_or_url), None);
         spawn_local(
@@ -192,7 +200,7 @@ fn Buttons(session: Session) -> impl IntoView {
     };
     view! {
         <div class="attack-buttons">
-            <button class="btn is-main attack-see" type="button" hidden=move || !is_showing() on:click=move |_| lab.send(DetailsCommand::Close)>"See it in the lab"</button>
+            <button class="btn is-main attack-see" type="button" hidden=move || !is_showing() on:click=see_in_lab>"See it in the lab"</button>
             <button class="btn" type="button" data-attack-go on:click=press>{label}</button>
             <button class="btn attack-link" type="button" hidden=move || !is_showing() on:click=copy_link>"Copy link to this run"</button>
             <button class="btn" type="button" hidden=move || !is_showing() on:click=restore>"Back to your run"</button>
