@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 export const widths = [
   { name: '1440', width: 1440, height: 900, touch: false },
   { name: '1024', width: 1024, height: 768, touch: false },
-  { name: '390', width: 390, height: 700, touch: true },
+  { name: '390', width: 390, height: 664, touch: true },
 ];
 
 export const themes = ['light', 'dark'];

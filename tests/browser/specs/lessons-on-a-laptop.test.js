@@ -14,7 +14,7 @@ const seen = { questions: 0, partedClients: 0, protocols: new Set() };
 
 visitEachLesson('a laptop', {
   options: { viewport: { width: 1280, height: 720 }, colorScheme: 'light' },
-  windows: [[1280, 720], [1024, 768], [wide.width, wide.height]],
+  windows: [[1280, 720], [1366, 768], [1024, 768], [wide.width, wide.height]],
   leastLabelPx: 12,
   async checkMore(t, page, html) {
     await page.setViewportSize(wide);

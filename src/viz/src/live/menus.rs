@@ -76,7 +76,11 @@ pub fn position_full_menu(handle: &LabHandle, full: &Element, target: Selection,
         .or_else(|| at.or(centre).map(|(x, y)| Area::new(x, y, 0.0, 0.0)));
     let lab = area_of(&handle.figure);
     if !handle.state.viewport.get_untracked().is_narrow() {
-        position_beside(handle, full, anchor.unwrap_or(Area::new(lab.left.midpoint(lab.right), lab.top, 0.0, 0.0)));
+        position_beside(
+            handle,
+            full,
+            anchor.unwrap_or_else(|| Area::new(lab.left.midpoint(lab.right), lab.top, 0.0, 0.0)),
+        );
     } else if let Some(anchor) = anchor {
         let sheet = area_of(full);
         if handle.figure.matches(".is-docked, .is-filling, :fullscreen") == Ok(true) {

@@ -161,7 +161,8 @@ impl<'a> Crossings<'a> {
 
     fn cut_between(&self, sides: &[bool]) -> StrokeCut<'a> {
         let between = self.links.iter().filter(|(link, _)| separates(sides, link.a, link.b));
-        let links: Vec<_> = between.map(|&(link, at)| (link, at.unwrap_or(link.from.lerp(link.to, 0.5)))).collect();
+        let links: Vec<_> =
+            between.map(|&(link, at)| (link, at.unwrap_or_else(|| link.from.lerp(link.to, 0.5)))).collect();
         let count = self.view.links.iter().filter(|link| !link.is_cut() && separates(sides, link.a, link.b)).count();
         let members = if is_mesh(self.scene) { self.view.nodes.len() } else { sides.len() };
         let (one, other): (Vec<_>, Vec<_>) =
