@@ -51,7 +51,8 @@ describe('a lab within reach', () => {
     }, scroller);
     const { at, room } = await look();
     await (await finger(page))([x, y], [x + 8, y - 180]);
-    await until(`what ${part} stands in to move`, look, (now) => now.at >= at + Math.min(80, room));
+    // Heights are rounded, so the room may be overstated by a pixel.
+    await until(`what ${part} stands in to move`, look, (now) => now.at >= at + Math.min(80, room - 1));
     return room;
   }
 
