@@ -462,17 +462,3 @@ impl AnimatedElements {
         }
     }
 }
-
-/// Draws the cut stroke while the reader drags it.
-pub(crate) fn show_cut_stroke(figure: &HtmlElement, from: Point, to: Point) {
-    if let Some(blade) = find_inside(figure, ".blade") {
-        let _ = blade.set_attribute("d", &line_path(from, to));
-    }
-}
-
-/// Hides the cut stroke.
-pub(crate) fn hide_cut_stroke(figure: &HtmlElement) {
-    if let Some(blade) = find_inside(figure, ".blade") {
-        let _ = blade.set_attribute("d", "");
-    }
-}
