@@ -9,7 +9,6 @@ use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsValue;
 
-use crate::canvas::Point;
 use crate::dom::events::Listener;
 use crate::dom::page::document;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};

@@ -16,7 +16,6 @@ use crate::live::frame;
 use crate::live::playhead::ElementCache;
 use crate::stage::fit::fit_viewport;
 use crate::stage::handle::LabHandle;
-use crate::stage::layout::RowLayout;
 use crate::stage::picture::{narrow_viewport, wide_viewport};
 
 /// The debounce delay for window resizes.

@@ -11,8 +11,8 @@ use send_wrapper::SendWrapper;
 use sim::{MsgId, Time};
 use web_sys::{Element, HtmlElement, SvgTransform};
 
+use crate::canvas::Point;
 use crate::canvas::fingerprint::hash_text;
-use crate::canvas::{Point, line_path};
 use crate::dom::patch::{KeyedList, PatchedElement, append_html, patch};
 use crate::lab::state::LabState;
 use crate::live::playhead::{Playhead, first_svg_transform};

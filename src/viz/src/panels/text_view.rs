@@ -15,7 +15,8 @@ use crate::dom::page::{now_ms, window};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
-use crate::stage::{queues, words};
+use crate::stage::scenes::ring::queues;
+use crate::stage::words;
 
 /// The number of lines that the log shows at first, and that *Earlier* adds.
 pub(crate) const LOG_LINES_PER_PAGE: usize = 50;

@@ -9,7 +9,8 @@ use crate::lab::state::{ControlHooks, LabState};
 use crate::lab::viewport::Viewport;
 use crate::ssr::skeleton::{LessonMarkup, figure_class, render_figure_content};
 use crate::stage::scenes;
-use crate::stage::{illustration, key, picture as stage, queues, words};
+use crate::stage::scenes::ring::queues;
+use crate::stage::{illustration, key, picture as stage, words};
 
 /// A poster's hooks, which announce nothing.
 pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, _, _| {});

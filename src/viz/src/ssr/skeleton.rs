@@ -13,7 +13,8 @@ use crate::ssr::rows::{
     render_stage,
 };
 use crate::stage::parts::render_live_region;
-use crate::stage::{key, picture, queues, scenes, stakes, timeline, transport, words};
+use crate::stage::scenes::ring::queues;
+use crate::stage::{key, picture, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
 #[must_use]

@@ -1,7 +1,7 @@
 //! Chooses the size at which a picture is drawn in the room that it has.
 
 use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::scene::RowLayout;
+use crate::stage::layout::RowLayout;
 
 /// The size of a label, in the picture's own units.
 const LABEL_PX: f32 = 12.0;
@@ -22,9 +22,9 @@ pub(crate) fn fit_viewport(
     let scale = (width / usual_width).min(height / usual_height);
     let fills_room = matches!(usual.layout, Layout::Rows | Layout::Illustrated);
     let scale = match label_px {
-        Some(px) if fills_room => px / LABEL_PX,
+        Some(px) if fills_room || px / LABEL_PX > scale => px / LABEL_PX,
         None if fills_room => scale.max(1.0),
-        _ if scale >= 1.0 || (label_px.is_some() && !usual.is_narrow()) => return usual,
+        _ if scale >= 1.0 => return usual,
         _ => 1.0,
     };
     let (least_width, least_height) = match usual.layout {

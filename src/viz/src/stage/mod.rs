@@ -9,7 +9,6 @@ pub mod illustration;
 pub mod key;
 pub mod layout;
 pub(crate) mod message;
-pub(crate) mod name;
 pub mod node;
 mod order;
 pub mod parts;
@@ -22,5 +21,3 @@ pub(crate) mod stroke;
 pub mod timeline;
 pub(crate) mod transport;
 pub mod words;
-
-pub use self::scenes::ring::queues;

@@ -3,13 +3,14 @@
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId};
 
+use crate::canvas::{Point, line_path, point};
 use crate::dom::events::process_id_attribute;
 use crate::dom::number::Coord;
 use crate::dom::page::{document, for_each_match, set_boolean_attribute};
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
+use crate::stage::layout::{LinkGeometry, Scene};
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{LinkGeometry, Point, Scene, line_path, point};
 use crate::stage::stroke::{Stroke, StrokeCut, is_mesh, plan_cut};
 
 /// Draws the line through the pointer's points so far.

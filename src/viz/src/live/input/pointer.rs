@@ -11,6 +11,7 @@ use web_sys::{Event, MouseEvent, PointerEvent};
 
 use super::drags::{client_position, has_moved_sideways, is_touch_event};
 use super::{blade, command, drags};
+use crate::canvas::{Point, point};
 use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
 use crate::dom::page::document;
 use crate::lab::state::Selection;
@@ -18,9 +19,7 @@ use crate::live::{chunks, motion};
 use crate::panels::menu;
 use crate::stage::command::Command;
 use crate::stage::handle::LabHandle;
-use crate::stage::layout::Scene;
 use crate::stage::picture::scene_of;
-use crate::stage::scene::{Point, point};
 use crate::stage::stroke::Stroke;
 
 /// The length of a press that opens a menu.

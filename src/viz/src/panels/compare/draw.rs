@@ -11,10 +11,11 @@ use crate::lab::comparison::{ComparedRun, ComparedRuns, RunSummary};
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::node::{epoch_class, role_class};
+use crate::stage::scenes::ring::queues;
 use crate::stage::timeline::Axis;
 use crate::stage::timeline::lanes::label_epochs;
 use crate::stage::timeline::names::{lane_name, margin_of};
-use crate::stage::{picture, queues, words};
+use crate::stage::{picture, words};
 
 /// Draws each of the two runs, if there are two.
 #[must_use]

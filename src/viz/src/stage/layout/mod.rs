@@ -19,7 +19,7 @@ use self::partition::{cut_lines, place_side_labels, separating_line};
 use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{RowLayout, TWO_LINE_HEADER};
 pub(crate) use self::topology::linked_majority;
-use crate::canvas::{Point, closest_on_segment, intersection_fraction, line_path, point, side_of_line};
+use crate::canvas::{Point, closest_on_segment, intersection_fraction, point};
 use crate::lab::viewport::{Layout, Viewport};
 
 /// The radius of a node's ring.

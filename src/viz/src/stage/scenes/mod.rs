@@ -21,7 +21,7 @@ mod named_rings;
 mod pipeline;
 mod program;
 pub(crate) mod replicas;
-pub(crate) mod ring;
+pub mod ring;
 mod scene_canvas;
 mod sites;
 mod stretched;

@@ -11,7 +11,8 @@ use model::View;
 use sim::ProcessId;
 
 pub(crate) use self::path::Stroke;
-use crate::stage::scene::{LinkGeometry, Point, Scene};
+use crate::canvas::Point;
+use crate::stage::layout::{LinkGeometry, Scene};
 
 /// A stroke shorter than this cuts one link unless it makes a partition, even if it crosses more.
 const SHORT_STROKE_LENGTH: f32 = 90.0;

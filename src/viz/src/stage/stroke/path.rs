@@ -1,6 +1,6 @@
 //! The path of a pointer: what it crosses, and what it goes around.
 
-use crate::stage::scene::{Point, side_of_line};
+use crate::canvas::{Point, side_of_line};
 
 /// The least distance between two recorded points, which smooths a shaky hand.
 const STEP_MIN: f32 = 4.0;

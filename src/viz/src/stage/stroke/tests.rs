@@ -2,12 +2,13 @@ use lesson::Size;
 use reactive_graph::prelude::*;
 
 use super::*;
+use crate::canvas::point;
 use crate::lab::fixture::{course_labs, start_lab_with_settings, two_leaders_lab, unscripted_lab};
 use crate::lab::viewport::{Layout, Viewport};
-use crate::panels::scenes::draw_scene;
 use crate::stage::illustration::ILLUSTRATE;
+use crate::stage::layout::{Arrangement, ProcessArea, Route};
 use crate::stage::picture::{narrow_viewport, scene_of};
-use crate::stage::scene::{Arrangement, ProcessArea, Route, point};
+use crate::stage::scenes::draw_scene;
 
 fn five_servers() -> View {
     unscripted_lab(two_leaders_lab(Size::Small)).snapshot.get().view.clone()
