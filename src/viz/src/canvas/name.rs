@@ -1,13 +1,21 @@
 //! A process's name, in a mark that may be too small for it.
 
+use core::cell::RefCell;
+
 use model::view::NodeView;
 
+use super::fingerprint::{fingerprint, hash_text};
 use super::{Label, Metrics, Point, TextStyle, Wording};
 
 /// A name of up to so many letters is shortened as a whole.
 const SHORT_NAME_CHARS_MAX: usize = 7;
 /// Names that agree in so many letters of a word are cut within that word.
 const SHARED_PREFIX_CHARS: usize = 5;
+
+thread_local! {
+    /// The latest abbreviations, with the fingerprint of their inputs. Each of a row of like marks needs them all.
+    static LATEST: RefCell<(u64, Vec<String>)> = const { RefCell::new((0, Vec::new())) };
+}
 
 impl Metrics {
     /// Returns a whole name in the largest form that fits a width and a height, if any does.
@@ -27,9 +35,19 @@ impl Metrics {
         if self.width(style, name) <= width {
             return name.to_owned();
         }
-        let part = distinctive_part(name, servers.iter().map(|server| &*server.name));
-        let mut forms = (1..=part.chars().count()).rev().map(|letters| shorten(part, letters));
-        forms.find(|form| self.width(style, form) <= width).unwrap_or_default()
+        let mut names: Vec<&str> = servers.iter().map(|server| &*server.name).collect();
+        let index = names.iter().position(|other| *other == name).unwrap_or(names.len());
+        if index == names.len() {
+            names.push(name);
+        }
+        let room = fingerprint(&[style.face as u64, self.font_size(style).to_bits().into(), width.to_bits().into()]);
+        let key = names.iter().fold(room, |key, name| fingerprint(&[key, hash_text(name)]));
+        LATEST.with_borrow_mut(|latest| {
+            if latest.0 != key {
+                *latest = (key, abbreviate_all(&names, &|form| self.width(style, form) <= width));
+            }
+            latest.1.get(index).cloned().unwrap_or_default()
+        })
     }
 }
 
@@ -41,13 +59,71 @@ impl Label {
     }
 }
 
+/// Returns a form of each name that fits. Names that would look alike get forms that show how they differ.
+fn abbreviate_all(names: &[&str], fits: &dyn Fn(&str) -> bool) -> Vec<String> {
+    let usual_form = |name: &&str| {
+        let part = if fits(name) { *name } else { distinctive_part(name, names.iter().copied()) };
+        (1..=part.chars().count())
+            .rev()
+            .map(|letters| shorten(part, letters))
+            .find(|form| fits(form))
+            .unwrap_or_default()
+    };
+    let usual: Vec<String> = names.iter().map(usual_form).collect();
+    let mut forms = usual.clone();
+    for (nth, name) in names.iter().enumerate() {
+        let alike = names.iter().zip(&usual).filter(|(other, form)| *other != name && **form == usual[nth]);
+        let rivals: Vec<&str> = alike.map(|(other, _)| *other).collect();
+        if rivals.is_empty() || fits(name) {
+            continue;
+        }
+        let is_free = |form: &String| {
+            !form.is_empty()
+                && fits(form)
+                && forms.iter().enumerate().all(|(other, taken)| other == nth || taken != form)
+        };
+        if let Some(form) = contrasting_forms(name, &rivals).into_iter().find(is_free) {
+            forms[nth] = form;
+        }
+    }
+    forms
+}
+
+/// Returns short forms that tell a name from its rivals, best first: its number, its initials, or a letter that differs.
+fn contrasting_forms(name: &str, rivals: &[&str]) -> Vec<String> {
+    let (number, own_initials, mut forms) = (trailing_digits(name), initials(name), Vec::new());
+    if rivals.iter().all(|rival| trailing_digits(rival) != number) {
+        forms.push(number.to_owned());
+    }
+    if rivals.iter().all(|rival| initials(rival) != own_initials) {
+        forms.push(own_initials);
+    }
+    let common = rivals.iter().map(|rival| common_prefix_len(name, rival)).max().unwrap_or(0);
+    for lead in [name[..common].chars().next(), None] {
+        let letters = name[common..].chars().filter(|letter| letter.is_alphanumeric());
+        forms.extend(letters.map(|letter| lead.into_iter().chain([letter]).collect::<String>()));
+    }
+    forms
+}
+
+/// Returns the first letter of each word, and the number at the end: `pd2`, of `payments-db-2`.
+fn initials(name: &str) -> String {
+    let number = trailing_digits(name);
+    let words = name[..name.len() - number.len()].split(|letter: char| !letter.is_alphanumeric());
+    words.filter_map(|word| word.chars().next()).chain(number.chars()).collect()
+}
+
+fn common_prefix_len(one: &str, other: &str) -> usize {
+    one.chars().zip(other.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum()
+}
+
 /// Shortens a name to at most `letters` letters. A number at its end stays, since it tells `kafka-1` from `kafka-2`.
 fn shorten(name: &str, letters: usize) -> String {
     if name.chars().count() <= letters {
         return name.to_owned();
     }
     let number = trailing_digits(name);
-    let number = if number.len() < letters { number } else { "" };
+    let number = if letters > 1 && number.len() <= letters { number } else { "" };
     // In a very short name, an ellipsis would take too much of the room.
     let ellipsis = if letters - number.len() > 4 { "…" } else { "" };
     let head = name.chars().take(letters - number.len() - ellipsis.chars().count());
@@ -64,11 +140,9 @@ fn distinctive_part<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str 
     if name.chars().count() <= SHORT_NAME_CHARS_MAX {
         return name;
     }
-    let common =
-        |other: &str| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).map(|(a, _)| a.len_utf8()).sum();
     let stem = name.len() - trailing_digits(name).len();
     // Names that differ only in their final number are told apart by that.
-    let common: usize = all.map(common).filter(|common| *common < stem).max().unwrap_or(0);
+    let common = all.map(|other| common_prefix_len(name, other)).filter(|common| *common < stem).max().unwrap_or(0);
     let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
     &name[if common - word < SHARED_PREFIX_CHARS { word } else { common }..]
 }
@@ -89,6 +163,28 @@ mod tests {
         ];
         for (name, letters, short) in cases {
             assert_eq!(shorten(name, letters), short);
+        }
+    }
+
+    #[test]
+    fn different_names_get_different_abbreviations() {
+        let within = |names: &[&str], letters: usize| abbreviate_all(names, &|form| form.chars().count() <= letters);
+        assert_eq!(within(&["worker-9", "worker-12", "worker-13"], 2), ["w9", "12", "13"]);
+        assert_eq!(within(&["p1", "p2", "monitor"], 1), ["1", "2", "m"]);
+        let cases: [&[&str]; 7] = [
+            &["worker-12", "worker-13"],
+            &["worker-101", "worker-102", "worker-203"],
+            &["cache", "cart", "catalog", "ca"],
+            &["node-a", "node-b", "node-c"],
+            &["orders-primary", "orders-replica", "users-primary", "users-replica"],
+            &["east-1", "east-2", "west-1"],
+            &["Zürich", "Zülpich", "Zug"],
+        ];
+        for (names, letters) in cases.into_iter().flat_map(|names| (1..16).map(move |letters| (names, letters))) {
+            let forms = within(names, letters);
+            for (nth, form) in forms.iter().enumerate() {
+                assert!((1..=letters).contains(&form.chars().count()) && !forms[..nth].contains(form), "{forms:?}");
+            }
         }
     }
 
