@@ -41,13 +41,13 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
         (|row: usize| top + pitch * row as f32, (pitch / 2.0 - 3.0).min(canvas.desktop_or_phone(25.0, 22.0)));
     let (front, database_height) = (view.instances[0].id, 2.0 * (radius + 1.0).min(19.0));
     let database_half = view.database.as_ref().map_or(0.0, |it| canvas.database_half_width(it.id, database_height));
-    let halves = view.instances[1..].iter().map(|callee| canvas.row_ring_half_width(callee.id, radius));
+    let halves = view.instances[1..].iter().map(|callee| canvas.ring_half_width(callee.id, radius));
     let widest = halves.fold(database_half, f32::max);
-    let caller = canvas.desktop_or_phone(34.0, 26.0).max(canvas.row_ring_half_width(front, radius) + 1.0);
+    let caller = canvas.desktop_or_phone(34.0, 26.0).max(canvas.ring_half_width(front, radius) + 1.0);
     let callees = canvas.desktop_or_phone(122.0, 88.0).max(caller + 22.0 + widest);
     let left = callees + widest.max(24.0) + canvas.desktop_or_phone(30.0, 20.0);
     let chart = Chart { axis: Scale::until(canvas.end, left, canvas.width), row_spacing: pitch, orders_y: y_of(rows) };
-    canvas.draw_service_in_row(front, point(caller, top), radius, "is-plain");
+    canvas.draw_service(front, point(caller, top), radius, "is-plain", "");
     let call = |canvas: &mut SceneCanvas<'_>, callee, y: f32| {
         let (from, to) =
             (point(caller + 9.0, top + radius), point(callees - canvas.process_area(callee).half_size.x - 3.0, y));
@@ -71,7 +71,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
         let (y, is_unused) = (y_of(row), instance.call == Some(CallKind::Unused));
         if row > 0 {
             let class = if is_unused { "t0 absent" } else { "is-plain" };
-            canvas.draw_service_in_row(instance.id, point(callees, y), radius, class);
+            canvas.draw_service(instance.id, point(callees, y), radius, class, "");
         }
         if is_unused {
             let words = format!("not split off: still part of {}", canvas.process_name(front));

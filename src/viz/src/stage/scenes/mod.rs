@@ -16,14 +16,12 @@ mod lanes;
 mod machines;
 mod members;
 mod merge;
-mod named_rings;
 mod pipeline;
 mod program;
 pub(crate) mod replicas;
 pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
-mod stretched;
 #[cfg(test)]
 mod tests;
 mod topic;

@@ -143,42 +143,6 @@ impl<'a> SceneCanvas<'a> {
         self.text(TextStyle::STRONG.class("on-solid").class(class), Anchor::middle(at), &number.to_string());
     }
 
-    /// Writes a line of text, vertically centred on `at`. Its class may contain `sql`, `name`, `mid` and `end`.
-    pub(super) fn old_text(&mut self, class: &str, at: Point, text: &str) {
-        self.add_markup(&html! { text class=(class) x=(Coord(at.x)) y=(Coord(at.y + 4.0)) { (text) } });
-    }
-
-    /// Writes the first wording that fits a width, or else the last one, shortened.
-    pub(super) fn old_label(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
-        let text = self.old_longest_fitting_text(class, width, wordings);
-        self.old_text(class, at, &text);
-    }
-
-    /// Writes the first wording that fits a width, or nothing.
-    pub(super) fn old_draw_label_if_fits(&mut self, class: &str, at: Point, width: f32, wordings: &[impl AsRef<str>]) {
-        if let Some(text) = wordings.iter().map(AsRef::as_ref).find(|text| self.old_text_width(class, text) <= width) {
-            self.old_text(class, at, text);
-        }
-    }
-
-    pub(super) fn old_longest_fitting_text(&self, class: &str, width: f32, wordings: &[impl AsRef<str>]) -> String {
-        let letters = (width / self.letter_width(class)).max(2.0) as usize;
-        let mut all = wordings.iter().map(AsRef::as_ref);
-        all.clone().find(|text| text.chars().count() <= letters).map_or_else(
-            || all.next_back().unwrap_or_default().chars().take(letters - 1).chain(['…']).collect(),
-            str::to_owned,
-        )
-    }
-
-    pub(super) fn old_text_width(&self, class: &str, text: &str) -> f32 {
-        text.chars().count() as f32 * self.letter_width(class)
-    }
-
-    fn letter_width(&self, class: &str) -> f32 {
-        let share = if ["sql", "name", "is-large"].iter().any(|wide| class.contains(wide)) { 0.6 } else { 0.53 };
-        share * self.desktop_or_phone(12.0, 11.0)
-    }
-
     /// Draws a cell with a value, around `at`.
     pub(super) fn cell(&mut self, hue: &'static str, fill: Fill, at: Point, width: f32, text: &str) {
         let (shape, style) = match fill {
@@ -265,19 +229,5 @@ impl<'a> SceneCanvas<'a> {
     /// Adds a kind of cell to the key.
     pub(super) fn explain_cell(&mut self, class: &str, words: &str) {
         self.add_to_key(html! { rect class=(class) x="-9" y="-7" width="18" height="14" {} }, words);
-    }
-}
-
-/// A horizontal time axis.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct TimeAxis {
-    pub left: f32,
-    pub right: f32,
-    pub span: Time,
-}
-
-impl TimeAxis {
-    pub(super) fn x_at_time(self, at: Time) -> f32 {
-        self.left + (self.right - self.left) * (at.0 as f32 / self.span.0.max(1) as f32).min(1.0)
     }
 }

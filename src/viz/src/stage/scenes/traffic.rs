@@ -8,10 +8,9 @@ use model::words::with_commas;
 use sim::ProcessId;
 
 use super::scene_canvas::SceneCanvas;
-use crate::canvas::symbols::{PERSON_HALF_SIZE, PERSON_PATH, pipe_path};
+use crate::canvas::symbols::pipe_path;
 use crate::canvas::{Point, Rect, point};
 use crate::dom::number::Coord;
-use crate::stage::layout::ProcessArea;
 
 /// The distance between the dots on a stream.
 const DOT_PITCH: f32 = 22.0;
@@ -19,8 +18,6 @@ const DOT_PITCH: f32 = 22.0;
 const GOLDEN_RATIO: f32 = 0.618;
 /// The width of a stream for each file of dots.
 const FILE_WIDTH: f32 = 9.0;
-/// Half of the width and the height of a group of persons.
-pub(super) const GROUP_HALF_SIZE: Point = point(17.0, PERSON_HALF_SIZE);
 
 /// A stream of requests.
 #[derive(Clone, Copy)]
@@ -143,55 +140,5 @@ impl SceneCanvas<'_> {
     /// Returns the run's time in the reader's seconds, so that dots move at one pace however fast a lab plays.
     fn playback_seconds(&self) -> f32 {
         self.view.at.0 as f32 / 1e6 * (self.state.lab().slowed as f32).max(0.25)
-    }
-
-    /// Draws the clients as one group of persons around `at`. Returns the first, whose links carry the streams.
-    pub(super) fn draw_traffic_source(&mut self, at: Point) -> ProcessId {
-        for side in [-9.0, 9.0] {
-            self.add_markup(&html! { path.figure d=(PERSON_PATH) transform={ "translate(" (Coord(at.x + side)) " " (Coord(at.y + 1.0)) ") scale(.8)" } {} });
-        }
-        self.draw_person_icon(at);
-        self.reserve_process(Rect::around(at, GROUP_HALF_SIZE.x, GROUP_HALF_SIZE.y));
-        for (nth, client) in self.view.clients.iter().enumerate() {
-            let at = point(at.x + 3.0 * nth as f32, at.y + 3.0 * nth as f32);
-            self.arrangement.bodies[client.id.index()] = ProcessArea { at, half_size: GROUP_HALF_SIZE };
-        }
-        self.view.clients[0].id
-    }
-
-    /// Fills the area between two series of heights, which advance in equal steps from `origin`.
-    pub(super) fn draw_stepped_area(
-        &mut self,
-        class: &str,
-        origin: Point,
-        step: f32,
-        heights: impl Iterator<Item = (f32, f32)>,
-    ) {
-        let (mut top, mut bottom) = (String::new(), Vec::new());
-        for (nth, (low, high)) in heights.enumerate() {
-            let _ = write!(top, "V{}H{}", Coord(origin.y - high), Coord(origin.x + step * (nth + 1) as f32));
-            bottom.push(format!("V{}H{}", Coord(origin.y - low), Coord(origin.x + step * nth as f32)));
-        }
-        bottom.reverse();
-        self.path(class, &format!("M{} {}{top}{}Z", Coord(origin.x), Coord(origin.y), bottom.concat()));
-    }
-
-    /// Draws an axis for the whole run, in seconds.
-    pub(super) fn old_draw_seconds_axis(&mut self, origin: Point, right: f32) {
-        let seconds = (self.end.0 / 1_000_000).max(1);
-        let fits = |step: &u64| (right - origin.x) * *step as f32 / seconds as f32 >= 44.0;
-        let step = [1, 2, 5, 10, 20, 60, 120, 600].into_iter().find(fits).unwrap_or(seconds);
-        self.line("axis", origin, point(right, origin.y));
-        for second in (0..=seconds).step_by(step as usize) {
-            let x = origin.x + (right - origin.x) * (second * 1_000_000) as f32 / self.end.0.max(1) as f32;
-            self.line("axis", point(x, origin.y), point(x, origin.y + 3.0));
-            if x < right - 14.0 {
-                self.old_text(
-                    if second == 0 { "faint" } else { "faint mid" },
-                    point(x, origin.y + 10.0),
-                    &format!("{second} s"),
-                );
-            }
-        }
     }
 }

@@ -6,8 +6,9 @@ use model::view::scene::{CommitLayout, CommitView};
 
 use crate::canvas::{Point, Rect, point};
 use crate::dom::number::Coord;
+use crate::stage::layout::ProcessArea;
 use crate::stage::layout::Route;
-use crate::stage::scenes::machines::REPLICA_RADIUS;
+use crate::stage::scenes::machines::{NameWidths, REPLICA_RADIUS, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The centre of a row of coordinators, and the top of a stack.
@@ -32,18 +33,17 @@ impl Coordinators {
     /// Places them within `reach` of the middle. They are stacked if their names need it, and so are two in a table.
     pub(super) fn arrange(canvas: &SceneCanvas<'_>, view: &CommitView, reach: f32) -> Self {
         let count = view.coordinators.len() as f32;
-        let widest =
-            |radius| view.coordinators.iter().map(|id| canvas.stretched_half_width(*id, radius)).fold(radius, f32::max);
+        let names = NameWidths::of(canvas, view.coordinators.iter().copied());
         let share = (2.0 * reach / count).max(2.0 * REPLICA_RADIUS + 2.0);
         let radius = if view.is_replicated { REPLICA_RADIUS } else { (share / 2.0 - 3.0).clamp(REPLICA_RADIUS, 17.0) };
-        let (needed, available) = (widest(radius), radius.max((share - GAP) / 2.0));
+        let (needed, available) = (names.ring_half_width(radius), radius.max((share - GAP) / 2.0));
         let row_spacing = 2.0 * REPLICA_RADIUS + if view.is_replicated { 3.0 } else { 6.0 };
         let is_pair =
             !view.is_replicated && view.coordinators.len() == 2 && matches!(view.layout, CommitLayout::Table(_));
         let can_stack = count > 1.0 && canvas.height - count * row_spacing >= REMAINING_HEIGHT_MIN;
         let (half_size, step, first_y) = if is_pair || (needed > available && can_stack) {
             let radius = REPLICA_RADIUS + if view.is_replicated { 0.0 } else { 1.0 };
-            (point(widest(radius).min(reach), radius), point(0.0, row_spacing), STACK_TOP + radius)
+            (point(names.ring_half_width(radius).min(reach), radius), point(0.0, row_spacing), STACK_TOP + radius)
         } else {
             let half_width = needed.min(available);
             (
@@ -71,7 +71,12 @@ impl Coordinators {
         let mut at = point(bounds.left + half_size.x, bounds.top + half_size.y);
         for &id in &view.coordinators {
             let is_leader = view.is_replicated && canvas.view.nodes[id.index()].role == Role::Leader;
-            canvas.draw_stretched_ring(id, at, half_size, if is_leader { "is-plain is-leading" } else { "is-plain" });
+            canvas.draw_ring(
+                id,
+                ProcessArea { at, half_size },
+                if is_leader { "is-plain is-leading" } else { "is-plain" },
+                Tone::Plain,
+            );
             at = point(at.x + step.x, at.y + step.y);
         }
         let has_separate_links = step.y > 0.0 && !view.is_replicated;

@@ -44,7 +44,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CommitView) {
         CommitLayout::Sequence(_) => (middle - 168.0).max(middle * 0.52).min(190.0),
         CommitLayout::Table(_) => middle * 0.67,
     };
-    let [left, right] = view.databases.map(|id| canvas.stretched_database_half_size(id, spread * 0.42));
+    let [left, right] = view.databases.map(|id| canvas.database_half_size(id, spread * 0.42));
     let half = point(left.x.max(right.x).max(20.0), left.y.max(right.y));
     let coordinators = Coordinators::arrange(canvas, view, spread - half.x - LINK_LENGTH_MIN);
     let y = coordinators.bounds.centre().y - 2.0;

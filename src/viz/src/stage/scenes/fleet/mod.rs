@@ -62,7 +62,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     let versions_top = top + column_pitch * lanes as f32 + 4.0;
     let pitch = (canvas.height - versions_top - 6.0) / count;
     let radius = if by_version { 10.5 } else { (pitch / 2.0 - 3.0).clamp(10.0, canvas.desktop_or_phone(19.0, 16.0)) };
-    let ring_half = view.instances.iter().map(|it| canvas.row_ring_half_width(it.id, radius)).fold(0.0, f32::max);
+    let ring_half = view.instances.iter().map(|it| canvas.ring_half_width(it.id, radius)).fold(0.0, f32::max);
     let database_half = canvas.database_half_width(database.id, DATABASE_HEIGHT);
     let rings = canvas.desktop_or_phone(112.0, 58.0).max(ring_half + canvas.desktop_or_phone(80.0, 42.0));
     let now = deployment_settled_time(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0);
@@ -104,7 +104,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     for (nth, instance) in view.instances.iter().enumerate() {
         let (row, in_group) = (row(lanes + nth), group_top + GROUPED_INSTANCE_SPACING * (nth as f32 + 0.5));
         let y = if by_version { in_group } else { row.bottom - radius + 2.0 };
-        canvas.draw_service_in_row(instance.id, point(rings, y), radius, version_hue_and_name(instance).0);
+        canvas.draw_service(instance.id, point(rings, y), radius, version_hue_and_name(instance).0, "");
         let (from, to) =
             (point(canvas.process_area(instance.id).bounds().right + 3.0, y), point(body.right + 2.0, store));
         // A link bends further if it has to pass wider rings.

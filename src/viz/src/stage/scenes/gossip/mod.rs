@@ -297,7 +297,7 @@ fn draw_node(
     let classes = [class, " ", if hue.is_empty() { "t0" } else { hue }].concat();
     // Three digits need a slightly wider ring.
     let half_width = (radius + grid.stretch).max(canvas.text_width(TextStyle::STRONG, name) / 2.0 + 1.5);
-    canvas.draw_pressable_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
+    canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
     if is_wronged {
         grid.draw_outline(canvas, "harm", id, radius);
     }

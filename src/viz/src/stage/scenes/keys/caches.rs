@@ -13,7 +13,7 @@ use super::ring::Ring;
 use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::stage::layout::ProcessArea;
-use crate::stage::scenes::named_rings::{NameWidths, TWO_LINE_RADIUS, Tone};
+use crate::stage::scenes::machines::{NameWidths, TWO_LINE_RADIUS, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::{Stream, is_overflowing};
 
@@ -103,12 +103,12 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
         let (from, to) = (point(shelves.right, y), point(entrance.x, inlet + missed / 2.0));
         canvas.draw_stream(id, database.id, Stream { from, to, width: missed, is_downward: false, hue: "t0" });
         (outlet, inlet) = (outlet + calls, inlet + missed);
-        canvas.draw_toned_ring(id, ProcessArea { at: point(x, y), half_size }, cache_hue(row), Tone::Plain);
+        canvas.draw_ring(id, ProcessArea { at: point(x, y), half_size }, cache_hue(row), Tone::Plain);
         draw_cache(canvas, &shelves, home, row, flown < 1.0 && has_remapped_keys(homes, row));
     }
     if let Some(next) = view.next.filter(|_| homes.len() < rows) {
         let body = ProcessArea { at: point(x, shelves.row_y(homes.len())), half_size };
-        canvas.draw_toned_ring(next, body, "t0 absent is-idle", Tone::Faint);
+        canvas.draw_ring(next, body, "t0 absent is-idle", Tone::Faint);
         canvas.label(Label::new(TextStyle::FAINT, &["not in use"]).at(Anchor::right_of(body.bounds())));
     }
     draw_keys(canvas, &shelves, homes, flown);

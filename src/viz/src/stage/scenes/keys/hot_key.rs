@@ -9,7 +9,7 @@ use super::{FLAME_PATH, HOT_KEY_HUE};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, point};
 use crate::stage::layout::ProcessArea;
 use crate::stage::scenes::designs::{bar_text_style, draw_text_in_bar};
-use crate::stage::scenes::named_rings::{NameWidths, TWO_LINE_RADIUS, Tone};
+use crate::stage::scenes::machines::{NameWidths, TWO_LINE_RADIUS, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::{Stream, is_overflowing, rate_text};
 
@@ -141,7 +141,7 @@ fn draw_machine_row(
         );
     }
     let class = if home.has_hot_key { HOT_KEY_HUE } else { "is-plain" };
-    canvas.draw_toned_ring(load.id, ProcessArea { at: point(machine, y), half_size }, class, Tone::Plain);
+    canvas.draw_ring(load.id, ProcessArea { at: point(machine, y), half_size }, class, Tone::Plain);
     if !canvas.is_narrow {
         let label = Label::new(TextStyle::MUTED, &[count_with_noun(home.keys().into(), "key")]);
         canvas.label(label.at(Anchor::end(point(bars.start - 7.0, y))));

@@ -8,7 +8,6 @@ mod stampede;
 use model::view::scene::{KeysView, MachineLoad};
 
 use super::designs::DesignComparison;
-use super::named_rings::NameWidths;
 use super::scene_canvas::SceneCanvas;
 use super::traffic::{is_overflowing, rate_text};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
@@ -37,7 +36,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView) {
 /// second. Returns the upper corner of the queue's entrance.
 fn draw_database(canvas: &mut SceneCanvas<'_>, load: MachineLoad, y: f32, unit: f32, queue_length: f32) -> Point {
     let right = canvas.width - 4.0;
-    let left = right - (NameWidths::of(canvas, [load.id]).wrapped + 8.0).clamp(38.0, 80.0);
+    let left = right - (2.0 * canvas.database_half_width(load.id, 40.0)).min(80.0);
     let half = (unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0).clamp(5.0, 14.0);
     let entrance = point(left - 2.0 - queue_length, y - half);
     canvas.draw_database(load.id, point(left, y - 20.0), point(right, y + 20.0));

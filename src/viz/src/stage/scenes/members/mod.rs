@@ -116,7 +116,7 @@ fn draw_server(
     let (class, lettering) = match server.role {
         Role::Leader if server.status != Status::Down => ("is-filled ", "on-solid"),
         _ if is_learner => ("absent ", ""),
-        _ => (if is_voter { "is-disc " } else { "is-member " }, ""),
+        _ => (if is_voter { "" } else { "is-member " }, ""),
     };
     let (hue, body) = (
         epoch_class(if is_voter || is_learner { server.epoch } else { 0 }),

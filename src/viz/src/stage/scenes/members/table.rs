@@ -240,9 +240,11 @@ fn draw_member(canvas: &mut SceneCanvas<'_>, step: &Step, id: ProcessId, name: &
     canvas.add_to_key(html! { circle class=(shape) r="7" {} }, meaning);
     canvas.reserve(Rect::around(at, radius, radius));
     if radius >= 4.5 {
-        // If only one character fits, it is the number that tells `p1` from `p2`.
-        let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-        let name = if number.is_empty() || canvas.text_width(style, name) <= 2.0 * radius { name } else { number };
-        canvas.text(style, Anchor::middle(at), &canvas.metrics.abbreviate(style, 2.0 * radius, name, &[]));
+        let name = if canvas.text_width(style, name) <= 2.0 * radius {
+            name.to_owned()
+        } else {
+            canvas.metrics.abbreviate(style, 2.0 * radius, &canvas.process_name(id), &canvas.view.nodes)
+        };
+        canvas.text(style, Anchor::middle(at), &name);
     }
 }

@@ -8,6 +8,7 @@ use model::view::scene::Move;
 use sim::ProcessId;
 
 pub(super) use self::{counter::draw as draw_counter, list::draw as draw_list};
+use super::machines::Tone;
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::point;
 use crate::stage::layout::ProcessArea;
@@ -41,8 +42,7 @@ fn draw_replica_network(canvas: &mut SceneCanvas<'_>, top: f32, bottom: f32, mov
     let pitch = (bottom - top) / count as f32;
     let radius = (pitch / 2.0 - 1.0).min(canvas.desktop_or_phone(18.0, 14.5));
     let ids = || (0..=u8::MAX).map(ProcessId).take(count);
-    let half_widths: Vec<f32> =
-        ids().map(|id| canvas.stretched_half_width(id, radius).min(canvas.width / 7.5)).collect();
+    let half_widths: Vec<f32> = ids().map(|id| canvas.ring_half_width(id, radius).min(canvas.width / 7.5)).collect();
     let widest_from = |row: usize| half_widths.iter().skip(row).step_by(2).copied().fold(radius, f32::max);
     let (widest_right, widest_left) = (widest_from(0), widest_from(1));
     let swing = if count > 2 { canvas.desktop_or_phone(50.0, 32.0).max(widest_left + 5.0) } else { 0.0 };
@@ -65,8 +65,8 @@ fn draw_replica_network(canvas: &mut SceneCanvas<'_>, top: f32, bottom: f32, mov
     }
     for id in ids() {
         let at = point(first + swing * (1 - id.index() % 2) as f32, rows.row_y(id.index()));
-        let class = [replica_colour_class(id.index()), " is-disc"].concat();
-        canvas.draw_stretched_ring(id, at, point(half_widths[id.index()], radius), &class);
+        let body = ProcessArea { at, half_size: point(half_widths[id.index()], radius) };
+        canvas.draw_ring(id, body, replica_colour_class(id.index()), Tone::Plain);
         let area =
             ProcessArea { at: point(canvas.width / 2.0, at.y), half_size: point(canvas.width / 2.0, pitch / 2.0) };
         canvas.arrangement.moves.extend(moves.iter().filter(|it| it.onto == id).map(|it| (it.clone(), area)));

@@ -12,7 +12,7 @@ use sim::ProcessId;
 #[cfg(test)]
 pub(super) use self::curves::break_even_team_count;
 use super::designs::bar_text_style;
-use super::named_rings::{NameWidths, TWO_LINE_RADIUS, Tone};
+use super::machines::{NameWidths, TWO_LINE_RADIUS, Tone};
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::layout::ProcessArea;
@@ -78,7 +78,7 @@ fn draw_compact_pipelines(canvas: &mut SceneCanvas<'_>, view: &PipelineView) -> 
             draw_unsplit_service(canvas, id, body, front);
             continue;
         }
-        canvas.draw_toned_ring(id, body, "is-plain", Tone::Plain);
+        canvas.draw_ring(id, body, "is-plain", Tone::Plain);
         if body.at.y > SERVICES_Y {
             let (from, to) = (point(bodies[0].at.x, bodies[0].bounds().bottom), point(body.at.x, body.bounds().top));
             canvas.route_link(front, id, from, to, Point::default());
@@ -166,7 +166,7 @@ fn draw_pipelines(canvas: &mut SceneCanvas<'_>, view: &PipelineView, corner: Poi
     let bottom = top + pitch * rows as f32;
     let Some(&(front, _)) = view.services.first() else { return bottom };
     for (row, &&(id, _)) in used.iter().enumerate() {
-        canvas.draw_toned_ring(id, ProcessArea { at: point(x, y_of(row)), half_size }, "is-plain", Tone::Plain);
+        canvas.draw_ring(id, ProcessArea { at: point(x, y_of(row)), half_size }, "is-plain", Tone::Plain);
         if row > 0 {
             let [from, to] = [front, id]
                 .map(|id| canvas.process_area(id))

@@ -5,7 +5,7 @@ use model::view::scene::{CostCurve, PipelineView};
 use model::words::count_with_noun;
 
 use super::curves::format_amount;
-use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
+use crate::canvas::{Anchor, Label, Point, Rect, Scale, TextStyle, point};
 use crate::stage::figures::split_currency_sign;
 use crate::stage::scenes::designs::draw_text_in_bar;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -58,7 +58,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
             let short = [bar.verb, " ", &amount].concat();
             let long = if names.is_empty() { short.clone() } else { [&short, " in ", &names.join(" and ")].concat() };
             canvas.label(line(TextStyle::PLAIN, y + 7.0, &[long, short]));
-            draw_bar(canvas, bar, point(from.x, y + 16.0), point(width / most, (pitch - 20.0).min(28.0)));
+            draw_bar(canvas, bar, Scale::new((0.0, most), from.x, to.x), y + 16.0, (pitch - 20.0).min(28.0));
         }
         let gain = bars[0].total() - bars[1].total();
         let (style, verdict) = match gain {
@@ -74,18 +74,19 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
         for ((nth, bar), words) in (0_u8..).zip(&bars).zip(texts) {
             let y = from.y + HEIGHT_MIN / 2.0 * f32::from(nth);
             canvas.label(line(TextStyle::STRONG, y + 8.0, &[words]));
-            draw_bar(canvas, bar, point(left, y), point((to.x - left) / most, 16.0));
+            draw_bar(canvas, bar, Scale::new((0.0, most), left, to.x), y, 16.0);
         }
     }
 }
 
-/// Draws a bar from its upper left corner. `scale` is the width of one unit of cost, and the height.
-fn draw_bar(canvas: &mut SceneCanvas<'_>, bar: &Bar<'_>, mut at: Point, scale: Point) {
+/// Draws a bar along a scale of cost.
+fn draw_bar(canvas: &mut SceneCanvas<'_>, bar: &Bar<'_>, scale: Scale, top: f32, height: f32) {
+    let mut at = point(scale.start, top);
     for &(name, hue, amount) in &bar.parts {
-        let (width, class) = (scale.x * amount, ["solid ", hue].concat());
-        canvas.rect(&class, at, point(at.x + (width - 1.0).max(1.5), at.y + scale.y));
-        canvas.reserve(Rect::between(at, point(at.x + width, at.y + scale.y)));
-        if !draw_text_in_bar(canvas, hue, [at.x, at.x + width - 1.0], at.y + scale.y / 2.0, name) {
+        let (width, class) = (scale.at(amount) - scale.start, ["solid ", hue].concat());
+        canvas.rect(&class, at, point(at.x + (width - 1.0).max(1.5), at.y + height));
+        canvas.reserve(Rect::between(at, point(at.x + width, at.y + height)));
+        if !draw_text_in_bar(canvas, hue, [at.x, at.x + width - 1.0], at.y + height / 2.0, name) {
             canvas.explain_cell(&class, name);
         }
         at.x += width;

@@ -7,7 +7,7 @@ use sim::ProcessId;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, point};
 use crate::dom::number::Coord;
 use crate::stage::layout::ProcessArea;
-use crate::stage::scenes::named_rings::{NAMED_RADIUS_MIN, NameWidths, Tone};
+use crate::stage::scenes::machines::{NAMED_RADIUS_MIN, NameWidths, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 pub(super) const ROOF_HEIGHT: f32 = 10.0;
@@ -183,7 +183,7 @@ fn draw_machines(
                 Some(active) if active == machine.id => ("is-plain is-leading", Tone::Plain),
                 _ => ("is-plain", Tone::Plain),
             };
-            canvas.draw_toned_ring(machine.id, ProcessArea { at, half_size }, class, tone);
+            canvas.draw_ring(machine.id, ProcessArea { at, half_size }, class, tone);
             if !machine.is_running && !is_off(canvas, machine.id) {
                 canvas.draw_fault_badge(ProcessArea { at, half_size }, Status::Down);
             }

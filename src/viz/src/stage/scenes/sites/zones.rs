@@ -11,9 +11,9 @@ use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, po
 use crate::dom::number::Coord;
 use crate::stage::layout::{DETAILED_NODES_MAX, ProcessArea};
 use crate::stage::scenes::designs::DesignComparison;
-use crate::stage::scenes::named_rings::{NameWidths, TWO_LINE_RADIUS, Tone};
+use crate::stage::scenes::machines::{GROUP_HALF_SIZE, NameWidths, TWO_LINE_RADIUS, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
-use crate::stage::scenes::traffic::{GROUP_HALF_SIZE, Stream, is_overflowing, rate_text};
+use crate::stage::scenes::traffic::{Stream, is_overflowing, rate_text};
 
 const BALANCER_RADIUS: f32 = 13.0;
 /// The width of all requests together, as they leave the load balancer.
@@ -141,7 +141,7 @@ fn draw_header(canvas: &mut SceneCanvas<'_>, view: &ZonesView, centre: f32) -> P
     let users = point(centre - half - GROUP_HALF_SIZE.x - 6.0, y);
     canvas.line("axis", users, point(centre, y));
     canvas.draw_traffic_source(users);
-    canvas.draw_toned_ring(
+    canvas.draw_ring(
         id,
         ProcessArea { at: point(centre, y), half_size: point(half, BALANCER_RADIUS) },
         "is-plain",
@@ -155,7 +155,7 @@ fn draw_header(canvas: &mut SceneCanvas<'_>, view: &ZonesView, centre: f32) -> P
     if let Some((control, None)) = view.control {
         let half_size = NameWidths::of(canvas, [control]).ring_half_size(11.0, right - left - 50.0);
         let body = ProcessArea { at: point(right - 3.0 - half_size.x, y), half_size };
-        canvas.draw_toned_ring(control, body, "t1", Tone::Plain);
+        canvas.draw_ring(control, body, "t1", Tone::Plain);
         right = body.bounds().left - 6.0;
     }
     capacity::draw(canvas, view, left, right);
@@ -214,7 +214,7 @@ fn draw_zone(
     if let Some((id, body)) = control {
         let name = canvas.process_name(id);
         let (class, tone) = if is_dark { ("t1 on-dark", Tone::OnDark) } else { ("t1", Tone::Plain) };
-        canvas.draw_toned_ring(id, body, class, tone);
+        canvas.draw_ring(id, body, class, tone);
         canvas.add_to_key(
             html! { rect.machine-outline.t1 x="-10" y="-6" width="20" height="12" rx="6" {} },
             &[&name, ": the autoscaler"].concat(),
@@ -257,7 +257,7 @@ fn draw_machine(
         _ => (class, Tone::Plain),
     };
     let body = ProcessArea { at, half_size: rows.half_size };
-    if !canvas.draw_toned_ring(load.id, body, class, tone) && !rows.is_crowded {
+    if !canvas.draw_ring(load.id, body, class, tone) && !rows.is_crowded {
         // The name goes into the row that the machine isn't in, on the nearest line that is free.
         let side = if machine.membership == Membership::InRotation { Anchor::below } else { Anchor::above };
         let anchors = [0.0, 6.0, 13.0, 19.0, 26.0, 32.0].map(|gap| side(body.bounds().inflate(0.0, gap)));

@@ -6,27 +6,10 @@ use lesson::lab::Drawing;
 use model::testing::{C, ms};
 use sim::{Action, Time};
 
+use super::legibility::{faults_at, faults_at_odd_sizes, missing_parts, truncated_texts};
 use super::{DESK, draw_scene, lab, words};
-use crate::canvas::audit::audit;
 use crate::lab::state::LabState;
-use crate::lab::viewport::{Layout, Viewport};
-
-/// Returns the faults of a scene at small and odd sizes. Words that are cut short count as faults.
-fn layout_faults(state: &LabState) -> Vec<String> {
-    let phones =
-        [(320, 280), (324, 220), (354, 250), (354, 290), (430, 220), (324, 420)].map(|size| (Viewport::NARROW, size));
-    let desks = [(466, 232), (466, 300), (588, 380), (900, 232), (900, 700)].map(|size| (Viewport::WIDE, size));
-    let mut all = Vec::new();
-    for (kind, (width, height)) in phones.into_iter().chain(desks) {
-        let frame = kind.with_layout(Layout::Illustrated, width, height);
-        let (markup, mut faults) = audit(|| draw_scene(state, frame).expect("a scene").markup);
-        faults.extend(
-            markup.split(['<', '>']).filter(|text| text.contains('…')).map(|text| format!("“{text}” is cut short")),
-        );
-        all.extend(faults.iter().map(|fault| format!("{}, {width} × {height}: {fault}", state.lab().id)));
-    }
-    all
-}
+use crate::lab::viewport::Viewport;
 
 #[test]
 fn tried_designs_are_legible_at_every_size() {
@@ -57,7 +40,7 @@ fn tried_designs_are_legible_at_every_size() {
             let end = state.lab().scenario.until;
             for at in [Time(end.0 / 3), end] {
                 state.seek(at);
-                faults.extend(layout_faults(&state));
+                faults.extend(faults_at_odd_sizes(&state, &truncated_texts));
             }
             if let Some((key, value)) = change {
                 state.set_setting(key, value).unwrap();
@@ -72,7 +55,7 @@ fn every_split_into_services_is_legible_at_every_size() {
     for services in ["1", "2", "3", "4", "5"] {
         let state = lab("the-bill", &[("programs.number.0.value", services)]);
         state.seek(ms(3_000));
-        assert_eq!(layout_faults(&state), [""; 0], "{services} services");
+        assert_eq!(faults_at_odd_sizes(&state, &truncated_texts), [""; 0], "{services} services");
     }
 }
 
@@ -98,10 +81,12 @@ fn a_few_machines_in_zones_have_whole_names() {
     let mut state = LabState::new(lab, run);
     state.lesson_text.stake.picture = picture;
     state.seek(ms(2_000));
-    for frame in [DESK, Viewport::NARROW.with_layout(Layout::Illustrated, 354, 300)] {
-        let (markup, faults) = audit(|| draw_scene(&state, frame).unwrap().markup);
+    let check = |markup: &str| {
         let words: String = markup.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).collect();
-        assert!(faults.is_empty() && names.iter().all(|name| words.contains(name)), "{faults:?} {words}");
+        missing_parts(&words, &names)
+    };
+    for (kind, size) in [(Viewport::WIDE, (588, 380)), (Viewport::NARROW, (354, 300))] {
+        assert_eq!(faults_at(&state, kind, size, &check), [""; 0]);
     }
 }
 

@@ -4,10 +4,10 @@ use lesson::course::LabBlock;
 use model::testing::ms;
 use sim::{Action, ProcessId};
 
+use super::legibility::{faults_at, missing_parts};
 use super::{DESK, draw_scene, lab, labs};
-use crate::canvas::audit::audit;
 use crate::lab::fixture::start_lab_with_settings;
-use crate::lab::viewport::{Layout, Viewport};
+use crate::lab::viewport::Viewport;
 
 #[test]
 fn a_client_is_a_crowd_by_its_requests_and_not_by_its_name() {
@@ -56,12 +56,10 @@ fn a_lab_makes_its_point_at_every_size() {
     ] {
         let state = lab(id, &[]);
         state.seek(ms(at));
+        let check = |markup: &str| missing_parts(&markup.replace(" orders", ""), &[point]);
         for (kind, width, heights) in phones.iter().chain(&desks) {
             for height in heights.clone().step_by(26) {
-                let frame = kind.with_layout(Layout::Illustrated, *width, height);
-                let (markup, mut found) = audit(|| draw_scene(&state, frame).unwrap().markup);
-                found.extend((!markup.replace(" orders", "").contains(point)).then(|| format!("no “{point}”")));
-                faults.extend(found.iter().map(|fault| format!("{id}, {width} × {height}: {fault}")));
+                faults.extend(faults_at(&state, *kind, (*width, height), &check));
             }
         }
     }

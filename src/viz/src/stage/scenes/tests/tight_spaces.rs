@@ -5,33 +5,10 @@ use model::testing::ms;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
 
-use super::{draw_scene, lab, labs};
-use crate::canvas::audit::audit;
+use super::legibility::assert_legible;
+use super::{lab, labs};
 use crate::lab::fixture::start_lab_with_settings;
 use crate::lab::state::{LabState, Selection};
-use crate::lab::viewport::{Layout, Viewport};
-
-const SIZES: [(Viewport, u16, u16); 8] = [
-    (Viewport::NARROW, 324, 220),
-    (Viewport::NARROW, 320, 280),
-    (Viewport::NARROW, 354, 250),
-    (Viewport::NARROW, 430, 220),
-    (Viewport::NARROW, 390, 420),
-    (Viewport::WIDE, 466, 232),
-    (Viewport::WIDE, 520, 310),
-    (Viewport::WIDE, 900, 700),
-];
-
-/// Asserts that a scene has no fault of layout at any size, and that it always contains `parts`.
-fn assert_legible(state: &LabState, parts: &[&str]) {
-    for (kind, width, height) in SIZES {
-        let (drawn, faults) = audit(|| draw_scene(state, kind.with_layout(Layout::Illustrated, width, height)));
-        let markup = drawn.map(|scene| scene.markup).unwrap_or_default();
-        let missing: Vec<_> = parts.iter().filter(|part| !markup.contains(**part)).collect();
-        let case = format!("{} at {:?}, {width} × {height}", state.lab().id, state.now());
-        assert!(faults.is_empty() && missing.is_empty(), "{case}: {faults:?}, lacks {missing:?}");
-    }
-}
 
 #[test]
 fn the_sizes_that_were_tried_fit_under_the_grid() {

@@ -8,10 +8,12 @@ use model::view::scene::{ConsumerView, PartitionView, RecordView, TopicView};
 use sim::ProcessId;
 
 use self::parcels::{draw_parcels, draw_reread_arrow};
+use super::machines::{NameWidths, Tone};
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::fingerprint::fingerprint;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::dom::number::Coord;
+use crate::stage::layout::ProcessArea;
 
 const HEADER_HEIGHT: f32 = 32.0;
 const BOTTOM_MARGIN: f32 = 3.0;
@@ -134,7 +136,7 @@ fn owns_partition(view: &TopicView, id: ProcessId) -> bool {
 }
 
 fn draw_header(canvas: &mut SceneCanvas<'_>, view: &TopicView, consumers_x: f32) {
-    let name_width = 2.0 * canvas.stretched_half_width(view.broker, 11.0);
+    let name_width = 2.0 * canvas.ring_half_width(view.broker, 11.0);
     let pipe = Rect { left: 1.0, top: 3.0, right: name_width + 13.0, bottom: 24.0 };
     canvas.draw_pipe(view.broker, point(pipe.left, pipe.top), point(pipe.right, pipe.bottom), true);
     canvas.draw_name_in_mark(view.broker, "", Rect { left: pipe.left + 4.0, right: pipe.right - 12.0, ..pipe });
@@ -151,7 +153,7 @@ fn draw_header(canvas: &mut SceneCanvas<'_>, view: &TopicView, consumers_x: f32)
 
 /// Draws the warehouse at the right edge, and returns its bounds.
 fn draw_warehouse(canvas: &mut SceneCanvas<'_>, view: &TopicView) -> Rect {
-    let half = canvas.stretched_database_half_size(view.warehouse, canvas.width / 9.0);
+    let half = canvas.database_half_size(view.warehouse, canvas.width / 9.0);
     let bounds =
         Rect::around(point(canvas.width - half.x - 4.0, HEADER_HEIGHT.midpoint(canvas.height)), half.x, half.y);
     canvas.draw_database(view.warehouse, point(bounds.left, bounds.top), point(bounds.right, bounds.bottom));
@@ -166,8 +168,7 @@ fn draw_warehouse(canvas: &mut SceneCanvas<'_>, view: &TopicView) -> Rect {
 fn consumer_half_size(canvas: &SceneCanvas<'_>, view: &TopicView) -> Point {
     let height = (canvas.height - HEADER_HEIGHT - BOTTOM_MARGIN) / view.consumers.len() as f32;
     let radius = (height / 2.0 - 4.0).clamp(9.0, canvas.desktop_or_phone(19.0, 15.0));
-    let half_widths = (0..).map(ProcessId).take(view.consumers.len()).map(|id| canvas.stretched_half_width(id, radius));
-    point(half_widths.fold(radius, f32::max).min(canvas.width / 7.0), radius)
+    NameWidths::of(canvas, (0..).map(ProcessId).take(view.consumers.len())).ring_half_size(radius, canvas.width / 3.5)
 }
 
 /// Draws the consumers, each `middle` below the top of its share of the height if there is room, like a partition.
@@ -180,7 +181,12 @@ fn draw_consumers(canvas: &mut SceneCanvas<'_>, view: &TopicView, x: f32, half_s
         let at = point(x, top + middle.min(lowest).max(radius));
         let ring = Rect::around(at, half_size.x, radius);
         let is_idle = !owns_partition(view, id) && !canvas.is_down(id);
-        canvas.draw_stretched_ring(id, at, half_size, if is_idle { "is-idle t0" } else { "is-plain t0" });
+        canvas.draw_ring(
+            id,
+            ProcessArea { at, half_size },
+            if is_idle { "is-idle t0" } else { "is-plain t0" },
+            Tone::Plain,
+        );
         if let Some(percent) = deadline_percent.filter(|_| is_tall) {
             let hue = if has_left_group(consumer) { "is-fault" } else { "t2" };
             canvas.add_markup(&draw_countdown(hue, ring.inflate(3.5, 3.5), percent));

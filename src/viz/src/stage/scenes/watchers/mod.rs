@@ -80,7 +80,6 @@ fn draw_watchers_beside_history(canvas: &mut SceneCanvas<'_>, view: &WatchersVie
     let source = Source::draw(canvas, view, centre, operator, &[]);
     for (watcher, y) in view.watchers.iter().zip(rows) {
         draw_watcher_ring(canvas, view, watcher, point(x, y), radius);
-        canvas.arrangement.bodies[watcher.id.index()].half_size = point(10.0, 10.0);
         source.route_from(canvas, watcher.id, point(x - radius - 2.0, y));
     }
 }

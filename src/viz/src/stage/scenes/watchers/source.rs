@@ -59,8 +59,7 @@ impl Source {
             for (nth, &id) in (0_u8..).zip(&view.servers) {
                 let (sin, cos) = sin_cos(TAU * f32::from(nth) / view.servers.len() as f32 - FRAC_PI_2);
                 let at = point(centre.x + 34.0 * cos, centre.y + 34.0 * sin);
-                let room = canvas.draw_replica_ring(id, at, point(REPLICA_RADIUS, REPLICA_RADIUS));
-                canvas.draw_name_in_mark(id, "", room);
+                canvas.draw_replica_ring(id, at, point(REPLICA_RADIUS, REPLICA_RADIUS));
             }
             (point(centre.x, centre.y - 12.0), point(centre.x, centre.y + 5.0))
         };
