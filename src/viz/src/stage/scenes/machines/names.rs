@@ -12,9 +12,11 @@ pub(in crate::stage::scenes) const NAMED_RADIUS_MIN: f32 = 7.5;
 const SMALL_FONT_RADIUS: f32 = 12.0;
 /// The radius at which a ring holds two lines on any screen. A larger ring also stretches for the usual font.
 pub(in crate::stage::scenes) const TWO_LINE_RADIUS: f32 = 15.0;
+/// The share of its diameter that a name may take before a small ring stretches.
+const ROUND_NAME_SHARE: f32 = 0.8;
 /// The least space between a ring and its name.
 const INSET: Point = point(1.5, 1.75);
-/// The width from which a name takes the small font, and then two lines if its mark is tall enough.
+/// The width from which a name takes two lines, if its mark is tall enough.
 const ONE_LINE_WIDTH_MAX: f32 = 60.0;
 /// The width from which a name is abbreviated, even in a wide picture.
 const NAME_WIDTH_MAX: f32 = 104.0;
@@ -66,7 +68,7 @@ impl NameWidths {
         } else {
             point(small, 0.0)
         };
-        let roomy = if usual > ONE_LINE_WIDTH_MAX { wrapped.x } else { usual };
+        let roomy = if usual > canvas.desktop_or_phone(ONE_LINE_WIDTH_MAX, 48.0) { wrapped.x } else { usual };
         // Large marks stand side by side, so each gets a smaller share of the picture.
         let [small_max, large_max] = [0.28, 0.2].map(|share| NAME_WIDTH_MAX.min(share * canvas.width));
         Self {
@@ -92,7 +94,7 @@ impl NameWidths {
     pub(in crate::stage::scenes) fn ring_half_width(self, radius: f32) -> f32 {
         if radius > TWO_LINE_RADIUS {
             radius.max(self.roomy / 2.0 + self.tall_padding)
-        } else if radius < NAMED_RADIUS_MIN || self.one_line <= 2.0 * (radius - INSET.x) {
+        } else if radius < NAMED_RADIUS_MIN || self.one_line <= ROUND_NAME_SHARE * 2.0 * radius {
             radius
         } else if self.can_wrap() && self.two_line_height <= 2.0 * (radius - INSET.y) {
             self.wrapped / 2.0 + self.tall_padding
