@@ -60,7 +60,7 @@ pub(super) fn draw_parcels(canvas: &mut SceneCanvas<'_>, partition: &PartitionVi
         let label = Label::new(TextStyle::FAULT.class("halo"), &words)
             .at(row.anchor_among_parcels(offset, line))
             .at(row.anchor_among_parcels(after_all, line));
-        canvas.label(label.within(area.inflate(28.0, 0.0)).required());
+        canvas.label(label.within(area.inflate(34.0, 0.0)).required());
     }
 }
 
