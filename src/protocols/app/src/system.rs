@@ -38,7 +38,6 @@ impl System for App {
         ],
         legend: &[
             (NodeMark::ThinRing, "a service, or what it depends on"),
-            (NodeMark::HeavyRing, "the database"),
             (NodeMark::CountdownTicks, "ticks: time to its next commit, or until it asks a dependency again"),
             (NodeMark::SolidLogCell, "solid: committed"),
             (NodeMark::HollowLogCell, "hollow: written, and not committed yet"),

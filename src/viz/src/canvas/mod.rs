@@ -4,6 +4,7 @@
 //! A [`Label`] offers wordings and anchors, and gets its place once all marks are known.
 
 mod advances;
+mod anchor;
 #[cfg(test)]
 pub(crate) mod audit;
 pub(crate) mod fingerprint;
@@ -21,10 +22,11 @@ mod wording;
 
 use maud::{Markup, PreEscaped, html};
 
+pub(crate) use self::anchor::Anchor;
 use self::fingerprint::{fingerprint, hash_text};
 pub use self::geometry::{Point, point};
 pub(crate) use self::geometry::{Rect, closest_on_segment, intersection_fraction, line_path, side_of_line};
-pub(crate) use self::label::{Anchor, Label, Priority};
+pub(crate) use self::label::{Label, Priority};
 use self::placement::Obstacles;
 pub(crate) use self::placement::{AnchorMemory, PlacedLabel};
 pub(crate) use self::plot::{Plot, Scale};
@@ -180,14 +182,5 @@ impl Canvas {
     /// Returns the whole picture.
     pub(crate) fn finish(&self, memory: &mut AnchorMemory) -> Markup {
         html! { (self.draw_marks()) g { @for label in self.place_labels(memory).iter().flatten() { (label.markup) } } }
-    }
-}
-
-impl Wording {
-    /// Draws it without a canvas, for a mark that the page moves or lays out, such as a playhead's flag.
-    pub(crate) fn draw(&self, metrics: Metrics, anchor: Anchor) -> Markup {
-        let mut markup = String::new();
-        self.write(&mut markup, metrics, anchor.bounds(self.size(metrics)), anchor.pivot.x);
-        PreEscaped(markup)
     }
 }

@@ -51,6 +51,18 @@ impl Metrics {
     }
 }
 
+impl Wording {
+    /// Returns a name in one line. In one like `c1`, the number is a subscript.
+    pub(crate) fn name(style: TextStyle, name: &str) -> Self {
+        match name.split_at(name.len() - trailing_digits(name).len()) {
+            (letter, number) if letter.len() == 1 => {
+                Self::new(style, letter).then(TextStyle::SMALL_NAME.class("subscript"), number)
+            }
+            _ => Self::new(style, name),
+        }
+    }
+}
+
 impl Label {
     /// Makes the label of a whole name, for beside its mark. It takes two lines where one doesn't fit.
     pub(crate) fn name(name: &str, class: &'static str) -> Self {

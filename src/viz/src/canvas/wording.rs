@@ -1,7 +1,8 @@
 //! One way to say something: its lines and styles, its size, and its SVG.
 
-use maud::Render;
+use maud::{Markup, PreEscaped, Render};
 
+use super::anchor::Anchor;
 use super::geometry::{Point, Rect, point};
 use super::text::{Metrics, TextStyle};
 use crate::dom::number::write_coord;
@@ -88,6 +89,13 @@ impl Wording {
             size.y += font_size * LETTER_HEIGHT + LINE_GAP;
         }
         size
+    }
+
+    /// Draws it without a canvas, for a mark that the page moves or lays out, such as a playhead's flag.
+    pub(crate) fn draw(&self, metrics: Metrics, anchor: Anchor) -> Markup {
+        let mut markup = String::new();
+        self.write(&mut markup, metrics, anchor.bounds(self.size(metrics)), anchor.pivot.x);
+        PreEscaped(markup)
     }
 
     /// Writes a `text` element for each line. `align` is 0 for left, 0.5 for centred and 1 for right.

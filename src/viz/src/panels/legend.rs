@@ -1,8 +1,14 @@
 //! The legend of the stage, which the inspector shows while nothing is selected.
 
 use maud::{Markup, PreEscaped, html};
+use model::view::NodeKind;
 use model::view::legend::NodeMark;
-use registry::ProtocolConfig;
+use reactive_graph::prelude::*;
+
+use crate::canvas::symbols::{cylinder_path, pipe_path};
+use crate::canvas::{Point, Rect};
+use crate::lab::state::LabState;
+use crate::stage::picture::has_rows;
 
 /// The source of a mark's description.
 enum SymbolMeaning {
@@ -57,11 +63,13 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
     ),
 ];
 
-/// Returns a mark as the scene of rows draws it, if that differs.
-fn symbol_for_row_layout(means: &SymbolMeaning) -> Option<&'static str> {
+/// Returns a mark as a lab's scene draws it, if that differs.
+fn symbol_in_scene(means: &SymbolMeaning, state: &LabState) -> Option<&'static str> {
     match means {
-        SymbolMeaning::Its(NodeMark::HeavyRing) => Some("<circle class='is-solid' r='12'/>"),
-        SymbolMeaning::Always(CUT_LINK_LABEL) => {
+        SymbolMeaning::Its(NodeMark::HeavyRing) if !state.lesson_text.stake.has_scene() => {
+            Some("<circle class='is-solid' r='12'/>")
+        }
+        SymbolMeaning::Always(CUT_LINK_LABEL) if has_rows(state.lab()) => {
             Some("<path class='is-fault' d='M-16 0H16' stroke-width='1.5' stroke-dasharray='5 4'/>")
         }
         _ => None,
@@ -69,18 +77,27 @@ fn symbol_for_row_layout(means: &SymbolMeaning) -> Option<&'static str> {
 }
 
 /// Draws the legend of a protocol's marks.
-pub fn render_legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
+pub fn render_legend(state: &LabState) -> Markup {
+    let (protocol, snapshot) = (&state.lab().scenario.protocol, state.snapshot.get_untracked());
+    let stores = [
+        (NodeKind::Database, cylinder_path(Rect::around(Point::default(), 11.0, 12.0), 3.5), "a database"),
+        (NodeKind::Queue, pipe_path(Rect::around(Point::default(), 15.0, 7.0), true), "a queue"),
+    ];
+    let entry = |mark: Markup, means: &str| html! { li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (mark) } span { (means) } } };
     let its = |mark: NodeMark| protocol.legend().iter().find(|(other, _)| *other == mark).map(|(_, means)| *means);
     let said = |means: &SymbolMeaning| match means {
-        SymbolMeaning::Its(NodeMark::CountdownTicks) if has_rows => None,
+        SymbolMeaning::Its(NodeMark::CountdownTicks) if has_rows(state.lab()) => None,
         SymbolMeaning::Its(mark) => its(*mark),
         SymbolMeaning::Always(means) => Some(*means),
     };
     html! {
         h3 { "What the marks mean" }
         ul {
-            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((symbol_for_row_layout(means).filter(|_| has_rows).unwrap_or(mark), said(means)?))) {
-                li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (PreEscaped(mark)) } span { (means) } }
+            @for (kind, d, means) in stores {
+                @if snapshot.view.nodes.iter().any(|node| node.kind == kind) { (entry(html! { path d=(d) stroke-width="2" {} }, means)) }
+            }
+            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((symbol_in_scene(means, state).unwrap_or(mark), said(means)?))) {
+                (entry(PreEscaped(mark.to_owned()), means))
             }
         }
         p.quiet { @if let Some(colour) = its(NodeMark::EpochColour) { (colour) " " } "Red marks a fault." }
@@ -90,9 +107,7 @@ pub fn render_legend(protocol: &ProtocolConfig, has_rows: bool) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol_app::AppConfig;
-    use protocol_load::LoadConfig;
-    use protocol_raft::RaftConfig;
+    use crate::lab::fixture::course_lab;
 
     #[test]
     fn a_client_is_the_person_that_the_pictures_draw() {
@@ -101,9 +116,9 @@ mod tests {
 
     #[test]
     fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {
-        let raft = render_legend(&ProtocolConfig::Raft(RaftConfig::default()), false).into_string();
-        let others = [ProtocolConfig::Load(LoadConfig::default()), ProtocolConfig::App(AppConfig::default())]
-            .map(|of| render_legend(&of, false));
+        let raft = render_legend(&course_lab("two-leaders")).into_string();
+        let others = ["layers", "one-server"].map(|id| render_legend(&course_lab(id)));
+        assert!(others.iter().all(|key| key.0.contains("a database")) && !raft.contains("a database"));
         for words in ["asks to lead", "election timer", "heartbeat", "the term"] {
             assert!(raft.contains(words), "{words}");
             assert!(others.iter().all(|key| !key.0.contains(words)), "{words}");

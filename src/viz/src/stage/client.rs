@@ -87,7 +87,7 @@ impl<'a> Person<'a> {
             Some(_) if !scene.viewport.is_narrow() => TextStyle::NAME.larger(2).class("halo"),
             _ => TextStyle::NAME.class("halo"),
         };
-        let (plain, note) = (Wording::new(style, name), TextStyle::FAINT.class("halo"));
+        let (plain, note) = (Wording::name(style, name), TextStyle::FAINT.class("halo"));
         let is_close = spacing_in_column(scene, id) < CLOSE_SPACING;
         let mut label = Label::of(Wording::default());
         if is_large && !is_close && !scene.viewport.is_narrow() {
@@ -112,7 +112,7 @@ impl<'a> Person<'a> {
                 label = label.or(plain.clone().line(note, self.outcome_text()));
             }
         }
-        label = label.or(plain).or(Wording::new(small, name)).or(Wording::in_two_lines(small, name));
+        label = label.or(plain).or(Wording::name(small, name)).or(Wording::in_two_lines(small, name));
         // At an edge the lines are flush with the icon, so that the name stays put when the note changes.
         let at_height = |y| match () {
             () if mark.left < 24.0 => Anchor::start(point(mark.left - 2.0, y)),

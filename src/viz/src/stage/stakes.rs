@@ -152,7 +152,8 @@ fn render_stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) 
         div.shelves {
             @for (nth, side) in sides.iter().enumerate() {
                 div.shelf {
-                    p.shelf-head { b { (shelf_heading_text(words, side, sides.len(), names).replace(" sees", ":").replace(" see", ":")) } " " span { (render_caption(&words.things)) } }
+                    @let (who, _) = shelf_subject_and_verb(words, side, sides.len(), names);
+                    p.shelf-head { b { (who) @if !who.is_empty() { ":" } } " " span { (render_caption(&words.things)) } }
                     strong { (format_signed(side.net_stock())) }
                     (draw_stock_icons(words.thing, side))
                     p.shelf-note {
@@ -177,18 +178,18 @@ fn unnoticed_oversold_count(now: &BusinessImpact) -> Option<u32> {
 }
 
 /// Returns a shelf's heading: `The west sees`, `Both sides see`, `A sees`.
-fn shelf_heading_text(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> String {
+fn shelf_subject_and_verb(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> (String, &'static str) {
     if let Some((name, _)) = words.sides.iter().find(|(_, members)| *members == side.partition_servers) {
-        return [name, " sees"].concat();
+        return (name.clone(), " sees");
     }
     match (sides, words.sides.len()) {
-        (1, 0) => String::new(),
-        (1, 2) => "Both sides see".to_owned(),
-        (1, _) => "All sides see".to_owned(),
+        (1, 0) => (String::new(), ""),
+        (1, 2) => ("Both sides".to_owned(), " see"),
+        (1, _) => ("All sides".to_owned(), " see"),
         _ => {
             let who: Vec<String> =
                 side.partition_servers.iter().filter_map(|id| names.get(id.index()).cloned()).collect();
-            [&*join_with_and(&who), if who.len() == 1 { " sees" } else { " see" }].concat()
+            (join_with_and(&who), if who.len() == 1 { " sees" } else { " see" })
         }
     }
 }
@@ -300,7 +301,8 @@ fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -
     }
     if let Some(words) = &stake.shelf {
         for side in &now.stock_per_partition {
-            let who = shelf_heading_text(words, side, now.stock_per_partition.len(), names);
+            let (who, verb) = shelf_subject_and_verb(words, side, now.stock_per_partition.len(), names);
+            let who = who + verb;
             let owed =
                 if side.oversold > 0 { format!(", and {} that never existed", side.oversold) } else { String::new() };
             let there = format_signed(side.net_stock());
@@ -339,12 +341,13 @@ mod tests {
         let words = Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides };
         let names = ["A", "B", "C"].map(str::to_owned);
         let seen = |members: &[u8], sides| {
-            shelf_heading_text(
+            let (who, verb) = shelf_subject_and_verb(
                 &words,
                 &StockView { partition_servers: ids(members), in_stock: 0, sold: 0, oversold: 0 },
                 sides,
                 &names,
-            )
+            );
+            who + verb
         };
         assert_eq!(seen(&[0, 1], 2), "The west sees");
         assert_eq!(seen(&[0, 1, 2], 1), "Both sides see");

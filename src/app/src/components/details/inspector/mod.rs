@@ -14,7 +14,6 @@ use viz::live::chunks;
 use viz::panels::legend;
 use viz::stage::command::ToolCommand;
 use viz::stage::key;
-use viz::stage::picture::has_rows;
 use viz::stage::words;
 
 use super::Loading;
@@ -63,7 +62,7 @@ pub(super) fn Inspector() -> impl IntoView {
 #[component]
 fn Key() -> impl IntoView {
     view! {
-        <Picture part="legend" class="inspector-key" draw=|state| legend::render_legend(&state.lab().scenario.protocol, has_rows(state.lab()))/>
+        <Picture part="legend" class="inspector-key" draw=legend::render_legend/>
         <Picture part="whole-key" class="whole-key" draw=key::render_whole_legend/>
     }
 }

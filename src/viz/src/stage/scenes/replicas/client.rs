@@ -8,7 +8,6 @@ use super::ReplicaScene;
 use super::marks::short_label;
 use crate::canvas::fingerprint::hash_value;
 use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, Wording, point};
-use crate::stage::words::split_letter_and_subscript;
 
 /// Operations are frequent if they are closer together than this.
 const FREQUENT_OPS_INTERVAL: Span = Span::from_millis(900);
@@ -102,12 +101,7 @@ impl ReplicaScene {
         let (halo, name) = (if is_harm { "" } else { "halo" }, self.client_name(client.id));
         let (name_style, strong) = (TextStyle::NAME.class(halo), TextStyle::STRONG.class(halo));
         let short_name = Wording::new(name_style, &canvas.metrics.abbreviate(name_style, 30.0, name, &[]));
-        let name = match split_letter_and_subscript(name) {
-            (letter, index) if letter.len() == 1 => {
-                Wording::new(name_style, letter).then(TextStyle::SMALL_NAME.class("subscript"), index)
-            }
-            _ => Wording::new(name_style, name),
-        };
+        let name = Wording::name(name_style, name);
         let Some((op, end)) = self.shown_op(client) else { return Label::of(name).or(short_name) };
         let outcomes = match end {
             _ if self.is_acked_write_lost(op) => {
