@@ -9,7 +9,7 @@ const root = document.documentElement;
 const isProjector = () => root.classList.contains('is-projector');
 
 /** Nothing fills the screen before its styles are there. */
-const styled = Promise.all(['lesson', 'filling', 'stage', 'drawings'].map(name => new Promise((onload, failed) => {
+const styled = Promise.all(['lesson', 'filling', 'drawings'].map(name => new Promise((onload, failed) => {
   const href = new URL(`projector/${name}.css`, import.meta.url).href;
   const onerror = () => failed(new Error(`${href} could not be fetched`));
   document.head.append(Object.assign(document.createElement('link'), { rel: 'stylesheet', media: 'screen', href, onload, onerror }));
