@@ -107,7 +107,7 @@ pub fn render_legend(state: &LabState) -> Markup {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lab::fixture::course_lab;
+    use crate::lab::fixture::{course_lab, two_leaders_lab, unscripted_lab};
 
     #[test]
     fn a_client_is_the_person_that_the_pictures_draw() {
@@ -116,7 +116,9 @@ mod tests {
 
     #[test]
     fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {
-        let raft = render_legend(&course_lab("two-leaders")).into_string();
+        let mut ring = two_leaders_lab(lesson::Size::Small);
+        ring.scenario.nodes.extend(["F", "G", "H", "I"].map(str::to_owned));
+        let raft = render_legend(&unscripted_lab(ring)).into_string();
         let others = ["layers", "one-server"].map(|id| render_legend(&course_lab(id)));
         assert!(others.iter().all(|key| key.0.contains("a database")) && !raft.contains("a database"));
         for words in ["asks to lead", "election timer", "heartbeat", "the term"] {
