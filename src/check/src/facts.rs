@@ -437,7 +437,10 @@ impl Facts {
         }
         // A gap that ended too early brings the goal no nearer, so only the current one counts as progress.
         let gap = if longest >= lasting { longest } else { self.at().since(latest.min(self.at())) };
-        at_least(Unit::Micros.meter(gap.0, lasting.0), format!("no commit for {longest} at the longest, from {from}"))
+        at_least(
+            Unit::Micros.meter(gap.0, lasting.0),
+            format!("nothing was committed for {longest}, starting at {from}"),
+        )
     }
 
     /// See [`Predicate::FaultsOnlyOn`].

@@ -9,14 +9,15 @@ mod target;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use check::hunt::{Broken, shrink_actions, stage};
+use check::hunt::{Broken, round_amounts, shrink_actions, stage, without_readers_faults};
 use model::headline::format_span;
-use model::scenario::ValidationError;
+use model::scenario::{Scheduled, ValidationError};
+use model::view::EventKind;
 use model::words::{Names, describe_action};
-use registry::Scenario;
+use registry::{Run, Scenario};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sim::Span;
+use sim::{Action, Span};
 
 use crate::{decode_run, encode_run};
 pub use plan::{FaultGroup, Plan, Preset, RUN_COUNTS};
@@ -64,13 +65,39 @@ fn try_seeds(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Re
         };
         report(Report::Run(RunReport { number: seed, outcome, marks: Mark::all_of(&staged) }));
         if let Some(broken) = verdict.broken {
-            let (mut shrunk, broken) = shrink_and_report(&|run| judge.judge(run).ok()?.broken, &staged, broken, report);
-            shrunk.until = shrunk.until.max((broken.at + AFTERMATH).min(staged.until));
-            report(Report::Shrunk(counterexample(seed, &shrunk, broken)));
+            let (shrunk, broken) =
+                shrink_lab_run(&|run| judge.judge(run).ok()?.broken, &own_run, &staged, broken, report);
+            let mut replay = shrunk.start()?;
+            replay.seek(shrunk.script.last().map_or(broken.at, |last| last.at.max(broken.at)));
+            report(Report::Shrunk(counterexample(seed, &shrunk, broken, Some(&replay))));
             break;
         }
     }
     Ok(())
+}
+
+/// Shrinks a failure of a lab, and rounds its amounts.
+fn shrink_lab_run(
+    judge: &dyn Fn(&Scenario) -> Option<Broken>,
+    own_run: &Scenario,
+    staged: &Scenario,
+    broken: Broken,
+    report: &mut dyn FnMut(Report),
+) -> (Scenario, Broken) {
+    let promise = broken.promise.clone();
+    let judge = |run: &Scenario| judge(run).filter(|again| again.promise == promise);
+    // The reader's faults can hide the lesson's own failure. Then random faults may do no more than undo them.
+    let undisturbed = Scenario { script: without_readers_faults(own_run), ..own_run.clone() };
+    let start = if staged != own_run && undisturbed != *own_run && judge(&undisturbed).is_some() {
+        report(Report::Smaller { marks: Mark::all_of(staged), code: encode_run(staged, broken.at.min(staged.until)) });
+        &undisturbed
+    } else {
+        staged
+    };
+    let (mut shrunk, mut broken) = shrink_and_report(&judge, start, broken, report);
+    round_amounts(&mut shrunk, &mut |rounded| judge(rounded).map(|again| broken = again).is_some());
+    shrunk.until = shrunk.until.max((broken.at + AFTERMATH).min(start.until));
+    (shrunk, broken)
 }
 
 /// Reports the run as it is, and again whenever it has become smaller.
@@ -93,19 +120,42 @@ fn shrink_and_report(
     (shrunk.scenario, broken)
 }
 
-fn counterexample(number: u32, shrunk: &Scenario, Broken { promise, at, facts }: Broken) -> Counterexample {
+/// Puts a shrunk run into words. With a `replay` of it, they are those of its lab.
+fn counterexample(
+    number: u32,
+    shrunk: &Scenario,
+    Broken { promise, at, facts }: Broken,
+    replay: Option<&Run>,
+) -> Counterexample {
     let names = Names::of_scenario(shrunk);
-    let describe = |scheduled: &model::scenario::Scheduled| {
-        format!("At {}, {}", format_span(Span(scheduled.at.0)), describe_action(&names, &scheduled.action))
+    let describe = |(nth, scheduled): (usize, &Scheduled)| {
+        let request = replay.and_then(|run| describe_request(run, &names, scheduled, &shrunk.script[..nth]));
+        let action = request.unwrap_or_else(|| describe_action(&names, &scheduled.action));
+        format!("At {}, {action}", format_span(Span(scheduled.at.0)))
     };
     Counterexample {
         number,
         code: encode_run(shrunk, at.min(shrunk.until)),
         promise,
+        invariant: replay.and_then(|run| run.headline_at(at)?.violated_invariant).map(str::to_owned),
         facts,
         marks: Mark::all_of(shrunk),
-        actions: shrunk.script.iter().map(describe).collect(),
+        actions: shrunk.script.iter().enumerate().map(describe).collect(),
     }
+}
+
+/// Describes a request as its event does, because only the protocol knows that `take 1 from orders` places an order.
+fn describe_request(run: &Run, names: &Names, request: &Scheduled, earlier: &[Scheduled]) -> Option<String> {
+    let client_of = |it: &Scheduled| match it.action {
+        Action::Request { to: sim::Target::Process(id), .. } if it.at == request.at => Some(id),
+        _ => None,
+    };
+    let client = client_of(request)?;
+    let (asked, events) = (format!(" {} to ", names.of(client)), run.events(request.at, request.at));
+    let own = events.iter().filter(|event| event.process == Some(client) && event.kind == EventKind::ClientOp);
+    let mut tasks = own.filter_map(|event| event.text.split_once(&asked));
+    let (_, task) = tasks.nth(earlier.iter().filter(|it| client_of(it) == Some(client)).count())?;
+    Some(format!("ask{asked}{task}"))
 }
 
 /// Encodes a message between a page and its worker, or an attribute of the page. Both are of the same build.

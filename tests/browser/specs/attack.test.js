@@ -68,7 +68,7 @@ describe('an attack', () => {
     await button(root, 'Stop').click();
     assert.match(await verdict(root), /^Stopped after [\d,]+ runs?\. None broke\.$/);
     await button(root, 'Keep hunting').click();
-    assert.equal(await verdict(root, /^Survived/), 'Survived 2,000 runs. That’s evidence, not proof. What clients saw wasn’t checked.');
+    assert.equal(await verdict(root, /^Survived/), 'Survived 2,000 runs. That’s evidence, not proof. Linearizability wasn’t checked.');
     await root.locator('.tiles').press('Home');
     await root.locator('.tiles').press('ArrowRight');
     await root.locator('.tiles').press('Enter');

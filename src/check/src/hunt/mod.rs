@@ -11,9 +11,11 @@ pub mod mix;
 #[cfg(not(split))]
 mod panics;
 mod promise;
+mod round;
 pub mod schedule;
 pub mod shrink;
 mod simpler;
+mod story;
 
 use core::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -27,7 +29,8 @@ use sim::Time;
 pub use crate::stop::Stop;
 pub use judge::{Broken, Judge, Verdict};
 pub use mix::{Kind, Mix};
-pub use promise::{LabPromise, Promise};
+pub use promise::{LabPromise, Promise, without_readers_faults};
+pub use round::round_amounts;
 pub use schedule::Shape;
 pub use shrink::{Shrunk, shrink, shrink_actions};
 
@@ -146,7 +149,7 @@ pub fn stage(scenario: &Scenario, seed: u64, options: &Options) -> Scenario {
     let mut staged = Scenario { seed, until: options.until, ..scenario.clone() };
     staged.script.retain(|scheduled| scheduled.at <= staged.until);
     if let Some(lab) = &options.judge.lab {
-        return stage_for(&lab.promise, staged, options);
+        return stage_for(lab, staged, options);
     }
     let shape = Shape::of(&staged, options.faults, &options.mix).leaving(options.judge.live, staged.until);
     staged.script.extend(schedule(seed, &shape));
@@ -154,14 +157,22 @@ pub fn stage(scenario: &Scenario, seed: u64, options: &Options) -> Scenario {
     staged
 }
 
-/// Adds the faults that a lab's promise is meant to survive.
-fn stage_for(promise: &Promise, mut staged: Scenario, options: &Options) -> Scenario {
+/// Adds the faults that a lab's promise is meant to survive, and requests.
+fn stage_for(lab: &LabPromise, mut staged: Scenario, options: &Options) -> Scenario {
+    let promise = &lab.promise;
     let mut shape = Shape::of(&staged, options.faults, &options.mix);
     let delay = promise.from.since(Time::ZERO);
     shape.quiet_from = promise.to.map_or(shape.quiet_from, |to| to.min(staged.until) - delay);
     // A predicate measures the lab's own requests.
     shape.mix.weights.retain(|(kind, _)| *kind != Kind::Request || promise.that.is_none());
-    for mut scheduled in schedule(staged.seed, &shape) {
+    for (position, mut scheduled) in (0..).zip(schedule(staged.seed, &shape)) {
+        if let Some(requests) = lab.story_requests.as_ref().filter(|_| story::is_client_request(&scheduled.action)) {
+            let Some(request) = story::draw(requests, staged.seed, position) else { continue };
+            scheduled.action = request;
+            if options.judge.consistency.or(promise.consistency).is_some() {
+                story::make_distinct(&mut scheduled.action, &staged.script);
+            }
+        }
         scheduled.at = Time(scheduled.at.0 + delay.0);
         if scheduled.at <= staged.until && promise.allows(&scheduled.action, &staged.nodes) {
             staged.script.push(scheduled);

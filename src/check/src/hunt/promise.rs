@@ -1,13 +1,16 @@
 //! A lab's own promise: what it checks, and which faults it is meant to survive.
 
+use core::slice;
+
 use model::Op;
 use model::headline::format_span;
 use model::op::POLICY_KEY_PREFIX;
 use model::scenario::{RUN_END_MAX, Scheduled};
 use registry::{Scenario, invariants};
 use serde::{Deserialize, Serialize};
-use sim::{Action, Pick, Span, Target, Targets, Time};
+use sim::{Action, By, Pick, Span, Target, Targets, Time};
 
+use super::story::{are_alike, is_client_request};
 use crate::history::Level;
 use crate::predicate::{Gauge, Predicate, SpanText};
 
@@ -33,6 +36,8 @@ pub struct Promise {
     pub from: Time,
     /// The moment by which they are all repaired, if not the usual one.
     pub to: Option<Time>,
+    /// Requests that an attack sends, besides those of the lab's script.
+    pub requests: Vec<Action<Op>>,
 }
 
 impl Promise {
@@ -66,6 +71,16 @@ impl Promise {
         }
     }
 
+    /// Returns the requests of the lab's story; `None` if it has no story, or its protocol brings its own requests.
+    fn story_requests(&self, lab: &Scenario) -> Option<Vec<Action<Op>>> {
+        let scripted = lab.script.iter().filter(|it| is_client_request(&it.action) && !changes_setting(lab, it));
+        let has_clients_at_work =
+            scripted.clone().any(|it| it.by == By::Lesson) || lab.clients.iter().any(|it| it.op_interval.is_some());
+        let has_story = !self.requests.is_empty() || (self.has_checks() && has_clients_at_work);
+        (has_story && lab.protocol.fault_search_profile(lab.nodes.len()).workload.is_none())
+            .then(|| scripted.map(|it| &it.action).chain(&self.requests).cloned().collect())
+    }
+
     /// Lengthens a run, if it ends before the promise is due.
     #[must_use]
     pub fn with_time_to_recover(&self, mut run: Scenario) -> Scenario {
@@ -88,7 +103,10 @@ pub struct LabPromise {
     pub checked: Vec<String>,
     /// The names of what isn't checked because it doesn't apply.
     pub waived: Vec<String>,
-    /// The lab's actions that shrinking keeps: its changes of settings, or all if a predicate measures its story.
+    /// The requests that random runs draw from; `None` if they make up their own.
+    pub(super) story_requests: Option<Vec<Action<Op>>>,
+    /// The actions that shrinking keeps: changes of settings, or all but the reader's faults if a predicate measures
+    /// the story.
     kept: Vec<Scheduled>,
     /// The faults that the lab itself never repairs.
     lasting_faults: Vec<Action<Op>>,
@@ -119,18 +137,49 @@ impl LabPromise {
             }
             waived.extend(unmet.into_iter().map(str::to_owned));
         }
-        let kept = lab.script.iter().filter(|it| promise.that.is_some() || changes_setting(lab, it)).cloned().collect();
+        let mut kept = without_readers_faults(lab);
+        kept.retain(|it| promise.that.is_some() || changes_setting(lab, it));
+        let story_requests = promise.story_requests(lab);
         let lasting_faults = unrepaired(lab, lab.script.len()).map(|nth| lab.script[nth].action.clone()).collect();
-        Self { promise, invariants, checked, waived, kept, lasting_faults }
+        Self { promise, invariants, checked, waived, story_requests, kept, lasting_faults }
     }
 
     /// Whether a run is a fair test of the lab. Shrinking could otherwise break any promise, by undoing the lab's
-    /// setup or by leaving a machine down for good.
+    /// setup or by leaving a machine down for good. It could also turn a payment into a plain write.
     pub(super) fn is_fair(&self, run: &Scenario) -> bool {
         let is_lasting = |nth: usize| self.lasting_faults.contains(&run.script[nth].action);
+        let mut requests = run.script.iter().filter(|it| is_client_request(&it.action) && !changes_setting(run, it));
         self.kept.iter().all(|it| it.at > run.until || run.script.contains(it))
+            && self
+                .story_requests
+                .as_ref()
+                .is_none_or(|own| requests.all(|it| own.iter().any(|own| are_alike(own, &it.action))))
             && (self.promise.within.is_none() || unrepaired(run, run.script.len()).all(is_lasting))
     }
+}
+
+/// Returns a run's script without the reader's faults and their repairs. Repairs of the lesson's faults stay.
+#[must_use]
+pub fn without_readers_faults(run: &Scenario) -> Vec<Scheduled> {
+    let mut script: Vec<Scheduled> = Vec::new();
+    for scheduled in &run.script {
+        let repairs = |fault: &Scheduled| match (&fault.action, &scheduled.action) {
+            // Healing one link may undo enough of a partition.
+            (
+                Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. },
+                Action::Heal { .. },
+            ) => true,
+            // With no servers to go through, any repair counts for a fault that names a role.
+            (fault, _) => !fault.is_repaired_by(&[], 1) && fault.is_repaired_by(slice::from_ref(scheduled), 0),
+        };
+        if scheduled.by == By::Lesson
+            || matches!(scheduled.action, Action::Request { .. })
+            || (!scheduled.action.does_harm() && script.iter().any(repairs))
+        {
+            script.push(scheduled.clone());
+        }
+    }
+    script
 }
 
 /// Whether an action is a write that changes a setting.

@@ -475,9 +475,9 @@ fn availability_is_the_share_of_time_with_a_commit() {
     check(run, 1_400, &available(None, Some(49)), false, half);
     check(run, 1_400, &available(None, Some(50)), true, half);
     let none = |lasting| Predicate::NoCommitFor(span(lasting));
-    check(run, 1_400, &none(1_001), false, "no commit for 1000 ms at the longest, from 0 ms");
-    check(run, 5_000, &none(2_850), true, "no commit for 2850 ms at the longest, from 1150 ms");
-    check(run, 5_000, &none(2_851), false, "no commit for 2850 ms at the longest, from 1150 ms");
+    check(run, 1_400, &none(1_001), false, "nothing was committed for 1000 ms, starting at 0 ms");
+    check(run, 5_000, &none(2_850), true, "nothing was committed for 2850 ms, starting at 1150 ms");
+    check(run, 5_000, &none(2_851), false, "nothing was committed for 2850 ms, starting at 1150 ms");
 }
 
 #[test]

@@ -200,7 +200,7 @@ fn open(number: u32, staged: &Scenario, cache: &HandlerCache, report: &mut dyn F
     let judge_within_budget =
         |run: &Scenario| if cache.cost() > cost_max { None } else { judge(&with_time_to_answer(run.clone())).ok()? };
     let (shrunk, broken) = shrink_and_report(&judge_within_budget, staged, broken, report);
-    report(Report::Shrunk(counterexample(number, &shrunk, broken)));
+    report(Report::Shrunk(counterexample(number, &shrunk, broken, None)));
     replay(&with_time_to_answer(shrunk), report)
 }
 

@@ -117,6 +117,8 @@ pub struct Counterexample {
     pub code: String,
     /// The promise's name.
     pub promise: String,
+    /// The violated invariant that the lab's caption names at that moment, if any.
+    pub invariant: Option<String>,
     /// What went wrong, as a clause.
     pub facts: String,
     /// Its faults and requests.

@@ -303,7 +303,17 @@ impl Builder<'_, '_, '_> {
         if let Some(that) = &promise.that {
             self.names.check(that.get_ref(), self.toml.line(&that.span()), self.problems);
         }
-        Attack::Promise(crate::attack::to_text(&promise.read(self.toml, lab, self.problems)))
+        let mut requests = Vec::new();
+        for spec in &promise.requests {
+            match self.action(spec.get_ref(), &spec.span()) {
+                Some(Action::Request { to, op }) if op.key().is_some() => requests.push(Action::Request { to, op }),
+                Some(_) => {
+                    self.wrong(&spec.span(), "this isn't a client's request", "use one such as `write` or `read`")
+                }
+                None => {}
+            }
+        }
+        Attack::Promise(crate::attack::to_text(&promise.read(requests, self.toml, lab, self.problems)))
     }
 
     fn clients(&mut self, spec: &ClientsSpec) -> Vec<ClientConfig> {

@@ -2,8 +2,9 @@
 
 use check::Predicate;
 use check::hunt::{LabPromise, Promise};
+use model::Op;
 use registry::Scenario;
-use sim::Time;
+use sim::{Action, Time};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
@@ -17,7 +18,13 @@ use crate::problem::{Problems, suggest};
 
 impl PromiseSpec {
     /// Checks the promise against its lab's scenario, which is valid.
-    pub(super) fn read(self, toml: TomlText<'_>, lab: &Scenario, problems: &mut Problems<'_>) -> DeclaredPromise {
+    pub(super) fn read(
+        self,
+        requests: Vec<Action<Op>>,
+        toml: TomlText<'_>,
+        lab: &Scenario,
+        problems: &mut Problems<'_>,
+    ) -> DeclaredPromise {
         self.check(toml, lab, problems);
         let group = |word: &Spanned<String>| {
             fault_group(word.get_ref()).map_err(|(what, help)| problems.add(toml.line(&word.span()), what, help)).ok()
@@ -33,6 +40,7 @@ impl PromiseSpec {
             on: self.on.into_iter().map(Spanned::into_inner).collect(),
             from: between.map_or(Time::ZERO, |[from, _]| from),
             to: between.map(|[_, to]| to),
+            requests,
         };
         if !promise.has_checks() && LabPromise::new(lab, Some(&promise)).invariants.is_empty() {
             let what = "this promise checks nothing, because the protocol has no invariants";
@@ -64,6 +72,9 @@ impl PromiseSpec {
         }
         if let Some(within) = self.within.as_ref().filter(|_| self.that.is_none()) {
             wrong(within.span(), "`within` needs a predicate", "add `that`, which has to hold again after this time");
+        }
+        if let Some(request) = self.requests.first().filter(|_| self.that.is_some()) {
+            wrong(request.span(), "a promise with `that` gets no random requests", "put them in `at`");
         }
         for node in self.on.iter().filter(|node| !lab.nodes.contains(node.get_ref())) {
             let help = suggest(node.get_ref(), lab.nodes.iter().map(String::as_str));

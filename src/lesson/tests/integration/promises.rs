@@ -5,8 +5,9 @@ use lesson::Lab;
 use lesson::attack::{self, Counterexample, DeclaredPromise, Outcome, Plan, Report, Target};
 use lesson::lab::Attack;
 use lesson::write::{Heading, lab_toml};
-use model::testing::seeds;
-use sim::Time;
+use model::scenario::Scheduled;
+use model::testing::{ms, seeds};
+use sim::{Action, By, ProcessId, Time};
 
 use crate::common::COURSE;
 
@@ -88,13 +89,17 @@ fn the_file_that_the_page_saves_has_the_same_target() {
 }
 
 fn counterexample(target: &Target) -> Option<Counterexample> {
+    counterexample_within(3, target)
+}
+
+fn counterexample_within(runs: u32, target: &Target) -> Option<Counterexample> {
     let mut found = None;
     let mut take = |report| match report {
         Report::Shrunk(shrunk) => found = Some(shrunk),
         Report::Run(run) => assert!(!matches!(run.outcome, Outcome::Undecided(_)), "{run:?}"),
         _ => {}
     };
-    attack::run(target, &Plan { runs: 3, ..target.default_plan() }, &mut take).expect("it can be run");
+    attack::run(target, &Plan { runs, ..target.default_plan() }, &mut take).expect("it can be run");
     found
 }
 
@@ -107,10 +112,69 @@ fn a_counterexample_keeps_the_faults_that_its_lab_is_about() {
     }
 }
 
+/// Attacks a lab in which the reader has struck a node at the start.
+fn after_readers_fault(lab: &str, fault: fn(sim::Target) -> Action<model::Op>, node: &str) -> Counterexample {
+    let mut target = labs().find(|(name, ..)| name == lab).expect("there is such a lab").2;
+    let (id, _) = (0..).zip(&target.run.nodes).find(|(_, name)| *name == node).expect("there is such a node");
+    target.run.script.push(Scheduled { at: ms(1), by: By::Reader, action: fault(ProcessId(id).into()) });
+    target.run.script.sort_by_key(|it| it.at);
+    counterexample_within(200, &target).expect("it breaks")
+}
+
+#[test]
+fn a_counterexample_leaves_out_the_readers_faults_unless_it_needs_them() {
+    let faults = |found: Counterexample| found.marks.iter().filter(|mark| mark.group.is_some()).count();
+    assert_eq!(faults(after_readers_fault("13/stale-with-no-fault", Action::Pause, "A")), 0);
+    assert_eq!(faults(after_readers_fault("15/oversold", Action::Isolate, "D")), 1);
+    assert_eq!(faults(after_readers_fault("1/break-the-shop", Action::Crash, "auth")), 1);
+}
+
+#[test]
+fn a_counterexample_is_in_the_words_of_its_lab() {
+    let card = after_readers_fault("9/the-card", Action::Pause, "B");
+    assert_eq!(card.actions, ["At 500 ms, ask Tab1 to place an order", "At 750 ms, ask Tab2 to place an order"]);
+    assert!(card.facts.starts_with("“€ of goods sent” is 60, above the limit of 30"), "{}", card.facts);
+    assert_eq!(card.invariant.as_deref(), Some("Conservation"));
+    let twice = after_readers_fault("2/twice", Action::Crash, "D");
+    assert!(twice.facts.contains("card + 30"), "{}", twice.facts);
+}
+
+#[test]
+fn an_attack_sends_only_the_requests_of_the_story() {
+    let key = |action: &Action<model::Op>| match action {
+        Action::Request { to, op } => Some((to.clone(), op.key()?.to_owned())),
+        _ => None,
+    };
+    for (name, _, target) in labs() {
+        let Some(declared) = target.declared.as_ref().filter(|it| it.promise.has_checks()) else { continue };
+        let own = target.run.script.iter().map(|it| &it.action).chain(&declared.promise.requests);
+        let (own, options): (Vec<_>, _) = (own.filter_map(key).collect(), target.options(&target.default_plan()));
+        for scheduled in (1..20).flat_map(|seed| stage(&target.run, seed, &options).script) {
+            assert!(key(&scheduled.action).is_none_or(|it| own.contains(&it)), "{name}: {scheduled:?}");
+        }
+    }
+}
+
+#[test]
+fn amounts_are_rounded_as_far_as_the_failure_allows() {
+    let lossy = |share| Action::Shape {
+        from: None,
+        to: None,
+        both: true,
+        change: Some(sim::Change { loss: Some(sim::Share(share)), ..sim::Change::default() }),
+    };
+    for (harmless, expected) in [(0, 340_000), (340_000, 346_000)] {
+        let mut run = database(&[]).run;
+        run.script.push(Scheduled { at: ms(1), by: By::Lesson, action: lossy(346_867) });
+        check::hunt::round_amounts(&mut run, &mut |run| run.script[0].action != lossy(harmless));
+        assert_eq!(run.script[0].action, lossy(expected));
+    }
+}
+
 #[test]
 fn a_race_is_found_although_the_readers_run_avoids_it() {
     let mut target = labs().find(|(name, ..)| name == "9/the-card").unwrap().2;
-    target.run.script[1].at = model::testing::ms(2_750);
+    target.run.script[1].at = ms(2_750);
     assert_eq!(first_failure(&target, 200).unwrap().0, "breaks");
 }
 
@@ -173,6 +237,7 @@ fn an_author_is_told_what_is_wrong_with_a_promise() {
         ("promise.faults = ['cut']", "did you mean `cuts`"),
         ("promise.on = ['Z']", "no node `Z`"),
         ("promise.between = ['3s', '2s']", "a later end"),
+        ("promise.requests = [{ crash = 'A' }]", "isn't a client's request"),
         ("promise.whithin = '2s'", "`within`"),
         ("attack = false", "remove one of the two"),
     ] {

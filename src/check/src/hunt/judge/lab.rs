@@ -72,15 +72,15 @@ impl LabPromise {
             }
             let facts = Facts::gather(&run, [that], quoted_events);
             let finding = facts.judge(that);
-            quoted_events = facts.quoted_events;
             unknown = (!finding.known).then(|| finding.found.clone());
             if finding.known && !finding.holds {
                 let earlier = self.promise.within.is_none().then(|| first_failure_before(&mut run, that, at));
-                let (at, found) = earlier.flatten().unwrap_or((at, finding.found));
+                let (at, found) = earlier.flatten().unwrap_or_else(|| (at, describe_failure(&facts, that)));
                 let facts = format!("{found} (at {})", format_span(Span(at.0)));
                 broken = Some(Broken { promise: self.promise.text.clone(), at, facts });
                 break;
             }
+            quoted_events = facts.quoted_events;
         }
         let simulated = run.cursor_time();
         let stopped = unknown.map(|why| Stop { at: simulated, why });
@@ -105,7 +105,26 @@ fn first_failure_before(run: &mut Run, that: &Predicate, end: Time) -> Option<(T
     let start = end.0.saturating_sub(1) / STRIDE.0 * STRIDE.0;
     (1..10).map(|tenth| Time(start + tenth * STRIDE.0 / 10)).take_while(|at| *at < end).find_map(|at| {
         run.seek(at);
-        let finding = Facts::gather(run, [that], QuotedEvents::default()).judge(that);
-        (finding.known && !finding.holds).then_some((at, finding.found))
+        let facts = Facts::gather(run, [that], QuotedEvents::default());
+        let finding = facts.judge(that);
+        (finding.known && !finding.holds).then(|| (at, describe_failure(&facts, that)))
     })
+}
+
+/// Says why a predicate doesn't hold, as a clause.
+fn describe_failure(facts: &Facts, that: &Predicate) -> String {
+    let fails = |part: &&Predicate| {
+        let finding = facts.judge(part);
+        finding.known && !finding.holds
+    };
+    let clause = match that {
+        Predicate::All(parts) => parts.iter().find(fails).map(|part| describe_failure(facts, part)),
+        Predicate::Figure { name, at_least, at_most } => facts.figure(name).and_then(|value| {
+            let above = at_most.filter(|most| value > i64::from(*most)).map(|most| ("above", most));
+            let (side, limit) = above.or(at_least.map(|least| ("below", least)))?;
+            Some(format!("“{name}” is {value}, {side} the limit of {limit}"))
+        }),
+        _ => None,
+    };
+    clause.unwrap_or_else(|| facts.judge(that).found)
 }

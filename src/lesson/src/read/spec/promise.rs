@@ -5,6 +5,8 @@ use check::{Predicate, SpanText};
 use serde::Deserialize;
 use toml::Spanned;
 
+use super::DoSpec;
+
 /// `[promise]` in a lab.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -19,4 +21,6 @@ pub(crate) struct PromiseSpec {
     #[serde(default)]
     pub(crate) on: Vec<Spanned<String>>,
     pub(crate) between: Option<Spanned<[SpanText; 2]>>,
+    #[serde(default)]
+    pub(crate) requests: Vec<Spanned<DoSpec>>,
 }

@@ -79,7 +79,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
                 && has_only_invariants()
                 && !session.plan.read().judges_clients =>
         {
-            (None, sentence + " What clients saw wasn’t checked.")
+            (None, sentence + " Linearizability wasn’t checked.")
         }
         verdict => verdict,
     });
@@ -151,10 +151,14 @@ fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<Stri
 #[component]
 fn Explanation(found: Counterexample, is_unshrunk: bool) -> impl IntoView {
     use_lab().with_untracked(|state| {
-        let actions = found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
+        let actions =
+            found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
+        let name = promise_name(state, &found.promise);
+        let invariant = found.invariant.as_deref().map(|it| state.in_lesson_terms(it, &[])).filter(|it| *it != name);
+        let in_lab = invariant.map(|it| format!(" The lab shows this as a violation of “{it}”."));
         view! {
             <div class="attack-found">
-                <p><b>{format!("Broken promise, “{}”: ", promise_name(state, &found.promise))}</b>{narration_view(state, &found.facts)}"."</p>
+                <p><b>{format!("Broken promise, “{name}”: ")}</b>{narration_view(state, &found.facts)}"."{in_lab}</p>
                 <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_unshrunk || found.actions.is_empty()}>
                     <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
                     <ol>{actions}</ol>

@@ -1,0 +1,45 @@
+//! Rounding the amounts of a counterexample's faults, so that it reads `34 %` and not `34.6867 %`.
+
+use model::Op;
+use registry::Scenario;
+use sim::{Action, ClockChange, Latency};
+
+/// Rounds the amounts of each action to as few digits as `still_fails` allows.
+pub fn round_amounts(run: &mut Scenario, still_fails: &mut dyn FnMut(&Scenario) -> bool) {
+    for nth in 0..run.script.len() {
+        for digits in 2..=4 {
+            let mut candidate = run.clone();
+            round_action(&mut candidate.script[nth].action, digits);
+            if candidate.script == run.script || still_fails(&candidate) {
+                *run = candidate;
+                break;
+            }
+        }
+    }
+}
+
+fn round_action(action: &mut Action<Op>, digits: u32) {
+    match action {
+        Action::DelayMessage { by, .. } => round(&mut by.0, digits),
+        Action::SetClock { change: ClockChange::Step(us), .. } => round(us, digits),
+        Action::SetClock { change: ClockChange::Drift(ppm), .. } => round(ppm, digits),
+        Action::Shape { change: Some(change), .. } => {
+            for share in [&mut change.loss, &mut change.duplication, &mut change.reordering].into_iter().flatten() {
+                round(&mut share.0, digits);
+            }
+            if let Some(Latency::Uniform(least, most) | Latency::LongTail { usual: least, most }) = &mut change.latency
+            {
+                round(&mut least.0, digits);
+                round(&mut most.0, digits);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Rounds towards zero, so that a fault stays within the bounds that it was drawn from.
+fn round<T: Copy + TryInto<i64> + TryFrom<i64>>(amount: &mut T, digits: u32) {
+    let Ok(exact): Result<i64, _> = (*amount).try_into() else { return };
+    let unit = 10_i64.pow((exact.unsigned_abs().max(1).ilog10() + 1).saturating_sub(digits));
+    *amount = T::try_from(exact / unit * unit).unwrap_or(*amount);
+}
