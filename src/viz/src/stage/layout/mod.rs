@@ -14,7 +14,7 @@ use sim::{By, Change, EventId, ProcessId, Time};
 
 use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
-pub(crate) use self::partition::connected_components;
+pub(crate) use self::partition::{centre_of, connected_components};
 use self::partition::{cut_lines, place_side_labels, separating_line};
 use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
 pub(crate) use self::rows::{RowLayout, TWO_LINE_HEADER};

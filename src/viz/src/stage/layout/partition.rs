@@ -7,13 +7,14 @@ use model::view::{CutView, LinkView};
 use sim::ProcessId;
 
 use super::{CutLine, Side};
+use crate::canvas::symbols::PERSON_HALF_SIZE;
 use crate::canvas::{Point, point, side_of_line};
 use crate::dom::number::sin_cos;
 use crate::lab::viewport::Viewport;
 use crate::stage::order::insertion_sort_by_key;
 
-/// The minimum distance from a cut to a client's centre.
-const CUT_TO_CLIENT_DISTANCE_MIN: f32 = 20.0;
+/// The preferred distance from a cut to a client's centre.
+const CUT_TO_CLIENT_DISTANCE: f32 = 20.0;
 
 /// Groups the servers that can still reach each other, directly or not.
 #[must_use]
@@ -68,11 +69,18 @@ pub(super) fn cut_lines(
 ) -> Vec<CutLine> {
     let (all, at) = (at, &at[..view.nodes.len()]);
     let mark = |c: &CutView, side: &[ProcessId]| {
-        let clients = client_positions_and_sides(c, side, all, at.len());
+        let clients = client_positions_and_sides(view, c, side, all);
         let side: Vec<ProcessId> = side.iter().copied().filter(|id| id.index() < at.len()).collect();
         let (from, to, around) = match (separating_line(at, &side, &clients, frame, ring), side.as_slice()) {
-            (Some((from, to)), _) => (clip_end(to, from, frame, -4.0), clip_end(from, to, frame, 14.0), None),
-            (None, &[one]) => (at[one.index()], at[one.index()], Some(ring * 1.2 + 16.0)),
+            (Some((from, to)), _) => {
+                // The scissors move to the other end if a process is in their way.
+                let is_free = |from, to| all.iter().all(|at| at.distance(clip_end(from, to, frame, 14.0)) > 32.0);
+                let (from, to) = if !is_free(from, to) && is_free(to, from) { (to, from) } else { (from, to) };
+                (clip_end(to, from, frame, -4.0), clip_end(from, to, frame, 14.0), None)
+            }
+            (None, &[one]) if clients.iter().all(|(_, is_inside)| !is_inside) => {
+                (at[one.index()], at[one.index()], Some(ring * 1.2 + 16.0))
+            }
             (None, _) => return None,
         };
         Some(CutLine {
@@ -92,9 +100,12 @@ pub(super) fn cut_lines(
             continue;
         }
         // Two sides need one line. With more, each gets a line that separates it from the rest.
-        let lines = if servers.len() == 2 { 1 } else { servers.len() };
+        if let [one, other] = &c.sides[..] {
+            marks.extend(mark(c, one).or_else(|| mark(c, other)));
+            continue;
+        }
         let before = marks.len();
-        for side in c.sides.iter().take(lines).filter(|s| s.iter().any(|id| id.index() < at.len())) {
+        for side in c.sides.iter().filter(|s| s.iter().any(|id| id.index() < at.len())) {
             let line = mark(c, side).filter(|new| {
                 let known = |old: &CutLine| {
                     old.loop_radius == new.loop_radius
@@ -128,6 +139,10 @@ fn clip_end(from: Point, to: Point, frame: Viewport, inset: f32) -> Point {
 }
 
 impl CutLine {
+    pub(crate) const fn is_straight(&self) -> bool {
+        self.loop_radius.is_none()
+    }
+
     /// Whether it is a straight line between two points.
     pub(crate) fn separates(&self, one: Point, other: Point) -> bool {
         side_of_line(self.from, self.to, one) * side_of_line(self.from, self.to, other) < 0.0
@@ -141,16 +156,24 @@ pub(super) fn one_way_origin(cut: &CutView, at: &[Point]) -> Option<Point> {
     (!both).then(|| at[from.index()])
 }
 
-/// Returns the position of each client that a cut assigns to a side, and whether it is on `side`.
-fn client_positions_and_sides(cut: &CutView, side: &[ProcessId], at: &[Point], servers: usize) -> Vec<(Point, bool)> {
-    let sides = cut.sides.iter().filter(|_| cut.sides.iter().any(|known| known == side));
-    let clients = sides.flatten().filter(|id| id.index() >= servers);
-    clients.filter_map(|id| Some((*at.get(id.index())?, side.contains(id)))).collect()
+/// Returns the position of each client that has a side, and whether that is `side`. Unless the cut names that side, a
+/// client belongs with the servers that it can reach.
+fn client_positions_and_sides(view: &View, cut: &CutView, side: &[ProcessId], at: &[Point]) -> Vec<(Point, bool)> {
+    let is_named = cut.sides.iter().any(|known| known == side);
+    let is_on_side = |id: ProcessId| {
+        if is_named && cut.sides.iter().any(|known| known.contains(&id)) {
+            return Some(side.contains(&id));
+        }
+        let reaches =
+            |is_member| view.links.iter().any(|l| l.b == id && !l.is_cut() && side.contains(&l.a) == is_member);
+        Some(reaches(true)).filter(|inside| *inside != reaches(false))
+    };
+    view.clients.iter().filter_map(|client| Some((*at.get(client.id.index())?, is_on_side(client.id)?))).collect()
 }
 
 /// Returns a straight line that separates `side` from the other servers, as close to vertical as fits. It runs from
-/// beyond the top (or right) edge to just inside the bottom (or left) one. A line that also puts the clients on their
-/// own sides is preferred.
+/// beyond the top (or right) edge to just inside the bottom (or left) one. It also has to put the clients on their own
+/// sides.
 pub(super) fn separating_line(
     at: &[Point],
     side: &[ProcessId],
@@ -179,18 +202,27 @@ pub(super) fn separating_line(
         // Prefer a line that clears all rings and leans a little, like a cut by hand. Failing that, take the widest
         // gap.
         let clear = gap >= 2.0 * ring + 16.0;
-        let parts = |middle: &f32| {
+        let clears_clients = |middle: f32, distance: f32| {
             clients.iter().all(|(at, mine)| {
                 let before = middle - along(*at);
-                before.abs() > CUT_TO_CLIENT_DISTANCE_MIN && (before > 0.0) == (*mine == is_first)
+                before.abs() > distance && (before > 0.0) == (*mine == is_first)
             })
         };
         let ways = [middle, from + ring + 8.0, to - ring - 8.0];
-        let best_way = ways.into_iter().filter(|_| clear).find(parts);
-        let middle = best_way.unwrap_or(middle);
-        let score = if clear { width + gap - 2.0 * gap * (angle - 0.11).abs() } else { gap - width };
-        let score = if best_way.is_some() { score + 4.0 * width } else { score };
-        if gap > ring / 2.0 && best.is_none_or(|(_, _, s)| score > s) {
+        let clear_way = ways.into_iter().find(|way| clear && clears_clients(*way, CUT_TO_CLIENT_DISTANCE));
+        let (start, end) = clients.iter().fold((from + ring, to - ring), |(start, end), (at, mine)| {
+            if *mine == is_first {
+                (start.max(along(*at) + PERSON_HALF_SIZE), end)
+            } else {
+                (start, end.min(along(*at) - PERSON_HALF_SIZE))
+            }
+        });
+        let (middle, score) = match clear_way {
+            Some(way) => (way, 5.0 * width + gap - 2.0 * gap * (angle - 0.11).abs()),
+            None => (start.midpoint(end), end - start - width),
+        };
+        let separates = end - start > -1.5 * ring && clears_clients(middle, PERSON_HALF_SIZE / 2.0);
+        if separates && best.is_none_or(|(_, _, s)| score > s) {
             best = Some((angle, middle, score));
         }
     }
@@ -207,6 +239,12 @@ pub(super) fn separating_line(
     }
 }
 
+/// Returns the mean position of some processes.
+pub(crate) fn centre_of(members: &[ProcessId], at: &[Point]) -> Point {
+    let sum = members.iter().map(|id| at[id.index()]).fold(point(0.0, 0.0), |a, b| point(a.x + b.x, a.y + b.y));
+    point(sum.x / members.len() as f32, sum.y / members.len() as f32)
+}
+
 /// Places each side's label in the free corner nearest to its members, on their side of the cuts if it can.
 pub(super) fn place_side_labels(
     parts: &[Vec<ProcessId>],
@@ -217,10 +255,6 @@ pub(super) fn place_side_labels(
     if parts.len() < 2 {
         return Vec::new();
     }
-    let mean = |members: &[ProcessId]| {
-        let sum = members.iter().map(|id| at[id.index()]).fold(point(0.0, 0.0), |a, b| point(a.x + b.x, a.y + b.y));
-        point(sum.x / members.len() as f32, sum.y / members.len() as f32)
-    };
     let (width, height) = frame.size();
     let (y, left) = (10.0, 0.0);
     let low = height - 41.0;
@@ -230,12 +264,14 @@ pub(super) fn place_side_labels(
     insertion_sort_by_key(&mut order, |members| core::cmp::Reverse(members.len()));
     let mut found = Vec::new();
     for members in order {
-        let near = mean(members);
+        let near = centre_of(members, at);
+        let is_low = near.y > centre_of(&parts.concat(), at).y + 1.0;
         let cost = |corner: &Point| {
             let label = [*corner, point(corner.x.max(70.0).min(width - 70.0), corner.y + 20.0)];
             let beyond = label.iter().filter(|end| cuts.iter().any(|cut| cut.separates(near, **end))).count();
-            // The top corners are preferred.
-            near.distance(*corner) + corner.y / 2.0 + (width + height) * beyond as f32
+            // The top corners are preferred, unless there is no line to show which side a label means.
+            let detour = if is_low && !cuts.iter().any(CutLine::is_straight) { low - corner.y } else { corner.y };
+            near.distance(*corner) + detour / 2.0 + (width + height) * beyond as f32
         };
         let Some((i, _)) = corners.iter().enumerate().min_by(|a, b| cost(a.1).total_cmp(&cost(b.1))) else { break };
         let at = corners.remove(i);

@@ -32,7 +32,7 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
     let last = pic.scene.cuts.iter().rposition(|c| c.event == mark.event) == Some(nth);
     if pic.scene.has_ring() {
         canvas.avoid_line(mark.from, mark.to);
-        if mark.loop_radius.is_none() && !pic.scene.is_crowd() {
+        if mark.is_straight() && !pic.scene.is_crowd() {
             canvas.reserve(Rect::around(mark.to, 11.0, 11.0));
         }
         if last && !pic.scene.viewport.is_narrow() && !pic.scene.viewport.is_compact() {
@@ -50,7 +50,7 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
         g.cut data-cutline {
             path.cut-gap d=(path) {}
             path.cut-line d=(path) {}
-            @if mark.loop_radius.is_none() {
+            @if mark.is_straight() {
                 g transform={ "translate(" (Coord(mark.to.x)) " " (Coord(mark.to.y)) ") rotate(" (Coord(mark.from.direction_degrees(mark.to) - 90.0)) ")" } {
                     path.scissors d="M-4.6 6.5 3.4-15M4.6 6.5-3.4-15" {}
                     circle.scissors cx="-6.4" cy="10.6" r="4.4" {}

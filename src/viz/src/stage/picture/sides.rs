@@ -7,7 +7,7 @@ use model::view::{NodeView, PartitionAvailability, Status};
 use super::Picture;
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
 use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
-use crate::stage::layout::Side;
+use crate::stage::layout::{CutLine, Side, centre_of};
 use crate::stage::scenes::replicas::ReplicaScene;
 
 pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
@@ -22,9 +22,10 @@ pub(super) fn side_keys(pic: &Picture) -> Vec<(u32, u64)> {
         if pic.scene.rows.is_some() {
             return (key, hash_point(side.at) ^ hash_value(&words_along_cut(pic, side)));
         }
-        let count = running_count(pic, side) as u64;
+        let (count, centre) =
+            (hash_text(&voter_count_text(pic, side)), hash_point(centre_of(&side.members, &pic.scene.positions)));
         let place = pic.scene.cuts.iter().fold(hash_point(side.at), |all, cut| fingerprint(&[all, hash_point(cut.to)]));
-        (key, fingerprint(&[place, count, all_able, hash_text(&member_names_text(pic, side))]))
+        (key, fingerprint(&[place, centre, count, all_able, hash_text(&member_names_text(pic, side))]))
     };
     pic.scene.sides.iter().map(of).collect()
 }
@@ -41,20 +42,25 @@ pub(super) fn draw_side_label(pic: &Picture, nth: usize, canvas: &mut Canvas) ->
 
 /// Makes a side's label for its corner of the picture, or for as near to that as there is room.
 fn corner_label(pic: &Picture, side: &Side) -> Label {
-    let count = format!("{} of {}", running_count(pic, side), pic.snapshot.view.nodes.len());
-    let count = Wording::new(TextStyle::STRONG.larger(1).class("halo"), &count);
+    let count = Wording::new(TextStyle::STRONG.larger(1).class("halo"), &voter_count_text(pic, side));
     let (names, able) = (member_names_text(pic, side), capability_text(pic, side));
     let style = TextStyle::FAINT.class("halo");
     let in_full = |head: Wording| able.split(", ").fold(head, |all, line| all.line(style, line));
+    let in_brief = |head: Wording| head.line(style, able.rsplit(", ").next().unwrap_or_default());
     let mut label = Label::of(Wording::default());
     if !names.is_empty() {
-        label = label.or(in_full(count.clone().then(TextStyle::NAME.class("halo"), &[" ", &names].concat())));
+        let named = count.clone().then(TextStyle::NAME.class("halo"), &[" ", &names].concat());
+        label = label.or(in_full(named.clone())).or(in_brief(named));
     }
-    let brief = count.clone().line(style, able.rsplit(", ").next().unwrap_or_default());
-    label = label.or(in_full(count.clone())).or(brief).or(count).key(0);
+    label = label.or(in_full(count.clone())).or(in_brief(count.clone())).or(count).key(0);
     let height = pic.scene.viewport.size().1;
+    let is_low = side.at.y > height / 2.0;
+    if !pic.scene.cuts.iter().any(CutLine::is_straight) {
+        // Without a line, a corner belongs to no side, so the label goes straight above or below its servers.
+        let at = |y| Anchor::middle(point(centre_of(&side.members, &pic.scene.positions).x, y));
+        label = label.at(if is_low { at(height - 1.0).by_bottom() } else { at(1.0).by_top() });
+    }
     for (across, along) in [(0.0, 1.0), (40.0, 1.0), (0.0, 44.0), (0.0, 64.0), (80.0, 1.0), (0.0, 90.0)] {
-        let is_low = side.at.y > height / 2.0;
         let y = if is_low { height - along } else { along };
         let at = point(if side.anchor_end { side.at.x - across } else { across }, y);
         if pic.scene.cuts.iter().any(|cut| cut.separates(side.at, at)) {
@@ -150,13 +156,24 @@ fn running_count(pic: &Picture, side: &Side) -> usize {
     side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status != Status::Down)).count()
 }
 
+/// Counts a side's running servers. Learners and spare servers are left out.
+fn voter_count_text(pic: &Picture, side: &Side) -> String {
+    let nodes = &pic.snapshot.view.nodes;
+    let voters = || nodes.iter().filter(|node| pic.snapshot.is_voter(node.id));
+    let up = voters().filter(|node| node.status != Status::Down && side.members.contains(&node.id)).count();
+    let all = voters().count();
+    format!("{up} of {all}{}", if all < nodes.len() { " voters" } else { "" })
+}
+
 /// Lists up to five members where they aren't obvious: with three or more sides, or with no cut line.
 fn member_names_text(pic: &Picture, side: &Side) -> String {
-    if (pic.scene.sides.len() < 3 && !pic.scene.cuts.is_empty()) || side.members.len() > 5 {
+    if (pic.scene.sides.len() < 3 && pic.scene.cuts.iter().any(CutLine::is_straight)) || side.members.len() > 5 {
         return String::new();
     }
     let mut out = String::new();
-    for name in side.members.iter().filter_map(|id| pic.names.get(id.index())) {
+    let has_voters = side.members.iter().any(|id| pic.snapshot.is_voter(*id));
+    let listed = side.members.iter().filter(|id| !has_voters || pic.snapshot.is_voter(**id));
+    for name in listed.filter_map(|id| pic.names.get(id.index())) {
         if !out.is_empty() {
             out.push(' ');
         }

@@ -8,7 +8,8 @@ use sim::{Action, ProcessId, Time};
 use super::queues::draw_overlay;
 use crate::canvas::Rect;
 use crate::canvas::audit::audit;
-use crate::lab::fixture::{course_lab, two_leaders_lab, unscripted_lab};
+use crate::lab::fixture::{course_lab, course_labs, two_leaders_lab, unscripted_lab};
+use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 use crate::ssr::layout_test::save_sheet;
 use crate::stage::layout::Scene;
@@ -84,4 +85,33 @@ fn the_scissors_are_in_the_picture_and_each_count_is_on_its_side() {
             }
         }
     }
+}
+
+#[test]
+fn a_cut_line_puts_no_process_on_the_wrong_side() {
+    for members in 1..31 {
+        let state = unscripted_lab(two_leaders_lab(lesson::Size::Full));
+        let is_member = |id: u8| (members >> id) & 1 == 1;
+        let side = |which| (0..6).filter(|id| is_member(*id) == which).map(|id| ProcessId(id).into()).collect();
+        assert!(state.apply_action(Action::Partition { groups: vec![side(true), side(false)] }));
+        for frame in [Layout::Ring, Layout::Map].into_iter().flat_map(viewports) {
+            let scene = Scene::of(&state.snapshot.get().view, frame);
+            for (cut, id) in scene.cuts.iter().flat_map(|cut| (0..5).map(move |id| (cut, id))) {
+                let (client, server) = (scene.positions[5], scene.position(ProcessId(id)));
+                let is_apart =
+                    cut.loop_radius.map_or(cut.separates(client, server), |radius| cut.from.distance(server) < radius);
+                assert_eq!(is_apart, is_member(id), "{members:b}, {frame:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_side_counts_only_voters() {
+    let block = course_labs().find(|it| it.lab.id == "the-typo" && it.lab.scenario.protocol.name() == "raft").unwrap();
+    let state = LabState::new(block.lab.clone(), block.lab.start());
+    state.seek(Time(400_000));
+    assert!(state.apply_action(Action::Isolate(ProcessId(1).into())));
+    let markup = Picture::of(&state, Viewport::WIDE, None).draw_svg("").0;
+    assert!(markup.contains("1 of 3 voters") && markup.contains("2 of 3 voters"), "{markup}");
 }
