@@ -82,6 +82,8 @@ pub(crate) fn draw_server(view: &NodeView, scene: &Scene, all: &View, shown: Nod
     let up = view.status.is_up_or_paused();
     let term = if up { epoch_class(view.epoch) } else { "t0" };
     let at = scene.position(view.id);
+    // The brackets stay in the picture, because there is text right above and below it.
+    let bracket_reach = (scene.link_end_radius() + 5.0).min(at.y.min(scene.viewport.size().1 - at.y) - 1.0).max(9.0);
     html! {
         g.node.(role_class(view.status, view.role)).(term).is-selected[shown.selected].is-on-side[shown.on_side].is-paused[view.status == Status::Paused]
             data-node=(view.name) data-role=(role_attribute(view)) data-term=(view.epoch) data-process=(view.id.0)
@@ -91,7 +93,7 @@ pub(crate) fn draw_server(view: &NodeView, scene: &Scene, all: &View, shown: Nod
             circle.node-ground r=(Coord(scene.link_end_radius())) {}
             (ring)
             @if shown.on_side { path.side-mark d=(format!("M-{r} {y}H{r}", r = Coord(scene.ring_radius * 0.4), y = Coord(scene.ring_radius * 0.75))) {} }
-            @if shown.selected { path.select d=(selection_brackets_path(scene.link_end_radius() + 5.0, 9.0)) {} }
+            @if shown.selected { path.select d=(selection_brackets_path(bracket_reach, 9.0)) {} }
         }
     }
 }

@@ -289,9 +289,9 @@ impl ReplicaScene {
                 &["committed"],
             ])
         } else if is_committed && progress.copies.len() == 1 && !lacking.is_empty() {
-            LogAnnotation::fault(&[&[&entry, " committed, but only here"], &["only copy"]])
+            LogAnnotation::fault(&[&[&entry, " committed, but only here"], &["only copy of ", &entry], &["only copy"]])
         } else if is_committed {
-            LogAnnotation::plain(&[&[&entry, " committed, on ", &copies], &["committed"]])
+            LogAnnotation::plain(&[&[&entry, " committed, on ", &copies], &[&entry, " committed"], &["committed"]])
         } else if is_old && progress.copies.len() < needed {
             // A majority would not commit it either.
             LogAnnotation::plain(&[&[&entry, ", of an old term, is on ", &copies], &["on ", &copies]])
@@ -328,7 +328,11 @@ impl ReplicaScene {
             let last = &*last.name;
             LogAnnotation::plain(&[&[&entry, " waits: not on ", last, " yet"], &["not on ", last, " yet"]])
         } else {
-            LogAnnotation::plain(&[&[&entry, " is on ", &copies, ", awaits acks"], &["awaits acks"]])
+            LogAnnotation::plain(&[
+                &[&entry, " is on ", &copies, ", awaits acks"],
+                &[&entry, " awaits acks"],
+                &["awaits acks"],
+            ])
         };
         LogAnnotation { gauge: Some(Gauge::Copies(progress)), ..remark }
     }
@@ -366,14 +370,22 @@ impl ReplicaScene {
             Severity::Harm => replica.acked_indexes_that_leader_lacks.iter().min().copied(),
             _ => Some(replica.synced_index + 1).filter(|index| *index <= node.log.last_index),
         };
-        let (left, band) = if has_own_line {
+        let (mut left, band) = if has_own_line {
             (subject.map_or(self.rows.log_left, |index| self.entry_left_edge(index)), under)
         } else {
             (self.entry_left_edge(node.log.last_index + 1) + 3.0, cells)
         };
         let room = self.rows.log_right - left;
+        let counted_entry = if let Some(Gauge::Copies(progress)) = gauge { Some(progress.index) } else { None };
         let gauge = gauge.filter(|gauge| gauge.width(room) + canvas.text_width(severity.style(), shortest) <= room);
         let indent = gauge.map_or(0.0, |gauge| gauge.width(room));
+        // A shorter wording may not name its entry, so it moves under it.
+        let widths = texts.iter().map(|text| indent + canvas.text_width(severity.style(), text));
+        if let Some(index) = counted_entry.filter(|_| has_own_line)
+            && let Some((1.., width)) = widths.enumerate().find(|(_, width)| *width <= room)
+        {
+            left = self.entry_left_edge(index).min(self.rows.log_right - width - 1.0).max(left);
+        }
         let label = Label::new(severity.style(), &texts).at(band.start(left + indent)).sliding();
         let label = match (severity, has_own_line) {
             (Severity::Harm, true) => label.badge(),

@@ -17,7 +17,7 @@ use crate::canvas::audit::audit;
 use crate::lab::fixture::{
     course_lab, course_labs, deposed_leader_lab, solved_challenge_lab, two_leaders_lab, unscripted_lab,
 };
-use crate::lab::state::LabState;
+use crate::lab::state::{LabState, Selection};
 use crate::lab::viewport::{Layout, Viewport};
 use crate::stage::key::{render_legend, render_whole_legend};
 use crate::stage::picture::{LAYERS, Picture, draw_rows_without_network, wide_viewport};
@@ -562,4 +562,26 @@ fn a_lone_database_is_no_leader_and_keeps_its_kind_in_a_crash() {
     assert_eq!(before.role, Role::Standalone);
     assert!(state.apply_action(Action::Crash(before.id.into())));
     assert_eq!(database().unwrap().id, before.id);
+}
+
+#[test]
+fn a_short_remark_names_the_entry_that_has_only_one_copy() {
+    let block = course_labs().find(|block| block.lab.title == "Three logs of orders").unwrap();
+    let state = course_lab(&block.lab.id);
+    state.seek(ms(1_900));
+    assert!(state.apply_action(Action::Crash(ProcessId(3).into())));
+    state.seek(ms(3_600));
+    let said = words(&Picture::of(&state, Viewport::NARROW.with_layout(Layout::Rows, 354, 300), None).draw_svg("").0);
+    assert!(said.contains("only copy of entry 3"), "{said}");
+}
+
+#[test]
+fn the_lowest_servers_brackets_stay_in_the_picture() {
+    let state = deposed_leader_lab();
+    state.selection.set(Selection::Process(E));
+    let picture = Picture::of(&state, Viewport::NARROW.with_layout(Layout::Rows, 354, 240), None);
+    let markup = picture.draw_svg("").0;
+    let path = markup.split_once("class=\"select\" d=\"M-").unwrap().1;
+    let reach: f32 = path.split_once('-').unwrap().0.parse().unwrap();
+    assert!(picture.scene.position(E).y + reach <= 240.0);
 }
