@@ -5,6 +5,7 @@ use maud::{Markup, html};
 use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::view::Status;
 use reactive_graph::prelude::*;
+use sim::Time;
 
 use super::machine::render_machine_button;
 use super::{draw_pinned_text, rate_per_second, with_thousands_separators};
@@ -14,6 +15,7 @@ use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
+use crate::stage::order::insertion_sort_by_key;
 use crate::stage::words::render_process_name;
 
 /// The number of windows in a curve's moving average.
@@ -76,15 +78,38 @@ fn render_queue_bar(state: &LabState) -> Markup {
     }
 }
 
+/// Returns the capacity of the running machines, from the start and from each change so far. `rates` has each machine's.
+fn capacity_changes(snapshot: &Snapshot, rates: &[u32]) -> Vec<(Time, u32)> {
+    let lanes = &snapshot.overview.server_lanes;
+    let capacity_at = |at: Time| {
+        let spans = lanes.iter().map(|lane| lane.role_spans.iter().rfind(|span| span.from <= at));
+        spans
+            .zip(rates)
+            .filter(|(span, _)| span.is_none_or(|span| span.status == Status::Up))
+            .map(|(_, rate)| rate)
+            .sum()
+    };
+    let starts =
+        lanes.iter().flat_map(|lane| &lane.role_spans).map(|span| span.from).filter(|at| *at <= snapshot.view.at);
+    let mut changes: Vec<(Time, u32)> =
+        [Time::ZERO].into_iter().chain(starts).map(|at| (at, capacity_at(at))).collect();
+    insertion_sort_by_key(&mut changes, |change| change.0);
+    changes.dedup_by_key(|change| change.1);
+    changes
+}
+
 fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCounts]) -> Markup {
     let (scale, nodes) = (TimelineScale::of(state, snapshot), &snapshot.view.nodes);
-    let capacity: u32 =
-        state.scenario.with(|run| nodes.iter().filter_map(|node| run.protocol.node_capacity_rps(node.id)).sum());
+    let rates: Vec<u32> = state
+        .scenario
+        .with(|run| nodes.iter().map(|node| run.protocol.node_capacity_rps(node.id).unwrap_or(0)).collect());
+    let (full_capacity, changes) = (rates.iter().sum::<u32>(), capacity_changes(snapshot, &rates));
+    let capacity = changes.last().map_or(0, |change| change.1);
     let each = usize::try_from(scale.end.0 / METRICS_WINDOW.0 / CURVE_POINTS_MAX).unwrap_or(1).max(1);
     let ends = (1..=windows.len()).filter(|end| end % each == 0 || *end == windows.len());
     let at = |end: usize, count| rate_per_second(&windows[..end], CURVE_AVERAGE_WINDOWS, count);
     // Round to half the capacity, so that the scale rarely changes.
-    let step = capacity.div_ceil(2).max(1);
+    let step = full_capacity.div_ceil(2).max(1);
     let top = (ends.clone().map(|end| at(end, ALL_ATTEMPTS)).max().unwrap_or(0).div_ceil(step).max(3) * step) as f32;
     let plot = Plot::new(Rect::between(Point::default(), point(VIEWBOX_SIZE, VIEWBOX_SIZE)), scale.end.0 as f32, top);
     let area = |count| {
@@ -93,7 +118,8 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
         values.extend(ends.clone().map(|end| ((end as u64 * METRICS_WINDOW.0) as f32, at(end, count) as f32)));
         plot.line_path(&values) + "V1000"
     };
-    let (all, limit, now) = (area(ALL_ATTEMPTS), Percent(plot.y.at(capacity as f32) / VIEWBOX_SIZE), snapshot.view.at);
+    let level = |rate: u32| Percent(plot.y.at(rate as f32) / VIEWBOX_SIZE);
+    let (all, limit, now) = (area(ALL_ATTEMPTS), level(capacity), snapshot.view.at);
     let beside_axis = Anchor::end(point(-6.0, 0.0));
     let stops = snapshot
         .overview
@@ -116,16 +142,22 @@ fn render_load_chart(state: &LabState, snapshot: &Snapshot, windows: &[WindowCou
                         rect x=(scale.x_percent(stop.from)) width=(Percent(scale.x_percent(stop.to.min(now)).0 - scale.x_percent(stop.from).0)) height="100%" {}
                     }
                 }
-                @if capacity > 0 {
-                    line x2="100%" y1=(limit) y2=(limit) {}
+                @if full_capacity > 0 {
+                    g {
+                        @for (nth, &(from, rate)) in changes.iter().enumerate() {
+                            @let end = changes.get(nth + 1).map_or(Percent(1.0), |next| scale.x_percent(next.0));
+                            line x1=(scale.x_percent(from)) x2=(end) y1=(level(rate)) y2=(level(rate)) {}
+                        }
+                    }
+                    @let anchor = if capacity == 0 { beside_axis.by_bottom() } else { beside_axis };
                     @let figure = with_thousands_separators(capacity) + "/s";
-                    (draw_pinned_text((0.0, limit.0), beside_axis, &Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &figure)))
+                    (draw_pinned_text((0.0, limit.0), anchor, &Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &figure)))
                 }
                 // In a low chart, a capacity near the bottom needs this place.
-                @if capacity == 0 || limit.0 < 0.72 { (draw_pinned_text((0.0, 1.0), beside_axis, &Wording::new(TextStyle::MUTED, "0"))) }
+                @if full_capacity == 0 || limit.0 < 0.72 { (draw_pinned_text((0.0, 1.0), beside_axis, &Wording::new(TextStyle::MUTED, "0"))) }
             }
             p.load-who { @if let [node] = &nodes[..] { "Demand for " (render_process_name(&node.name)) } @else { "Demand for " (nodes.len()) " machines" } }
-            @if capacity > 0 { p.vh { "Capacity: " (capacity) " requests a second." } }
+            @if full_capacity > 0 { p.vh { "Capacity: " (capacity) " requests a second." } }
         }
     }
 }

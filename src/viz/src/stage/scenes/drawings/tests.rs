@@ -143,3 +143,22 @@ fn response_times_keep_their_scale_when_a_setting_makes_them_shorter() {
     let drawn = latencies::render_latency_bars(&state).0;
     assert!(drawn.contains(&format!("<rect width=\"{}\"", Percent(40.0 / 280.0).render().0)), "{drawn}");
 }
+
+#[test]
+fn capacity_counts_only_the_running_machines() {
+    let state = loaded(Drawing::Load);
+    let [one, other] = [0, 1].map(ProcessId);
+    for (at, action, capacity) in [
+        (6_000, Action::Crash(one.into()), 100),
+        (7_000, Action::Pause(other.into()), 0),
+        (8_000, Action::Restart(one.into()), 100),
+    ] {
+        state.seek(ms(at));
+        assert!(state.apply_action(action));
+        let said = read(&load::render_load_picture(&state));
+        assert!(said.contains(&format!("capacity {capacity}/s")), "{said}");
+        assert_eq!(traffic::render_traffic_bars(&state).0.matches("<line x1").count(), capacity / 100);
+    }
+    state.seek(ms(5_500));
+    assert!(read(&load::render_load_picture(&state)).contains("capacity 200/s"));
+}

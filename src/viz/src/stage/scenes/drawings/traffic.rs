@@ -45,7 +45,7 @@ pub(super) fn render_traffic_bars(state: &LabState) -> Markup {
                     span.machine-place data-widest=[widest] { (render_machine_button(state, node)) }
                     svg.bar-svg aria-hidden="true" {
                         rect width=(Percent(scale.at(calls[nth] as f32))) height="100%" {}
-                        @if let Some(at) = can[nth].map(|can| Percent(scale.at(can as f32))) {
+                        @if let Some(at) = can[nth].filter(|_| node.status == Status::Up).map(|can| Percent(scale.at(can as f32))) {
                             line.is-ground x1=(at) x2=(at) y2="100%" {}
                             line x1=(at) x2=(at) y1="-30%" y2="130%" {}
                         }
