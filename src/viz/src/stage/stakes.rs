@@ -150,7 +150,7 @@ fn render_stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) 
     let sides = &now.stock_per_partition;
     html! {
         div.shelves {
-            @for (nth, side) in sides.iter().enumerate() {
+            @for side in sides {
                 div.shelf {
                     @let (who, _) = shelf_subject_and_verb(words, side, sides.len(), names);
                     p.shelf-head { b { (who) @if !who.is_empty() { ":" } } " " span { (render_caption(&words.things)) } }
@@ -159,12 +159,12 @@ fn render_stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) 
                     p.shelf-note {
                         @if side.sold > 0 { span { (side.sold) " sold" } }
                         @if side.oversold > 0 { " " span.is-owed { (side.oversold) " sold, but never existed" } }
-                        @if let Some(excess) = unnoticed_oversold_count(now).filter(|_| nth + 1 == sides.len()) {
-                            " " span.is-owed { (now.items_sold) " in all, " (excess) " too many" }
-                        }
                     }
                 }
             }
+        }
+        @if let Some(excess) = unnoticed_oversold_count(now) {
+            p.shelves-total { (now.items_sold) " sold in all, " (excess) " too many" }
         }
     }
 }
@@ -362,6 +362,14 @@ mod tests {
             unnoticed_oversold_count(&BusinessImpact { stock_per_partition, items_sold, ..BusinessImpact::default() })
         };
         assert_eq!([excess(2), excess(4)], [None, Some(2)], "the first two were sold before the cut");
+    }
+
+    #[test]
+    fn the_total_sold_is_on_no_sides_shelf() {
+        let state = crate::lab::fixture::course_lab("oversold");
+        state.seek(model::testing::ms(1_800));
+        let markup = render_business_impact(&state).0;
+        assert!(markup.contains("</div><p class=\"shelves-total\">4 sold in all, 2 too many"), "{markup}");
     }
 
     #[test]
