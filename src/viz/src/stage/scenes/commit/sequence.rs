@@ -13,8 +13,11 @@ const VERDICT_HEIGHT: f32 = 20.0;
 const LOCK_BAR_HALF_WIDTH: f32 = 8.0;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, databases: [ProcessId; 2], lanes: Lanes) {
-    let bottom = canvas.height - VERDICT_HEIGHT;
-    let rows = &Rows::fit(sequence, lanes.top, bottom, canvas.metrics.font_size(TextStyle::PLAIN) + 1.0);
+    let line_height = canvas.metrics.font_size(TextStyle::PLAIN) + 1.0;
+    // Crowded rows use the verdict's line while it is empty.
+    let is_crowded = lanes.top + line_height * (sequence.row_count + 1) as f32 > canvas.height - VERDICT_HEIGHT;
+    let bottom = canvas.height - if is_crowded && sequence.verdict.0.is_empty() { 0.0 } else { VERDICT_HEIGHT };
+    let rows = &Rows::fit(sequence, lanes.top, bottom, line_height);
     draw_balances(canvas, sequence, databases);
     let [left, right] = databases.map(|id| canvas.process_area(id).bounds().bottom + 2.0);
     for (lane, top) in [(CommitLane::Left, left), (CommitLane::Middle, lanes.top - 3.0), (CommitLane::Right, right)] {

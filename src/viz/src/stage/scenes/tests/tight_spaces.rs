@@ -77,3 +77,10 @@ fn other_sizes_and_moments_are_legible_too() {
         }
     }
 }
+
+#[test]
+fn a_long_transfer_keeps_its_first_messages() {
+    let state = lab("in-doubt", &[("commit.crash", "after_logging")]);
+    state.seek(ms(8_000));
+    assert_legible(&state, &["Ana pays Ben €30", "PREPARE", "log: commit", "C crashes", "COMMIT"]);
+}
