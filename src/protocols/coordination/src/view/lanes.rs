@@ -52,6 +52,8 @@ struct Builder<'a> {
     /// The lane of each write that the book has accepted.
     writers: Vec<usize>,
     highest_token: u32,
+    /// The lock servers and the book, while they are paused or down.
+    stopped: Vec<ProcessId>,
     /// The token of the latest write that passed the fence although its lease had expired, and whether that write
     /// outlived its sender.
     stale_token_accepted: Option<(u32, bool)>,
@@ -83,6 +85,7 @@ pub(super) fn view(system: &Coordination, names: &Names, timeline: &Timeline<Coo
         holder,
         writers,
         highest_token,
+        stopped: Vec::new(),
         stale_token_accepted,
         anomaly,
         safeguard,
@@ -273,7 +276,9 @@ impl Builder<'_> {
     }
 
     fn guarantee(&self) -> Label {
-        if self.has_unfenced_reads() {
+        if self.stopped.contains(&self.system.layout.ledger_id()) {
+            label!("the book isn’t running, so nobody can read or write")
+        } else if self.has_unfenced_reads() {
             label!("the book checks the tokens of writes, but not of reads")
         } else if self.system.config.fencing_enabled {
             label!("the book checks the tokens of reads and writes")
@@ -349,8 +354,34 @@ impl Builder<'_> {
             (EventKind::Restarted { .. }, Some(lane)) => {
                 self.push(lane, label!("restarts"), Tone::Remark).activity = Some(Activity::Idle);
             }
+            (EventKind::Crashed { .. }, None) => self.add_store_change(who, "crashes", Activity::Down),
+            (EventKind::Paused { .. }, None) => self.add_store_change(who, "is paused", Activity::Paused(false)),
+            (EventKind::Restarted { .. }, None) => self.add_store_change(who, "restarts", Activity::Idle),
+            (EventKind::Resumed { .. }, None) => self.add_store_change(who, "resumes", Activity::Idle),
             _ => {}
         }
+    }
+
+    fn is_lock_majority_running(&self) -> bool {
+        let count = self.system.layout.server_count;
+        2 * self.stopped.iter().filter(|id| id.0 < count).count() < usize::from(count)
+    }
+
+    /// Adds a step when the book, or the lock service as a whole, stops or runs again.
+    fn add_store_change(&mut self, who: ProcessId, verb: &str, activity: Activity) {
+        let (had_majority, is_running) = (self.is_lock_majority_running(), activity == Activity::Idle);
+        self.stopped.retain(|id| *id != who);
+        self.stopped.extend((!is_running).then_some(who));
+        let (track, text) = if who == self.system.layout.ledger_id() {
+            (BALANCE, label!("the book {verb}"))
+        } else if had_majority == self.is_lock_majority_running() {
+            return;
+        } else {
+            (LOCK, if is_running { label!("lock service is back") } else { label!("lock service stops") })
+        };
+        let tone = if is_running { Tone::Remark } else { Tone::Fault };
+        let (access, activity) = (Some((Access::Blocked, track)), Some(activity));
+        self.steps.push((None, LaneStep { text, tone, access, activity, ..LaneStep::default() }));
     }
 
     fn add_note(&mut self, at_lane: Option<usize>, note: &Note) {

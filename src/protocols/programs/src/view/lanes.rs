@@ -31,6 +31,8 @@ struct Builder<'a> {
     /// The row that each lane's latest line uses, and whether that line is a compensation.
     latest: [(Option<usize>, bool); 2],
     in_transaction: [bool; 2],
+    /// Whether each lane is paused or down.
+    is_stopped: [bool; 2],
     /// Whether each lane's transaction will take a snapshot at its next access.
     needs_snapshot: [bool; 2],
     commits: Vec<Commit>,
@@ -61,6 +63,7 @@ pub(super) fn view(system: &Programs, names: &Names, timeline: &Timeline<Program
         versions,
         latest,
         in_transaction,
+        is_stopped: [false; 2],
         needs_snapshot,
         commits,
         anomaly,
@@ -77,9 +80,10 @@ pub(super) fn view(system: &Programs, names: &Names, timeline: &Timeline<Program
             builder.commits.clear();
             first_values = Some(builder.versions.iter().map(|versions| versions.last().cloned()).collect());
         }
-        // A note can precede the lines that run in the same step, as a retry does.
-        let is_due = |at: Time| at < event.at || (at == event.at && !matches!(event.kind, EventKind::Noted(_)));
         for (lane, lines) in lines.iter_mut().enumerate() {
+            // A note can precede the lines that run in the same step, as a retry does. So does the end of a pause.
+            let is_event_first = builder.is_stopped[lane] || matches!(event.kind, EventKind::Noted(_));
+            let is_due = |at: Time| at < event.at || (at == event.at && !is_event_first);
             while let Some((_, line)) = lines.next_if(|(at, _)| is_due(*at)) {
                 builder.add_line(lane, line);
             }
@@ -245,12 +249,15 @@ impl Builder<'_> {
             EventKind::Resumed { .. } => ("resumes", Activity::Idle),
             _ => return,
         };
-        let tone = if matches!(activity, Activity::Down | Activity::Paused(_)) { Tone::Fault } else { Tone::Remark };
-        if let Some(lane) = lane.filter(|_| activity == Activity::Down) {
-            self.in_transaction[lane] = false;
+        let is_stopped = matches!(activity, Activity::Down | Activity::Paused(_));
+        if let Some(lane) = lane {
+            self.is_stopped[lane] = is_stopped;
+            self.in_transaction[lane] &= activity != Activity::Down;
         }
         let text = if lane.is_some() { label!("{name} {verb}", "{verb}") } else { label!("{name} {verb}") };
-        self.push(lane, text, tone).activity = lane.map(|_| activity);
+        let track = self.code.rows.iter().position(|row| self.code.store_of(row) == Some(who));
+        let step = self.push(lane, text, if is_stopped { Tone::Fault } else { Tone::Remark });
+        (step.access, step.activity) = (track.map(|track| (Access::Blocked, track)), lane.or(track).map(|_| activity));
     }
 
     fn add_note(&mut self, at_lane: Option<usize>, note: &Note) {

@@ -3,11 +3,13 @@
 //! A value has the colour of the program that wrote it, so a stale value shows as an old colour beside a new one.
 
 mod header;
+mod outages;
 mod rows;
 
 use maud::html;
 use model::view::scene::{Access, Activity, LaneStep, LanesView, RaceWindow, Tone, ValueCell};
 
+use self::outages::Outages;
 use self::rows::Rows;
 use super::scene_canvas::{CELL_HEIGHT, CROSS_PATH, Fill, SceneCanvas};
 use crate::canvas::{Anchor, Label, Point, Priority, TextStyle, Wording, point};
@@ -74,6 +76,18 @@ struct StepLayout<'a> {
     bottom: f32,
 }
 
+impl StepLayout<'_> {
+    /// Returns each activity that `change` finds in the steps, with its start and its end. The last one lasts until `end`.
+    fn activity_spans(&self, change: &dyn Fn(&LaneStep) -> Option<Activity>, end: f32) -> Vec<(f32, f32, Activity)> {
+        let mut spans = vec![(self.top, end, self.earlier_steps.iter().rev().find_map(change).unwrap_or_default())];
+        for (y, activity) in self.steps.iter().filter_map(|(y, step)| Some((*y, change(step)?))) {
+            spans.last_mut().into_iter().for_each(|(_, to, _)| *to = y);
+            spans.push((y, end, activity));
+        }
+        spans
+    }
+}
+
 fn has_lock_service(view: &LanesView) -> bool {
     view.tracks.iter().any(|track| track.owners.len() > 1)
 }
@@ -96,7 +110,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     let (earlier, shown) = view.steps.split_at(rows.hidden_step_count);
     let steps = rows.step_offsets.iter().map(|y| top + y).zip(shown).collect();
     // The tracks end above a closing remark, which counts the changes that they don't show.
-    let is_summary = has_lock_service(view) && view.steps.last().is_some_and(|step| step.lane.is_none());
+    let is_summary =
+        has_lock_service(view) && view.steps.last().is_some_and(|step| step.lane.is_none() && step.activity.is_none());
     let now = (top + rows.now_offset + 16.0).min(bottom);
     let last = rows.upcoming_offsets.iter().flatten().map(|y| top + y + 9.0).fold(now, f32::max);
     let end = if verdict.is_empty() { bottom } else { last };
@@ -183,7 +198,9 @@ fn draw_value_lifetimes(
     x: f32,
     timeline: &StepLayout<'_>,
 ) {
-    canvas.line("guide", point(x, timeline.top), point(x, timeline.bottom));
+    let outages = Outages::of(view, track, timeline);
+    outages.draw_line_between(canvas, "guide", x, timeline.top, timeline.bottom);
+    outages.draw(canvas, x);
     let values = track_values(view, track, timeline);
     // Each value lasts until the next step that changes its track.
     let mut changes = timeline.steps.iter().filter(|(_, step)| step.stored.iter().any(|(index, _)| *index == track));
@@ -194,7 +211,7 @@ fn draw_value_lifetimes(
         let lease = view.tracks[track].lease_left.as_ref().filter(|_| next.is_none());
         let to = next.unwrap_or(timeline.now_y);
         let Some(left) = lease.map(|(share, _)| *share).or(expires.then_some(0.0)) else {
-            canvas.line(&["tail ", hue].concat(), point(x, from), point(x, to));
+            outages.draw_line_between(canvas, &["tail ", hue].concat(), x, from, to);
             continue;
         };
         let (wide, narrow, to) = (11.0, 11.0 * left.min(1.0), to - if lease.is_some() { 16.0 } else { 0.0 });
@@ -216,21 +233,10 @@ fn draw_value_lifetimes(
     }
 }
 
-/// Returns each activity of a lane, with its start and its end.
-fn activity_spans(lane: usize, timeline: &StepLayout<'_>) -> Vec<(f32, f32, Activity)> {
-    let of = |step: &LaneStep| step.activity.filter(|_| step.lane == Some(lane));
-    let mut spans =
-        vec![(timeline.top, timeline.now_y, timeline.earlier_steps.iter().rev().find_map(of).unwrap_or_default())];
-    for (y, activity) in timeline.steps.iter().filter_map(|(y, step)| Some((*y, of(step)?))) {
-        spans.last_mut().into_iter().for_each(|(_, to, _)| *to = y);
-        spans.push((y, timeline.now_y, activity));
-    }
-    spans
-}
-
 fn draw_activities(canvas: &mut SceneCanvas<'_>, lane: usize, x: f32, timeline: &StepLayout<'_>) {
     canvas.line("guide", point(x, timeline.top - 10.0), point(x, timeline.bottom));
-    for (from, to, activity) in activity_spans(lane, timeline) {
+    let change = |step: &LaneStep| step.activity.filter(|_| step.lane == Some(lane));
+    for (from, to, activity) in timeline.activity_spans(&change, timeline.now_y) {
         if matches!(activity, Activity::Paused(_)) {
             canvas.rect("area t0", point(x - 8.0, from), point(x + 8.0, to));
         } else if !matches!(activity, Activity::Idle | Activity::Down) {

@@ -1,4 +1,4 @@
-//! The scenes of gossip, membership and two-phase commit after faults that their lessons don't script.
+//! The scenes of gossip, membership, lanes and two-phase commit after faults that their lessons don't script.
 
 use model::op::{Admin, Op};
 use model::testing::{A, B, C, D, ms};
@@ -85,4 +85,35 @@ fn a_paused_newcomer_is_a_member_in_the_ring_as_in_the_table() {
     act(&state, 2_450, Action::Pause(D.into()));
     let said = words(&state, 4_000);
     assert!(said.contains("needs 3") && role_in_ring(&said, 3) == "paused" && !said.contains("not a member"), "{said}");
+}
+
+#[test]
+fn a_crashed_stores_tracks_are_broken() {
+    for (id, names, tracks) in [
+        ("the-card", &["DB"][..], 1),
+        ("the-numbers", &["Book"], 2),
+        ("the-numbers", &["S1"], 0),
+        ("the-numbers", &["S1", "S2"], 1),
+    ] {
+        let state = lab(id, &[]);
+        for node in state.snapshot.get().view.nodes.iter().filter(|node| names.contains(&&*node.name)) {
+            act(&state, 2_800, Action::Crash(node.id.into()));
+        }
+        state.seek(ms(2_900));
+        assert_eq!(draw_scene(&state, DESK).unwrap().markup.matches("lifeline is-down").count(), tracks, "{names:?}");
+    }
+}
+
+#[test]
+fn a_program_resumes_before_its_next_line() {
+    let state = lab("the-card", &[]);
+    let id = state.snapshot.get().view.nodes.iter().find(|node| node.name == "A").unwrap().id;
+    act(&state, 1, Action::Pause(id.into()));
+    act(&state, 2_500, Action::Resume(id.into()));
+    let markup = draw_scene(&state, DESK).unwrap().markup;
+    let lowest = |text: &str| {
+        let y = |(at, _)| markup[..at].rsplit(" y=\"").next().unwrap().split('"').next().unwrap().parse().unwrap();
+        markup.match_indices(text).map(y).fold(0.0, f32::max)
+    };
+    assert!(markup.contains(">A resumes<") && lowest(">A resumes<") < lowest(">BEGIN<"), "{markup}");
 }
