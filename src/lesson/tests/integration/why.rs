@@ -34,7 +34,8 @@ fn found(why: &str, because: &str) -> Vec<String> {
 fn a_false_claim_is_told_with_the_causes_that_there_are() {
     assert_eq!(found("One vote", "crashes C"), [""; 0]);
     let [causes] = &found("One vote", "crashes B")[..] else { panic!("B never crashes") };
-    assert!(causes.ends_with("its causes:\n    The lesson crashes C\n    C votes for A in term 1"), "{causes}");
+    let listed = "\n    The lesson crashes C, which forgets that vote\n    C votes for A in term 1, but only in memory";
+    assert!(causes.contains("its causes:\n") && causes.ends_with(listed), "{causes}");
     assert!(found("takes a snapshot", "")[0].starts_with("nothing that happens by"));
     let scripted = &found("crashes C", "")[0];
     assert!(scripted.contains("is scripted, so there is nothing to explain. Delete `why`"), "{scripted}");

@@ -6,7 +6,8 @@ use model::collections::members::Members;
 use model::headline::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
+use model::words::describe_event;
+use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time, World};
 
 use super::candidacy::LostElection;
 use super::configuration::membership_at;
@@ -105,6 +106,39 @@ impl ExplainCauses for Raft {
             _ => None,
         }
     }
+
+    /// Adds to the key causes of a violation what no event records: that a crash lost an entry or a vote.
+    fn measured_causes(scene: &NarrationContext<'_, Raft>, _world: &World<Raft>, event: &Event) -> Option<Vec<String>> {
+        let Kind::Violated(_) = event.kind else { return None };
+        let mut steps: Vec<&Event> = Self::key_causes(scene, event)?.into_iter().flatten().collect();
+        steps.sort_unstable_by_key(|step| step.id);
+        let crash = *steps.iter().find(|step| matches!(step.kind, Kind::Crashed { kept: 0, .. }))?;
+        let write = *steps.iter().find(|step| step.process == crash.process)?;
+        let is_vote = matches!(write.kind, Kind::Noted(Note::GrantsVote { .. }));
+        let is_lost =
+            (is_vote && scene.protocol.config.broken_rules.skip_persisting_vote) || is_unsynced(scene, write, crash);
+        let describe = |step: &Event| {
+            let remark = match step.id {
+                id if id == write.id => ", but only in memory",
+                id if id == crash.id && is_vote => ", which forgets that vote",
+                id if id == crash.id => ", which loses its copy",
+                _ => "",
+            };
+            describe_event(scene.names, &scene.past, step, |_| None) + remark
+        };
+        is_lost.then(|| steps.into_iter().chain([event]).map(describe).collect())
+    }
+}
+
+/// Whether a server's write had not reached its disk when it crashed, because fsync was put off or lied.
+fn is_unsynced(scene: &NarrationContext<'_, Raft>, write: &Event, crash: &Event) -> bool {
+    let is_own = |event: &&Event| event.process == crash.process;
+    let is_flush = |event: &Event| matches!(event.kind, Kind::TimerFired { timer: Timer::DelayedFsync, .. });
+    let fsync_set =
+        scene.past.actions_before(crash.id).filter(is_own).find(|it| matches!(it.kind, Kind::FsyncSet { .. }));
+    fsync_set.is_some_and(|set| set.id < write.id && matches!(set.kind, Kind::FsyncSet { lies: true, .. }))
+        || (scene.protocol.config.broken_rules.ack_before_fsync
+            && !scene.past.events_between(crash.id, write.id).filter(is_own).any(is_flush))
 }
 
 /// Whether a message came late: it is the first after a heal, or it was held up on its way.
