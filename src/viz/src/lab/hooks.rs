@@ -6,6 +6,7 @@ use model::headline::Headline;
 use sim::{EventId, Time};
 
 use super::explain::event_for_sentence;
+use super::headline::headline;
 use super::people::with_client_names;
 use super::state::{Announce, ControlHooks, LabState};
 
@@ -41,10 +42,6 @@ impl LabState {
     pub(crate) fn event_to_explain(&self, said: Option<&Said>) -> Option<EventId> {
         self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, said))
     }
-}
-
-fn headline(state: &LabState, at: Time) -> Option<Headline> {
-    state.with_run(|run| run.headline_at(at))
 }
 
 /// Whether the run is the lesson's, with nothing changed.

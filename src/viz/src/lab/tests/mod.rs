@@ -4,6 +4,7 @@ mod challenge;
 mod comparison;
 mod drive;
 mod explain;
+mod headline;
 mod suggestions;
 
 use lesson::{Lab, Size};

@@ -1,0 +1,36 @@
+//! The sentence under the picture.
+
+use model::testing::{A, B};
+use sim::Action;
+
+use super::{begun, ms};
+use crate::lab::fixture::course_labs;
+
+#[test]
+fn the_sentence_follows_the_clients_after_a_fault_in_slow_motion() {
+    for (title, at, fault, now, words) in [
+        ("One payment", 75, Action::Crash(B.into()), 310, "for the second time"),
+        ("One copy, one response", 0, Action::Pause(A.into()), 120, "c2 gets the answer"),
+    ] {
+        let state = begun(course_labs().find(|block| block.lab.title == title).unwrap().lab.clone());
+        state.seek(ms(at));
+        assert!(state.apply_action(fault));
+        state.seek(ms(now));
+        let text = state.headline(ms(now)).unwrap().text;
+        assert!(text.starts_with("You ") && text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn no_lab_opens_by_announcing_a_request_that_is_under_way() {
+    let mut stale = Vec::new();
+    for block in course_labs() {
+        let lab = block.opening();
+        let Some(said) = block.telling.says.iter().rfind(|said| said.at <= lab.poster) else { continue };
+        let mut since = lab.scenario.script.iter().filter(|act| (said.at..lab.poster).contains(&act.at));
+        if said.text.contains("about to") && since.any(|act| matches!(act.action, Action::Request { .. })) {
+            stale.push(&said.text);
+        }
+    }
+    assert!(stale.is_empty(), "{stale:?}");
+}
