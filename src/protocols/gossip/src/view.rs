@@ -89,7 +89,7 @@ impl FiguresAndScenes<Self> for Gossip {
     }
 
     fn scene(&self, kind: SceneKind, _names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
-        (kind == SceneKind::Gossip).then(|| SceneView::Gossip(scene::view(self, timeline.world())))
+        (kind == SceneKind::Gossip).then(|| SceneView::Gossip(scene::view(self, timeline)))
     }
 
     #[cfg(not(split))]

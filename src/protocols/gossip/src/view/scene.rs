@@ -2,12 +2,13 @@
 
 use model::collections::members::Members;
 use model::view::scene::{Belief, GossipNode, GossipView, ProbeView};
-use sim::{ProcessId, Span, World};
+use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
 
 use super::node;
 use crate::{Gossip, Node};
 
-pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
+pub(super) fn view(system: &Gossip, timeline: &Timeline<Gossip>) -> GossipView {
+    let world = timeline.world();
     let (stats, config) = (&world.monitor().stats, &system.config);
     let describe = |id: ProcessId| {
         let wrongly_accused_by = stats.wrongly_accused_by[id.index()];
@@ -33,9 +34,25 @@ pub(super) fn view(system: &Gossip, world: &World<Gossip>) -> GossipView {
         busy: config.busy_node.filter(|_| config.stall > Span::ZERO).map(|busy| (busy, config.stall)),
         lone_timeout: config.suspicion_timeout(count, 0),
         confirmed_timeout: config.min_suspicion(count),
-        usual_packet_rate: stats.packet_rate(stats.crash().map_or_else(|| world.now(), |crash| crash.at)),
+        usual_packet_rate: stats.packet_rate(undisturbed_until(timeline)),
         history: stats.history(world.now()),
     }
+}
+
+/// Returns the time of the first fault, or else the present.
+fn undisturbed_until(timeline: &Timeline<Gossip>) -> Time {
+    let is_fault = |kind: &sim::EventKindOf<Gossip>| {
+        matches!(
+            kind,
+            EventKind::Crashed { .. }
+                | EventKind::Paused { .. }
+                | EventKind::Cut { .. }
+                | EventKind::Slowed { .. }
+                | EventKind::Shaped { .. }
+        )
+    };
+    let now = timeline.now();
+    timeline.trace().between(Time::ZERO, now).find(|event| is_fault(&event.kind)).map_or(now, |fault| fault.at)
 }
 
 /// Groups the healthy nodes, largest group first. Two are in one group if either lists the other as a member.

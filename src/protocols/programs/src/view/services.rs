@@ -7,11 +7,12 @@ use model::view::scene::{
     CallKind, ColumnView, DatabaseView, DeployStep, Instance, LineState, MapLayout, ProgramLine, QueueView, RowView,
     ServicesView,
 };
-use sim::{ProcessId, Timeline, World};
+use sim::{ProcessId, Time, Timeline, World};
 
-use self::history::History;
+use self::history::{History, NodeHistory};
 use super::sql;
 use crate::code::Code;
+use crate::journal::ExecutedLine;
 use crate::language::{Line, Step};
 use crate::server::Service;
 use crate::table::TableStatement;
@@ -133,7 +134,7 @@ fn instance(system: &Programs, world: &World<Programs>, history: &mut History, s
     };
     let columns = |version: &u8| code.program(service, *version).iter().flat_map(columns_in).collect();
     let expected = |line: &Line| if let Step::Expect(fields) = &line.step { Some(names(fields)) } else { None };
-    let (lines, crashed_after) = progress(code, world, (service, version), id, past.interrupted_at);
+    let (lines, crashed_after) = progress(code, world, (service, version), id, &past);
     let last_run_at = world.monitor().journal.of(id).next_back().map(|(at, _)| *at);
     Instance {
         id,
@@ -180,26 +181,29 @@ pub(super) fn call_kind(code: &Code, service: u8, mode: CallMode) -> CallKind {
 }
 
 /// Returns the lines of an instance's oldest request, or else of its latest one, and how many of them it had run at
-/// its latest crash in the middle of a request.
+/// its latest crash in the middle of a request. A line is not done if it failed, or if its message never arrived.
 fn progress(
     code: &Code,
     world: &World<Programs>,
     current: (u8, u8),
     id: ProcessId,
-    interrupted_at: Option<sim::Time>,
+    past: &NodeHistory,
 ) -> (Vec<ProgramLine>, Option<usize>) {
     let journal = &world.monitor().journal;
     let request = world.process(id).and_then(ProgramsProcess::service).and_then(|service| service.requests.first());
-    let latest = journal.of(id).next_back().map(|(_, line)| line);
-    let (program, done) = match (request, latest) {
+    let done_after = |(at, line): &(Time, ExecutedLine)| {
+        line.line + usize::from(past.undelivered.iter().all(|(_, sent)| sent != at))
+    };
+    let has_failed_since = |at| past.results.last().is_some_and(|it| it.succeeded == Some(false) && it.at >= at);
+    let (program, done) = match (request, journal.of(id).next_back()) {
         (Some(request), _) => (request.program, request.line),
-        (None, Some(latest)) => (latest.program, latest.line + 1),
+        (None, Some((at, latest))) if has_failed_since(*at) => (latest.program, latest.line),
+        (None, Some(latest)) => (latest.1.program, done_after(latest)),
         (None, None) => (current, 0),
     };
     let lines = code.program(program.0, program.1);
-    let crashed_after = interrupted_at.map(|crash| {
-        let before = journal.of(id).rfind(|(at, _)| *at <= crash);
-        before.map_or(0, |(_, line)| (line.line + 1) % lines.len().max(1))
+    let crashed_after = past.interrupted_at.map(|crash| {
+        journal.of(id).rfind(|(at, _)| (past.interrupted_start..=crash).contains(at)).map_or(0, done_after)
     });
     let line = |(index, line): (usize, &Line)| {
         let state = match index {

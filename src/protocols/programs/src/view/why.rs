@@ -5,7 +5,7 @@
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, ProcessId, Span};
+use sim::{EventId, EventKind as Kind, Loss, ProcessId, Span};
 
 use crate::language::Name;
 use crate::message::{Failure, Response, RowAccess};
@@ -99,6 +99,7 @@ impl ExplainCauses for Programs {
                     |act: &&Event| matches!(&act.kind, Kind::Requested { op, .. } if op.key() == Some(service));
                 vec![past.events_before(event.id).find(chooses)]
             }
+            Kind::Noted(Note::Redelivered(_, consumer)) => blocked_consumer(scene, event, *consumer)?,
             Kind::Noted(Note::DuplicateSkipped(order, item)) => {
                 let again = noted(&|_, note| matches!(note, Note::Redelivered(of, _) if of == order));
                 let first = Note::SideEffectPerformed(*order, item.clone());
@@ -153,6 +154,26 @@ impl ExplainCauses for Programs {
             _ => return None,
         })
     }
+}
+
+/// Returns the message to or from a consumer that didn't arrive since the previous delivery, and the consumer's crash
+/// since then. Returns `None` unless that message was held up by something other than the consumer's own outage.
+fn blocked_consumer<'a>(
+    scene: &NarrationContext<'a, Programs>,
+    redelivery: &Event,
+    consumer: ProcessId,
+) -> Option<KeyCauses<'a, Programs>> {
+    let since = redelivery.at - scene.protocol.code.config.redelivery_timeout;
+    let recent = || scene.past.events_since(since, redelivery);
+    let undelivered = recent().find(|event| match event.kind {
+        Kind::Dropped { from, to, loss, .. } => {
+            from == consumer || (to == consumer && matches!(loss, Loss::SentIntoCut | Loss::CutInFlight))
+        }
+        Kind::Waits { from, .. } => from == consumer,
+        _ => false,
+    })?;
+    let crash = recent().find(|event| event.process == Some(consumer) && matches!(event.kind, Kind::Crashed { .. }));
+    Some(vec![Some(undelivered), crash])
 }
 
 /// Returns an instance's latest read, and the commit that wrote the value it saw.

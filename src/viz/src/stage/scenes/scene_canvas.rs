@@ -26,6 +26,8 @@ pub(super) struct SceneCanvas<'a> {
     pub end: Time,
     pub is_narrow: bool,
     pub(super) arrangement: Arrangement,
+    /// The badges of crashes and pauses, which lie over all other marks.
+    pub(super) badges: Markup,
     names: Vec<String>,
     canvas: Canvas,
     legend_entries: Vec<(Markup, String)>,
@@ -91,13 +93,15 @@ impl<'a> SceneCanvas<'a> {
             end: snapshot.end,
             is_narrow: frame.is_narrow(),
             arrangement,
+            badges: Markup::default(),
             names,
             canvas: frame.canvas(),
             legend_entries: Vec::new(),
         }
     }
 
-    pub(super) fn into_illustration(self) -> Illustration {
+    pub(super) fn into_illustration(mut self) -> Illustration {
+        self.canvas.add_markup(&self.badges);
         let memory = self.state.anchor_memory("scene");
         let markup = html! { g.illustration { (self.finish(&mut memory.borrow_mut())) } }.into_string();
         Illustration { arrangement: self.arrangement, markup, legend_entries: self.legend_entries, overlay: &OVERLAY }

@@ -1,7 +1,7 @@
 //! Reads the trace up to the cursor for the map: outages, results, items and messages.
 
 use model::view::scene::{Effect, QueuedMessage, RequestResult};
-use sim::{Event, EventKind, ProcessId, Time, Timeline, Trace};
+use sim::{Event, EventId, EventKind, ProcessId, Time, Timeline, Trace};
 
 use super::outages::Outages;
 use crate::code::Code;
@@ -36,8 +36,12 @@ pub(super) struct NodeHistory {
     pub effects: Vec<Effect>,
     /// The time of its latest crash in the middle of a request.
     pub interrupted_at: Option<Time>,
-    /// The order and the version of each request that is still running, oldest first.
-    running: Vec<(u32, u8)>,
+    /// The start of the oldest request that this crash ended.
+    pub interrupted_start: Time,
+    /// The requests that it has sent and that haven't arrived.
+    pub undelivered: Vec<(EventId, Time)>,
+    /// The order, the version and the start of each request that is still running, oldest first.
+    running: Vec<(u32, u8, Time)>,
 }
 
 struct StoredMessage {
@@ -87,19 +91,14 @@ impl History {
         let Some(who) = event.process else { return };
         match (&event.kind, self.nodes.get_mut(who.index())) {
             (EventKind::Noted(note), _) => self.add_note(code, event.at, who, note),
-            (EventKind::Sent { message: Message::DeliverQueued(number, _), .. }, _) => {
-                self.message(who, *number).into_iter().for_each(|message| message.deliveries += 1);
-            }
-            (
-                EventKind::Sent {
-                    message: Message::Request { request: Request::Statement(_, Statement::Enqueue(service, order)), .. },
-                    ..
-                },
-                _,
-            ) => {
-                self.sent.push((*service, order.clone(), self.version(who)));
+            (EventKind::Sent { message: Message::Request { request, .. }, .. }, Some(node)) => {
+                node.undelivered.push((event.id, event.at));
+                if let Request::Statement(_, Statement::Enqueue(service, order)) = request {
+                    self.sent.push((*service, order.clone(), self.version(who)));
+                }
             }
             (EventKind::Crashed { .. }, Some(node)) if !node.running.is_empty() => {
+                node.interrupted_start = node.running[0].2;
                 node.running.clear();
                 node.interrupted_at = Some(event.at);
             }
@@ -108,12 +107,19 @@ impl History {
                     (message.view.removed_at, message.view.is_lost) = (Some(event.at), true);
                 }
             }
-            (EventKind::Delivered { sent, .. }, _) => {
-                if let Some(Event { kind: EventKind::Sent { message: Message::Ack(number), .. }, .. }) =
-                    trace.get(*sent)
-                    && let Some(message) = self.message(who, *number)
-                {
-                    message.removed_at.get_or_insert(event.at);
+            (&EventKind::Delivered { sent, from, .. }, _) => {
+                let Some(Event { kind: EventKind::Sent { message, .. }, .. }) = trace.get(sent) else { return };
+                match *message {
+                    Message::Ack(number) if let Some(message) = self.message(who, number) => {
+                        message.removed_at.get_or_insert(event.at);
+                    }
+                    Message::DeliverQueued(number, _) if let Some(message) = self.message(from, number) => {
+                        message.deliveries += 1;
+                    }
+                    Message::Request { .. } if let Some(sender) = self.nodes.get_mut(from.index()) => {
+                        sender.undelivered.retain(|(id, _)| *id != sent);
+                    }
+                    _ => {}
                 }
             }
             _ => {}
@@ -133,11 +139,11 @@ impl History {
             }
             Note::RequestAttemptStarted(order, false) => {
                 let version = self.version(who);
-                self.nodes[who.index()].running.push((*order, version));
+                self.nodes[who.index()].running.push((*order, version, at));
             }
             Note::RequestFinished { order_number, origin, response, .. } => {
                 let (current, node) = (self.version(who), &mut self.nodes[who.index()]);
-                let index = node.running.iter().position(|(order, _)| order == order_number);
+                let index = node.running.iter().position(|(order, ..)| order == order_number);
                 let version = index.map_or(current, |index| node.running.remove(index).1);
                 node.results.push(RequestResult { order: *order_number, at, version, succeeded: succeeded(response) });
                 if let (RequestOrigin::QueuedMessage(store, number), Response::Failed(..)) = (origin, response) {

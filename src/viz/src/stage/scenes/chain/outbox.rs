@@ -84,7 +84,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView, database: 
         canvas.route_straight(relay.id, queue.store);
         draw_relay_pickup_arrows(canvas, outbox, relay, point(at.x, floor + 1.0));
         let beside = point(canvas.process_area(relay.id).bounds().right + 10.0, lower - 22.0);
-        let listing = if canvas.is_narrow { point(at.x - 30.0, lower + 38.0) } else { beside };
+        let listing = if canvas.is_narrow { point(at.x - 46.0, lower + 38.0) } else { beside };
         let lines = ((height - listing.y) / LINE_HEIGHT + 0.5) as usize;
         canvas.draw_program_listing(relay, listing, width - listing.x, lines.min(4));
     } else {
@@ -127,7 +127,9 @@ fn arrow_offset_from_link(canvas: &SceneCanvas<'_>) -> f32 {
 /// Draws an arrow along each level link that the latest order has passed: on to the database, and out of the queue.
 fn draw_flow_arrows(canvas: &mut SceneCanvas<'_>, view: &ServicesView, queue: &QueueView, consumer: &Instance) {
     let front = &view.instances[0];
-    let has_begun = front.crashed_after.is_some() || front.lines.iter().any(|line| line.state != LineState::Upcoming);
+    let has_begun = front.crashed_after.is_some()
+        || !front.results.is_empty()
+        || front.lines.iter().any(|line| line.state != LineState::Upcoming);
     let has_written = view.database.iter().flat_map(|it| &it.rows).any(|row| {
         row.uncommitted.or(row.rolled_back).is_some() || front.lines.iter().all(|line| line.state == LineState::Done)
     });
@@ -218,7 +220,7 @@ fn draw_tables(
     }
 }
 
-/// Draws an arrow for each time that the latest outbox row went to the relay.
+/// Draws an arrow for each time that the latest outbox row reached the relay.
 fn draw_relay_pickup_arrows(canvas: &mut SceneCanvas<'_>, outbox: &QueueView, relay: &Instance, from: Point) {
     let to = canvas.edge_point_facing(relay.id, from);
     canvas.route_link(outbox.store, relay.id, from, to, Point::default());

@@ -9,16 +9,19 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The height from which the chart labels its time axis.
 pub(super) const HEIGHT_WITH_TIMES: f32 = 76.0;
+/// The room that is kept for each later entry of the legend.
+const LEGEND_ENTRY_WIDTH: f32 = 105.0;
 
-/// A number over time, with its hue and its wordings.
+/// A number over time, with its hue and its wordings, in which `#` stands for the crashed node.
 struct Series {
     value: fn(&GossipSample) -> u8,
     hue: &'static str,
     words: &'static [&'static str],
 }
 
-const SUSPECTING_SERIES: Series = Series { value: |it| it.suspecting - it.knowing, hue: "t2", words: &["suspect it"] };
-const KNOWING_SERIES: Series = Series { value: |it| it.knowing, hue: "t1", words: &["know it"] };
+const SUSPECTING_SERIES: Series =
+    Series { value: |it| it.suspecting - it.knowing, hue: "t2", words: &["suspect #", "suspect it"] };
+const KNOWING_SERIES: Series = Series { value: |it| it.knowing, hue: "t1", words: &["know it’s dead", "know it"] };
 const WRONGLY_DEAD_SERIES: Series = Series {
     value: |it| it.wrongly_dead,
     hue: "is-fault",
@@ -49,14 +52,19 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, top: f32, bo
     canvas.label_y_value(plot, 0.0, "0");
 
     let mut label_x = area.left;
-    for series in all {
+    let crashed = view.crashed.map(|id| canvas.process_name(id)).unwrap_or_default();
+    for (nth, series) in all.iter().enumerate() {
         let times = (0..).map(|nth| (nth * GossipSample::INTERVAL.0) as f32);
         let values: Vec<_> = times.zip(view.history.iter().map(|sample| f32::from((series.value)(sample)))).collect();
         let class = ["strand is-heavy ", series.hue].concat();
         canvas.path(&class, &plot.step_path(&values, canvas.view.at.0 as f32));
-        let wordings: Vec<_> =
-            series.words.iter().map(|words| format!("{} {words}", (series.value)(&latest))).collect();
-        let text = canvas.metrics.fit(TextStyle::STRONG, canvas.width - label_x - 14.0, &wordings);
+        let wordings: Vec<_> = series
+            .words
+            .iter()
+            .map(|words| format!("{} {}", (series.value)(&latest), words.replace('#', &crashed)))
+            .collect();
+        let room = canvas.width - label_x - 14.0 - LEGEND_ENTRY_WIDTH * (all.len() - 1 - nth) as f32;
+        let text = canvas.metrics.fit(TextStyle::STRONG, room, &wordings);
         canvas.line(&class, point(label_x, top + 8.0), point(label_x + 10.0, top + 8.0));
         canvas.text(TextStyle::STRONG, Anchor::start(point(label_x + 14.0, top + 8.0)), &text);
         label_x += canvas.text_width(TextStyle::STRONG, &text) + 24.0;

@@ -312,6 +312,7 @@ fn draw_node(
         Mode::SeenBy(by) if belief(id, by) == Belief::Dead && (is_doubted || !canvas.is_down(id)) => {
             TextStyle::MUTED.class("struck")
         }
+        _ if class == "is-suspect" => TextStyle::PLAIN,
         _ => TextStyle::MUTED,
     };
     canvas.text(style, Anchor::middle(at), name);

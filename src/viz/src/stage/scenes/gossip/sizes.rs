@@ -19,7 +19,7 @@ const SIZE_SETTING: &str = "gossip.nodes";
 #[derive(Clone, Copy)]
 struct Column {
     nodes: usize,
-    /// The packets that a node sent per second before the crash.
+    /// The packets that a node sent per second before the first fault.
     packet_rate: u32,
     /// The time from the crash until all knew, rounded up.
     seconds: Option<u64>,

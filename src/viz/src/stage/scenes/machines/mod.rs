@@ -45,7 +45,7 @@ impl SceneCanvas<'_> {
         };
         let (at, radius) = fault_badge_circle(body.bounds());
         let at = point(at.x.min(self.width - radius), at.y.max(radius));
-        self.add_markup(&symbols::draw_fault_badge(status, (at, radius)));
+        self.badges.0.push_str(&symbols::draw_fault_badge(status, (at, radius)).0);
         // Only the part that sticks out, because the rest is within the machine's bounds.
         self.reserve(Rect::between(at, point(at.x + radius, at.y - radius)));
         self.add_to_key(symbols::draw_fault_badge(status, (Point::default(), 8.0)), words);
