@@ -12,6 +12,7 @@ mod judge;
 pub(crate) mod lesson_run;
 pub(crate) mod minimize;
 mod people;
+mod reconnect;
 pub(crate) mod scenario;
 pub mod sheet;
 pub(crate) mod sides;

@@ -23,6 +23,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
             None => state.notice.set("Click a machine first.".to_owned()),
         },
         ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
+        ToolCommand::Reconnect(id) => state.reconnect(id),
         ToolCommand::ToggleSelected(id) if menu::short_target(state) == Some(Selection::Process(id)) => {
             deselect(handle)
         }

@@ -148,7 +148,10 @@ pub(crate) fn render_short_menu(state: &LabState) -> Markup {
                 Some(Status::Down) => (act("restart", "Restart")),
                 None => {},
             }
-            @if server.is_some() && can_be_cut_off { (act("isolate", "Cut off")) }
+            @if let Some(id) = state.selected_process().filter(|_| server.is_some() && can_be_cut_off) {
+                @if state.is_cut_off(id) { button.btn type="button" data-do="reconnect" data-process=(id.0) { "Reconnect" } }
+                @else { (act("isolate", "Cut off")) }
+            }
             @for (nth, it) in moves_of_selection(state).iter().enumerate() { button.btn type="button" data-do="move" data-nth=(nth) { (it.label) } }
             button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Actions…" } }
             button.btn type="button" data-do="inspect" { "Inspect" }

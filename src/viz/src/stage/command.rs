@@ -72,6 +72,8 @@ pub enum ToolCommand {
     OnSelected(ServerAction),
     /// Crashes a server, or restarts it if it is down.
     CrashOrRestart(ProcessId),
+    /// Heals the links of a server that is cut off.
+    Reconnect(ProcessId),
     /// Selects a server and opens its short menu, or undoes both.
     ToggleSelected(ProcessId),
     /// Performs the nth move that the scene offers for the selected process.
@@ -246,6 +248,7 @@ impl Command {
             "pause" => Tool::OnSelected(ServerAction::Pause).into(),
             "resume" => Tool::OnSelected(ServerAction::Resume).into(),
             "isolate" => Tool::OnSelected(ServerAction::Isolate).into(),
+            "reconnect" => Tool::Reconnect(process()?).into(),
             "power" => Tool::CrashOrRestart(ProcessId(chosen()? as u8)).into(),
             "choose" => Tool::ToggleSelected(process()?).into(),
             "move" => Tool::PerformMove(number("data-nth")? as usize).into(),

@@ -6,7 +6,10 @@ use model::chunks::AnyConfig as _;
 use model::op::Admin;
 use model::view::{NodeView, Status};
 use sim::{Action, ClockChange, ProcessId};
+use viz::dom::sight;
 use viz::lab::state::Selection;
+use viz::panels::menu;
+use viz::stage::command::ToolCommand;
 use viz::stage::words;
 
 use super::client::{RequestRows, client_for_server};
@@ -54,6 +57,13 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
         .filter_map(|link| (link.a == id).then_some(link.b).or((link.b == id).then_some(link.a)));
     let peers: Vec<_> = peers.map(|peer| (peer.0.to_string(), names[peer.index()].clone())).collect();
     let link = move || peer.text().parse().ok().map(ProcessId).map(|peer| Selection::Link(id.min(peer), id.max(peer)));
+    let is_cut_off = move || lab.with(|state| state.is_cut_off(id));
+    let reconnect = move |_| {
+        let handle = lab.handle();
+        lab.send(ToolCommand::Reconnect(id));
+        menu::close(&handle);
+        sight::show_result(&handle.figure);
+    };
     view! {
         <Row class="menu-acts">
             <span class="needs">
@@ -64,7 +74,10 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
                 <Entry id="stall" label="Pause" when=server.condition_signal(|node| node.status == Status::Up) action=move || Ok(Action::Pause(id.into()))/>
                 <Entry id="go-on" label="Resume" when=server.condition_signal(|node| node.status == Status::Paused) action=move || Ok(Action::Resume(id.into()))/>
             </span>
-            <span class="needs"><Entry id="isolate" label="Cut off" action=move || Ok(Action::Isolate(id.into()))/></span>
+            <span class="needs">
+                <Entry id="isolate" label="Cut off" when=move || !is_cut_off() action=move || Ok(Action::Isolate(id.into()))/>
+                <button class="btn" type="button" data-act="reconnect" hidden=move || !is_cut_off() on:click=reconnect>"Reconnect"</button>
+            </span>
         </Row>
         <Row>
             <label>"Takes "<NumberField field=delay name="times" label="Time to handle each message, in ms"/>" ms per message"</label>
