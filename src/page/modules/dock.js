@@ -12,6 +12,17 @@ let docked;
 const otherLabsInSight = plate => [...document.querySelectorAll('.place > .plate')]
   .filter(one => one !== plate && box(one).top < innerHeight && box(one).bottom > (isOneColumn() ? box(plate).bottom : 0));
 
+/** In one column all sheets open in the same place, over the labs. Closes them, except for one lab's. */
+const closeSheets = except => {
+  if (!isOneColumn()) return;
+  for (const plate of document.querySelectorAll('.plate[data-closer]')) {
+    if (plate === except) continue;
+    // Otherwise the focus would go back to that lab, and take the page with it.
+    plate.querySelector('.closer :focus')?.blur();
+    plate.querySelector('.closer [data-do="closer"]')?.click();
+  }
+};
+
 const undock = () => {
   if (!docked) return;
   const { plate, place, hide, covered } = docked;
@@ -75,6 +86,7 @@ const hasLeft = ({ plate, place, pressed, isBelow, covered }) => {
 addEventListener('scroll', () => { if (docked && scrollY !== docked.scrolled && hasLeft(docked)) undock(); }, { passive: true });
 addEventListener('resize', () => { if (innerWidth !== docked?.width) undock(); });
 document.addEventListener('focusin', ({ target }) => {
+  if (target.matches?.('.sheet')) closeSheets(target.closest('.plate'));
   if (!docked || docked.plate.contains(target) || !target.matches(':focus-visible')) return;
   if (target.closest('.bar')) undock();
   else if (target.matches('a, button, input, summary')) uncover(target);
@@ -83,6 +95,7 @@ document.addEventListener('focusin', ({ target }) => {
 /** Brings a lab into sight after a press in its text, which stays in sight too. */
 export const show = (plate, pressed) => {
   if (plate.classList.contains('is-filling')) return;
+  closeSheets(pressed.matches('[data-tab], [data-do="attack"]') ? plate : undefined);
   if (docked?.plate === plate && dockFor(plate, pressed)) return;
   undock();
   const stage = box(plate.querySelector('.stage, .board-picture'));

@@ -105,3 +105,50 @@ test('a lab that is called from afar takes the place of the one beside the text'
   await seen(control.or(plate.root.locator('.plate-title, .undock, .play')));
   assert.equal((await plate.page.locator('.is-play').evaluateAll(areSeen)).filter(Boolean).length, 1);
 });
+
+test('on a phone, a sheet shows all its tabs and what was asked for, and gives way to another lab', async (t) => {
+  const plate = await open(t, phone, 'agreement/locks-leases-and-fencing/', 'the-sleeper');
+  await plate.node('A').tap();
+  await plate.button('inspect').tap();
+  await seen(plate.root.locator('.inspector tr').first().or(plate.root.locator('.tab')));
+  const control = plate.page.getByRole('button', { name: 'a little earlier' });
+  await scrollTo(control, 120);
+  await control.tap();
+  await plate.root.locator('.closer').waitFor({ state: 'hidden' });
+});
+
+test('on a phone, "The whole story" shows the causes', async (t) => {
+  const plate = await open(t, phone, pages.lesson, 'two-leaders');
+  await plate.jumpTo(4_500);
+  await plate.button('ask-why').tap();
+  await plate.button('whole-story').tap();
+  await seen(plate.root.locator('.inspector .why > h3, .inspector .why > ol > :first-child'));
+});
+
+test('charts without data say so', async (t) => {
+  const plate = await open(t, phone, 'scaling/queues-balancers-and-the-tail/', 'queue-of-a-thousand');
+  await plate.root.locator('.to-closer').tap();
+  await seen(plate.root.getByText('Nothing has been measured yet'));
+});
+
+test('on a phone, full screen shows the controls, and an attack its verdict and its runs', async (t) => {
+  const plate = await open(t, phone, 'consistency/partition/', 'oversold');
+  await plate.button('full-screen').tap();
+  await plate.page.waitForFunction(() => document.fullscreenElement);
+  await seen(plate.root.locator('.plate-title, .row button'));
+  await plate.root.locator('.to-attack').tap();
+  await plate.root.locator('.attack-found').waitFor();
+  await seen(plate.root.locator('.attack-verdict, .attack-found, .attack-plan, .tiles, .attack-see'));
+});
+
+test('both menus reconnect a machine that is cut off, and only that one', async (t) => {
+  const plate = await open(t, phone, pages.home, 'home');
+  await plate.press('heal');
+  for (const [name, command] of [['A', 'isolate'], ['B', 'isolate'], ['A', 'reconnect'], ['B', 'menu']]) {
+    await plate.node(name).tap();
+    await plate.button(command).tap();
+  }
+  await plate.until('B alone', ({ links }) => Object.entries(links).every(([ends, cut]) => ends.includes('B') === (cut === 'both')));
+  await plate.root.locator('.menu').getByRole('button', { name: 'Reconnect' }).tap();
+  await plate.until('no cut', ({ links }) => Object.values(links).every((cut) => cut === 'none'));
+});

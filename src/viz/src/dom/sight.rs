@@ -50,3 +50,14 @@ pub fn show_picture_above_sheet(figure: &Element) {
         bring_back_picture(figure);
     }
 }
+
+/// Scrolls a part of the open sheet up to the tabs, unless it already starts in the sheet's upper half.
+pub fn show_in_sheet(figure: &Element, selector: &str) {
+    let [Some(panel), Some(head), Some(part)] = [".closer", ".closer-head", selector].map(|it| find(figure, it)) else {
+        return;
+    };
+    let below_tabs = (part.get_bounding_client_rect().top() - head.get_bounding_client_rect().bottom()) as i32;
+    if !(0..(panel.client_height() - head.client_height()) / 2).contains(&below_tabs) {
+        panel.set_scroll_top(panel.scroll_top() + below_tabs);
+    }
+}

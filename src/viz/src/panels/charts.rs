@@ -34,9 +34,10 @@ const TABLE_ROWS_MAX: i64 = 8;
 #[must_use]
 pub fn render_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
+    let has_data = |chart: &Chart| chart.series.iter().any(|series| !series.points.is_empty());
     state.with_charts(|charts| {
         html! {
-            @for chart in charts.iter().filter(|chart| chart.series.iter().any(|series| !series.points.is_empty())) {
+            @for chart in charts.iter().filter(|chart| has_data(chart)) {
                 div.chart role="group" aria-label=(chart.title) {
                     div.chart-head {
                         p.panel-title { (chart.title) " " span { (chart.unit) } }
@@ -47,6 +48,7 @@ pub fn render_charts(state: &LabState) -> Markup {
                 }
             }
             @if charts.is_empty() { p.quiet { "Nothing is measured in this system." } }
+            @else if !charts.iter().any(has_data) { p.quiet { "Nothing has been measured yet. Play the lab to fill the charts." } }
         }
     })
 }

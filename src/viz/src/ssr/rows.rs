@@ -131,7 +131,7 @@ fn render_footer(state: &LabState) -> Markup {
                 button.btn.is-quiet type="button" data-do="network" data-network aria-pressed="false" disabled title="Show the machines, their links and the messages" { "Network" }
             } @else if state.allows_cuts() {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
-                span.how-to-cut.only-narrow { "Swipe across links to cut, or circle a machine" }
+                span.how-to-cut.only-narrow { "To cut, swipe sideways on a link, or circle a machine" }
             }
             (transport::render_speed_select(state))
             @if state.lesson_text.attack.is_offered(&state.snapshot.get().view) && state.lab().size != Size::Hero {

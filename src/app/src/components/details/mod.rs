@@ -128,6 +128,7 @@ fn DetailsPanel() -> impl IntoView {
         <div class="closer-all" data-component>
             <div class="closer-head">
                 <nav class="tabs" aria-label="Details and settings" hidden=is_attacking>{tabs}</nav>
+                <p class="closer-title only-narrow" aria-hidden="true" hidden=is_attacking>"Details and settings"</p>
                 <h3 class="closer-title" hidden=move || !is_attacking()>{Sheet::Attack.title()}</h3>
                 <TabButton tab=Tab::Share class="btn is-quiet is-icon" attr:aria-label="Share" attr:title="Share"><Icon name="share"/></TabButton>
                 <button class="btn is-quiet" type="button" data-do="closer" on:click=move |_| lab.send(DetailsCommand::Close)>
@@ -282,20 +283,15 @@ fn set_open_sheet(handle: &LabHandle, sheet: Option<Sheet>) {
     handle.state.refresh();
 }
 
-/// Scrolls a sheet and its tab into view, and focuses the sheet.
+/// Scrolls a sheet into view, and focuses it.
 fn scroll_to_sheet(panel: &Element, sheet: Sheet) -> Option<()> {
-    let main = sheet.tab().main_sheet();
     let section =
         find(panel, &format!("[data-sheet={}]", sheet.id())).or_else(|| find(panel, "[data-sheet]:not([hidden])"))?;
     focus_without_scrolling(&section);
     panel.set_scroll_top(0);
-    if sheet != main {
+    if sheet != sheet.tab().main_sheet() {
         let head = find(panel, ".closer-head")?.get_bounding_client_rect();
         panel.set_scroll_top((section.get_bounding_client_rect().top() - head.bottom()) as i32);
     }
-    // On a phone the tabs are one row that scrolls sideways.
-    let (tabs, tab) = (find(panel, ".tabs")?, find(panel, &format!(".tabs [data-tab={}]", main.id()))?);
-    let from_left = (tab.get_bounding_client_rect().left() - tabs.get_bounding_client_rect().left()) as i32;
-    tabs.set_scroll_left(tabs.scroll_left() + from_left - (tabs.client_width() - tab.client_width()) / 2);
     Some(())
 }

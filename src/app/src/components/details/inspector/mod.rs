@@ -8,7 +8,8 @@ use model::view::{CauseStep, EventKind};
 use model::words::describe_cause_link;
 use sim::{EventId, ProcessId, Time};
 use viz::dom::number::whole_ms;
-use viz::lab::sheet::INSPECTOR_CHUNK;
+use viz::dom::sight;
+use viz::lab::sheet::{INSPECTOR_CHUNK, Sheet};
 use viz::lab::state::{LabState, Selection};
 use viz::live::chunks;
 use viz::panels::legend;
@@ -47,6 +48,7 @@ pub(super) fn Inspector() -> impl IntoView {
     });
     let is_loading = move || lab.with(|state| state.selection.get() != Selection::Nothing && lazy_views().is_none());
     let shows_key = move || lab.with(|state| state.selection.get() == Selection::Nothing && lazy_views().is_some());
+    scroll_to_selections();
     view! {
         <div class="inspector">
             <div data-part="inspector">
@@ -57,6 +59,36 @@ pub(super) fn Inspector() -> impl IntoView {
             <div data-part="why">{lab.reactive_view(|state| (lazy_views()?.causes)(state))}</div>
         </div>
     }
+}
+
+/// Scrolls past the run's overview when the sheet is opened with a selection, or when one is made in the picture.
+fn scroll_to_selections() {
+    let lab = use_lab();
+    let is_loaded = Memo::new(move |_| lab.with(|_| lazy_views().is_some()));
+    let selection = Memo::new(move |_| lab.with(|state| state.selection.get()));
+    let open_sheet = lab.with_untracked(|state| state.open_sheet.clone());
+    let scroll_to = move |selector: &'static str| {
+        let figure = lab.handle().figure.clone();
+        request_animation_frame(move || sight::show_in_sheet(&figure, selector));
+    };
+    Effect::new(move || {
+        if open_sheet.get() == Some(Sheet::Machines) && is_loaded.get() {
+            match selection.get_untracked() {
+                Selection::Nothing => {}
+                Selection::Event(_) => scroll_to(".inspector .why"),
+                _ => scroll_to(".inspector"),
+            }
+        }
+    });
+    // Events are selected in the sheet itself, which must not move under the pointer.
+    Effect::new(move || {
+        if !matches!(selection.get(), Selection::Nothing | Selection::Event(_))
+            && lab.with_untracked(|state| state.open_sheet.get() == Some(Sheet::Machines))
+            && lab.handle().find(".logs-sheet:focus-within").is_none()
+        {
+            scroll_to(".inspector");
+        }
+    });
 }
 
 #[component]
