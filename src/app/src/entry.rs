@@ -15,8 +15,7 @@ use viz::live::{controls, frame};
 use viz::panels::{curves, drawings};
 use viz::stage::illustration::{ILLUSTRATE, Illustrate};
 use viz::stage::parts::Part;
-use viz::stage::scenes;
-use viz::stage::scenes::ring::queues;
+use viz::stage::{key, picture, scenes};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{File, HtmlElement};
@@ -44,9 +43,9 @@ macro_rules! split_points {
 split_points! {
     controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
-        &[("drawing", drawings::render_stage_replacement), ("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", queues::draw_request_queues)];
+        &[("drawing", drawings::render_stage_replacement), ("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", picture::draw_request_queues)];
     scenes: &'static (Illustrate, &'static [Part]) =
-        &(scenes::draw_scene, &[("scene-key", scenes::render_scene_legend), ("figures", scenes::render_scene_statistics)]);
+        &(scenes::draw_scene, &[("scene-key", key::render_scene_legend), ("figures", scenes::render_scene_statistics)]);
     details: &'static DetailsChunk = &details::CHUNK;
     menus: OpenMenu = menus::open;
     history: fn(&HtmlElement) -> Result<(), JsValue> = history_editor::mount;

@@ -308,7 +308,7 @@ impl Builder<'_, '_, '_> {
             match self.action(spec.get_ref(), &spec.span()) {
                 Some(Action::Request { to, op }) if op.key().is_some() => requests.push(Action::Request { to, op }),
                 Some(_) => {
-                    self.wrong(&spec.span(), "this isn't a client's request", "use one such as `write` or `read`")
+                    self.wrong(&spec.span(), "this isn't a client's request", "use one such as `write` or `read`");
                 }
                 None => {}
             }

@@ -13,7 +13,6 @@ use crate::ssr::rows::{
     render_stage,
 };
 use crate::stage::parts::render_live_region;
-use crate::stage::scenes::ring::queues;
 use crate::stage::{key, picture, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
@@ -44,9 +43,9 @@ pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
         "drawing" => drawings::render_stage_replacement(state),
         "stage" => picture::draw_stage(state),
         "key" => key::render_legend(state),
-        "scene-key" => scenes::render_scene_legend(state),
+        "scene-key" => key::render_scene_legend(state),
         "figures" => scenes::render_scene_statistics(state),
-        "work" => queues::draw_request_queues(state),
+        "work" => picture::draw_request_queues(state),
         "strip" => drawings::render_strip_below_picture(state),
         "stakes" => stakes::render_business_impact(state),
         "line" => timeline::line::draw_static_timeline(state),

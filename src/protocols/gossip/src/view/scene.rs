@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::view::scene::{Belief, GossipNode, GossipView, ProbeView};
-use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
+use sim::{ProcessId, Span, Time, Timeline, World};
 
 use super::node;
 use crate::{Gossip, Node};
@@ -41,18 +41,8 @@ pub(super) fn view(system: &Gossip, timeline: &Timeline<Gossip>) -> GossipView {
 
 /// Returns the time of the first fault, or else the present.
 fn undisturbed_until(timeline: &Timeline<Gossip>) -> Time {
-    let is_fault = |kind: &sim::EventKindOf<Gossip>| {
-        matches!(
-            kind,
-            EventKind::Crashed { .. }
-                | EventKind::Paused { .. }
-                | EventKind::Cut { .. }
-                | EventKind::Slowed { .. }
-                | EventKind::Shaped { .. }
-        )
-    };
-    let now = timeline.now();
-    timeline.trace().between(Time::ZERO, now).find(|event| is_fault(&event.kind)).map_or(now, |fault| fault.at)
+    let faults = timeline.script().iter().filter(|step| step.action.does_harm());
+    faults.map(|fault| fault.at).fold(timeline.now(), Time::min)
 }
 
 /// Groups the healthy nodes, largest group first. Two are in one group if either lists the other as a member.

@@ -15,6 +15,7 @@ use crate::canvas::TextStyle;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::{self, draw_legend_symbol};
+use crate::stage::scenes;
 
 /// The width of a symbol with the space after it, and the space between entries, as in `style/lab/key.css`.
 const SYMBOL_WIDTH: f32 = 21.0;
@@ -89,8 +90,12 @@ pub(crate) fn render_legend(state: &LabState) -> Markup {
     render_entries(state, &symbols::visible_entries(state, &state.snapshot.get()))
 }
 
-/// Draws the key of a scene that has these marks now.
-pub(crate) fn render_scene_marks(state: &LabState, marks: &[(Markup, String)]) -> Markup {
+/// Draws the key of any other scene.
+pub fn render_scene_legend(state: &LabState) -> Markup {
+    render_scene_marks(state, &scenes::visible_marks(state))
+}
+
+fn render_scene_marks(state: &LabState, marks: &[(Markup, String)]) -> Markup {
     render_entries(state, &scene_entries(marks))
 }
 

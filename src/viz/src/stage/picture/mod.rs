@@ -34,7 +34,7 @@ use crate::stage::client::Person;
 use crate::stage::illustration::{self, Illustration, Overlay};
 use crate::stage::layout::{LinkGeometry, MAP_ARRANGEMENT, ProcessArea, RowLayout, Scene};
 use crate::stage::scenes::replicas::{ReplicaScene, writer_colour_class};
-use crate::stage::scenes::ring::{RingScene, draw_server_mark};
+use crate::stage::scenes::ring::{RingScene, draw_server_mark, queues};
 use crate::stage::{message, node, stream, words};
 
 /// The input for drawing the stage, derived from the snapshot, selection, picked sides and viewport.
@@ -281,6 +281,13 @@ impl Picture {
 #[must_use]
 pub(crate) fn draw_stage(state: &LabState) -> Markup {
     html! { @for (frame, which) in viewports(state) { (Picture::of(state, frame, None).draw_svg(which)) } }
+}
+
+/// Draws the overlay for each viewport.
+#[must_use]
+pub fn draw_request_queues(state: &LabState) -> Markup {
+    let (snapshot, all) = (state.snapshot.get(), state.server_requests());
+    html! { @for (frame, which) in viewports(state) { (queues::draw_overlay(&all, &snapshot.view, frame, which)) } }
 }
 
 /// Returns a live lab's layout, for hit testing. It has no links while an illustration is loading.

@@ -20,7 +20,7 @@ mod merge;
 mod pipeline;
 mod program;
 pub(crate) mod replicas;
-pub mod ring;
+pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
 #[cfg(test)]
@@ -41,7 +41,6 @@ use self::scene_canvas::SceneCanvas;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::Illustration;
-use crate::stage::key::render_scene_marks;
 
 /// The marks of the scene that was drawn last, so that its key needn't draw it again during playback.
 #[derive(Default)]
@@ -105,13 +104,12 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     }
 }
 
-/// Draws the key of the marks that are in the scene.
-pub fn render_scene_legend(state: &LabState) -> Markup {
+/// Returns the marks that are in the scene, each with its meaning.
+pub(crate) fn visible_marks(state: &LabState) -> Vec<(Markup, String)> {
     let drawn = state.extensions.get_or_default::<RefCell<DrawnMarks>>().take();
-    let marks = if state.playing.get() && drawn.at == Some(state.snapshot.get().view.at) {
+    if state.playing.get() && drawn.at == Some(state.snapshot.get().view.at) {
         drawn.marks
     } else {
         illustrate(state, state.viewport.get()).map(|illustration| illustration.legend_entries).unwrap_or_default()
-    };
-    render_scene_marks(state, &marks)
+    }
 }

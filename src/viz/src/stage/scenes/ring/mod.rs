@@ -5,7 +5,7 @@
 mod areas;
 mod label;
 mod log;
-pub mod queues;
+pub(crate) mod queues;
 mod server;
 #[cfg(all(test, feature = "ssr"))]
 mod tests;

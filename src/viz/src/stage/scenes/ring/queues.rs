@@ -18,7 +18,6 @@ use crate::dom::number::{Coord, sin_cos};
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::layout::Scene;
-use crate::stage::picture as stage;
 
 /// The most arcs on a ring. With a larger capacity, each arc represents several requests.
 const ARCS_MAX: u32 = 60;
@@ -30,13 +29,6 @@ const PITCH_MAX: f32 = 18.0;
 const DOT_MAX: f32 = 10.0;
 /// The row counts that a queue can have.
 const QUEUE_ROW_COUNTS: [u32; 8] = [1, 2, 4, 5, 10, 16, 20, 25];
-
-/// Draws the overlay for each viewport.
-#[must_use]
-pub fn draw_request_queues(state: &LabState) -> Markup {
-    let (snapshot, all) = (state.snapshot.get(), state.server_requests());
-    html! { @for (frame, which) in stage::viewports(state) { (draw_overlay(&all, &snapshot.view, frame, which)) } }
-}
 
 /// Draws the overlay for one viewport, or nothing if `all` is empty.
 pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport, which: &str) -> Markup {
