@@ -152,3 +152,9 @@ test('both menus reconnect a machine that is cut off, and only that one', async 
   await plate.root.locator('.menu').getByRole('button', { name: 'Reconnect' }).tap();
   await plate.until('no cut', ({ links }) => Object.values(links).every((cut) => cut === 'none'));
 });
+
+test("the playground's hints are drawn for the live map", async (t) => {
+  const plate = await open(t, laptop, 'playground/', 'playground');
+  const sizes = () => plate.root.locator('.stage-svg:visible, [data-hints] svg').evaluateAll((all) => all.map((svg) => svg.getAttribute('viewBox')));
+  await until('one size', sizes, (all) => all.length > 1 && new Set(all).size === 1);
+});

@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 use lesson::Size;
 use sim::{Action, ProcessId, Span, Time};
 
+use super::hints::draw_usage_hints;
 use super::map::{self, Map};
 use super::places::Places;
-use super::poster::draw_usage_hints;
 use crate::canvas::audit::audit;
 use crate::lab::fixture::{two_leaders_lab, unscripted_lab};
 use crate::lab::state::LabState;
@@ -72,5 +72,5 @@ fn the_map_is_legible_at_every_size() {
 #[test]
 fn the_hints_have_room_on_the_first_map() {
     let state = start(["A", "B", "C", "D", "E"].map(str::to_owned).to_vec());
-    assert_eq!(audit(|| map::draw_over_stage(&state, Viewport::MAP, "", &draw_usage_hints)).1, [""; 0]);
+    assert_eq!(audit(|| draw_usage_hints(&state, Viewport::MAP)).1, [""; 0]);
 }

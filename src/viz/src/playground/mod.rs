@@ -1,5 +1,6 @@
 //! The playground's model: the sentence that describes a scenario, and the map on which distance is delay. See `README.md`.
 
+pub mod hints;
 pub mod map;
 pub mod places;
 #[cfg(feature = "ssr")]

@@ -5,19 +5,18 @@ use maud::{Markup, html};
 use registry::Scenario;
 use sim::Time;
 
+use super::hints::draw_usage_hints;
 use super::map::{self, Map};
 use super::places::Places;
 use super::presentation::{self, PLAYGROUND_LAB_ID};
 use super::sentence::Sentence;
-use crate::canvas::{Anchor, Canvas, Label, TextStyle, Wording, point};
 use crate::dom::icon::icon;
-use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::ssr::poster::POSTER_HOOKS;
 use crate::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
 use crate::ssr::skeleton;
-use crate::stage::layout::{MAP_ARRANGEMENT, Scene};
+use crate::stage::layout::MAP_ARRANGEMENT;
 use crate::stage::picture::viewports;
 
 /// A protocol's default lab in the playground.
@@ -83,23 +82,7 @@ fn render_poster_part(state: &LabState, part: &str) -> Markup {
     let scenario = &state.lab().scenario;
     html! {
         div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(state, scenario, frame, None, which)) } }
-        @if map::current().is_some() { div.map-over.needs-script data-hints { (map::draw_over_stage(state, Viewport::MAP, "only-wide", &draw_usage_hints)) } }
-    }
-}
-
-/// Draws hints for first-time readers, each with a line to where it can be tried.
-pub(super) fn draw_usage_hints(scene: &Scene, canvas: &mut Canvas) {
-    let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return };
-    let (link, style) = (first.lerp(fifth, 0.5), TextStyle::NAME.class("muted"));
-    let (below, beside) = (point(link.x - 6.0, link.y + 48.0), point(fourth.x + 58.0, fourth.y - 86.0));
-    let hints = [
-        (["drag across links", "to cut them"], below, "q-8-20 4-40", point(below.x - 44.0, below.y + 20.0)),
-        (["drag a node:", "the farther, the slower"], beside, "q-28 8-36 38", point(beside.x + 8.0, beside.y)),
-    ];
-    for ([first_line, second_line], from, curve, at) in hints {
-        canvas.path("map-hint-line", &format!("M{} {}{curve}", Coord(from.x), Coord(from.y)));
-        let label = Label::of(Wording::new(style, first_line).line(style, second_line));
-        canvas.label(label.at(Anchor::start(at)).at(Anchor::start(point(at.x - 16.0, at.y + 8.0))).required());
+        @if map::current().is_some() { div.map-over.needs-script data-hints { (draw_usage_hints(state, Viewport::MAP)) } }
     }
 }
 

@@ -18,6 +18,7 @@ use viz::lab::sheet::Sheet;
 use viz::lab::state::{LabState, Selection};
 use viz::live::mount::{mount_lab, mounted_handle, unmount_lab};
 use viz::live::{frame, motion};
+use viz::playground::hints::draw_usage_hints;
 use viz::playground::map::{self, Map};
 use viz::playground::places::{self, Places};
 use viz::playground::presentation;
@@ -461,6 +462,9 @@ impl Playground {
             "[data-map]",
             &map::draw_overlay(state, &scenario, state.viewport.get_untracked(), process, "is-live"),
         );
+        if self.find_element("[data-hints]").is_some() {
+            self.set_inner_html_at("[data-hints]", &draw_usage_hints(state, state.viewport.get_untracked()));
+        }
         let reconfigures = state.with_run(|run| run.supports(&Op::Admin(Admin::Remove(ProcessId(0)))));
         self.selection.set(SelectionTools {
             name: process
