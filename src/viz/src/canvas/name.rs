@@ -55,9 +55,7 @@ impl Wording {
     /// Returns a name in one line. In one like `c1`, the number is a subscript.
     pub(crate) fn name(style: TextStyle, name: &str) -> Self {
         match name.split_at(name.len() - trailing_digits(name).len()) {
-            (letter, number) if letter.len() == 1 => {
-                Self::new(style, letter).then(TextStyle::SMALL_NAME.class("subscript"), number)
-            }
+            (letter, number) if letter.len() == 1 => Self::new(style, letter).then(TextStyle::SUBSCRIPT, number),
             _ => Self::new(style, name),
         }
     }

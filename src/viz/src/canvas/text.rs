@@ -54,6 +54,8 @@ pub(crate) struct TextStyle {
     pub(super) face: Face,
     /// How many px larger it is than a plain label.
     extra_size: u8,
+    /// How many px its baseline is lowered.
+    pub(super) baseline_shift: u8,
     pub(super) classes: [&'static str; 3],
 }
 
@@ -69,13 +71,15 @@ impl TextStyle {
     /// A process's name, and the same where space is tight.
     pub(crate) const NAME: Self = Self::SMALL_NAME.larger(2);
     pub(crate) const SMALL_NAME: Self = Self::of(Face::Italic).larger(1);
+    /// The number in a name such as `c1`.
+    pub(crate) const SUBSCRIPT: Self = Self { baseline_shift: 2, ..Self::SMALL_NAME.class("subscript") };
     /// A name of one letter, in a large mark.
     pub(crate) const INITIAL: Self = Self::NAME.larger(6);
     /// The figure that a picture is about.
     pub(crate) const TOTAL: Self = Self::of(Face::Display).larger(13);
 
     const fn of(face: Face) -> Self {
-        Self { face, extra_size: 0, classes: [""; 3] }
+        Self { face, extra_size: 0, baseline_shift: 0, classes: [""; 3] }
     }
 
     pub(crate) const fn larger(self, px: u8) -> Self {

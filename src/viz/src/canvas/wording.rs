@@ -112,8 +112,13 @@ impl Wording {
                 _ => "\" text-anchor=\"end\"",
             });
             line[0].write_style_and_text(out, metrics);
-            for span in &line[1..] {
+            for (previous, span) in line.iter().zip(&line[1..]) {
                 out.push_str("<tspan");
+                if span.style.baseline_shift != previous.style.baseline_shift {
+                    out.push_str(" dy=\"");
+                    write_coord(out, f32::from(span.style.baseline_shift) - f32::from(previous.style.baseline_shift));
+                    out.push('"');
+                }
                 span.write_style_and_text(out, metrics);
                 out.push_str("</tspan>");
             }

@@ -40,5 +40,6 @@ fn draw_hint(canvas: &mut Canvas, [first, second]: [&'static str; 2], from: Poin
     canvas.path("map-hint-line", &format!("M{} {}{curve}", Coord(from.x), Coord(from.y)));
     let near = |x: f32, y: f32| Anchor::start(point(at.x + x, at.y + y));
     let label = Label::of(Wording::new(style, first).line(style, second));
-    canvas.label(label.at(near(0.0, 0.0)).at(near(-16.0, 8.0)).at(near(-64.0, -8.0)).at(near(-32.0, -24.0)).required());
+    canvas
+        .label(label.at(near(0.0, 0.0)).at(near(-16.0, 8.0)).at(near(-64.0, -20.0)).at(near(-32.0, -24.0)).required());
 }

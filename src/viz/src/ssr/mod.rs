@@ -1,6 +1,7 @@
 //! Prerenders a lab's figure.
 
-#[cfg(all(test, feature = "ssr"))]
+#[cfg(test)]
+#[cfg(feature = "ssr")]
 pub(crate) mod layout_test;
 #[cfg(feature = "ssr")]
 pub(crate) mod poster;

@@ -3,7 +3,8 @@
 //! A mark is listed only once it has appeared, but room is kept for the marks that the lesson is going to need.
 
 mod symbols;
-#[cfg(all(test, feature = "ssr"))]
+#[cfg(test)]
+#[cfg(feature = "ssr")]
 mod tests;
 
 use core::cell::RefCell;

@@ -45,7 +45,7 @@ pub(crate) fn cut_side_index(cut: &CutSpan, id: ProcessId) -> Option<usize> {
 pub(super) fn draw_lanes(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
     let story = &*snapshot.overview;
     let mut write_name = |name, class, y| {
-        canvas.styled_text(Anchor::end(point(axis.left - 5.0, y)), &lane_name(name, class, &snapshot.view.nodes))
+        canvas.styled_text(Anchor::end(point(axis.left - 5.0, y)), &lane_name(name, class, &snapshot.view.nodes));
     };
     for (row, &i) in plan.lane_order.iter().enumerate() {
         write_name(&story.server_lanes[i].name, "", plan.lane_y(row));

@@ -12,7 +12,7 @@ const NAME_WIDTH_MAX: f32 = 104.0;
 pub(crate) fn lane_name(name: &str, class: &'static str, servers: &[NodeView]) -> Wording {
     let ((letter, number), small) = (split_letter_and_subscript(name), TextStyle::SMALL_NAME.class(class));
     if letter.len() == 1 && (number.is_empty() || number.parse::<u16>().is_ok()) {
-        Wording::new(TextStyle::NAME.larger(1).class(class), letter).then(small.class("subscript"), number)
+        Wording::new(TextStyle::NAME.larger(1).class(class), letter).then(TextStyle::SUBSCRIPT.class(class), number)
     } else {
         // A name from a file can be of any length, and `abbreviate` tries each shorter one.
         let name = name.char_indices().nth(64).map_or(name, |(end, _)| &name[..end]);

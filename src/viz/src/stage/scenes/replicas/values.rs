@@ -107,7 +107,7 @@ impl ReplicaScene {
             add(TextStyle::STRONG, &[&text, key], if policy.is_some() { 23.0 } else { 9.0 });
             match policy {
                 Some(_) if values.replicas.iter().any(|replica| replica.versions[nth].len() > 1) => {
-                    add(TextStyle::FAULT, &["conflict"], 9.0)
+                    add(TextStyle::FAULT, &["conflict"], 9.0);
                 }
                 Some(true) => add(TextStyle::FAINT, &["asks the home", "via home"], 9.0),
                 Some(false) => add(TextStyle::FAINT, &["writes locally", "local"], 9.0),
