@@ -1,5 +1,7 @@
 //! A label before it is placed: what it can say, where it can stand, and how much it matters.
 
+use std::rc::Rc;
+
 use super::anchor::Anchor;
 use super::geometry::{Rect, point};
 use super::text::TextStyle;
@@ -19,7 +21,8 @@ pub(crate) enum Priority {
 /// Words that the canvas places. It takes the first wording that fits at any anchor, and drops the label if none does.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Label {
-    pub(super) wordings: Vec<Wording>,
+    /// Shared, because the stage copies its unchanged labels into each frame.
+    pub(super) wordings: Rc<Vec<Wording>>,
     pub(super) anchors: Vec<Anchor>,
     pub(super) priority: Priority,
     pub(super) area: Option<Rect>,
@@ -39,7 +42,7 @@ impl Label {
 
     pub(crate) fn of(wording: Wording) -> Self {
         let label = Self {
-            wordings: Vec::new(),
+            wordings: Rc::default(),
             anchors: Vec::new(),
             priority: Priority::Normal,
             area: None,
@@ -56,7 +59,7 @@ impl Label {
     /// Adds a wording, for where the earlier ones don't fit.
     pub(crate) fn or(mut self, wording: Wording) -> Self {
         if !wording.is_empty() {
-            self.wordings.push(wording);
+            Rc::make_mut(&mut self.wordings).push(wording);
         }
         self
     }

@@ -23,7 +23,7 @@ mod wording;
 use maud::{Markup, PreEscaped, html};
 
 pub(crate) use self::anchor::Anchor;
-use self::fingerprint::{fingerprint, hash_text};
+use self::fingerprint::fingerprint;
 pub use self::geometry::{Point, point};
 pub(crate) use self::geometry::{Rect, closest_on_segment, intersection_fraction, line_path, side_of_line};
 pub(crate) use self::label::{Label, Priority};
@@ -138,11 +138,9 @@ impl Canvas {
 
     /// Adds a label. Returns its index in the result of [`Self::place_labels`].
     pub(crate) fn label(&mut self, mut label: Label) -> usize {
-        // Without a key of its own, a label is known by its words, apart from their numbers.
+        // Without a key of its own, a label is known by its words.
         if label.key == 0 {
-            let mut words = label.wordings.first().map(Wording::plain_text).unwrap_or_default();
-            words.retain(|letter| !letter.is_ascii_digit());
-            label.key = hash_text(&words);
+            label.key = label.wordings.first().map_or(0, Wording::hash_words);
         }
         while self.labels.iter().any(|other| other.key == label.key) {
             label.key = label.key.wrapping_add(1);

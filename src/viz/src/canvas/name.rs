@@ -110,7 +110,7 @@ fn contrasting_forms(name: &str, rivals: &[&str]) -> Vec<String> {
     }
     let common = rivals.iter().map(|rival| common_prefix_len(name, rival)).max().unwrap_or(0);
     for lead in [name[..common].chars().next(), None] {
-        let letters = name[common..].chars().filter(|letter| letter.is_alphanumeric());
+        let letters = name[common..].chars().filter(|letter| is_in_word(*letter));
         forms.extend(letters.map(|letter| lead.into_iter().chain([letter]).collect::<String>()));
     }
     forms
@@ -119,8 +119,13 @@ fn contrasting_forms(name: &str, rivals: &[&str]) -> Vec<String> {
 /// Returns the first letter of each word, and the number at the end: `pd2`, of `payments-db-2`.
 fn initials(name: &str) -> String {
     let number = trailing_digits(name);
-    let words = name[..name.len() - number.len()].split(|letter: char| !letter.is_alphanumeric());
+    let words = name[..name.len() - number.len()].split(|letter| !is_in_word(letter));
     words.filter_map(|word| word.chars().next()).chain(number.chars()).collect()
+}
+
+/// Unlike `char::is_alphanumeric`, this adds no Unicode tables to the code that a lab waits for.
+const fn is_in_word(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || !letter.is_ascii()
 }
 
 fn common_prefix_len(one: &str, other: &str) -> usize {
@@ -153,7 +158,7 @@ fn distinctive_part<'a>(name: &str, all: impl Iterator<Item = &'a str>) -> &str 
     let stem = name.len() - trailing_digits(name).len();
     // Names that differ only in their final number are told apart by that.
     let common = all.map(|other| common_prefix_len(name, other)).filter(|common| *common < stem).max().unwrap_or(0);
-    let word = name[..common].trim_end_matches(char::is_alphanumeric).len();
+    let word = name[..common].trim_end_matches(is_in_word).len();
     &name[if common - word < SHARED_PREFIX_CHARS { word } else { common }..]
 }
 

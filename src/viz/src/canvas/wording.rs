@@ -3,6 +3,7 @@
 use maud::{Markup, PreEscaped, Render};
 
 use super::anchor::Anchor;
+use super::fingerprint::fingerprint;
 use super::geometry::{Point, Rect, point};
 use super::text::{Metrics, TextStyle};
 use crate::dom::number::write_coord;
@@ -65,6 +66,13 @@ impl Wording {
         self.spans.is_empty()
     }
 
+    /// Hashes its words, apart from their numbers.
+    pub(super) fn hash_words(&self) -> u64 {
+        let bytes = self.spans.iter().flat_map(|span| span.text.bytes()).filter(|byte| !byte.is_ascii_digit());
+        bytes.fold(0, |all, byte| fingerprint(&[all, byte.into()]))
+    }
+
+    #[cfg(test)]
     pub(super) fn plain_text(&self) -> String {
         self.spans.iter().map(|span| &*span.text).collect()
     }
@@ -100,6 +108,7 @@ impl Wording {
 
     /// Writes a `text` element for each line. `align` is 0 for left, 0.5 for centred and 1 for right.
     pub(super) fn write(&self, out: &mut String, metrics: Metrics, bounds: Rect, align: f32) {
+        out.reserve(128 * self.spans.len());
         let mut top = bounds.top;
         for (line, font_size) in self.lines(metrics) {
             out.push_str("<text x=\"");

@@ -16,6 +16,7 @@ use crate::live::{buttons, input, menus, motion, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
 use crate::stage::command::{Command, DetailsCommand};
 use crate::stage::handle::LabHandle;
+use crate::stage::key;
 use crate::stage::parts::Part;
 use crate::stage::timeline::line;
 use crate::stage::{stakes, transport};
@@ -25,6 +26,7 @@ const PARTS: &[Part] = &[
     ("sides", sides::render_side_picker),
     ("chosen", menu::render_short_menu),
     ("stakes", stakes::render_business_impact),
+    ("key", key::render_legend),
     ("acts", line::draw_actions_layer),
     ("why-short", why::render_short_answer),
     ("words", text_view::render_state_description),

@@ -25,7 +25,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
         ToolCommand::Reconnect(id) => state.reconnect(id),
         ToolCommand::ToggleSelected(id) if menu::short_target(state) == Some(Selection::Process(id)) => {
-            deselect(handle)
+            deselect(handle);
         }
         ToolCommand::ToggleSelected(id) => menu::open_short(state, Selection::Process(id)),
         ToolCommand::PerformMove(nth) => {

@@ -8,7 +8,7 @@ use reactive_graph::prelude::*;
 
 use crate::lab::state::LabState;
 use crate::stage::timeline::line;
-use crate::stage::{key, transport};
+use crate::stage::transport;
 
 /// A changing part: its `data-part` name and its draw function.
 pub type Part = (&'static str, fn(&LabState) -> Markup);
@@ -18,12 +18,8 @@ pub(crate) const TIMELINE_PARTS: &[Part] = &[("line", line::draw_static_timeline
 
 /// The parts that are drawn on mount, because the page writes to some of them until then. All other parts are in
 /// [`crate::live::chunks`].
-pub(crate) const STATUS_PARTS: &[Part] = &[
-    ("now", transport::render_status_line),
-    ("heard", render_live_region),
-    ("alarm", render_violation_alert),
-    ("key", key::render_legend),
-];
+pub(crate) const STATUS_PARTS: &[Part] =
+    &[("now", transport::render_status_line), ("heard", render_live_region), ("alarm", render_violation_alert)];
 
 /// Draws the screen reader's live region: the run's announcement and the latest notice.
 pub(crate) fn render_live_region(state: &LabState) -> Markup {

@@ -156,7 +156,10 @@ fn outcome_wordings(op: &OpSpan, end: &OpEnd) -> Vec<String> {
         Verdict::Ok if end.is_stale_read => &[&["got ", result, ": stale"], &["stale: ", result], &["stale"]],
         Verdict::Ok if result.is_empty() => &[&["confirmed", &took], &["OK", &took], &["OK"]],
         // Unquoted, a word would run on from the verb: "got paid".
-        Verdict::Ok if !end.found_nothing && result.starts_with(char::is_alphabetic) => {
+        Verdict::Ok
+            if !end.found_nothing
+                && result.starts_with(|letter| matches!(letter, 'A'..='Z' | 'a'..='z' | 'À'..'\u{2000}')) =>
+        {
             &[&["got “", result, "”", &took], &["got “", result, "”"], &["answered"]]
         }
         Verdict::Ok => &[&["got ", result, &took], &["got ", result], &["answered"]],
