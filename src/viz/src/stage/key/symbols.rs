@@ -158,7 +158,6 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
         add(client.last_outcome == Some(Verdict::Failed), LegendSymbol::Refused);
         add(client.last_outcome == Some(Verdict::Unknown), LegendSymbol::Unanswered);
     }
-    // `LabState::server_requests` needs a chunk that loads only after the legend is first drawn.
     let has_work = state.lab().scenario.protocol.tier_count() > 0;
     add(has_work, LegendSymbol::Working);
     add(has_work, LegendSymbol::Queued);

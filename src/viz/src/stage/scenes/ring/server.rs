@@ -83,7 +83,8 @@ fn draw_name_and_epoch(node: &NodeView, scene: &Scene, view: &View, canvas: &mut
             _ => String::new(),
         };
         if canvas.text_width(TextStyle::MUTED, &epoch) <= 1.8 * scene.ring_radius {
-            words = words.line(TextStyle::MUTED, &epoch);
+            // The space isn't drawn. It separates the two words for screen readers and speech input.
+            words = words.line(TextStyle::MUTED, [" ", &epoch].concat().trim_ascii_end());
         }
     }
     // A cylinder's words are below its lid.
