@@ -495,7 +495,7 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
 #[must_use]
 pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
     const POSTER_REPLACEMENTS: [(&str, &str); 6] = [
-        ("role=\"button\"", ""),
+        ("role=\"button\"", "aria-hidden=\"true\""),
         ("role=\"group\"", "role=\"img\""),
         ("tabindex=\"-1\"", ""),
         ("data-node=", "data-of="),
