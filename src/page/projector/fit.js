@@ -99,8 +99,8 @@ export const keepFitted = plate => {
     drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' || plate.querySelector('.is-drawn') ? DRAWN.most : 100);
     room = now;
     fitSentence(plate);
-    // The lab measures its timeline when it hears that the window has changed.
-    const width = plate.querySelector('.line')?.clientWidth ?? 0;
+    // The lab measures its timeline, and a history its picture, when it hears that the window has changed.
+    const width = plate.querySelector('.line, .board-picture')?.clientWidth ?? 0;
     if (width !== line) dispatchEvent(new Event('resize'));
     line = width;
   };

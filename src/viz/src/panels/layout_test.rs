@@ -73,7 +73,7 @@ fn each_history_is_legible() {
         }
         let verdicts = &Verdicts::judge(board, &board.acts);
         let picture = HistoryPicture { board, operations: &board.acts, verdicts, selected: None, is_editable: true };
-        for width in [PictureWidth::Column, PictureWidth::Narrow] {
+        for width in [PictureWidth::Column, PictureWidth::BesideAnswers, PictureWidth::Narrow] {
             faults.extend(faults_of(&format!("{}, {width:?}, {name:?}", board.id), name, &|| picture.draw(width, "")));
         }
     }

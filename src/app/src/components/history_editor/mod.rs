@@ -94,7 +94,7 @@ pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
             history,
             verdicts: Memo::new(move |_| history.with(|history| Verdicts::judge(&history.board, &history.operations))),
             hides_verdicts: RwSignal::new(find(figure, ".board-judge:not([open])").is_some()),
-            width: RwSignal::new(current_picture_width()),
+            width: RwSignal::new(current_picture_width(figure)),
             drag: RwSignal::default(),
             error: RwSignal::default(),
         };
@@ -115,8 +115,14 @@ pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
     Ok(())
 }
 
-fn current_picture_width() -> PictureWidth {
-    if matches_media("(max-width: 40rem)") { PictureWidth::Narrow } else { PictureWidth::Column }
+fn current_picture_width(figure: &Element) -> PictureWidth {
+    if matches_media("(max-width: 40rem)") {
+        PictureWidth::Narrow
+    } else if figure.class_list().contains("has-aside") {
+        PictureWidth::BesideAnswers
+    } else {
+        PictureWidth::Column
+    }
 }
 
 #[component]
@@ -208,5 +214,5 @@ fn listen_to_page(editor: Editor) {
     if let Some(verdicts) = editor.find_element(".board-judge") {
         listen(&verdicts.clone(), ev::toggle, move |_| editor.hides_verdicts.set(!verdicts.has_attribute("open")));
     }
-    listen(&window(), ev::resize, move |_| editor.width.set(current_picture_width()));
+    listen(&window(), ev::resize, move |_| editor.width.set(current_picture_width(&editor.figure.get_value())));
 }

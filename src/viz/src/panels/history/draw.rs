@@ -19,11 +19,13 @@ const BAR_HALF_HEIGHT: f32 = 15.0;
 const TOUCH_HALF_HEIGHT: f32 = 22.0;
 pub(super) const BAR_TEXT: TextStyle = TextStyle::STRONG_CODE.class("hop-text");
 
-/// The two widths at which a history is drawn.
+/// The widths at which a history is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureWidth {
     /// The text column.
     Column,
+    /// A projector, beside the answers of a room.
+    BesideAnswers,
     /// A phone.
     Narrow,
 }
@@ -33,6 +35,7 @@ impl PictureWidth {
     pub const fn px(self) -> f32 {
         match self {
             Self::Column => 588.0,
+            Self::BesideAnswers => 470.0,
             Self::Narrow => 354.0,
         }
     }
