@@ -87,10 +87,14 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);
     let (mut cuts, mut sides, mut spans) = (Vec::new(), Vec::new(), Vec::new());
+    // On a phone the first and last ring stand further right, so that their links are long enough for a finger.
+    let spread = if frame.is_narrow() && count == 5 && hub.is_none() { 7.0 } else { 0.0 };
     // Without clients, the network takes their room.
     let x = |nth| match if hub.is_some() { X_SHARES_AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
         share if view.clients.is_empty() => width * (share - 0.09),
-        share if share < 0.4 => width * share + (COLUMN_MIN - width * 0.165).max(0.0),
+        share if share < 0.4 => {
+            width * share + (COLUMN_MIN - width * 0.165).max(0.0) + if share > 0.3 { spread } else { 0.0 }
+        }
         share => width * share,
     };
     let log_left = (0..count).map(x).fold(0.0, f32::max) + ring + 13.0;
