@@ -77,7 +77,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, top: f32, bo
 /// Shades the times of stalls and cuts, and the time from the first suspicion of a crash to the first verdict.
 fn draw_shaded_periods(canvas: &mut SceneCanvas<'_>, view: &GossipView, plot: Plot) {
     let (now, at) = (canvas.view.at, |nth: usize| Time(nth as u64 * GossipSample::INTERVAL.0));
-    let mut bands: Vec<(Time, Time, &str, &[&str])> = Vec::new();
+    let mut bands: Vec<(Time, Time, &str, Priority, &[&str])> = Vec::new();
     let mut start = 0;
     for run in view.history.chunk_by(|one, next| one.is_stalled == next.is_stalled) {
         if run[0].is_stalled {
@@ -87,25 +87,32 @@ fn draw_shaded_periods(canvas: &mut SceneCanvas<'_>, view: &GossipView, plot: Pl
                 at(start),
                 at(start + run.len()).min(now),
                 "tinted t2",
+                Priority::Low,
                 if is_labelled { &["stalled"] } else { &[] },
             ));
         }
         start += run.len();
     }
     for cut in canvas.state.snapshot.get_untracked().overview.cuts.iter().filter(|cut| cut.from <= now) {
-        bands.push((cut.from, cut.to.map_or(now, |to| to.min(now)), "band", &["network cut", "cut"]));
+        bands.push((cut.from, cut.to.map_or(now, |to| to.min(now)), "band", Priority::Normal, &["network cut", "cut"]));
     }
     if let Some(first) =
         view.history.iter().position(|it| it.suspecting > 0).filter(|_| view.crashed.is_some() && view.busy.is_none())
     {
         let until = view.history.iter().position(|it| it.knowing > 0).map_or(now, at);
-        bands.push((at(first), until, "wash", &["waiting out the suspicion timeout", "suspicion timeout", "timeout"]));
+        bands.push((
+            at(first),
+            until,
+            "wash",
+            Priority::Low,
+            &["waiting out the suspicion timeout", "suspicion timeout", "timeout"],
+        ));
     }
-    for (from, to, class, words) in bands {
+    for (from, to, class, priority, words) in bands {
         let band = Rect { left: plot.x.at_time(from), right: plot.x.at_time(to), ..plot.area() };
         canvas.rect(class, point(band.left, band.top), point(band.right, band.bottom));
         let y = if view.busy.is_some() { band.top + 10.0 } else { band.bottom - (band.height() / 4.0).min(10.0) };
         let label = Label::new(TextStyle::MUTED, words).at(Anchor::middle(point(band.centre().x, y)));
-        canvas.label(label.within(band).priority(Priority::Low));
+        canvas.label(label.within(band).priority(priority));
     }
 }
