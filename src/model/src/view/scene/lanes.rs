@@ -109,6 +109,8 @@ pub struct LaneStep {
     pub takes_snapshot: bool,
     /// The program's activity from this step on, if it changes.
     pub activity: Option<Activity>,
+    /// A track whose store stops or runs again here, with the store's activity from now on.
+    pub store_change: Option<(usize, Activity)>,
     /// The item that it sends out, such as `parcel`.
     pub effect: Option<String>,
     /// Whether the window in which things can go wrong opens or closes here.

@@ -380,8 +380,7 @@ impl Builder<'_> {
             (LOCK, if is_running { label!("lock service is back") } else { label!("lock service stops") })
         };
         let tone = if is_running { Tone::Remark } else { Tone::Fault };
-        let (access, activity) = (Some((Access::Blocked, track)), Some(activity));
-        self.steps.push((None, LaneStep { text, tone, access, activity, ..LaneStep::default() }));
+        self.steps.push((None, LaneStep { text, tone, store_change: Some((track, activity)), ..LaneStep::default() }));
     }
 
     fn add_note(&mut self, at_lane: Option<usize>, note: &Note) {

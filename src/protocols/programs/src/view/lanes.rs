@@ -257,7 +257,7 @@ impl Builder<'_> {
         let text = if lane.is_some() { label!("{name} {verb}", "{verb}") } else { label!("{name} {verb}") };
         let track = self.code.rows.iter().position(|row| self.code.store_of(row) == Some(who));
         let step = self.push(lane, text, if is_stopped { Tone::Fault } else { Tone::Remark });
-        (step.access, step.activity) = (track.map(|track| (Access::Blocked, track)), lane.or(track).map(|_| activity));
+        (step.store_change, step.activity) = (track.map(|track| (track, activity)), lane.map(|_| activity));
     }
 
     fn add_note(&mut self, at_lane: Option<usize>, note: &Note) {

@@ -110,8 +110,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &LanesView) {
     let (earlier, shown) = view.steps.split_at(rows.hidden_step_count);
     let steps = rows.step_offsets.iter().map(|y| top + y).zip(shown).collect();
     // The tracks end above a closing remark, which counts the changes that they don't show.
-    let is_summary =
-        has_lock_service(view) && view.steps.last().is_some_and(|step| step.lane.is_none() && step.activity.is_none());
+    let is_summary = has_lock_service(view)
+        && view.steps.last().is_some_and(|step| step.lane.is_none() && step.store_change.is_none());
     let now = (top + rows.now_offset + 16.0).min(bottom);
     let last = rows.upcoming_offsets.iter().flatten().map(|y| top + y + 9.0).fold(now, f32::max);
     let end = if verdict.is_empty() { bottom } else { last };

@@ -15,8 +15,8 @@ pub(super) struct Outages(Vec<(f32, f32, Activity)>);
 impl Outages {
     pub(super) fn of(view: &LanesView, track: usize, timeline: &StepLayout<'_>) -> Self {
         let change = |step: &LaneStep| {
-            let (_, subject) = step.access.filter(|_| step.lane.is_none())?;
-            step.activity.filter(|_| view.tracks[subject].owners == view.tracks[track].owners)
+            let (subject, activity) = step.store_change?;
+            (view.tracks[subject].owners == view.tracks[track].owners).then_some(activity)
         };
         let mut spans = timeline.activity_spans(&change, timeline.bottom);
         spans.retain(|(.., activity)| *activity != Activity::Idle);
