@@ -114,8 +114,9 @@ pub trait RunQueries {
     /// Returns the messages sent since a time that led directly to an event, oldest first.
     fn critical_path(&self, id: EventId, since: Time) -> Vec<Hop>;
 
-    /// Returns the headline at a moment up to the cursor; `None` before anything has happened.
-    fn headline_at(&self, at: Time) -> Option<Headline>;
+    /// Returns the headline at a moment up to the cursor; `None` before anything has happened. The greater the
+    /// `slowdown` at which the run is played, the more headlines there is time to read.
+    fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
 
     /// Returns the run's memory usage.
     #[cfg(not(split))]

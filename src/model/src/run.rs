@@ -156,6 +156,11 @@ impl<C: AnyConfig> Run<C> {
         self.headline_at(self.cursor_time())
     }
 
+    /// Returns the headline at a moment up to the cursor, for a run that is played in real time.
+    pub fn headline_at(&self, at: Time) -> Option<Headline> {
+        self.paced_headline_at(at, 1)
+    }
+
     /// Returns the settings that clients can change during the run.
     pub fn live_settings(&self) -> &'static [LiveSetting] {
         self.protocol.query_chunk().expect(LOADED).live_settings
@@ -166,7 +171,7 @@ impl<C: AnyConfig> Run<C> {
         fn cause_chain(&self, id: EventId) -> Vec<CauseStep>;
         fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep>;
         fn critical_path(&self, id: EventId, since: Time) -> Vec<Hop>;
-        fn headline_at(&self, at: Time) -> Option<Headline>;
+        fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;

@@ -6,12 +6,16 @@ use super::{CompletedOp, Headline, Importance, NO_FAILURES_HEADLINE, Narrate, Na
 use crate::Outcome;
 use crate::invariants::InvariantViolation as _;
 
-/// The time to read a headline: only a more important one can replace it sooner.
-pub(super) const MIN_DISPLAY_TIME: Span = Span::from_millis(150);
+/// The real time that it takes to read a headline.
+const READING_TIME: Span = Span::from_millis(2_500);
+/// The most simulated time for which a headline holds others back, so that it doesn't fall far behind the run.
+const DISPLAY_TIME_MAX: Span = Span::from_millis(150);
 
 /// The headlines of a branch, computed on demand.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Headlines {
+    /// The time for which only a more important headline can replace one.
+    display_time: Span,
     /// The number of trace events processed.
     events: usize,
     entries: Vec<Entry>,
@@ -30,8 +34,12 @@ struct Entry {
 }
 
 impl Headlines {
-    /// Processes the events since the last call.
-    pub(crate) fn follow<P: Narrate>(&mut self, ctx: &NarrationContext<'_, P>) {
+    /// Processes the events since the last call, for a run that is played `slowdown` times slower than real time.
+    pub(crate) fn follow<P: Narrate>(&mut self, ctx: &NarrationContext<'_, P>, slowdown: u64) {
+        let display_time = Span(READING_TIME.0 / slowdown.max(1)).min(DISPLAY_TIME_MAX);
+        if display_time != self.display_time {
+            *self = Self { display_time, ..Self::default() };
+        }
         let trace = ctx.past.trace;
         for index in self.events..trace.len() {
             let id = EventId(u32::try_from(index).expect("events are numbered by a u32"));
@@ -108,7 +116,7 @@ impl Headlines {
         let from = match now {
             Some(now) if importance == Importance::Routine && now.importance > importance => return,
             Some(_) if self.is_repetition(event.at, importance, &text) => return,
-            Some(now) if !replaces(event, importance, now) => {
+            Some(now) if !replaces(event, importance, now, self.display_time) => {
                 let follows_at_once =
                     now.importance == Importance::ExternalAction && importance >= Importance::ClientImpact;
                 if !follows_at_once
@@ -116,7 +124,7 @@ impl Headlines {
                 {
                     return;
                 }
-                now.from + MIN_DISPLAY_TIME
+                now.from + self.display_time
             }
             _ => event.at,
         };
@@ -148,8 +156,8 @@ fn repeats(text: &str, shown: &str) -> bool {
 }
 
 /// Returns whether an event replaces the current headline at once.
-fn replaces<P: Narrate>(event: &Event<P>, importance: Importance, now: &Entry) -> bool {
-    let had_its_time = event.at.since(now.from) >= MIN_DISPLAY_TIME;
+fn replaces<P: Narrate>(event: &Event<P>, importance: Importance, now: &Entry, display_time: Span) -> bool {
+    let had_its_time = event.at.since(now.from) >= display_time;
     // Actions get immediate feedback, and the last of several simultaneous events speaks for all.
     let says_more = match importance {
         Importance::ExternalAction => importance == now.importance,

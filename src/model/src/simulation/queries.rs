@@ -109,10 +109,10 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         hops
     }
 
-    fn headline_at(&self, at: Time) -> Option<Headline> {
+    fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline> {
         let ctx = self.narration_context();
         let mut headlines = self.headlines[self.timeline.current()].borrow_mut();
-        headlines.follow(&ctx);
+        headlines.follow(&ctx, slowdown);
         let latest = headlines.at(at.min(self.cursor_time()))?;
         let age = self.cursor_time().since(latest.at);
         let is_stale = age >= headline::STALE_AFTER || (self.cursor_time() >= self.end_time() && age > Span::ZERO);

@@ -6,7 +6,6 @@ use model::headline::Headline;
 use sim::{EventId, Time};
 
 use super::explain::event_for_sentence;
-use super::headline::headline;
 use super::people::with_client_names;
 use super::state::{Announce, ControlHooks, LabState};
 
@@ -47,6 +46,11 @@ impl LabState {
 /// Whether the run is the lesson's, with nothing changed.
 pub(crate) fn is_lesson_scenario(state: &LabState) -> bool {
     state.scenario.with(|scenario| *scenario == state.lab().scenario)
+}
+
+/// Returns the run's headline at a moment, at the lab's own pace.
+pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
+    state.with_run(|run| run.paced_headline_at(at, state.lab().slowed.into()))
 }
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {

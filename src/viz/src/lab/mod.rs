@@ -7,7 +7,6 @@ pub mod comparison_targets;
 pub mod drive;
 mod explain;
 pub(crate) mod extensions;
-mod headline;
 pub(crate) mod hooks;
 mod judge;
 pub(crate) mod lesson_run;

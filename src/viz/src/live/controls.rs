@@ -57,7 +57,7 @@ const SEARCH_MS: f64 = 6.0;
 fn precompile_step(state: &LabState, nth: usize) -> bool {
     const WARM_UP_QUERIES: [fn(&LabState); 6] = [
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
-        |state| drop(state.with_run(|run| run.headline_at(run.cursor_time()))),
+        |state| drop(crate::lab::hooks::headline(state, state.with_run(|run| run.cursor_time()))),
         |state| drop(state.full_snapshot()),
         |state| drop(state.encoded_challenge.as_ref().map(lesson::Sealed::open)),
         |state| drop(transport::render_status_line(state)),

@@ -9,15 +9,16 @@ use crate::lab::fixture::course_labs;
 #[test]
 fn the_sentence_follows_the_clients_after_a_fault_in_slow_motion() {
     for (title, at, fault, now, words) in [
-        ("One payment", 75, Action::Crash(B.into()), 310, "for the second time"),
-        ("One copy, one response", 0, Action::Pause(A.into()), 120, "c2 gets the answer"),
+        ("One payment", 75, Action::Crash(B.into()), 310, "again"),
+        ("One copy, one response", 0, Action::Pause(A.into()), 120, "c2 reads order"),
     ] {
         let state = begun(course_labs().find(|block| block.lab.title == title).unwrap().lab.clone());
         state.seek(ms(at));
         assert!(state.apply_action(fault));
         state.seek(ms(now));
+        assert!(state.headline(ms(at + 10)).unwrap().text.starts_with("You "));
         let text = state.headline(ms(now)).unwrap().text;
-        assert!(text.starts_with("You ") && text.contains(words), "{text}");
+        assert!(text.contains(words), "{text}");
     }
 }
 
