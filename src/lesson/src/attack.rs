@@ -12,12 +12,11 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use check::hunt::{Broken, round_amounts, shrink_actions, stage, without_readers_faults};
 use model::headline::format_span;
 use model::scenario::{Scheduled, ValidationError};
-use model::view::EventKind;
 use model::words::{Names, describe_action};
 use registry::{Run, Scenario};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sim::{Action, Span};
+use sim::Span;
 
 use crate::{decode_run, encode_run};
 pub use plan::{FaultGroup, Plan, Preset, RUN_COUNTS};
@@ -128,9 +127,9 @@ fn counterexample(
     replay: Option<&Run>,
 ) -> Counterexample {
     let names = Names::of_scenario(shrunk);
-    let describe = |(nth, scheduled): (usize, &Scheduled)| {
-        let request = replay.and_then(|run| describe_request(run, &names, scheduled, &shrunk.script[..nth]));
-        let action = request.unwrap_or_else(|| describe_action(&names, &scheduled.action));
+    let describe = |scheduled: &Scheduled| {
+        let action = &scheduled.action;
+        let action = replay.map_or_else(|| describe_action(&names, action), |run| run.describe_action(action));
         format!("At {}, {action}", format_span(Span(scheduled.at.0)))
     };
     Counterexample {
@@ -140,22 +139,8 @@ fn counterexample(
         invariant: replay.and_then(|run| run.headline_at(at)?.violated_invariant).map(str::to_owned),
         facts,
         marks: Mark::all_of(shrunk),
-        actions: shrunk.script.iter().enumerate().map(describe).collect(),
+        actions: shrunk.script.iter().map(describe).collect(),
     }
-}
-
-/// Describes a request as its event does, because only the protocol knows that `take 1 from orders` places an order.
-fn describe_request(run: &Run, names: &Names, request: &Scheduled, earlier: &[Scheduled]) -> Option<String> {
-    let client_of = |it: &Scheduled| match it.action {
-        Action::Request { to: sim::Target::Process(id), .. } if it.at == request.at => Some(id),
-        _ => None,
-    };
-    let client = client_of(request)?;
-    let (asked, events) = (format!(" {} to ", names.of(client)), run.events(request.at, request.at));
-    let own = events.iter().filter(|event| event.process == Some(client) && event.kind == EventKind::ClientOp);
-    let mut tasks = own.filter_map(|event| event.text.split_once(&asked));
-    let (_, task) = tasks.nth(earlier.iter().filter(|it| client_of(it) == Some(client)).count())?;
-    Some(format!("ask{asked}{task}"))
 }
 
 /// Encodes a message between a page and its worker, or an attribute of the page. Both are of the same build.

@@ -118,6 +118,9 @@ pub trait RunQueries {
     /// `slowdown` at which the run is played, the more headlines there is time to read.
     fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
 
+    /// Describes an action in the infinitive, and a request in the protocol's own words.
+    fn describe_action(&self, action: &Action<Op>) -> String;
+
     /// Returns the run's memory usage.
     #[cfg(not(split))]
     fn memory_usage(&self) -> MemoryUsage;

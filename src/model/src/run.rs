@@ -3,7 +3,7 @@
 use core::any::Any;
 use core::ops::{Deref, DerefMut};
 
-use sim::{EventId, EventSet, ProcessId, Time};
+use sim::{Action, EventId, EventSet, ProcessId, Time};
 
 use crate::chart::{Chart, Metrics};
 use crate::chunks::AnyConfig;
@@ -174,6 +174,7 @@ impl<C: AnyConfig> Run<C> {
         fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
+        fn describe_action(&self, action: &Action<Op>) -> String;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;
         fn metrics(&self) -> Option<Metrics>;
         fn charts(&self) -> Vec<Chart>;

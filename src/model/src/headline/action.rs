@@ -3,7 +3,6 @@
 use sim::{By, Change, ClockChange, Event, EventId, EventKind as Kind, Latency, Loss, ProcessId, Share, Span};
 
 use super::{Importance, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
-use crate::op::Op;
 use crate::protocol_view::kind;
 use crate::words::{self, Names, join_with_and};
 
@@ -14,13 +13,7 @@ const GROUPING_WINDOW: Span = Span::from_millis(50);
 pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<Narration> {
     let by = event.kind.author().filter(|_| !matches!(event.kind, Kind::Refused { .. }))?;
     if let Kind::Requested { op, .. } = &event.kind {
-        let setting = P::DESCRIPTOR.live_settings.iter().find(|setting| op.key() == Some(setting.key));
-        let request = match (op, setting) {
-            (Op::Put { key, value }, Some(setting)) if words::describe_setting_change(key, value).is_none() => {
-                format!("set “{}” to {}", setting.label, value.replace('_', " "))
-            }
-            _ => words::task::<P>(ctx.names, op),
-        };
+        let request = words::describe_request::<P>(ctx.names, op);
         let text = format!("You ask {} to {request}.", ctx.name(event.process?));
         return (by == By::Reader).then(|| Narration::new(Importance::ExternalAction, text));
     }

@@ -1,6 +1,6 @@
 //! Implements [`RunQueries`] and [`BranchAndCausalityTools`], which playback doesn't need.
 
-use sim::{EventId, EventSet, ProcessId, Span, Time};
+use sim::{Action, EventId, EventSet, ProcessId, Span, Time};
 
 use super::{Simulation, entry};
 use crate::chart::{self, Chart, Metrics};
@@ -152,6 +152,11 @@ impl<P: Narrate> RunQueries for Simulation<P> {
             .traffic()
             .metrics(tip.monitor(), frontier)
             .map_or_else(Vec::new, |measures| chart::build_charts(&measures, &names, frontier))
+    }
+
+    fn describe_action(&self, action: &Action<Op>) -> String {
+        let Action::Request { to, op } = action else { return words::describe_action(&self.names, action) };
+        format!("ask {} to {}", words::target_name(&self.names, to), words::describe_request::<P>(&self.names, op))
     }
 
     fn supports(&self, op: &Op) -> bool {

@@ -33,6 +33,7 @@ pub use format::{
     count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and, with_commas,
 };
 pub use names::Names;
+pub(crate) use names::target_name;
 pub use op::{describe_admin, describe_op, describe_outcome};
 pub(crate) use op::{describe_setting_change, verdict};
 
@@ -282,4 +283,15 @@ fn clock_set(me: &str, by: By, change: ClockChange) -> String {
 /// Describes an operation in the infinitive, in its protocol's terms.
 pub(crate) fn task<P: Describe>(names: &Names, op: &Op) -> String {
     P::describe_custom_op(op).unwrap_or_else(|| describe_op(names, op))
+}
+
+/// Describes what a client is asked to do, in the infinitive. A live setting is called by its label.
+pub(crate) fn describe_request<P: Describe>(names: &Names, op: &Op) -> String {
+    let setting = P::DESCRIPTOR.live_settings.iter().find(|setting| op.key() == Some(setting.key));
+    match (op, setting) {
+        (Op::Put { key, value }, Some(setting)) if describe_setting_change(key, value).is_none() => {
+            format!("set “{}” to {}", setting.label, value.replace('_', " "))
+        }
+        _ => task::<P>(names, op),
+    }
 }

@@ -52,7 +52,7 @@ impl Names {
 }
 
 /// Names a process or a role: `A`, `the leader`, `follower 2`.
-pub(super) fn target_name(names: &Names, target: &Target) -> String {
+pub(crate) fn target_name(names: &Names, target: &Target) -> String {
     match target {
         Target::Process(id) => names.of(*id).to_owned(),
         Target::Role { role, nth: 0 } if ["leader", "primary", "monitor"].contains(&role.as_str()) => {

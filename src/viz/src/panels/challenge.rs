@@ -4,7 +4,6 @@
 use check::{Finding, Mark, Meter, Progress, Unit};
 use maud::{Markup, html};
 use model::scenario::Scheduled;
-use model::words::{Names, describe_action};
 use reactive_graph::prelude::*;
 
 use crate::dom::icon;
@@ -115,11 +114,10 @@ fn render_solution_summary(state: &LabState) -> Markup {
 
 /// Lists actions with their times.
 fn render_action_list(state: &LabState, acts: &[Scheduled], names: &[String]) -> Markup {
-    let spoken = Names::new(names.to_vec());
     html! {
         ol.deeds {
             @for act in acts {
-                li { span.at { (state.format_time(act.at)) } " " span { (words::render_narration(state, &describe_action(&spoken, &act.action), names)) } }
+                li { span.at { (state.format_time(act.at)) } " " span { (words::render_narration(state, &state.with_run(|run| run.describe_action(&act.action)), names)) } }
             }
         }
     }
