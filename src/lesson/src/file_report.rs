@@ -90,6 +90,8 @@ pub struct Strip {
 pub struct Bar {
     pub who: String,
     pub what: String,
+    /// The same without its verb, if it is a plain read or write.
+    pub operand: Option<String>,
     /// Its key, if the history has several.
     pub key: Option<String>,
     pub line: u32,

@@ -86,8 +86,10 @@ fn contradiction(history: &History, witness: &Witness) -> String {
 fn bar(history: &History, index: usize, role: Role) -> Bar {
     let op = &history.ops()[index];
     let what = report::asked(history, op);
+    let is_plain = matches!((&op.call, &op.end), (Call::Read, End::Ok(_)) | (Call::Write(_), _));
     Bar {
         who: history.processes()[op.process as usize].clone(),
+        operand: what.split_once(' ').filter(|_| is_plain).map(|(_, operand)| operand.to_owned()),
         // The page's fonts have no arrow.
         what: if matches!(op.call, Call::Cas { .. }) { what.replacen(" → ", " to ", 1) } else { what },
         key: (history.keys() > 1).then(|| history.key(op.key).to_string()),

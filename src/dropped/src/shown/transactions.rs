@@ -57,6 +57,7 @@ fn bar(history: &History, index: usize, role: Role) -> Bar {
     Bar {
         who: history.processes()[transaction.process].clone(),
         what: format!("{}{failed}: {}", name(index), Words(history).operations(index)),
+        operand: None,
         key: None,
         line: transaction.line,
         from: transaction.line - 1,

@@ -45,7 +45,7 @@ pub use replication::{
     CommitProgress, Decision, ElectionState, JointVoters, MembershipView, REPLICAS_MAX, ReadLease, Refusal,
     RemovedEntry, ReplicaView, ReplicationView,
 };
-pub use summary::{Emphasis, Figure, LivenessGoal, Summary, SummaryItem, SummaryLine};
+pub use summary::{Emphasis, Figure, LivenessGoal, Summary, SummaryItem, SummaryLine, Unit};
 pub use values::{LostWrite, QuorumOp, QuorumResponse, ReplicaValues, StoredVersion, ValuesView, Writer};
 
 /// Everything there is to see at one moment.

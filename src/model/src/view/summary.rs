@@ -27,6 +27,39 @@ pub struct Figure {
     pub indicates_error: bool,
 }
 
+/// The unit of a [`Figure`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unit {
+    /// It counts what its words say.
+    Count,
+    /// Euros.
+    Euros,
+    /// Percent.
+    Percent,
+}
+
+impl Unit {
+    /// Splits a figure's name into its unit and its words. Lab files give a unit by starting the name with its sign.
+    #[must_use]
+    pub fn split(name: &str) -> (Self, &str) {
+        match name.split_once(' ') {
+            Some(("€", rest)) => (Self::Euros, rest),
+            Some(("%", rest)) => (Self::Percent, rest),
+            _ => (Self::Count, name),
+        }
+    }
+
+    /// Returns what is written before and after a number.
+    #[must_use]
+    pub const fn affixes(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Count => ("", ""),
+            Self::Euros => ("€", ""),
+            Self::Percent => ("", "%"),
+        }
+    }
+}
+
 /// One process, or several that are one thing to the reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SummaryItem {

@@ -77,13 +77,15 @@ fn designs(report: &Report<'_>, machines: &[SiteMachine], outages: &[(Time, Time
         all.push(design(report, fewer, &times_with_more_down(fewer, tolerated)));
     }
     all.push(design(report, machines, outages));
-    let measure = match (config.prices, config.simulated_years) {
-        (Some(prices), _) => format!("cost a year, at €{} per hour down", with_commas(prices.per_downtime_hour.into())),
-        (None, 1) => "hours down".to_owned(),
-        (None, _) => "hours down a year".to_owned(),
+    let result_suffix = if config.simulated_years == 1 { " down" } else { " down a year" };
+    let (measure, result_suffix) = match config.prices {
+        Some(prices) => {
+            (format!("cost a year, at €{} per hour down", with_commas(prices.per_downtime_hour.into())), " a year")
+        }
+        None => (["hours", result_suffix].concat(), result_suffix),
     };
     let downtime_price = config.prices.map(|prices| prices.per_downtime_hour);
-    Designs { assumptions: assumptions(config), downtime_price, measure, all }
+    Designs { assumptions: assumptions(config), downtime_price, measure, result_suffix, all }
 }
 
 /// Returns the times at which more than `tolerated` of these machines were down.

@@ -1,7 +1,7 @@
 //! The run's statistics. Screen readers get its summary too, because a scene is only a picture.
 
 use maud::{Markup, html};
-use model::view::{Emphasis, SummaryItem};
+use model::view::{Emphasis, SummaryItem, Unit};
 use model::words::with_commas;
 use reactive_graph::prelude::*;
 
@@ -15,10 +15,10 @@ pub(crate) fn render_run_statistics(state: &LabState) -> Markup {
         p.scene-figures {
             @for figure in &summary.figures {
                 @let name = state.in_lesson_terms(figure.label.unwrap_or(&figure.name), &names);
-                @let (unit, name) = split_currency_sign(&name);
-                @let (percent, name) = name.strip_prefix("% ").map_or(("", name), |rest| ("%", rest));
+                @let (unit, name) = Unit::split(&name);
+                @let (prefix, suffix) = unit.affixes();
                 span.is-wrong[figure.indicates_error] data-figure=(figure.name) {
-                    strong { @if figure.value < 0 { "−" } (unit) (with_commas(figure.value.unsigned_abs())) (percent) }
+                    strong { @if figure.value < 0 { "−" } (prefix) (with_commas(figure.value.unsigned_abs())) (suffix) }
                     " " span { (inflect_name_after_number(name, figure.value)) } " "
                 }
             }
@@ -42,11 +42,6 @@ fn render_summary_item(item: &SummaryItem, retold: &dyn Fn(&str) -> String) -> M
             }
         }
     }
-}
-
-/// Splits a statistic's name into its leading currency sign, if any, and the rest.
-pub(crate) fn split_currency_sign(name: &str) -> (&'static str, &str) {
-    name.strip_prefix("€ ").map_or(("", name), |rest| ("€", rest))
 }
 
 /// Adapts a name to follow its number: in lower case unless it begins with an abbreviation, and in the

@@ -11,6 +11,8 @@ pub struct Designs {
     pub downtime_price: Option<u32>,
     /// What the results measure, such as `requests that failed`.
     pub measure: String,
+    /// The words after a result that stands alone, such as ` down a year`; may be empty.
+    pub result_suffix: &'static str,
     /// The designs.
     pub all: Vec<Design>,
 }

@@ -190,7 +190,7 @@ fn designs(run: &Measured<'_>, changes: &[(Time, Command)], end: Time) -> Design
         _ if run.config.workload.response_deadline.is_some() => ("failed or late, on average", phases(run, changes)),
         _ => ("requests that failed, on average", phases(run, changes)),
     };
-    Designs { assumptions, downtime_price: None, measure: measure.to_owned(), all }
+    Designs { assumptions, measure: measure.to_owned(), all, ..Designs::default() }
 }
 
 /// Returns a design for each stretch of the run with the same numbers of machines and copies, but for brief ones.

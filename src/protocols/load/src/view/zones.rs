@@ -54,9 +54,9 @@ pub(super) fn view(run: &Measured<'_>) -> ZonesView {
         history: run.metrics.windows.chunks_exact(STEP).map(rates).collect(),
         designs: Designs {
             assumptions: run.assumptions(),
-            downtime_price: None,
             measure: "requests that failed".to_owned(),
             all: vec![design],
+            ..Designs::default()
         },
     }
 }

@@ -97,12 +97,7 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
     let (has_keys, is_narrow) = (bars.iter().any(|bar| bar.key != bars[0].key), room < 600.0);
     let label = |bar: &Bar| {
         // Solid and hollow bars already show the type.
-        let what = bar
-            .what
-            .strip_prefix("read ")
-            .or(bar.what.strip_prefix("write "))
-            .filter(|_| is_narrow)
-            .unwrap_or(&bar.what);
+        let what = bar.operand.as_ref().filter(|_| is_narrow).unwrap_or(&bar.what);
         let key = if has_keys {
             Metrics::DESK.truncate(BAR_TEXT, 88.0, bar.key.as_deref().unwrap_or_default()) + ": "
         } else {
@@ -184,7 +179,18 @@ mod tests {
     use super::*;
 
     fn bar(who: &str, from: u32, to: u32, role: Role) -> Bar {
-        Bar { who: who.into(), what: "read 1".into(), key: None, line: 1, from, to, open: false, writes: false, role }
+        Bar {
+            who: who.into(),
+            what: "read 1".into(),
+            operand: None,
+            key: None,
+            line: 1,
+            from,
+            to,
+            open: false,
+            writes: false,
+            role,
+        }
     }
 
     #[test]

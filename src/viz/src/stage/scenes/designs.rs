@@ -27,6 +27,7 @@ struct TriedDesigns(RefCell<(u64, Vec<u64>, Vec<Design>)>);
 /// The designs that are shown.
 pub(super) struct DesignComparison {
     metric: String,
+    result_suffix: &'static str,
     designs: Vec<Design>,
     /// The height of a row.
     row_height: f32,
@@ -78,7 +79,13 @@ impl DesignComparison {
         });
         let is_current = |design: &Design| designs.all.last().is_some_and(|last| last.settings == design.settings);
         let current = all.iter().position(is_current).unwrap_or(0);
-        Self { metric: designs.measure.clone(), current, row_height: ROW_HEIGHT, designs: all }
+        Self {
+            metric: designs.measure.clone(),
+            result_suffix: designs.result_suffix,
+            current,
+            row_height: ROW_HEIGHT,
+            designs: all,
+        }
     }
 
     /// Returns each design, with whether it is the one in force.
@@ -135,9 +142,9 @@ impl DesignComparison {
         if !design.is_conclusive && self.designs.iter().any(|other| other.is_conclusive) { " so far" } else { "" }
     }
 
-    /// Words a result in hours with what it measures, such as `84 h down`.
+    /// Words a result with what it measures, such as `84 h down`.
     pub(super) fn full_result_text(&self, design: &Design) -> String {
-        [&design.result, self.metric.trim_start_matches("hours"), self.unfinished_run_suffix(design)].concat()
+        [&design.result, self.result_suffix, self.unfinished_run_suffix(design)].concat()
     }
 
     /// Returns each design's name and result, in the longest wordings that leave room for the bars.

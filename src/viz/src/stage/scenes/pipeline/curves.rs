@@ -2,11 +2,11 @@
 
 use maud::html;
 use model::view::Figure;
+use model::view::Unit;
 use model::view::scene::{CostCurve, PipelineView};
 
 use super::design_name;
 use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, Scale, TextStyle, Wording, point};
-use crate::stage::figures::split_currency_sign;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const HUES: [&str; 2] = ["t0", "t3"];
@@ -61,9 +61,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
         y: Scale::new((0.0, max_cost), bottom - margin.y, corner.y + 22.0),
     };
     let chart = Chart { plot, max_cost, is_small };
-    let wordings = match split_currency_sign(&canvas.in_lesson_terms(&figure.name)) {
-        ("", name) => [format!("{name}, expected"), name.to_owned()],
-        (unit, _) => [format!("The average bill, in {unit}"), format!("Bill in {unit}")],
+    let wordings = if Unit::split(&figure.name).0 == Unit::Euros {
+        ["The average bill, in €".to_owned(), "Bill in €".to_owned()]
+    } else {
+        let name = canvas.in_lesson_terms(&figure.name);
+        [format!("{name}, expected"), name]
     };
     let heading = Label::new(TextStyle::STRONG, &wordings).at(Anchor::start(point(corner.x, corner.y + 7.0)));
     canvas.label(heading.max_width(canvas.width - corner.x).or_truncated().required());

@@ -1,12 +1,12 @@
 //! What splitting saves and what it adds, for the lab's number of teams, as two bars of the bill's parts.
 
 use model::view::Figure;
+use model::view::Unit;
 use model::view::scene::{CostCurve, PipelineView};
 use model::words::count_with_noun;
 
 use super::curves::format_amount;
 use crate::canvas::{Anchor, Label, Point, Rect, Scale, TextStyle, point};
-use crate::stage::figures::split_currency_sign;
 use crate::stage::scenes::designs::draw_text_in_bar;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -36,11 +36,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
     };
     let bar = |verb, more: &CostCurve, less: &CostCurve| {
         let changes = more.parts.iter().zip(&less.parts).map(|(more, less)| more - less);
-        let named =
-            parts.iter().zip(HUES).zip(changes).map(|((part, hue), by)| (split_currency_sign(&part.name).1, hue, by));
+        let named = parts.iter().zip(HUES).zip(changes).map(|((part, hue), by)| (Unit::split(&part.name).1, hue, by));
         Bar { verb, parts: named.filter(|(.., by)| *by >= 0.5).collect() }
     };
-    let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], split_currency_sign(&total.name).0);
+    let (bars, unit) = ([bar("saves", one, split), bar("adds", split, one)], Unit::split(&total.name).0.affixes().0);
     let (price, width) = (|amount: f32| [unit, &format_amount(amount)].concat(), to.x - from.x);
     let most = bars[0].total().max(bars[1].total()).max(1.0);
     let line = |style, y, wordings: &[String]| {
