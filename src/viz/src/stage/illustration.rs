@@ -110,7 +110,7 @@ fn draw_hit_area(body: ProcessArea, selected: bool) -> Markup {
     html! {
         rect.hit.focus-ring x=(Coord(-x)) y=(Coord(-y)) width=(Coord(2.0 * x)) height=(Coord(2.0 * y)) rx="8" {}
         @if selected {
-            @let (x, y) = (Coord(x + 3.0), Coord(y + 3.0));
+            @let (x, y) = (Coord(x + 3.0), Coord(y));
             path.select d={ "M-" (x) "-" (y) "m0 8v-8h8M" (x) "-" (y) "m0 8v-8h-8M" (x) " " (y) "m0-8v8h-8M-" (x) " " (y) "m0-8v8h8" } {}
         }
     }

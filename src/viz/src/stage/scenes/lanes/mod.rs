@@ -12,7 +12,7 @@ use model::view::scene::{Access, Activity, LaneStep, LanesView, RaceWindow, Tone
 use self::outages::Outages;
 use self::rows::Rows;
 use super::scene_canvas::{CELL_HEIGHT, CROSS_PATH, Fill, SceneCanvas};
-use crate::canvas::{Anchor, Label, Point, Priority, TextStyle, Wording, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::dom::number::Coord;
 
 const PADLOCK_PATH: &str = "M-5-1h10v8h-10ZM-3-1v-2.5a3 3 0 0 1 6 0V-1";
@@ -418,6 +418,11 @@ fn draw_statement(canvas: &mut SceneCanvas<'_>, columns: &ColumnPositions, y: f3
     };
     let Some(lane) = step.lane else {
         let least = step.text.last().map_or(0.0, |text| canvas.text_width(font, text));
+        if step.store_change.is_some() {
+            // A halo wouldn't lift the words off a lease's solid bar.
+            let bounds = Rect::around(point(canvas.width / 2.0, y), least / 2.0 + 2.0, 7.0);
+            canvas.rect("backdrop", point(bounds.left, bounds.top), point(bounds.right, bounds.bottom));
+        }
         let label = Label::new(font.class(colour).class("halo on-line"), &step.text)
             .at(Anchor::middle(point(canvas.width / 2.0, y)));
         return canvas.label(label.max_width(least.max(columns.lanes[1] - columns.lanes[0])).priority(priority));
