@@ -86,6 +86,10 @@ impl Rect {
         Self { left: a.x.min(b.x), top: a.y.min(b.y), right: a.x.max(b.x), bottom: a.y.max(b.y) }
     }
 
+    pub(crate) fn new(left: f32, top: f32, width: f32, height: f32) -> Self {
+        Self { left, top, right: left + width, bottom: top + height }
+    }
+
     pub(crate) fn around(centre: Point, half_width: f32, half_height: f32) -> Self {
         Self::between(centre, centre).inflate(half_width, half_height)
     }
@@ -118,6 +122,16 @@ impl Rect {
             right: self.right.min(other.right),
             bottom: self.bottom.min(other.bottom),
         }
+    }
+
+    /// Returns the width of the gap to another rectangle, which is negative if they overlap.
+    pub(crate) fn distance(self, to: Self) -> f32 {
+        (to.left - self.right).max(self.left - to.right).max(to.top - self.bottom).max(self.top - to.bottom)
+    }
+
+    pub(crate) fn shared_area(self, other: Self) -> f32 {
+        let shared = self.intersection(other);
+        shared.width().max(0.0) * shared.height().max(0.0)
     }
 
     pub(crate) fn overlaps(&self, other: &Self) -> bool {

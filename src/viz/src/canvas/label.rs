@@ -31,6 +31,7 @@ pub(crate) struct Label {
     pub(super) can_slide: bool,
     pub(super) is_badge: bool,
     pub(super) data: Option<String>,
+    pub(super) counter: Option<u8>,
     pub(super) key: u64,
 }
 
@@ -51,6 +52,7 @@ impl Label {
             can_slide: false,
             is_badge: false,
             data: None,
+            counter: None,
             key: 0,
         };
         label.or(wording)
@@ -111,6 +113,11 @@ impl Label {
     /// Puts it on red, for what must never happen.
     pub(crate) fn badge(self) -> Self {
         Self { is_badge: true, ..self }
+    }
+
+    /// Marks it as holding a number that the animation updates between drawings. `id` says whose.
+    pub(crate) fn counter(self, id: u8) -> Self {
+        Self { counter: Some(id), ..self }
     }
 
     /// Sets its `data-label`, for code that finds it in the page.

@@ -27,6 +27,7 @@ use self::fingerprint::fingerprint;
 pub use self::geometry::{Point, point};
 pub(crate) use self::geometry::{Rect, closest_on_segment, intersection_fraction, line_path, side_of_line};
 pub(crate) use self::label::{Label, Priority};
+pub(crate) use self::name::trailing_digits;
 use self::placement::Obstacles;
 pub(crate) use self::placement::{AnchorMemory, PlacedLabel};
 pub(crate) use self::plot::{Plot, Scale};

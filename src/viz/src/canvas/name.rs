@@ -55,7 +55,9 @@ impl Wording {
     /// Returns a name in one line. In one like `c1`, the number is a subscript.
     pub(crate) fn name(style: TextStyle, name: &str) -> Self {
         match name.split_at(name.len() - trailing_digits(name).len()) {
-            (letter, number) if letter.len() == 1 => Self::new(style, letter).then(TextStyle::SUBSCRIPT, number),
+            (letter, number) if letter.len() == 1 => {
+                Self::new(style, letter).then(TextStyle::SUBSCRIPT.with_classes_of(style), number)
+            }
             _ => Self::new(style, name),
         }
     }
@@ -145,7 +147,7 @@ fn shorten(name: &str, letters: usize) -> String {
     head.chain(ellipsis.chars()).chain(number.chars()).collect()
 }
 
-fn trailing_digits(name: &str) -> &str {
+pub(crate) fn trailing_digits(name: &str) -> &str {
     &name[name.trim_end_matches(|c: char| c.is_ascii_digit()).len()..]
 }
 

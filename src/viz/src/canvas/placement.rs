@@ -49,9 +49,9 @@ pub(crate) struct PlacedLabel {
     pub(crate) bounds: Rect,
     /// The index of the chosen wording.
     pub(crate) wording: usize,
-    /// Its `data-label`.
-    #[cfg(feature = "csr")]
-    pub(crate) data: Option<String>,
+    /// See [`Label::counter`].
+    #[cfg_attr(not(feature = "csr"), expect(dead_code, reason = "only a live lab is animated"))]
+    pub(crate) counter: Option<u8>,
     /// One element.
     pub(crate) markup: Markup,
 }
@@ -175,14 +175,7 @@ impl<'a> Candidate<'a> {
                 (PreEscaped(text))
             }
         };
-        Some(PlacedLabel {
-            key: label.key,
-            bounds,
-            wording,
-            #[cfg(feature = "csr")]
-            data: label.data.clone(),
-            markup,
-        })
+        Some(PlacedLabel { key: label.key, bounds, wording, counter: label.counter, markup })
     }
 }
 

@@ -86,6 +86,11 @@ impl TextStyle {
         Self { extra_size: self.extra_size + px, ..self }
     }
 
+    /// Adds the last two classes of another style.
+    pub(super) const fn with_classes_of(self, other: Self) -> Self {
+        self.class(other.classes[1]).class(other.classes[2])
+    }
+
     /// Adds CSS classes, at most three times.
     pub(crate) const fn class(self, class: &'static str) -> Self {
         debug_assert!(class.is_empty() || self.classes[0].is_empty());

@@ -6,10 +6,11 @@ use reactive_graph::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
+use crate::canvas::Rect;
 use crate::dom::events::{Listener, closest};
 use crate::dom::page::{document, find_all, find_in_page, window};
 use crate::lab::state::Selection;
-use crate::panels::menu::placement::{Area, GAP, place_menu};
+use crate::panels::menu::placement::{GAP, place_menu};
 use crate::panels::menu::{self, MenuState};
 use crate::stage::handle::LabHandle;
 
@@ -73,53 +74,53 @@ pub fn position_full_menu(handle: &LabHandle, full: &Element, target: Selection,
     let centre = drawn.map(|it| (it.left.midpoint(it.right), it.top.midpoint(it.bottom)));
     let anchor = drawn
         .filter(|_| matches!(target, Selection::Process(_)))
-        .or_else(|| at.or(centre).map(|(x, y)| Area::new(x, y, 0.0, 0.0)));
+        .or_else(|| at.map(|(x, y)| (x as f32, y as f32)).or(centre).map(|(x, y)| Rect::new(x, y, 0.0, 0.0)));
     let lab = area_of(&handle.figure);
     if !handle.state.viewport.get_untracked().is_narrow() {
         position_beside(
             handle,
             full,
-            anchor.unwrap_or_else(|| Area::new(lab.left.midpoint(lab.right), lab.top, 0.0, 0.0)),
+            anchor.unwrap_or_else(|| Rect::new(lab.left.midpoint(lab.right), lab.top, 0.0, 0.0)),
         );
     } else if let Some(anchor) = anchor {
         let sheet = area_of(full);
         if handle.figure.matches(".is-docked, .is-filling, :fullscreen") == Ok(true) {
             set_px(full, "--menu-room", sheet.bottom - anchor.bottom - GAP);
         } else {
-            window().scroll_by_with_x_and_y(0.0, (anchor.bottom + GAP - sheet.top).max(0.0));
+            window().scroll_by_with_x_and_y(0.0, (anchor.bottom + GAP - sheet.top).max(0.0).into());
         }
     }
 }
 
-fn position_beside(handle: &LabHandle, menu: &Element, anchor: Area) {
+fn position_beside(handle: &LabHandle, menu: &Element, anchor: Rect) {
     // Without its variables, a menu is at the origin of its coordinates and has its whole height.
     let _ = menu.remove_attribute("style");
     let origin = area_of(menu);
     let keep_clear: Vec<_> = find_all(&handle.figure, KEEP_CLEAR).iter().map(area_of).collect();
-    let place = place_menu(origin.size(), anchor, free_window(handle), &keep_clear);
+    let place = place_menu((origin.width(), origin.height()), anchor, free_window(handle), &keep_clear);
     set_px(menu, "--menu-x", place.left - origin.left);
     set_px(menu, "--menu-y", place.top - origin.top);
-    set_px(menu, "--menu-room", place.size().1.ceil());
+    set_px(menu, "--menu-room", place.height().ceil());
 }
 
 /// Returns the window below the page's bar, less a margin.
-fn free_window(handle: &LabHandle) -> Area {
+fn free_window(handle: &LabHandle) -> Rect {
     let top = find_in_page(".bar").map_or(0.0, |bar| area_of(&bar).bottom);
     let (width, height) = document().document_element().map_or((0, 0), |it| (it.client_width(), it.client_height()));
     // A frame clips whatever leaves its lab.
-    let bottom = if find_in_page("body.frame").is_some() { area_of(&handle.figure).bottom } else { height.into() };
-    Area { left: GAP, top: top + GAP, right: f64::from(width) - GAP, bottom: bottom - GAP }
+    let bottom = if find_in_page("body.frame").is_some() { area_of(&handle.figure).bottom } else { height as f32 };
+    Rect { left: GAP, top: top + GAP, right: width as f32 - GAP, bottom: bottom - GAP }
 }
 
-fn target_area(handle: &LabHandle, target: Selection) -> Option<Area> {
+fn target_area(handle: &LabHandle, target: Selection) -> Option<Rect> {
     menu::element_of_target(handle, target).as_ref().map(area_of)
 }
 
-fn area_of(element: &Element) -> Area {
+fn area_of(element: &Element) -> Rect {
     let rect = element.get_bounding_client_rect();
-    Area::new(rect.left(), rect.top(), rect.width(), rect.height())
+    Rect::new(rect.left() as f32, rect.top() as f32, rect.width() as f32, rect.height() as f32)
 }
 
-fn set_px(element: &Element, name: &str, px: f64) {
+fn set_px(element: &Element, name: &str, px: f32) {
     let _ = element.unchecked_ref::<HtmlElement>().style().set_property(name, &format!("{}px", px as i32));
 }

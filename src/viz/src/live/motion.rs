@@ -15,6 +15,7 @@ use crate::canvas::Point;
 use crate::canvas::fingerprint::hash_text;
 use crate::dom::patch::{KeyedList, PatchedElement, append_html, patch};
 use crate::lab::state::LabState;
+use crate::lab::viewport::Viewport;
 use crate::live::playhead::{Playhead, first_svg_transform};
 use crate::live::scheduler::{self, RenderTask};
 use crate::stage::node::{
@@ -48,6 +49,20 @@ struct StageElements {
 struct StreamElement {
     at: Time,
     steps: u32,
+}
+
+/// The items of a lab's first picture, with their viewport, from its opening until the stage takes them.
+#[derive(Default)]
+struct OpeningItems(RefCell<Option<(Viewport, DrawnItems)>>);
+
+/// Draws a lab's first picture ahead of [`keep_stage_drawn`], which reuses its items.
+pub(super) fn prepare_stage(state: &LabState, picture: &Picture) -> maud::Markup {
+    let drawn = DrawnItems::of(picture, &DrawnItems::default(), &mut state.anchor_memory("stage").borrow_mut());
+    let markup = picture.draw_svg_of(&drawn, "");
+    if !illustration::is_loading(state) {
+        state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.scene.viewport, drawn)));
+    }
+    markup
 }
 
 /// Returns effects that keep the stage and its ARIA labels up to date. `wake` requests a frame.
@@ -116,7 +131,9 @@ impl StageElements {
         {
             other.remove();
         }
-        let drawn = DrawnItems::of(&picture, &DrawnItems::default(), &mut state.anchor_memory("stage").borrow_mut());
+        let opening = state.extensions.get_or_default::<OpeningItems>().0.take();
+        let last = opening.filter(|(viewport, _)| *viewport == picture.scene.viewport).map(|(_, items)| items);
+        let drawn = DrawnItems::of(&picture, &last.unwrap_or_default(), &mut state.anchor_memory("stage").borrow_mut());
         patch(place, picture.draw_svg_of(&drawn, "is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
@@ -253,10 +270,10 @@ struct WaitLabel {
 }
 
 impl WaitLabel {
-    /// Finds the labels whose data is `wait-` and a process's id, and whose number has the class `waited`.
+    /// Finds the labels that count a client's wait. The number has the class `waited`.
     fn find_all(drawn: &DrawnItems, elements: &KeyedList) -> Vec<Self> {
         let find = |nth: usize| {
-            let process = drawn.labels[nth].data.as_deref()?.strip_prefix("wait-")?.parse().ok()?;
+            let process = drawn.labels[nth].counter?;
             let text = find_inside(elements.item_at(nth)?.1, ".waited")?.first_child()?;
             Some(Self { process, text, shown: u64::MAX })
         };

@@ -117,7 +117,7 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
         }
     }
     yield_now().await;
-    drop(MarkupTree::parse(picture.draw_svg("").into_string()).children());
+    drop(MarkupTree::parse(motion::prepare_stage(&state, &picture).into_string()).children());
     yield_now().await;
     let mut effects = motion::keep_stage_drawn(&figure, &state, frame::request_frame);
     for part in TIMELINE_PARTS.chunks(1) {

@@ -107,7 +107,7 @@ impl<'a> Person<'a> {
                     label = label.or(with_wait(plain.clone().line(note, op)));
                 }
                 label = label.or(with_wait(plain.clone())).or(plain.clone().line(note, "waiting"));
-                label = label.data(format!("wait-{}", id.0));
+                label = label.counter(id.0);
             } else if story_name.is_some() {
                 label = label.or(plain.clone().line(note, self.outcome_text()));
             }

@@ -10,6 +10,7 @@ use sim::world::WORK;
 use sim::{Span, Time};
 
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::symbols::PERSON_PATH;
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::layout::{Scene, TIMER_RADIUS};
 use crate::stage::words;
@@ -206,8 +207,7 @@ pub(super) fn client_aria_label(view: &ClientView) -> String {
 #[must_use]
 pub(crate) fn draw_person_icon() -> Markup {
     html! {
-        path.person d="M-13 17L-7.5-2.5H7.5L13 17Z" {}
-        circle.person cy="-10.5" r="7.2" {}
+        path.person d=(PERSON_PATH) transform="scale(1.45)" {}
         path.strike.is-ground d="M-17 20L17-20" {}
         path.strike d="M-17 20L17-20" {}
     }

@@ -2,17 +2,16 @@
 
 use model::view::{NodeView, RunOverview};
 
-use crate::canvas::{Metrics, TextStyle, Wording};
-use crate::stage::words::split_letter_and_subscript;
+use crate::canvas::{Metrics, TextStyle, Wording, trailing_digits};
 
 /// A name that is wider than this is abbreviated.
 const NAME_WIDTH_MAX: f32 = 104.0;
 
 /// Returns a lane's name. One like `A` or `c1` is large, with its number as a subscript.
 pub(crate) fn lane_name(name: &str, class: &'static str, servers: &[NodeView]) -> Wording {
-    let ((letter, number), small) = (split_letter_and_subscript(name), TextStyle::SMALL_NAME.class(class));
-    if letter.len() == 1 && (number.is_empty() || number.parse::<u16>().is_ok()) {
-        Wording::new(TextStyle::NAME.larger(1).class(class), letter).then(TextStyle::SUBSCRIPT.class(class), number)
+    let (digits, small) = (trailing_digits(name).len(), TextStyle::SMALL_NAME.class(class));
+    if name.len() == digits + 1 && digits <= 5 {
+        Wording::name(TextStyle::NAME.larger(1).class(class), name)
     } else {
         // A name from a file can be of any length, and `abbreviate` tries each shorter one.
         let name = name.char_indices().nth(64).map_or(name, |(end, _)| &name[..end]);

@@ -92,7 +92,7 @@ impl ReplicaScene {
         let area = self.client_note_area(client);
         // A place that suits a bare name may be too small for a whole note.
         let key = hash_value(&(shown.is_some(), is_harm, [at.y, area.top, area.bottom].map(f32::to_bits)));
-        let label = label.within(area).key(key).data(format!("wait-{}", client.id.0));
+        let label = label.within(area).key(key).counter(client.id.0);
         canvas.label(if is_harm { label.badge().required() } else { label.priority(Priority::High) });
     }
 
