@@ -89,13 +89,15 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let (mut cuts, mut sides, mut spans) = (Vec::new(), Vec::new(), Vec::new());
     // On a phone the first and last ring stand further right, so that their links are long enough for a finger.
     let spread = if frame.is_narrow() && count == 5 && hub.is_none() { 7.0 } else { 0.0 };
+    // So does the whole network if there is one client, which has to follow the leader to the nearest ring too.
+    let indent = if spread > 0.0 && view.has_leaders && view.clients.len() == 1 { 11.0 } else { 0.0 };
     // Without clients, the network takes their room.
     let x = |nth| match if hub.is_some() { X_SHARES_AROUND_HUB[nth] } else { ring_x_fraction(nth, view) } {
         share if view.clients.is_empty() => width * (share - 0.09),
         share if share < 0.4 => {
-            width * share + (COLUMN_MIN - width * 0.165).max(0.0) + if share > 0.3 { spread } else { 0.0 }
+            indent + width * share + (COLUMN_MIN - width * 0.165).max(0.0) + if share > 0.3 { spread } else { 0.0 }
         }
-        share => width * share,
+        share => indent + width * share,
     };
     let log_left = (0..count).map(x).fold(0.0, f32::max) + ring + 13.0;
     for (index, group) in groups.iter().enumerate() {

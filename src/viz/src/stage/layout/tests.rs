@@ -150,3 +150,14 @@ fn links_cut_one_by_one_come_to_pieces() {
     links[2] = link(1, 2, true);
     assert_eq!(server_groups(3, &links), [ids(&[0, 1]), ids(&[2])]);
 }
+
+#[test]
+fn a_lone_clients_link_to_the_nearest_row_is_long_enough_for_a_finger() {
+    let state = crate::lab::fixture::course_lab("hold-two-leaders");
+    state.seek(state.lab().poster);
+    let scene = Scene::of(&state.with_run(|run| run.view()), Viewport::NARROW.with_layout(Layout::Rows, 354, 300));
+    assert!(scene.links.iter().any(|link| link.is_client_link && link.a == ProcessId(1)));
+    for link in &scene.links {
+        assert!(link.from.distance(link.to) >= 44.0, "{link:?}");
+    }
+}
