@@ -223,6 +223,8 @@ export class Plate {
   async jumpTo(ms) {
     await this.root.evaluate((root, us) => {
       const line = root.appendChild(document.createElement('button'));
+      // The lab focuses the line, which would scroll the page.
+      line.hidden = true;
       Object.assign(line.dataset, { do: 'to-line', atUs: us, line: 2 ** 32 - 1 });
       line.click();
       line.remove();
