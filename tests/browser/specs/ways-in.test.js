@@ -72,11 +72,22 @@ describe('the ways in', () => {
   });
 
   for (const [place, options] of places) {
+    test(`the first screen leads to the repairs, ${place}`, async () => {
+      const { page, context } = await open(pages.home, options);
+      const link = page.getByRole('link', { name: 'Repair a broken protocol' });
+      const { y, height } = await link.boundingBox();
+      assert.ok(y + height <= options.viewport.height, `it ends at ${y + height} px`);
+      await link.click();
+      await page.locator('#repairs').getByRole('link', { name: 'Store a value' }).click();
+      await page.waitForURL(/repairs\/store-a-value/);
+      await context.close();
+    });
+
     test(`fit the page and pass axe, ${place}`, async () => {
       const { page, context, record } = await open(pages.home, options);
       for (const fold of await page.locator('.fold > summary:visible').all()) await fold.press('Enter');
       assert.equal(await page.locator('.home-section li a:not(:visible)').count(), 0);
-      for (const id of ['#ways-in', '#symptoms', '#contents']) {
+      for (const id of ['#ways-in', '#symptoms', '#repairs', '#contents']) {
         await fits(page.locator(id));
         await pressable(page.locator(id), options.hasTouch ?? false);
         assert.deepEqual(await findings(page, id), []);

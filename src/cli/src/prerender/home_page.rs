@@ -7,7 +7,7 @@ use maud::{Markup, PreEscaped, html};
 use super::chrome::{self, About, lower_figures, roman};
 use super::context::Context;
 use super::problem::Problem;
-use super::{contents_page, paths, plate, ruler, ways_in};
+use super::{contents_page, paths, plate, repair_page, ruler, ways_in};
 
 /// The whole document.
 pub(super) fn render(context: &Context) -> Result<String, Problem> {
@@ -33,6 +33,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
             nav.site aria-label="Site" {
                 a href=(context.links.to("contents/")) { "Contents" }
                 a href=(context.links.to(paths::PLAYGROUND)) { "Playground" }
+                @if !course.repairs.is_empty() { a href=(context.links.to(paths::REPAIRS)) { "Repairs" } }
                 a href="#workshops" { "For workshops" }
             }
             div.bar-tools { (chrome::tools(context.shell)) }
@@ -42,6 +43,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
             (hero(context)?)
             (ways_in::routes(context))
             (ways_in::symptoms(context))
+            (repair_page::home_section(context))
             (contents(context))
             (workshops(context))
         }

@@ -65,6 +65,23 @@ fn storage_note(context: &Context) -> Markup {
     }
 }
 
+/// The home page's list of the repairs. Nothing if the course has none.
+pub(super) fn home_section(context: &Context) -> Markup {
+    html! {
+        @if !context.course.repairs.is_empty() {
+            section.home-section id="repairs" aria-labelledby="repairs-title" {
+                h2 id="repairs-title" { "Repair a broken protocol" }
+                p.section-deck { (DECK) }
+                ol.listing.home-repairs {
+                    @for (number, repair) in (1..).zip(&context.course.repairs) {
+                        li { a.listed href=(address(context, repair)) { b { (number) } " " span { (repair.title) } } }
+                    }
+                }
+            }
+        }
+    }
+}
+
 /// The page that lists them.
 pub(super) fn list(context: &Context) -> String {
     let body = html! {

@@ -44,6 +44,7 @@ pub(super) fn offer(course: &Course) -> Markup {
                     "."
                 }
             }
+            @if !course.repairs.is_empty() { span { "Prefer code? " a href="#repairs" { "Repair a broken protocol" } "." } }
         }
     }
 }
