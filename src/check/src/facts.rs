@@ -40,6 +40,14 @@ pub struct Finding {
     pub progress: Option<Meter>,
 }
 
+impl Finding {
+    /// Whether all that was found is that an event hasn't happened.
+    #[must_use]
+    pub fn awaits_event(&self) -> bool {
+        self.found == NOT_YET
+    }
+}
+
 /// A measured value and the value that a predicate wants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Meter {

@@ -15,7 +15,7 @@ use crate::stage::transport::render_failure_verdict;
 use crate::stage::words;
 
 /// Draws the line above the picture: the first goal that isn't met, how many faults are left, and what has to be kept
-/// meanwhile.
+/// meanwhile. Beside the challenge's own list of goals, the styles show only the score.
 pub(crate) fn render_progress_line(state: &LabState) -> Markup {
     let (trial, Some(challenge)) = (state.attempt.get(), state.challenge()) else { return html! {} };
     let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
@@ -27,10 +27,20 @@ pub(crate) fn render_progress_line(state: &LabState) -> Markup {
     let left = challenge.fault_budget.saturating_sub(trial.faults_used);
     html! {
         @if let Some((goal, _)) = lost {
-            b { "Rule" } " " (words::render_caption(&goal.text)) " " span.trial-note.is-broken { "broken in this run" }
+            b { "Rule" } " " span.trial-goal { (words::render_caption(&goal.text)) } " " span.trial-note.is-broken { "broken in this run" }
         } @else if let Some((nth, (goal, (_, finding)))) = open {
-            b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::render_caption(&goal.text))
-            " " span.trial-note { @if let Some(finding) = finding { (goal_progress_text(state, finding)) } }
+            span.trial-score {
+                b { "Challenge" } " "
+                @match to_reach().count() {
+                    1 => "Goal not reached yet",
+                    count => { (to_reach().filter(|(_, (mark, _))| *mark != Mark::Open).count()) " of " (count) " goals reached" }
+                }
+                @if !kept.is_empty() { ", no rule broken" }
+            }
+            span.trial-goal {
+                b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::render_caption(&goal.text))
+                " " span.trial-note { @if let Some(finding) = finding { (goal_progress_text(state, finding)) } }
+            }
         } @else if standing.is_empty() {
             b { "Your own setup. Start again to try the challenge." }
         } @else {
@@ -173,6 +183,7 @@ fn render_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Findin
 }
 
 fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
+    let has_ended = !state.missed_goal_texts().is_empty();
     let found = match finding.progress {
         Some(Meter { got, wanted, unit: Unit::Micros }) if wanted < 1_000_000 => {
             format!("{} of {} ms", got / 1_000, wanted / 1_000)
@@ -181,13 +192,17 @@ fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
             let tenths = |us: u64| format!("{}.{}", us / 1_000_000, us / 100_000 % 10);
             format!("{} of {} s", tenths(got), tenths(wanted))
         }
+        // Any success at all reaches this goal, so there is nothing to count.
+        Some(Meter { wanted: 1, unit: Unit::Percent, .. }) => return String::new(),
         Some(Meter { got, wanted, unit: Unit::Percent }) => format!("{got} %, needs {wanted} %"),
         Some(Meter { got, wanted, unit: Unit::Count }) => format!("{got} of {wanted}"),
+        None if finding.awaits_event() => return if has_ended { "never happened" } else { "" }.to_owned(),
         None => state.in_lesson_terms(&finding.found, &words::process_names(&state.snapshot.get_untracked().view)),
     };
     let when = if !finding.known && finding.progress.is_none() {
-        "Not known yet: "
-    } else if !state.missed_goal_texts().is_empty() {
+        // It says why it isn't known.
+        ""
+    } else if has_ended {
         "In the end: "
     } else if found.contains(':') {
         // It has a label of its own.
@@ -196,4 +211,25 @@ fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
         "So far: "
     };
     [when, &found].concat()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::fixture::{course_labs, start_lab_with_settings};
+    use crate::lab::state::ControlHooks;
+
+    static HOOKS: ControlHooks = ControlHooks::with_announcer(|_, _, _| {});
+
+    #[test]
+    fn a_goal_without_progress_gets_no_empty_phrase() {
+        for block in course_labs().filter(|block| block.lab.challenge.is_some()) {
+            let state = start_lab_with_settings(block, &[]);
+            state.hooks.set(Some(&HOOKS));
+            state.start_challenge(block.lab.challenge.clone());
+            state.seek(block.lab.poster);
+            let goals = render_goal_list(&state).0;
+            assert!(![": not yet", ": too early", "needs 1 %"].iter().any(|words| goals.contains(words)), "{goals}");
+        }
+    }
 }

@@ -30,7 +30,9 @@ pub(crate) fn render_figure_content(state: &LabState, inserts: LessonMarkup<'_>)
     }
     html! {
         (render_header(lab))
-        @if let Some(challenge) = &lab.challenge { p.trial data-part="trial" { (words::render_caption(&challenge.goal)) } }
+        @if let Some(challenge) = &lab.challenge {
+            p.trial data-part="trial" { b.trial-score { "Challenge" } span.trial-goal { (words::render_caption(&challenge.goal)) } }
+        }
         (render_figure_body(state, render_part, inserts.control_row, inserts.model_limitations))
     }
 }
