@@ -1,7 +1,7 @@
 import { stable } from './common.js';
 import { progress } from './progress.js';
 
-// Predict first: the guess stands on the lab's timeline. The text that gives the answer away follows when the lab has
+// Predict first: the text that gives the answer away follows when the lab has
 // played past it (the lab says so by `data-met`), or when the reader would rather read on.
 // From the last to the first: where the text stops for a later question is a part of what an earlier one holds back.
 for (const form of [...document.querySelectorAll('.predict[id]')].reverse()) {

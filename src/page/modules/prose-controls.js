@@ -17,7 +17,7 @@ document.addEventListener('click', event => {
   const link = event.target.closest?.('[data-evidence] :is([data-at-us], [data-do])');
   const plate = link && document.getElementById(link.closest('[data-evidence]').dataset.evidence);
   if (!plate) return;
-  if (link.dataset.do !== 'guess' && !plate.contains(link)) show(plate, link);
+  if (!plate.contains(link)) show(plate, link);
   if (plate.hasAttribute('data-mounted')) return;
   new MutationObserver((_, observer) => {
     if (!plate.hasAttribute('data-mounted')) return;

@@ -135,7 +135,7 @@ describe('a lab beside its text', () => {
     test(`lets the reader take out what the lesson will do, by ${how}, and has it again from the start`, async () => {
       const { plate, context } = await open('two-leaders', options);
       const { us } = await plate.state();
-      assert.match(await cuts(plate).getAttribute('aria-label'), /^cut \(skip\) at 2000 ms$/);
+      assert.match(await cuts(plate).getAttribute('aria-label'), /^skip (this )?cut at 2000 ms$/);
       await take(plate);
       assert.equal(await cuts(plate).count(), 0);
       assert.equal((await plate.state()).us, us, 'at the same moment');

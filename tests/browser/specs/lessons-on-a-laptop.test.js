@@ -77,7 +77,7 @@ async function labsPlay(page) {
 async function clientsKeepSides(page, prerendered) {
   // The lesson's coming actions are on each lab's timeline.
   const cuts = await prerendered.evaluate((root) => [...root.querySelectorAll('figure.plate[data-lab]:has([data-client]) .coming')]
-    .filter((action) => /cut/.test(action.textContent)).map((cut) => [cut.closest('figure.plate').id, Number(cut.dataset.us)]));
+    .filter((action) => /cut/.test(action.ariaLabel)).map((cut) => [cut.closest('figure.plate').id, Number(cut.dataset.us)]));
   const wrong = [];
   for (const [lab, us] of cuts) {
     const plate = await mount(page, lab);

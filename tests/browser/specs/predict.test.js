@@ -39,7 +39,7 @@ describe('a prediction', () => {
     },
   };
   for (const [how, choose] of Object.entries(ways)) {
-    test(`stands on the lab’s timeline when it is made by ${how}, and the run answers it`, async () => {
+    test(`is made by ${how}, and the run answers it`, async () => {
       const { page, context } = await visit(browser, site.at(pages.lesson), how === 'touch' ? phone : {});
       const plate = await mount(page, 'two-leaders');
       await plate.speed(1);
@@ -50,8 +50,7 @@ describe('a prediction', () => {
 
       const play = await choose(page);
       assert.equal(await choice(page, 'b').isChecked(), true);
-      const guess = plate.root.locator('.guess');
-      assert.equal(await guess.getAttribute('aria-label'), 'Your guess, b, at 3000 ms');
+      assert.doesNotMatch(await plate.root.locator('.line').textContent(), /guess/, 'the timeline doesn\'t give the moment away');
       assert.deepEqual([await form(page).getAttribute('data-state'), await because(page).isVisible()], [null, false], 'nothing is told yet');
 
       await play();

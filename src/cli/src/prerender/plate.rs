@@ -40,8 +40,7 @@ pub(super) fn board(board: &Board, question: Option<&str>) -> Markup {
     html! { div.place { (PreEscaped(viz::render_history_figure(board, question))) } }
 }
 
-/// A question with its answers to choose from. Without a script it is a list with letters. What is chosen stands on the
-/// lab's timeline, where the run will show what happens.
+/// A question with its answers to choose from. Without a script it is a list with letters.
 pub(super) fn predict(predict: &Predict) -> Markup {
     let us = predict.at.map(|at| at.0);
     html! {
@@ -54,7 +53,7 @@ pub(super) fn predict(predict: &Predict) -> Markup {
                 @for (shown, &index) in ('a'..).zip(&predict.order) {
                     li {
                         label.choice {
-                            input type="radio" name=(predict.id) value=(letter(index)) data-do=[us.map(|_| "guess")] data-us=[us] data-letter=(shown);
+                            input type="radio" name=(predict.id) value=(letter(index)) data-letter=(shown);
                             i { (shown) } span { (text(&predict.choices[index])) } small data-note {}
                         }
                     }

@@ -486,7 +486,7 @@ fn a_track_takes_as_long_as_its_lessons_without_what_is_left_out() {
 #[test]
 fn a_choice_is_stored_by_its_own_letter_wherever_it_is_shown() {
     let asked = plate::predict(&predict()).into_string();
-    assert!(asked.contains(r#"value="b" data-do="guess" data-us="0" data-letter="a"><i>a</i><span>Nobody"#), "{asked}");
+    assert!(asked.contains(r#"value="b" data-letter="a"><i>a</i><span>Nobody"#), "{asked}");
     let answered = plate::recall(&predict(), "").into_string();
     assert!(answered.contains("data-answer=\"b\"") && answered.contains("<b>a. </b>"), "{answered}");
 }

@@ -58,8 +58,6 @@ pub struct LabState {
     pub(crate) cut_direction: ArcRwSignal<CutDirection>,
     /// The links that the stroke in progress would cut.
     pub(crate) cut_preview: ArcRwSignal<Vec<(ProcessId, ProcessId)>>,
-    /// The time at which the reader's prediction is resolved, and its letter.
-    pub(crate) guess: ArcRwSignal<Option<(Time, String)>>,
     /// The last feedback to the reader: a refusal or a confirmation.
     pub notice: ArcRwSignal<String>,
     /// The latest line for screen readers.
@@ -141,7 +139,6 @@ impl LabState {
             picked_sides: ArcRwSignal::default(),
             cut_direction: ArcRwSignal::default(),
             cut_preview: ArcRwSignal::default(),
-            guess: ArcRwSignal::default(),
             why_event: ArcRwSignal::default(),
             notice: ArcRwSignal::default(),
             announcement: ArcRwSignal::default(),
@@ -199,6 +196,11 @@ impl LabState {
     /// Overrides the caption, for when the run has changed.
     pub fn set_caption(&self, caption: String) {
         self.extensions.get_or_default::<Caption>().0.replace(Some(caption));
+    }
+
+    /// Whether this is a home page's Raft cluster, whose picture leaves out the details that only a lesson can explain.
+    pub(crate) fn is_introductory(&self, view: &model::View) -> bool {
+        self.lab().size == lesson::Size::Hero && view.elects_by_vote && !view.clients.is_empty()
     }
 
     /// Whether the reader can act on it.
@@ -317,7 +319,6 @@ impl LabState {
         self.zoomed_span.track();
         self.picked_sides.track();
         self.cut_direction.track();
-        self.guess.track();
         self.notice.track();
         self.open_sheet.track();
         self.log_line_count.track();

@@ -42,8 +42,6 @@ pub enum CoreCommand {
     Reset,
     /// Plays this many times slower than real time.
     SetSlowdown(u32),
-    /// Marks the letter of a reader's prediction on the timeline.
-    MarkGuess(Time, String),
     /// Plays to the moment that answers a prediction.
     PlayToAnswer {
         /// That moment.
@@ -237,7 +235,6 @@ impl Command {
             "step-back" => Core::StepBack.into(),
             "reset" => Core::Reset.into(),
             "speed" => Core::SetSlowdown(chosen()? as u32).into(),
-            "guess" => Core::MarkGuess(time("data-us")?, text("data-letter")?).into(),
             "play-on" => {
                 Core::PlayToAnswer { at: time("data-us")?, is_after_lab: ancestor(".is-after").is_some() }.into()
             }

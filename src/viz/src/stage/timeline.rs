@@ -4,7 +4,6 @@
 //! The lanes are two stacked drawings: a static one, and one that depends on the cursor.
 
 pub(crate) mod band;
-pub(crate) mod guess;
 pub mod jumps;
 mod labels;
 pub(crate) mod lanes;
@@ -12,6 +11,7 @@ pub(crate) mod line;
 mod marks;
 pub(crate) mod names;
 pub(crate) mod path;
+mod questions;
 pub(crate) mod ruler;
 pub mod runs;
 mod scripted;

@@ -50,7 +50,6 @@ fn run_core_command(state: &LabState, command: CoreCommand) {
         CoreCommand::StepBack => state.step_back(),
         CoreCommand::Reset => state.reset(),
         CoreCommand::SetSlowdown(slowdown) => state.set_slowdown(slowdown),
-        CoreCommand::MarkGuess(at, letter) => state.guess.set(Some((at, letter))),
         CoreCommand::PlayToAnswer { at, is_after_lab } => state.play_to_answer(at, is_after_lab),
         CoreCommand::HealAll => _ = state.apply_action(Action::HealAll),
         CoreCommand::HealLast => state.heal_last_cut(),

@@ -16,6 +16,7 @@ use crate::canvas::TextStyle;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::{self, draw_legend_symbol};
+use crate::stage::picture::has_rows;
 use crate::stage::scenes;
 
 /// The width of a symbol with the space after it, and the space between entries, as in `style/lab/key.css`.
@@ -88,7 +89,15 @@ fn entry_width(words: &str, frame: Viewport) -> f32 {
 
 /// Draws the key of the ring or the rows.
 pub(crate) fn render_legend(state: &LabState) -> Markup {
-    render_entries(state, &symbols::visible_entries(state, &state.snapshot.get()))
+    let snapshot = state.snapshot.get();
+    if has_fixed_key(state) {
+        return render_entries(state, &symbols::introductory_entries(&snapshot));
+    }
+    render_entries(state, &symbols::visible_entries(state, &snapshot))
+}
+
+fn has_fixed_key(state: &LabState) -> bool {
+    state.is_introductory(&state.snapshot.get().view) && has_rows(state.lab())
 }
 
 /// Draws the key of any other scene.
@@ -119,7 +128,9 @@ fn render_entries(state: &LabState, visible: &[Entry]) -> Markup {
         (key.lines, key.width) = (Default::default(), frame.width);
     }
     let now = state.snapshot.get().view.at;
-    let is_foreseen = state.is_lesson_run.get() && state.lesson_text.says.last().is_some_and(|last| now <= last.at);
+    let is_foreseen = !has_fixed_key(state)
+        && state.is_lesson_run.get()
+        && state.lesson_text.says.last().is_some_and(|last| now <= last.at);
     for entry in visible {
         if key.lists(&entry.words) || key.correct(entry, visible) {
             continue;

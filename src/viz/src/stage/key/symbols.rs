@@ -72,6 +72,28 @@ pub(super) fn visible_entries(state: &LabState, snapshot: &Snapshot) -> Vec<Entr
     visible_symbols(state, snapshot).into_iter().map(|mark| mark.entry(state, snapshot)).collect()
 }
 
+/// Returns the fixed key of an introductory picture, which is where "term" is explained.
+pub(super) fn introductory_entries(snapshot: &Snapshot) -> [Entry; 4] {
+    let symbol = |mark: LegendSymbol| mark.symbol_and_label(snapshot, true).0;
+    let entry =
+        |symbol, words: &str| Entry { symbol: draw_in_box(&symbol, None), words: words.to_owned(), rank: Some(0) };
+    [
+        entry(symbol(LegendSymbol::Committed), "committed"),
+        entry(draw_cell("cell is-held"), "not committed"),
+        entry(symbol(LegendSymbol::Epochs), "each election starts a new term, in a new colour"),
+        entry(symbol(LegendSymbol::Timer), "election timer"),
+    ]
+}
+
+/// Draws a symbol at the key's size, in the colour of an epoch.
+fn draw_in_box(symbol: &Markup, epoch: Option<u64>) -> Markup {
+    html! { svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[epoch.map(epoch_class)] { (symbol) } } }
+}
+
+fn draw_cell(class: &str) -> Markup {
+    html! { g class=(class) { rect x="-9" y="-7" width="18" height="14" {} } }
+}
+
 /// Returns the marks of a server's log, and whether each is there.
 fn log_symbols(node: &NodeView, replica: &ReplicaView, settled: u64) -> [(bool, LegendSymbol); 9] {
     let (log, is_up) = (&node.log, node.status != Status::Down);
@@ -125,7 +147,8 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
     let settled = settled_index(state, snapshot);
     for (node, replica) in snapshot.view.nodes.iter().zip(snapshot.replication.iter().flat_map(|logs| &logs.replicas)) {
         for (is_there, mark) in log_symbols(node, replica, settled) {
-            add(is_there && !(has_rows && is_only_election(view)), mark);
+            let is_left_out = matches!(mark, LegendSymbol::Probe | LegendSymbol::Untold) && state.is_introductory(view);
+            add(is_there && !is_left_out && !(has_rows && is_only_election(view)), mark);
         }
         for (is_there, mark) in voter_symbols(snapshot, node, replica) {
             add(is_there && has_rows && view.clients.is_empty(), mark);
@@ -203,9 +226,7 @@ impl LegendSymbol {
     fn entry(self, state: &LabState, snapshot: &Snapshot) -> Entry {
         let (symbol, words) = self.symbol_and_label(snapshot, has_rows(state.lab()));
         Entry {
-            symbol: html! {
-                svg.is-plain width="18" height="14" viewBox="-11 -9 22 18" aria-hidden="true" { g class=[self.colour_epoch(state, snapshot).map(epoch_class)] { (symbol) } }
-            },
+            symbol: draw_in_box(&symbol, self.colour_epoch(state, snapshot)),
             words: [self.writer_name(state, &snapshot.view), words].concat(),
             rank: (self < Self::Settled).then_some(self as usize),
         }
@@ -256,7 +277,6 @@ impl LegendSymbol {
         let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD_PATH) {} } };
         let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (draw_person_icon()) } };
         let voting = |vote: &'static str, other: &'static str| if view.elects_by_vote { vote } else { other };
-        let cell = |class: &str| html! { g class=(class) { rect x="-9" y="-7" width="18" height="14" {} } };
         let message = |kind: MessageShape| draw_message_shape(&kind, 0.0, true);
         match self {
             Self::Served => (someone(Some(Verdict::Ok)), "served"),
@@ -272,7 +292,7 @@ impl LegendSymbol {
                 html! { rect.overlap x="-12" y="-7" width="24" height="14" rx="7" {} g.member.is-write { rect x="-8.5" y="-3" width="7" height="6" rx="3" {} } g.member { rect x="1.5" y="-3" width="7" height="6" rx="3" {} } },
                 "in both quorums",
             ),
-            Self::FirstWriter | Self::SecondWriter => (cell("cell is-known"), "’s writes"),
+            Self::FirstWriter | Self::SecondWriter => (draw_cell("cell is-known"), "’s writes"),
             Self::Opposed => {
                 (html! { g.voter.is-opposed { circle r="7" {} path d="M-7 7 7-7" {} } }, "won’t vote for it")
             }
@@ -300,22 +320,23 @@ impl LegendSymbol {
                     if removed().all(|one| one.is_overwritten) { "overwritten" } else { "removed" },
                 )
             }
-            Self::Unsynced => (cell("cell is-held is-unsynced"), "not on disk"),
+            Self::Unsynced => (draw_cell("cell is-held is-unsynced"), "not on disk"),
             Self::Probe => (html! { path.probe d="M-1-8h2v10l4 6h-10l4-6Z" {} }, "nextIndex"),
             Self::Snapshot => {
                 (html! { g.snapshot { rect x="-10" y="-7" width="20" height="14" rx="6" {} } }, "snapshot")
             }
             Self::Uncommitted => {
-                (html! { (cell("cell is-held")) path.cell-foot d="M-8 0H8V6H-8Z" {} }, "not committed")
+                (html! { (draw_cell("cell is-held")) path.cell-foot d="M-8 0H8V6H-8Z" {} }, "not committed")
             }
             Self::Untold => {
-                (html! { (cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
+                (html! { (draw_cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
             }
-            Self::Unapplied => {
-                (html! { (cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } }, "write pending")
-            }
-            Self::Committed => (cell("cell is-known"), "committed"),
-            Self::Settled => (cell("cell is-known is-settled"), "older commits"),
+            Self::Unapplied => (
+                html! { (draw_cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } },
+                "write pending",
+            ),
+            Self::Committed => (draw_cell("cell is-known"), "committed"),
+            Self::Settled => (draw_cell("cell is-known is-settled"), "older commits"),
             Self::Votes => {
                 let is_real = view
                     .nodes

@@ -1,9 +1,9 @@
 //! The key, while the course's labs play.
 
-use sim::Time;
+use sim::{Action, Time};
 
 use super::*;
-use crate::lab::fixture::{course_labs, start_lab_with_settings};
+use crate::lab::fixture::{course_lab, course_labs, start_lab_with_settings};
 use crate::ssr::poster::render_poster;
 use crate::ssr::skeleton::{LessonMarkup, render_part};
 use crate::stage::picture::{narrow_viewport, wide_viewport};
@@ -53,4 +53,28 @@ fn an_outdated_figure_is_corrected_in_its_place() {
     state.playing.set(true);
     let key = |words: &str| render_scene_marks(&state, &[(html! { path {} }, words.to_owned())]).0;
     assert_eq!(key("2 people").replace("2 people", "4 people"), key("4 people"));
+}
+
+#[test]
+fn the_home_page_keeps_its_key_and_names_one_term_whatever_the_reader_does() {
+    let state = course_lab("home");
+    let key = render_part(&state, "key").0;
+    assert_eq!(key.matches("term").count(), 1, "{key}");
+    for step in 0..400 {
+        state.seek(Time(2_250_000 + step * 20_000));
+        let leader = state.snapshot.get().leader().map(|leader| leader.id.into());
+        match step {
+            50 | 200 => assert!(state.apply_action(Action::HealAll)),
+            120 => assert!(state.apply_action(Action::Isolate(leader.unwrap()))),
+            300 => assert!(state.apply_action(Action::Crash(leader.unwrap()))),
+            _ => {}
+        }
+        assert_eq!(render_part(&state, "key").0, key);
+        let drawn = render_part(&state, "stage").0 + &render_part(&state, "line").0;
+        let texts = drawn.split("<text").skip(1).filter_map(|rest| rest.split("</text>").next());
+        let terms: Vec<_> = texts.filter(|text| text.contains("term")).collect();
+        // A poster has a wide picture and a narrow one.
+        assert!(terms.len() <= 2, "{terms:?}");
+        assert!(!drawn.contains("is-untold") && !drawn.contains("probe"));
+    }
 }

@@ -10,7 +10,7 @@ use crate::canvas::{Anchor, Canvas, Label, Point, Rect, TextStyle, Wording, line
 use crate::dom::number::{Coord, whole_ms};
 use crate::lab::state::Selection;
 use crate::stage::layout::{LinkGeometry, Scene};
-use crate::stage::scenes::replicas::Relation;
+use crate::stage::scenes::replicas::{Relation, ReplicaScene};
 
 /// Returns the indexes of the links that get their own elements, and a fingerprint for the rest.
 pub(super) fn unbatched_link_indexes(scene: &Scene, picked: Selection) -> (Vec<usize>, u64) {
@@ -178,7 +178,7 @@ fn draw_individual_link(pic: &Picture, mark: &LinkGeometry, canvas: &mut Canvas)
         g.(relation.map_or("", Relation::colour_class)).is-related[relation.is_some()].is-severed[pic.is_drawn_as_stubs(mark)].is-picked[picked].is-one-way[one_way].is-idle[has_down_end(pic, mark)].is-partial[is_in_partial_partition(pic, mark)] data-link={ (name(mark.a)) "-" (name(mark.b)) } data-cut=(cut) data-a=(mark.a.0) data-b=(mark.b.0) {
             path.link.is-client[mark.is_client_link] d=(line) {}
             @if !breaks.is_empty() { path.break.is-preview[!severed] d=(breaks) {} }
-            @if let Some(relation) = relation { (relation.draw(canvas, mark, pic.snapshot.view.epoch_word)) }
+            @if let Some(relation) = relation { (relation.draw(canvas, mark, pic.replicas.as_ref().and_then(ReplicaScene::epoch_word_on_marks))) }
             path.link-hit d=(whole) {}
             @if one_way || (!mark.is_client_link && pic.can_cut && pic.scene.arrangement.is_none() && cfg!(feature = "csr")) {
                 (draw_direction_arrowhead(mark, "ab", mark.ab_cut))

@@ -43,7 +43,7 @@ pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: Tim
     // A lone coordinator leads without an election, and has no epoch.
     let is_unelected = snapshot.view.nodes.iter().all(|node| node.epoch == 0 && !node.keeps_log);
     let mut bars = if snapshot.view.has_leaders && !is_unelected {
-        leader_bars(&snapshot.overview, snapshot.view.epoch_word)
+        leader_bars(&snapshot.overview, (!state.is_introductory(&snapshot.view)).then_some(snapshot.view.epoch_word))
     } else if state.lab().scenario.protocol.has_kv_clients() && !state.lesson_text.stake.has_scene() {
         // The pause between a client's regular requests is no outage.
         let intervals = state.lab().scenario.clients.iter().filter_map(|client| client.op_interval);
@@ -93,15 +93,16 @@ impl BandSpan {
     }
 }
 
-/// Returns a bar for each leader, and for each gap between leaders.
-fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
+/// Returns a bar for each leader, and for each gap between leaders. Given a `word` for epochs, the labels name them.
+fn leader_bars(story: &RunOverview, word: Option<&str>) -> Vec<BandSpan> {
     let mut bars: Vec<BandSpan> = Vec::new();
     for lane in &story.server_lanes {
         let mut last_epoch = None;
         for span in lane.role_spans.iter().filter(|span| is_leader_span(span)) {
             let is_same_epoch = last_epoch.replace(span.epoch) == Some(span.epoch);
             let (short, colour) = ([&lane.name, " leads"].concat(), epoch_class(span.epoch));
-            let long = [&short, " ", word, " ", &span.epoch.to_string()].concat();
+            let long =
+                word.map_or_else(|| short.clone(), |word| [&short, " ", word, " ", &span.epoch.to_string()].concat());
             match bars.last_mut().filter(|last| is_same_epoch && last.to == span.from) {
                 Some(last) => last.to = span.to,
                 None => {
@@ -127,8 +128,9 @@ fn leader_bars(story: &RunOverview, word: &str) -> Vec<BandSpan> {
         let spans = story.server_lanes.iter().flat_map(|lane| &lane.role_spans);
         let tried = spans.filter(|span| span.role == Role::Candidate && (from..to).contains(&span.from));
         let (first, last) = tried.fold((u64::MAX, 0), |(min, max), span| (min.min(span.epoch), max.max(span.epoch)));
-        let long = (first.saturating_add(1) < last)
-            .then(|| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
+        let long = word
+            .filter(|_| first.saturating_add(1) < last)
+            .map(|word| ["no leader, from ", word, " ", &first.to_string(), " to ", &last.to_string()].concat());
         let texts: Vec<&str> = long.as_deref().into_iter().chain(["no leader"]).collect();
         BandSpan::new(from, to, BandLane::Both, NO_LEADER_CLASS, ON_OUTLINED, &texts)
     };
@@ -316,7 +318,7 @@ mod tests {
     #[test]
     fn two_leaders_at_once_have_a_lane_each() {
         let snapshot = crate::lab::fixture::deposed_leader_lab().snapshot.get();
-        let bars = leader_bars(&snapshot.overview, "term");
+        let bars = leader_bars(&snapshot.overview, Some("term"));
         let [gap, old, new] = &bars[..] else { panic!("{} bars", bars.len()) };
         assert_eq!([&gap.label_variants[0], &old.label_variants[0]], ["no leader", "A leads term 1"]);
         assert!(

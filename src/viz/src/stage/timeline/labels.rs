@@ -1,15 +1,13 @@
-//! The row of labels above the timeline's band, which marks, upcoming actions and the reader's guess share.
+//! The row of labels above the timeline's band, which marks and upcoming actions share.
 
 use sim::Time;
 
 use super::marks::{Mark, Rank};
-use crate::canvas::{Anchor, AnchorMemory, Label, Metrics, PlacedLabel, Priority, Rect, TextStyle, point};
+use crate::canvas::{Anchor, AnchorMemory, Label, Metrics, PlacedLabel, Priority, TextStyle, point};
 use crate::lab::viewport::TimelineScale;
 
 /// The middle of the row.
-pub(super) const ROW_Y: f32 = 9.5;
-/// The radius of the disc under a guess's letter.
-pub(super) const DISC_RADIUS: f32 = 8.5;
+const ROW_Y: f32 = 9.5;
 /// The space between a stem and its label.
 pub(super) const STEM_GAP: f32 = 3.0;
 
@@ -17,24 +15,16 @@ pub(super) const STEM_GAP: f32 = 3.0;
 pub(super) struct PlacedRow {
     pub(super) marks: Vec<Option<PlacedLabel>>,
     pub(super) upcoming: Vec<Option<PlacedLabel>>,
-    pub(super) guess: Option<PlacedLabel>,
 }
 
 pub(super) fn place(
     scale: TimelineScale,
     marks: &mut [Mark<'_>],
     upcoming: &[(Time, String)],
-    guess: Option<Time>,
     memory: &mut AnchorMemory,
 ) -> PlacedRow {
     share_labels(marks, scale);
     let mut canvas = scale.canvas();
-    let disc = guess.map(|at| Rect::around(point(scale.x_px(at), ROW_Y), DISC_RADIUS, DISC_RADIUS));
-    let guess = disc.map(|disc| {
-        canvas.reserve(disc);
-        let label = Label::new(TextStyle::STRONG.class("halo"), &["your guess"]).priority(Priority::High);
-        canvas.label(label.at(Anchor::right_of(disc)).at(Anchor::left_of(disc)))
-    });
     // Among labels of one priority, the first that is added wins.
     let (mut of_marks, mut of_upcoming) = (vec![None; marks.len()], Vec::new());
     if let Some(next) = upcoming.first() {
@@ -43,7 +33,7 @@ pub(super) fn place(
     for rank in [Rank::Violation, Rank::Reader, Rank::Command, Rank::Crash, Rank::Cut, Rank::Minor] {
         for nth in (0..marks.len()).filter(|nth| marks[*nth].rank == rank) {
             let label = match rank {
-                Rank::Violation => violation_label(scale, &marks[nth..], upcoming, disc),
+                Rank::Violation => violation_label(scale, &marks[nth..], upcoming),
                 _ => mark_label(scale, marks, nth),
             };
             of_marks[nth] = Some(canvas.label(label.key(marks[nth].at.0)));
@@ -57,7 +47,6 @@ pub(super) fn place(
     PlacedRow {
         marks: of_marks.into_iter().map(&mut take).collect(),
         upcoming: of_upcoming.into_iter().map(&mut take).collect(),
-        guess: take(guess),
     }
 }
 
@@ -127,27 +116,30 @@ fn mark_label(scale: TimelineScale, marks: &[Mark<'_>], nth: usize) -> Label {
 }
 
 /// Returns the label of the first of `marks`. Its long wording hides neither its causes nor what the reader does next.
-fn violation_label(scale: TimelineScale, marks: &[Mark<'_>], upcoming: &[(Time, String)], disc: Option<Rect>) -> Label {
+fn violation_label(scale: TimelineScale, marks: &[Mark<'_>], upcoming: &[(Time, String)]) -> Label {
     let (mark, x) = (&marks[0], scale.x_px(marks[0].at));
     let readers = marks.iter().filter(|it| it.rank == Rank::Reader).map(|it| it.at);
     let next = readers.chain(upcoming.iter().map(|it| it.0)).filter(|at| *at > mark.at).fold(scale.end, Time::min);
     let ([after, before], least) = (beside_stem(x), mark.least_width());
-    let label = mark.label().required().max_width(least.max(scale.x_px(next) - x - STEM_GAP)).at(after);
-    // A guess is often about this very moment.
-    match disc.filter(|disc| (disc.centre().x - x).abs() < least + DISC_RADIUS) {
-        Some(disc) if disc.left - STEM_GAP < x => label.at(Anchor::right_of(disc)).at(before).at(Anchor::left_of(disc)),
-        Some(disc) => label.at(before).at(Anchor::right_of(disc)),
-        None => label.at(before),
-    }
+    mark.label().required().max_width(least.max(scale.x_px(next) - x - STEM_GAP)).at(after).at(before)
+}
+
+/// The first word of a button that skips an action.
+pub(super) const SKIP: &str = "skip";
+
+/// Returns the words that follow [`SKIP`] in each wording of that button, longest first.
+pub(super) fn skip_objects(action: &str) -> [String; 3] {
+    [[" this ", action].concat(), [" ", action].concat(), String::new()]
 }
 
 /// Returns the label of a button that skips an action. Only the next action and those at the edge shrink to `skip`.
 fn upcoming_label(scale: TimelineScale, (at, action): &(Time, String), priority: Priority) -> Label {
-    let (x, style, whole) = (scale.x_px(*at), TextStyle::MUTED, [action, " (skip)"].concat());
+    let (x, style) = (scale.x_px(*at), TextStyle::MUTED);
+    let [whole, brief, _] = skip_objects(action).map(|object| [SKIP, &object].concat());
     let [after, before] = beside_stem(x);
-    let is_at_edge = x + STEM_GAP + Metrics::DESK.width(style, &whole) > scale.width_px;
-    let short = if is_at_edge || priority == Priority::High { "skip" } else { "" };
-    let label = Label::new(style, &[&*whole, short]).priority(priority).key(at.0 | (1 << 62)).at(after);
+    let is_at_edge = x + STEM_GAP + Metrics::DESK.width(style, &brief) > scale.width_px;
+    let short = if is_at_edge || priority == Priority::High { SKIP } else { "" };
+    let label = Label::new(style, &[&*whole, &brief, short]).priority(priority).key(at.0 | (1 << 62)).at(after);
     let has_room_after = x + STEM_GAP + Metrics::DESK.width(style, short) <= scale.width_px;
     if is_at_edge && (priority == Priority::Low || !has_room_after) { label.at(before) } else { label }
 }
@@ -159,23 +151,31 @@ mod tests {
     use sim::{Action, Span};
 
     use crate::canvas::audit::audit;
-    use crate::lab::fixture::{course_labs, deposed_leader_lab, start_lab_with_settings};
+    use crate::lab::fixture::{course_lab, course_labs, deposed_leader_lab, start_lab_with_settings};
     use crate::stage::timeline::line::draw_actions_layer;
 
     #[test]
-    fn a_violation_is_labelled_wherever_the_guess_is() {
+    fn a_violation_is_labelled_on_a_phone() {
         let violated = course_labs().find_map(|block| {
             let state = start_lab_with_settings(block, &[]);
             state.seek(block.answered?);
             let marks = &state.snapshot.get().overview.marks;
-            Some((state, marks.iter().find(|mark| mark.event.kind == EventKind::Violation)?.event.at))
+            marks.iter().any(|mark| mark.event.kind == EventKind::Violation).then_some(state)
         });
-        let (state, at) = violated.unwrap();
+        let state = violated.unwrap();
         state.timeline_px.set(264.0);
-        for twentieths in 10..30 {
-            state.guess.set(Some((sim::Time(at.0 * twentieths / 20), "b".into())));
-            let (drawn, faults) = audit(|| draw_actions_layer(&state).0);
-            assert!(faults.is_empty() && drawn.contains("guess-letter"), "{faults:?}");
+        let (drawn, faults) = audit(|| draw_actions_layer(&state).0);
+        assert!(faults.is_empty() && drawn.contains("broken"), "{faults:?}");
+    }
+
+    #[test]
+    fn a_lost_message_is_named_in_plain_words_before_and_after() {
+        let state = course_lab("five-browsers");
+        state.timeline_px.set(900.0);
+        for (ms, words) in [(0, "<u>skip</u> this message loss<"), (16_000, ">message lost<")] {
+            state.seek(model::testing::ms(ms));
+            let drawn = draw_actions_layer(&state).0;
+            assert!(drawn.contains(words), "{drawn}");
         }
     }
 

@@ -9,7 +9,7 @@ use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
 use super::band::draw_status_band;
-use super::{BAND_TOP, RULER_Y, guess, labels, marks, scripted, zoom};
+use super::{BAND_TOP, RULER_Y, labels, marks, scripted, zoom};
 use crate::canvas::{
     Anchor, AnchorMemory, Canvas, Label, Metrics, PlacedLabel, Rect, Scale, TextStyle, Wording, point,
 };
@@ -31,8 +31,7 @@ impl TimelineScale {
         // Cover the first seconds of playback too, so that the timeline doesn't rescale at once.
         let first = Time(FIRST_US / u64::from(state.lab().slowed).max(1));
         let told = state.lesson_text.says.last().map_or(Time::ZERO, |said| said.at).max(state.lab().poster);
-        let story =
-            scripted::last_scripted_time(state).max(guess::guess_time(state).unwrap_or_default()).max(told).max(first);
+        let story = scripted::last_scripted_time(state).max(told).max(first);
         let calendar = snapshot.view.calendar;
         let span = calendar.map_or_else(
             || super::end_time_for_story(story, snapshot.overview.simulated_until, snapshot.end),
@@ -153,7 +152,7 @@ fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
     }
 }
 
-/// Draws past and upcoming actions, the reader's guess, and the zoomed span.
+/// Draws past and upcoming actions, and the zoomed span.
 #[must_use]
 pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
@@ -161,15 +160,13 @@ pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
     let now = snapshot.view.at;
     let mut past = marks::timeline_marks(state, &snapshot.overview, now);
     let upcoming = scripted::upcoming_actions_in_lab(state, now, scale.end);
-    let guess = state.guess.get().filter(|_| state.is_lesson_run.get());
     let memory = state.anchor_memory("timeline");
-    let placed = labels::place(scale, &mut past, &upcoming, guess.as_ref().map(|it| it.0), &mut memory.borrow_mut());
+    let placed = labels::place(scale, &mut past, &upcoming, &mut memory.borrow_mut());
     html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="What happens" {
             (draw_ruler_labels(scale, now))
             g aria-hidden="true" { (marks::draw_marks(&past, &placed.marks, scale, now)) }
             (scripted::draw_upcoming_actions(state, scale, &upcoming, &placed.upcoming))
-            g { @if let Some((at, letter)) = &guess { (guess::draw_guess(scale, *at, letter, placed.guess.as_ref())) } }
             @if snapshot.zoomed_span.to > snapshot.zoomed_span.from { (zoom::draw_zoom_window(&snapshot.zoomed_span, scale)) }
         }
     }

@@ -132,7 +132,7 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
             at: mark.event.at,
             verb: Verb::Event(mark.kind),
             object,
-            short_label: mark.kind.label().to_owned(),
+            short_label: if mark.kind == MarkKind::Drop { "lost" } else { mark.kind.label() }.to_owned(),
             long_label,
             title: Cow::Borrowed(&mark.event.text),
             is_harm: is_fault_or_violation(mark.event.kind),
@@ -221,6 +221,14 @@ fn event_label_and_object(mark: &TimelineMark, story: &RunOverview, state: &LabS
     let is_first_start = |id| mark.kind == MarkKind::Restart && state.snapshot.get().was_never_up(id, mark.event.at);
     let label = if who.is_some_and(is_first_start) { "start" } else { mark.kind.label() };
     match lane {
+        _ if mark.kind == MarkKind::Drop => ("message lost".to_owned(), None),
+        _ if mark.kind == MarkKind::Delay => ("message delayed".to_owned(), None),
+        _ if mark.kind == MarkKind::Duplicate => ("message duplicated".to_owned(), None),
+        Some(lane) if mark.kind == MarkKind::Slowdown => ([&lane.name, " slows down"].concat(), None),
+        Some(lane) if mark.kind == MarkKind::FullSpeed => ([&lane.name, " recovers"].concat(), None),
+        Some(lane) if matches!(mark.kind, MarkKind::FsyncLies | MarkKind::FsyncWorks) => {
+            ([&lane.name, "’s ", label].concat(), None)
+        }
         Some(lane) if mark.kind == MarkKind::ClockChange => (["set ", &lane.name, "’s clock"].concat(), None),
         Some(lane) => ([label, " ", &lane.name].concat(), Some(lane.name.clone())),
         None => (label.to_owned(), None),

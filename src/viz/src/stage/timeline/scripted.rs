@@ -6,32 +6,32 @@ use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, By, ProcessId, Target, Time};
 
-use super::labels::STEM_GAP;
+use super::labels::{SKIP, STEM_GAP, skip_objects};
 use crate::canvas::PlacedLabel;
 use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
 
-/// Returns an action's label, if it changes what the reader sees.
+/// Returns a noun for an action, if it changes what the reader sees.
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {
     Some(match action {
         Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. } => "cut",
         Action::Heal { .. } | Action::HealAll | Action::Shape { change: None, .. } | Action::Slow { times: 0, .. } => {
-            "heal"
+            "recovery"
         }
         Action::Crash(_) | Action::CrashTorn { .. } => "crash",
         Action::Restart(_) => "restart",
         Action::Pause(_) => "pause",
-        Action::Resume(_) => "resume",
-        Action::Slow { .. } => "slow",
+        Action::Resume(_) => "wake-up",
+        Action::Slow { .. } => "slowdown",
         Action::Shape { .. } => "bad link",
-        Action::Wipe(_) => "wipe",
-        Action::DropMessage(_) => "drop",
+        Action::Wipe(_) => "disk wipe",
+        Action::DropMessage(_) => "message loss",
         Action::DelayMessage { .. } => "delay",
         Action::DuplicateMessage(_) => "duplicate",
-        Action::SetClock { .. } => "clock",
-        Action::SetFsync { .. } => "fsync",
+        Action::SetClock { .. } => "clock change",
+        Action::SetFsync { .. } => "fsync change",
         Action::Expire { .. } => "timeout",
         Action::Request { .. } => return None,
     })
@@ -65,7 +65,7 @@ fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessI
             None => all.push((act.at, vec![word])),
         }
     }
-    all.into_iter().map(|(at, words)| (at, words.join(", "))).collect()
+    all.into_iter().map(|(at, words)| (at, words.join(" and "))).collect()
 }
 
 pub(super) fn upcoming_actions_in_lab(state: &LabState, now: Time, end: Time) -> Vec<(Time, String)> {
@@ -87,11 +87,11 @@ pub(super) fn draw_upcoming_actions(
         @for ((at, said), label) in all.iter().zip(labels) {
             line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if label.is_some() { 4 } else { 18 }) y2="45" aria-hidden="true" {}
             @if let Some(label) = label {
-                @let (button, is_whole) = (label.bounds.inflate(STEM_GAP, 0.0), label.wording == 0);
+                @let (button, objects) = (label.bounds.inflate(STEM_GAP, 0.0), skip_objects(said));
                 foreignObject x=(Percent(button.left / scale.width_px)) y="-2.5" width=(Coord(button.width())) height="24" {
                     button.coming.font-sans type="button" data-do="take-out" data-us=(at.0) disabled[!state.is_live()]
                         title="The lesson will do this. Press to skip it."
-                        aria-label={ @if is_whole { (said) " (skip)" } @else { "skip " (said) } " at " (at.0 / 1_000) " ms" } { @if is_whole { (said) " (" u { "skip" } ")" } @else { u { "skip" } } }
+                        aria-label={ (SKIP) (objects[label.wording.min(1)]) " at " (at.0 / 1_000) " ms" } { u { (SKIP) } (objects[label.wording]) }
                 }
             }
         }
@@ -115,7 +115,7 @@ mod tests {
             act(7, By::Lesson, Action::HealAll),
             act(8, By::Lesson, Action::Request { to: ProcessId(3).into(), op: Op::Get { key: "x".to_owned() } }),
         ];
-        let expected = [(ms(5), "crash".to_owned()), (ms(7), "heal".to_owned())];
+        let expected = [(ms(5), "crash".to_owned()), (ms(7), "recovery".to_owned())];
         assert_eq!(upcoming_actions(&script, ms(1), &|_| false), expected);
         assert_eq!(upcoming_actions(&script, Time::ZERO, &|_| false), expected, "the first crash only sets the scene");
         assert_eq!(upcoming_actions(&script, ms(1), &|id| id.0 > 0), expected[1..], "unused servers don't matter");

@@ -187,11 +187,15 @@ impl ReplicaScene {
         let is_settled = entry.index <= self.settled_index;
         let is_committed = entry.index <= replica.committed_anywhere;
         let is_doomed = replica.acked_indexes_that_leader_lacks.contains(&entry.index);
-        let is_known = is_settled || is_known_committed(node, replica, entry);
+        let is_known = is_settled || self.is_introductory && is_committed || is_known_committed(node, replica, entry);
         let (word, number) = (self.snapshot.view.epoch_word, entry.epoch.to_string());
         let (long, short) = ([word, " ", &number].concat(), [word.get(..1).unwrap_or_default(), &number].concat());
         // The epoch of its last entry decides whom a server votes for.
-        let epoch: &[&str] = if is_settled && entry.index < node.log.last_index { &[] } else { &[&long, &short] };
+        let epoch: &[&str] = if self.is_introductory || is_settled && entry.index < node.log.last_index {
+            &[]
+        } else {
+            &[&long, &short]
+        };
         let is_large = band.height >= LARGE_CELL_HEIGHT && self.large_label_width + 2.0 <= text_room(column.width);
         let style = match (is_settled, is_large) {
             (true, true) => TextStyle::PLAIN.larger(3),
@@ -202,7 +206,7 @@ impl ReplicaScene {
         html! {
             g.cell.(if is_known { "is-known" } else { "is-held" }).is-settled[is_settled].(epoch_class(entry.epoch)).is-unsynced[is_unsynced].is-doomed[is_doomed] data-entry=(entry.index) {
                 (band.rect(canvas, column.left, column.left + column.width))
-                @if !is_known && !is_committed && band.height >= TWO_LINE_CELL_HEIGHT_MIN { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
+                @if !is_known && !is_committed && !self.is_introductory && band.height >= TWO_LINE_CELL_HEIGHT_MIN { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
                 @if is_committed && !is_known { (band.draw_unheard_commit_corner(column.left)) }
                 (band.draw_cell_text(canvas, (column.left, column.left + column.width), style, &short_label(&entry.label), epoch))
             }
@@ -253,7 +257,9 @@ impl ReplicaScene {
 
     /// Returns the `nextIndex` that the leader is probing, once this server has heard from it.
     pub(super) fn probed_index(&self, node: &NodeView) -> Option<u64> {
-        self.replica(node).probed_index.filter(|_| self.replica(node).election.leader.is_some())
+        self.replica(node)
+            .probed_index
+            .filter(|_| !self.is_introductory && self.replica(node).election.leader.is_some())
     }
 
     /// Returns the path of a bar with an arrowhead, just before entry `next`.

@@ -58,6 +58,8 @@ pub(crate) struct ReplicaScene {
     abbreviations: Vec<String>,
     /// Whether the rings have room for the epoch. Otherwise the status line shows it.
     has_large_rings: bool,
+    /// Whether only the leader names its epoch, and the bookkeeping of replication is left out.
+    is_introductory: bool,
     /// The width reserved left of the logs for votes and timers, or 0.
     election_width: f32,
     /// What is drawn on disks, because this run or the lesson's can lose it.
@@ -134,6 +136,7 @@ impl ReplicaScene {
             columns,
             abbreviations: ring::abbreviations(&snapshot.view, scene),
             has_large_rings: ring::has_room_for_epoch(&snapshot.view, scene),
+            is_introductory: state.is_introductory(&snapshot.view),
             election_width,
             on_disks,
             entries_left,
@@ -149,6 +152,11 @@ impl ReplicaScene {
 
     fn replica(&self, node: &NodeView) -> &ReplicaView {
         &self.logs.replicas[node.id.index()]
+    }
+
+    /// Returns the protocol's name for an epoch, unless marks go without their epochs.
+    pub(crate) fn epoch_word_on_marks(&self) -> Option<&'static str> {
+        (!self.is_introductory).then_some(self.snapshot.view.epoch_word)
     }
 
     /// Whether a server only watches the others, which keep logs.

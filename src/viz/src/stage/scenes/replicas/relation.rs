@@ -83,8 +83,8 @@ impl Relation {
         }
     }
 
-    /// Draws its arrowhead or label on a link. `word` is the protocol's name for an epoch.
-    pub(crate) fn draw(self, canvas: &mut Canvas, link: &LinkGeometry, word: &str) -> Markup {
+    /// Draws its arrowhead or label on a link. `word` is the protocol's name for an epoch, if epochs are shown.
+    pub(crate) fn draw(self, canvas: &mut Canvas, link: &LinkGeometry, word: Option<&str>) -> Markup {
         let toward = |id| if id == link.b { (link.from, link.to) } else { (link.to, link.from) };
         let arrowhead = |to, part: f32| {
             let (from, end) = toward(to);
@@ -104,7 +104,9 @@ impl Relation {
                 html! {}
             }
             Self::Deposes { leader, epoch } => {
-                add_label_beside(canvas, link, &[word, " ", &epoch.to_string()].concat());
+                if let Some(word) = word {
+                    add_label_beside(canvas, link, &[word, " ", &epoch.to_string()].concat());
+                }
                 html! { g.is-deposing { (arrowhead(leader, 1.0)) } }
             }
             Self::Follows { latency: Some(latency), .. } if link.quality_overrides == (None, None) => {

@@ -177,6 +177,7 @@ impl ReplicaScene {
             _ if node.role == Role::Leader && node.status != Status::Down => self.commit_progress_note(node),
             // In a larger cluster, this would flicker in many rows at once.
             _ if self.snapshot.view.nodes.len() <= 3
+                && !self.is_introductory
                 && self.election_width == 0.0
                 && node.status == Status::Up
                 && replica.committed_anywhere > node.log.commit_index =>
@@ -210,7 +211,7 @@ impl ReplicaScene {
         let &(start, later) = theirs.rfind(|(_, epoch)| *epoch < node.epoch)?;
         let &(_, own) = self.replica(node).epoch_starts.last()?;
         let name = &*candidate.name;
-        (later > own && start <= node.log.last_index).then(|| LogAnnotation {
+        (!self.is_introductory && later > own && start <= node.log.last_index).then(|| LogAnnotation {
             gauge: Some(Gauge::LastEpochs(later, own)),
             ..LogAnnotation::plain(&[&[name, "’s log ends in a later term"], &["later term wins"], &["later term"]])
         })
@@ -282,6 +283,9 @@ impl ReplicaScene {
             return LogAnnotation::default();
         }
         let is_old = view.elects_by_vote && progress.epoch < node.epoch;
+        if is_old && self.is_introductory {
+            return LogAnnotation::default();
+        }
         let remark = if is_committed && is_old && self.has_committed_as_leader(node) {
             LogAnnotation::fault(&[
                 &["old term, on ", &copies, ": wrongly committed"],

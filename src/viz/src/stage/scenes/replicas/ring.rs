@@ -52,7 +52,8 @@ impl ReplicaScene {
         let (view, radius, election) = (&self.snapshot.view, self.scene.ring_radius, self.replica(node).election);
         let is_up = node.status != Status::Down;
         let timer = self.election_timer(node).filter(|_| is_up && node.heartbeat_timer.is_none());
-        let has_epoch = self.has_large_rings && is_up && node.epoch > 0 && !self.is_monitor(node);
+        let has_epoch =
+            self.has_large_rings && !self.is_introductory && is_up && node.epoch > 0 && !self.is_monitor(node);
         let epoch = epoch_ring_label(view.epoch_word, node.epoch);
         let is_candidate = is_up && node.role == Role::Candidate && !election.voters.is_empty();
         let voters = election.deciding_voters(election.votes);

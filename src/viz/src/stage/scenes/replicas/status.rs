@@ -143,7 +143,11 @@ impl ReplicaScene {
         let (view, replica) = (&self.snapshot.view, self.replica(node));
         let election = replica.election;
         let epoch = [view.epoch_word, " ", &node.epoch.to_string()].concat();
-        let in_epoch = if self.has_large_rings || node.epoch == 0 { String::new() } else { [", ", &epoch].concat() };
+        let in_epoch = if self.has_large_rings || self.is_introductory || node.epoch == 0 {
+            String::new()
+        } else {
+            [", ", &epoch].concat()
+        };
         let role = |article: &str| ["is ", article, " ", &node.role_name.to_ascii_lowercase()].concat();
         let rule = || [", ", self.logs.commit_rule].concat();
         let (strong, plain, extra) = match node.role {
@@ -174,6 +178,9 @@ impl ReplicaScene {
                     [", hears nothing from ", &silent.join(", ")].concat()
                 };
                 (String::new(), role("the"), extra)
+            }
+            Role::Leader if self.is_introductory && self.newer_leader(node).is_some() => {
+                ("still thinks it leads".to_owned(), String::new(), String::new())
             }
             Role::Leader
                 if let Some(newer) = self.newer_leader(node)
@@ -220,7 +227,7 @@ impl ReplicaScene {
             Role::Follower if let Some(Decision::SteppedDown(id)) = replica.decision => (
                 "stepped down".to_owned(),
                 String::new(),
-                [": ", name(id), " told it of a later ", view.epoch_word].concat(),
+                [": ", name(id), " told it of a later ", self.epoch_word_on_marks().unwrap_or("election")].concat(),
             ),
             Role::Follower if replica.decision == Some(Decision::LostQuorum) => {
                 ("stepped down".to_owned(), String::new(), ": no majority responds".to_owned())

@@ -1,39 +1,14 @@
-//! A reader's guess: a letter on the timeline, at the moment that will show whether it was right.
+//! A lesson's questions, which the run answers on reaching their moments. The timeline doesn't mark those moments,
+//! because a question may ask when something happens.
 
 use core::cell::RefCell;
 
-use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 use web_sys::{Element, HtmlElement};
 
-use super::labels::{DISC_RADIUS, ROW_Y};
-use crate::canvas::{Anchor, Metrics, PlacedLabel, TextStyle, Wording, point};
-use crate::dom::number::Coord;
 use crate::lab::hooks::is_lesson_scenario;
 use crate::lab::state::LabState;
-use crate::lab::viewport::TimelineScale;
-
-/// Returns the time that the guess is about.
-#[must_use]
-pub(super) fn guess_time(state: &LabState) -> Option<Time> {
-    state.guess.with(|guess| guess.as_ref().map(|guess| guess.0))
-}
-
-/// Draws the letter and its label above the band.
-#[must_use]
-pub(super) fn draw_guess(scale: TimelineScale, at: Time, letter: &str, label: Option<&PlacedLabel>) -> Markup {
-    html! {
-        g.guess role="img" aria-label={ "Your guess, " (letter) ", at " (at.0 / 1_000) " ms" } {
-            svg x=(scale.x_percent(at)) overflow="visible" {
-                path.guess-stem d="M0 18V45" {}
-                circle.guess-ground cy=(Coord(ROW_Y)) r=(Coord(DISC_RADIUS)) {}
-                (Wording::new(TextStyle::STRONG.class("guess-letter"), letter).draw(Metrics::DESK, Anchor::middle(point(0.0, ROW_Y))))
-            }
-            (scale.draw_label_at(at, label))
-        }
-    }
-}
 
 /// The questions that the run has not answered yet.
 #[derive(Default)]
