@@ -14,7 +14,8 @@ if (contents.length > 0 && 'IntersectionObserver' in window) {
   for (const [, heading] of contents) observer.observe(heading);
 }
 
-// They shut when one has been chosen, or something else is pressed.
-const toc = document.querySelector('.toc details');
-document.addEventListener('click', ({ target }) => { if (toc?.open && (!toc.contains(target) || target.closest('a'))) toc.open = false; });
-document.addEventListener('keydown', ({ key }) => { if (toc?.open && key === 'Escape') { toc.open = false; toc.querySelector('summary').focus(); } });
+// The bar's menus shut when an entry has been chosen, or something else is pressed.
+for (const menu of document.querySelectorAll('.bar-menu')) {
+  document.addEventListener('click', ({ target }) => { if (menu.open && (!menu.contains(target) || target.closest('a'))) menu.open = false; });
+  document.addEventListener('keydown', ({ key }) => { if (menu.open && key === 'Escape') { menu.open = false; menu.querySelector('summary').focus(); } });
+}

@@ -9,7 +9,7 @@ use super::chrome::{self, About, lower_figures, plural, raw, roman};
 use super::context::Context;
 use super::outline::{self, Kind};
 use super::problem::Problem;
-use super::regions::{self, Piece};
+use super::regions::{self, Opening, Piece};
 use super::{code_blocks, paper, paths, plate, routes, worksheet};
 
 /// The whole document.
@@ -40,9 +40,8 @@ pub(super) fn text(context: &Context, lesson: &Lesson) -> Result<Markup, Problem
     let meta = &lesson.meta;
     let place = context.course.entries().find(|(_, entry)| entry.id == lesson.id);
     let (part, _) = place.expect("a written lesson stands in the course");
-    let (body, practice) = blocks(context, lesson)?;
+    let (body, practice) = blocks(context, lesson, &head(context, lesson, part))?;
     Ok(html! {
-        (head(context, lesson, part))
         (body)
         (recalls(context, lesson))
         @if !meta.takeaways.is_empty() {
@@ -80,24 +79,25 @@ fn parts(lesson: &Lesson) -> BTreeSet<&str> {
     protocols.chain(drawn).chain(scenes).chain(lesson.page.boards().map(|_| "history")).collect()
 }
 
-/// The course as a ruler: a tick for each lesson.
+/// The bar above a lesson, with a menu of its sections and one of the course's lessons.
 fn bar(context: &Context, here: &Lesson) -> Markup {
     let parts = &context.course.parts;
-    let at = parts.iter().position(|part| part.id == here.part).unwrap_or(0);
     let total = context.course.entries().count();
     html! {
         header.bar {
             div.bar-start { (chrome::wordmark(context)) (on_this_page(here)) }
             nav.course aria-label="Course" {
-                ol {
-                    @for (i, part) in parts.iter().enumerate() {
-                        li.is-here[i == at] {
-                            @if parts.len() > 1 { span.part title=(format!("Part {}: {}", roman(i + 1), part.title)) { (roman(i + 1)) } }
-                            ol { @for entry in &part.entries { (tick(context, here, entry)) } }
+                details.bar-menu {
+                    summary { span { "Lesson " (here.meta.number) " of " (total) } }
+                    ol.has-parts[parts.len() > 1] {
+                        @for (number, part) in (1..).zip(parts) {
+                            li {
+                                @if parts.len() > 1 { b { "Part " (roman(number)) ": " (part.title) } }
+                                ol { @for entry in &part.entries { li { (menu_entry(context, here, entry)) } } }
+                            }
                         }
                     }
                 }
-                a.bar-where href=(context.links.to("contents/")) title="Contents" { @if parts.len() > 1 { span { "Part " (roman(at + 1)) ", " } } "lesson " (here.meta.number) " of " (total) }
             }
             div.bar-tools {
                 a.btn.opt href=(context.links.to("contents/")) { "Contents" }
@@ -107,21 +107,15 @@ fn bar(context: &Context, here: &Lesson) -> Markup {
     }
 }
 
-fn tick(context: &Context, here: &Lesson, entry: &Entry) -> Markup {
+fn menu_entry(context: &Context, here: &Lesson, entry: &Entry) -> Markup {
     let name = format!("{}. {}", entry.number, entry.title);
     html! {
         @match &entry.lesson {
-            Some(lesson) if lesson.id == here.id => {
-                li { a.tick href="#text" aria-current="page" title=(name) { span { (entry.number) } } }
-            }
-            Some(lesson) => {
-                li {
-                    a.tick href=(context.links.to(&lesson.path())) title=(name) data-lesson=(lesson.id) {
-                        span.vh { (name) span data-done hidden { ", done" } }
-                    }
-                }
-            }
-            None => li aria-hidden="true" { span.tick title=(format!("{name} (to come)")) {} },
+            Some(lesson) if lesson.id == here.id => a href="#text" aria-current="page" { (name) },
+            Some(lesson) => a href=(context.links.to(&lesson.path())) data-lesson=(lesson.id) {
+                (name) span data-done hidden { (chrome::icon("ok")) span.vh { ", done" } }
+            },
+            None => span { (name) " (to come)" },
         }
     }
 }
@@ -165,14 +159,16 @@ fn head(context: &Context, lesson: &Lesson, part: &Part) -> Markup {
                             }
                         }
                     }
-                    @if lesson.page.notes().next().is_some() { li.notes-place { (for_presenters(context, lesson)) } }
                 }
-            }
-        }
-        @if !meta.goals.is_empty() {
-            section.aims aria-labelledby="aims" {
-                h2 id="aims" { "By the end you can" }
-                ul { @for goal in &meta.goals { li { (raw(goal)) } } }
+                div.meta {
+                    @if !meta.goals.is_empty() {
+                        details.aims id="aims" {
+                            summary { "By the end you can…" }
+                            ul { @for goal in &meta.goals { li { (raw(goal)) } } }
+                        }
+                    }
+                    @if lesson.page.notes().next().is_some() { div.notes-place { (for_presenters(context, lesson)) } }
+                }
             }
         }
     }
@@ -195,7 +191,7 @@ fn on_this_page(lesson: &Lesson) -> Markup {
     let places = outline::places(lesson);
     html! {
         nav.toc aria-label="On this page" {
-            details {
+            details.bar-menu {
                 summary { span data-here { "On this page" } }
                 ol {
                     @for place in places.iter().filter(|place| matches!(place.kind, Kind::Section | Kind::Challenge)) {
@@ -214,7 +210,7 @@ fn heading((anchor, title): (&str, &str)) -> Markup {
 
 /// The text with its labs. The answer to a question stands after the lab that shows it, or after the question if that
 /// comes later. Returns the lesson itself, and its optional practice.
-fn blocks(context: &Context, lesson: &Lesson) -> Result<(Markup, Markup), Problem> {
+fn blocks(context: &Context, lesson: &Lesson, head: &Markup) -> Result<(Markup, Markup), Problem> {
     let page = &lesson.page;
     let number = lesson.meta.number;
     let mut challenges = ('A'..).map(|letter| format!("{number}·{letter}"));
@@ -282,7 +278,9 @@ fn blocks(context: &Context, lesson: &Lesson) -> Result<(Markup, Markup), Proble
         regions::end_section(&mut pieces, anchor, link.into_string());
     }
     let practice = regions::split_off_section(&mut pieces, Practice::ANCHOR);
-    Ok((PreEscaped(regions::arrange(pieces)), PreEscaped(regions::arrange(practice))))
+    // A newcomer on a phone should see a live picture before having to scroll.
+    let opening = if number == 1 { Opening::LabFirst } else { Opening::TextFirst };
+    Ok((PreEscaped(regions::arrange_lesson(&head.0, pieces, opening)), PreEscaped(regions::arrange(practice))))
 }
 
 /// A page's prose with the incident's facts under the heading of its section.

@@ -50,11 +50,40 @@ fn begins(texts: &[String]) -> usize {
         .unwrap_or(texts.len())
 }
 
+/// The order of a lesson's first lab and its text, which shows in one column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Opening {
+    TextFirst,
+    LabFirst,
+}
+
+/// A lesson with its regions. If its first section has a lab, the head joins that region, so that the lab is beside the title.
+pub(super) fn arrange_lesson(head: &str, mut pieces: Vec<Piece>, opening: Opening) -> String {
+    let mut intro = String::new();
+    for (at, piece) in pieces.iter().enumerate() {
+        match piece {
+            Piece::Text(text) => intro.push_str(text),
+            Piece::Lab(_) if intro.matches("<h2 ").count() > 1 => break,
+            Piece::Lab(lab) => {
+                let (before, after) = if opening == Opening::LabFirst { (&**lab, "") } else { ("", &**lab) };
+                let mut page = ["<div class=\"beside is-opening\">", head, before].concat();
+                push_text(&mut page, &intro, "text");
+                page.push_str(after);
+                return append(page, true, pieces.split_off(at + 1));
+            }
+        }
+    }
+    append(head.to_owned(), false, pieces)
+}
+
 /// The page with its regions.
 pub(super) fn arrange(pieces: Vec<Piece>) -> String {
-    let mut page = String::new();
+    append(String::new(), false, pieces)
+}
+
+/// Adds pieces to a page, whose last region may still be `open`.
+fn append(mut page: String, mut open: bool, pieces: Vec<Piece>) -> String {
     let mut texts: Vec<String> = Vec::new();
-    let mut open = false;
     for piece in pieces {
         let lab = match piece {
             Piece::Text(text) => {
@@ -131,6 +160,20 @@ mod tests {
         end_section(&mut pieces, "ab", "2".into());
         end_section(&mut pieces, "a", "1".into());
         assert_eq!(arrange(pieces), "<h2 id=\"a\">A</h2><h3 >a</h3>1<h2 id=\"ab\">B</h2>2");
+    }
+
+    #[test]
+    fn the_head_joins_the_first_region_only_if_the_first_section_has_a_lab() {
+        let page = |text, opening| {
+            let pieces = sections(text).into_iter().chain([Piece::Lab("<fig>".into())]);
+            arrange_lesson("<head>", pieces.collect(), opening)
+        };
+        let (start, text) = ("<div class=\"beside is-opening\"><head>", "<div class=\"text\">0<h2 >1</h2></div>");
+        assert_eq!(page("0<h2 >1</h2>", Opening::TextFirst), [start, text, "<fig></div>"].concat());
+        assert_eq!(page("0<h2 >1</h2>", Opening::LabFirst), [start, "<fig>", text, "</div>"].concat());
+        assert!(
+            page("<h2 >1</h2><h2 >2</h2>", Opening::LabFirst).starts_with("<head><h2 >1</h2><div class=\"beside\">")
+        );
     }
 
     #[test]
