@@ -150,6 +150,14 @@ pub enum Drawing {
     Commit,
     /// The scene of a cluster's voters, after each change.
     Members,
+    /// The scene of a row for each process, with its messages and states over time.
+    Trace,
+    /// The scene of requests in queues and workers.
+    Queue,
+    /// The scene of throughput against machines.
+    Throughput,
+    /// The scene of latency against utilisation.
+    Latency,
 }
 
 impl Drawing {
@@ -183,6 +191,9 @@ impl Drawing {
             Self::Gossip => Some(SceneKind::Gossip),
             Self::Topic => Some(SceneKind::Topic),
             Self::Commit => Some(SceneKind::Commit),
+            Self::Trace => Some(SceneKind::Trace),
+            Self::Queue => Some(SceneKind::Queue),
+            Self::Throughput | Self::Latency => Some(SceneKind::Curve),
             Self::Load | Self::Traffic | Self::Logs | Self::Cards | Self::Members => None,
         }
     }

@@ -167,6 +167,9 @@ impl Reader<'_, '_, '_> {
             Drawing::Gossip => (has_scene(), "the protocol `gossip`"),
             Drawing::Topic => (has_scene(), "the protocol `consumers`"),
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
+            Drawing::Trace => (has_scene(), "the protocol `app`, `clocks` or `load`"),
+            Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
+            Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
             Drawing::Members => (
                 self.scenario.protocol.name() == "raft" && self.scenario.nodes.len() <= model::view::REPLICAS_MAX,
                 "the protocol `raft`, with up to seven servers",

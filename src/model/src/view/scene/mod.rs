@@ -61,6 +61,12 @@ pub enum SceneKind {
     Topic,
     /// A coordinator between two databases.
     Commit,
+    /// A row for each process, with its messages and states over time.
+    Trace,
+    /// Requests on their way through queues and workers.
+    Queue,
+    /// Throughput and latency, as measured and in theory.
+    Curve,
 }
 
 /// Something that the reader can do by dragging one process onto another.
@@ -107,4 +113,29 @@ pub enum SceneView {
     Topic(TopicView),
     /// Transfers between two databases.
     Commit(CommitView),
+    /// A view of the crate `scene-data`.
+    Other(OtherScene),
+}
+
+/// A view of the crate `scene-data`.
+#[derive(Clone, Debug)]
+pub struct OtherScene(std::rc::Rc<dyn core::any::Any>);
+
+impl PartialEq for OtherScene {
+    fn eq(&self, other: &Self) -> bool {
+        std::rc::Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl SceneView {
+    /// Wraps a view.
+    pub fn other<T: 'static>(view: T) -> Self {
+        Self::Other(OtherScene(std::rc::Rc::new(view)))
+    }
+
+    /// Unwraps a view.
+    #[must_use]
+    pub fn get<T: 'static>(&self) -> Option<&T> {
+        if let Self::Other(other) = self { other.0.downcast_ref() } else { None }
+    }
 }

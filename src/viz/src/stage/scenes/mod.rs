@@ -82,6 +82,7 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         SceneView::Gossip(view) => gossip::draw(&mut canvas, view),
         SceneView::Topic(view) => topic::draw(&mut canvas, view),
         SceneView::Commit(view) => commit::draw(&mut canvas, view),
+        SceneView::Other(_) => {}
     }
     Some(canvas.into_illustration())
 }
