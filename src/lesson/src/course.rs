@@ -6,11 +6,11 @@ use std::path::Path;
 use check::history::Level;
 use check::hunt::Mix;
 use registry::Scenario;
-use sim::{By, Span, Time};
+use sim::{Action, By, Span, Time};
 
 use crate::attack::{Preset, Target};
 use crate::board::Board;
-use crate::lab::{Claim, Lab, Telling, pace};
+use crate::lab::{Claim, Drawing, Lab, Telling, pace};
 use crate::problem::Problem;
 use crate::read::ReadCache;
 use crate::repair::Repair;
@@ -528,7 +528,15 @@ impl LabBlock {
         if let Some(answered) = self.answered {
             let faults = lab.scenario.script.iter().filter(|act| act.by == By::Lesson && act.action.does_harm());
             let last = faults.map(|act| act.at).filter(|at| *at < answered).max().unwrap_or_default();
-            lab.poster = lab.poster.min(last - Span(2_000_000 / u64::from(lab.slowed.max(1))));
+            let mut start = last - Span(2_000_000 / u64::from(lab.slowed.max(1)));
+            // A trace is empty before its first request.
+            let requests = lab.scenario.script.iter().filter(|act| matches!(act.action, Action::Request { .. }));
+            if self.telling.stake.picture == Some(Drawing::Trace)
+                && let Some(first) = requests.map(|act| act.at).min().filter(|at| (start..last).contains(at))
+            {
+                start = Time(first.0.midpoint(last.0));
+            }
+            lab.poster = lab.poster.min(start);
             lab.slowed = lab.slowed.min(pace(answered.since(lab.poster)));
         }
         lab

@@ -101,6 +101,11 @@ impl Monitor<Member> for InvariantMonitor {
 }
 
 impl InvariantMonitor {
+    /// Whether a service has reported that the request behind this row failed.
+    pub(crate) fn was_reported_as_failed(&self, row: &Row) -> bool {
+        self.failed.contains(&(row.sent_by, row.request_id))
+    }
+
     /// Checks the new rows. After a restart, checks every row and every acknowledged write.
     fn check_rows(&mut self, database: &Database, processes: &[Option<Member>], found: &mut Vec<Violation>) {
         let restarted = self.rows_checked.is_none();
@@ -124,7 +129,7 @@ impl InvariantMonitor {
             let first = *self.first_row.get(&row.op_id).unwrap_or(&row_index);
             found.push(Violation::DuplicateOrder { client, op: op.clone(), first_row: first, second_row: row_index });
         }
-        if self.failed.contains(&(row.sent_by, row.request_id)) {
+        if self.was_reported_as_failed(row) {
             found.push(Violation::FailedOrderCommitted { service: row.sent_by, client, op: op.clone(), row_index });
         }
         let placed = match processes.get(client.index()) {

@@ -1,21 +1,23 @@
 //! Read-only views of the application, and its protocol-specific explanations.
 
+mod requests;
 mod state;
 mod why;
 
 use model::protocol_view::{
-    AutoHiddenNodes, ClientDisplay, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView, ReplicatedLog,
-    ServerDisplay, ServerState, TimelineChange, TimerDisplay,
+    AutoHiddenNodes, ClientDisplay, FiguresAndScenes, LogChange, LogSlot, MessageDisplay, ProcessLookup, ProtocolView,
+    ReplicatedLog, ServerDisplay, ServerState, TimelineChange, TimerDisplay,
 };
+use model::view::scene::{SceneKind, SceneView};
 use model::view::{EventKind, LogCell, LogView, MessageShape, NodeKind, Role};
-use model::words::describe_outcome;
-use sim::{ProcessId, Protocol as _, World};
+use model::words::{Names, describe_outcome};
+use sim::{ProcessId, Protocol as _, Timeline, World};
 
 use super::disk::DiskState;
 use super::{App, LookupSchedule, Member, Message, NodeRole, Note, Timer};
 
 impl ProtocolView for App {
-    model::capabilities!(log, auto_hidden_nodes);
+    model::capabilities!(log, auto_hidden_nodes, figures);
 
     /// The services, the database and the dependencies.
     fn server_count(&self) -> u8 {
@@ -133,6 +135,17 @@ impl ProtocolView for App {
                 format!("{} of {} connections busy", service.connections_in_use(), self.config.connection_pool_size)
             }
             _ => String::new(),
+        }
+    }
+}
+
+impl FiguresAndScenes<Self> for App {
+    fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
+        match kind {
+            SceneKind::Trace if self.config.dependencies.is_empty() => {
+                requests::view(self, names, timeline).map(SceneView::other)
+            }
+            _ => None,
         }
     }
 }

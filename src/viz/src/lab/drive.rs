@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lesson::lab::Said;
+use lesson::lab::{Drawing, Said};
 use model::Op;
 use model::view::scene::Move;
 use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
@@ -66,7 +66,8 @@ impl LabState {
             now > drawn + Span(drawn.0 / LANES_LAG_DIVISOR)
                 || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
         });
-        if happened || outdated {
+        // A trace's arrows and waits grow between events.
+        if happened || outdated || self.lesson_text.stake.picture == Some(Drawing::Trace) {
             self.update_snapshot(true, true);
         }
         self.pause_if_run_ended();

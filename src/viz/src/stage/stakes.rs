@@ -3,7 +3,7 @@
 
 use core::fmt::Write as _;
 
-use lesson::lab::{Ledger, People, Shelf, Stake, Tally, Thing};
+use lesson::lab::{Drawing, Ledger, People, Shelf, Stake, Tally, Thing};
 use maud::{Markup, html};
 use model::headline::format_span;
 use model::view::{BusinessImpact, LedgerRow, LedgerView, OutcomeCounts, StockView, Verdict};
@@ -27,8 +27,10 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     let worth = units_per_tally_mark(
         now.outcome_counts.iter().map(|one| one.succeeded.max(one.refused_or_failed + one.timed_out)),
     );
+    // A trace draws the ledger's entries and totals itself.
+    let ledger = stake.ledger.as_ref().filter(|_| stake.picture != Some(Drawing::Trace));
     html! {
-        div.stakes role="img" aria-label=(business_impact_text(stake, &now, &names)) {
+        div.stakes.vh[stake.tallies.is_empty() && stake.shelf.is_none() && ledger.is_none()] role="img" aria-label=(business_impact_text(stake, &now, &names)) {
             @let counted = stake.tallies.iter().zip(&now.outcome_counts);
             @if stake.tallies.len() > TALLIES_MAX {
                 div.outcomes { @for (words, one) in counted { (render_outcome_bar(words, *one)) } }
@@ -45,7 +47,7 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
                 }
             }
             @if let Some(words) = &stake.shelf { (render_stock_per_side(words, &now, &names)) }
-            @if let Some(words) = &stake.ledger { (render_ledger(words, &now.ledger, &stake.people, snapshot.end)) }
+            @if let Some(words) = ledger { (render_ledger(words, &now.ledger, &stake.people, snapshot.end)) }
         }
     }
 }
@@ -195,7 +197,7 @@ fn shelf_subject_and_verb(words: &Shelf, side: &StockView, sides: usize, names: 
 }
 
 /// Formats a number with a typographic minus sign.
-fn format_signed(number: i64) -> String {
+pub(super) fn format_signed(number: i64) -> String {
     let minus = if number < 0 { "−" } else { "" };
     [minus, &number.unsigned_abs().to_string()].concat()
 }
@@ -259,7 +261,7 @@ fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time
 }
 
 /// Returns the sum of the successful amounts, or their number if the ledger is `counted`.
-fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
+pub(super) fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
     let done = || rows.iter().filter(|row| row.verdict == Verdict::Ok).count();
     if words.counted { i64::try_from(done()).unwrap_or(i64::MAX) } else { LedgerRow::sum_successful(rows) }
 }

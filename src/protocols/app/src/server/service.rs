@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use model::op::{Admin, Op, Outcome};
 use model::process::RoleHandler;
-use sim::{Disk as _, OpId, ProcessId, Time};
+use sim::{Disk as _, OpId, ProcessId, Span, Time};
 
 use crate::config::AppConfig;
 use crate::dependency_cache::{DependencyCache, Readiness};
@@ -58,6 +58,13 @@ pub enum WaitingFor {
     Dependencies(Vec<ProcessId>),
     /// The database's result, after this many attempts.
     Database(AttemptCount),
+}
+
+impl PendingRequest {
+    /// Returns the time until its current wait times out.
+    pub const fn time_left(&self, now: Time) -> Span {
+        self.deadline.since(now)
+    }
 }
 
 impl Service {

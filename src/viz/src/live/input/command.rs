@@ -83,11 +83,7 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
     } else if let Some(event) = value_of("[data-event]", "data-event") {
         state.select(u32::try_from(event).map_or(Selection::Nothing, |id| Selection::Event(EventId(id))));
     } else if let Some(message) = value_of("[data-message]", "data-message") {
-        state.playing.set(false);
-        menu::toggle_short(
-            handle,
-            u32::try_from(message).map_or(Selection::Nothing, |id| Selection::Message(MsgId(id))),
-        );
+        press_message(handle, MsgId(u32::try_from(message).unwrap_or(u32::MAX)));
     } else if let Some(id) = closest_process(e, "[data-node], [data-client]") {
         menu::toggle_short(handle, Selection::Process(id));
     } else if closest(e, "[data-heal]").is_some() && state.allows_cuts() {
@@ -99,6 +95,16 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
     } else if closest(e, ".stage-svg").is_some() && state.picked_sides.with_untracked(Option::is_none) {
         state.select(Selection::Nothing);
     }
+}
+
+/// Pauses, and opens a message's menu. For an arrow that has arrived, it first goes back to when that was in flight.
+pub(super) fn press_message(handle: &LabHandle, id: MsgId) {
+    handle.state.playing.set(false);
+    let arrow = handle.find(&format!("[data-message=\"{}\"][data-in-flight-us]", id.0));
+    if let Some(at) = arrow.and_then(|arrow| number_attribute(&arrow, "data-in-flight-us")) {
+        handle.state.pause_at(Time(at));
+    }
+    menu::toggle_short(handle, Selection::Message(id));
 }
 
 /// Goes back to a moment of the lesson's own run.

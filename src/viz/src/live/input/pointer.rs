@@ -127,8 +127,7 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
     if let Some(Selection::Message(id)) = mouse
         .and_then(|e| message_at_position(handle, e).or_else(|| drawn_target_at(e).filter(|_| hand.is_touch.get())))
     {
-        handle.state.playing.set(false);
-        menu::toggle_short(handle, Selection::Message(id));
+        command::press_message(handle, id);
         return;
     }
     let pressed = closest(e, "[data-link]").filter(|_| on_stage);

@@ -43,6 +43,8 @@ pub struct Arrangement {
     pub has_streams: bool,
     /// Whether all servers are linked without lines, so that a stroke separates those on its two sides.
     pub is_mesh: bool,
+    /// Whether the illustration is a trace, which draws its own messages and has its links at the left of its rows.
+    pub is_trace: bool,
     /// The moves that dragging a process can make, each with its drop area.
     pub moves: Vec<(Move, ProcessArea)>,
 }
@@ -75,6 +77,9 @@ impl Route {
 impl Arrangement {
     /// Returns a message's position at fraction `part` of its route, if it is drawn. Routine traffic is not.
     pub(super) fn message_point_at(&self, message: &MessageView, part: f32) -> Option<Point> {
+        if self.is_trace {
+            return None;
+        }
         let is_routine = message.shape == MessageShape::Heartbeat;
         let routes = || self.routes.iter().filter(|route| !is_routine && route.connects(message.from, message.to));
         let is_request = message.shape == MessageShape::Request;

@@ -449,14 +449,19 @@ impl Scene {
             .filter(|l| is_level(l) && middle.distance(closest_on_segment(middle, l.from, l.to)) < NEAR_LINK_DISTANCE)
     }
 
-    /// Extends a horizontal stroke through the logs across the network beside them, as the reader intends.
+    /// Extends a horizontal stroke through logs or a trace across the network beside them, as the reader intends.
     #[must_use]
     pub(crate) fn extend_stroke(&self, from: Point, to: Point) -> (Point, Point) {
         let (run, rise) = ((to.x - from.x).abs(), (to.y - from.y).abs());
-        match self.rows {
-            Some(rows) if run > 40.0 && rise * 3.0 < run && from.x.max(to.x) > rows.log_left + 20.0 => {
+        let trace_left = self.arrangement.as_ref().filter(|it| it.is_trace).map(|_| 0.0);
+        match self.rows.map(|rows| rows.log_left).or(trace_left) {
+            Some(rows_left) if run > 40.0 && rise * 3.0 < run && from.x.max(to.x) > rows_left + 20.0 => {
                 let (left, right) = if from.x < to.x { (from, to) } else { (to, from) };
-                if left.x < 40.0 { (from, to) } else { (point(0.0, left.y), point(right.x, left.y)) }
+                if left.x < 40.0 && trace_left.is_none() {
+                    (from, to)
+                } else {
+                    (point(0.0, left.y), point(right.x, left.y))
+                }
             }
             _ => (from, to),
         }

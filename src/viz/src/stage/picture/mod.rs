@@ -355,10 +355,11 @@ pub(crate) fn fits_rows(lab: &Lab) -> bool {
     lab.scenario.protocol.replicated_data() != ReplicatedData::None && lab.scenario.nodes.len() <= REPLICAS_MAX
 }
 
-/// Whether the `strip` part appears under the picture. Rows already show a key's copies, so those don't count.
+/// Whether the `strip` part appears under the picture. Rows and traces already show a key's copies.
 pub(crate) fn has_strip(lab: &Lab, stake: &Stake) -> bool {
     let has_stall_total = stake.standstill.is_some() && stake.picture != Some(Drawing::Members);
-    has_stall_total || (stake.holdings.is_some() && !(stake.copies().is_some() && has_rows(lab)))
+    let shows_copies = has_rows(lab) || stake.picture == Some(Drawing::Trace);
+    has_stall_total || (stake.holdings.is_some() && !(stake.copies().is_some() && shows_copies))
 }
 
 /// Whether there are few enough processes for a single line.

@@ -26,6 +26,7 @@ mod sites;
 #[cfg(test)]
 mod tests;
 mod topic;
+pub(crate) mod trace;
 mod traffic;
 mod watchers;
 
@@ -35,6 +36,7 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::trace::TraceView;
 use sim::Time;
 
 use self::scene_canvas::SceneCanvas;
@@ -64,7 +66,13 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         members::draw(&mut canvas);
         return Some(canvas.into_illustration());
     }
-    match &current_scene_data(state)? {
+    let scene = &current_scene_data(state)?;
+    if let Some(view) = scene.get::<TraceView>() {
+        trace::requests::draw(&mut canvas, view);
+        return Some(canvas.into_illustration());
+    }
+    trace::outcomes::set_aside_ledger_footer(&mut canvas);
+    match scene {
         SceneView::Lanes(view) => lanes::draw(&mut canvas, view),
         SceneView::Attempts(view) => attempts::draw(&mut canvas, view),
         SceneView::Services(view) => match view.layout {
@@ -98,6 +106,10 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     let is_repeated = is_gossip
         && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
     let figures = super::figures::render_run_statistics(state);
+    let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
+        return trace::render_description(state, view);
+    }
     if is_repeated {
         html! { div.vh { (figures) } }
     } else {

@@ -6,6 +6,8 @@ mod legibility;
 mod off_the_path;
 mod services;
 mod tight_spaces;
+#[cfg(feature = "ssr")]
+mod trace;
 
 use lesson::course::LabBlock;
 use model::rng::SeededRng;

@@ -20,7 +20,7 @@ impl Stroke {
         Self(vec![start])
     }
 
-    pub(super) fn line(from: Point, to: Point) -> Self {
+    pub(crate) fn line(from: Point, to: Point) -> Self {
         Self(vec![from, to])
     }
 
