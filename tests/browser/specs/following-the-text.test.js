@@ -31,7 +31,7 @@ describe('following the text', () => {
       await question.getByRole('button', { name: 'Play, and see' }).click();
       await point.waitFor();
       assert.equal((await plate.state()).us, 310_000);
-      assert.deepEqual(await plate.root.locator('.ledger .sum strong').allTextContents(), ['30', '60']);
+      assert.deepEqual(await plate.root.locator('.stage-svg .font-display').allTextContents().then(all => all.map(Number).sort()), [30, 60]);
 
       await plate.press('ask-why');
       const note = plate.root.locator('.why-note');

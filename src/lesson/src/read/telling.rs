@@ -167,7 +167,10 @@ impl Reader<'_, '_, '_> {
             Drawing::Gossip => (has_scene(), "the protocol `gossip`"),
             Drawing::Topic => (has_scene(), "the protocol `consumers`"),
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
-            Drawing::Trace => (has_scene(), "the protocol `app`, `clocks` or `load`"),
+            Drawing::Trace => (
+                has_scene(),
+                "the protocol `app`, `clocks` or `load`, with few enough machines and clients for a row each",
+            ),
             Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
             Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
             Drawing::Members => (

@@ -29,8 +29,11 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     );
     // A trace draws the ledger's entries and totals itself.
     let ledger = stake.ledger.as_ref().filter(|_| stake.picture != Some(Drawing::Trace));
+    if stake.tallies.is_empty() && stake.shelf.is_none() && ledger.is_none() {
+        return html! { p.vh { (business_impact_text(stake, &now, &names)) } };
+    }
     html! {
-        div.stakes.vh[stake.tallies.is_empty() && stake.shelf.is_none() && ledger.is_none()] role="img" aria-label=(business_impact_text(stake, &now, &names)) {
+        div.stakes role="img" aria-label=(business_impact_text(stake, &now, &names)) {
             @let counted = stake.tallies.iter().zip(&now.outcome_counts);
             @if stake.tallies.len() > TALLIES_MAX {
                 div.outcomes { @for (words, one) in counted { (render_outcome_bar(words, *one)) } }

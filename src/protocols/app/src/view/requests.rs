@@ -78,9 +78,6 @@ impl Recent<'_> {
         use MessageRole::{Request, Response, Retry};
         let (role, words, op_id) = match (message, self.note_before(sent)) {
             (Message::Request { id, attempt: 0, op, .. }, _) => (Request, op_words(op), Some(*id)),
-            (Message::Request { id, op: op @ Op::Put { .. }, .. }, _) => {
-                (Retry, vec![format!("retry: {op}"), "retry".to_owned()], Some(*id))
-            }
             (Message::Request { id, .. }, _) | (Message::Statement { id, .. }, Some(Note::RetriesStatement { .. })) => {
                 (Retry, label(&["retry"]), Some(*id))
             }

@@ -46,7 +46,11 @@ pub(super) fn add_to(view: &mut TraceView, recent: &Recent<'_>) {
             Note::Booted { role: NodeRole::Database, boot_count: 2.. }
                 if recent.app.config.use_idempotency_keys && recent.app.config.broken_rules.volatile_dedup_keys =>
             {
-                mark.words = label(&["forgets its keys"]);
+                if let Some(outage) = view.spans.iter_mut().find(|it| (it.process, it.to) == (process, Some(event.at)))
+                {
+                    outage.words = label(&["crash: keys lost"]);
+                }
+                continue;
             }
             _ => continue,
         }

@@ -41,7 +41,7 @@ fn each_answer_shows_its_cause_and_its_consequence() {
         (
             lab("five-browsers", &[]),
             15_000,
-            &[("no answer", 5), ("lost", 2), ("crashed", 2), ("delayed", 1), ("has 3", 1), ("fail", 0)],
+            &[("no answer", 5), ("lost", 2), ("crashed", 2), ("delayed", 1), ("Orders stored 3", 1), ("fail", 0)],
         ),
         (
             lab("with-a-key", &[]),
@@ -54,7 +54,11 @@ fn each_answer_shows_its_cause_and_its_consequence() {
         (lab("failed", &[]), 1_630, &[("told it failed", 1), ("paused for 1.5 s", 1), ("charged anyway", 1)]),
         (lab("failed", &[("app.rules.fail_on_timeout", "false")]), 1_630, &[("fail", 0), ("anyway", 0)]),
         (lab("charge-twice", &[]), 2_160, &[("retry timer", 2)]),
-        (solved_challenge_lab("charge-twice"), 3_100, &[("lost", 1), ("retry", 2), ("again", 2), ("has 3", 1)]),
+        (
+            solved_challenge_lab("charge-twice"),
+            3_100,
+            &[("lost", 1), ("retry", 2), ("again", 2), ("Orders stored 3", 1)],
+        ),
     ];
     for (state, at, counts) in cases {
         state.seek(ms(at));
@@ -186,7 +190,25 @@ fn temp_sheet() {
         }
         s
     };
-    let dup = |keys| lab("charge-twice", &[("network.duplication", "100%"), ("app.idempotency_keys", keys)]);
+    let dup = |keys| {
+        act(
+            lab("charge-twice", &[("app.idempotency_keys", keys)]),
+            vec![(
+                1900,
+                Action::Shape {
+                    from: None,
+                    to: None,
+                    both: true,
+                    change: Some(sim::Change {
+                        latency: None,
+                        loss: None,
+                        reordering: None,
+                        duplication: Some(sim::Share(1_000_000)),
+                    }),
+                },
+            )],
+        )
+    };
     let save = |name: &str, all: Vec<(LabState, u64)>| {
         let mut out = String::new();
         for (s, at) in all {
@@ -231,8 +253,8 @@ fn temp_sheet() {
             ),
             (act(lab("twice", &[]), vec![(150, Action::Isolate(DATABASE.into()))]), 900),
             (lab("with-a-key", &[("app.rules.new_key_for_each_try", "true")]), 310),
-            (lab("failed", &[]), 1000),
+            (dup("false"), 2300),
+            (dup("true"), 2300),
         ],
     );
-    save("dup", vec![(dup("false"), 2300), (dup("true"), 2300)]);
 }

@@ -14,7 +14,7 @@ pub(in crate::stage::scenes) const AXIS_HEIGHT: f32 = 17.0;
 /// The least width of a message's trip.
 const HOP_WIDTH_MIN: f32 = 4.0;
 /// The factors by which an axis zooms out when a run outgrows it. After the last, it leaves out the start.
-const ZOOM_STEPS: [f32; 4] = [1.0, 1.25, 1.6, 2.0];
+const ZOOM_STEPS: [f32; 5] = [1.0, 1.25, 1.6, 2.0, 2.6];
 
 /// Maps times to x.
 pub(in crate::stage::scenes) struct TimeAxis {
@@ -56,8 +56,8 @@ impl Stretches {
         for from in view.spans.iter().map(|span| span.from).chain(view.cuts.iter().map(|cut| cut.from)) {
             add(from, Span::ZERO);
         }
-        if let Some(first) = view.events.first() {
-            add(first.at, Span::ZERO);
+        if let Some(first) = view.events.first().filter(|it| all.busy.first().is_none_or(|busy| it.at < busy.0)) {
+            all.add(first.at, first.at);
         }
         all
     }

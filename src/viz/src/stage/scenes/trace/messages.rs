@@ -64,7 +64,8 @@ impl Trace<'_> {
         self.x_range(message.sent_at, message.ended_at())?;
         let (from, to) = (self.rows.y(message.from)?, self.rows.y(message.to)?);
         let (middle, clearance) = (self.rows.y_between(from, to), CLEARANCE.copysign(to - from));
-        let (from, to) = (from + clearance, to - clearance);
+        let ends_at_event = self.view.events.iter().any(|it| (it.process, it.at) == (message.to, message.arrives_at));
+        let (from, to) = (from + clearance, to - if ends_at_event { 2.0 * clearance } else { clearance });
         let held_at = message.sent_at + Span((message.latency().0 as f32 * (middle - from) / (to - from)) as u64);
         Some(Way([
             (message.sent_at, from),
@@ -103,7 +104,8 @@ impl Trace<'_> {
         if is_lost && end <= arrives_at {
             let short_by = if end == arrives_at { OUTAGE_HALF_WIDTH + 2.0 } else { 0.0 };
             let cross = tip.lerp(from, (short_by / (tip.y - from.y).abs().max(1.0)).min(1.0));
-            fault = Some((arrows.lost(canvas, hue, from, cross), "lost"));
+            // A loss at the receiver is explained by its outage.
+            fault = Some((arrows.lost(canvas, hue, from, cross), "lost")).filter(|_| end < arrives_at);
         } else {
             arrows.arrow(canvas, hue, from, tip);
         }
@@ -160,11 +162,12 @@ fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Poin
     let rise = (middle.y - from.y).abs().max(1.0);
     let gap = 4.0 + (12.0 * (middle.x - from.x) / rise).min(10.0);
     // A request's words stay near its sender, however many rows it crosses.
-    let near = if content.role == MessageRole::Response { 0.8 } else { (22.0 / rise).min(1.0) };
-    for at in [near, near / 2.0, 1.0, 1.4].map(|part| from.lerp(middle, part)) {
+    let is_near_sender = matches!(content.role, MessageRole::Request | MessageRole::Retry);
+    let parts = if is_near_sender { [22.0, 9.0, 36.0].map(|px| (px / rise).min(1.2)) } else { [0.8, 0.4, 1.3] };
+    for at in parts.map(|part| from.lerp(middle, part)) {
         label = label.at(Anchor::start(point(at.x + gap, at.y))).at(Anchor::end(point(at.x - gap, at.y)));
     }
     if !content.words.is_empty() {
-        canvas.label(label.key(u64::from(message.id.0) << 32));
+        canvas.label(label.max_width(canvas.desktop_or_phone(140.0, 66.0)).key(u64::from(message.id.0) << 32));
     }
 }

@@ -46,9 +46,14 @@ impl Trace<'_> {
 
     pub(super) fn draw_lifelines(&self, canvas: &mut SceneCanvas<'_>) {
         let (left, right) = (self.axis.left - LIFELINE_OVERSHOOT / 2.0, self.axis.right + LIFELINE_OVERSHOOT);
-        for &(_, y) in &self.rows.all {
+        for &(id, y) in &self.rows.all {
             canvas.line("guide", point(left, y), point(right, y));
-            marks::draw_lifeline(canvas, point(left, y), point(self.axis.x(self.view.now), y));
+            // A client's row stays faint, because other clients' messages only pass through it.
+            if id.index() < canvas.view.nodes.len() {
+                marks::draw_lifeline(canvas, point(left, y), point(self.axis.x(self.view.now), y));
+            } else {
+                canvas.avoid_line(point(left, y), point(right, y));
+            }
         }
     }
 }

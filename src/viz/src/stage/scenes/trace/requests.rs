@@ -14,7 +14,7 @@ use crate::lab::state::LabState;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The least and the most hops that an axis starts with.
-const HOPS_RANGE: (f32, f32) = (9.0, 48.0);
+const HOPS_RANGE: (f32, f32) = (9.0, 90.0);
 /// The hops of a lab whose story is up to the reader: room for a request and two retries.
 const OPEN_ENDED_HOPS: f32 = 13.0;
 /// The longest story that is played in advance.

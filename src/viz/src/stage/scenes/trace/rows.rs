@@ -6,6 +6,7 @@ use sim::ProcessId;
 
 use crate::canvas::symbols::PERSON_HALF_SIZE;
 use crate::canvas::{Anchor, Label, Point, Priority, TextStyle, Wording, point};
+use crate::stage::layout::ProcessArea;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The least distance between rows at which each head is a large enough target.
@@ -124,10 +125,16 @@ fn bulge(canvas: &SceneCanvas<'_>, rows_apart: usize) -> f32 {
 fn draw_head(canvas: &mut SceneCanvas<'_>, row: &TraceRow, at: Point, half: Point) -> f32 {
     let (id, right) = (row.process, at.x + half.x);
     if is_client(canvas, id) {
-        canvas.draw_client(id, at);
+        let is_crowd = canvas.is_crowd(id) && canvas.state.lesson_text.stake.people.name_of(id).is_none();
+        if is_crowd {
+            canvas.draw_client(id, at);
+        } else {
+            canvas.draw_person_icon(at);
+            canvas.register_area(id, ProcessArea { at, half_size: half });
+        }
         let style = if canvas.is_narrow { TextStyle::SMALL_NAME } else { TextStyle::NAME };
         let name = canvas.metrics.abbreviate(style, 0.18 * canvas.width, &canvas.process_name(id), &[]);
-        let (name, left) = (Wording::name(style, &name), right + if canvas.is_crowd(id) { 5.0 } else { 1.0 });
+        let (name, left) = (Wording::name(style, &name), right + if is_crowd { 5.0 } else { 1.0 });
         canvas.styled_text(Anchor::start(point(left, at.y)), &name);
         return left + name.size(canvas.metrics).x;
     }
@@ -141,8 +148,9 @@ fn draw_head(canvas: &mut SceneCanvas<'_>, row: &TraceRow, at: Point, half: Poin
         canvas.label(caption.at(Anchor::start(point(right + 5.0, at.y))).priority(Priority::High));
         return right + 5.0 + canvas.text_width(TextStyle::MUTED, row.caption);
     }
-    let [below, above] = [11.0, -11.0].map(|dy| Anchor::start(point(right + 3.0, at.y + dy)));
-    let places = if is_database(canvas, id) { [above, below] } else { [below, above] };
-    canvas.label(caption.at(places[0]).at(places[1]).priority(Priority::Low));
+    let under_head = Anchor::below(canvas.process_area(id).bounds());
+    let anchor =
+        if is_database(canvas, id) { under_head } else { Anchor::start(point(at.x + 4.0, at.y + half.y + 7.0)) };
+    canvas.label(caption.at(anchor).sliding().priority(Priority::Low));
     right + 4.0
 }

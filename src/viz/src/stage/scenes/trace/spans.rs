@@ -5,7 +5,7 @@ use model::view::Status;
 use scene_data::trace::{TraceSpan, TraceSpanKind, TraceView};
 use sim::Time;
 
-use super::{LIFELINE_OVERSHOOT, Trace, hue_class, marks, wrapping_label};
+use super::{LIFELINE_OVERSHOOT, Trace, hue_class, marks};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -35,7 +35,7 @@ impl Trace<'_> {
                 return draw_band(canvas, span, Rect { left, top: y + VALUE_TOP, right, bottom: y + VALUE_BOTTOM });
             }
             TraceSpanKind::Waiting => {
-                let label = wrapping_label(canvas, TextStyle::MUTED.class("halo"), &span.words);
+                let label = Label::new(TextStyle::MUTED.class("halo"), &span.words);
                 (marks::draw_wait(canvas, hue_class(span.hue), from, to), label)
             }
             TraceSpanKind::Down | TraceSpanKind::Paused => {
@@ -50,7 +50,9 @@ impl Trace<'_> {
         let label = label.at(Anchor::end(point(right - 8.0, top)).by_bottom());
         let label = label.at(Anchor::middle(point(x, top - 4.0)).by_bottom()).at(Anchor::below(bounds));
         let label = label.at(Anchor::right_of(bounds.inflate(7.0, 0.0))).at(Anchor::left_of(bounds));
-        canvas.label(label.max_width(bounds.width().max(66.0)).priority(Priority::High));
+        // Words reach far beyond their span only if they have no shorter form.
+        let width_max = if span.words.len() == 1 { f32::MAX } else { bounds.width().max(66.0) };
+        canvas.label(label.max_width(width_max).priority(Priority::High));
     }
 
     /// Draws each cut as a dashed line between its rows, for as long as it lasted.
