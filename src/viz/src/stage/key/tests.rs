@@ -11,7 +11,9 @@ use crate::stage::picture::{narrow_viewport, wide_viewport};
 /// Plays a lab with what its poster expects. Returns the key's last markup for each line, having checked that lines only
 /// ever grow at their ends.
 fn play(number: &str, viewport: fn(&LabState) -> Viewport) -> Vec<String> {
-    let block = course_labs().find(|block| block.lab.number == number).unwrap();
+    let block = &mut course_labs().find(|block| block.lab.number == number).unwrap().clone();
+    // A trace labels its marks itself, so such a lab is played as a ring.
+    block.telling.stake.picture.take_if(|picture| *picture == lesson::lab::Drawing::Trace);
     let poster = render_poster(&block.lab, &block.telling, &mut block.lab.start(), LessonMarkup::default());
     let state = start_lab_with_settings(block, &[]);
     expect_entries(&state, poster.split("data-expected=\"").nth(1).unwrap().split('"').next().unwrap());

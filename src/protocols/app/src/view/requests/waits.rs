@@ -109,7 +109,8 @@ impl Waits<'_> {
     fn unused_timer_words(&self, wait: Wait) -> Label {
         let config = &self.recent.app.config;
         let has_timed_out = self.view.events.iter().any(|event| event.kind == TraceEventKind::Timeout);
-        if !self.services_retry() || config.max_browser_retries == 0 || wait.op_id.seq > 1 || has_timed_out {
+        let is_first = wait.op_id.seq == 1 && self.view.spans.iter().all(|span| span.process != wait.process);
+        if !self.services_retry() || config.max_browser_retries == 0 || !is_first || has_timed_out {
             return Vec::new();
         }
         let timeout = if wait.request_id.is_some() { config.database_timeout } else { config.browser_retry_timeout };

@@ -129,6 +129,7 @@ fn equal_silences_are_equally_long_and_marks_stay_put() {
     let widths = [1_000, 4_000, 7_000, 10_000, 13_000].map(|at| last.x(ms(at + 2_000)) - last.x(ms(at)));
     assert!(widths.iter().all(|width| (width - widths[0]).abs() < 0.5), "{widths:?}");
     assert!(last.x(ms(4_020)) - last.x(ms(4_000)) > 8.0, "a hop is still visible");
+    assert!(last.x(ms(16_090)) - last.x(ms(15_000)) > 20.0, "the late response is seen to be late");
     for at in (1_000..16_000).step_by(335) {
         assert!((axis_at(at).x(ms(at)) - last.x(ms(at))).abs() < 0.01, "{at}");
     }
@@ -172,89 +173,20 @@ fn a_press_on_an_arrow_finds_its_message_in_flight() {
 }
 
 #[test]
+fn a_duplicate_is_named_because_its_arrow_hides_behind_the_original() {
+    let state = lab("charge-twice", &[]);
+    state.seek(ms(1_900));
+    let change = sim::Change { latency: None, loss: None, reordering: None, duplication: Some(sim::Share(1_000_000)) };
+    assert!(state.apply_action(Action::Shape { from: None, to: None, both: true, change: Some(change) }));
+    state.seek(ms(2_300));
+    let said = text(&state, LAPTOP);
+    assert!(said.matches("duplicated").count() == 2 && said.contains("Orders stored 4"), "{said}");
+}
+
+#[test]
 fn a_screen_reader_gets_the_story() {
     let state = lab("twice", &[]);
     state.seek(ms(310));
     let said = render_scene_statistics(&state).0;
     assert!(said.contains("response from S to c1: lost.") && said.contains("stored again."), "{said}");
-}
-
-// TEMP
-#[test]
-fn temp_sheet() {
-    crate::stage::illustration::ILLUSTRATE.set(Some(draw_scene));
-    let act = |s: LabState, acts: Vec<(u64, Action<model::Op>)>| {
-        for (at, a) in acts {
-            s.seek(ms(at));
-            s.apply_action(a);
-        }
-        s
-    };
-    let dup = |keys| {
-        act(
-            lab("charge-twice", &[("app.idempotency_keys", keys)]),
-            vec![(
-                1900,
-                Action::Shape {
-                    from: None,
-                    to: None,
-                    both: true,
-                    change: Some(sim::Change {
-                        latency: None,
-                        loss: None,
-                        reordering: None,
-                        duplication: Some(sim::Share(1_000_000)),
-                    }),
-                },
-            )],
-        )
-    };
-    let save = |name: &str, all: Vec<(LabState, u64)>| {
-        let mut out = String::new();
-        for (s, at) in all {
-            s.hooks.set(Some(&crate::ssr::poster::POSTER_HOOKS));
-            s.seek(ms(at));
-            for f in [LAPTOP, PHONE] {
-                out += &format!(
-                    "<div class=stack style=width:{}px>{}</div>",
-                    f.size().0,
-                    crate::stage::picture::Picture::of(&s, f, None).draw_svg("is-live").0
-                );
-            }
-        }
-        crate::ssr::layout_test::save_sheet(name, &out);
-    };
-    save(
-        "main",
-        vec![
-            (lab("twice", &[]), 310),
-            (lab("five-browsers", &[]), 15000),
-            (lab("with-a-key", &[]), 310),
-            (lab("late-retry", &[]), 700),
-            (lab("failed", &[]), 1630),
-            (solved_challenge_lab("charge-twice"), 3100),
-            (lab("twice", &[]), 137),
-            (lab("charge-twice", &[]), 2160),
-        ],
-    );
-    save(
-        "off",
-        vec![
-            (lab("five-browsers", &[("app.retries", "2")]), 15000),
-            (lab("five-browsers", &[]), 17000),
-            (lab("late-retry", &[("app.idempotency_keys", "true")]), 900),
-            (lab("charge-twice", &[]), 19000),
-            (
-                act(
-                    lab("with-a-key", &[("app.rules.forget_keys_on_restart", "true")]),
-                    vec![(190, Action::Crash(DATABASE.into())), (200, Action::Restart(DATABASE.into()))],
-                ),
-                310,
-            ),
-            (act(lab("twice", &[]), vec![(150, Action::Isolate(DATABASE.into()))]), 900),
-            (lab("with-a-key", &[("app.rules.new_key_for_each_try", "true")]), 310),
-            (dup("false"), 2300),
-            (dup("true"), 2300),
-        ],
-    );
 }

@@ -49,6 +49,13 @@ impl Stretches {
             if message.delay > Span::ZERO && released_at <= message.ended_at().unwrap_or(view.now) {
                 add(released_at, Span(trip.0 / 2));
             }
+            // It has to be seen whether a delayed message came before or after its receiver gave up.
+            if message.delay > Span::ZERO {
+                let on_its_way = message.sent_at..=message.ended_at().unwrap_or(view.now);
+                for event in view.events.iter().filter(|it| it.process == message.to && on_its_way.contains(&it.at)) {
+                    add(event.at, Span::ZERO);
+                }
+            }
             if let Some(at) = message.ended_at() {
                 add(at, Span::ZERO);
             }

@@ -92,7 +92,9 @@ impl Trace<'_> {
                 } else {
                     let mark = draw_symbol(canvas, event, at);
                     let above_end = Anchor::end(point(mark.right, mark.top - 2.0)).by_bottom();
-                    canvas.label(event_label(canvas, event).at(Anchor::above(mark)).at(above_end).around(mark));
+                    let above_right = Anchor::start(point(mark.right, mark.top - 2.0)).by_bottom();
+                    let label = event_label(canvas, event).at(Anchor::above(mark)).at(above_end).at(above_right);
+                    canvas.label(label.around(mark));
                 }
             }
             place_records(&mut records, self.axis.left, self.axis.right + LIFELINE_OVERSHOOT);
@@ -165,7 +167,7 @@ fn event_label(canvas: &SceneCanvas<'_>, event: &TraceEvent) -> Label {
 
 fn label_under_row(canvas: &mut SceneCanvas<'_>, event: &TraceEvent, mark: Rect) {
     let label = event_label(canvas, event).at(Anchor::below(mark)).sliding();
-    canvas.label(if event.is_harm { label.around(mark) } else { label });
+    canvas.label(if event.is_harm { label.at(Anchor::right_of(mark)).at(Anchor::left_of(mark)) } else { label });
 }
 
 fn key_text(canvas: &SceneCanvas<'_>, key: &str) -> String {

@@ -15,6 +15,8 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The number of messages, from the latest, that have words and can be pressed.
 const DETAILED_MESSAGES_MAX: usize = 48;
+/// Arrows that are closer than this share their words.
+const REPEAT_DISTANCE: f32 = 16.0;
 /// The distance between an arrow's ends and the lifelines.
 const CLEARANCE: f32 = 4.0;
 
@@ -50,12 +52,24 @@ impl Trace<'_> {
             }
         }
         arrows.draw(canvas);
+        let mut labelled: Vec<(Point, &[String])> = Vec::new();
+        let duplicated = ["duplicated".to_owned()];
         for (message, way, corners) in &detailed {
             draw_target(canvas, message, corners);
-            let is_first_copy = !detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
-            if is_first_copy && (self.axis.start..self.view.now).contains(&message.sent_at) {
-                let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
+            let is_copy = detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
+            let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
+            let words: &[String] = if is_copy { &duplicated } else { &message.content.words };
+            let is_repeated = labelled.iter().any(|(at, said)| *said == words && at.distance(middle) < REPEAT_DISTANCE);
+            if is_repeated || !(self.axis.start..self.view.now).contains(&message.sent_at) {
+                continue;
+            }
+            labelled.push((middle, words));
+            if !is_copy {
                 draw_content(canvas, message, from, middle);
+            } else if message.content.role != MessageRole::Response {
+                let mark = Rect::around(middle, 3.0, 9.0);
+                let label = Label::new(TextStyle::FAULT.class("halo"), words).at(Anchor::left_of(mark));
+                canvas.label(label.around(mark).priority(Priority::High));
             }
         }
     }
@@ -167,7 +181,9 @@ fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Poin
     for at in parts.map(|part| from.lerp(middle, part)) {
         label = label.at(Anchor::start(point(at.x + gap, at.y))).at(Anchor::end(point(at.x - gap, at.y)));
     }
+    // Among several clients' arrows on a phone, a long label would seem to belong to the next one.
+    let phone_width = if content.role == MessageRole::Request && canvas.view.clients.len() > 1 { 36.0 } else { 66.0 };
     if !content.words.is_empty() {
-        canvas.label(label.max_width(canvas.desktop_or_phone(140.0, 66.0)).key(u64::from(message.id.0) << 32));
+        canvas.label(label.max_width(canvas.desktop_or_phone(140.0, phone_width)).key(u64::from(message.id.0) << 32));
     }
 }

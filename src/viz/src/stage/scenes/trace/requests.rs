@@ -39,7 +39,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &TraceV
         spare -= wanted;
         if spare >= 0.0 { wanted } else { 0.0 }
     });
-    let first = if remarks > 0.0 { 23.0 + margin } else { 18.0 };
+    let first = if remarks > 0.0 { 23.0 + margin } else { 20.0 };
     let last = bottom - axis_height - remarks - VALUE_BOTTOM - 1.0;
     let ys = Rows::spread(canvas, &view.rows, first, last);
     let rows = Rows::draw_heads(canvas, &view.rows, &ys);

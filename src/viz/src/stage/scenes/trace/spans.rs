@@ -44,12 +44,19 @@ impl Trace<'_> {
                 (marks::draw_outage(canvas, status, from, to), label)
             }
         };
-        let (x, top) = (bounds.centre().x, bounds.top - 1.0);
-        let label =
-            label.at(Anchor::middle(point(x, top)).by_bottom()).at(Anchor::start(point(left + 5.0, top)).by_bottom());
-        let label = label.at(Anchor::end(point(right - 8.0, top)).by_bottom());
-        let label = label.at(Anchor::middle(point(x, top - 4.0)).by_bottom()).at(Anchor::below(bounds));
-        let label = label.at(Anchor::right_of(bounds.inflate(7.0, 0.0))).at(Anchor::left_of(bounds));
+        // The higher places clear the discs at a wait's ends.
+        let (middle, low, high) = (bounds.centre().x, bounds.top - 1.0, bounds.top - 3.0);
+        let anchors = [
+            Anchor::middle(point(middle, low)).by_bottom(),
+            Anchor::end(point(right - 8.0, low)).by_bottom(),
+            Anchor::middle(point(middle, high)).by_bottom(),
+            Anchor::start(point(left + 5.0, high)).by_bottom(),
+            Anchor::below(bounds),
+            Anchor::start(point(bounds.right + 5.0, bounds.bottom)).by_top(),
+            Anchor::right_of(bounds.inflate(7.0, 0.0)),
+            Anchor::left_of(bounds),
+        ];
+        let label = anchors.into_iter().fold(label, Label::at);
         // Words reach far beyond their span only if they have no shorter form.
         let width_max = if span.words.len() == 1 { f32::MAX } else { bounds.width().max(66.0) };
         canvas.label(label.max_width(width_max).priority(Priority::High));
