@@ -43,7 +43,7 @@ macro_rules! split_points {
 split_points! {
     controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
-        &[("drawing", drawings::render_stage_replacement), ("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", picture::draw_request_queues)];
+        &[("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", picture::draw_request_queues)];
     scenes: &'static (Illustrate, &'static [Part]) =
         &(scenes::draw_scene, &[("scene-key", key::render_scene_legend), ("figures", scenes::render_scene_statistics)]);
     details: &'static DetailsChunk = &details::CHUNK;

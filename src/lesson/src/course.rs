@@ -527,11 +527,18 @@ impl LabBlock {
         let mut lab = self.lab.clone();
         if let Some(answered) = self.answered {
             let faults = lab.scenario.script.iter().filter(|act| act.by == By::Lesson && act.action.does_harm());
-            let last = faults.map(|act| act.at).filter(|at| *at < answered).max().unwrap_or_default();
+            let last = faults.map(|act| act.at).filter(|at| *at < answered).max();
+            let last = last.or(self.end_of_normal_load().filter(|at| *at < answered)).unwrap_or_default();
             lab.poster = lab.poster.min(last - Span(2_000_000 / u64::from(lab.slowed.max(1))));
             lab.slowed = lab.slowed.min(pace(answered.since(lab.poster)));
         }
         lab
+    }
+
+    /// Returns the time of a queue scene's second sentence. Opening there gives its chart some normal traffic to show.
+    fn end_of_normal_load(&self) -> Option<Time> {
+        let is_queue = self.telling.stake.scene() == Some(model::view::scene::SceneKind::Queue);
+        self.telling.says.get(1).filter(|_| is_queue && self.lab.scenario.protocol.tier_count() > 0).map(|said| said.at)
     }
 }
 

@@ -122,9 +122,9 @@ pub enum Holdings {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Drawing {
-    /// Load against capacity over time, and the queue.
+    /// Another name for [`Self::Queue`], for one tier.
     Load,
-    /// How many calls each machine gets.
+    /// Another name for [`Self::Queue`], for a system under load.
     Traffic,
     /// Accepted in lab files, and dropped when they are read: the stage draws the logs.
     Logs,
@@ -192,9 +192,9 @@ impl Drawing {
             Self::Topic => Some(SceneKind::Topic),
             Self::Commit => Some(SceneKind::Commit),
             Self::Trace => Some(SceneKind::Trace),
-            Self::Queue => Some(SceneKind::Queue),
+            Self::Queue | Self::Load | Self::Traffic => Some(SceneKind::Queue),
             Self::Throughput | Self::Latency => Some(SceneKind::Curve),
-            Self::Load | Self::Traffic | Self::Logs | Self::Cards | Self::Members => None,
+            Self::Logs | Self::Cards | Self::Members => None,
         }
     }
 }
@@ -309,12 +309,6 @@ impl Stake {
     #[must_use]
     pub fn scene_anywhere(&self) -> Option<SceneKind> {
         if let Some(Holdings::Scene(drawing)) = self.holdings { drawing.scene() } else { self.scene() }
-    }
-
-    /// Whether a picture stands in the stage's place.
-    #[must_use]
-    pub fn hides_stage(&self) -> bool {
-        self.picture.is_some() && !self.has_scene()
     }
 
     /// The key whose copies are shown.

@@ -117,7 +117,7 @@ impl Client {
 
     fn begin_step(&mut self) {
         self.moves.clear();
-        self.outgoing_calls.routing.keys_routed_this_step.clear();
+        self.outgoing_calls.begin_step();
     }
 
     /// Adopts the pool's rotation. Returns whether it changed.
@@ -245,7 +245,7 @@ impl RoleHandler<Member> for Client {
         match message {
             Message::Answer { id, result, .. } if id.is_health_check() => self.pool.on_answer(from, id, result),
             Message::Answer { id, request, result, .. } => {
-                let waited_for = self.outgoing_calls.on_answer(id, result, ctx);
+                let waited_for = self.outgoing_calls.on_answer(from, id, result, ctx);
                 if !waited_for && result == CallResult::Succeeded && self.rules.count_ended_requests {
                     self.stats.answered += 1;
                     self.moves.push(RequestEvent::Ended(request.sequence, None));

@@ -195,6 +195,14 @@ impl Protocol for Load {
 model::impl_process!(Member { Server => server, Client => client, ControlPlane }: Msg = Message, Timer = Timer, Disk = NodeDisk, Note = Note);
 
 impl Member {
+    fn caller(&self) -> Option<&calls::Caller> {
+        match self {
+            Self::Server(server) => server.outgoing_calls.as_ref(),
+            Self::Client(client) => Some(&client.outgoing_calls),
+            Self::ControlPlane(_) => None,
+        }
+    }
+
     /// Whether this process still needs the answer to `call`.
     #[must_use]
     pub fn is_awaiting(&self, call: CallId) -> bool {

@@ -10,6 +10,7 @@ use litemap::LiteMap;
 use model::op::Op;
 use model::process::RoleHandler;
 use model::view::RequestCounts;
+use scene_data::queue::Request;
 use sim::{ProcessId, Span, Time};
 
 use super::cache::{Cache, Lookup};
@@ -63,6 +64,8 @@ struct Job {
     call: CallId,
     request: RequestId,
     since: Time,
+    /// Whether it is a retry or a hedge.
+    is_repeat: bool,
     options: CallOptions,
     /// The key to cache once this is answered.
     key: Option<u32>,
@@ -86,6 +89,8 @@ pub struct ServerStats {
     pub completed: u32,
     /// Refused because the queue was full or they had waited too long.
     pub refused: u32,
+    /// Those among the refused that had waited too long.
+    pub shed: u32,
     pub failed: u32,
     pub cache_hits: u32,
 }
@@ -159,6 +164,17 @@ impl Server {
         (counts(self.active_request_count(), active, limit), queued)
     }
 
+    /// Describes the active requests, and the queued ones from the oldest, given each one's caller, its call and whether
+    /// it is a repeat.
+    pub(super) fn describe_requests(
+        &self,
+        describe: &dyn Fn(ProcessId, CallId, bool) -> Request,
+    ) -> (Vec<Request>, Vec<Request>) {
+        let request = |job: &Job| describe(job.from, job.call, job.is_repeat);
+        let active = self.working.iter().map(|(_, job)| job).chain(self.waiting.values());
+        (active.map(request).collect(), self.queue.iter().map(request).collect())
+    }
+
     /// Whether it has lost its data, and so fails every request.
     pub fn has_lost_data(&self) -> bool {
         !self.disk.has_data_and_config
@@ -171,7 +187,7 @@ impl Server {
 
     fn begin_step(&mut self) {
         if let Some(caller) = &mut self.outgoing_calls {
-            caller.routing.keys_routed_this_step.clear();
+            caller.begin_step();
         }
     }
 
@@ -262,7 +278,7 @@ impl Server {
             Lookup::Never => {}
         }
         if job.is_expired(ctx.clock()) {
-            return self.refuse(&job, ctx);
+            return self.shed(&job, ctx);
         }
         self.jobs += 1;
         self.waiting.insert(self.jobs, job);
@@ -311,6 +327,11 @@ impl Server {
     fn refuse(&mut self, job: &Job, ctx: &mut Ctx<'_>) {
         self.stats.refused += 1;
         self.answer(job, CallResult::Refused, ctx);
+    }
+
+    fn shed(&mut self, job: &Job, ctx: &mut Ctx<'_>) {
+        self.stats.shed += 1;
+        self.refuse(job, ctx);
     }
 
     fn answer(&self, job: &Job, answer: CallResult, ctx: &mut Ctx<'_>) {
@@ -362,7 +383,7 @@ impl Server {
             if self.shed_at.replace(now).is_none_or(|last| now.since(last) >= Span::from_secs(1)) {
                 ctx.note(Note::SheddingLoad { queued: self.queue_len() });
             }
-            self.refuse(&job, ctx);
+            self.shed(&job, ctx);
         }
     }
 
@@ -393,13 +414,14 @@ impl RoleHandler<Member> for Server {
         match message {
             Message::Scaling(ScalingMessage::StartSpare) => self.start_up(from, ctx),
             Message::Scaling(_) => {}
-            Message::Call { id, request, options, .. } => {
+            Message::Call { id, request, attempt, options, .. } => {
                 self.stats.arrived += 1;
-                self.admit(Job { from, call: id, request, since: ctx.clock(), options, key: None }, ctx);
+                let (since, is_repeat) = (ctx.clock(), attempt > 1);
+                self.admit(Job { from, call: id, request, since, is_repeat, options, key: None }, ctx);
             }
             Message::Answer { id, result, .. } => {
                 if let Some(caller) = &mut self.outgoing_calls {
-                    caller.on_answer(id, result, ctx);
+                    caller.on_answer(from, id, result, ctx);
                 }
             }
         }

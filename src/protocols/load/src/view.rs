@@ -6,6 +6,7 @@
 mod keys;
 mod latency;
 mod measured;
+mod queue;
 mod state;
 mod why;
 mod zones;
@@ -202,6 +203,7 @@ impl FiguresAndScenes<Self> for Load {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
         let measured = || Measured::of(self, names, timeline.world());
         match (kind, self.config.zones.is_empty()) {
+            (SceneKind::Queue, _) => Some(SceneView::other(queue::view(self, timeline.world()))),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),
             _ => None,

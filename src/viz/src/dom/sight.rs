@@ -5,7 +5,7 @@ use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use super::page::{find, matches_media};
 
 /// Matches a lab's picture: the stage, or the drawing that replaces it.
-const PICTURE: &str = ".is-drawn > .drawing, .stage-stack";
+const PICTURE: &str = ".stage-stack";
 
 /// A picture whose top is at least this far down the window, in px, loses too little under the bar to move the page for.
 const PICTURE_TOP_MIN: f64 = 36.0;

@@ -24,10 +24,6 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         },
         ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
         ToolCommand::Reconnect(id) => state.reconnect(id),
-        ToolCommand::ToggleSelected(id) if menu::short_target(state) == Some(Selection::Process(id)) => {
-            deselect(handle);
-        }
-        ToolCommand::ToggleSelected(id) => menu::open_short(state, Selection::Process(id)),
         ToolCommand::PerformMove(nth) => {
             if let Some(chosen) = menu::moves_of_selection(state).get(nth) {
                 state.perform_move(chosen);
@@ -86,7 +82,6 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::ToggleMenu => handle.send(Command::OpenMenu(menu_target(state), None)),
         ToolCommand::CloseShortMenu => _ = menu::close_short(handle),
         ToolCommand::ToggleFullScreen => toggle_full_screen(handle),
-        ToolCommand::ToggleNetwork => _ = toggle_network_visibility(handle),
         ToolCommand::DismissLinkError => drop(handle.find(".link-note").inspect(web_sys::Element::remove)),
         ToolCommand::Escape => on_escape(handle),
     }
@@ -145,9 +140,4 @@ fn toggle_full_screen(handle: &LabHandle) {
     } else if handle.figure.request_fullscreen().is_err() {
         handle.state.notice.set("This browser can’t show a lab in full screen.".to_owned());
     }
-}
-
-fn toggle_network_visibility(handle: &LabHandle) -> Option<()> {
-    let is_hidden = handle.find(".stage")?.class_list().toggle("is-drawn").ok()?;
-    handle.find("[data-do=network]")?.set_attribute("aria-pressed", if is_hidden { "false" } else { "true" }).ok()
 }

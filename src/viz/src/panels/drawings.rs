@@ -1,4 +1,4 @@
-//! Chooses what a lab shows in the place of its stage, and in the strip under it.
+//! Chooses what a lab shows in the strip under its picture.
 //!
 //! This is a separate WASM chunk, which only lessons with such labs fetch.
 
@@ -9,7 +9,6 @@ use crate::lab::state::LabState;
 use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration;
 use crate::stage::picture::{draw_rows_without_network, has_rows};
-pub use crate::stage::scenes::drawings::render_stage_replacement;
 use crate::stage::scenes::drawings::{copies, latencies, standstill};
 
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
@@ -18,7 +17,7 @@ use crate::stage::scenes::drawings::{copies, latencies, standstill};
 pub fn has_drawings(lab: &lesson::Lab, telling: &lesson::lab::Telling) -> bool {
     let stake = &telling.stake;
     let is_under_load = !lab.scenario.protocol.has_kv_clients() && !stake.has_scene();
-    is_under_load || stake.hides_stage() || crate::stage::picture::has_strip(lab, stake)
+    is_under_load || crate::stage::picture::has_strip(lab, stake)
 }
 
 /// Renders what a lab shows under its picture, such as the replicas' values or the run's statistics.

@@ -100,12 +100,12 @@ pub(crate) fn close_short(handle: &LabHandle) -> bool {
 /// Returns the element of the picture that draws a target.
 pub(crate) fn element_of_target(handle: &LabHandle, target: Selection) -> Option<Element> {
     let own = match target {
-        Selection::Process(id) => format!(":is([data-node], [data-client], .machine)[data-process=\"{}\"]", id.0),
+        Selection::Process(id) => format!(":is([data-node], [data-client])[data-process=\"{}\"]", id.0),
         Selection::Link(a, b) => format!("[data-link][data-a=\"{}\"][data-b=\"{}\"]", a.0, b.0),
         Selection::Message(id) => format!("[data-message=\"{}\"]:not([display=none])", id.0),
         Selection::Event(_) | Selection::Nothing => return None,
     };
-    handle.find(&[":is(.is-drawn > .drawing, .stage:not(.is-drawn) > .stage-stack) ", &own].concat())
+    handle.find(&[".stage > .stage-stack ", &own].concat())
 }
 
 /// Returns the process, link or message that an element of the stage draws.

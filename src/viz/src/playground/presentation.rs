@@ -39,7 +39,7 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
     } else if run.summary() != Summary::default() {
         stake.holdings = Some(Holdings::Figures);
     } else if scenario.protocol.tier_count() > 0 {
-        stake.picture = Some(if scenario.nodes.len() == 1 { Drawing::Load } else { Drawing::Traffic });
+        stake.holdings = Some(Holdings::Scene(Drawing::Queue));
     } else if fits_rows(lab) {
         stake.holdings = Some(Holdings::Rows);
     } else {

@@ -1,9 +1,10 @@
 //! The layout of the rows below a lab's header. A poster prerenders each part, while the playground, which creates labs
 //! in the browser, leaves them to the live lab.
 
-use lesson::lab::{Drawing, Holdings};
+use lesson::lab::Holdings;
 use lesson::{Control, Lab, Size};
 use maud::{Markup, PreEscaped, html};
+use model::view::scene::SceneKind;
 use reactive_graph::prelude::*;
 
 use crate::dom::icon::icon;
@@ -22,15 +23,9 @@ pub const STAGE_OVERLAY_PART: &str = "over";
 pub fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_out: &str) -> Markup {
     let now = html! { p.now-line data-part="now" { (draw(state, "now")) } div.why-place data-part="why-short" {} };
     html! {
-        @if state.lesson_text.stake.picture == Some(Drawing::Load) {
-            // A chart sits right on the timeline, so the sentence goes above it as a headline.
-            div.now.is-headline { (now) }
-            (render_stage(state, draw))
-        } @else {
-            (render_stage(state, draw))
-            div.now { (now) }
-            @if !state.lesson_text.stake.has_scene() && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
-        }
+        (render_stage(state, draw))
+        div.now { (now) }
+        @if !has_load_in_scene(state) && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
         (render_playback_row(state, draw))
         div.row role="group" aria-label="Controls" { @if row.is_empty() { (render_default_controls(state.lab())) } @else { (PreEscaped(row)) } }
         (render_footer(state))
@@ -39,13 +34,18 @@ pub fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_ou
     }
 }
 
+/// Whether a scene takes the place of the small charts, and of the queues on the ring.
+fn has_load_in_scene(state: &LabState) -> bool {
+    let stake = &state.lesson_text.stake;
+    stake.has_scene() || stake.scene_anywhere() == Some(SceneKind::Queue)
+}
+
 /// Renders the picture, with its legend and business figures.
 pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
-    let works = !stake.has_scene() && !state.server_requests().is_empty();
+    let works = !has_load_in_scene(state) && !state.server_requests().is_empty();
     html! {
-        div.stage.is-drawn[stake.hides_stage()].has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] {
-            @if stake.hides_stage() { div.drawing data-part="drawing" { (draw(state, "drawing")) } }
+        div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] {
             div.stage-stack {
                 div data-part="stage" { (draw(state, "stage")) }
                 @if works { div.work-over data-part="work" { (draw(state, "work")) } }
@@ -127,9 +127,7 @@ fn render_footer(state: &LabState) -> Markup {
     html! {
         div.plate-foot {
             button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
-            @if state.lesson_text.stake.hides_stage() {
-                button.btn.is-quiet type="button" data-do="network" data-network aria-pressed="false" disabled title="Show the machines, their links and the messages" { "Network" }
-            } @else if state.allows_cuts() {
+            @if state.allows_cuts() {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
                 span.how-to-cut.only-narrow { "To cut, swipe sideways on a link, or circle a machine" }
             }

@@ -40,7 +40,6 @@ pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
     match part {
         "now" => transport::render_status_line(state),
         "curves" => curves::render_small_charts(state),
-        "drawing" => drawings::render_stage_replacement(state),
         "stage" => picture::draw_stage(state),
         "key" => key::render_legend(state),
         "scene-key" => key::render_scene_legend(state),

@@ -74,8 +74,6 @@ pub enum ToolCommand {
     CrashOrRestart(ProcessId),
     /// Heals the links of a server that is cut off.
     Reconnect(ProcessId),
-    /// Selects a server and opens its short menu, or undoes both.
-    ToggleSelected(ProcessId),
     /// Performs the nth move that the scene offers for the selected process.
     PerformMove(usize),
     /// Sends a write, or opens the client's menu if clients don't target one server or the keys are words.
@@ -137,8 +135,6 @@ pub enum ToolCommand {
     CloseShortMenu,
     /// Enters or leaves full screen.
     ToggleFullScreen,
-    /// Switches between a picture that replaces the stage and the stage itself.
-    ToggleNetwork,
     /// Closes the note about a link that couldn't be opened.
     DismissLinkError,
     /// Closes or cancels the innermost thing that is open.
@@ -250,7 +246,6 @@ impl Command {
             "isolate" => Tool::OnSelected(ServerAction::Isolate).into(),
             "reconnect" => Tool::Reconnect(process()?).into(),
             "power" => Tool::CrashOrRestart(ProcessId(chosen()? as u8)).into(),
-            "choose" => Tool::ToggleSelected(process()?).into(),
             "move" => Tool::PerformMove(number("data-nth")? as usize).into(),
             "write" => Tool::Write.into(),
             "read" => Tool::Read.into(),
@@ -266,7 +261,6 @@ impl Command {
             "whole-story" => Tool::InspectEvent(event("data-event")?).into(),
             "earlier" => Tool::ShowEarlierLines.into(),
             "to-line" => Tool::GoToLine(time("data-at-us")?, event("data-line")?).into(),
-            "network" => Tool::ToggleNetwork.into(),
             "hint" => Tool::ShowHint.into(),
             "solution" => Tool::PlaySolution.into(),
             "act" => {
@@ -304,8 +298,7 @@ impl Command {
 #[cfg(test)]
 mod tests {
     /// The sources that write prerendered controls.
-    const SOURCES: [&str; 12] = [
-        include_str!("scenes/drawings/machine.rs"),
+    const SOURCES: [&str; 11] = [
         include_str!("../panels/menu.rs"),
         include_str!("../panels/sides.rs"),
         include_str!("../panels/text_view.rs"),

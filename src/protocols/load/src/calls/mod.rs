@@ -10,6 +10,7 @@ mod routing;
 use std::collections::VecDeque;
 
 use litemap::LiteMap;
+use scene_data::queue::Flow;
 use sim::{ProcessId, Span, Time};
 
 use crate::config::CallConfig;
@@ -60,6 +61,8 @@ pub struct Caller {
     ended: Vec<Ended>,
     /// The owners whose calls were retried in this step.
     retried: Vec<u32>,
+    /// The events of this step, each with the node that was called.
+    pub flows: Vec<(ProcessId, Flow)>,
 }
 
 /// A caller's counts since it booted.
@@ -139,6 +142,7 @@ impl Caller {
             failing: None,
             ended: Vec::new(),
             retried: Vec::new(),
+            flows: Vec::new(),
         }
     }
 
@@ -156,6 +160,22 @@ impl Caller {
     pub fn is_awaiting(&self, call: CallId) -> bool {
         let open = self.open.get(&call.sequence).filter(|_| call.boot_count == self.boot);
         open.is_some_and(|open| self.tasks.contains_key(&open.task))
+    }
+
+    /// Returns the percentage of a call's timeout that is left, which is 0 only if its answer isn't needed.
+    pub(crate) fn patience(&self, call: CallId, now: Time) -> u8 {
+        let Some(open) = self.open.get(&call.sequence).filter(|_| self.is_awaiting(call)) else { return 0 };
+        100 - (100 * now.since(open.sent).0 / self.config.timeout.0.max(1)).min(99) as u8
+    }
+
+    /// Forgets the records of the previous step.
+    pub(crate) fn begin_step(&mut self) {
+        self.routing.keys_routed_this_step.clear();
+        self.flows.clear();
+    }
+
+    fn record(&mut self, target: usize, flow: Flow) {
+        self.flows.extend(self.targets.get(target).map(|(node, _)| (*node, flow)));
     }
 
     /// Takes the owners that finished in this step. Must be called at the end of each step.
@@ -215,7 +235,7 @@ impl Caller {
             }
             self.stats.first_attempts += 1;
             self.stats.replica_writes += u32::from((1..copies as usize).contains(&copy));
-            self.call(task, ctx);
+            self.call(task, Flow::First, ctx);
             if let Some(after) = self.config.hedge_after {
                 self.hedges.push_back((now + after, task));
             }
@@ -223,7 +243,7 @@ impl Caller {
     }
 
     /// Sends one attempt of a task, to a different node than last time if possible.
-    fn call(&mut self, id: u32, ctx: &mut Ctx<'_>) {
+    fn call(&mut self, id: u32, flow: Flow, ctx: &mut Ctx<'_>) {
         let Some(&task) = self.tasks.get(&id) else { return };
         let Some(target) = self.choose(&task, ctx) else {
             // Every node has left the rotation since the task began.
@@ -233,6 +253,7 @@ impl Caller {
             return;
         };
         self.calls_begun += 1;
+        self.record(target, flow);
         let call = CallId { boot_count: self.boot, sequence: self.calls_begun };
         if self.breaker.on_call(call.sequence) {
             ctx.note(Note::BreakerHalfOpen);
@@ -252,7 +273,15 @@ impl Caller {
     }
 
     /// Handles an answer. Returns whether it was still needed.
-    pub(crate) fn on_answer(&mut self, id: CallId, answer: CallResult, ctx: &mut Ctx<'_>) -> bool {
+    pub(crate) fn on_answer(&mut self, from: ProcessId, id: CallId, answer: CallResult, ctx: &mut Ctx<'_>) -> bool {
+        let was_needed = self.close_call(id, answer, ctx);
+        if answer == CallResult::Succeeded {
+            self.flows.push((from, if was_needed { Flow::InTime } else { Flow::Late }));
+        }
+        was_needed
+    }
+
+    fn close_call(&mut self, id: CallId, answer: CallResult, ctx: &mut Ctx<'_>) -> bool {
         let open = if id.boot_count == self.boot { self.open.remove(&id.sequence) } else { None };
         let Some(open) = open else {
             self.stats.answers_no_longer_awaited += 1;
@@ -381,20 +410,26 @@ impl Caller {
     fn try_again(&mut self, id: u32, ctx: &mut Ctx<'_>) {
         let Some(&task) = self.tasks.get(&id) else { return };
         let too_late = task.deadline.is_some_and(|deadline| deadline <= ctx.clock());
-        if too_late || !self.breaker.allows_call(ctx.clock()) || !self.pay(ctx) {
+        if too_late || !self.breaker.allows_call(ctx.clock()) {
+            return self.give_up(id);
+        }
+        if !self.pay(ctx) {
+            self.record(task.last, Flow::RetryDenied);
             return self.give_up(id);
         }
         self.stats.retries += 1;
         self.retried.push(task.owner);
-        self.call(id, ctx);
+        self.call(id, Flow::Retry, ctx);
     }
 
     fn hedge(&mut self, id: u32, ctx: &mut Ctx<'_>) {
         let Some(task) = self.tasks.get_mut(&id).filter(|task| !task.hedged && task.in_flight > 0) else { return };
         task.hedged = true;
+        let slow = task.last;
         if self.breaker.allows_call(ctx.clock()) && self.pay(ctx) {
             self.stats.hedges += 1;
-            self.call(id, ctx);
+            self.record(slow, Flow::Bypassed);
+            self.call(id, Flow::Hedge, ctx);
         }
     }
 

@@ -47,7 +47,7 @@ impl Ledger {
                 RequestEvent::Ended(request_seq, failure) => match self.stop(request_seq) {
                     Some(since) => {
                         self.ended_us += at.since(since).0;
-                        meters.ended(at.since(since), failure);
+                        meters.ended(at, at.since(since), failure);
                     }
                     None => violations.push(Violation::RequestEndedTwice { client: who, request_seq }),
                 },

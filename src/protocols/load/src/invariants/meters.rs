@@ -7,11 +7,13 @@ use model::chart::{
 use model::collections::chunked::ChunkedVec;
 use sim::{ProcessId, Span, Time};
 
+use super::flows::{FlowMeters, span_of};
 use crate::note::CallFailure;
 
 /// The meters of a run.
 #[derive(Clone, Debug)]
-pub(super) struct Meters {
+pub(crate) struct Meters {
+    pub flows: FlowMeters,
     deadline: Option<Span>,
     /// The end of the open window.
     end: Time,
@@ -50,6 +52,7 @@ impl Meters {
             closed: ChunkedVec::default(),
         };
         Self {
+            flows: FlowMeters::default(),
             deadline,
             end: Time::ZERO + METRICS_WINDOW,
             open: WindowCounts::default(),
@@ -67,6 +70,7 @@ impl Meters {
                 node.closed.push(node.open);
                 node.open = NodeCounts { peak_queue_length: node.waiting(), ..NodeCounts::default() };
             }
+            self.flows.close_window(&|node| self.nodes[node].waiting());
             let latencies = core::mem::take(&mut self.latencies);
             self.open.latency_buckets = latencies.iter().map(|(bucket, count)| (*bucket, *count)).collect();
             let next = WindowCounts { in_flight_at_end: self.open.in_flight_at_end, ..WindowCounts::default() };
@@ -80,10 +84,17 @@ impl Meters {
     }
 
     /// Records a request that ended with latency `after`.
-    pub(super) fn ended(&mut self, after: Span, failure: Option<CallFailure>) {
+    pub(super) fn ended(&mut self, at: Time, after: Span, failure: Option<CallFailure>) {
+        let is_late = self.deadline.is_some_and(|deadline| after > deadline);
+        if is_late || failure.is_some() {
+            self.flows.record_failure(at);
+        }
         match failure {
-            None if self.deadline.is_none_or(|deadline| after <= deadline) => self.open.answered_in_time += 1,
-            None => self.open.answered_late += 1,
+            None if !is_late => self.open.answered_in_time += 1,
+            None => {
+                self.open.answered_late += 1;
+                self.flows.record_missed_deadline();
+            }
             Some(CallFailure::TimedOut) => self.open.timed_out += 1,
             Some(CallFailure::Refused | CallFailure::Failed | CallFailure::BreakerOpen) => {
                 self.open.refused_or_failed += 1;
@@ -126,10 +137,28 @@ impl Meters {
         self.nodes[node].open.calls_received += count;
     }
 
-    /// Returns the measures of all windows that have ended by `at`.
-    pub(super) fn until(&self, at: Time) -> Metrics {
+    /// Returns a copy in which every window that has ended by `at` is closed.
+    pub(super) fn at(&self, at: Time) -> Self {
         let mut meters = self.clone();
         meters.advance_to(at);
+        meters
+    }
+
+    /// Returns the closed windows.
+    pub(crate) fn windows(&self) -> &ChunkedVec<WindowCounts> {
+        &self.closed
+    }
+
+    /// Returns the utilisation of a node's workers in the latest windows.
+    pub(crate) fn percent_busy(&self, node: usize, windows: usize) -> Option<u32> {
+        let Meter { closed, slots, .. } = &self.nodes[node];
+        let busy: u64 = closed.iter_from(closed.len() - windows).map(|it| it.active_time_integral_us).sum();
+        (100 * busy).checked_div(u64::from(*slots) * span_of(windows).0).map(|percent| percent as u32)
+    }
+
+    /// Returns the measures of all windows that have ended by `at`.
+    pub(super) fn until(&self, at: Time) -> Metrics {
+        let meters = self.at(at);
         let node = |(index, meter): (usize, &Meter)| NodeMetrics {
             id: ProcessId(u8::try_from(index).unwrap_or(u8::MAX)),
             peer_group_id: meter.group,
@@ -154,7 +183,8 @@ impl Meters {
 
     pub(super) fn bytes(&self) -> usize {
         let nodes: usize = self.nodes.iter().map(|node| size_of::<Meter>() + node.closed.bytes_per_clone()).sum();
-        size_of::<Self>() + nodes + self.closed.bytes_per_clone() + self.latencies.len() * size_of::<(u16, u32)>()
+        let latencies = self.latencies.len() * size_of::<(u16, u32)>();
+        size_of::<Self>() + nodes + self.closed.bytes_per_clone() + latencies + self.flows.bytes()
     }
 }
 

@@ -3,6 +3,7 @@
 //! It observes every process after each step, invisibly to them. It keeps its own counts in true time, so a request
 //! that a process loses track of shows up as a mismatch. A step's cost is proportional to what it changed.
 
+mod flows;
 mod ledger;
 mod meters;
 mod violation;
@@ -10,14 +11,16 @@ mod violation;
 use std::sync::Arc;
 
 use model::chart::{Metrics, WindowCounts};
+use scene_data::queue::Flow;
 use sim::{Monitor, ProcessId, Time};
 
 use super::calls::{CallStats, Caller, TENTHS_PER_TOKEN};
 use super::config::LoadConfig;
 use super::server::{Server, ServerStats};
 use super::{Client, Member, Message};
+pub(crate) use flows::span_of;
 use ledger::Ledger;
-use meters::Meters;
+pub(crate) use meters::Meters;
 pub(crate) use violation::{Invariant, Violation};
 
 /// The monitor's state. Only the first violation of each invariant is reported.
@@ -48,12 +51,14 @@ impl InvariantMonitor {
             let slots = tier.map_or(0, |tier| config.tiers[tier].concurrency_limit);
             (tier.and_then(|tier| u16::try_from(tier).ok()).unwrap_or(u16::MAX), slots)
         };
+        let mut meters = Meters::new((0..nodes).map(tier), config.workload.response_deadline);
+        (0..nodes).for_each(|node| meters.flows.add_node(config.tier_of(ProcessId(node as u8))));
         Self {
             nodes,
             ledgers: (0..clients).map(|_| Ledger::default()).collect(),
             callers: (0..nodes + clients).map(|_| CallerAccount::default()).collect(),
             served: vec![ServerStats::default(); nodes],
-            meters: Meters::new((0..nodes).map(tier), config.workload.response_deadline),
+            meters,
             reported: [false; Invariant::ALL.len()],
             config,
         }
@@ -62,6 +67,11 @@ impl InvariantMonitor {
     /// Returns the measures of all windows that have ended by `at`.
     pub fn metrics_until(&self, at: Time) -> Metrics {
         self.meters.until(at)
+    }
+
+    /// Returns the meters with every window closed that has ended by `at`.
+    pub(crate) fn meters_at(&self, at: Time) -> Meters {
+        self.meters.at(at)
     }
 
     /// Returns the request counts of the most recent windows, without building all measures.
@@ -80,6 +90,12 @@ impl InvariantMonitor {
         let (tier, active, queued) = (server.tier_config(), server.active_request_count(), server.queue_len());
         self.meters.set_load(at, index, active, queued);
         self.meters.arrived(index, arrived.saturating_sub(before.arrived));
+        if refused > before.refused || failed > before.failed {
+            let (flows, shed) = (&mut self.meters.flows, server.stats.shed - before.shed);
+            flows.record(process, Flow::Shed, shed);
+            flows.record(process, Flow::Refused, refused - before.refused - shed);
+            flows.record(process, Flow::Error, failed - before.failed);
+        }
         let ended = u64::from(completed) + u64::from(refused) + u64::from(failed);
         let in_flight = u64::from(queued) + u64::from(active);
         if u64::from(arrived) != ended + in_flight {
@@ -149,9 +165,15 @@ impl Monitor<Member> for InvariantMonitor {
 
     fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
         self.meters.advance_to(at);
+        if let Some(caller) = processes[who.index()].as_ref().and_then(Member::caller) {
+            caller.flows.iter().for_each(|(node, flow)| self.meters.flows.record(*node, *flow, 1));
+        }
         let first = violations.len();
         match processes[who.index()].as_ref() {
             Some(Member::Client(client)) => {
+                if who.index() == self.nodes {
+                    self.meters.flows.record_settings(at, client);
+                }
                 let ledger = &mut self.ledgers[who.index() - self.nodes];
                 ledger.observe(at, who, client, &mut self.meters, violations);
                 self.check_caller(who, Some(&client.outgoing_calls), violations);

@@ -26,7 +26,7 @@ pub(crate) fn dispatch(handle: &LabHandle, command: Command) {
         return chunks::defer_command(state, command, &missing);
     }
     // These two depend on whether the short menu is open.
-    if !matches!(command, Command::Tool(ToolCommand::ToggleSelected(_) | ToolCommand::Escape)) {
+    if !matches!(command, Command::Tool(ToolCommand::Escape)) {
         menu::close_short(handle);
     }
     match command {

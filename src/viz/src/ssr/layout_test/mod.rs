@@ -50,11 +50,7 @@ fn draw(state: &LabState, screen: &Screen) -> (String, Vec<String>) {
     state.chart_width.set(if usual.is_narrow() { ChartWidth::Narrow } else { ChartWidth::Column });
     state.timeline_px.set(f32::from(width - 60));
     let stake = &state.lesson_text.stake;
-    let picture: &[&str] = match (stake.hides_stage(), stake.has_scene()) {
-        (true, _) => &["drawing"],
-        (_, true) => &["stage"],
-        _ => &["stage", "work"],
-    };
+    let picture: &[&str] = if stake.has_scene() { &["stage"] } else { &["stage", "work"] };
     let groups = [("picture", picture, width), ("timeline", &["line", "acts", "playhead"], width - 60)];
     let (mut html, mut all) = (String::new(), Vec::new());
     for (group, parts, width) in groups.into_iter().filter(|(group, ..)| is_selected("LAYOUT_PARTS", &[group])) {

@@ -147,7 +147,6 @@ fn all_entries(state: &LabState, frame: Viewport) -> Vec<Entry> {
     let snapshot = state.snapshot.get();
     match illustration::of(state, frame) {
         Some(illustration) => scene_entries(&illustration.legend_entries),
-        None if state.lesson_text.stake.hides_stage() => Vec::new(),
         None => symbols::visible_entries(state, &snapshot),
     }
 }

@@ -19,6 +19,7 @@ mod members;
 mod merge;
 mod pipeline;
 mod program;
+mod queue;
 pub(crate) mod replicas;
 pub(crate) mod ring;
 mod scene_canvas;
@@ -35,6 +36,7 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::queue::QueueingView;
 use sim::Time;
 
 use self::scene_canvas::SceneCanvas;
@@ -76,6 +78,7 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
         SceneView::Sites(view) => sites::draw(&mut canvas, view),
         SceneView::Zones(view) => sites::draw_zones(&mut canvas, view),
+        scene if scene.get::<QueueingView>().is_some() => queue::draw(&mut canvas, scene.get()?),
         SceneView::Keys(view) => keys::draw(&mut canvas, view),
         SceneView::Counter(view) => merge::draw_counter(&mut canvas, view),
         SceneView::List(view) => merge::draw_list(&mut canvas, view),
@@ -94,6 +97,12 @@ fn current_scene_data(state: &LabState) -> Option<SceneView> {
 
 /// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
 pub fn render_scene_statistics(state: &LabState) -> Markup {
+    if state.lesson_text.stake.scene() == Some(model::view::scene::SceneKind::Queue)
+        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<QueueingView>)
+    {
+        let names = super::words::process_names(&state.snapshot.get().view);
+        return html! { ul.vh { @for line in queue::describe(view, &names) { li { (line) } } } };
+    }
     let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
     let is_repeated = is_gossip
         && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));

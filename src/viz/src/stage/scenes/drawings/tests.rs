@@ -1,32 +1,14 @@
 //! The drawings, of real runs.
 
 use check::{Goal, Predicate, SpanText};
+use lesson::Challenge;
 use lesson::lab::{NamedGoal, Stake};
-use lesson::{Challenge, Size};
 use maud::Render as _;
 use model::testing::ms;
-use protocol_load::{CallConfig, LoadConfig, Tier, Workload};
-use registry::ProtocolConfig;
 use sim::{Action, ProcessId, Span};
 
 use super::*;
-use crate::lab::fixture::{course_lab, deposed_leader_lab, two_leaders_lab, unscripted_lab};
-
-/// Two machines that can do 100 requests a second each, and get 150 together.
-fn loaded(drawing: Drawing) -> LabState {
-    let mut lab = two_leaders_lab(Size::Small);
-    let call_config = CallConfig { max_retries: 1, ..CallConfig::default() };
-    let arrivals = protocol_load::ArrivalProcess::EvenlySpaced;
-    let workload = Workload { requests_per_second: 150, arrivals, call_config, ..Workload::default() };
-    let nodes = vec![ProcessId(0), ProcessId(1)];
-    let tier = Tier { name: "service".into(), nodes, queue_capacity: 1_000, ..Tier::default() };
-    lab.scenario.nodes.truncate(2);
-    lab.scenario.protocol = ProtocolConfig::Load(LoadConfig { workload, tiers: vec![tier], ..LoadConfig::default() });
-    let mut state = unscripted_lab(lab);
-    state.lesson_text.stake.picture = Some(drawing);
-    state.seek(ms(5_000));
-    state
-}
+use crate::lab::fixture::{course_lab, deposed_leader_lab};
 
 /// Its words.
 fn read(drawn: &Markup) -> String {
@@ -67,46 +49,6 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
 }
 
 #[test]
-fn load_is_told_against_what_the_machines_can_do() {
-    let state = loaded(Drawing::Load);
-    let said = read(&render_stage_replacement(&state));
-    assert!(said.contains("150 requests/s 0 retries/s") && said.contains("capacity 200/s"), "{said}");
-    (0..2).for_each(|id| assert!(state.apply_action(Action::Pause(ProcessId(id).into()))));
-    state.seek(ms(10_000));
-    let said = read(&render_stage_replacement(&state));
-    assert!(said.contains("150 retries/s 0 in time/s") && said.contains("timed out"), "{said}");
-}
-
-#[test]
-fn a_stopped_machine_has_a_badge() {
-    for drawing in [Drawing::Load, Drawing::Traffic] {
-        let state = loaded(drawing);
-        let count = |class| render_stage_replacement(&state).0.matches(class).count();
-        assert_eq!(count("fault-badge"), 0);
-        assert!(state.apply_action(Action::Pause(ProcessId(0).into())));
-        assert!(state.apply_action(Action::Crash(ProcessId(1).into())));
-        assert_eq!([count("fault-badge"), count("is-crashed")], [2, 1]);
-    }
-}
-
-#[test]
-fn timed_out_requests_are_at_the_head_of_the_queue() {
-    let state = loaded(Drawing::Load);
-    (0..2).for_each(|id| assert!(state.apply_action(Action::Pause(ProcessId(id).into()))));
-    state.seek(ms(8_000));
-    let drawn = render_stage_replacement(&state).0;
-    let starts: Vec<f32> =
-        drawn.split(" x=\"").skip(1).take(2).map(|rest| rest.split('"').next().unwrap().parse().unwrap()).collect();
-    assert!(starts[0] < starts[1] && read(&maud::PreEscaped(drawn)).contains("timed out"), "{starts:?}");
-}
-
-#[test]
-fn machines_in_turn_get_equal_shares() {
-    assert!(read(&render_stage_replacement(&loaded(Drawing::Traffic))).ends_with("A 50% 0 waiting B 50% 0 waiting"));
-    assert_eq!([999, 1_007, 2_000_030].map(with_thousands_separators), ["999", "1,007", "2,000,030"]);
-}
-
-#[test]
 fn a_response_time_is_divided_into_the_messages_that_it_waited_for() {
     let state = deposed_leader_lab();
     let hops = |at| {
@@ -142,23 +84,4 @@ fn response_times_keep_their_scale_when_a_setting_makes_them_shorter() {
     state.seek(ms(4_170));
     let drawn = latencies::render_latency_bars(&state).0;
     assert!(drawn.contains(&format!("<rect width=\"{}\"", Percent(40.0 / 280.0).render().0)), "{drawn}");
-}
-
-#[test]
-fn capacity_counts_only_the_running_machines() {
-    let state = loaded(Drawing::Load);
-    let [one, other] = [0, 1].map(ProcessId);
-    for (at, action, capacity) in [
-        (6_000, Action::Crash(one.into()), 100),
-        (7_000, Action::Pause(other.into()), 0),
-        (8_000, Action::Restart(one.into()), 100),
-    ] {
-        state.seek(ms(at));
-        assert!(state.apply_action(action));
-        let said = read(&load::render_load_picture(&state));
-        assert!(said.contains(&format!("capacity {capacity}/s")), "{said}");
-        assert_eq!(traffic::render_traffic_bars(&state).0.matches("<line x1").count(), capacity / 100);
-    }
-    state.seek(ms(5_500));
-    assert!(read(&load::render_load_picture(&state)).contains("capacity 200/s"));
 }

@@ -1,0 +1,132 @@
+//! The scene of queues and workers.
+
+use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts};
+use scene_data::queue::{QueueingView, Request, ServerView, TierView};
+use sim::{ProcessId, Protocol as _, Span, Time, World};
+
+use crate::calls::TENTHS_PER_TOKEN;
+use crate::invariants::{Meters, span_of};
+use crate::{CallId, Load, Member, Message, QueueOrder, Server, Tier};
+
+/// The most samples in a history.
+const SAMPLES_MAX: usize = 480;
+/// The most points in the history of the tail latency, and the fewest windows between two.
+const TAIL_POINTS_MAX: usize = 80;
+const TAIL_WINDOWS: usize = 10;
+
+/// A run at its cursor.
+struct Moment<'a> {
+    load: &'a Load,
+    world: &'a World<Load>,
+    meters: Meters,
+    /// The number of windows that have ended, and of those that count as recent.
+    windows: usize,
+    recent: usize,
+}
+
+pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
+    let meters = world.monitor().meters_at(world.now());
+    let windows = meters.windows().len();
+    let run = Moment { load, world, meters, windows, recent: windows.min(MOVING_AVERAGE_WINDOWS) };
+    let tiers: Vec<TierView> = (0..load.config.tiers.len()).map(|index| run.tier(index)).collect();
+    let capacity = |tier: &TierView| tier.servers.iter().map(|it| u64::from(it.capacity.unwrap_or(u32::MAX))).sum();
+    let bottleneck = (0..tiers.len()).rev().min_by_key(|index| -> u64 { capacity(&tiers[*index]) }).unwrap_or(0);
+    let step = windows.div_ceil(SAMPLES_MAX).next_power_of_two();
+    let answered = run.recent_sum(|it| it.answered_in_time);
+    let ended = answered + run.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
+    let rate = |count: u32| (u64::from(count) * 1_000_000).div_ceil(span_of(run.recent).0.max(1)) as u32;
+    let flows = &run.meters.flows;
+    let has_tail = load.config.tiers.iter().any(|tier| !tier.slow_nodes.is_empty())
+        || flows.settings.first().is_some_and(|(_, it)| it.hedge_after.is_some());
+    QueueingView {
+        history: (0..windows / step).map(|nth| flows.tiers[bottleneck].sample(nth * step, (nth + 1) * step)).collect(),
+        step: span_of(step),
+        offered: rate(run.recent_sum(|it| it.requests_started)),
+        goodput: rate(answered),
+        percent_answered: (100 * answered).checked_div(ended),
+        tail_latency: if has_tail { run.tail_latency() } else { Vec::new() },
+        failures: flows.failures,
+        outages: flows.outages.clone(),
+        settings: flows.settings.clone(),
+        tiers,
+        bottleneck,
+    }
+}
+
+impl Moment<'_> {
+    fn recent_sum(&self, count: fn(&WindowCounts) -> u32) -> u32 {
+        self.meters.windows().iter_from(self.windows - self.recent).map(count).sum()
+    }
+
+    fn tail_latency(&self) -> Vec<(Time, Span)> {
+        let step = TAIL_WINDOWS * self.windows.div_ceil(TAIL_WINDOWS * TAIL_POINTS_MAX).next_power_of_two();
+        let point = |end: usize| {
+            let windows = self.meters.windows().iter_from(end.saturating_sub(TAIL_WINDOWS)).take(TAIL_WINDOWS);
+            Some((Time::ZERO + span_of(end), LatencyHistogram::from_windows(windows).percentile(99)?))
+        };
+        (1..=self.windows.div_ceil(step)).filter_map(|nth| point(self.windows.min(nth * step))).collect()
+    }
+
+    fn tier(&self, index: usize) -> TierView {
+        let (config, flows) = (&self.load.config, &self.meters.flows.tiers[index]);
+        let tier = &config.tiers[index];
+        let mut view = TierView {
+            servers: tier.nodes.iter().map(|id| self.server(tier, *id)).collect(),
+            workers: tier.concurrency_limit,
+            queue_limit: tier.queue_capacity,
+            is_lifo: tier.queue_order == QueueOrder::Lifo,
+            timeout: config.config_for_calls_to_tier(index).timeout,
+            has_retries: false,
+            tokens: None,
+            is_breaker_open: false,
+            rates: flows.sample(self.windows - self.recent, self.windows).calls.per_second(span_of(self.recent)),
+            totals: flows.totals,
+        };
+        let callers =
+            (0..self.load.population()).map(ProcessId).filter(|id| config.tier_of(*id) == index.checked_sub(1));
+        for caller in callers.filter_map(|id| self.world.process(id)?.caller()) {
+            view.has_retries |= caller.config.max_retries > 0;
+            view.is_breaker_open |= caller.breaker.is_tripped();
+            if let Some((tenths, most)) = caller.retry_budget.token_tenths_left().zip(caller.config.max_retry_tokens) {
+                let (left, all) = view.tokens.unwrap_or_default();
+                view.tokens = Some((left + tenths / TENTHS_PER_TOKEN, all + most));
+            }
+        }
+        view
+    }
+
+    fn server(&self, tier: &Tier, id: ProcessId) -> ServerView {
+        let (server, flows) = (self.world.process(id).and_then(Member::server), &self.meters.flows.nodes[id.index()]);
+        let request = |from, call, is_repeat| Request { patience: self.patience(from, call), is_repeat };
+        let (active, mut queue) = server.map(|it| it.describe_requests(&request)).unwrap_or_default();
+        for flight in self.world.inbox(id) {
+            if let Message::Call { id: call, attempt, .. } = flight.message {
+                queue.push(request(flight.from, call, attempt > 1));
+            }
+        }
+        if tier.queue_order == QueueOrder::Lifo {
+            queue.reverse();
+        }
+        let cached = server.and_then(|it| Some(it.cache.as_ref()?.key_count())).unwrap_or(0);
+        let keys = self.load.config.workload.key_distribution;
+        ServerView {
+            id,
+            peak_queue: flows.peak_queue.max(queue.len() as u32),
+            queue,
+            active,
+            capacity: tier.max_node_throughput(id),
+            percent_busy: self.meters.percent_busy(id.index(), self.recent),
+            slowdown: tier.slow_nodes.iter().find(|slow| slow.node == id).map_or(1, |slow| slow.slowdown_factor),
+            fails_fast: server.is_some_and(Server::has_lost_data),
+            cache: tier.cache.map(|cache| (cached, keys.map_or(cache.key_count, |keys| keys.key_count))),
+            rates: flows.rates(self.recent),
+        }
+    }
+
+    fn patience(&self, from: ProcessId, call: CallId) -> u8 {
+        match self.world.process(from) {
+            Some(process) if call.is_health_check() => 100 * u8::from(process.is_awaiting(call)),
+            process => process.and_then(Member::caller).map_or(0, |it| it.patience(call, self.world.clock(from))),
+        }
+    }
+}

@@ -1,0 +1,126 @@
+//! The events that a chart names: pauses, crashes, rushes and changed settings, and the recovery after them.
+
+use model::headline::format_span;
+use model::view::Status;
+use reactive_graph::prelude::*;
+use scene_data::queue::QueueingView;
+use sim::{ProcessId, Span, Time};
+
+use super::marks::push;
+use super::number;
+use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, point};
+use crate::stage::scenes::scene_canvas::SceneCanvas;
+
+/// The time without a failure after which a system counts as recovered.
+const QUIET: Span = Span::from_millis(700);
+/// The most episodes that get a label.
+const LABELS_MAX: usize = 8;
+
+pub(super) struct Episode {
+    pub from: Time,
+    /// Its end, or the present. A changed setting ends when it starts.
+    pub to: Time,
+    /// The server that was stopped, if one was.
+    pub stopped: Option<ProcessId>,
+    wordings: [String; 2],
+}
+
+/// Returns the episodes so far.
+pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode> {
+    let (now, snapshot, mut all) = (canvas.view.at, canvas.state.snapshot.get(), Vec::new());
+    for (nth, pair) in view.settings.windows(2).enumerate() {
+        let ((_, before), (from, after), usual) = (pair[0], pair[1], view.settings[0].1.rate);
+        let (rate, mut to) = (number(after.rate) + "/s", from);
+        let wordings = if after.rate > usual && before.rate <= usual {
+            to = view.settings[nth + 1..].iter().find(|(_, it)| it.rate <= usual).map_or(now, |(at, _)| *at);
+            [format!("rush: {rate}"), "rush".to_owned()]
+        } else if after.rate != before.rate && (before.rate <= usual || after.rate > usual) {
+            [rate.clone(), rate]
+        } else if after.hedge_after != before.hedge_after {
+            let short = if after.hedge_after.is_some() { "hedging" } else { "no hedging" }.to_owned();
+            [if after.policy == before.policy { short.clone() } else { format!("{} and {short}", after.policy) }, short]
+        } else if after.retries != before.retries {
+            [(); 2].map(|()| {
+                if after.retries == 0 { "retries off".to_owned() } else { format!("retries: {}", after.retries) }
+            })
+        } else if after.policy != before.policy {
+            [after.policy; 2].map(str::to_owned)
+        } else {
+            continue;
+        };
+        all.push(Episode { from, to, stopped: None, wordings });
+    }
+    for (lane, node) in snapshot.overview.server_lanes.iter().zip(&canvas.view.nodes) {
+        for span in lane.role_spans.iter().filter(|span| span.status != Status::Up && span.from <= now) {
+            let (to, name) = (span.to.min(now), canvas.process_name(node.id));
+            let (long, short) = match span.status {
+                Status::Paused if to == span.from => (name + " pauses", "pause"),
+                Status::Paused => (format_span(to.since(span.from)) + " pause", "pause"),
+                _ if to < now => (name + " restarts", "restart"),
+                _ => (name + " is down", "down"),
+            };
+            all.push(Episode { from: span.from, to, stopped: Some(node.id), wordings: [long, short.to_owned()] });
+        }
+    }
+    all
+}
+
+/// Shades each episode in an area, and names it above.
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, episodes: &[Episode], time: Scale, area: Rect) {
+    for (nth, episode) in episodes.iter().rev().enumerate() {
+        let left = time.at_time(episode.from);
+        let (right, y) = (time.at_time(episode.to).max(left + 1.5), area.top - 8.0);
+        canvas.rect(
+            if right - left < 30.0 { "both-in-use" } else { "wash" },
+            point(left, area.top),
+            point(right, area.bottom),
+        );
+        canvas.line("stop is-plain", point(left, area.top), point(right, area.top));
+        if nth < LABELS_MAX {
+            let mut label = Label::new(TextStyle::STRONG, &episode.wordings).sliding().priority(Priority::High);
+            // Neighbours lean away from each other.
+            let is_near = |other: &&Episode| (time.at_time(other.from) - left).abs() < 70.0;
+            if episodes.iter().filter(is_near).any(|other| other.from > episode.from) {
+                label = label.at(Anchor::end(point(right - 3.0, y)));
+            } else if episodes.iter().filter(is_near).count() == 1 {
+                label = label.at(Anchor::middle(point(left.midpoint(right), y)));
+            }
+            canvas.label(label.at(Anchor::start(point(left, y))).at(Anchor::start(point(right + 4.0, y + 17.0))));
+        }
+    }
+}
+
+/// Measures the time from the end of the last episode until requests stopped failing.
+pub(super) fn draw_recovery(
+    canvas: &mut SceneCanvas<'_>,
+    view: &QueueingView,
+    episodes: &[Episode],
+    time: Scale,
+    y: f32,
+) {
+    let now = canvas.view.at;
+    let Some(end) = episodes.iter().filter(|it| it.to > it.from).map(|it| it.to).max() else { return };
+    let is_aftermath =
+        |(from, to): &&(Time, Time)| *from <= end + view.tiers[0].timeout && *to > end + Span::from_millis(100);
+    let Some(&(_, last)) = view.outages.iter().rfind(is_aftermath) else { return };
+    let has_recovered = now.since(last) >= QUIET;
+    let until = if has_recovered { last } else { now };
+    let (span, left, right, mut d) =
+        (format_span(until.since(end)), time.at_time(end), time.at_time(until), String::new());
+    push(&mut d, 'M', &[left, y + 4.0, left, y, right, y, right, if has_recovered { y + 4.0 } else { y }]);
+    canvas.path("harm", &d);
+    let label = if has_recovered {
+        Label::new(TextStyle::FAULT, &[format!("{span} to recover")])
+    } else {
+        Label::new(TextStyle::FAULT, &[format!("still failing {span} later"), "still failing".to_owned()])
+    };
+    let [middle, start, beyond] = [left.midpoint(right), left, right + 60.0].map(|x| point(x, y - 9.0));
+    canvas.label(
+        label
+            .sliding()
+            .at(Anchor::middle(middle))
+            .at(Anchor::start(start))
+            .at(Anchor::start(point(right + 5.0, y + 5.0)))
+            .at(Anchor::start(beyond)),
+    );
+}

@@ -1,0 +1,77 @@
+//! The scene's main figures, in a line above it and in words.
+
+use model::headline::format_span;
+use scene_data::queue::{Flow, QueueingView};
+
+use super::{abandoned_count, number, percent};
+use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
+use crate::stage::scenes::scene_canvas::SceneCanvas;
+
+struct Figure {
+    value: String,
+    /// The words after it, long and short.
+    words: [&'static str; 2],
+    is_harm: bool,
+}
+
+fn figures(view: &QueueingView) -> [Figure; 3] {
+    let (front, figure) = (&view.tiers[0], |value, words, is_harm| Figure { value, words, is_harm });
+    let share = view.percent_answered.map_or_else(|| "–".to_owned(), |it| format!("{it}%"));
+    let answered = figure(share, ["answered in time", "in time"], view.percent_answered.is_some_and(|it| it < 50));
+    if let Some((_, p99)) = view.tail_latency.last() {
+        let extra = figure(percent(front.rates.repeats(), front.rates[Flow::First]), ["extra calls", "extra"], false);
+        return [extra, answered, figure(format_span(*p99), ["p99 latency", "p99"], *p99 >= front.timeout)];
+    }
+    let demand = match front.rates[Flow::Retry] {
+        0 => figure(number(view.offered), ["requests/s"; 2], false),
+        _ => figure(number(front.rates.sent()) + "/s", ["with retries", "in all"], false),
+    };
+    let caches = view.tiers.iter().flat_map(|tier| &tier.servers).filter_map(|server| server.cache);
+    let last = match caches.map(|(keys, _)| keys).reduce(|sum, keys| sum + keys) {
+        Some(keys) => figure(number(keys), ["keys cached", "cached"], false),
+        None => figure(number(view.failures), ["failed so far", "failed"], false),
+    };
+    [demand, answered, last]
+}
+
+/// Draws the figures at the top, and returns their height.
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) -> f32 {
+    let is_large = canvas.width >= 520.0 && canvas.height >= 290.0;
+    let (style, height) = if is_large { (TextStyle::TOTAL, 31.0) } else { (TextStyle::STRONG.larger(4), 21.0) };
+    let at = |share: f32| point(canvas.width * share, height / 2.0 - 1.0);
+    let anchors = [Anchor::start(at(0.0)), Anchor::middle(at(0.52)), Anchor::end(at(1.0))];
+    for (figure, anchor) in figures(view).iter().zip(anchors) {
+        let value = Wording::new(style.class(if figure.is_harm { "is-fault" } else { "" }), &figure.value);
+        let [long, short] = figure.words.map(|words| value.clone().then(TextStyle::MUTED, &[" ", words].concat()));
+        canvas.label(Label::of(long).or(short).at(anchor).required());
+    }
+    height
+}
+
+/// Returns the scene's facts as sentences, for screen readers.
+pub(in crate::stage::scenes) fn describe(view: &QueueingView, names: &[String]) -> Vec<String> {
+    const FLOWS: [(Flow, &str); 7] = [
+        (Flow::Retry, "retried"),
+        (Flow::Bypassed, "hedged"),
+        (Flow::InTime, "answered in time"),
+        (Flow::Late, "answered too late"),
+        (Flow::Error, "failed"),
+        (Flow::Refused, "refused"),
+        (Flow::Shed, "shed"),
+    ];
+    let mut lines = vec![figures(view).map(|it| [&it.value, " ", it.words[0]].concat()).join(", ") + "."];
+    for tier in &view.tiers {
+        lines.extend(tier.tokens.map(|(left, most)| format!("Tokens in the retry budget: {left} of {most}.")));
+        for server in &tier.servers {
+            let (name, sent) = (&names[server.id.index()], server.rates.sent());
+            let (waiting, abandoned) = (server.queue.len(), abandoned_count(&server.queue));
+            let mut parts =
+                vec![format!("{name}: {waiting} waiting, {abandoned} of them abandoned. Calls a second: {sent}")];
+            parts.extend((tier.servers.len() > 1).then(|| percent(sent, tier.rates.sent()) + " of the traffic"));
+            let flows = FLOWS.iter().filter(|(flow, _)| server.rates[*flow] > 0);
+            parts.extend(flows.map(|(flow, words)| format!("{} {words}", server.rates[*flow])));
+            lines.push(parts.join(", ") + ".");
+        }
+    }
+    lines
+}

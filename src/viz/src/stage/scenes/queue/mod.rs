@@ -1,0 +1,75 @@
+//! Requests that pass through tiers of queues and workers, above a chart of the run so far.
+
+mod chart;
+mod episodes;
+mod figures;
+mod lane;
+mod layout;
+mod marks;
+mod rows;
+mod slots;
+mod streams;
+mod tiers;
+mod tube;
+
+use scene_data::queue::{QueueingView, Request, ServerView, TierView};
+use sim::Span;
+
+pub(super) use self::figures::describe;
+use self::layout::{Detail, ROW_HEIGHT_MIN, margins, row_count};
+pub(super) use self::marks::Marks;
+pub(super) use self::slots::Slots;
+pub(super) use self::streams::draw_bounce;
+pub(super) use self::tube::Tube;
+use super::scene_canvas::SceneCanvas;
+use crate::canvas::Rect;
+
+/// The height below which the chart is left out.
+const CHART_HEIGHT_MIN: f32 = 60.0;
+
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
+    let (whole, top) = (canvas.bounds(), figures::draw(canvas, view));
+    let ((above, below), rows) = (margins(view, Detail::Full), row_count(view) as f32);
+    let room = whole.bottom - top - above - below;
+    let body = if row_count(view) == 1 {
+        let has_many_workers = view.tiers.iter().any(|tier| tier.workers > 3);
+        (room * if has_many_workers { 0.32 } else { 0.18 }).clamp(32.0, 88.0)
+    } else if rows * ROW_HEIGHT_MIN <= room {
+        (rows * (0.56 * room / rows).clamp(24.0, 70.0)).min(room)
+    } else {
+        0.6 * room
+    };
+    let has_chart = room - body >= CHART_HEIGHT_MIN;
+    let bottom = if has_chart { top + above + body + below } else { whole.bottom };
+    tiers::draw(canvas, view, Rect { top, bottom, ..whole }, Detail::Full);
+    if has_chart {
+        chart::draw(canvas, view, Rect { top: bottom + 3.0, ..whole });
+    }
+}
+
+/// Draws only the clients and the tiers, for a scene that has a chart of its own.
+pub(super) fn draw_tiers(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect) {
+    tiers::draw(canvas, view, area, Detail::Brief);
+}
+
+fn number(count: u32) -> String {
+    model::words::with_commas(count.into())
+}
+
+fn percent(part: u32, whole: u32) -> String {
+    format!("{}%", (100 * u64::from(part) + u64::from(whole / 2)) / u64::from(whole.max(1)))
+}
+
+fn abandoned_count(requests: &[Request]) -> u32 {
+    requests.iter().filter(|it| it.patience == 0).count() as u32
+}
+
+/// Returns the number of requests that a server can work through within its callers' timeout.
+fn timeout_backlog(tier: &TierView, server: &ServerView) -> Option<u32> {
+    u32::try_from(u64::from(server.capacity?) * tier.timeout.0 / 1_000_000).ok().filter(|count| *count > 0)
+}
+
+/// Returns the time that a server needs for some requests.
+fn work_time(server: &ServerView, requests: u32) -> Option<Span> {
+    (u64::from(requests) * 1_000_000).checked_div(server.capacity?.into()).map(Span)
+}
