@@ -71,7 +71,7 @@ let controls;
 const complete = () => controls ??= load().then(async glue => {
   try {
     const names = [...new Set([...document.querySelectorAll('[data-lab]')].map(plate => `${plate.dataset.code}_queries`))];
-    if (document.querySelector('[data-part="drawing"], [data-part="strip"], [data-part="work"]')) names.push('drawings');
+    if (document.querySelector('[data-part="strip"], [data-part="work"]')) names.push('drawings');
     if (document.querySelector('.has-scene')) names.push('scenes');
     await Promise.all([...names, 'controls'].map(instantiate));
     await loadChunks(names.join(' '));

@@ -15,7 +15,7 @@ const LEAST = 12;
 const DRAWN = { most: 150, least: 50, step: 5 };
 
 /** What is drawn in HTML, and so can outgrow its room. */
-const DRAWINGS = '.drawing, [data-part="strip"], .stakes-place, .curves';
+const DRAWINGS = '[data-part="strip"], .stakes-place, .curves';
 /** What ends in an ellipsis where it is too long. */
 const CLIPPED = '.copies li > *, .told li > *';
 
@@ -28,11 +28,11 @@ const isTooWide = box => box.scrollWidth > box.clientWidth + 1;
  */
 const spills = plate => {
   const room = plate.querySelector('.stage')?.getBoundingClientRect();
-  const stage = plate.querySelector('.stage:not(.is-drawn) > .stage-stack');
+  const stage = plate.querySelector('.stage > .stage-stack');
   /** @param {string} selector */
   const all = selector => [...plate.querySelectorAll(selector)];
   if (!room) return false;
-  return all('.drawing, .curves').some(box => isTooWide(box) || box.scrollHeight > box.clientHeight + 2)
+  return all('.curves').some(box => isTooWide(box) || box.scrollHeight > box.clientHeight + 2)
     || all('.stakes').some(isTooWide)
     || all('.stakes').some(box => box.getBoundingClientRect().bottom > room.bottom + 1)
     || all(CLIPPED).some(isTooWide)
@@ -96,7 +96,7 @@ export const keepFitted = plate => {
     const px = fitRoom(plate);
     // While the room stays the same, drawings only shrink: their size would flicker otherwise.
     const now = [px, plate.dataset.shape, plate.clientWidth, plate.clientHeight, plate.matches('.has-controls'), plate.querySelector('.stage')?.className].join();
-    drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' || plate.querySelector('.is-drawn') ? DRAWN.most : 100);
+    drawn = fitDrawings(plate, now === room ? drawn : plate.dataset.shape === 'wide' ? DRAWN.most : 100);
     room = now;
     fitSentence(plate);
     // The lab measures its timeline, and a history its picture, when it hears that the window has changed.
@@ -106,7 +106,7 @@ export const keepFitted = plate => {
   };
   const soon = () => { frame ||= requestAnimationFrame(refit); };
   const sizes = new ResizeObserver(soon);
-  for (const one of [plate, ...plate.querySelectorAll('.stage-stack, .drawing')]) sizes.observe(one);
+  for (const one of [plate, ...plate.querySelectorAll('.stage-stack')]) sizes.observe(one);
   const parts = new MutationObserver(soon);
   parts.observe(plate, { childList: true, attributeFilter: ['data-mounted'] });
   parts.observe(document.documentElement, { attributeFilter: ['class'] });

@@ -92,7 +92,7 @@ const look = async () => {
   told = JSON.stringify(now);
   // The picture is for a window of this browser only.
   const isShown = (/** @type {Element} */ part) => part.getBoundingClientRect().width > 0 && getComputedStyle(part).visibility === 'visible';
-  const drawing = plate && (all('.drawing .load-areas, .stage-svg', plate).find(isShown) ?? all('.drawing', plate).find(isShown));
+  const drawing = plate && all('.stage-svg', plate).find(isShown);
   const picture = drawing?.outerHTML.replace(/ (style|tabindex|id)="[^"]*"/g, '') ?? '';
   if (picture !== pictured) channel.postMessage({ picture: pictured = picture });
 };

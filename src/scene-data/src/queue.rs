@@ -9,7 +9,7 @@ use sim::{ProcessId, Span, Time};
 pub struct QueueingView {
     /// The tiers, front to back. There is at least one.
     pub tiers: Vec<TierView>,
-    /// The index of the tier with the least capacity.
+    /// The index of the last tier whose workers have fallen behind, or else of the one with the least capacity.
     pub bottleneck: usize,
     /// That tier's past, with a sample for each `step` since the start.
     pub history: Vec<TierSample>,
@@ -17,8 +17,6 @@ pub struct QueueingView {
     pub step: Span,
     /// The clients' requests a second, lately.
     pub offered: u32,
-    /// The requests a second that were answered in time, lately.
-    pub goodput: u32,
     /// The percentage of the recently ended requests that were answered in time.
     pub percent_answered: Option<u32>,
     /// The number of requests that have failed or were answered late.

@@ -11,7 +11,7 @@ export const outOfSight = (plate, selectors) => {
     const { top, bottom, height } = plate.querySelector(selector).getBoundingClientRect();
     // Drawings and what is at stake must not run into the sentence.
     const spills = (one) => one.getBoundingClientRect().bottom > bottom + 1;
-    if (selector === '.stage' && [...plate.querySelectorAll('.stakes-place, .is-drawn > .drawing > *')].some(spills)) return true;
+    if (selector === '.stage' && [...plate.querySelectorAll('.stakes-place')].some(spills)) return true;
     return height === 0 || top < bar - 1 || bottom > innerHeight + 1;
   });
 };

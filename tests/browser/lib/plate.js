@@ -113,12 +113,6 @@ export class Plate {
     return spots.find(([x, y]) => document.elementFromPoint(x, y) === stage);
   });
 
-  /** Shows the machines and their links, where the lab draws something else at first. */
-  async network() {
-    const button = this.root.locator('[data-network][aria-pressed="false"]');
-    if (await button.count() > 0) await button.click();
-  }
-
   /** Presses the button that does `name`. */
   press = (name) => this.button(name).click();
 

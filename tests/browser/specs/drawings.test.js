@@ -21,15 +21,18 @@ describe('what is at stake', () => {
 
   test('a storm has its retries, and one press replays it with less load and stops', async () => {
     const { page, plate, context } = await open('operating-it/cascades-and-storms/', 'a-short-stall');
-    const figures = async () => (await plate.root.locator('.load-figures strong').allTextContents()).map(Number);
+    const figures = async () => {
+      const said = await plate.root.locator('[data-part="figures"] li').last().textContent();
+      return [/(\d+) retried/, /(\d+) answered in time/].map((pattern) => Number(said.match(pattern)?.[1] ?? 0));
+    };
     await readOn(page);
     await plate.goTo(25_000);
-    const [, retries, inTime] = await figures();
+    const [retries, inTime] = await figures();
     assert.ok(retries > 200 && inTime === 0, `${retries} retries, ${inTime} in time`);
     await press(page, 'Replay it at 100 a second');
     await plate.speed(0);
     await stopsAt(plate, 20_000);
-    await until('the recovery', figures, ([, again, served]) => again === 0 && served > 70);
+    await until('the recovery', figures, ([again, served]) => again === 0 && served > 70);
     await context.close();
   });
 

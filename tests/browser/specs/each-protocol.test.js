@@ -25,7 +25,6 @@ describe('the first lab of a protocol plays, and a machine in it can be crashed'
       t.after(() => context.close());
       const plate = await mount(page, await page.locator(`figure[data-code="${protocol}"]`).first().getAttribute('data-plate'));
       await plate.playBriefly();
-      await plate.network();
       const [name] = Object.entries((await plate.state()).nodes).find(([, { role }]) => role !== 'down');
       const menu = await plate.openMenu(`[data-node="${name}"]`, 'keys');
       await menu.locator('[data-act="crash"]').click();

@@ -15,7 +15,6 @@ describe('in a lab', () => {
   async function open(lesson, lab, options = {}) {
     const visited = await visit(browser, site.at(lesson), options);
     const plate = await mount(visited.page, lab);
-    await plate.network();
     await plate.root.locator('.stage-svg').evaluate((stage) => stage.scrollIntoView({ block: 'center', behavior: 'instant' }));
     return { ...visited, plate };
   }

@@ -179,9 +179,9 @@ test('the designs that a reader tries stay side by side, and get new bills when 
   await until('the new bills', bills, (all) => all.join(' ') === '€1,121,500 €183,050');
 });
 
-test('a machine in a chart of load can be pressed and paused', async (t) => {
+test('a machine behind a queue can be pressed and paused', async (t) => {
   const { plate } = await open(t, 'scaling/queues-balancers-and-the-tail/', 'sinkhole');
-  await plate.root.locator('.drawing').getByRole('button', { name: 'B' }).click();
+  await plate.node('B').click();
   await plate.root.locator('.chosen').getByRole('button', { name: 'Pause' }).click();
-  await plate.root.locator('[data-traffic="B"]').getByText('paused').waitFor();
+  await plate.root.locator('.stage-svg .illustration').getByText('paused', { exact: true }).waitFor();
 });

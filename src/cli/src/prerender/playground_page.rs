@@ -74,7 +74,6 @@ mod tests {
     use std::path::Path;
 
     use lesson::Course;
-    use lesson::lab::Drawing;
     use lesson::write::{Heading, lab_toml};
     use model::dials::warnings;
     use registry::ProtocolConfig;
@@ -128,12 +127,7 @@ mod tests {
 
             let at = sim::Time(poster.0.min(2_000_000));
             let html = viz::render_playground_poster(&starts, scenario, at).unwrap().into_string();
-            let drawn = match stake.picture {
-                _ if stake.scene().is_some() => "class=\"illustration\"",
-                Some(Drawing::Load) => "load-figures",
-                Some(Drawing::Traffic) => "data-traffic",
-                _ => "data-node",
-            };
+            let drawn = if stake.scene().is_some() { "class=\"illustration\"" } else { "data-node" };
             assert!(html.contains(drawn), "{id} lacks {drawn}");
 
             let heading = Heading { id: "playground", title: "A run", caption: &caption, poster: at, remark: "" };

@@ -66,7 +66,6 @@ describe('cuts', () => {
 
   test('a swipe in a lab without cuts says so', async (t) => {
     const plate = await onPhone(t, 'agreement/locks-leases-and-fencing/', 'one-pause');
-    await plate.network();
     await stroke(plate.page, 'touch', ...await across(plate));
     await until('a word', () => plate.now().innerText(), (text) => /doesn’t cut links in this lab/.test(text));
   });

@@ -52,14 +52,14 @@ describe('a presenter', () => {
     await page.locator('.desk-thumbnail .illustration text', { hasText: 'BEGIN' }).first().waitFor();
   });
 
-  test('previews the whole of a lab that is drawn as a chart', async () => {
+  test('previews the whole of a lab that is drawn as queues', async () => {
     await page.locator('#queues-balancers-and-the-tail a[href*="lab=sinkhole"]').first().dispatchEvent('click');
     await projector.locator('#sinkhole.is-filling[data-complete]').waitFor({ timeout: 60_000 });
-    const names = (root) => root.locator('[data-traffic]').evaluateAll((rows) => rows.map((row) => row.dataset.traffic).join());
-    const shown = await until('rows on the projector', () => names(projector.locator('#sinkhole .drawing')), Boolean);
+    const names = (root) => root.locator('[data-node]').evaluateAll((rows) => rows.map((row) => row.dataset.node).join());
+    const shown = await until('rows on the projector', () => names(projector.locator('#sinkhole .stage-svg')), Boolean);
     const preview = page.locator('.desk-thumbnail');
     await until('the same rows in the preview', () => names(preview), (previewed) => previewed === shown);
-    const [frame, rows] = [await preview.boundingBox(), await preview.locator('.traffic').boundingBox()];
+    const [frame, rows] = [await preview.boundingBox(), await preview.locator('.illustration').boundingBox()];
     assert.ok(rows.height > frame.height / 3, 'the rows are large enough to recognise');
     for (const [start, size] of [['x', 'width'], ['y', 'height']]) {
       assert.ok(rows[start] >= frame[start] - 1 && rows[start] + rows[size] <= frame[start] + frame[size] + 1, `the rows fit in ${size}`);

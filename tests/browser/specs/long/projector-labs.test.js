@@ -40,11 +40,6 @@ for (const lesson of lessons()) {
         await look('beside a room’s answers', screens[0]);
         await aside.evaluate((one) => one.remove());
       }
-      if (await root.locator('[data-network]').count() > 0) {
-        await root.locator('[data-network]').dispatchEvent('click');
-        await lookOnAll('as a network');
-        await root.locator('[data-network]').dispatchEvent('click');
-      }
 
       await page.evaluate(() => document.dispatchEvent(new Event('unfill')));
       await fills(page, null);

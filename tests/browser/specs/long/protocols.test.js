@@ -69,7 +69,6 @@ describe('labs of different protocols', () => {
   test('a challenge is judged at the very event that stops the run', async () => {
     const { plate, context } = await open('agreement/the-replicated-log/', 'overwrite-it');
     plate.lab = 'overwrite-it';
-    await plate.network();
     await plate.to('A', 'crash');
     await plate.to('E', 'restart');
     await plate.open('dials');

@@ -1,10 +1,8 @@
 //! The desk beside the notes: the time and the track, the next section, the projector, and the room.
 
-use leptos::html::Div;
 use leptos::prelude::*;
-use viz::dom::page::find;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HtmlElement};
+use wasm_bindgen::JsValue;
+use web_sys::Element;
 
 use super::button::DeskButton;
 use super::client::{Connection, Desk, ProjectorCommand, RoomState, SentRun};
@@ -12,7 +10,6 @@ use super::notes::text_of;
 use super::people::{Attendance, People};
 use super::timer::{Timer, unix_time_ms};
 use super::{Confirmation, NO_TRACK, Presenter};
-use crate::components::mounting::after_render;
 use crate::components::widgets::{aria_bool, target_value};
 
 const RESETTING_MESSAGE: &str = "Resetting…";
@@ -170,19 +167,15 @@ fn Projector(presenter: Presenter) -> impl IntoView {
         }
         status => status,
     };
-    let (thumbnail, picture) = (NodeRef::<Div>::new(), Memo::new(move |_| room.read().picture.clone()));
+    let picture = Memo::new(move |_| room.read().picture.clone());
     let has_thumbnail =
         Memo::new(move |_| shows_lesson.get() && room.read().screen.lab.is_some() && !picture.read().is_empty());
-    Effect::new(move || {
-        picture.track();
-        has_thumbnail.get().then(|| after_render(move || _ = thumbnail.get().and_then(|frame| scale_to_fit(&frame))));
-    });
     let order = move |order| presenter.command_projector(order, |_| {});
     view! {
         <div class="desk-screen">
             <p class="desk-alarm" role="alert" data-closed>{closed}</p>
             <p data-shows>{shows}</p>
-            <div class="desk-thumbnail" aria-hidden="true" data-thumbnail hidden=move || !has_thumbnail.get() inner_html=picture node_ref=thumbnail></div>
+            <div class="desk-thumbnail" aria-hidden="true" data-thumbnail hidden=move || !has_thumbnail.get() inner_html=picture></div>
             <div class="desk-do">
                 <div class="group" data-drive hidden=move || !shows_lesson.get()>
                     <DeskButton id="play" on_press=move || order(ProjectorCommand::Play) attr:disabled=move || room.read().screen.lab.is_none()>
@@ -200,12 +193,4 @@ fn Projector(presenter: Presenter) -> impl IntoView {
             <p data-said role="status">{status}</p>
         </div>
     }
-}
-
-/// Scales charts or logs to fit the thumbnail. They are HTML, which doesn't scale by itself as SVG does.
-fn scale_to_fit(frame: &Element) -> Option<()> {
-    let drawing: HtmlElement = find(frame, ".drawing")?.unchecked_into();
-    let percent = (100 * frame.client_width() / drawing.client_width().max(1))
-        .min(100 * frame.client_height() / drawing.client_height().max(1));
-    HtmlElement::style(&drawing).set_property("transform", &format!("translate(-50%, -50%) scale({percent}%)")).ok()
 }

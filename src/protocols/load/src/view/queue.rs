@@ -1,7 +1,7 @@
 //! The scene of queues and workers.
 
 use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts};
-use scene_data::queue::{QueueingView, Request, ServerView, TierView};
+use scene_data::queue::{Flow, QueueingView, Request, ServerView, TierView};
 use sim::{ProcessId, Protocol as _, Span, Time, World};
 
 use crate::calls::TENTHS_PER_TOKEN;
@@ -29,8 +29,7 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
     let windows = meters.windows().len();
     let run = Moment { load, world, meters, windows, recent: windows.min(MOVING_AVERAGE_WINDOWS) };
     let tiers: Vec<TierView> = (0..load.config.tiers.len()).map(|index| run.tier(index)).collect();
-    let capacity = |tier: &TierView| tier.servers.iter().map(|it| u64::from(it.capacity.unwrap_or(u32::MAX))).sum();
-    let bottleneck = (0..tiers.len()).rev().min_by_key(|index| -> u64 { capacity(&tiers[*index]) }).unwrap_or(0);
+    let bottleneck = bottleneck(&tiers);
     let step = windows.div_ceil(SAMPLES_MAX).next_power_of_two();
     let answered = run.recent_sum(|it| it.answered_in_time);
     let ended = answered + run.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
@@ -42,7 +41,6 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
         history: (0..windows / step).map(|nth| flows.tiers[bottleneck].sample(nth * step, (nth + 1) * step)).collect(),
         step: span_of(step),
         offered: rate(run.recent_sum(|it| it.requests_started)),
-        goodput: rate(answered),
         percent_answered: (100 * answered).checked_div(ended),
         tail_latency: if has_tail { run.tail_latency() } else { Vec::new() },
         failures: flows.failures,
@@ -51,6 +49,16 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
         tiers,
         bottleneck,
     }
+}
+
+fn bottleneck(tiers: &[TierView]) -> usize {
+    let has_fallen_behind = |tier: &TierView| {
+        tier.workers > 0 && [Flow::Late, Flow::Refused, Flow::Shed].iter().any(|flow| tier.totals[*flow] > 0)
+    };
+    let capacity = |index: &usize| -> u64 {
+        tiers[*index].servers.iter().map(|it| u64::from(it.capacity.unwrap_or(u32::MAX))).sum()
+    };
+    tiers.iter().rposition(has_fallen_behind).or_else(|| (0..tiers.len()).rev().min_by_key(capacity)).unwrap_or(0)
 }
 
 impl Moment<'_> {

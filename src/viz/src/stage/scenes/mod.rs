@@ -101,7 +101,10 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
         && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<QueueingView>)
     {
         let names = super::words::process_names(&state.snapshot.get().view);
-        return html! { ul.vh { @for line in queue::describe(view, &names) { li { (line) } } } };
+        return html! {
+            @if state.with_run(|run| !run.summary().figures.is_empty()) { (super::figures::render_run_statistics(state)) }
+            ul.vh { @for line in queue::describe(view, &names) { li { (line) } } }
+        };
     }
     let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
     let is_repeated = is_gossip

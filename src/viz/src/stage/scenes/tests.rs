@@ -4,6 +4,7 @@ mod failed_steps;
 mod infrastructure;
 mod legibility;
 mod off_the_path;
+mod queue;
 mod services;
 mod tight_spaces;
 

@@ -17,9 +17,11 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 /// A rate is the mean from this long before a moment to this long after it, in µs.
 const SMOOTHING_US: u64 = 500_000;
 /// The height from which the backlog has a chart too.
-const TWO_CHARTS_HEIGHT: f32 = 112.0;
+const TWO_CHARTS_HEIGHT: f32 = 84.0;
 /// The share of the backlog's chart that is below the timeout. The rest has its own scale.
 const BELOW_TIMEOUT: f32 = 0.42;
+/// A capacity of more than this many times the load is left out, because it would flatten the chart.
+const CAPACITY_RATIO_MAX: f32 = 10.0;
 const HATCH_PITCH: f32 = 4.0;
 
 /// Times in µs, each with a value.
@@ -36,11 +38,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect
         return draw_tail_latency(canvas, view, time, area);
     }
     let tier = &view.tiers[view.bottleneck];
-    if let [server] = &tier.servers[..] {
+    if let ([server], [_]) = (&tier.servers[..], &view.tiers[..]) {
         episodes::draw_recovery(canvas, view, &episodes, time, area.top);
-        let has_room = area.height() >= TWO_CHARTS_HEIGHT && view.tiers.len() == 1;
+        let has_room = area.height() >= TWO_CHARTS_HEIGHT;
         if let Some(limit) = timeout_backlog(tier, server).filter(|it| has_room && *it <= 10 * tier.queue_limit) {
-            let bottom = area.top + 0.31 * area.height();
+            let bottom = area.top + 0.36 * area.height();
             draw_backlog(canvas, view, limit, time, Rect { top: area.top + 5.0, bottom, ..area });
             area.top = bottom;
         }
@@ -66,7 +68,9 @@ fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Sc
     let Some(&(now, latest)) = view.tail_latency.last() else { return };
     let worst = view.tail_latency.iter().fold(latest, |worst, (_, it)| worst.max(*it));
     let plot = Plot { x: time, y: Scale::new((0.0, worst.0 as f32), area.bottom, area.top + 3.0) };
-    let series: Series = view.tail_latency.iter().map(|(at, p99)| (at.0 as f32, p99.0 as f32)).collect();
+    let start = (Time::ZERO, view.tail_latency[0].1);
+    let series: Series =
+        [&start].into_iter().chain(&view.tail_latency).map(|(at, p99)| (at.0 as f32, p99.0 as f32)).collect();
     fill(canvas, "tinted t1", plot, &series);
     canvas.path("strand t1", &plot.line_path(&series));
     let top = Wording::new(TextStyle::MUTED, "p99 ").then(TextStyle::STRONG, &format_span(worst));
@@ -150,9 +154,10 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     let in_time = rates(view, episodes, |it| it[Flow::InTime]);
     let answered = rates(view, episodes, |it| it[Flow::InTime] + it[Flow::Late] + it[Flow::Error]);
     let full: f32 = tier.servers.iter().map(|server| server.capacity.unwrap_or(0) as f32).sum();
-    // The scale grows by quarters of the capacity, so that it rarely changes.
-    let unit =
-        (if full > 0.0 { full } else { view.settings.first().map_or(0.0, |it| it.1.rate as f32) } / 4.0).max(1.0);
+    let usual = view.settings.first().map_or(0.0, |it| it.1.rate as f32);
+    let has_capacity = full > 0.0 && full <= CAPACITY_RATIO_MAX * sent.iter().fold(usual, |peak, it| peak.max(it.1));
+    // The scale grows by quarters, so that it rarely changes.
+    let unit = (if has_capacity { full } else { usual } / 4.0).max(1.0);
     let top = (sent.iter().fold(5.0 * unit, |top, it| top.max(it.1)) / unit).ceil() * unit;
     let plot = Plot { x: time, y: Scale::new((0.0, top), area.bottom, area.top) };
     if tier.totals.repeats() > 0 {
@@ -164,8 +169,9 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     }
     canvas.path("strand is-fine is-plain", &plot.line_path(&sent));
     let capacities = capacities(canvas, view, episodes);
-    if let Some(&(_, capacity)) = capacities.last().filter(|_| full > 0.0) {
+    if let Some(&(_, capacity)) = capacities.last().filter(|_| has_capacity) {
         canvas.path("limit", &plot.step_path(&capacities, f32::MAX));
+        canvas.avoid_line(plot.point(0.0, capacity), plot.point(f32::MAX, capacity));
         let words =
             Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &(number(capacity as u32) + "/s"));
         label_axis(canvas, Label::of(words).priority(Priority::High), area, plot.y.at(capacity));
@@ -179,18 +185,22 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     };
     let repeats = if totals[Flow::Hedge] > totals[Flow::Retry] { "hedges" } else { "retries" };
     let is_behind_cache = view.tiers[..view.bottleneck].last().is_some_and(|it| it.servers[0].cache.is_some());
+    let is_refused = totals[Flow::Refused] + totals[Flow::Shed] > 0
+        && totals[Flow::Late] == 0
+        && episodes.iter().all(|it| it.stopped.is_none());
+    let excess = if is_behind_cache {
+        "cache misses"
+    } else if is_refused {
+        "refused"
+    } else {
+        "unanswered"
+    };
     label_band(canvas, plot, &Series::new(), &in_time, strong.class("on-solid t1"), &["answered in time", "in time"]);
     let under_demand = answered.iter().zip(&sent).map(|(one, other)| (one.0, one.1.min(other.1))).collect();
     label_band(canvas, plot, &in_time, &under_demand, strong, harm);
-    label_band(canvas, plot, &first, &sent, strong.class("halo"), &[repeats]);
-    label_band(
-        canvas,
-        plot,
-        &answered,
-        &first,
-        TextStyle::PLAIN,
-        &[if is_behind_cache { "cache misses" } else { "unanswered" }],
-    );
+    let under_repeats = answered.iter().zip(&first).map(|(one, other)| (one.0, one.1.max(other.1))).collect();
+    label_band(canvas, plot, &under_repeats, &sent, strong.class("halo"), &[repeats]);
+    label_band(canvas, plot, &answered, &first, TextStyle::PLAIN, &[excess]);
     label_demand(canvas, view, plot, &sent);
 }
 
@@ -203,7 +213,9 @@ fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, s
         _ => format!("calls to tier {}", view.bottleneck + 1),
     };
     let end = plot.point(now, tier.rates.sent() as f32);
-    let label = Label::new(TextStyle::PLAIN.class("halo"), &[name]).at(Anchor::start(point(end.x + 5.0, end.y)));
+    let label = Label::new(TextStyle::PLAIN.class("halo"), &[name]);
+    let label =
+        [0.0, 13.0, -13.0].iter().fold(label, |it, down| it.at(Anchor::start(point(end.x + 5.0, end.y + down))));
     canvas.label(if view.tiers.len() == 1 { label } else { label.at(Anchor::end(point(plot.x.end, plot.y.end))) });
 }
 
@@ -220,7 +232,7 @@ fn draw_hatching(canvas: &mut SceneCanvas<'_>, plot: Plot, series: &Series) {
     canvas.path("hatching", &d);
 }
 
-/// Writes the longest wording that fits between two series, at the first place where it does.
+/// Writes the longest wording that fits between two series, at the first roomy place, or else the first tight one.
 fn label_band(
     canvas: &mut SceneCanvas<'_>,
     plot: Plot,
@@ -229,7 +241,7 @@ fn label_band(
     style: TextStyle,
     wordings: &[&str],
 ) {
-    for text in wordings {
+    for (text, height) in wordings.iter().flat_map(|text| [(text, 26.0), (text, 13.0)]) {
         let width = canvas.text_width(style, text) + 10.0;
         for start in 0..high.len() {
             let left = plot.x.at(high[start].0);
@@ -238,7 +250,7 @@ fn label_band(
                 room.right = plot.x.at(*at);
                 room.top = room.top.max(plot.y.at(*rate));
                 room.bottom = room.bottom.min(plot.y.at(low.get(nth).map_or(0.0, |it| it.1)));
-                if room.height() < 13.0 {
+                if room.height() < height {
                     break;
                 }
                 if room.width() >= width {

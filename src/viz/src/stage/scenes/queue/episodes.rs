@@ -7,7 +7,7 @@ use scene_data::queue::QueueingView;
 use sim::{ProcessId, Span, Time};
 
 use super::marks::push;
-use super::number;
+use super::{number, timeout_backlog};
 use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -56,6 +56,9 @@ pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode
             let (long, short) = match span.status {
                 Status::Paused if to == span.from => (name + " pauses", "pause"),
                 Status::Paused => (format_span(to.since(span.from)) + " pause", "pause"),
+                _ if to < now && had_backlog(view, node.id, span.from) => {
+                    ("restart empties the queue".to_owned(), "restart")
+                }
                 _ if to < now => (name + " restarts", "restart"),
                 _ => (name + " is down", "down"),
             };
@@ -63,6 +66,14 @@ pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode
         }
     }
     all
+}
+
+/// Whether a server is the whole bottleneck, and had more than a timeout's work queued at some time.
+fn had_backlog(view: &QueueingView, id: ProcessId, at: Time) -> bool {
+    let tier = &view.tiers[view.bottleneck];
+    let before = ((at.0 / view.step.0) as usize).checked_sub(1).and_then(|nth| view.history.get(nth));
+    let [server] = &tier.servers[..] else { return false };
+    server.id == id && before.zip(timeout_backlog(tier, server)).is_some_and(|(it, limit)| it.backlog > limit)
 }
 
 /// Shades each episode in an area, and names it above.
@@ -81,11 +92,13 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, episodes: &[Episode], time: Sca
             // Neighbours lean away from each other.
             let is_near = |other: &&Episode| (time.at_time(other.from) - left).abs() < 70.0;
             if episodes.iter().filter(is_near).any(|other| other.from > episode.from) {
-                label = label.at(Anchor::end(point(right - 3.0, y)));
-            } else if episodes.iter().filter(is_near).count() == 1 {
+                label = label.at(Anchor::end(point(right - 7.0, y)));
+            } else if episode.to > episode.from && episodes.iter().filter(is_near).count() == 1 {
                 label = label.at(Anchor::middle(point(left.midpoint(right), y)));
             }
-            canvas.label(label.at(Anchor::start(point(left, y))).at(Anchor::start(point(right + 4.0, y + 17.0))));
+            label = label.at(Anchor::start(point(left, y)));
+            let inside = Anchor::start(point(right + 6.0, area.centre().y));
+            canvas.label(if episode.stopped.is_none() { label.at(inside) } else { label });
         }
     }
 }
@@ -114,13 +127,12 @@ pub(super) fn draw_recovery(
     } else {
         Label::new(TextStyle::FAULT, &[format!("still failing {span} later"), "still failing".to_owned()])
     };
-    let [middle, start, beyond] = [left.midpoint(right), left, right + 60.0].map(|x| point(x, y - 9.0));
+    let [middle, start] = [left.midpoint(right), left].map(|x| point(x, y - 9.0));
     canvas.label(
         label
             .sliding()
             .at(Anchor::middle(middle))
             .at(Anchor::start(start))
-            .at(Anchor::start(point(right + 5.0, y + 5.0)))
-            .at(Anchor::start(beyond)),
+            .at(Anchor::start(point(right + 5.0, y + 7.0))),
     );
 }

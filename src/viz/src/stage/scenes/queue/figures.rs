@@ -10,17 +10,20 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 struct Figure {
     value: String,
     /// The words after it, long and short.
-    words: [&'static str; 2],
+    words: [String; 2],
     is_harm: bool,
 }
 
 fn figures(view: &QueueingView) -> [Figure; 3] {
-    let (front, figure) = (&view.tiers[0], |value, words, is_harm| Figure { value, words, is_harm });
+    let front = &view.tiers[0];
+    let figure = |value, words: [&str; 2], is_harm| Figure { value, words: words.map(str::to_owned), is_harm };
     let share = view.percent_answered.map_or_else(|| "–".to_owned(), |it| format!("{it}%"));
     let answered = figure(share, ["answered in time", "in time"], view.percent_answered.is_some_and(|it| it < 50));
     if let Some((_, p99)) = view.tail_latency.last() {
         let extra = figure(percent(front.rates.repeats(), front.rates[Flow::First]), ["extra calls", "extra"], false);
-        return [extra, answered, figure(format_span(*p99), ["p99 latency", "p99"], *p99 >= front.timeout)];
+        let worst = view.tail_latency.iter().fold(*p99, |worst, (_, it)| worst.max(*it));
+        let words = if worst.0 > 2 * p99.0 { format!("p99, was {}", format_span(worst)) } else { "p99".to_owned() };
+        return [extra, answered, figure(format_span(*p99), [&words, "p99"], *p99 >= front.timeout)];
     }
     let demand = match front.rates[Flow::Retry] {
         0 => figure(number(view.offered), ["requests/s"; 2], false),
@@ -36,13 +39,14 @@ fn figures(view: &QueueingView) -> [Figure; 3] {
 
 /// Draws the figures at the top, and returns their height.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) -> f32 {
-    let is_large = canvas.width >= 520.0 && canvas.height >= 290.0;
+    let is_large = canvas.width >= 520.0 && canvas.height >= 305.0;
     let (style, height) = if is_large { (TextStyle::TOTAL, 31.0) } else { (TextStyle::STRONG.larger(4), 21.0) };
     let at = |share: f32| point(canvas.width * share, height / 2.0 - 1.0);
     let anchors = [Anchor::start(at(0.0)), Anchor::middle(at(0.52)), Anchor::end(at(1.0))];
     for (figure, anchor) in figures(view).iter().zip(anchors) {
         let value = Wording::new(style.class(if figure.is_harm { "is-fault" } else { "" }), &figure.value);
-        let [long, short] = figure.words.map(|words| value.clone().then(TextStyle::MUTED, &[" ", words].concat()));
+        let [long, short] =
+            figure.words.each_ref().map(|words| value.clone().then(TextStyle::MUTED, &[" ", words].concat()));
         canvas.label(Label::of(long).or(short).at(anchor).required());
     }
     height
@@ -59,7 +63,7 @@ pub(in crate::stage::scenes) fn describe(view: &QueueingView, names: &[String]) 
         (Flow::Refused, "refused"),
         (Flow::Shed, "shed"),
     ];
-    let mut lines = vec![figures(view).map(|it| [&it.value, " ", it.words[0]].concat()).join(", ") + "."];
+    let mut lines = vec![figures(view).map(|it| [&it.value, " ", &it.words[0]].concat()).join(", ") + "."];
     for tier in &view.tiers {
         lines.extend(tier.tokens.map(|(left, most)| format!("Tokens in the retry budget: {left} of {most}.")));
         for server in &tier.servers {

@@ -18,8 +18,9 @@ const CACHE_LINE: f32 = 37.0;
 
 pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>, detail: Detail) {
     let last_line = station.room.bottom + if detail == Detail::Full { SECOND_LINE } else { FIRST_LINE };
+    let priority = if detail == Detail::Full { Priority::Required } else { Priority::High };
     if let Some(tube) = &station.tube {
-        label_queue(canvas, tier, station, tube);
+        canvas.label(queue_label(tier, station, tube).priority(priority));
         if detail == Detail::Full {
             draw_peak(canvas, tier, station, tube);
             draw_shed(canvas, tier, station, tube);
@@ -28,16 +29,25 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &
             draw_queue_jump(canvas, station, tube);
         } else if let Some(x) = draw_timeout_line(canvas, tier, station, 4.0) {
             let (timeout, at) = (format_span(tier.timeout), point(x, station.room.top - 11.0));
-            let label = Label::new(TextStyle::PLAIN, &[format!("{timeout} timeout"), "timeout".to_owned()]);
-            canvas
-                .label(label.at(Anchor::middle(at)).at(Anchor::end(at)).at(Anchor::start(at)).priority(Priority::High));
+            let label = Label::new(
+                TextStyle::PLAIN,
+                &[format!("timeout: {timeout} of work"), format!("{timeout} timeout"), "timeout".to_owned()],
+            );
+            canvas.label(
+                label
+                    .at(Anchor::middle(at))
+                    .at(Anchor::end(at))
+                    .at(Anchor::start(at))
+                    .within(Rect { right: station.room.right, ..canvas.bounds() })
+                    .priority(Priority::High),
+            );
         }
         if tube.per_mark > 1 {
             let short = format!("1 mark = {}", number(tube.per_mark));
             let label = Label::new(TextStyle::FAINT, &[format!("{short} requests"), short]);
             let label = label.at(Anchor::end(point(canvas.width, last_line))).at(Anchor::start(point(0.0, last_line)));
             let label = label.at(Anchor::middle(point(station.room.centre().x, last_line)));
-            canvas.label(label.at(Anchor::start(point(0.0, station.room.top - 11.0))).priority(Priority::High));
+            canvas.label(label.at(Anchor::start(point(0.0, station.room.top - 11.0))).priority(priority));
         }
     }
     draw_refusals(canvas, station, last_line);
@@ -57,7 +67,7 @@ pub(super) fn draw_timeout_line(
     Some(x)
 }
 
-fn label_queue(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>, tube: &Tube) {
+fn queue_label(tier: &TierView, station: &Station<'_>, tube: &Tube) -> Label {
     let (waiting, abandoned) = (station.server.queue.len() as u32, abandoned_count(&station.server.queue));
     let short = Wording::new(TextStyle::STRONG, &(number(waiting) + " waiting"));
     let with = |style, rest: &str| short.clone().then(TextStyle::MUTED, ", ").then(style, rest);
@@ -74,15 +84,7 @@ fn label_queue(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<
     } else {
         Anchor::end(point(tube.bounds.right - 20.0, y))
     };
-    canvas.label(
-        label
-            .or(short.clone())
-            .at(anchor)
-            .at(Anchor::end(point(tube.bounds.right - 20.0, y)))
-            .sliding()
-            .key(1)
-            .priority(Priority::High),
-    );
+    label.or(short.clone()).at(anchor).at(Anchor::end(point(tube.bounds.right - 20.0, y))).sliding().key(1)
 }
 
 /// Shades the part of the tube that a backlog once filled, if that was more than half a timeout's work.
@@ -91,7 +93,10 @@ fn draw_peak(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_
     let is_notable = timeout_backlog(tier, server).is_some_and(|backlog| 2 * server.peak_queue > backlog);
     let Some(work) = work_time(server, server.peak_queue).filter(|_| is_notable) else { return };
     let (left, inside) = (tube.reach(server.peak_queue).max(tube.bounds.left + 7.0), tube.bounds.inflate(0.0, -2.0));
-    canvas.rect("wash", point(left, inside.top), point(tube.reach(0), inside.bottom));
+    canvas.rect("wash", point(left, inside.top), point(tube.reach(waiting), inside.bottom));
+    if 3 * waiting > 2 * server.peak_queue {
+        return;
+    }
     let right = tube.reach(waiting.max(timeout_backlog(tier, server).unwrap_or(0))) - 6.0;
     let (peak, work) = (number(server.peak_queue), format_span(work) + " of work");
     let [long, short] =
@@ -124,7 +129,11 @@ fn draw_refusals(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, y: f32) {
     draw_bounce(canvas, from, to);
     canvas.reserve(Rect::between(point(from.x, station.room.bottom + 4.0), point(to.x, y + 4.0)));
     let short = number(rate) + "/s refused";
-    let label = Label::new(TextStyle::FAULT, &[format!("queue full: {short} at once"), short]);
+    // Beside wasted work, refusals are the lesser harm.
+    let label = match station.server.rates[Flow::Late] {
+        0 => Label::new(TextStyle::FAULT, &[format!("queue full: {short} at once"), short]),
+        _ => Label::new(TextStyle::MUTED, &[short]),
+    };
     canvas.label(
         label
             .at(Anchor::end(point(to.x - 4.0, y)))
@@ -161,7 +170,7 @@ fn label_workers(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Statio
         (Status::Down, _) => Label::new(TextStyle::FAULT, &["crashed"]),
         (Status::Paused, _) => Label::new(TextStyle::FAULT, &["paused"]),
         _ if server.fails_fast => Label::new(TextStyle::FAULT, &["returns errors", "errors"]),
-        _ if is_wasted => Label::new(TextStyle::FAULT, &["working for nobody", "wasted work", "wasted"]),
+        _ if is_wasted => Label::new(TextStyle::STRONG, &["working for nobody", "wasted work", "wasted"]),
         _ if tier.workers > 3 => {
             Label::new(TextStyle::STRONG, &[format!("{} of {} busy", number(busy), number(tier.workers))])
         }

@@ -15,6 +15,8 @@ pub(super) const CLIENTS_WIDTH: f32 = 38.0;
 /// The least and the usual length of the stream into a tier.
 const INLET_MIN: f32 = 22.0;
 const INLET: f32 = 46.0;
+/// The greatest length of the stream out of a server.
+pub(super) const OUTLET: f32 = 44.0;
 const TUBE_MIN: f32 = 30.0;
 /// The length of a tube's scale in timeouts, and the most that it stretches to show a whole queue.
 const SCALE_TIMEOUTS: u32 = 5;
@@ -123,14 +125,15 @@ pub(super) fn columns<'a>(
     } else if sizes.last().is_some_and(Option::is_some) {
         free -= (0.33 * body.width() / count).min(spare * 0.75);
     }
-    let usual = if is_lane || sizes.iter().any(Option::is_none) { INLET.max(0.13 * free) } else { 0.55 * free / count };
+    let usual = if is_lane || sizes.iter().any(Option::is_none) { INLET.max(0.13 * free) } else { 0.42 * free / count };
     let inlet =
         if stretching == 0.0 { free / count } else { usual.min((free - stretching * TUBE_MIN) / count).max(10.0) };
     let (stretch, mut right) = ((free - count * inlet) / stretching.max(1.0), body.left + CLIENTS_WIDTH);
     let column = |(tier, size): (&'a TierView, &Option<RowSize>)| {
         let left = right + inlet;
         right = left + if stretches(tier, size) { stretch } else { 0.0 } + size.as_ref().map_or(0.0, RowSize::width);
-        let (area, places) = (Rect { left, right, ..body }, places(tier, is_lane && detail == Detail::Full));
+        let (area, places) =
+            (Rect { left, right, ..body }, places(tier, is_lane && detail == Detail::Full && count <= 2.0));
         Column {
             tier,
             area,

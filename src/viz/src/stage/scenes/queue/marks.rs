@@ -15,7 +15,6 @@ pub(super) const FAULT_HUE: &str = "is-fault";
 /// Marks of one size. All those of one style share a path.
 pub(in crate::stage::scenes) struct Marks {
     radius: f32,
-    hue: &'static str,
     /// The outlines and the fills in each colour.
     paths: [(String, String); 3],
     crosses: String,
@@ -57,12 +56,7 @@ fn push_diamond(d: &mut String, at: Point, radius: f32, level: f32) {
 
 impl Marks {
     pub(in crate::stage::scenes) fn new(radius: f32) -> Self {
-        Self { radius, hue: FIRST_HUE, paths: Default::default(), crosses: String::new() }
-    }
-
-    /// Sets the colour of first attempts.
-    pub(in crate::stage::scenes) fn with_hue(self, hue: &'static str) -> Self {
-        Self { hue, ..self }
+        Self { radius, paths: Default::default(), crosses: String::new() }
     }
 
     pub(in crate::stage::scenes) fn request(&mut self, at: Point, request: Request) {
@@ -91,7 +85,7 @@ impl Marks {
     fn markup(&self) -> Markup {
         html! {
             g {
-                @for ((outline, fill), hue) in self.paths.iter().zip([self.hue, REPEAT_HUE, FAULT_HUE]) {
+                @for ((outline, fill), hue) in self.paths.iter().zip([FIRST_HUE, REPEAT_HUE, FAULT_HUE]) {
                     @if !outline.is_empty() { path.request.(hue) d=(outline) {} }
                     @if !fill.is_empty() { path.solid.(hue) d=(fill) {} }
                 }

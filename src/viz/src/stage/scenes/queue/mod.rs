@@ -33,7 +33,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     let room = whole.bottom - top - above - below;
     let body = if row_count(view) == 1 {
         let has_many_workers = view.tiers.iter().any(|tier| tier.workers > 3);
-        (room * if has_many_workers { 0.32 } else { 0.18 }).clamp(32.0, 88.0)
+        let for_clients = (tiers::CLIENT_PITCH * canvas.view.clients.len() as f32).min(0.55 * room);
+        (room * if has_many_workers { 0.32 } else { 0.18 }).clamp(32.0, 88.0).max(for_clients)
     } else if rows * ROW_HEIGHT_MIN <= room {
         (rows * (0.56 * room / rows).clamp(24.0, 70.0)).min(room)
     } else {

@@ -5,9 +5,8 @@ use model::view::Status;
 use scene_data::queue::{Flow, QueueingView, ServerView};
 
 use super::lane::draw_timeout_line;
-use super::layout::{Column, Station};
+use super::layout::{Column, OUTLET, Station};
 use super::marks::{REPEAT_HUE, push};
-use super::tiers::OUTLET;
 use super::{draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;

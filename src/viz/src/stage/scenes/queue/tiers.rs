@@ -4,7 +4,7 @@ use model::view::{NodeKind, Status};
 use scene_data::queue::{Flow, QueueingView, Request, Traffic};
 use sim::ProcessId;
 
-use super::layout::{CLIENTS_WIDTH, Column, Detail, Station, columns, margins, row_count};
+use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count};
 use super::marks::explain;
 use super::streams::{Channel, draw_retry_loop};
 use super::{abandoned_count, lane, number, rows};
@@ -13,11 +13,9 @@ use crate::stage::layout::{ProcessArea, Route};
 use crate::stage::scenes::machines::{NameWidths, Tone};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
-const CLIENT_PITCH: f32 = 27.0;
+pub(super) const CLIENT_PITCH: f32 = 26.0;
 /// The most callers whose links to a tier are drawn.
 const CALLERS_MAX: usize = 12;
-/// The greatest length of the stream out of a server.
-pub(super) const OUTLET: f32 = 44.0;
 
 /// The processes that call a tier, each with the point at which its calls leave.
 type Callers = Vec<(ProcessId, Point)>;
@@ -28,7 +26,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
     let (columns, is_lane) = (columns(canvas, view, body, detail), row_count(view) == 1);
     canvas.arrangement.has_streams = true;
     explain_marks(canvas, view);
-    let mut callers = draw_clients(canvas, view, body.inflate(0.0, below.min(12.0)));
+    let mut callers =
+        draw_clients(canvas, view, body.inflate(0.0, below.min(if detail == Detail::Brief { 12.0 } else { 1.0 })));
     for (index, column) in columns.iter().enumerate() {
         let (tier, width_per_call) = (column.tier, width_per_call(column));
         if column.stations.is_empty() {
@@ -37,7 +36,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
         for station in &column.stations {
             let StreamWidths { sent, answered } = StreamWidths::of(&station.server.rates, width_per_call);
             draw_inlet(canvas, &callers, &[station.server.id], station.entrance(), &station.server.rates, sent);
-            if index + 1 == columns.len() {
+            let fills_cache = is_lane && view.tiers[..index].last().is_some_and(|it| it.servers[0].cache.is_some());
+            if index + 1 == columns.len() && !fills_cache {
                 let room = area.right - column.area.right;
                 draw_outlet(canvas, station, if is_lane { room - 2.0 } else { rows::outlet_length(room) }, answered);
             }
@@ -47,7 +47,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
         }
         match &column.stations[..] {
             [station] if is_lane && index == view.bottleneck => lane::annotate(canvas, tier, station, detail),
-            [_, ..] if !is_lane && index + 1 == columns.len() => rows::annotate(canvas, view, column, area.right),
+            [_, _, ..] if !is_lane && index + 1 == columns.len() => rows::annotate(canvas, view, column, area.right),
             [station] if is_lane && station.server.cache.is_some() && station.server.queue.is_empty() => {}
             _ => label_backlog(canvas, column),
         }
@@ -136,7 +136,7 @@ fn draw_inlet(
     width: f32,
 ) {
     let Some(&(_, first)) = callers.first() else { return };
-    let joint = if callers.len() == 1 { first } else { point(first.lerp(to, 0.6).x, to.y) };
+    let joint = if callers.len() == 1 { first } else { point(first.lerp(to, 0.7).x.min(first.x + 60.0), to.y) };
     let (mut d, mut is_reached) = (String::new(), callers.len() > CALLERS_MAX);
     for &(caller, from) in callers.iter().take(CALLERS_MAX) {
         let end = if callers.len() == 1 { to } else { joint };
@@ -249,15 +249,20 @@ fn draw_grid(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, callers: &Caller
 
 /// Sums up a tier that has no labels of its own.
 fn label_backlog(canvas: &mut SceneCanvas<'_>, column: &Column<'_>) {
-    let waiting = number(column.tier.servers.iter().map(|it| it.queue.len() as u32).sum()) + " waiting";
+    let count: u32 = column.tier.servers.iter().map(|it| it.queue.len() as u32).sum();
+    let waiting = number(count) + " waiting";
     let per_mark = column.stations.iter().find_map(|it| it.tube).map_or(1, |tube| tube.per_mark);
     let long = match column.tier.rates[Flow::Refused] {
-        0 if per_mark > 1 => format!("{waiting}, {} a mark", number(per_mark)),
+        _ if per_mark > 1 && count > 0 => format!("{waiting}, 1 mark = {}", number(per_mark)),
         0 => format!("{} calls/s, {waiting}", number(column.tier.rates.sent())),
         refused => format!("{waiting}, {}/s refused", number(refused)),
     };
+    let bottom = column.stations.last().map_or(column.area.bottom, |it| it.room.bottom.max(it.machine.bottom));
     let anchor = if column.tier.servers.len() == canvas.view.nodes.len() { Anchor::above } else { Anchor::below };
     canvas.label(
-        Label::new(TextStyle::MUTED, &[long, waiting]).at(anchor(column.area)).at(Anchor::above(column.area)).sliding(),
+        Label::new(TextStyle::MUTED, &[long, waiting])
+            .at(anchor(Rect { bottom, ..column.area }))
+            .at(Anchor::above(column.area))
+            .sliding(),
     );
 }

@@ -25,7 +25,8 @@ fn viewports(layout: Layout) -> [Viewport; 4] {
 fn queues_and_labels_keep_clear_of_each_other() {
     let (mut all, mut sheet) = (Vec::new(), String::new());
     for id in ["bring-it-back", "a-cold-cache", "sinkhole", "one-slow-machine"] {
-        let state = course_lab(id);
+        let mut state = course_lab(id);
+        state.lesson_text.stake.picture = None;
         state.seek(Time(1_000_000));
         state.apply_action(Action::Pause(ProcessId(0).into()));
         state.seek(Time(2_000_000));

@@ -1,0 +1,169 @@
+//! The queue scene: its facts against the run's events, its words, and its layout in systems of any size.
+
+use protocol_load::{Load, LoadConfig, Tier};
+use registry::ProtocolConfig;
+use scene_data::queue::{Flow, QueueingView};
+use sim::{EventKind, Protocol as _};
+
+use super::*;
+use crate::canvas::audit::audit;
+
+fn view_at(state: &LabState, at: u64) -> QueueingView {
+    state.seek(ms(at));
+    current_scene_data(state).and_then(|scene| scene.get().cloned()).unwrap()
+}
+
+fn assert_says(state: &LabState, at: u64, phrases: &[&str]) {
+    let said = words(state, at);
+    assert!(phrases.iter().all(|phrase| said.contains(phrase)), "{phrases:?} in {said}");
+}
+
+/// Returns a lab with so many clients, and servers in each tier.
+fn system(clients: usize, tiers: &[u8], prefix: &str) -> LabState {
+    let mut block = labs().find(|block| block.lab.id == "sinkhole").unwrap().clone();
+    let (scenario, mut config) = (&mut block.lab.scenario, LoadConfig::default());
+    let mut ids = (0..).map(ProcessId);
+    for (nth, count) in tiers.iter().enumerate() {
+        let nodes = ids.by_ref().take((*count).into()).collect();
+        config.tiers.push(Tier { name: format!("tier{nth}"), nodes, concurrency_limit: 2, ..Tier::default() });
+    }
+    config.workload.requests_per_second = 300 / clients.max(1) as u32;
+    config.workload.call_config.max_retries = 1;
+    scenario.protocol = ProtocolConfig::Load(config);
+    scenario.nodes = (0..tiers.iter().sum::<u8>()).map(|nth| format!("{prefix}{nth}")).collect();
+    scenario.clients = (1..=clients).map(|nth| model::scenario::ClientConfig::idle(&format!("c{nth}"))).collect();
+    scenario.script.clear();
+    start_lab_with_settings(&block, &[])
+}
+
+#[test]
+fn totals_match_the_messages_in_the_trace() {
+    for id in ["queue-of-fifty", "sinkhole", "a-short-stall", "with-a-budget", "a-cold-cache"] {
+        let state = lab(id, &[]);
+        let scenario = state.lab().scenario.clone();
+        let ProtocolConfig::Load(config) = scenario.protocol else { panic!("{id} is under load") };
+        let load = Load { node_count: scenario.nodes.len() as u8, clients: scenario.clients, config: config.into() };
+        let mut run = sim::Timeline::new(load, scenario.seed, scenario.network, scenario.script, scenario.until);
+        run.seek(ms(12_000));
+        let is_sent = |event: &sim::Event<Load>, kind: &str| matches!(&event.kind, EventKind::Sent { message, .. } if Load::kind(message) == kind);
+        let sent = |kind| run.trace().iter().filter(|event| is_sent(event, kind)).count() as u32;
+        let answers = run.trace().iter().filter(|event| matches!(event.kind, EventKind::Delivered { sent, .. } if is_sent(run.trace().get(sent).unwrap(), "answer")));
+        state.seek(ms(14_000));
+        let view = view_at(&state, 12_000);
+        let total =
+            |flows: &[Flow]| view.tiers.iter().flat_map(|tier| flows.iter().map(|it| tier.totals[*it])).sum::<u32>();
+        assert_eq!(total(&[Flow::First, Flow::Retry, Flow::Hedge]), sent("call"), "{id}");
+        assert_eq!(total(&[Flow::Refused, Flow::Shed]), sent("refusal"), "{id}");
+        assert_eq!(total(&[Flow::Error]), sent("failure"), "{id}");
+        assert_eq!(total(&[Flow::InTime, Flow::Late]), answers.count() as u32, "{id}");
+        let client = &state.snapshot.get().view.clients[0];
+        assert_eq!(view.tiers[0].totals[Flow::InTime], client.acked_ops, "{id}");
+        assert_eq!(view.failures, client.failed_ops + client.timed_out_ops, "{id}");
+        assert_eq!(view.history.len(), 120, "{id} has nothing after the cursor");
+    }
+}
+
+#[test]
+fn the_next_request_is_the_oldest_or_with_lifo_the_newest() {
+    for (order, is_served) in [("fifo", false), ("lifo", true)] {
+        let state = lab("queue-of-a-thousand", &[("load.tier.0.order", order)]);
+        let view = view_at(&state, 20_000);
+        let (server, counted) = (&view.tiers[0].servers[0], state.server_requests()[0].queued);
+        assert_eq!(server.queue.len() as u32, counted.count);
+        assert_eq!(server.queue.iter().filter(|it| it.patience == 0).count() as u32, counted.abandoned_by_caller);
+        assert_eq!([server.queue[0].patience > 0, server.queue.last().unwrap().patience == 0], [is_served; 2]);
+        let in_time: u32 = view.history[130..].iter().map(|it| it.calls[Flow::InTime]).sum();
+        assert!(if is_served { in_time > 7 * 95 } else { in_time == 0 }, "{order}: {in_time}");
+        assert_says(&state, 20_000, &[if is_served { "newest first" } else { "working for nobody" }]);
+    }
+}
+
+#[test]
+fn an_answer_after_the_response_deadline_is_late() {
+    let view = view_at(&lab("queue-of-fifty", &[("load.client.deadline", "100ms")]), 20_000);
+    assert_eq!([Flow::InTime, Flow::Late].map(|flow| view.tiers[0].rates[flow]), [0, 100]);
+}
+
+#[test]
+fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
+    let cases: [(&str, &[&str]); 6] = [
+        ("queue-of-a-thousand", &["rush", "wasted work", "the queue reached", "7.6 s to recover"]),
+        ("queue-of-fifty", &["rush", "refused at once", "|84%|"]),
+        ("sinkhole", &["looks idle", "fails instantly", "|21%|"]),
+        ("a-short-stall", &["3 s pause", "still failing", "retries/s", "|570/s|"]),
+        ("with-a-budget", &["20 allowed", "stale requests", "|841|"]),
+        ("a-cold-cache", &["S restarts", "too late to be cached", "|216|"]),
+    ];
+    for (id, phrases) in cases {
+        let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
+        assert_says(&state, block.answered.unwrap().0 / 1_000, phrases);
+        let opening = block.opening().poster.0 / 1_000;
+        let said = words(&state, opening);
+        assert!(opening >= 2_000 && !phrases.iter().any(|phrase| said.contains(phrase)), "{id}: {said}");
+    }
+    assert_says(&solved_challenge_lab("one-slow-machine"), 25_000, &["hedged", "10× slower", "p99 now"]);
+    assert_says(&solved_challenge_lab("bring-it-back"), 20_000, &["restart empties the queue", "no more retries"]);
+}
+
+#[test]
+fn capacity_counts_only_the_running_machines() {
+    let (state, [one, other]) = (system(1, &[2], "n"), [0, 1].map(ProcessId));
+    for (at, action, phrases) in [
+        (2_000, Action::Crash(one.into()), ["capacity|200/s", "crashed"]),
+        (3_000, Action::Pause(other.into()), ["capacity|0/s", "paused"]),
+        (4_000, Action::Restart(one.into()), ["capacity|200/s", "paused"]),
+    ] {
+        state.seek(ms(at));
+        assert!(state.apply_action(action));
+        assert_says(&state, at, &phrases);
+    }
+    assert_says(&state, 1_500, &["capacity|400/s", "|50%|"]);
+}
+
+#[test]
+fn the_chart_follows_the_tier_that_falls_behind() {
+    let state = system(1, &[2, 3, 1], "n");
+    assert_eq!([0, 3_000].map(|at| view_at(&state, at).bottleneck), [2, 0], "the front's workers wait for the others");
+}
+
+#[test]
+fn a_screen_reader_gets_each_servers_facts() {
+    let state = lab("a-short-stall", &[]);
+    state.seek(ms(30_000));
+    let said = render_scene_statistics(&state).0;
+    assert!(
+        said.contains("D: 1994 waiting, 1698 of them abandoned") && said.contains("300 answered too late"),
+        "{said}"
+    );
+}
+
+#[test]
+fn any_system_is_legible_and_all_its_servers_can_be_pressed() {
+    let shapes: [(usize, &[u8], &str); 8] = [
+        (0, &[1], "n"),
+        (3, &[1], "checkout-api-"),
+        (2, &[2, 3, 1], "orders-"),
+        (1, &[1, 4], "n"),
+        (1, &[1, 1, 1], "payments-"),
+        (1, &[1; 8], "n"),
+        (30, &[40, 2], "n"),
+        (1, &[100], "n"),
+    ];
+    let (mut all, mut sheet) = (Vec::new(), String::new());
+    for (clients, tiers, prefix) in shapes {
+        let state = system(clients, tiers, prefix);
+        state.seek(ms(3_000));
+        for (usual, width, height) in
+            [(Viewport::WIDE, 600, 340), (Viewport::NARROW, 324, 220), (Viewport::WIDE, 900, 700)]
+        {
+            let (scene, faults) =
+                audit(|| draw_scene(&state, usual.with_layout(Layout::Illustrated, width, height)).unwrap());
+            all.extend(faults.iter().map(|fault| format!("{tiers:?}, {width} wide: {fault}")));
+            assert!(!scene.arrangement.bodies[..state.lab().scenario.nodes.len()].contains(&ProcessArea::default()));
+            sheet += &format!("<div>{width}<svg width={width} height={height}>{}</svg></div>", scene.markup);
+        }
+    }
+    #[cfg(feature = "ssr")]
+    crate::ssr::layout_test::save_sheet("systems", &sheet);
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
