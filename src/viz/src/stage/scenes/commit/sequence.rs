@@ -1,5 +1,6 @@
 //! One transfer as a sequence diagram. A database's words are on its outer side, and the coordinator's on its line.
 
+use model::view::Status;
 use model::view::scene::{CommitArrow, CommitLane, CommitSequence, CommitSpan, CommitStep, Tone};
 use sim::ProcessId;
 
@@ -7,10 +8,13 @@ use super::rows::Rows;
 use super::{Lanes, draw_padlock};
 use crate::canvas::{Anchor, Label, Priority, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
+use crate::stage::scenes::trace::marks::{self, Arrows, OUTAGE_HALF_WIDTH};
 
 const VERDICT_HEIGHT: f32 = 20.0;
 /// Half of the width of a lock's bar.
 const LOCK_BAR_HALF_WIDTH: f32 = 8.0;
+/// Half of the gap that the coordinator's words leave in its lifeline.
+const WORDS_HALF_HEIGHT: f32 = 8.0;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, databases: [ProcessId; 2], lanes: Lanes) {
     let line_height = canvas.metrics.font_size(TextStyle::PLAIN) + 1.0;
@@ -21,26 +25,26 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, data
     draw_balances(canvas, sequence, databases);
     let [left, right] = databases.map(|id| canvas.process_area(id).bounds().bottom + 2.0);
     for (lane, top) in [(CommitLane::Left, left), (CommitLane::Middle, lanes.top - 3.0), (CommitLane::Right, right)] {
-        canvas.line("lifeline", point(lanes.lane_x(lane), top), point(lanes.lane_x(lane), bottom));
+        marks::draw_lifeline(canvas, point(lanes.lane_x(lane), top), point(lanes.lane_x(lane), bottom));
     }
     for &lock in &sequence.locks {
         let (x, (top, end)) = (lanes.lane_x(lock.lane), rows.span_y_range(lock));
         canvas.rect("tinted t1", point(x - LOCK_BAR_HALF_WIDTH, top), point(x + LOCK_BAR_HALF_WIDTH, end));
+    }
+    for &outage in &sequence.outages {
+        draw_outage(canvas, sequence, outage, lanes.lane_x(outage.lane), rows);
+    }
+    // A lock's outline lies over an outage, because a prepared transaction keeps its locks through a crash.
+    for &lock in &sequence.locks {
+        let (x, (top, end)) = (lanes.lane_x(lock.lane), rows.span_y_range(lock));
         canvas.rect("strand t1", point(x - LOCK_BAR_HALF_WIDTH, top), point(x + LOCK_BAR_HALF_WIDTH, end));
         draw_padlocks(canvas, sequence, lock, x, rows);
     }
-    for &outage in &sequence.outages {
-        let (x, (top, end)) = (lanes.lane_x(outage.lane), rows.span_y_range(outage));
-        if outage.lane == CommitLane::Middle {
-            canvas.rect("backdrop", point(x - 2.0, top), point(x + 2.0, end));
-            canvas.line("lifeline is-down", point(x, top), point(x, end));
-        } else if rows.is_shown(outage.from) {
-            canvas.cross(point(x, top));
-        }
-    }
+    let mut arrows = Arrows::default();
     for arrow in sequence.arrows.iter().filter(|arrow| rows.is_shown(arrow.from.1)) {
-        draw_arrow(canvas, sequence, arrow, lanes, rows);
+        add_arrow(canvas, &mut arrows, sequence, arrow, lanes, rows);
     }
+    arrows.draw(canvas);
     for step in sequence.steps.iter().filter(|step| rows.is_shown(step.row)) {
         draw_step(canvas, step, lanes, rows);
     }
@@ -51,19 +55,43 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, data
     }
 }
 
-/// Draws a padlock on each stretch of a lock's bar that has room for one, clear of the crosses of its database's crashes.
+/// Draws an outage. The coordinator's is drawn in the gaps between its words, and has a badge if the first has room.
+fn draw_outage(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, outage: CommitSpan, x: f32, rows: &Rows) {
+    let (start, end) = rows.span_y_range(outage);
+    let mut has_badge = rows.is_shown(outage.from);
+    let mut draw_stretch = |top: f32, bottom: f32| {
+        if core::mem::take(&mut has_badge) && bottom - top >= 2.0 * OUTAGE_HALF_WIDTH {
+            marks::draw_outage(canvas, Status::Down, point(x, top), point(x, bottom));
+        } else if bottom > top {
+            marks::draw_outage_band(canvas, point(x, top), point(x, bottom));
+        }
+    };
+    if outage.lane != CommitLane::Middle {
+        let overhang = if rows.is_shown(outage.from) { OUTAGE_HALF_WIDTH + 0.5 } else { 0.0 };
+        return draw_stretch(start - overhang, end.max(start + overhang));
+    }
+    let mut top = start + WORDS_HALF_HEIGHT;
+    let steps = sequence.steps.iter().filter(|step| step.lane == outage.lane && rows.is_shown(step.row));
+    for y in steps.map(|step| rows.row_y(step.row)).filter(|y| start < *y && *y <= end + WORDS_HALF_HEIGHT) {
+        draw_stretch(top, y - WORDS_HALF_HEIGHT);
+        top = y + WORDS_HALF_HEIGHT;
+    }
+    draw_stretch(top, end);
+}
+
+/// Draws a padlock on each stretch of a lock's bar that has room for one, clear of the badges of its database's crashes.
 fn draw_padlocks(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, lock: CommitSpan, x: f32, rows: &Rows) {
-    const CROSSING_CLEARANCE: f32 = 5.0;
+    const BADGE_CLEARANCE: f32 = OUTAGE_HALF_WIDTH;
     let (start, end) = rows.span_y_range(lock);
     let crashes = sequence.outages.iter().filter(|outage| outage.lane == lock.lane && rows.is_shown(outage.from));
-    let crosses = crashes.map(|outage| rows.row_y(outage.from)).filter(|y| (start..=end).contains(y));
+    let badges = crashes.map(|outage| rows.row_y(outage.from)).filter(|y| (start..=end).contains(y));
     let mut top = start;
-    for cross in crosses.chain([end + CROSSING_CLEARANCE]) {
-        let bottom = cross - CROSSING_CLEARANCE;
+    for badge in badges.chain([end + BADGE_CLEARANCE]) {
+        let bottom = badge - BADGE_CLEARANCE;
         if bottom - top >= 19.0 {
             draw_padlock(canvas, point(x, top.midpoint(bottom) - 1.0));
         }
-        top = cross + CROSSING_CLEARANCE;
+        top = badge + BADGE_CLEARANCE;
     }
 }
 
@@ -78,7 +106,14 @@ fn draw_balances(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, databa
     }
 }
 
-fn draw_arrow(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, arrow: &CommitArrow, lanes: Lanes, rows: &Rows) {
+fn add_arrow(
+    canvas: &mut SceneCanvas<'_>,
+    arrows: &mut Arrows,
+    sequence: &CommitSequence,
+    arrow: &CommitArrow,
+    lanes: Lanes,
+    rows: &Rows,
+) {
     let side = (lanes.lane_x(arrow.to.0) - lanes.lane_x(arrow.from.0)).signum();
     let clearance = |lane| if lane == CommitLane::Middle { 4.0 } else { LOCK_BAR_HALF_WIDTH + 2.0 };
     // It passes below the coordinator's words when it leaves, and above them when it arrives.
@@ -100,10 +135,9 @@ fn draw_arrow(canvas: &mut SceneCanvas<'_>, sequence: &CommitSequence, arrow: &C
             CommitLane::Middle => from.lerp(to, 0.2),
             _ => to.lerp(from, 10.0 / (to.x - from.x).abs().max(10.0)),
         };
-        canvas.line("strand absent t0", from, end);
-        canvas.cross(end);
+        arrows.lost(canvas, "t1", from, end);
     } else {
-        canvas.arrow("t1", from, to);
+        arrows.arrow(canvas, "t1", from, to);
     }
     let is_alone = !sequence.arrows.iter().take_while(|other| !core::ptr::eq(*other, arrow)).any(|other| {
         let is_beside = |lane| lane != CommitLane::Middle && [other.from.0, other.to.0].contains(&lane);
@@ -139,7 +173,7 @@ fn draw_step(canvas: &mut SceneCanvas<'_>, step: &CommitStep, lanes: Lanes, rows
         CommitLane::Right => (style, Anchor::start(point(x + LOCK_BAR_HALF_WIDTH + 6.0, y)), outside),
     };
     if step.lane == CommitLane::Middle {
-        canvas.rect("backdrop", point(x - 3.0, y - 8.0), point(x + 3.0, y + 8.0));
+        canvas.rect("backdrop", point(x - 3.0, y - WORDS_HALF_HEIGHT), point(x + 3.0, y + WORDS_HALF_HEIGHT));
     }
     canvas.label(Label::new(style, &step.text).at(anchor).max_width(room).or_truncated().priority(priority));
 }

@@ -20,17 +20,23 @@ pub(crate) fn draw_lifeline(canvas: &mut Canvas, from: Point, to: Point) {
 
 /// Draws a crash or a pause over a stretch of a lifeline, with its badge at the start. Returns its reserved bounds.
 pub(crate) fn draw_outage(canvas: &mut Canvas, status: Status, from: Point, to: Point) -> Rect {
-    let band = band_around(from, to, OUTAGE_HALF_WIDTH);
-    for class in ["backdrop", "band"] {
-        canvas.rect(class, point(band.left, band.top), point(band.right, band.bottom));
-    }
-    canvas.line("lifeline is-down", from, to);
+    let band = draw_outage_band(canvas, from, to);
     let badge = from.lerp(to, (OUTAGE_HALF_WIDTH / from.distance(to).max(1.0)).min(0.5));
     canvas.add_markup(&draw_fault_badge(status, (badge, OUTAGE_HALF_WIDTH)));
     let half = |length: f32| (length / 2.0).max(OUTAGE_HALF_WIDTH);
     let bounds = Rect::around(band.centre(), half(band.width()), half(band.height()));
     canvas.reserve(bounds);
     bounds
+}
+
+/// Draws a stretch of an outage without its badge. Returns its bounds, which aren't reserved.
+pub(crate) fn draw_outage_band(canvas: &mut Canvas, from: Point, to: Point) -> Rect {
+    let band = band_around(from, to, OUTAGE_HALF_WIDTH);
+    for class in ["backdrop", "band"] {
+        canvas.rect(class, point(band.left, band.top), point(band.right, band.bottom));
+    }
+    canvas.line("lifeline is-down", from, to);
+    band
 }
 
 /// Hatches the stretch of a lifeline in which its process waits. Returns its reserved bounds.
