@@ -167,7 +167,10 @@ impl Reader<'_, '_, '_> {
             Drawing::Gossip => (has_scene(), "the protocol `gossip`"),
             Drawing::Topic => (has_scene(), "the protocol `consumers`"),
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
-            Drawing::Trace => (has_scene(), "the protocol `app`, `clocks` or `load`"),
+            Drawing::Trace => (
+                has_scene(),
+                "the protocol `app` or `clocks`, or `load` with one client and either one tier of up to ten machines or up to four tiers of one",
+            ),
             Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
             Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
             Drawing::Members => (

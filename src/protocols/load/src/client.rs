@@ -117,7 +117,7 @@ impl Client {
 
     fn begin_step(&mut self) {
         self.moves.clear();
-        self.outgoing_calls.routing.keys_routed_this_step.clear();
+        self.outgoing_calls.begin_step();
     }
 
     /// Adopts the pool's rotation. Returns whether it changed.

@@ -26,6 +26,7 @@ mod note;
 mod server;
 mod settings;
 mod system;
+mod tracer;
 mod view;
 mod words;
 

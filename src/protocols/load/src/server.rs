@@ -164,6 +164,11 @@ impl Server {
         !self.disk.has_data_and_config
     }
 
+    /// Returns the incoming call for which a job waits on the next tier, with its sender.
+    pub fn incoming_call(&self, job: u32) -> Option<(ProcessId, CallId)> {
+        self.waiting.get(&job).map(|job| (job.from, job.call))
+    }
+
     /// Whether its queue was full and has not drained since.
     pub fn is_queue_full(&self) -> bool {
         self.full.is_some()
@@ -171,7 +176,7 @@ impl Server {
 
     fn begin_step(&mut self) {
         if let Some(caller) = &mut self.outgoing_calls {
-            caller.routing.keys_routed_this_step.clear();
+            caller.begin_step();
         }
     }
 
@@ -435,6 +440,7 @@ impl RoleHandler<Member> for Server {
     }
 
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
+        self.begin_step();
         ctx.note(Note::OpRejected { op });
     }
 }

@@ -7,6 +7,7 @@ mod keys;
 mod latency;
 mod measured;
 mod state;
+mod trace;
 mod why;
 mod zones;
 
@@ -202,6 +203,7 @@ impl FiguresAndScenes<Self> for Load {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
         let measured = || Measured::of(self, names, timeline.world());
         match (kind, self.config.zones.is_empty()) {
+            (SceneKind::Trace, _) => trace::scene(self, timeline),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),
             _ => None,

@@ -4,18 +4,19 @@ use leptos::prelude::*;
 use model::view::sequence::{Field, Sequence, Step, StepKind};
 use sim::ProcessId;
 use viz::dom::page::{find, find_in_page};
+use viz::stage::scenes::draw_step_row;
 use web_sys::KeyboardEvent;
 
 use super::workbench::{Cursor, Workbench};
 
 /// The most changes that a row shows. The state under the diagram has all of them.
 const CHANGES_SHOWN: usize = 2;
-/// The number of colours that requests take in turn.
-const REQUEST_COLOUR_COUNT: u32 = 6;
+/// The colours that requests take in turn.
+const REQUEST_COLOURS: [&str; 6] = ["t1", "t2", "t3", "t4", "t5", "t6"];
 
 /// Returns the class of the colour of a step's request.
-pub(super) fn request_colour_class(step: &Step) -> String {
-    step.request.map_or_else(|| "is-plain".to_owned(), |nth| format!("t{}", nth % REQUEST_COLOUR_COUNT + 1))
+pub(super) fn request_colour_class(step: &Step) -> &'static str {
+    step.request.map_or("is-plain", |nth| REQUEST_COLOURS[nth as usize % REQUEST_COLOURS.len()])
 }
 
 /// Returns the processes that get a lane: the clients that take part, and then all nodes.
@@ -91,16 +92,16 @@ fn step_row_view(
     };
     let class = format!("sequence-row is-{kind} {}", request_colour_class(step));
     let changed = step.state.iter().flat_map(|state| &state.fields).filter(|field| field.has_changed);
-    let outages = down.iter().map(|node| view! { <i class="outage" style=("--left", lane(*node).to_string())></i> });
+    let marks = draw_step_row(step.kind, request_colour_class(step), lanes, down).into_string();
     let is_selected = move || cursor.get().step == nth;
     view! {
-        <div class=class class:is-leftward={to < from} class:is-far={from + to >= lanes.len()} class:is-violation=step.is_violation
+        <div class=class class:is-far={from + to >= lanes.len()} class:is-violation=step.is_violation
             id=format!("step-{nth}") role="option" aria-selected=move || is_selected().to_string()
             on:click=move |_| cursor.set(Cursor { step: nth, line: None })>
             <span class="vh">{step.sentence.replace('`', "")}</span>
             <span class="sequence-time" aria-hidden="true">{format!("{}.{:02} s", step.at.0 / 1_000_000, step.at.0 / 10_000 % 100)}</span>
             <div class="sequence-lanes" aria-hidden="true" style=("--left", from.min(to).to_string()) style=("--span", from.abs_diff(to).to_string())>
-                {outages.collect_view()}<i class="stroke"></i><span title=step.label.clone()>{step.label.clone()}</span>
+                <i inner_html=marks></i><span title=step.label.clone()>{step.label.clone()}</span>
             </div>
             <div class="sequence-writes" aria-hidden="true">{changed.take(CHANGES_SHOWN).map(written_field_view).collect_view()}</div>
         </div>

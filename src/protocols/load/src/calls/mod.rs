@@ -5,6 +5,7 @@
 mod breaker;
 mod budget;
 mod choose;
+mod event;
 mod routing;
 
 use std::collections::VecDeque;
@@ -19,6 +20,7 @@ use crate::{Ctx, Timer};
 
 pub(crate) use breaker::CircuitBreaker;
 pub(crate) use budget::{RetryBudget, TENTHS_PER_TOKEN};
+pub(crate) use event::{CallEvent, Settlement};
 pub(crate) use routing::Routing;
 
 /// A caller has recovered once no call has failed for this long.
@@ -60,6 +62,8 @@ pub struct Caller {
     ended: Vec<Ended>,
     /// The owners whose calls were retried in this step.
     retried: Vec<u32>,
+    /// The events of the last step.
+    pub events: Vec<CallEvent>,
 }
 
 /// A caller's counts since it booted.
@@ -85,7 +89,7 @@ struct Task {
     options: CallOptions,
     /// The deadline propagated by the upstream caller, if any.
     deadline: Option<Time>,
-    /// The replica that a write goes to.
+    /// Its index among its owner's calls, which is also the replica that a write goes to.
     copy: usize,
     /// Retries so far, not counting hedges.
     tries: u32,
@@ -97,6 +101,12 @@ struct Task {
     last: usize,
     /// The latest failure; `BreakerOpen` until a call has failed.
     failure: CallFailure,
+}
+
+impl Task {
+    const fn settled(&self, how: Settlement) -> CallEvent {
+        CallEvent::Settled { request: self.request, nth: self.copy, how }
+    }
 }
 
 /// A call that waits for an answer.
@@ -139,6 +149,7 @@ impl Caller {
             failing: None,
             ended: Vec::new(),
             retried: Vec::new(),
+            events: Vec::new(),
         }
     }
 
@@ -156,6 +167,17 @@ impl Caller {
     pub fn is_awaiting(&self, call: CallId) -> bool {
         let open = self.open.get(&call.sequence).filter(|_| call.boot_count == self.boot);
         open.is_some_and(|open| self.tasks.contains_key(&open.task))
+    }
+
+    /// Returns each unsettled logical call, oldest first: its request, its index, and the node that it went to last.
+    pub(crate) fn unsettled(&self) -> impl Iterator<Item = (RequestId, usize, ProcessId)> {
+        self.tasks.values().filter_map(|task| Some((task.request, task.copy, self.targets.get(task.last)?.0)))
+    }
+
+    /// Forgets the last step. Must be called at the start of each step.
+    pub(crate) fn begin_step(&mut self) {
+        self.routing.keys_routed_this_step.clear();
+        self.events.clear();
     }
 
     /// Takes the owners that finished in this step. Must be called at the end of each step.
@@ -238,6 +260,7 @@ impl Caller {
             ctx.note(Note::BreakerHalfOpen);
         }
         self.open.insert(call.sequence, OpenCall { task: id, target, sent: ctx.clock() });
+        self.events.push(CallEvent::Sent { call, request: task.request, owner: task.owner });
         let (to, under_way) = &mut self.targets[target];
         *under_way += 1;
         let attempt = task.attempts + 1;
@@ -264,7 +287,7 @@ impl Caller {
             CallResult::Refused => Some(CallFailure::Refused),
             CallResult::Failed => Some(CallFailure::Failed),
         };
-        self.record_outcome(id.sequence, failure.is_some(), ctx);
+        self.record_outcome(id.sequence, failure, ctx);
         if !self.tasks.contains_key(&open.task) {
             self.stats.answers_no_longer_awaited += 1;
             return false;
@@ -284,7 +307,7 @@ impl Caller {
         while let Some((&number, &open)) = self.open.first().filter(|(_, open)| open.sent + timeout <= now) {
             self.open.remove(&number);
             self.targets[open.target].1 -= 1;
-            self.record_outcome(number, true, ctx);
+            self.record_outcome(number, Some(CallFailure::TimedOut), ctx);
             if self.tasks.contains_key(&open.task) {
                 self.stats.timed_out_calls += 1;
                 self.fail(open.task, CallFailure::TimedOut, ctx);
@@ -320,8 +343,9 @@ impl Caller {
     }
 
     /// Reports a call's outcome to the circuit breaker, even if the answer is no longer needed.
-    fn record_outcome(&mut self, call: u32, failed: bool, ctx: &mut Ctx<'_>) {
-        if !failed {
+    fn record_outcome(&mut self, call: u32, failure: Option<CallFailure>, ctx: &mut Ctx<'_>) {
+        self.events.push(CallEvent::Closed { call, failure });
+        if failure.is_none() {
             if self.breaker.succeed(call) {
                 ctx.note(Note::BreakerClosed);
             }
@@ -340,6 +364,11 @@ impl Caller {
         }
         let Some(task) = self.tasks.remove(&id) else { return };
         self.stats.answered_logical_calls += 1;
+        self.events.push(task.settled(match (task.attempts, task.tries) {
+            (1, _) => Settlement::Answered,
+            (_, 0) => Settlement::AnsweredAfterHedge,
+            _ => Settlement::AnsweredAfterRetry,
+        }));
         let Some(left) = self.owners.get_mut(&task.owner) else { return };
         *left -= 1;
         if *left == 0 {
@@ -413,13 +442,14 @@ impl Caller {
     /// like calls that lost to a hedge.
     fn give_up(&mut self, id: u32) {
         let Some(task) = self.tasks.remove(&id) else { return };
+        self.events.push(task.settled(Settlement::Failed));
         if self.owners.remove(&task.owner).is_none() {
             return;
         }
         if self.config.fan_out > 1 || task.options.is_write {
             let others = self.tasks.iter().filter(|(_, other)| other.owner == task.owner).map(|(id, _)| *id);
             for other in others.collect::<Vec<_>>() {
-                self.tasks.remove(&other);
+                self.events.extend(self.tasks.remove(&other).map(|other| other.settled(Settlement::Failed)));
             }
         }
         self.ended.push(Ended { owner: task.owner, failure: Some(task.failure) });

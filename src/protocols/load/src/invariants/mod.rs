@@ -15,6 +15,7 @@ use sim::{Monitor, ProcessId, Time};
 use super::calls::{CallStats, Caller, TENTHS_PER_TOKEN};
 use super::config::LoadConfig;
 use super::server::{Server, ServerStats};
+use super::tracer::Tracer;
 use super::{Client, Member, Message};
 use ledger::Ledger;
 use meters::Meters;
@@ -25,6 +26,8 @@ pub(crate) use violation::{Invariant, Violation};
 pub struct InvariantMonitor {
     config: Arc<LoadConfig>,
     nodes: usize,
+    /// `None` for a system that is too large to draw as a trace.
+    pub(crate) tracer: Option<Tracer>,
     ledgers: Vec<Ledger>,
     /// Each process's last seen call counts, and its retry budget as the monitor computes it, in tenths of a token.
     callers: Vec<CallerAccount>,
@@ -50,6 +53,7 @@ impl InvariantMonitor {
         };
         Self {
             nodes,
+            tracer: Tracer::new(&config, clients),
             ledgers: (0..clients).map(|_| Ledger::default()).collect(),
             callers: (0..nodes + clients).map(|_| CallerAccount::default()).collect(),
             served: vec![ServerStats::default(); nodes],
@@ -166,6 +170,9 @@ impl Monitor<Member> for InvariantMonitor {
                 self.check_caller(who, None, violations);
             }
         }
+        if let Some(tracer) = &mut self.tracer {
+            tracer.observe(at, who, processes);
+        }
         let reported = &mut self.reported;
         let mut index = 0;
         violations.retain(|violation| {
@@ -184,6 +191,7 @@ impl Monitor<Member> for InvariantMonitor {
     fn bytes(&self) -> usize {
         let ledgers: usize = self.ledgers.iter().map(Ledger::bytes).sum();
         let callers = size_of_val(self.callers.as_slice()) + size_of_val(self.served.as_slice());
-        size_of::<Self>() + size_of_val(&*self.config) + ledgers + callers + self.meters.bytes()
+        let tracer = self.tracer.as_ref().map_or(0, Tracer::bytes);
+        size_of::<Self>() + size_of_val(&*self.config) + tracer + ledgers + callers + self.meters.bytes()
     }
 }

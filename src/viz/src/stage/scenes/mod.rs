@@ -36,10 +36,12 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::fan_out::{CallTreeView, PagesView};
 use scene_data::trace::TraceView;
 use sim::Time;
 
 use self::scene_canvas::SceneCanvas;
+pub use self::trace::step_row::draw_step_row;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::Illustration;
@@ -69,6 +71,14 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
     let scene = &current_scene_data(state)?;
     if let Some(view) = scene.get::<TraceView>() {
         trace::requests::draw(&mut canvas, view);
+        return Some(canvas.into_illustration());
+    }
+    if let Some(view) = scene.get::<PagesView>() {
+        trace::pages::draw(&mut canvas, view);
+        return Some(canvas.into_illustration());
+    }
+    if let Some(view) = scene.get::<CallTreeView>() {
+        trace::call_tree::draw(&mut canvas, view);
         return Some(canvas.into_illustration());
     }
     trace::outcomes::set_aside_ledger_footer(&mut canvas);
@@ -109,6 +119,12 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
     if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
         return trace::render_description(state, view);
+    }
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<PagesView>) {
+        return trace::pages::render_description(view);
+    }
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<CallTreeView>) {
+        return trace::call_tree::render_description(state, view);
     }
     if is_repeated {
         html! { div.vh { (figures) } }

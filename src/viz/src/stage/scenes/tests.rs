@@ -1,6 +1,7 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
 mod failed_steps;
+mod fan_out;
 mod infrastructure;
 mod legibility;
 mod off_the_path;

@@ -3,14 +3,17 @@
 //! A picture places its [`Rows`], chooses a [`TimeAxis`], and draws the layers of a [`Trace`] that it needs.
 
 mod axis;
+pub(super) mod call_tree;
 mod description;
 mod events;
 pub(crate) mod marks;
 mod messages;
 pub(super) mod outcomes;
+pub(super) mod pages;
 pub(super) mod requests;
 mod rows;
 mod spans;
+pub(super) mod step_row;
 
 use scene_data::trace::TraceView;
 use sim::{ProcessId, Time};
