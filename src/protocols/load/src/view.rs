@@ -6,6 +6,7 @@
 mod keys;
 mod latency;
 mod measured;
+mod queue;
 mod state;
 mod trace;
 mod why;
@@ -204,6 +205,7 @@ impl FiguresAndScenes<Self> for Load {
         let measured = || Measured::of(self, names, timeline.world());
         match (kind, self.config.zones.is_empty()) {
             (SceneKind::Trace, _) => trace::scene(self, timeline),
+            (SceneKind::Queue, _) => Some(SceneView::other(queue::view(self, timeline.world()))),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),
             _ => None,

@@ -1,6 +1,5 @@
-//! Sampled requests, each with the tree of calls that it caused, and the rate of calls to each tier.
+//! Sampled requests, each with the tree of calls that it caused.
 
-use model::chart::METRICS_WINDOW;
 use scene_data::fan_out::{CallOutcome, CallTreeView, TreeCall};
 use sim::{ProcessId, Span, Time};
 
@@ -14,18 +13,12 @@ use crate::note::CallFailure;
 const CALLS_MAX: usize = 1_500;
 /// The age from which an unfinished request says more about the system than the last finished one.
 const OVERDUE: Span = Span::from_millis(250);
-const WINDOWS_PER_SECOND: u64 = Span::from_secs(1).0 / METRICS_WINDOW.0;
-
-/// A count for the client, and for each tier.
-type LayerCounts = [u32; CallTreeView::TIERS_MAX + 1];
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TreeSampler {
     finished: Option<Sample>,
     /// At most two, oldest first. The second is replaced once it is overdue, so that a recovery shows promptly.
     open: Vec<Sample>,
-    /// The calls sent in the latest windows, each with the window's number.
-    windows: Vec<(u64, LayerCounts)>,
 }
 
 #[derive(Clone, Debug)]
@@ -33,7 +26,8 @@ pub(crate) struct Sample {
     number: u32,
     started: Time,
     pub calls: Vec<TreeCall>,
-    pub counts: LayerCounts,
+    /// The calls to each layer, including those beyond [`CALLS_MAX`].
+    pub counts: [u32; CallTreeView::TIERS_MAX + 1],
     /// The sender and the id of each of `calls`; `None` for the request.
     ids: Vec<Option<(ProcessId, CallId)>>,
     /// The sender, sequence number and index of each pending call.
@@ -47,27 +41,14 @@ impl TreeSampler {
         oldest.filter(|it| now.since(it.started) >= OVERDUE).or(self.finished.as_ref()).or(oldest)
     }
 
-    /// Returns the calls sent to a layer in the last second of whole windows.
-    pub fn per_second(&self, layer: usize, now: Time) -> Option<u32> {
-        let current = now.0 / METRICS_WINDOW.0;
-        let second = current.checked_sub(WINDOWS_PER_SECOND)?..current;
-        Some(self.windows.iter().filter(|(window, _)| second.contains(window)).map(|(_, counts)| counts[layer]).sum())
-    }
-
     pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
         let process = processes[who.index()].as_ref();
         for event in process.and_then(Member::client).map_or(&[][..], |client| client.request_events()) {
             if let RequestEvent::Started(number) = *event {
-                self.count(at, 0);
                 self.start(at, number);
             }
         }
         let layer = process.and_then(Member::server).map_or(0, |server| server.one_based_tier() as usize) + 1;
-        for event in call_events(process) {
-            if matches!(event, CallEvent::Sent { .. }) {
-                self.count(at, layer);
-            }
-        }
         // A call that timed out in a queue can still cause others.
         if let Some(sample) = &mut self.finished {
             sample.observe(who, process, layer);
@@ -89,24 +70,11 @@ impl TreeSampler {
         }
     }
 
-    fn count(&mut self, at: Time, layer: usize) {
-        let current = at.0 / METRICS_WINDOW.0;
-        if self.windows.last().is_none_or(|(window, _)| *window != current) {
-            self.windows.retain(|(window, _)| window + WINDOWS_PER_SECOND >= current);
-            self.windows.push((current, LayerCounts::default()));
-        }
-        if let Some((_, counts)) = self.windows.last_mut() {
-            counts[layer] += 1;
-        }
-    }
-
     pub(super) fn bytes(&self) -> usize {
         let of_sample = |it: &Sample| {
             size_of_val(it) + size_of_val(&it.calls[..]) + size_of_val(&it.ids[..]) + size_of_val(&it.pending[..])
         };
-        size_of::<Self>()
-            + size_of_val(&self.windows[..])
-            + self.open.iter().chain(&self.finished).map(of_sample).sum::<usize>()
+        size_of::<Self>() + self.open.iter().chain(&self.finished).map(of_sample).sum::<usize>()
     }
 }
 
@@ -118,7 +86,7 @@ impl Sample {
             return true;
         };
         let mut has_progressed = false;
-        for event in call_events(process) {
+        for event in member.caller().map_or(&[][..], |caller| &caller.events) {
             match *event {
                 CallEvent::Sent { call, request, owner } if request.sequence == self.number => {
                     self.counts[layer] += 1;
@@ -167,19 +135,11 @@ impl Sample {
 
     /// Whether the request has ended, and nobody waits for one of its calls or is about to retry one.
     fn is_finished(&self, processes: &[Option<Member>]) -> bool {
-        let mut unsettled = processes.iter().flatten().filter_map(caller).flat_map(Caller::unsettled);
+        let mut unsettled = processes.iter().flatten().filter_map(Member::caller).flat_map(Caller::unsettled);
         self.calls[0].outcome != CallOutcome::Pending
             && self.pending.is_empty()
             && unsettled.all(|(request, ..)| request.sequence != self.number)
     }
-}
-
-fn caller(process: &Member) -> Option<&Caller> {
-    process.client().map(|client| &client.outgoing_calls).or_else(|| process.server()?.outgoing_calls.as_ref())
-}
-
-fn call_events(process: Option<&Member>) -> &[CallEvent] {
-    process.and_then(caller).map_or(&[], |caller| &caller.events)
 }
 
 const fn outcome(failure: Option<CallFailure>) -> CallOutcome {

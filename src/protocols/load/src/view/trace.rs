@@ -2,6 +2,7 @@
 
 use core::cmp::Reverse;
 
+use model::chart::METRICS_WINDOW;
 use model::view::scene::SceneView;
 use scene_data::fan_out::{CallLayer, CallTreeView, Page, PagesView, Speed};
 use sim::{EventKind, ProcessId, Span, Timeline, World};
@@ -11,6 +12,7 @@ use crate::{BalancingPolicy, Client, KeyPlacement, Load, Member, Message, Server
 
 /// The time for which a page stays opened, so that it can be read while the run plays.
 const OPENED_FOR: Span = Span::from_secs(1);
+const WINDOWS_PER_SECOND: usize = (Span::from_secs(1).0 / METRICS_WINDOW.0) as usize;
 
 pub(super) fn scene(load: &Load, timeline: &Timeline<Load>) -> Option<SceneView> {
     let (world, id) = (timeline.world(), ProcessId(load.node_count));
@@ -25,6 +27,8 @@ fn call_tree(load: &Load, world: &World<Load>, sampler: &TreeSampler, client: &C
     let (sample, tiers) = (sampler.sample(world.now()), &load.config.tiers);
     let is_failing =
         |id| !world.is_paused(id) && world.process(id).and_then(Member::server).is_some_and(Server::has_lost_data);
+    let meters = world.monitor().meters_at(world.now());
+    let windows = meters.windows();
     let layer = |nth: usize| {
         let (process, calls) = match nth.checked_sub(1) {
             None => (ProcessId(load.node_count), &client.outgoing_calls.config),
@@ -35,7 +39,10 @@ fn call_tree(load: &Load, world: &World<Load>, sampler: &TreeSampler, client: &C
             is_failing: is_failing(process),
             retries: (nth < tiers.len()).then_some(calls.max_retries),
             call_count: sample.map_or(0, |it| it.counts[nth]),
-            per_second: sampler.per_second(nth, world.now()),
+            per_second: windows.len().checked_sub(WINDOWS_PER_SECOND).map(|from| match nth {
+                0 => windows.iter_from(from).map(|window| window.requests_started).sum(),
+                _ => meters.flows.tiers[nth - 1].sample(from, windows.len()).calls.sent(),
+            }),
         }
     };
     CallTreeView {
