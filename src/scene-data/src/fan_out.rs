@@ -15,6 +15,8 @@ pub struct PagesView {
     pub opened: Page,
     /// The pages that finished last, oldest first.
     pub recent: Vec<Page>,
+    /// The number of pages that are still waiting.
+    pub unfinished: usize,
     /// All finished calls of the run.
     pub calls: SpeedCounts,
     /// All finished pages of the run.

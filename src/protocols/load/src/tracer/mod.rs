@@ -20,7 +20,7 @@ pub(crate) enum Tracer {
 
 impl Tracer {
     /// Returns `None` for a system that neither scene has room for.
-    pub fn new(config: &LoadConfig, clients: usize) -> Option<Self> {
+    pub(crate) fn new(config: &LoadConfig, clients: usize) -> Option<Self> {
         let fits_row = |tier: &Tier| tier.nodes.len() == 1;
         match &config.tiers[..] {
             _ if clients != 1 || config.control_plane.is_some() => None,
@@ -33,7 +33,7 @@ impl Tracer {
     }
 
     /// Records a step or a crash of `who`.
-    pub fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
+    pub(crate) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
         match (self, &processes[who.index()]) {
             (Self::Pages(log), Some(Member::Client(client))) => log.observe(at, client),
             (Self::Pages(_), _) => {}
@@ -41,7 +41,7 @@ impl Tracer {
         }
     }
 
-    pub fn bytes(&self) -> usize {
+    pub(crate) fn bytes(&self) -> usize {
         match self {
             Self::Pages(log) => log.bytes(),
             Self::Tree(sampler) => sampler.bytes(),

@@ -66,7 +66,7 @@ impl PageLog {
     }
 
     /// Returns a page's index in [`Self::open`].
-    pub fn open_index(&self, number: u32) -> Option<usize> {
+    pub(crate) fn open_index(&self, number: u32) -> Option<usize> {
         self.open.binary_search_by_key(&number, |page| page.number).ok()
     }
 

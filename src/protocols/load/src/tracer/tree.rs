@@ -36,7 +36,7 @@ pub(crate) struct Sample {
 
 impl TreeSampler {
     /// Returns the request that best describes the system.
-    pub fn sample(&self, now: Time) -> Option<&Sample> {
+    pub(crate) fn sample(&self, now: Time) -> Option<&Sample> {
         let oldest = self.open.first();
         oldest.filter(|it| now.since(it.started) >= OVERDUE).or(self.finished.as_ref()).or(oldest)
     }

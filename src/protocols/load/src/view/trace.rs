@@ -12,6 +12,8 @@ use crate::{BalancingPolicy, Client, KeyPlacement, Load, Member, Message, Server
 
 /// The time for which a page stays opened, so that it can be read while the run plays.
 const OPENED_FOR: Span = Span::from_secs(1);
+/// The most unanswered calls that are searched for a stuck page.
+const SEARCHED_CALLS_MAX: usize = 500;
 const WINDOWS_PER_SECOND: usize = (Span::from_secs(1).0 / METRICS_WINDOW.0) as usize;
 
 pub(super) fn scene(load: &Load, timeline: &Timeline<Load>) -> Option<SceneView> {
@@ -68,19 +70,22 @@ impl Pages<'_> {
             slow_from: log.slow_from,
             opened: opened.map_or_else(|| self.unstarted(), |record| self.page(record)),
             recent: log.recent.iter().map(|record| self.page(record)).collect(),
+            unfinished: log.open.len(),
             calls: log.calls,
             pages: log.pages,
         }
     }
 
-    /// Returns the oldest page that waits for a machine that can't respond, unless a hedge is about to rescue it.
+    /// Returns the oldest page with the most calls to machines that can't respond, unless hedges are about to rescue it.
     fn stuck(&self) -> Option<&PageRecord> {
         let (world, caller) = (self.timeline.world(), &self.client.outgoing_calls);
         let is_unresponsive = |id| {
             world.process(id).is_none() || world.is_paused(id) || world.is_cut(self.id, id) || world.is_cut(id, self.id)
         };
-        let (request, ..) = caller.unsettled().find(|(.., to)| is_unresponsive(*to))?;
-        let page = &self.log.open[self.log.open_index(request.sequence)?];
+        let calls = caller.unsettled().take(SEARCHED_CALLS_MAX).filter(|(.., to)| is_unresponsive(*to));
+        let numbers: Vec<u32> = calls.map(|(request, ..)| request.sequence).collect();
+        let number = numbers.chunk_by(u32::eq).min_by_key(|page| Reverse(page.len()))?[0];
+        let page = &self.log.open[self.log.open_index(number)?];
         caller.config.hedge_after.is_none_or(|delay| world.now().since(page.started) > delay).then_some(page)
     }
 

@@ -39,6 +39,10 @@ fn a_page_is_slow_if_any_of_its_calls_is() {
         let second = model::chart::LatencyHistogram::bucket_index(sim::Span::from_secs(1));
         assert_eq!(view.pages.total, buckets().map(|bucket| bucket.1).sum::<u32>());
         assert_eq!(view.pages.slow, buckets().filter(|bucket| bucket.0 >= second).map(|bucket| bucket.1).sum::<u32>());
+        let received: u32 =
+            metrics.nodes.iter().flat_map(|node| &node.windows).map(|window| window.calls_received).sum();
+        let in_service: u32 = state.server_requests().iter().map(|server| server.active.count).sum();
+        assert_eq!(view.calls.total, received - in_service);
         assert_eq!(pages(&state, 3_000), early);
     }
 }
@@ -96,13 +100,13 @@ fn each_layer_multiplies_the_calls_by_its_attempts() {
 
 #[test]
 fn a_tree_grows_while_its_calls_time_out_and_gives_way_after_a_recovery() {
-    let (state, database) = (lab("layers", &[]), ProcessId(2).into());
+    let (state, database) = (lab("layers", &[]), ProcessId(2));
     state.seek(ms(550));
-    assert!(state.apply_action(Action::Crash(database)));
+    assert!(state.apply_action(Action::Crash(database.into())));
     let view = tree(&state, 2_000);
     assert!(view.layers.iter().map(|layer| layer.call_count).eq([1, 2, 3, 4]), "{view:?}");
     assert_legible(&state, &["D is down", "waiting"]);
-    assert!(state.apply_action(Action::Restart(database)));
+    assert!(state.apply_action(Action::Restart(database.into())));
     assert_eq!(tree(&state, 2_450).calls.len(), 4);
 }
 

@@ -30,7 +30,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesV
     if view.pages.total > 0 {
         let footer = Rect { top: all.bottom + if is_tall { 5.0 } else { 1.0 }, ..canvas.bounds() };
         canvas.line("guide", point(0.0, footer.top), point(footer.right, footer.top));
-        draw_share(canvas, view.calls, "call", Rect { right: middle - 4.0, ..footer });
+        draw_share(canvas, view.calls, "call", Rect { right: middle - 10.0, ..footer });
         draw_share(canvas, view.pages, "page", Rect { left: middle, ..footer });
     }
 }
@@ -74,7 +74,7 @@ impl Columns {
 
 /// Adds a call's mark. One that held its page up is larger than `radius`.
 fn add_call(marks: &mut PathsByStyle, speed: Speed, Point { x, y }: Point, radius: f32) {
-    let large = radius * 1.8;
+    let large = radius * 1.65;
     match speed {
         Speed::Unanswered => marks.path_for("strand is-fine", "t1").circle(x, y, radius),
         Speed::Fast => marks.path_for("area", "t1").circle(x, y, radius),

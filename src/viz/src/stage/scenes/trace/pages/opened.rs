@@ -1,6 +1,7 @@
 //! The opened page: the client above its machines, each above the calls that it got.
 
 use model::words::count_with_noun;
+use reactive_graph::prelude::*;
 use scene_data::fan_out::{PagesView, Speed};
 
 use super::{Columns, LINE_HEIGHT, add_call, is_harm, words};
@@ -13,6 +14,8 @@ use crate::stage::timeline::path::PathsByStyle;
 
 /// The greatest distance between two calls.
 const CALL_PITCH_MAX: f32 = 26.0;
+/// The slowdown from which messages are drawn during playback.
+const MESSAGES_SLOWDOWN_MIN: u32 = 20;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView, area: Rect) {
     let columns = Columns::of(view, &view.opened);
@@ -22,6 +25,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView, area: Rect) {
     let client = point(area.centre().x, area.top + PERSON_HALF_SIZE + 2.0);
     let hub = point(client.x, client.y + PERSON_HALF_SIZE + 1.0);
     let y = hub.y + ((area.height() - 60.0) * 0.22).clamp(16.0, 90.0) + half_size.y;
+    // At full speed a page's messages would flash up for a single frame.
+    canvas.arrangement.is_trace = canvas.state.playing.get() && canvas.state.slowdown.get() < MESSAGES_SLOWDOWN_MIN;
+    canvas.arrangement.has_streams = true;
     canvas.draw_client(view.client, client);
     for (nth, &id) in view.machines.iter().enumerate() {
         let at = point(area.left + pitch * (nth as f32 + 0.5), y);
@@ -31,9 +37,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView, area: Rect) {
         }
         canvas.route_link(view.client, id, hub, end, Point::default());
         let is_cut = canvas.view.links.iter().any(|link| link.a == id && (link.a_to_b_cut || link.b_to_a_cut));
-        if columns.lengths[nth] > 0 && !is_cut {
+        if !is_cut {
+            let usual = if columns.lengths[nth] > 0 { "strand is-fine t1" } else { "strand is-fine absent t0" };
             let is_awaited = columns.calls.iter().any(|&(column, _, speed)| column == nth && is_harm(speed));
-            canvas.line(if is_awaited { "strand is-heavy is-fault" } else { "strand is-fine t1" }, hub, end);
+            canvas.line(if is_awaited { "strand is-heavy is-fault" } else { usual }, hub, end);
         }
     }
     draw_title(canvas, view, client, area);
@@ -65,7 +72,7 @@ fn draw_title(canvas: &mut SceneCanvas<'_>, view: &PagesView, client: Point, are
     } else {
         TextStyle::STRONG
     };
-    let [result, reason] = words::wait(page);
+    let [result, reason] = words::wait(view);
     let wording = |style: TextStyle| Wording::new(style, &result).line(TextStyle::PLAIN, &reason);
     let label = Label::of(wording(style.larger(1))).or(wording(style)).or(Wording::in_two_lines(style, &result));
     canvas.label(
@@ -81,7 +88,7 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, columns: &Columns, area: Rect) -> f3
     let width = area.width() / columns.lengths.len() as f32;
     let (mut abreast, mut pitch) = (1, 0.0);
     for count in [1, 2, 3, 4, 5, 10, 20, 25] {
-        let fitting = ((width - 5.0) / count as f32)
+        let fitting = ((width * 0.8) / count as f32)
             .min(area.height() / columns.longest.div_ceil(count) as f32)
             .min(CALL_PITCH_MAX);
         // A single file looks like the miniatures, so another block has to be clearly better.

@@ -70,6 +70,8 @@ fn draw_time(canvas: &mut SceneCanvas<'_>, page: &Page, card: Rect, room: f32) {
     let time = if page.speed == Speed::Failed { "failed".to_owned() } else { format_span(page.duration) };
     let style = if is_harm(page.speed) { TextStyle::FAULT } else { TextStyle::MUTED };
     let (tight, tenths) = (time.replace(' ', ""), (page.duration.0 + 50_000) / 100_000);
-    let label = Label::new(style, &[time, tight, format!("{}.{} s", tenths / 10, tenths % 10)]);
-    canvas.label(label.at(Anchor::below(card)).max_width(room - 1.5));
+    let rounded =
+        if page.speed != Speed::Failed && (1..10).contains(&tenths) { format!("0.{tenths} s") } else { String::new() };
+    let fitting = [time, tight, rounded].into_iter().find(|text| canvas.text_width(style, text) <= room - 2.0);
+    canvas.text(style, Anchor::below(card), &fitting.unwrap_or_default());
 }

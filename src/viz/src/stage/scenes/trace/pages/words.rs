@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use model::headline::format_span;
 use model::words::{count_with_noun, with_commas};
-use scene_data::fan_out::{Page, PagesView, Speed, SpeedCounts};
+use scene_data::fan_out::{PagesView, Speed, SpeedCounts};
 
 use super::is_harm;
 use crate::canvas::{TextStyle, Wording};
@@ -66,21 +66,27 @@ pub(super) fn styled(parts: &[(Speed, String)]) -> Wording {
 pub(super) fn continued(mut wording: Wording, parts: &[(Speed, String)], extra: u8) -> Wording {
     for (nth, (speed, text)) in parts.iter().enumerate() {
         let style = if is_harm(*speed) { TextStyle::FAULT } else { TextStyle::STRONG };
-        wording = wording.then(style.larger(extra), &[text, if nth + 1 < parts.len() { ", " } else { "" }].concat());
+        wording =
+            wording.then(style.larger(extra), &[text.as_str(), if nth + 1 < parts.len() { ", " } else { "" }].concat());
     }
     wording
 }
 
-/// Returns how long a page waits, and what for.
-pub(super) fn wait(page: &Page) -> [String; 2] {
-    let time = format_span(page.duration);
-    let (result, reason) = match page.speed {
-        _ if page.number == 0 => ("waits".to_owned(), "for every call"),
-        Speed::Unanswered => (["has waited ", &time].concat(), ""),
-        Speed::Failed => (["failed after ", &time].concat(), ""),
-        _ => (["waited ", &time].concat(), if page.calls.len() > 1 { "for its slowest call" } else { "" }),
+/// Returns how long the opened page waits, and a remark on that.
+pub(super) fn wait(view: &PagesView) -> [String; 2] {
+    let (page, time) = (&view.opened, format_span(view.opened.duration));
+    let remark = match page.speed {
+        _ if page.number == 0 => return ["waits", "for every call"].map(str::to_owned),
+        Speed::Unanswered if view.unfinished > 1 => format!("{} pages are waiting", view.unfinished),
+        Speed::Fast | Speed::Slow if page.calls.len() > 1 => "for its slowest call".to_owned(),
+        _ => String::new(),
     };
-    [result, reason.to_owned()]
+    let verb = match page.speed {
+        Speed::Unanswered => "has waited ",
+        Speed::Failed => "failed after ",
+        _ => "waited ",
+    };
+    [[verb, &time].concat(), remark]
 }
 
 /// Returns the percentage that wasn't fast, and ever shorter words to follow it. Only none is 0%, and only all is 100%.
@@ -109,7 +115,7 @@ pub(in crate::stage::scenes) fn render_description(view: &PagesView) -> Markup {
     html! {
         ul.vh {
             @if view.opened.number > 0 && !view.opened.calls.is_empty() {
-                li { "One page, with " (list(&call_counts(view)[0])) ", " (wait(&view.opened)[0]) "." }
+                li { "One page, with " (list(&call_counts(view)[0])) ", " (wait(view)[0]) "." }
             }
             li { (recent_title(view)) (list(&page_counts(view))) "." }
             @for (counts, noun) in [(view.calls, "call"), (view.pages, "page")] {
