@@ -142,10 +142,6 @@ impl Reader<'_, '_, '_> {
             stake.picture = self.scenario.start().ok().and_then(|run| Drawing::scene_of(&run));
             stake.holdings.get_or_insert(Holdings::Figures);
         }
-        // Under load, only keys and zones have figures, and they have scenes of their own.
-        if stake.picture.is_none() && self.scenario.protocol.tier_count() > 0 && !self.has_figures() {
-            stake.picture = Some(Drawing::Queue);
-        }
         // A scene has the figures under it anyway.
         if stake.has_scene() {
             stake.holdings.take_if(|holdings| *holdings == Holdings::Figures);
@@ -173,7 +169,7 @@ impl Reader<'_, '_, '_> {
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
             Drawing::Trace => (
                 has_scene(),
-                "the protocol `app` or `clocks`, or `load` with one client and either one tier of up to ten machines or up to four tiers of one",
+                "the protocol `app`, `clocks` or `load`, with few enough machines and clients for a row each",
             ),
             Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
             Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),

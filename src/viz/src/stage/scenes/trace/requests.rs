@@ -14,7 +14,7 @@ use crate::lab::state::LabState;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The least and the most hops that an axis starts with.
-const HOPS_RANGE: (f32, f32) = (9.0, 48.0);
+const HOPS_RANGE: (f32, f32) = (9.0, 90.0);
 /// The hops of a lab whose story is up to the reader: room for a request and two retries.
 const OPEN_ENDED_HOPS: f32 = 13.0;
 /// The longest story that is played in advance.
@@ -39,7 +39,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &TraceV
         spare -= wanted;
         if spare >= 0.0 { wanted } else { 0.0 }
     });
-    let first = if remarks > 0.0 { 23.0 + margin } else { 18.0 };
+    let first = if remarks > 0.0 { 23.0 + margin } else { 20.0 };
     let last = bottom - axis_height - remarks - VALUE_BOTTOM - 1.0;
     let ys = Rows::spread(canvas, &view.rows, first, last);
     let rows = Rows::draw_heads(canvas, &view.rows, &ys);
