@@ -43,7 +43,8 @@ pub struct Arrangement {
     pub has_streams: bool,
     /// Whether all servers are linked without lines, so that a stroke separates those on its two sides.
     pub is_mesh: bool,
-    /// Whether the illustration is a trace, which draws its own messages and has its links at the left of its rows.
+    /// Whether the illustration is a trace, which draws its own messages. Without streams, its links are at the left of
+    /// its rows.
     pub is_trace: bool,
     /// The moves that dragging a process can make, each with its drop area.
     pub moves: Vec<(Move, ProcessArea)>,

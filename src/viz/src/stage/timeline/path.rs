@@ -38,6 +38,8 @@ impl Path {
 
     /// Appends a circle centred on a point.
     pub(crate) fn circle(&mut self, x: f32, y: f32, r: f32) -> &mut Self {
+        // If the radius and the diameter were rounded separately, the arcs would bulge.
+        let r = (r * 10.0).round() / 10.0;
         self.move_to(x - r, y);
         for way in [2.0, -2.0] {
             self.0.push('a');
