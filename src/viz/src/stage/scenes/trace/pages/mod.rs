@@ -77,7 +77,7 @@ fn add_call(marks: &mut PathsByStyle, speed: Speed, Point { x, y }: Point, radiu
     let large = radius * 1.65;
     match speed {
         Speed::Unanswered => marks.path_for("strand is-fine", "t1").circle(x, y, radius),
-        Speed::Fast => marks.path_for("area", "t1").circle(x, y, radius),
+        Speed::Fast => marks.path_for("call-dot", "t1").circle(x, y, radius),
         Speed::Hedged | Speed::Retried => marks.path_for("hollow", "t2").circle(x, y, large - 0.8),
         Speed::Slow => marks.path_for("solid", "is-fault").circle(x, y, large),
         Speed::Failed => {
