@@ -8,6 +8,7 @@ mod latency;
 mod measured;
 mod queue;
 mod state;
+mod trace;
 mod why;
 mod zones;
 
@@ -203,6 +204,7 @@ impl FiguresAndScenes<Self> for Load {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
         let measured = || Measured::of(self, names, timeline.world());
         match (kind, self.config.zones.is_empty()) {
+            (SceneKind::Trace, _) => trace::scene(self, timeline),
             (SceneKind::Queue, _) => Some(SceneView::other(queue::view(self, timeline.world()))),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),

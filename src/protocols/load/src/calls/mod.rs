@@ -5,6 +5,7 @@
 mod breaker;
 mod budget;
 mod choose;
+mod event;
 mod routing;
 
 use std::collections::VecDeque;
@@ -20,6 +21,7 @@ use crate::{Ctx, Timer};
 
 pub(crate) use breaker::CircuitBreaker;
 pub(crate) use budget::{RetryBudget, TENTHS_PER_TOKEN};
+pub(crate) use event::{CallEvent, Settlement};
 pub(crate) use routing::Routing;
 
 /// A caller has recovered once no call has failed for this long.
@@ -61,6 +63,8 @@ pub struct Caller {
     ended: Vec<Ended>,
     /// The owners whose calls were retried in this step.
     retried: Vec<u32>,
+    /// The attempts and logical calls that began or ended in this step.
+    pub events: Vec<CallEvent>,
     /// The events of this step, each with the node that was called.
     pub flows: Vec<(ProcessId, Flow)>,
 }
@@ -88,7 +92,7 @@ struct Task {
     options: CallOptions,
     /// The deadline propagated by the upstream caller, if any.
     deadline: Option<Time>,
-    /// The replica that a write goes to.
+    /// Its index among its owner's calls, which is also the replica that a write goes to.
     copy: usize,
     /// Retries so far, not counting hedges.
     tries: u32,
@@ -100,6 +104,12 @@ struct Task {
     last: usize,
     /// The latest failure; `BreakerOpen` until a call has failed.
     failure: CallFailure,
+}
+
+impl Task {
+    const fn settled(&self, how: Settlement) -> CallEvent {
+        CallEvent::Settled { request: self.request, nth: self.copy, how }
+    }
 }
 
 /// A call that waits for an answer.
@@ -142,6 +152,7 @@ impl Caller {
             failing: None,
             ended: Vec::new(),
             retried: Vec::new(),
+            events: Vec::new(),
             flows: Vec::new(),
         }
     }
@@ -162,6 +173,11 @@ impl Caller {
         open.is_some_and(|open| self.tasks.contains_key(&open.task))
     }
 
+    /// Returns each unsettled logical call, oldest first: its request, its index, and the node that it went to last.
+    pub(crate) fn unsettled(&self) -> impl Iterator<Item = (RequestId, usize, ProcessId)> {
+        self.tasks.values().filter_map(|task| Some((task.request, task.copy, self.targets.get(task.last)?.0)))
+    }
+
     /// Returns the percentage of a call's timeout that is left, which is 0 only if its answer isn't needed.
     pub(crate) fn patience(&self, call: CallId, now: Time) -> u8 {
         let Some(open) = self.open.get(&call.sequence).filter(|_| self.is_awaiting(call)) else { return 0 };
@@ -172,6 +188,7 @@ impl Caller {
     pub(crate) fn begin_step(&mut self) {
         self.routing.keys_routed_this_step.clear();
         self.flows.clear();
+        self.events.clear();
     }
 
     fn record(&mut self, target: usize, flow: Flow) {
@@ -259,6 +276,7 @@ impl Caller {
             ctx.note(Note::BreakerHalfOpen);
         }
         self.open.insert(call.sequence, OpenCall { task: id, target, sent: ctx.clock() });
+        self.events.push(CallEvent::Sent { call, request: task.request, owner: task.owner });
         let (to, under_way) = &mut self.targets[target];
         *under_way += 1;
         let attempt = task.attempts + 1;
@@ -293,7 +311,7 @@ impl Caller {
             CallResult::Refused => Some(CallFailure::Refused),
             CallResult::Failed => Some(CallFailure::Failed),
         };
-        self.record_outcome(id.sequence, failure.is_some(), ctx);
+        self.record_outcome(id.sequence, failure, ctx);
         if !self.tasks.contains_key(&open.task) {
             self.stats.answers_no_longer_awaited += 1;
             return false;
@@ -313,7 +331,7 @@ impl Caller {
         while let Some((&number, &open)) = self.open.first().filter(|(_, open)| open.sent + timeout <= now) {
             self.open.remove(&number);
             self.targets[open.target].1 -= 1;
-            self.record_outcome(number, true, ctx);
+            self.record_outcome(number, Some(CallFailure::TimedOut), ctx);
             if self.tasks.contains_key(&open.task) {
                 self.stats.timed_out_calls += 1;
                 self.fail(open.task, CallFailure::TimedOut, ctx);
@@ -349,8 +367,9 @@ impl Caller {
     }
 
     /// Reports a call's outcome to the circuit breaker, even if the answer is no longer needed.
-    fn record_outcome(&mut self, call: u32, failed: bool, ctx: &mut Ctx<'_>) {
-        if !failed {
+    fn record_outcome(&mut self, call: u32, failure: Option<CallFailure>, ctx: &mut Ctx<'_>) {
+        self.events.push(CallEvent::Closed { call, failure });
+        if failure.is_none() {
             if self.breaker.succeed(call) {
                 ctx.note(Note::BreakerClosed);
             }
@@ -369,6 +388,11 @@ impl Caller {
         }
         let Some(task) = self.tasks.remove(&id) else { return };
         self.stats.answered_logical_calls += 1;
+        self.events.push(task.settled(match (task.attempts, task.tries) {
+            (1, _) => Settlement::Answered,
+            (_, 0) => Settlement::AnsweredAfterHedge,
+            _ => Settlement::AnsweredAfterRetry,
+        }));
         let Some(left) = self.owners.get_mut(&task.owner) else { return };
         *left -= 1;
         if *left == 0 {
@@ -448,13 +472,14 @@ impl Caller {
     /// like calls that lost to a hedge.
     fn give_up(&mut self, id: u32) {
         let Some(task) = self.tasks.remove(&id) else { return };
+        self.events.push(task.settled(Settlement::Failed));
         if self.owners.remove(&task.owner).is_none() {
             return;
         }
         if self.config.fan_out > 1 || task.options.is_write {
             let others = self.tasks.iter().filter(|(_, other)| other.owner == task.owner).map(|(id, _)| *id);
             for other in others.collect::<Vec<_>>() {
-                self.tasks.remove(&other);
+                self.events.extend(self.tasks.remove(&other).map(|other| other.settled(Settlement::Failed)));
             }
         }
         self.ended.push(Ended { owner: task.owner, failure: Some(task.failure) });
