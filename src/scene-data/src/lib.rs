@@ -1,5 +1,6 @@
 //! The views of the trace, queue and curve scenes, apart from `model` so that an edit rebuilds little.
 
+pub mod clocks;
 pub mod curve;
 pub mod fan_out;
 pub mod queue;

@@ -11,6 +11,9 @@ use crate::causal_history::CausalHistory;
 use crate::config::{ClocksConfig, ConcurrentWritePolicy, StampKind};
 use crate::stamp::Stamp;
 
+/// Separates siblings in the value that a read returns.
+pub(crate) const SIBLING_SEPARATOR: &str = " | ";
+
 /// One write to a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
@@ -167,7 +170,7 @@ pub(crate) fn read(held: &[Arc<Version>], concurrent: ConcurrentWritePolicy) -> 
         }
         (several, ConcurrentWritePolicy::KeepSiblings) => {
             let values: Vec<&str> = several.iter().map(|one| one.value.as_deref().unwrap_or("deleted")).collect();
-            Some(values.join(" | "))
+            Some(values.join(SIBLING_SEPARATOR))
         }
     }
 }

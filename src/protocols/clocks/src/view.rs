@@ -2,6 +2,7 @@
 //!
 //! Views never modify a process.
 
+mod scene;
 mod state;
 mod why;
 
@@ -16,13 +17,13 @@ use sim::{OpId, ProcessId, Protocol as _};
 use crate::invariants::Invariant;
 use crate::stamp::{NO_TIME, Stamp};
 use crate::store::WriteResolution;
-use crate::{Clocks, Member, Message, MessageBody, Note, ReplicaDisk, Timer};
+use crate::{Clocks, Member, Message, MessageBody, Note, ReplicaDisk, Timer, words};
 
 /// A placeholder for views that need an epoch. This protocol has none.
 const EPOCH: u64 = 0;
 
 impl ProtocolView for Clocks {
-    model::capabilities!(log, quorums, timestamps, values);
+    model::capabilities!(figures, log, quorums, timestamps, values);
 
     fn server_count(&self) -> u8 {
         self.replica_count
@@ -110,12 +111,12 @@ impl QuorumAvailability<Self> for Clocks {
 impl ReplicatedValues<Self> for Clocks {
     fn stored_versions(&self, state: ServerState<'_, Self>, key: &str) -> Vec<StoredVersion> {
         let held = disk(state).0.store.entries().filter(|(of_key, _)| *of_key == key).flat_map(|(_, held)| held);
-        held.map(|version| state::stored_version(version)).collect()
+        held.map(|version| state::stored_version(version, words::stamp_caption)).collect()
     }
 
     fn write_timestamp(&self, note: &Note) -> Option<(OpId, String)> {
         let Note::WriteAccepted { version, .. } = note else { return None };
-        Some((version.op_id, version.stamp.to_string()))
+        Some((version.op_id, words::stamp_caption(&version.stamp)))
     }
 }
 

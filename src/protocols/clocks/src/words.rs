@@ -7,10 +7,11 @@ use std::sync::Arc;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, join_with_and};
+use scene_data::clocks::format_reading;
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
-use crate::stamp::Stamp;
+use crate::stamp::{NO_TIME, Stamp};
 use crate::store::{Version, WriteResolution};
 use crate::{Clocks, Message, MessageBody, Note, Timer};
 
@@ -114,6 +115,20 @@ impl Describe for Clocks {
             }
         }
     }
+}
+
+/// Formats a stamp for a picture: `1211 ms`, `7`, `[2,0,1]`, `1211 ms, count 3`.
+pub(crate) fn spoken_stamp(stamp: &Stamp) -> String {
+    match *stamp {
+        Stamp::Wall(us) if us != NO_TIME => format_reading(us),
+        Stamp::Hybrid { physical_us: us, logical } if us != NO_TIME => format!("{}, count {logical}", format_reading(us)),
+        _ => stamp.to_string(),
+    }
+}
+
+/// Formats a stamp to follow its value, where a bare time could be taken for a latency: `at 1211 ms`.
+pub(crate) fn stamp_caption(stamp: &Stamp) -> String {
+    [if stamp.tracks_causality() { "" } else { "at " }, &spoken_stamp(stamp)].concat()
 }
 
 /// Formats a write as `x = 7, stamp 12`.

@@ -204,8 +204,14 @@ pub(crate) fn clock(names: &Names, clock: &VersionClock) -> String {
     }
 }
 
+/// Formats a timestamp to follow its value in a picture, to the nearest millisecond: `at 1204 ms`.
+pub(crate) fn timestamp_caption(timestamp: &Timestamp) -> String {
+    let us = timestamp.wall_clock_us;
+    format!("at {}{} ms", if us <= -500 { "−" } else { "" }, (us.unsigned_abs() + 500) / 1_000)
+}
+
 /// Formats the time in a timestamp, which a slow clock can make negative.
-pub(crate) fn wall_clock(timestamp: &Timestamp) -> String {
+fn wall_clock(timestamp: &Timestamp) -> String {
     let sign = if timestamp.wall_clock_us < 0 { "−" } else { "" };
     format!("{sign}{}", Time(timestamp.wall_clock_us.unsigned_abs()))
 }

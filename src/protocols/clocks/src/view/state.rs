@@ -43,7 +43,7 @@ pub(super) fn replica(disk: &ReplicaDisk, clock: Option<&Stamp>, config: &Clocks
     }
     let pair = |(key, held): (&str, &[Arc<Version>])| {
         let value = value(held).map(|value| format!("{value} ({})", join_stamps(held, ", ")));
-        let versions = held.iter().map(|version| stored_version(version)).collect();
+        let versions = held.iter().map(|version| stored_version(version, words::spoken_stamp)).collect();
         StoreEntry { key: key.to_owned(), value, versions, ..StoreEntry::default() }
     };
     ServerDisplay {
@@ -85,7 +85,7 @@ fn join_stamps(held: &[Arc<Version>], separator: &str) -> String {
     held.iter().map(|version| version.stamp.to_string()).collect::<Vec<_>>().join(separator)
 }
 
-pub(super) fn stored_version(version: &Version) -> StoredVersion {
+pub(super) fn stored_version(version: &Version, format_stamp: fn(&Stamp) -> String) -> StoredVersion {
     let value = version.value.clone().unwrap_or_else(|| "deleted".to_owned());
-    StoredVersion { value, timestamp: version.stamp.to_string(), ..StoredVersion::default() }
+    StoredVersion { value, timestamp: format_stamp(&version.stamp), ..StoredVersion::default() }
 }

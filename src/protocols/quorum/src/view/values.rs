@@ -62,7 +62,7 @@ impl ReplicatedValues<Self> for Quorum {
 impl Quorum {
     pub(super) fn shown(&self, version: &Version) -> StoredVersion {
         let timestamp = match &version.clock {
-            VersionClock::Timestamp(timestamp) => words::wall_clock(timestamp),
+            VersionClock::Timestamp(timestamp) => words::timestamp_caption(timestamp),
             vector @ VersionClock::Vector(_) => words::clock(&self.process_names, vector),
         };
         let value = version.value.clone().unwrap_or_else(|| "deleted".to_owned());

@@ -289,7 +289,7 @@ fn a_write_is_drawn_as_lost_only_if_no_later_write_replaced_it() {
         state.send_write_request();
         state.seek(ms(1_000));
         let picture = drawn(&state);
-        picture.split_once("data-removed").map(|(_, rest)| rest.split("</g>").next().unwrap().contains(", ts "))
+        picture.split_once("data-removed").map(|(_, rest)| rest.split("</g>").next().unwrap().contains(", at "))
     };
     assert_eq!([lost(1_000), lost(-4_000_000)], [None, Some(true)], "a lost write shows its timestamp");
 }

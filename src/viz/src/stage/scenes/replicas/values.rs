@@ -199,13 +199,13 @@ impl ReplicaScene {
         let comma = if version.timestamp.is_empty() { "" } else { ", " };
         // It may reach under the quorum columns.
         let room = if values.keys.len() == 1 { width.max((self.rows.log_right - left) * 0.62) } else { width };
-        let [long, short] = timestamp_wordings(version).map(|timestamp| [&version.value, comma, &timestamp].concat());
-        let right = left + (canvas.text_width(TextStyle::PLAIN, &long) + 10.0).max(width).min(room);
+        let stamped = [&version.value, comma, &version.timestamp].concat();
+        let right = left + (canvas.text_width(TextStyle::PLAIN, &stamped) + 10.0).max(width).min(room);
         self.add_note(canvas, node, self.removal_note(band.bounds(left, right), &notes, severity, status_y), severity);
         html! {
             g.removed.is-harm[is_lost].is-ignored[!is_lost] data-removed=(version.value) {
                 (band.rect(canvas, left, right))
-                (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&long, &short, &version.value]))
+                (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&stamped, &version.value]))
             }
         }
     }
@@ -244,7 +244,7 @@ impl ReplicaScene {
                 let short = canvas.metrics.abbreviate(TextStyle::PLAIN, text_room(width), name, &[]);
                 (client_colour_number(&self.snapshot.view, client), [["by ", name].concat(), short])
             }
-            (None, _) => (version.write_number, timestamp_wordings(version)),
+            (None, _) => (version.write_number, [version.timestamp.clone(), version.timestamp.clone()]),
         };
         // A negative count means that the system has gone wrong.
         let negative = version.value.strip_prefix('-').map(|digits| ["−", digits].concat());
@@ -264,12 +264,6 @@ impl ReplicaScene {
             }
         }
     }
-}
-
-/// Returns a version's timestamp, at length and briefly. One that could be taken for a latency is marked `ts`.
-fn timestamp_wordings(version: &StoredVersion) -> [String; 2] {
-    let mark = if version.timestamp.ends_with(" ms") { "ts " } else { "" };
-    [[mark, &version.timestamp].concat(), version.timestamp.clone()]
 }
 
 /// Returns the latest write, if a server has acknowledged it but still holds only earlier ones.

@@ -1,0 +1,102 @@
+//! The facts behind the last two writes' stamps, for each kind of clock.
+
+use core::cmp::Ordering;
+
+use model::words::Names;
+use scene_data::clocks::{MessageCount, NamedDuration, ReplicaHistory, StampEvidence, WriteVector};
+use sim::{EventKind, ProcessId, Span, Time, Timeline};
+
+use super::Event;
+use super::causality::{Frontier, delivery_behind, future, handled_deliveries, past};
+use super::writes::{Write, written_value};
+use crate::{Clocks, ClocksConfig, Note, Stamp};
+
+/// Returns the true time between two writes, and the skew between the wall clocks that stamped them.
+pub(super) fn gap_and_skew(names: &Names, writes: &[Write<'_>]) -> Vec<NamedDuration> {
+    let [earlier, later] = writes else { return Vec::new() };
+    let (Stamp::Wall(first), Stamp::Wall(second)) = (&earlier.version.stamp, &later.version.stamp) else {
+        return Vec::new();
+    };
+    let gap = later.event.at.since(earlier.event.at);
+    let lag_us = gap.0.cast_signed() - (second - first);
+    let [one, other] = [earlier, later].map(|write| names.of(write.version.origin_replica));
+    let skew = match (one == other, lag_us.cmp(&0)) {
+        (true, Ordering::Equal) => return Vec::new(),
+        (true, Ordering::Greater) => format!("{one}’s clock went back"),
+        (true, Ordering::Less) => format!("{one}’s clock gained"),
+        (false, Ordering::Less) => format!("{other}’s clock ahead of {one}’s"),
+        (false, _) => "gap between the clocks".to_owned(),
+    };
+    let (name, length) = (vec![skew, "clock skew".to_owned()], Span(lag_us.unsigned_abs()));
+    vec![
+        NamedDuration { name: vec!["gap between the writes".to_owned()], length: gap, is_excessive: false },
+        NamedDuration { name, length, is_excessive: second < first },
+    ]
+}
+
+/// Returns the latest hybrid stamp's greatest lead over the clock of a replica it reached, and the limit.
+pub(super) fn lead_and_limit(
+    names: &Names,
+    writes: &[Write<'_>],
+    replicas: &[ReplicaHistory],
+    config: &ClocksConfig,
+) -> Vec<NamedDuration> {
+    let Some(write) = writes.last() else { return Vec::new() };
+    let lead = |&(replica, at): &(ProcessId, Time)| {
+        let clock = replicas[replica.index()].clock.iter().rfind(|setting| setting.from <= at)?;
+        Some((write.version.stamp.ahead_of_wall_clock_by(clock.reading_at(at)), replica))
+    };
+    let Some((length, replica)) = write.reached.iter().filter_map(lead).max() else { return Vec::new() };
+    let (value, limit) = (written_value(write.version).text, config.max_hybrid_clock_lead);
+    let ahead = format!("stamp ahead of {}’s clock", names.of(replica));
+    let name = vec![format!("{value}’s {ahead}"), ahead, "stamp ahead by".to_owned()];
+    let limit_name = if config.broken_rules.accept_far_future_stamps { "limit, not enforced" } else { "limit" };
+    vec![
+        NamedDuration { name, length, is_excessive: length > limit },
+        NamedDuration { name: vec![limit_name.to_owned()], length: limit, is_excessive: false },
+    ]
+}
+
+/// Returns the Lamport count of each send and each arrival.
+pub(super) fn counts(timeline: &Timeline<Clocks>, events: &[&Event], writes: &[Write<'_>]) -> Vec<MessageCount> {
+    let deliveries = handled_deliveries(timeline.trace(), events);
+    let [first, last] = match writes {
+        [earlier, later] => [future(&deliveries, earlier), past(&deliveries, later)],
+        _ => [Frontier::default(); 2],
+    };
+    let count = |event: &&Event| {
+        let (message, is_arrival, stamp) = match &event.kind {
+            EventKind::Sent { id, message, .. } => (*id, false, message.stamp.as_ref()?),
+            EventKind::Noted(Note::ClockAdvancedOnReceive(stamp)) => {
+                (delivery_behind(timeline.trace(), event)?.id, true, stamp)
+            }
+            _ => return None,
+        };
+        let (&Stamp::Lamport(count), who) = (stamp, event.process?.index()) else { return None };
+        let is_on_chain = first[who].zip(last[who]).is_some_and(|(first, last)| (first..=last).contains(&event.id));
+        Some(MessageCount { message, is_arrival, count, is_on_chain })
+    };
+    events.iter().filter_map(count).collect()
+}
+
+/// Returns the writes' vectors and causal pasts, and the result of comparing the vectors.
+pub(super) fn vectors(timeline: &Timeline<Clocks>, events: &[&Event], writes: &[Write<'_>]) -> StampEvidence {
+    let deliveries = handled_deliveries(timeline.trace(), events);
+    let vector = |write: &Write<'_>| {
+        let Stamp::Vector(entries) = &write.version.stamp else { return None };
+        let past = past(&deliveries, write).map(|last| Some(timeline.trace().get(last?)?.at));
+        let past = past[..entries.len()].to_vec();
+        Some(WriteVector { value: written_value(write.version), entries: entries.to_vec(), past })
+    };
+    let supersedes = |write: &Write<'_>| [written_value(write.version).text + " wins", "no entry is lower".to_owned()];
+    let verdict = match writes {
+        [earlier, later] => match earlier.version.stamp.partial_cmp(&later.version.stamp) {
+            None => ["concurrent", "each is higher somewhere"].map(str::to_owned),
+            Some(Ordering::Equal) => ["a tie", "all entries are equal"].map(str::to_owned),
+            Some(Ordering::Less) => supersedes(later),
+            Some(Ordering::Greater) => supersedes(earlier),
+        },
+        _ => [String::new(), String::new()],
+    };
+    StampEvidence::Vectors { writes: writes.iter().filter_map(vector).collect(), verdict }
+}

@@ -1,0 +1,105 @@
+//! The trace's messages, with the clients' answers and the replicas' refusals.
+
+use model::op::{Op, Outcome};
+use model::view::Verdict;
+use model::words::describe_outcome;
+use scene_data::trace::{MessageContent, MessageRole, TraceEvent, TraceEventKind, TraceMessage, TraceRow, TraceView};
+use sim::{EventKind, Loss, Timeline};
+
+use super::causality::delivery_behind;
+use super::writes::{KeyHistory, hue};
+use super::{EVENTS_MAX, Event};
+use crate::store::SIBLING_SEPARATOR;
+use crate::{Clocks, Message, MessageBody, Note};
+
+/// Returns the trace, and apart from it the routine messages that changed nothing.
+pub(super) fn gather(
+    timeline: &Timeline<Clocks>,
+    rows: Vec<TraceRow>,
+    events: &[&Event],
+    history: &KeyHistory<'_>,
+) -> (TraceView, Vec<TraceMessage>) {
+    let mut trace = TraceView::gather(timeline, rows, EVENTS_MAX, &|sent, message| Some(content(history, sent, message)));
+    let (mut notable, mut refusals) = (Vec::new(), Vec::new());
+    for event in events {
+        let step = TraceEvent { process: event.process.unwrap_or_default(), at: event.at, ..TraceEvent::default() };
+        let delivery = || delivery_behind(timeline.trace(), event);
+        match &event.kind {
+            EventKind::Completed { outcome, .. } => trace.events.push(answer(outcome, step)),
+            EventKind::Dropped { id, loss: Loss::Picked(_), .. } | EventKind::Delayed { id, .. } => notable.push(*id),
+            EventKind::Noted(Note::VersionsReconciled(_)) => notable.extend(delivery().map(|it| it.id)),
+            EventKind::Noted(note @ (Note::StampTooFarAhead { .. } | Note::WaitingForWallClock { .. })) => {
+                let Some(delivery) = delivery() else { continue };
+                let op = match &delivery.message.body {
+                    MessageBody::ReplicateWrites(writes) => writes.last().map(|version| version.op_id),
+                    MessageBody::Request { id, .. } => Some(*id),
+                    _ => continue,
+                };
+                // A write is resent for as long as it is ignored, so only the first time is news.
+                if !refusals.contains(&(step.process, op)) {
+                    refusals.push((step.process, op));
+                    notable.push(delivery.id);
+                    let is_ahead = matches!(note, Note::StampTooFarAhead { .. });
+                    let reason = if is_ahead { "ignored: too far ahead" } else { "ignored: clock went back" };
+                    let words = vec![reason.to_owned(), "ignored".to_owned()];
+                    trace.events.push(TraceEvent { words, is_harm: true, ..step });
+                }
+            }
+            _ => {}
+        }
+    }
+    let is_left_out = |message: &mut TraceMessage| is_routine(timeline, message) && !notable.contains(&message.id);
+    let routine = trace.messages.extract_if(.., is_left_out).collect();
+    (trace, routine)
+}
+
+/// Whether a message is an acknowledgement, a resent write or a part of recovery.
+fn is_routine(timeline: &Timeline<Clocks>, message: &TraceMessage) -> bool {
+    let Some(sent @ Event { kind: EventKind::Sent { message, .. }, .. }) = timeline.trace().get(message.sent) else {
+        return false;
+    };
+    match message.body {
+        MessageBody::AckWrites(_) | MessageBody::StateTransfer(_) => true,
+        MessageBody::ReplicateWrites(_) => delivery_behind(timeline.trace(), sent).is_none(),
+        MessageBody::Request { .. } | MessageBody::Reply { .. } => false,
+    }
+}
+
+/// Describes a message. One that carries a value has the colour of its write.
+fn content(history: &KeyHistory<'_>, sent: &Event, message: &Message) -> MessageContent {
+    let (role, words, version) = match &message.body {
+        MessageBody::ReplicateWrites(writes) => {
+            (MessageRole::OneWay, Vec::new(), writes.iter().rfind(|version| version.key == history.key))
+        }
+        MessageBody::AckWrites(_) => (MessageRole::Response, vec!["ack".to_owned()], None),
+        MessageBody::StateTransfer(_) => (MessageRole::OneWay, vec!["state".to_owned()], None),
+        MessageBody::Request { id, op } => {
+            let version = history.writes.iter().map(|write| write.version).rfind(|version| version.op_id == *id);
+            // An accepted write has its value on the replica's row, and a read in its answer.
+            let words = match op {
+                _ if op.key() != Some(history.key) => vec![op.to_string()],
+                _ if version.is_some() || !op.is_write() => Vec::new(),
+                Op::Put { value, .. } => vec![op.to_string(), value.clone()],
+                _ => vec![op.to_string()],
+            };
+            (MessageRole::Request, words, version)
+        }
+        MessageBody::Reply { outcome, .. } => {
+            let held = history.held_at(sent.process.unwrap_or_default(), sent.at);
+            let version = held.iter().find(|it| matches!(outcome, Outcome::Value(value) if *value == it.value));
+            (MessageRole::Response, Vec::new(), version)
+        }
+    };
+    MessageContent { role, words, hue: version.map_or(0, |version| hue(version)), ..MessageContent::default() }
+}
+
+fn answer(outcome: &Outcome, step: TraceEvent) -> TraceEvent {
+    let text = describe_outcome(outcome).replace(SIBLING_SEPARATOR, " and ");
+    let (verdict, is_read, words) = match outcome {
+        Outcome::Written => (Verdict::Ok, false, Vec::new()),
+        Outcome::Value(_) | Outcome::Siblings(_) => (Verdict::Ok, true, vec![["reads ", &text].concat(), text]),
+        Outcome::ConditionFailed(_) | Outcome::Refused => (Verdict::Failed, false, vec![text]),
+        Outcome::Unknown => (Verdict::Unknown, false, vec!["no response".to_owned()]),
+    };
+    TraceEvent { kind: TraceEventKind::Answer { verdict, is_read }, words, ..step }
+}

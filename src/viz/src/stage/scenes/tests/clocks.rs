@@ -1,0 +1,157 @@
+//! The trace of timestamped writes, in the lesson on clocks and off its path.
+
+use model::op::Op;
+use model::rng::SeededRng;
+use model::testing::{A, B, C, ms};
+use model::view::scene::SceneKind;
+use reactive_graph::prelude::*;
+use scene_data::clocks::{ClocksView, StampEvidence, format_reading};
+use sim::{Action, ClockChange, ProcessId};
+
+use super::{DESK, draw_scene, lab, labs, render_scene_statistics, words};
+use crate::canvas::audit::audit;
+use crate::lab::fixture::start_lab_with_settings;
+use crate::lab::state::LabState;
+use crate::lab::viewport::{Layout, Viewport};
+
+const LABS: [&str; 5] = ["last-writer-wins", "counting", "neither-came-first", "lose-what-came-later", "close-to-the-time"];
+const KINDS: [&str; 4] = ["wall", "lamport", "vector", "hybrid"];
+
+fn view_at(state: &LabState, at: u64) -> ClocksView {
+    state.seek(ms(at));
+    let scene = state.with_run(|run| run.scene(SceneKind::Trace));
+    scene.and_then(|scene| scene.get::<ClocksView>().cloned()).expect("the lab has clocks")
+}
+
+fn step_clock(state: &LabState, at: u64, who: ProcessId, by_ms: i64) {
+    state.seek(ms(at));
+    assert!(state.apply_action(Action::SetClock { who: who.into(), change: ClockChange::Step(by_ms * 1_000) }));
+}
+
+fn assert_shows(state: &LabState, at: u64, expected: &[&str]) {
+    let shown = words(state, at).replace('|', " ");
+    for text in expected {
+        assert!(shown.contains(text), "“{text}” is missing at {at} ms: {shown}");
+    }
+}
+
+#[test]
+fn a_write_is_lost_only_once_it_is_confirmed_and_only_if_the_skew_exceeds_the_gap() {
+    let state = lab("last-writer-wins", &[]);
+    assert_shows(&state, 1_450, &["200 ms ahead", "stamp 1211 ms", "stamp 1122 ms", "confirmed, but lost", "111 ms"]);
+    assert!(render_scene_statistics(&state).0.contains("stamps £25 with 1122 ms; written later, stamped lower"));
+    assert!(!words(&state, 1_130).contains("confirmed") && !words(&state, 1_120).contains("1122"));
+    for (who, by_ms, is_lost) in [(B, -116, false), (B, -117, true), (A, -150, false), (C, -150, false)] {
+        let state = lab("lose-what-came-later", &[]);
+        step_clock(&state, 1_950, who, by_ms);
+        let view = view_at(&state, 4_100);
+        let StampEvidence::Durations(bars) = &view.evidence else { panic!("{view:?}") };
+        assert_eq!([view.writes[0].is_lost, view.writes[1].is_lost, bars[1].is_excessive], [false, is_lost, is_lost]);
+        assert_eq!(bars[1].length.0, if who == C { 0 } else { by_ms.unsigned_abs() * 1_000 });
+        assert_ne!(view.writes[0].stamp, view.writes[1].stamp, "close stamps keep their decimals");
+    }
+}
+
+#[test]
+fn lamport_counts_climb_from_one_write_to_the_next() {
+    let state = lab("counting", &[]);
+    assert_shows(&state, 1_150, &["stamp 3", " 4 5 6 7 8 9 10 11 ", "stamp 12", "12 beats 3"]);
+    let view = view_at(&state, 1_600);
+    assert!(matches!(&view.evidence, StampEvidence::Counts(counts) if counts.iter().all(|it| !it.is_on_chain)));
+    assert_eq!(view.writes.iter().map(|write| write.is_lost).collect::<Vec<_>>(), [false, false, true, false]);
+}
+
+#[test]
+fn siblings_have_separate_pasts_until_a_write_has_seen_both() {
+    let state = lab("neither-came-first", &[]);
+    assert_shows(&state, 750, &["[2,0,0,1,0,0]", "[0,2,0,0,1,0]", "concurrent", "keeps both", "reads tea and jam"]);
+    for at in [750, 1_600] {
+        let StampEvidence::Vectors { writes, .. } = view_at(&state, at).evidence else { panic!("no vectors") };
+        // The pasts come from the messages, so the vectors are an independent check.
+        let mut pairs = writes.iter().flat_map(|write| write.entries.iter().zip(&write.past));
+        assert!(writes.len() == 2 && pairs.all(|(entry, last)| (*entry > 0) == last.is_some()));
+    }
+    assert_shows(&state, 1_600, &["tea+jam wins"]);
+    assert_shows(&lab("neither-came-first", &[("clocks.stamp", "lamport")]), 750, &["a tie", "confirmed, but lost"]);
+}
+
+#[test]
+fn a_hybrid_stamp_runs_ahead_of_a_clock_up_to_the_limit() {
+    let state = lab("close-to-the-time", &[]);
+    assert_shows(&state, 1_150, &["1211 ms, count 1 ", "1211 ms, count 10", "ahead of B’s clock 89 ms", "limit 500 ms"]);
+    assert_shows(&state, 3_100, &["ignored", "clock 60.2 s"]);
+    let refusals = |state| view_at(state, 5_000).trace.events.iter().filter(|event| event.is_harm).count();
+    let unlimited = lab("close-to-the-time", &[("clocks.rules.ignore_bound", "true")]);
+    assert_eq!([refusals(&state), refusals(&unlimited)], [2, 0]);
+}
+
+#[test]
+fn each_lab_opens_on_a_write_and_a_question_on_only_one() {
+    for block in labs().filter(|block| LABS.contains(&&*block.lab.id)) {
+        let writes = view_at(&start_lab_with_settings(block, &[]), block.opening().poster.0 / 1_000).writes.len();
+        assert!(writes == 1 || (writes > 1 && block.answered.is_none()), "{}", block.lab.id);
+    }
+}
+
+fn random_action(random: &mut SeededRng, step: u64) -> Action<Op> {
+    let who = ProcessId(random.in_range(0, 2) as u8).into();
+    match random.in_range(0, 13) {
+        0 => Action::Crash(who),
+        1 | 2 => Action::Restart(who),
+        3 => Action::Wipe(who),
+        4 => Action::Isolate(who),
+        5 => Action::HealAll,
+        6 => Action::SetClock { who, change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000) },
+        7 => Action::SetClock { who, change: ClockChange::Drift(250_000) },
+        _ => {
+            let op = Op::Put { key: "price".to_owned(), value: format!("£{step}") };
+            Action::Request { to: ProcessId(random.in_range(3, 4) as u8).into(), op }
+        }
+    }
+}
+
+#[test]
+fn every_kind_of_clock_stays_true_and_legible_after_faults() {
+    let (phone, mut faults) = (Viewport::NARROW.with_layout(Layout::Illustrated, 324, 220), Vec::new());
+    for (seed, (id, kind)) in (0..).zip(LABS.iter().flat_map(|id| KINDS.map(|kind| (id, kind)))) {
+        let (state, random) = (lab(id, &[("clocks.stamp", kind)]), &mut SeededRng::new(seed));
+        for step in 1..50 {
+            state.apply_action(random_action(random, step));
+            let view = view_at(&state, step * 60);
+            for (node, replica) in state.snapshot.get().view.nodes.iter().zip(&view.replicas) {
+                let stored = node.kv_entries.iter().filter(|entry| entry.key == view.key).flat_map(|it| &it.versions);
+                assert!(stored.map(|it| &it.value).eq(replica.held.last().unwrap().1.iter().map(|it| &it.text)));
+            }
+            for write in view.writes.iter().filter(|_| kind == "wall") {
+                let clock = view.replicas[write.replica.index()].clock.iter().rfind(|it| it.from < write.at);
+                assert!(clock.is_none_or(|it| format_reading(it.reading_at(write.at)) == write.stamp), "{write:?}");
+            }
+            for frame in [DESK, phone] {
+                faults.extend(audit(|| draw_scene(&state, frame)).1.iter().map(|it| format!("{id} {kind} {step}: {it}")));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn zz_sheets() {
+    crate::stage::illustration::ILLUSTRATE.set(Some(draw_scene));
+    let k = |kind| vec![("clocks.stamp", kind)];
+    let cases = [(0, 1450, vec![]), (1, 1150, vec![]), (2, 750, vec![]), (3, 4100, vec![]), (4, 1150, vec![]), (4, 3100, vec![]), (0, 1020, vec![]), (1, 1100, vec![]), (1, 1600, vec![]), (2, 1600, vec![]), (2, 760, k("lamport")), (0, 3000, k("vector"))];
+    for (n, chunk) in cases.chunks(4).enumerate() {
+        let mut html = String::new();
+        for (nth, at, set) in chunk {
+            let state = lab(LABS[*nth], set);
+            if *nth == 3 { step_clock(&state, 1950, B, -150); }
+            state.seek(ms(*at));
+            html += "<div style='display:flex;gap:14px;width:1450px;align-items:start'>";
+            for (v, w, h) in [(Viewport::WIDE, 600, 340), (Viewport::NARROW, 354, 300), (Viewport::WIDE, 466, 232)] {
+                let m = draw_scene(&state, v.with_layout(Layout::Illustrated, w, h)).unwrap().markup;
+                html += &format!("<svg class='is-plain' style='outline:1px dotted #999;flex:none' width={w} height={h}>{m}</svg>");
+            }
+            html += "</div>";
+        }
+        crate::ssr::layout_test::save_sheet(&format!("z{n}"), &html);
+    }
+}

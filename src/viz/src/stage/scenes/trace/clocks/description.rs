@@ -1,0 +1,52 @@
+//! The clocks, stamps and values in words, for screen readers.
+
+use maud::{Markup, html};
+use model::words::join_with_and;
+use scene_data::clocks::{ClocksView, StampEvidence};
+use scene_data::trace::TraceEvent;
+use sim::ProcessId;
+
+use super::durations::format_length;
+use super::values::loss_words;
+use super::wall_clocks::offset_words;
+use crate::lab::state::LabState;
+use crate::stage::scenes::trace;
+
+/// Lists the trace with its writes and counts, each replica's state, and the facts behind the latest stamp.
+pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &ClocksView) -> Markup {
+    let (mut told, now) = (view.trace.clone(), view.trace.now);
+    let mut add = |process, at, text| told.events.push(TraceEvent { process, at, words: vec![text], ..TraceEvent::default() });
+    for write in &view.writes {
+        let stamped = format!("stamps {} with {}", write.value.text, write.stamp);
+        let facts = [Some(&*stamped), write.remark.first().map(String::as_str), write.is_lost.then(|| loss_words(write))];
+        add(write.replica, write.at, facts.into_iter().flatten().collect::<Vec<_>>().join("; "));
+    }
+    for (id, replica) in (0..).map(ProcessId).zip(&view.replicas) {
+        if let Some((_, values)) = replica.held.last().filter(|held| !held.1.is_empty()) {
+            let values: Vec<String> = values.iter().map(|value| value.text.clone()).collect();
+            add(id, now, ["holds ", &join_with_and(&values)].concat());
+        }
+        let offset_us = replica.clock.last().map_or(0, |clock| clock.reading_at(now) - now.0.cast_signed());
+        if offset_us != 0 {
+            let (size, direction) = offset_words(offset_us);
+            add(id, now, format!("its clock is {size} {direction}"));
+        }
+    }
+    html! {
+        (trace::render_description(state, &told))
+        p.vh {
+            @match &view.evidence {
+                StampEvidence::Durations(durations) => {
+                    @for duration in durations { (duration.name[0]) ": " (format_length(duration)) ". " }
+                }
+                StampEvidence::Vectors { verdict: [result, reason], .. } => {
+                    @if !result.is_empty() { "The last two vectors: " (result) ", because " (reason) "." }
+                }
+                StampEvidence::Counts(counts) => {
+                    @let chain: Vec<_> = counts.iter().filter(|it| it.is_on_chain).map(|it| it.count.to_string()).collect();
+                    @if !chain.is_empty() { "The counts between the last two writes: " (chain.join(", ")) "." }
+                }
+            }
+        }
+    }
+}
