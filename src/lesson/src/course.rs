@@ -6,7 +6,7 @@ use std::path::Path;
 use check::history::Level;
 use check::hunt::Mix;
 use registry::Scenario;
-use sim::{Action, By, Span, Time};
+use sim::{Action, By, Latency, Span, Time};
 
 use crate::attack::{Preset, Target};
 use crate::board::Board;
@@ -536,10 +536,21 @@ impl LabBlock {
             {
                 start = Time(first.0.midpoint(last.0));
             }
-            lab.poster = lab.poster.min(start);
+            lab.poster = lab.poster.min(self.first_stamp_time().map_or(start, |at| start.max(at)));
             lab.slowed = lab.slowed.min(pace(answered.since(lab.poster)));
         }
         lab
+    }
+
+    /// Returns a moment just after the first request of a trace of clocks, whose faults come before any write.
+    fn first_stamp_time(&self) -> Option<Time> {
+        let scenario = &self.lab.scenario;
+        let requests = scenario.script.iter().filter(|act| matches!(act.action, Action::Request { .. }));
+        let (Latency::Fixed(latency) | Latency::Uniform(_, latency) | Latency::LongTail { usual: latency, .. }) =
+            scenario.network.quality.latency;
+        let arrived = requests.map(|act| act.at).min()? + latency;
+        let has_stamps = self.telling.stake.picture == Some(Drawing::Trace) && scenario.protocol.name() == "clocks";
+        Some(arrived).filter(|at| has_stamps && Some(*at) < self.answered)
     }
 }
 

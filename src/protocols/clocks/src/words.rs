@@ -121,7 +121,9 @@ impl Describe for Clocks {
 pub(crate) fn spoken_stamp(stamp: &Stamp) -> String {
     match *stamp {
         Stamp::Wall(us) if us != NO_TIME => format_reading(us),
-        Stamp::Hybrid { physical_us: us, logical } if us != NO_TIME => format!("{}, count {logical}", format_reading(us)),
+        Stamp::Hybrid { physical_us: us, logical } if us != NO_TIME => {
+            format!("{}, count {logical}", format_reading(us))
+        }
         _ => stamp.to_string(),
     }
 }

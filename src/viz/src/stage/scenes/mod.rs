@@ -36,6 +36,7 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::clocks::ClocksView;
 use scene_data::trace::TraceView;
 use sim::Time;
 
@@ -67,6 +68,10 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         return Some(canvas.into_illustration());
     }
     let scene = &current_scene_data(state)?;
+    if let Some(view) = scene.get::<ClocksView>() {
+        trace::clocks::draw(&mut canvas, view);
+        return Some(canvas.into_illustration());
+    }
     if let Some(view) = scene.get::<TraceView>() {
         trace::requests::draw(&mut canvas, view);
         return Some(canvas.into_illustration());
@@ -107,6 +112,9 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
         && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
     let figures = super::figures::render_run_statistics(state);
     let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<ClocksView>) {
+        return trace::clocks::render_description(state, view);
+    }
     if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
         return trace::render_description(state, view);
     }

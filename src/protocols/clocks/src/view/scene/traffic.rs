@@ -19,7 +19,8 @@ pub(super) fn gather(
     events: &[&Event],
     history: &KeyHistory<'_>,
 ) -> (TraceView, Vec<TraceMessage>) {
-    let mut trace = TraceView::gather(timeline, rows, EVENTS_MAX, &|sent, message| Some(content(history, sent, message)));
+    let mut trace =
+        TraceView::gather(timeline, rows, EVENTS_MAX, &|sent, message| Some(content(history, sent, message)));
     let (mut notable, mut refusals) = (Vec::new(), Vec::new());
     for event in events {
         let step = TraceEvent { process: event.process.unwrap_or_default(), at: event.at, ..TraceEvent::default() };

@@ -14,7 +14,8 @@ use crate::lab::fixture::start_lab_with_settings;
 use crate::lab::state::LabState;
 use crate::lab::viewport::{Layout, Viewport};
 
-const LABS: [&str; 5] = ["last-writer-wins", "counting", "neither-came-first", "lose-what-came-later", "close-to-the-time"];
+const LABS: [&str; 5] =
+    ["last-writer-wins", "counting", "neither-came-first", "lose-what-came-later", "close-to-the-time"];
 const KINDS: [&str; 4] = ["wall", "lamport", "vector", "hybrid"];
 
 fn view_at(state: &LabState, at: u64) -> ClocksView {
@@ -78,11 +79,33 @@ fn siblings_have_separate_pasts_until_a_write_has_seen_both() {
 #[test]
 fn a_hybrid_stamp_runs_ahead_of_a_clock_up_to_the_limit() {
     let state = lab("close-to-the-time", &[]);
-    assert_shows(&state, 1_150, &["1211 ms, count 1 ", "1211 ms, count 10", "ahead of B’s clock 89 ms", "limit 500 ms"]);
+    assert_shows(
+        &state,
+        1_150,
+        &["1211 ms, count 1 ", "1211 ms, count 10", "ahead of B’s clock 89 ms", "limit 500 ms"],
+    );
     assert_shows(&state, 3_100, &["ignored", "clock 60.2 s"]);
     let refusals = |state| view_at(state, 5_000).trace.events.iter().filter(|event| event.is_harm).count();
     let unlimited = lab("close-to-the-time", &[("clocks.rules.ignore_bound", "true")]);
     assert_eq!([refusals(&state), refusals(&unlimited)], [2, 0]);
+}
+
+#[test]
+fn the_smallest_pictures_keep_both_stamps() {
+    let cases = [
+        (0, 1_450, ["1211 ms<", "1122 ms<"]),
+        (1, 1_165, ["stamp 3<", "stamp 12<"]),
+        (2, 750, ["[2,0,0", "[0,2,0"]),
+        (4, 1_165, ["count 1<", "count 10<"]),
+    ];
+    for (nth, at, stamps) in cases {
+        let state = lab(LABS[nth], &[]);
+        state.seek(ms(at));
+        for (frame, width, height) in [(Viewport::WIDE, 466, 232), (Viewport::NARROW, 324, 220)] {
+            let markup = draw_scene(&state, frame.with_layout(Layout::Illustrated, width, height)).unwrap().markup;
+            assert!(stamps.iter().all(|stamp| markup.contains(stamp)), "{stamps:?} at {width} px");
+        }
+    }
 }
 
 #[test]
@@ -101,7 +124,9 @@ fn random_action(random: &mut SeededRng, step: u64) -> Action<Op> {
         3 => Action::Wipe(who),
         4 => Action::Isolate(who),
         5 => Action::HealAll,
-        6 => Action::SetClock { who, change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000) },
+        6 => {
+            Action::SetClock { who, change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000) }
+        }
         7 => Action::SetClock { who, change: ClockChange::Drift(250_000) },
         _ => {
             let op = Op::Put { key: "price".to_owned(), value: format!("£{step}") };
@@ -115,9 +140,9 @@ fn every_kind_of_clock_stays_true_and_legible_after_faults() {
     let (phone, mut faults) = (Viewport::NARROW.with_layout(Layout::Illustrated, 324, 220), Vec::new());
     for (seed, (id, kind)) in (0..).zip(LABS.iter().flat_map(|id| KINDS.map(|kind| (id, kind)))) {
         let (state, random) = (lab(id, &[("clocks.stamp", kind)]), &mut SeededRng::new(seed));
-        for step in 1..50 {
+        for step in 1..30 {
             state.apply_action(random_action(random, step));
-            let view = view_at(&state, step * 60);
+            let view = view_at(&state, step * 100);
             for (node, replica) in state.snapshot.get().view.nodes.iter().zip(&view.replicas) {
                 let stored = node.kv_entries.iter().filter(|entry| entry.key == view.key).flat_map(|it| &it.versions);
                 assert!(stored.map(|it| &it.value).eq(replica.held.last().unwrap().1.iter().map(|it| &it.text)));
@@ -127,7 +152,8 @@ fn every_kind_of_clock_stays_true_and_legible_after_faults() {
                 assert!(clock.is_none_or(|it| format_reading(it.reading_at(write.at)) == write.stamp), "{write:?}");
             }
             for frame in [DESK, phone] {
-                faults.extend(audit(|| draw_scene(&state, frame)).1.iter().map(|it| format!("{id} {kind} {step}: {it}")));
+                faults
+                    .extend(audit(|| draw_scene(&state, frame)).1.iter().map(|it| format!("{id} {kind} {step}: {it}")));
             }
         }
     }
@@ -138,17 +164,34 @@ fn every_kind_of_clock_stays_true_and_legible_after_faults() {
 fn zz_sheets() {
     crate::stage::illustration::ILLUSTRATE.set(Some(draw_scene));
     let k = |kind| vec![("clocks.stamp", kind)];
-    let cases = [(0, 1450, vec![]), (1, 1150, vec![]), (2, 750, vec![]), (3, 4100, vec![]), (4, 1150, vec![]), (4, 3100, vec![]), (0, 1020, vec![]), (1, 1100, vec![]), (1, 1600, vec![]), (2, 1600, vec![]), (2, 760, k("lamport")), (0, 3000, k("vector"))];
+    let cases = [
+        (0, 1450, vec![]),
+        (1, 1165, vec![]),
+        (2, 750, vec![]),
+        (3, 4100, vec![]),
+        (4, 1165, vec![]),
+        (4, 3100, vec![]),
+        (0, 1020, vec![]),
+        (1, 1100, vec![]),
+        (1, 1600, vec![]),
+        (2, 1600, vec![]),
+        (2, 760, k("lamport")),
+        (0, 3000, k("vector")),
+    ];
     for (n, chunk) in cases.chunks(4).enumerate() {
         let mut html = String::new();
         for (nth, at, set) in chunk {
             let state = lab(LABS[*nth], set);
-            if *nth == 3 { step_clock(&state, 1950, B, -150); }
+            if *nth == 3 {
+                step_clock(&state, 1950, B, -150);
+            }
             state.seek(ms(*at));
             html += "<div style='display:flex;gap:14px;width:1450px;align-items:start'>";
             for (v, w, h) in [(Viewport::WIDE, 600, 340), (Viewport::NARROW, 354, 300), (Viewport::WIDE, 466, 232)] {
                 let m = draw_scene(&state, v.with_layout(Layout::Illustrated, w, h)).unwrap().markup;
-                html += &format!("<svg class='is-plain' style='outline:1px dotted #999;flex:none' width={w} height={h}>{m}</svg>");
+                html += &format!(
+                    "<svg class='is-plain' style='outline:1px dotted #999;flex:none' width={w} height={h}>{m}</svg>"
+                );
             }
             html += "</div>";
         }

@@ -3,6 +3,7 @@
 use core::cell::OnceCell;
 
 use model::view::scene::SceneKind;
+use scene_data::clocks::ClocksView;
 use scene_data::trace::{RowOutcome, TraceView};
 use sim::{Span, Time};
 
@@ -68,7 +69,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &TraceV
 }
 
 /// Plays the lesson's own run once, out of sight, so that its story fills the axis without a change of scale.
-fn story_hops(state: &LabState, hop: Span) -> f32 {
+pub(super) fn story_hops(state: &LabState, hop: Span) -> f32 {
     *state.extensions.get_or_default::<StoryHops>().0.get_or_init(|| {
         let lab = state.lab();
         if lab.challenge.is_some() {
@@ -78,7 +79,9 @@ fn story_hops(state: &LabState, hop: Span) -> f32 {
         // The last sentence may come before the last response has made its two hops.
         let end = state.lesson_text.says.last().map_or(lab.scenario.until, |said| said.at + hop + hop);
         run.seek(end.min(STORY_END_MAX));
-        let hops = run.scene(SceneKind::Trace).and_then(|scene| scene.get::<TraceView>().map(TimeAxis::hops_needed));
+        let hops = run.scene(SceneKind::Trace).and_then(|scene| {
+            scene.get::<ClocksView>().map(|view| &view.trace).or(scene.get::<TraceView>()).map(TimeAxis::hops_needed)
+        });
         hops.filter(|hops| *hops <= HOPS_RANGE.1).map_or(OPEN_ENDED_HOPS, |hops| hops.max(HOPS_RANGE.0))
     })
 }

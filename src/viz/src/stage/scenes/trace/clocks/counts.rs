@@ -10,22 +10,22 @@ use crate::stage::scenes::trace::Trace;
 /// The number of counts, from the latest, that can be drawn.
 const COUNTS_MAX: usize = 72;
 
-/// Draws the chain's counts in discs. Other counts would distract from those, so they appear only without a chain.
+/// Draws the chain's counts in discs. Other counts would distract from those, so they appear only until the second write.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView, counts: &[MessageCount]) {
-    let has_chain = counts.iter().any(|count| count.is_on_chain);
-    let shown: Vec<_> = counts.iter().rev().filter(|count| count.is_on_chain == has_chain).take(COUNTS_MAX).collect();
+    let shown: Vec<_> =
+        counts.iter().rev().filter(|count| count.is_on_chain || view.writes.len() < 2).take(COUNTS_MAX).collect();
     for count in shown.into_iter().rev() {
         let message = view.trace.messages.iter().chain(&view.routine).find(|message| message.id == count.message);
         let text = count.count.to_string();
-        let radius = canvas.desktop_or_phone(9.5, 8.0).max(canvas.text_width(TextStyle::STRONG, &text) / 2.0 + 1.0);
+        let radius = canvas.desktop_or_phone(10.5, 8.5).max(canvas.text_width(TextStyle::STRONG, &text) / 2.0 + 1.0);
         let Some(places) = message.and_then(|message| places(trace, view, message, count, radius)) else { continue };
         let discs = places.map(|at| Rect::around(at, radius, radius));
         if !count.is_on_chain {
             let label = Label::new(TextStyle::PLAIN.class("halo"), &[text]).priority(Priority::Low);
             canvas.label(label.at(Anchor::middle(places[0])));
         } else if let Some(disc) = canvas.reserve_first_free(&discs) {
-            canvas.dot("clock-face", disc.centre(), radius - 0.5);
-            canvas.text(TextStyle::STRONG, Anchor::middle(disc.centre()), &text);
+            canvas.dot("solid is-count", disc.centre(), radius - 0.5);
+            canvas.text(TextStyle::STRONG.class("on-solid is-count"), Anchor::middle(disc.centre()), &text);
         }
     }
 }
@@ -50,6 +50,11 @@ fn places(
     Some(if is_from_write && !count.is_arrival {
         [along(radius + 19.0), along(radius + 30.0), point(end.x - radius, end.y - dy), across(-dx)]
     } else {
-        [across(if is_client { dx / 4.0 } else { dx }), across(1.5 * dx), along(radius + 12.0), point(end.x + dx, end.y)]
+        [
+            across(if is_client { dx / 4.0 } else { dx }),
+            across(1.5 * dx),
+            along(radius + 12.0),
+            point(end.x + dx, end.y),
+        ]
     })
 }

@@ -15,10 +15,12 @@ use crate::stage::scenes::trace;
 /// Lists the trace with its writes and counts, each replica's state, and the facts behind the latest stamp.
 pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &ClocksView) -> Markup {
     let (mut told, now) = (view.trace.clone(), view.trace.now);
-    let mut add = |process, at, text| told.events.push(TraceEvent { process, at, words: vec![text], ..TraceEvent::default() });
+    let mut add =
+        |process, at, text| told.events.push(TraceEvent { process, at, words: vec![text], ..TraceEvent::default() });
     for write in &view.writes {
         let stamped = format!("stamps {} with {}", write.value.text, write.stamp);
-        let facts = [Some(&*stamped), write.remark.first().map(String::as_str), write.is_lost.then(|| loss_words(write))];
+        let facts =
+            [Some(&*stamped), write.remark.first().map(String::as_str), write.is_lost.then(|| loss_words(write))];
         add(write.replica, write.at, facts.into_iter().flatten().collect::<Vec<_>>().join("; "));
     }
     for (id, replica) in (0..).map(ProcessId).zip(&view.replicas) {

@@ -23,8 +23,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, area: Rect, durations: &[NamedD
     for (nth, duration) in durations.iter().enumerate() {
         let y = area.bottom - BAR_PITCH * (1.5 - nth as f32);
         let right = left + (room * duration.length.0 as f32 / longest).max(1.0);
-        let (class, style) =
-            if duration.is_excessive { ("area is-fault", TextStyle::FAULT) } else { ("area is-initial", TextStyle::STRONG) };
+        let (class, style) = if duration.is_excessive {
+            ("area is-fault", TextStyle::FAULT)
+        } else {
+            ("area is-initial", TextStyle::STRONG)
+        };
         canvas.fitted_text(TextStyle::PLAIN, Anchor::end(point(left - 7.0, y)), left - 7.0, &duration.name);
         canvas.rect(class, point(left, y - 4.5), point(right, y + 4.5));
         canvas.fitted_text(style, Anchor::start(point(right + 5.0, y)), FIGURE_WIDTH - 5.0, &[format_length(duration)]);

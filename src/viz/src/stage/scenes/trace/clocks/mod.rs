@@ -3,13 +3,13 @@
 mod counts;
 mod description;
 mod durations;
+mod messages;
 mod values;
 mod vectors;
 mod wall_clocks;
 
-use maud::PreEscaped;
 use scene_data::clocks::{ClocksView, StampEvidence};
-use scene_data::trace::{MessageFate, MessageRole, TraceMessage, TraceView};
+use scene_data::trace::TraceView;
 use sim::ProcessId;
 
 pub(in crate::stage::scenes) use self::description::render_description;
@@ -20,6 +20,8 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The distance from the outer rows to the edges of their area.
 const MARGIN: f32 = 15.0;
+/// The hops of a story's first exchange, and those of an axis that also has room for its last card.
+const OPENING_HOPS: (f32, f32) = (8.0, 11.0);
 
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &ClocksView) {
     let wanted = match view.evidence {
@@ -29,16 +31,19 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Clocks
     };
     // A low picture gives up its axis, and then its footer.
     let pitch = |taken: f32| (canvas.height - taken - 2.0 * MARGIN) / (view.trace.rows.len().max(2) - 1) as f32;
-    let (has_footer, has_axis) = (pitch(wanted) >= 27.0, pitch(wanted + AXIS_HEIGHT) >= 47.0);
+    let (has_footer, has_axis) =
+        (pitch(wanted) >= 27.0, pitch(wanted + AXIS_HEIGHT) >= if wanted > 0.0 { 70.0 } else { 47.0 });
     let footer = Rect { top: canvas.height - if has_footer { wanted } else { 0.0 }, ..canvas.bounds() };
     let bottom = footer.top - if has_axis { AXIS_HEIGHT + 3.0 } else { 0.0 };
     let rows = Rows::draw_heads(canvas, &view.trace.rows, &row_ys(view, bottom));
     let has_rulers = matches!(view.evidence, StampEvidence::Durations(_));
     let left = wall_clocks::draw_faces(canvas, has_rulers).max(rows.left) + LIFELINE_OVERSHOOT;
     let right = values::draw_current(canvas, view, &rows) - LIFELINE_OVERSHOOT - 2.0;
-    let axis = TimeAxis::shortened(&view.trace, story_hops(canvas.state, view.trace.hop), left, right);
+    let axis = TimeAxis::shortened(&view.trace, axis_hops(canvas, &view.trace), left, right);
     if has_axis {
-        axis.draw(canvas, &view.trace, footer.top - AXIS_HEIGHT);
+        let y = footer.top - AXIS_HEIGHT;
+        axis.draw(canvas, &view.trace, y);
+        canvas.reserve(Rect { left, top: y - 2.0, right, bottom: y + 2.0 });
     }
     canvas.reserve(footer);
     let trace = Trace { view: &view.trace, rows, axis };
@@ -51,15 +56,16 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Clocks
         wall_clocks::draw_rulers(canvas, &trace, view);
     }
     trace.draw_cuts(canvas);
-    let cards = values::place_cards(canvas, &trace, view);
     trace.draw_spans(canvas);
-    let trace = draw_messages(canvas, trace, view);
+    let trace = messages::draw(canvas, trace, view);
     trace.draw_events(canvas);
-    values::draw_cards(canvas, &cards);
+    values::draw_cards(canvas, &trace, view);
     match &view.evidence {
         StampEvidence::Counts(counts) => counts::draw(canvas, &trace, view, counts),
         StampEvidence::Durations(durations) if has_footer => durations::draw(canvas, footer, durations),
-        StampEvidence::Vectors { writes, verdict } if has_footer => vectors::draw_table(canvas, footer, writes, verdict),
+        StampEvidence::Vectors { writes, verdict } if has_footer => {
+            vectors::draw_table(canvas, footer, writes, verdict)
+        }
         _ => {}
     }
 }
@@ -69,9 +75,10 @@ fn row_ys(view: &ClocksView, bottom: f32) -> Vec<f32> {
     let rows = &view.trace.rows;
     let is_replica = |nth: usize| rows[nth].process.index() < view.replicas.len();
     let weight = |nth: usize| match (is_replica(nth - 1), is_replica(nth)) {
-        (true, true) => 2.0,
+        (true, true) => 2.4,
         (false, false) => 0.2,
-        (true, false) if rows[nth - 1].process.0 >= 2 => 0.4,
+        (true, false) if rows[nth - 1].process.0 >= 2 => 0.5,
+        (false, true) if rows[nth].process.0 > 0 => 0.9,
         _ => 1.0,
     };
     let [above, below] = [0, rows.len() - 1].map(|nth| MARGIN + if is_replica(nth) { 5.0 } else { 0.0 });
@@ -89,25 +96,9 @@ fn quiet_side(replica: ProcessId) -> f32 {
     if replica.0 == 0 { 1.0 } else { -1.0 }
 }
 
-/// Draws the messages. Routine ones are thin, and so are forwarded writes that cross other rows.
-fn draw_messages<'a>(canvas: &mut SceneCanvas<'_>, trace: Trace<'a>, view: &ClocksView) -> Trace<'a> {
-    let Trace { view: whole, mut rows, mut axis } = trace;
-    let (mut minor, mut major) = (view.routine.clone(), Vec::new());
-    for message in &whole.messages {
-        if is_minor(&rows, message) { &mut minor } else { &mut major }.push(message.clone());
-    }
-    for (group, messages) in [("<g class=\"trace-minor\">", minor), ("<g>", major)] {
-        let part = TraceView { messages, now: whole.now, hop: whole.hop, ..TraceView::default() };
-        let layer = Trace { view: &part, rows, axis };
-        canvas.add_markup(&PreEscaped(group.to_owned()));
-        layer.draw_messages(canvas);
-        canvas.add_markup(&PreEscaped("</g>".to_owned()));
-        (rows, axis) = (layer.rows, layer.axis);
-    }
-    Trace { view: whole, rows, axis }
-}
-
-fn is_minor(rows: &Rows, message: &TraceMessage) -> bool {
-    let [from, to] = [message.from, message.to].map(|id| rows.all.iter().position(|row| row.0 == id).unwrap_or(0));
-    message.content.role == MessageRole::OneWay && from.abs_diff(to) > 1 && !matches!(message.fate, MessageFate::Lost(_))
+/// Returns the hops that the axis has room for. A long story's first exchange is enlarged, until the next one begins.
+fn axis_hops(canvas: &SceneCanvas<'_>, view: &TraceView) -> f32 {
+    let story = story_hops(canvas.state, view.hop);
+    let is_opening = view.cuts.is_empty() && TimeAxis::hops_needed(view) <= OPENING_HOPS.0;
+    if is_opening && !canvas.is_narrow && story > 1.3 * OPENING_HOPS.1 { OPENING_HOPS.1 } else { story }
 }

@@ -3,6 +3,7 @@
 use scene_data::clocks::{ClocksView, StampEvidence, StampedWrite};
 use sim::ProcessId;
 
+use super::quiet_side;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::{CELL_HEIGHT, Fill, SceneCanvas};
 use crate::stage::scenes::trace::{LIFELINE_OVERSHOOT, Rows, Trace, hue_class, wrapping_label};
@@ -17,7 +18,7 @@ const BAND_WIDTH: f32 = 4.0;
 const SIBLING_BANDS_MAX: usize = 3;
 
 /// A write with its place on its row, and its card's if there is room.
-pub(super) struct Card<'a> {
+struct Card<'a> {
     write: &'a StampedWrite,
     at: Point,
     placed: Option<(Rect, Wording)>,
@@ -32,7 +33,11 @@ pub(super) fn draw_current(canvas: &mut SceneCanvas<'_>, view: &ClocksView, rows
     for (replica, &y) in view.replicas.iter().zip(&ys) {
         let values = replica.held.last().map_or(&[][..], |held| &held.1);
         let is_shown = values.len() == 1 || (values.len() == 2 && can_stack);
-        let cells = Rect::around(point(x, y), width / 2.0, CELL_HEIGHT / 2.0 * if is_shown { values.len() as f32 } else { 1.0 });
+        let cells = Rect::around(
+            point(x, y),
+            width / 2.0,
+            CELL_HEIGHT / 2.0 * if is_shown { values.len() as f32 } else { 1.0 },
+        );
         if is_shown {
             for (nth, value) in values.iter().enumerate() {
                 let at = point(x, cells.top + CELL_HEIGHT * (nth as f32 + 0.5));
@@ -69,35 +74,52 @@ pub(super) fn draw_bands(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: 
 }
 
 /// Finds room for the writes' cards. Returns them latest first, which is also their order of priority.
-pub(super) fn place_cards<'a>(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &'a ClocksView) -> Vec<Card<'a>> {
+fn place_cards<'a>(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &'a ClocksView) -> Vec<Card<'a>> {
     let card = |write: &'a StampedWrite| Some(Card { write, at: trace.point(write.replica, write.at)?, placed: None });
     let mut cards: Vec<Card<'a>> = view.writes.iter().rev().filter_map(card).collect();
     let is_count = matches!(view.evidence, StampEvidence::Counts(_));
-    for card in cards.iter_mut().take(CARDS_MAX) {
-        let wording = card_wording(canvas, card.write, is_count);
-        let size = wording.size(canvas.metrics);
-        let half = point(size.x / 2.0 + canvas.desktop_or_phone(6.0, 3.5), size.y / 2.0 + 3.5);
-        let (dx, dy) = (half.x + DOT_RADIUS + 3.0, 2.0 * half.y + 2.0);
-        let offsets = [(dx, 0.0), (-dx, 0.0), (dx, -dy), (dx, dy), (-dx, -dy), (-dx, dy)];
-        let mut places = offsets.map(|(x, y)| Rect::around(point(card.at.x + x, card.at.y + y), half.x, half.y)).to_vec();
-        places.retain(|place| place.left >= trace.axis.left - LIFELINE_OVERSHOOT);
-        card.placed = canvas.reserve_first_free(&places).map(|bounds| (bounds, wording));
+    for card in cards.iter().take(2) {
+        canvas.reserve(Rect::around(card.at, DOT_RADIUS, DOT_RADIUS));
+    }
+    for (nth, card) in cards.iter_mut().enumerate().take(CARDS_MAX) {
+        let (at, side) = (card.at, quiet_side(card.write.replica));
+        card.placed = card_wordings(canvas, card.write, is_count).into_iter().find_map(|wording| {
+            let size = wording.size(canvas.metrics);
+            let half = point(size.x / 2.0 + canvas.desktop_or_phone(6.0, 3.5), size.y / 2.0 + 3.5);
+            let (dx, near, far) = (half.x + DOT_RADIUS + 3.0, side * (half.y + 8.0), side * (half.y + 20.0));
+            // Only the last two writes may leave their row, and none may lie on another.
+            let dys = [0.0, near, -near, far, -far].into_iter().take(if nth < 2 { 5 } else { 1 });
+            let places =
+                dys.flat_map(|dy| [dx, -dx].map(|dx| Rect::around(point(at.x + dx, at.y + dy), half.x, half.y)));
+            let is_allowed = |place: &Rect| {
+                let mut others = trace.rows.all.iter().filter(|row| row.0 != card.write.replica);
+                place.left >= trace.axis.left - LIFELINE_OVERSHOOT
+                    && !others.any(|row| (place.top..place.bottom).contains(&row.1))
+            };
+            Some((canvas.reserve_first_free(&places.filter(is_allowed).collect::<Vec<_>>())?, wording))
+        });
     }
     cards
 }
 
-fn card_wording(canvas: &SceneCanvas<'_>, write: &StampedWrite, is_count: bool) -> Wording {
-    let value = TextStyle::STRONG.larger(if canvas.height < 260.0 { 0 } else { 3 });
-    let [value, stamp] = if write.is_lost {
-        [value.class("struck"), TextStyle::PLAIN]
-    } else {
-        [value, TextStyle::PLAIN].map(|style| style.class("on-solid").class(hue_class(write.value.hue)))
-    };
-    let width = if canvas.is_narrow && !is_count { 0.0 } else { CARD_TEXT_WIDTH_MAX - 12.0 };
+/// Returns a value above its stamp, beside it, and alone. A low, wide picture prefers the second.
+fn card_wordings(canvas: &SceneCanvas<'_>, write: &StampedWrite, is_count: bool) -> [Wording; 3] {
+    let [strong, plain] = [TextStyle::STRONG, TextStyle::PLAIN]
+        .map(|style| if write.is_lost { style } else { style.class("on-solid").class(hue_class(write.value.hue)) });
+    let is_low = canvas.height < 260.0;
+    let large = strong.larger(if is_low { 0 } else { 3 });
     let long = ["stamp ", &write.stamp].concat();
-    let text = if canvas.text_width(stamp, &long) <= width { &long } else { &write.stamp };
-    let fit = |style, text: &str| canvas.metrics.truncate(style, CARD_TEXT_WIDTH_MAX, text);
-    Wording::new(value, &fit(value, &write.value.text)).line(stamp, &fit(stamp, text))
+    let has_room = !canvas.is_narrow && !is_low && canvas.text_width(plain, &long) <= CARD_TEXT_WIDTH_MAX - 12.0;
+    let stamp =
+        canvas.metrics.truncate(plain, CARD_TEXT_WIDTH_MAX, if is_count || has_room { &long } else { &write.stamp });
+    let value = canvas.metrics.truncate(large, CARD_TEXT_WIDTH_MAX, &write.value.text);
+    let (stacked, alone) = (Wording::new(large, &value).line(plain, &stamp), Wording::new(strong, &value));
+    let flat = alone.clone().then(plain, &[" · ", &stamp].concat());
+    if is_low && flat.size(canvas.metrics).x < 0.23 * canvas.width {
+        [flat, stacked, alone]
+    } else {
+        [stacked, flat, alone]
+    }
 }
 
 pub(super) const fn loss_words(write: &StampedWrite) -> &'static str {
@@ -105,7 +127,8 @@ pub(super) const fn loss_words(write: &StampedWrite) -> &'static str {
 }
 
 /// Draws the cards. The latest loss and the latest remark are spelled out.
-pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, cards: &[Card<'_>]) {
+pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView) {
+    let cards = &place_cards(canvas, trace, view);
     for card in cards {
         let hue = hue_class(card.write.value.hue);
         if let Some((bounds, _)) = &card.placed {
@@ -118,7 +141,7 @@ pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, cards: &[Card<'_>]) {
         let Some((bounds, wording)) = placed else { continue };
         let (from, to) = (point(bounds.left, bounds.top), point(bounds.right, bounds.bottom));
         canvas.rect(&[if write.is_lost { "tinted " } else { "solid " }, hue_class(write.value.hue)].concat(), from, to);
-        canvas.label(Label::of(wording.clone()).at(Anchor::middle(bounds.centre())).within(*bounds).required());
+        canvas.styled_text(Anchor::middle(bounds.centre()), wording);
         if write.is_lost {
             canvas.rect("harm absent", from, to);
         }
@@ -126,13 +149,21 @@ pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, cards: &[Card<'_>]) {
             has_loss = true;
             let label = Label::new(TextStyle::STRONG, &[loss_words(write), "lost"]).badge();
             let below = Anchor::start(point(from.x - 1.0, to.y + 1.0)).by_top();
-            canvas.label(label.at(below).around(*bounds).priority(Priority::High));
+            let below_right = Anchor::start(point(bounds.centre().x, to.y + 1.0)).by_top();
+            canvas.label(label.at(below).at(below_right).around(*bounds).priority(Priority::High));
         }
         if !write.remark.is_empty() && !has_remark {
             has_remark = true;
             let label = wrapping_label(canvas, TextStyle::STRONG.class("halo"), &write.remark);
-            let above = Anchor::start(point(from.x + 10.0, from.y - 4.0)).by_bottom();
-            canvas.label(label.max_width(100.0).at(above).around(*bounds).priority(Priority::High));
+            let above = Anchor::start(point(from.x + 10.0, from.y - 3.0)).by_bottom();
+            canvas.label(
+                label
+                    .max_width(100.0)
+                    .at(above)
+                    .at(Anchor::above(*bounds))
+                    .at(Anchor::below(*bounds))
+                    .priority(Priority::High),
+            );
         }
     }
 }

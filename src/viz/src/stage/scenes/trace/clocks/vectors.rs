@@ -18,19 +18,22 @@ pub(super) fn draw_pasts(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, writes
     let (mut areas, left) = (PathsByStyle::default(), trace.axis.left - LIFELINE_OVERSHOOT + 2.0);
     for write in writes.iter().rev() {
         let edge: Vec<_> = trace.rows.all.iter().map(|&(id, _)| trace.point(id, write.past[id.index()]?)).collect();
-        let mut label = wrapping_label(canvas, TextStyle::PLAIN, &[format!("{}’s past", write.value.text)]);
+        let mut widest = Point::default();
         for neighbours in edge.split(Option::is_none) {
             let (Some(Some(first)), Some(Some(last))) = (neighbours.first(), neighbours.last()) else { continue };
             let (top, bottom) = (first.y - PAST_PADDING.y, last.y + PAST_PADDING.y);
             let path = areas.path_for("causal-past", hue_class(write.value.hue)).move_to(left, top);
-            for at in [&point(first.x, top)].into_iter().chain(neighbours.iter().flatten()).chain([&point(last.x, bottom)]) {
+            for at in
+                [&point(first.x, top)].into_iter().chain(neighbours.iter().flatten()).chain([&point(last.x, bottom)])
+            {
                 path.line_to(at.x + PAST_PADDING.x, at.y);
             }
             path.line_to(left, bottom).push_relative("z");
-            let next = neighbours.get(1).copied().flatten().unwrap_or(*first);
-            label = label.at(Anchor::start(point(left + 3.0, first.y.midpoint(next.y))));
-            label = label.max_width((first.x.midpoint(next.x) - left - 4.0).max(36.0));
+            let between_rows = neighbours.windows(2).filter_map(|pair| Some(pair[0]?.lerp(pair[1]?, 0.5)));
+            widest = between_rows.fold(widest, |widest, at| if at.x > widest.x { at } else { widest });
         }
+        let label = wrapping_label(canvas, TextStyle::PLAIN, &[format!("{}’s past", write.value.text)]);
+        let label = label.at(Anchor::start(point(left + 2.0, widest.y))).max_width(widest.x - left + 2.0);
         canvas.label(label.priority(Priority::High));
     }
     canvas.add_markup(&areas.draw());

@@ -28,7 +28,8 @@ pub(super) fn offset_words(us: i64) -> (String, &'static str) {
 /// Draws the faces, and returns their right edge. If stamps don't use the clocks, only a wrong one has a face.
 pub(super) fn draw_faces(canvas: &mut SceneCanvas<'_>, are_used: bool) -> f32 {
     let (view, radius) = (canvas.view, canvas.desktop_or_phone(13.0, 11.0));
-    let x = view.nodes.iter().map(|node| canvas.process_area(node.id).bounds().right).fold(0.0, f32::max) + 6.0 + radius;
+    let x =
+        view.nodes.iter().map(|node| canvas.process_area(node.id).bounds().right).fold(0.0, f32::max) + 6.0 + radius;
     for node in &view.nodes {
         let face = Rect::around(point(x, canvas.process_area(node.id).at.y), radius, radius);
         if are_used || node.machine.clock_offset_us != 0 {
@@ -55,7 +56,10 @@ fn draw_face(canvas: &mut SceneCanvas<'_>, face: Rect, offset_us: i64, is_used: 
     } else if offset_us != 0 {
         let [from, to] = [offset_us.min(0), offset_us.max(0)].map(|us| towards(now + us, radius));
         let (r, is_large) = (Coord(radius), u8::from(offset_us.abs() > TURN_US / 2));
-        canvas.path(class, &format!("{}A{r} {r} 0 {is_large} 1 {} {}z", line_path(centre, from), Coord(to.x), Coord(to.y)));
+        canvas.path(
+            class,
+            &format!("{}A{r} {r} 0 {is_large} 1 {} {}z", line_path(centre, from), Coord(to.x), Coord(to.y)),
+        );
     }
     let mark = |nth: i64| line_path(towards(nth * TURN_US / 12, radius - 2.5), towards(nth * TURN_US / 12, radius));
     canvas.path("clock-ticks", &(0..12).map(mark).collect::<String>());
@@ -65,10 +69,11 @@ fn draw_face(canvas: &mut SceneCanvas<'_>, face: Rect, offset_us: i64, is_used: 
 }
 
 fn label_faults(canvas: &mut SceneCanvas<'_>, node: &NodeView, face: Rect, is_used: bool) {
+    let clearance = canvas.process_area(node.id).half_size.y.max(face.height() / 2.0 + 1.0);
     let places = |label: Label| {
         let side = quiet_side(node.id);
         [side, -side].into_iter().fold(label, |label, side| {
-            label.at(off_row(Anchor::start, point(face.left - 5.0, face.centre().y), side, face.height() / 2.0 + 2.0))
+            label.at(off_row(Anchor::start, point(face.left - 14.0, face.centre().y), side, clearance))
         })
     };
     if node.machine.clock_offset_us != 0 {
@@ -111,10 +116,17 @@ pub(super) fn draw_rulers(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view:
                     let figure = if (0..10_000).contains(&ms) { ms.to_string() } else { full };
                     let label = Label::new(TextStyle::FAINT.class("halo"), &[figure]).priority(Priority::Low);
                     let [middle, start] = [Anchor::middle, Anchor::start].map(|align| off_row(align, at, side, 12.0));
-                    canvas.label(label.at(middle).at(start).key(tick.cast_unsigned() << 8 | u64::from(id.0)));
+                    canvas.label(
+                        label
+                            .at(middle)
+                            .at(start)
+                            .at(off_row(Anchor::middle, at, side, 20.0))
+                            .key(tick.cast_unsigned() << 8 | u64::from(id.0)),
+                    );
                 }
             }
-            if let Some(at) = trace.point(id, setting.from).filter(|at| setting.step_us != 0 && at.x > trace.axis.left) {
+            if let Some(at) = trace.point(id, setting.from).filter(|at| setting.step_us != 0 && at.x > trace.axis.left)
+            {
                 draw_jump(canvas, at, side, setting.step_us);
             }
         }
@@ -128,8 +140,9 @@ fn ticks_in(setting: ClockSetting, (from, to): (Time, Time), tick_us: i64) -> co
 }
 
 fn draw_jump(canvas: &mut SceneCanvas<'_>, at: Point, side: f32, step_us: i64) {
-    canvas.line("strand is-fault", at, point(at.x, at.y + side * 20.0));
+    canvas.line("strand is-fault", at, point(at.x, at.y + side * 32.0));
+    let [before, after] = [-4.0, 4.0].map(|dx| point(at.x + dx, at.y));
     let step = [if step_us > 0 { "+" } else { "−" }, &offset_words(step_us).0].concat();
     let label = Label::new(TextStyle::FAULT.class("halo"), &[["clock ", &step].concat(), step]);
-    canvas.label(label.at(off_row(Anchor::end, at, side, 21.0)).at(off_row(Anchor::start, at, side, 21.0)));
+    canvas.label(label.at(off_row(Anchor::end, before, side, 21.0)).at(off_row(Anchor::start, after, side, 21.0)));
 }
