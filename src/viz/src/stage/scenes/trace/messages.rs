@@ -15,6 +15,8 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The number of messages, from the latest, that have words and can be pressed.
 const DETAILED_MESSAGES_MAX: usize = 48;
+/// Arrows that are closer than this share their words.
+const REPEAT_DISTANCE: f32 = 16.0;
 /// The distance between an arrow's ends and the lifelines.
 const CLEARANCE: f32 = 4.0;
 
@@ -50,12 +52,24 @@ impl Trace<'_> {
             }
         }
         arrows.draw(canvas);
+        let mut labelled: Vec<(Point, &[String])> = Vec::new();
+        let duplicated = ["duplicated".to_owned()];
         for (message, way, corners) in &detailed {
             draw_target(canvas, message, corners);
-            let is_first_copy = !detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
-            if is_first_copy && (self.axis.start..self.view.now).contains(&message.sent_at) {
-                let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
+            let is_copy = detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
+            let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
+            let words: &[String] = if is_copy { &duplicated } else { &message.content.words };
+            let is_repeated = labelled.iter().any(|(at, said)| *said == words && at.distance(middle) < REPEAT_DISTANCE);
+            if is_repeated || !(self.axis.start..self.view.now).contains(&message.sent_at) {
+                continue;
+            }
+            labelled.push((middle, words));
+            if !is_copy {
                 draw_content(canvas, message, from, middle);
+            } else if message.content.role != MessageRole::Response {
+                let mark = Rect::around(middle, 3.0, 9.0);
+                let label = Label::new(TextStyle::FAULT.class("halo"), words).at(Anchor::left_of(mark));
+                canvas.label(label.around(mark).priority(Priority::High));
             }
         }
     }
@@ -64,7 +78,8 @@ impl Trace<'_> {
         self.x_range(message.sent_at, message.ended_at())?;
         let (from, to) = (self.rows.y(message.from)?, self.rows.y(message.to)?);
         let (middle, clearance) = (self.rows.y_between(from, to), CLEARANCE.copysign(to - from));
-        let (from, to) = (from + clearance, to - clearance);
+        let ends_at_event = self.view.events.iter().any(|it| (it.process, it.at) == (message.to, message.arrives_at));
+        let (from, to) = (from + clearance, to - if ends_at_event { 2.0 * clearance } else { clearance });
         let held_at = message.sent_at + Span((message.latency().0 as f32 * (middle - from) / (to - from)) as u64);
         Some(Way([
             (message.sent_at, from),
@@ -103,7 +118,8 @@ impl Trace<'_> {
         if is_lost && end <= arrives_at {
             let short_by = if end == arrives_at { OUTAGE_HALF_WIDTH + 2.0 } else { 0.0 };
             let cross = tip.lerp(from, (short_by / (tip.y - from.y).abs().max(1.0)).min(1.0));
-            fault = Some((arrows.lost(canvas, hue, from, cross), "lost"));
+            // A loss at the receiver is explained by its outage.
+            fault = Some((arrows.lost(canvas, hue, from, cross), "lost")).filter(|_| end < arrives_at);
         } else {
             arrows.arrow(canvas, hue, from, tip);
         }
@@ -160,11 +176,14 @@ fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Poin
     let rise = (middle.y - from.y).abs().max(1.0);
     let gap = 4.0 + (12.0 * (middle.x - from.x) / rise).min(10.0);
     // A request's words stay near its sender, however many rows it crosses.
-    let near = if content.role == MessageRole::Response { 0.8 } else { (22.0 / rise).min(1.0) };
-    for at in [near, near / 2.0, 1.0, 1.4].map(|part| from.lerp(middle, part)) {
+    let is_near_sender = matches!(content.role, MessageRole::Request | MessageRole::Retry);
+    let parts = if is_near_sender { [22.0, 9.0, 36.0].map(|px| (px / rise).min(1.2)) } else { [0.8, 0.4, 1.3] };
+    for at in parts.map(|part| from.lerp(middle, part)) {
         label = label.at(Anchor::start(point(at.x + gap, at.y))).at(Anchor::end(point(at.x - gap, at.y)));
     }
+    // Among several clients' arrows on a phone, a long label would seem to belong to the next one.
+    let phone_width = if content.role == MessageRole::Request && canvas.view.clients.len() > 1 { 36.0 } else { 66.0 };
     if !content.words.is_empty() {
-        canvas.label(label.key(u64::from(message.id.0) << 32));
+        canvas.label(label.max_width(canvas.desktop_or_phone(140.0, phone_width)).key(u64::from(message.id.0) << 32));
     }
 }
