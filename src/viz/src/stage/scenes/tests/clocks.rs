@@ -6,7 +6,7 @@ use model::testing::{A, B, C, ms};
 use model::view::scene::SceneKind;
 use reactive_graph::prelude::*;
 use scene_data::clocks::{ClocksView, StampEvidence, format_reading};
-use sim::{Action, ClockChange, ProcessId};
+use sim::{Action, ClockChange, ProcessId, Span};
 
 use super::{DESK, draw_scene, lab, labs, render_scene_statistics, words};
 use crate::canvas::audit::audit;
@@ -158,6 +158,27 @@ fn every_kind_of_clock_stays_true_and_legible_after_faults() {
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_long_busy_run_of_up_to_eight_processes_draws_only_its_latest_part() {
+    for (replicas, kind) in [1, 5, 6].into_iter().flat_map(|count| KINDS.map(|kind| (count, kind))) {
+        let mut block = labs().find(|block| block.lab.id == LABS[0]).unwrap().clone();
+        let scenario = &mut block.lab.scenario;
+        scenario.nodes = (1..=replicas).map(|nth| format!("db{nth}")).collect();
+        scenario.script.clear();
+        for client in &mut scenario.clients {
+            client.linked_servers.clear();
+            client.op_interval = Some(Span::from_millis(70));
+        }
+        let state = start_lab_with_settings(&block, &[("clocks.stamp", kind)]);
+        state.seek(ms(3_000));
+        for frame in [DESK, Viewport::NARROW.with_layout(Layout::Illustrated, 324, 220)] {
+            let (scene, faults) = audit(|| draw_scene(&state, frame));
+            assert!(scene.is_some() == (replicas < 6) && faults.is_empty(), "{replicas} {kind}: {faults:?}");
+        }
+        assert!(replicas == 6 || view_at(&state, 3_000).trace.since > ms(0));
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Lamport counts at the ends of messages. Those on the chain between the last two writes stand out.
 
+use maud::html;
 use scene_data::clocks::{ClocksView, MessageCount};
 use scene_data::trace::TraceMessage;
 
@@ -14,6 +15,7 @@ const COUNTS_MAX: usize = 72;
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView, counts: &[MessageCount]) {
     let shown: Vec<_> =
         counts.iter().rev().filter(|count| count.is_on_chain || view.writes.len() < 2).take(COUNTS_MAX).collect();
+    canvas.add_to_key(html! { circle.solid.is-count r="8" {} }, "the counter, at each send and receive");
     for count in shown.into_iter().rev() {
         let message = view.trace.messages.iter().chain(&view.routine).find(|message| message.id == count.message);
         let text = count.count.to_string();
@@ -42,7 +44,7 @@ fn places(
     let arrived = trace.point(message.to, message.ended_at().unwrap_or(message.arrives_at).max(message.arrives_at))?;
     let (end, other, dx) = if count.is_arrival { (arrived, sent, -radius) } else { (sent, arrived, radius) };
     let is_client = if count.is_arrival { message.to } else { message.from }.index() >= view.replicas.len();
-    let dy = (radius + if is_client { 7.5 } else { 4.0 }).copysign(end.y - other.y);
+    let dy = (radius + if is_client { 7.5 } else { 4.5 }).copysign(end.y - other.y);
     let across = |dx: f32| point(end.x + dx, end.y + dy);
     let along = |distance: f32| end.lerp(other, (distance / (end.y - other.y).abs().max(1.0)).min(0.7));
     // A write sends several messages at once, so each carries its own count.

@@ -12,6 +12,8 @@ use crate::stage::timeline::path::PathsByStyle;
 /// The number of writes, from the latest, that can have a card.
 const CARDS_MAX: usize = 8;
 const CARD_TEXT_WIDTH_MAX: f32 = 112.0;
+/// The height below which a picture has smaller cards.
+const LOW_HEIGHT: f32 = 260.0;
 const DOT_RADIUS: f32 = 4.5;
 /// The thickness of a band, which `.tail` sets.
 const BAND_WIDTH: f32 = 4.0;
@@ -32,16 +34,18 @@ pub(super) fn draw_current(canvas: &mut SceneCanvas<'_>, view: &ClocksView, rows
     let can_stack = ys.windows(2).all(|pair| pair[1] - pair[0] > 2.0 * CELL_HEIGHT + 2.0);
     for (replica, &y) in view.replicas.iter().zip(&ys) {
         let values = replica.held.last().map_or(&[][..], |held| &held.1);
-        let is_shown = values.len() == 1 || (values.len() == 2 && can_stack);
-        let cells = Rect::around(
-            point(x, y),
-            width / 2.0,
-            CELL_HEIGHT / 2.0 * if is_shown { values.len() as f32 } else { 1.0 },
-        );
-        if is_shown {
-            for (nth, value) in values.iter().enumerate() {
-                let at = point(x, cells.top + CELL_HEIGHT * (nth as f32 + 0.5));
-                canvas.cell(hue_class(value.hue), Fill::Solid, at, width, &value.text);
+        let (columns, lines) = match values.len() {
+            2 if can_stack => (1, 2_u8),
+            2 => (2_u8, 1),
+            _ => (1, 1),
+        };
+        let cells = Rect::around(point(x, y), width / 2.0, CELL_HEIGHT / 2.0 * f32::from(lines));
+        if matches!(values.len(), 1 | 2) {
+            let each = width / f32::from(columns);
+            for (nth, value) in (0_u8..).zip(values) {
+                let [column, line] = [nth % columns, nth / columns].map(|place: u8| f32::from(place) + 0.5);
+                let at = point(cells.left + each * column, cells.top + CELL_HEIGHT * line);
+                canvas.cell(hue_class(value.hue), Fill::Solid, at, each, &value.text);
             }
         } else if values.is_empty() {
             canvas.cell("is-initial", Fill::Dashed, cells.centre(), width, "nothing");
@@ -106,7 +110,7 @@ fn place_cards<'a>(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &'a Cl
 fn card_wordings(canvas: &SceneCanvas<'_>, write: &StampedWrite, is_count: bool) -> [Wording; 3] {
     let [strong, plain] = [TextStyle::STRONG, TextStyle::PLAIN]
         .map(|style| if write.is_lost { style } else { style.class("on-solid").class(hue_class(write.value.hue)) });
-    let is_low = canvas.height < 260.0;
+    let is_low = canvas.height < LOW_HEIGHT;
     let large = strong.larger(if is_low { 0 } else { 3 });
     let long = ["stamp ", &write.stamp].concat();
     let has_room = !canvas.is_narrow && !is_low && canvas.text_width(plain, &long) <= CARD_TEXT_WIDTH_MAX - 12.0;
@@ -149,7 +153,9 @@ pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: 
             has_loss = true;
             let label = Label::new(TextStyle::STRONG, &[loss_words(write), "lost"]).badge();
             let below = Anchor::start(point(from.x - 1.0, to.y + 1.0)).by_top();
-            let below_right = Anchor::start(point(bounds.centre().x, to.y + 1.0)).by_top();
+            // In a low picture it has to pass the confirmation's tick on the next row.
+            let aside = Anchor::start(point(bounds.centre().x, to.y + 1.0)).by_top();
+            let below_right = if canvas.height < LOW_HEIGHT { aside } else { below };
             canvas.label(label.at(below).at(below_right).around(*bounds).priority(Priority::High));
         }
         if !write.remark.is_empty() && !has_remark {

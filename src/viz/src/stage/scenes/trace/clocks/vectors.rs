@@ -33,7 +33,9 @@ pub(super) fn draw_pasts(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, writes
             widest = between_rows.fold(widest, |widest, at| if at.x > widest.x { at } else { widest });
         }
         let label = wrapping_label(canvas, TextStyle::PLAIN, &[format!("{}’s past", write.value.text)]);
-        let label = label.at(Anchor::start(point(left + 2.0, widest.y))).max_width(widest.x - left + 2.0);
+        let label = label
+            .at(Anchor::start(point(left + 2.0, widest.y)))
+            .max_width(widest.x - left - canvas.desktop_or_phone(8.0, -2.0));
         canvas.label(label.priority(Priority::High));
     }
     canvas.add_markup(&areas.draw());

@@ -116,12 +116,15 @@ pub(super) fn draw_rulers(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view:
                     let figure = if (0..10_000).contains(&ms) { ms.to_string() } else { full };
                     let label = Label::new(TextStyle::FAINT.class("halo"), &[figure]).priority(Priority::Low);
                     let [middle, start] = [Anchor::middle, Anchor::start].map(|align| off_row(align, at, side, 12.0));
+                    // Where rows are close, a figure beyond a card would seem to belong to the next ruler.
+                    let has_room = trace.rows.all.iter().all(|row| !(1.0..70.0).contains(&(side * (row.1 - at.y))));
+                    let beyond_card = if has_room && at.x > trace.axis.left {
+                        off_row(Anchor::middle, at, side, 20.0)
+                    } else {
+                        middle
+                    };
                     canvas.label(
-                        label
-                            .at(middle)
-                            .at(start)
-                            .at(off_row(Anchor::middle, at, side, 20.0))
-                            .key(tick.cast_unsigned() << 8 | u64::from(id.0)),
+                        label.at(middle).at(start).at(beyond_card).key(tick.cast_unsigned() << 8 | u64::from(id.0)),
                     );
                 }
             }
