@@ -4,7 +4,6 @@ use scene_data::trace::TRACE_ROWS_MAX;
 use sim::{EventId, EventKind, MsgId, ProcessId, Trace};
 
 use super::Event;
-use super::writes::Write;
 use crate::{Clocks, Message, Note};
 
 /// For each process, its event at the edge of a write's past or future.
@@ -34,14 +33,14 @@ pub(super) fn handled_deliveries<'a>(trace: &'a Trace<Clocks>, events: &[&Event]
     handled.filter_map(|event| delivery_behind(trace, event)).collect()
 }
 
-fn frontier_at(write: &Write<'_>) -> Frontier {
+fn frontier_at(write: &Event) -> Frontier {
     let mut frontier = Frontier::default();
-    frontier[write.version.origin_replica.index()] = Some(write.event.id);
+    frontier[write.process.unwrap_or_default().index()] = Some(write.id);
     frontier
 }
 
 /// Returns each process's last event that happened before a write.
-pub(super) fn past(deliveries: &[Delivery<'_>], write: &Write<'_>) -> Frontier {
+pub(super) fn past(deliveries: &[Delivery<'_>], write: &Event) -> Frontier {
     let mut last = frontier_at(write);
     for delivery in deliveries.iter().rev() {
         if Some(delivery.delivered) <= last[delivery.to.index()] {
@@ -52,7 +51,7 @@ pub(super) fn past(deliveries: &[Delivery<'_>], write: &Write<'_>) -> Frontier {
 }
 
 /// Returns each process's first event that happened after a write.
-pub(super) fn future(deliveries: &[Delivery<'_>], write: &Write<'_>) -> Frontier {
+pub(super) fn future(deliveries: &[Delivery<'_>], write: &Event) -> Frontier {
     let mut first = frontier_at(write);
     for delivery in deliveries {
         if first[delivery.from.index()].is_some_and(|first| first <= delivery.sent) {

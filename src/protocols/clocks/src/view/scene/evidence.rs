@@ -61,7 +61,7 @@ pub(super) fn lead_and_limit(
 pub(super) fn counts(timeline: &Timeline<Clocks>, events: &[&Event], writes: &[Write<'_>]) -> Vec<MessageCount> {
     let deliveries = handled_deliveries(timeline.trace(), events);
     let [first, last] = match writes {
-        [earlier, later] => [future(&deliveries, earlier), past(&deliveries, later)],
+        [earlier, later] => [future(&deliveries, earlier.event), past(&deliveries, later.event)],
         _ => [Frontier::default(); 2],
     };
     let count = |event: &&Event| {
@@ -84,7 +84,7 @@ pub(super) fn vectors(timeline: &Timeline<Clocks>, events: &[&Event], writes: &[
     let deliveries = handled_deliveries(timeline.trace(), events);
     let vector = |write: &Write<'_>| {
         let Stamp::Vector(entries) = &write.version.stamp else { return None };
-        let past = past(&deliveries, write).map(|last| Some(timeline.trace().get(last?)?.at));
+        let past = past(&deliveries, write.event).map(|last| Some(timeline.trace().get(last?)?.at));
         let past = past[..entries.len()].to_vec();
         Some(WriteVector { value: written_value(write.version), entries: entries.to_vec(), past })
     };

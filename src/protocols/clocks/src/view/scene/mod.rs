@@ -10,7 +10,7 @@ use model::protocol_view::FiguresAndScenes;
 use model::view::scene::{SceneKind, SceneView};
 use model::words::Names;
 use scene_data::clocks::{ClocksView, ReplicaHistory, StampEvidence};
-use scene_data::trace::{TRACE_ROWS_MAX, TraceRow, recent_events};
+use scene_data::trace::{MessageFate, TRACE_ROWS_MAX, TraceRow, recent_events};
 use sim::{ProcessId, Protocol as _, Timeline};
 
 use self::writes::KeyHistory;
@@ -49,7 +49,7 @@ impl Clocks {
         };
         let counts = if let StampEvidence::Counts(counts) = &evidence { &counts[..] } else { &[] };
         routine.retain(|message| {
-            message.ended_at().is_none() || counts.iter().any(|it| it.is_on_chain && it.message == message.id)
+            message.fate == MessageFate::InFlight || counts.iter().any(|it| it.is_on_chain && it.message == message.id)
         });
         ClocksView { trace, routine, key: history.key.to_owned(), replicas, writes: history.stamped(), evidence }
     }

@@ -35,10 +35,10 @@ pub(super) fn draw<'a>(canvas: &mut SceneCanvas<'_>, trace: Trace<'a>, view: &Cl
     Trace { view: whole, rows, axis }
 }
 
-/// Returns the ends of a write that was forwarded into a cut. The cut's label explains it, so it needs no words.
+/// Returns the ends of a message that was sent into a cut. The cut's label explains it, so it needs no words.
 fn way_into_cut(trace: &Trace<'_>, message: &TraceMessage) -> Option<(Point, Point)> {
     let (at, link) = (message.sent_at, (message.from, message.to));
-    let is_blocked = (message.content.role, message.fate) == (MessageRole::OneWay, MessageFate::Lost(at))
+    let is_blocked = message.fate == MessageFate::Lost(at)
         && trace.view.cuts.iter().any(|cut| cut.link == link && cut.from <= at && cut.to.is_none_or(|to| at <= to));
     let from = trace.point(message.from, at).filter(|_| is_blocked)?;
     Some((from, point(from.x + 2.0, trace.rows.y_between(from.y, trace.rows.y(message.to)?))))
