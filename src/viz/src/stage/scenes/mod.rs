@@ -39,6 +39,7 @@ use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
 use scene_data::fan_out::{CallTreeView, PagesView};
 use scene_data::queue::QueueingView;
+use scene_data::clocks::ClocksView;
 use scene_data::trace::TraceView;
 use sim::Time;
 
@@ -71,6 +72,10 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         return Some(canvas.into_illustration());
     }
     let scene = &current_scene_data(state)?;
+    if let Some(view) = scene.get::<ClocksView>() {
+        trace::clocks::draw(&mut canvas, view);
+        return Some(canvas.into_illustration());
+    }
     if let Some(view) = scene.get::<TraceView>() {
         trace::requests::draw(&mut canvas, view);
         return Some(canvas.into_illustration());
@@ -129,6 +134,9 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
         && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
     let figures = super::figures::render_run_statistics(state);
     let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<ClocksView>) {
+        return trace::clocks::render_description(state, view);
+    }
     if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
         return trace::render_description(state, view);
     }

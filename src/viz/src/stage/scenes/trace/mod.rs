@@ -4,6 +4,7 @@
 
 mod axis;
 pub(super) mod call_tree;
+pub(super) mod clocks;
 mod description;
 mod events;
 pub(crate) mod marks;
