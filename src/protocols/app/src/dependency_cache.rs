@@ -39,7 +39,7 @@ pub(crate) enum Readiness {
 }
 
 /// The expiry of an answer that never expires.
-const FOREVER: Time = Time(u64::MAX);
+pub(crate) const FOREVER: Time = Time(u64::MAX);
 
 impl DependencyCache {
     /// Creates the cache for one kind of caller. The first dependency has the id `first`.

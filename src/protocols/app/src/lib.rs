@@ -24,7 +24,7 @@ use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
 use self::client::Browser;
-use self::dependency_cache::DependencyCache;
+use self::dependency_cache::{CachedDependency, DependencyCache};
 use self::disk::DiskState;
 use self::invariants::{InvariantMonitor, Violation};
 use self::message::Message;
@@ -111,10 +111,31 @@ impl App {
         ProcessId(self.database_id().0 + 1)
     }
 
+    fn dependency_ids(&self) -> impl Iterator<Item = ProcessId> {
+        (self.first_dependency().0..self.node_count).map(ProcessId)
+    }
+
+    /// Returns the services or the browsers that call a dependency.
+    fn callers_of(&self, dependency: ProcessId) -> impl Iterator<Item = ProcessId> {
+        (0..self.population()).map(ProcessId).filter(move |id| self.linked(*id, dependency))
+    }
+
     /// Returns the settings of the dependency with this id.
     #[must_use]
     pub fn dependency_config(&self, id: ProcessId) -> Option<&Dependency> {
         self.config.dependencies.get(usize::from(id.0.checked_sub(self.first_dependency().0)?))
+    }
+}
+
+impl Member {
+    /// Returns its cache entry for a dependency, if it calls that one.
+    fn cached(&self, dependency: ProcessId) -> Option<&CachedDependency> {
+        let cache = match self {
+            Self::Service(service) => &service.dependency_cache,
+            Self::Browser(browser) => &browser.dependency_cache,
+            Self::Database(_) | Self::Dependency(_) => return None,
+        };
+        cache.iter().find(|it| it.node == dependency)
     }
 }
 

@@ -1,5 +1,8 @@
 //! Read-only views of the application, and its protocol-specific explanations.
 
+mod completions;
+mod dependencies;
+mod pool;
 mod requests;
 mod state;
 mod why;
@@ -115,12 +118,7 @@ impl ProtocolView for App {
     fn server_caption(&self, id: ProcessId, world: &World<Self>) -> String {
         let everyone = sim::Protocol::population(self);
         let left = |who| {
-            let needs = match world.process(ProcessId(who))? {
-                Member::Service(service) => &service.dependency_cache,
-                Member::Browser(browser) => &browser.dependency_cache,
-                Member::Database(_) | Member::Dependency(_) => return None,
-            };
-            let until = needs.iter().find(|need| need.node == id)?.valid_until?;
+            let until = world.process(ProcessId(who))?.cached(id)?.valid_until?;
             Some(until.since(world.clock(ProcessId(who))).0.div_ceil(1_000_000))
         };
         match (self.dependency_config(id), world.process(id)) {
@@ -145,6 +143,8 @@ impl FiguresAndScenes<Self> for App {
             SceneKind::Trace if self.config.dependencies.is_empty() => {
                 requests::view(self, names, timeline).map(SceneView::other)
             }
+            SceneKind::Trace => dependencies::view(timeline).map(SceneView::other),
+            SceneKind::Queue => pool::view(timeline).map(SceneView::other),
             _ => None,
         }
     }

@@ -11,6 +11,7 @@ use registry::{Run, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
+use super::hidden_servers::reveal_hidden_servers;
 use super::snapshot::{Snapshot, SnapshotRequest};
 use super::state::{LabState, Selection};
 
@@ -66,8 +67,8 @@ impl LabState {
             now > drawn + Span(drawn.0 / LANES_LAG_DIVISOR)
                 || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
         });
-        // A trace's arrows and waits grow between events.
-        if happened || outdated || self.lesson_text.stake.picture == Some(Drawing::Trace) {
+        // A trace's arrows and waits grow between events, and the requests in a queue age.
+        if happened || outdated || matches!(self.lesson_text.stake.picture, Some(Drawing::Trace | Drawing::Queue)) {
             self.update_snapshot(true, true);
         }
         self.pause_if_run_ended();
@@ -122,6 +123,7 @@ impl LabState {
             });
         }
         snapshot.mark_databases(&self.lesson_text.stake.databases);
+        reveal_hidden_servers(&mut snapshot.view, &self.lesson_text.stake, &self.lab().scenario);
         if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
             self.record_scenario();
         }

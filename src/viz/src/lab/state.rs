@@ -19,6 +19,7 @@ use sim::{EventId, ProcessId, Time};
 use super::attempt::ChallengeAttempt;
 use super::comparison::Comparison;
 use super::extensions::Extensions;
+use super::hidden_servers::reveal_hidden_servers;
 use super::minimize::SolutionMinimizer;
 use super::scenario::CurrentScenario;
 use super::sheet::Sheet;
@@ -175,6 +176,7 @@ impl LabState {
     pub fn set_lesson_text(&mut self, text: Telling) {
         if let Some(snapshot) = Arc::get_mut(&mut self.snapshot.write_untracked()) {
             snapshot.mark_databases(&text.stake.databases);
+            reveal_hidden_servers(&mut snapshot.view, &text.stake, &self.lab().scenario);
         }
         self.lesson_text = text;
     }
@@ -267,7 +269,9 @@ impl LabState {
         if let Some((_, whole)) = known.as_ref().filter(|(of, _)| Arc::ptr_eq(of, &snapshot)) {
             return Arc::clone(whole);
         }
-        let whole = Arc::new(snapshot.with_view(self.with_run(|run| run.view())));
+        let mut view = self.with_run(|run| run.view());
+        reveal_hidden_servers(&mut view, &self.lesson_text.stake, &self.lab().scenario);
+        let whole = Arc::new(snapshot.with_view(view));
         *known = Some((snapshot, Arc::clone(&whole)));
         whole
     }

@@ -24,6 +24,9 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
         return html! {};
     }
     let (now, names) = (state.business_impact(), process_names(&snapshot.view));
+    if are_tallies_in_scene(state) {
+        return html! { p.vh { (business_impact_text(stake, &now, &names)) } };
+    }
     let worth = units_per_tally_mark(
         now.outcome_counts.iter().map(|one| one.succeeded.max(one.refused_or_failed + one.timed_out)),
     );
@@ -65,6 +68,17 @@ const TALLY_MARKS_MAX: u32 = 100;
 const TALLY_HEIGHT: f32 = 14.0;
 const REFUSAL_SLANT: f32 = 3.0;
 
+/// Whether the scene draws the tallies in place of the strip. The scenes of an application with dependencies do.
+pub(super) fn are_tallies_in_scene(state: &LabState) -> bool {
+    let stake = &state.lesson_text.stake;
+    matches!(stake.picture, Some(Drawing::Queue | Drawing::Trace))
+        && (1..=TALLIES_MAX).contains(&stake.tallies.len())
+        && stake.shelf.is_none()
+        && stake.ledger.is_none()
+        && state.snapshot.get().view.nodes.iter().any(|node| node.is_hidden_while_healthy)
+        && state.judged_period().is_none()
+}
+
 /// Returns the power of ten that one mark must represent for every count to fit.
 fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
     let most = counts.max().unwrap_or(0);
@@ -76,7 +90,7 @@ fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
 }
 
 /// Labels the requests that didn't succeed. The lesson's words are for refusals, and a timeout isn't one.
-fn unsuccessful_label(words: &Tally, one: OutcomeCounts) -> &str {
+pub(super) fn unsuccessful_label(words: &Tally, one: OutcomeCounts) -> &str {
     match (one.refused_or_failed, one.timed_out) {
         (_, 0) => &words.refused,
         (0, _) => "No answer",
@@ -394,9 +408,9 @@ mod tests {
     #[test]
     fn a_tally_can_leave_out_the_healthy_start() {
         let state = crate::lab::fixture::course_lab("slow");
-        state.seek(model::testing::ms(20_000));
-        let pages = state.business_impact().outcome_counts[1];
+        state.seek(model::testing::ms(20_200));
+        let pages = state.business_impact().outcome_counts[0];
         let percent = 100 * pages.succeeded / (pages.succeeded + pages.refused_or_failed);
-        assert!((15..=25).contains(&percent), "the lesson's answer is about 20%, not {percent}%");
+        assert!((13..=17).contains(&percent), "the lesson's answer is about 15%, not {percent}%");
     }
 }

@@ -42,12 +42,12 @@ pub struct PendingRequest {
     /// The connection it holds; meaningless while it is queued.
     pub connection: u32,
     pub op_id: OpId,
-    attempt: u32,
+    pub attempt: u32,
     key: Option<IdempotencyKey>,
     /// The start of the current wait.
-    since: Time,
+    pub since: Time,
     /// The deadline of the current wait.
-    deadline: Time,
+    pub deadline: Time,
 }
 
 /// The thing a request is waiting for.

@@ -18,12 +18,14 @@ mod machines;
 mod members;
 mod merge;
 mod pipeline;
+mod pool;
 mod program;
 mod queue;
 pub(crate) mod replicas;
 pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
+mod tallies;
 #[cfg(test)]
 mod tests;
 mod topic;
@@ -37,6 +39,8 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::dependencies::DependenciesView;
+use scene_data::pool::PoolView;
 use scene_data::queue::QueueingView;
 use scene_data::trace::TraceView;
 use sim::Time;
@@ -82,6 +86,8 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
             MapLayout::Fan => fan::draw(&mut canvas, view),
             MapLayout::Fleet => fleet::draw(&mut canvas, view),
         },
+        scene if scene.get::<PoolView>().is_some() => pool::draw(&mut canvas, scene.get()?),
+        scene if scene.get::<DependenciesView>().is_some() => trace::dependencies::draw(&mut canvas, scene.get()?),
         SceneView::Watchers(view) => watchers::draw(&mut canvas, view),
         SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
         SceneView::Sites(view) => sites::draw(&mut canvas, view),
@@ -118,6 +124,14 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
     if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
         return trace::render_description(state, view);
+    }
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<DependenciesView>) {
+        return trace::dependencies::render_description(state, view);
+    }
+    if state.lesson_text.stake.picture == Some(Drawing::Queue)
+        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<PoolView>)
+    {
+        return pool::render_description(state, view);
     }
     if is_repeated {
         html! { div.vh { (figures) } }

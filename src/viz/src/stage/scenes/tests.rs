@@ -1,5 +1,6 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
+mod dependencies;
 mod failed_steps;
 mod infrastructure;
 mod legibility;
@@ -258,6 +259,9 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
                 let kind = state.lesson_text.stake.scene();
                 let may_omit = matches!(kind, Some(SceneKind::Sites | SceneKind::Keys | SceneKind::Commit));
                 let mut bodies = drawn.arrangement.bodies;
+                for hidden in state.snapshot.get().view.nodes.iter().rev().filter(|node| node.hidden && !may_omit) {
+                    assert_eq!(bodies.remove(hidden.id.index()), ProcessArea::default(), "{what}");
+                }
                 bodies.retain(|body| !may_omit || *body != ProcessArea::default());
                 assert!(!bodies.is_empty(), "{what}");
                 for ProcessArea { at, half_size: half } in bodies {

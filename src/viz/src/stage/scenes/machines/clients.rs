@@ -16,6 +16,10 @@ pub(in crate::stage::scenes) const GROUP_HALF_SIZE: Point = point(17.0, PERSON_H
 impl SceneCanvas<'_> {
     /// Whether a client stands for many people: it sends requests by itself, or its script sends several at once.
     pub(in crate::stage::scenes) fn is_crowd(&self, id: ProcessId) -> bool {
+        // A trace shows each of a named person's requests.
+        if self.arrangement.is_trace && self.state.lesson_text.stake.people.name_of(id).is_some() {
+            return false;
+        }
         let scenario = &self.state.lab().scenario;
         let sends_several = |action: &Action<Op>| matches!(action, Action::Request { to, op: Op::Take { count: 2.., .. } } if *to == sim::Target::from(id));
         scenario.clients.get(id.index() - self.view.nodes.len()).is_some_and(|it| it.op_interval.is_some())

@@ -102,7 +102,7 @@ impl Marks {
 }
 
 /// Adds a kind of request to the key.
-pub(super) fn explain(canvas: &mut SceneCanvas<'_>, request: Request, words: &str) {
+pub(in crate::stage::scenes) fn explain(canvas: &mut SceneCanvas<'_>, request: Request, words: &str) {
     let mut marks = Marks::new(6.5);
     marks.request(point(0.0, 0.0), request);
     canvas.add_to_key(marks.markup(), words);

@@ -17,7 +17,7 @@ use sim::Span;
 
 pub(super) use self::figures::describe;
 use self::layout::{Detail, ROW_HEIGHT_MIN, margins, row_count};
-pub(super) use self::marks::Marks;
+pub(super) use self::marks::{Marks, explain};
 pub(super) use self::slots::Slots;
 pub(super) use self::streams::draw_bounce;
 pub(super) use self::tube::Tube;

@@ -3,6 +3,7 @@
 //! A picture places its [`Rows`], chooses a [`TimeAxis`], and draws the layers of a [`Trace`] that it needs.
 
 mod axis;
+pub(super) mod dependencies;
 mod description;
 mod events;
 pub(crate) mod marks;

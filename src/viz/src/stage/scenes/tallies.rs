@@ -1,0 +1,79 @@
+//! A lesson's tallies as figures along the bottom of a scene.
+
+use core::cell::RefCell;
+
+use model::headline::format_span;
+use model::view::OutcomeCounts;
+use scene_data::trace::RowOutcome;
+use sim::Time;
+
+use super::scene_canvas::SceneCanvas;
+use super::trace::outcomes::{FOOTER_HEIGHT, draw_footer};
+use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
+use crate::stage::stakes::{are_tallies_in_scene, unsuccessful_label};
+
+const SHARES_HEIGHT: f32 = 42.0;
+
+/// The tallies, with the number of requests that had ended when they were counted.
+#[derive(Default)]
+struct KnownCounts(Option<(u32, Vec<OutcomeCounts>)>);
+
+/// Returns the height that the tallies need.
+pub(super) fn height(canvas: &SceneCanvas<'_>) -> f32 {
+    match canvas.state.lesson_text.stake.tallies.len() {
+        _ if !are_tallies_in_scene(canvas.state) => 0.0,
+        1 => FOOTER_HEIGHT,
+        _ => SHARES_HEIGHT,
+    }
+}
+
+/// Counting reads every request of the run, so playback does it only after one has ended.
+fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
+    let ended: u32 = canvas.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum();
+    let known = canvas.state.extensions.get_or_default::<RefCell<KnownCounts>>();
+    let kept = known.take().0.filter(|(then, _)| *then == ended && canvas.state.is_playback_update.get());
+    let counts = kept.map_or_else(|| canvas.state.business_impact().outcome_counts, |(_, counts)| counts);
+    known.replace(KnownCounts(Some((ended, counts.clone()))));
+    counts
+}
+
+/// Draws one tally as two counts, or two tallies as shares to the right of `left`, the first one large.
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
+    if !are_tallies_in_scene(canvas.state) {
+        return;
+    }
+    let (stake, counts) = (&canvas.state.lesson_text.stake, counts(canvas));
+    if let ([words], [count]) = (&stake.tallies[..], &counts[..]) {
+        let failed = count.refused_or_failed + count.timed_out;
+        let outcome = |title: &str, count: u32, is_harm| RowOutcome {
+            title: title.replace('*', ""),
+            figure: count.to_string(),
+            is_harm,
+        };
+        let refused = outcome(unsuccessful_label(words, *count), failed, failed > 0);
+        return draw_footer(canvas, &[outcome(&words.accepted, count.succeeded, false), refused]);
+    }
+    let since = stake.tally_since.map(|at| format!(" since {}", format_span(at.since(Time::ZERO)))).unwrap_or_default();
+    let (width, y) = ((canvas.width - left) / 2.0, canvas.height - 7.0);
+    for (nth, (words, count)) in stake.tallies.iter().zip(counts).enumerate() {
+        let x = left + width * nth as f32;
+        let all = count.succeeded + count.refused_or_failed + count.timed_out;
+        let Some(percent) = (100 * count.succeeded + all / 2).checked_div(all) else { continue };
+        let style = if nth > 0 {
+            TextStyle::STRONG
+        } else {
+            TextStyle::TOTAL.class(if count.succeeded < all { "is-fault" } else { "" })
+        };
+        let share = Wording::new(style, &format!("{percent}%"));
+        let label =
+            Label::of(share.clone().then(TextStyle::MUTED, &format!("\u{a0} {} of {all}", count.succeeded))).or(share);
+        canvas.label(label.at(Anchor::start(point(x, y - 7.0)).by_bottom()).max_width(width - 6.0).required());
+        let title = words.accepted.replace('*', "");
+        canvas.fitted_text(
+            TextStyle::PLAIN,
+            Anchor::start(point(x, y)),
+            width - 4.0,
+            &[format!("{title}{since}"), title],
+        );
+    }
+}

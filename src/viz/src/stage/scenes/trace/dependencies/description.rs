@@ -1,0 +1,42 @@
+//! The trace of dependencies in words, for screen readers.
+
+use maud::{Markup, html};
+use reactive_graph::prelude::*;
+use scene_data::dependencies::DependenciesView;
+use sim::ProcessId;
+
+use super::failures::cause_wordings;
+use super::lanes::{cache_wordings, fault_wordings};
+use crate::lab::state::LabState;
+use crate::stage::scenes::trace;
+use crate::stage::words::process_names;
+
+/// The most periods of one kind that are listed.
+const PERIODS_MAX: usize = 8;
+
+fn latest<T>(periods: &[T]) -> &[T] {
+    &periods[periods.len().saturating_sub(PERIODS_MAX)..]
+}
+
+pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &DependenciesView) -> Markup {
+    let names = process_names(&state.snapshot.get().view);
+    let name = |id: ProcessId| names[id.index()].clone();
+    let period = |from, to| format!("From {} to {}", state.format_time(from), state.format_time(to));
+    html! {
+        ul.vh {
+            @for history in &view.dependencies {
+                li {
+                    "Answers from " (name(history.process)) " are " (cache_wordings(history)[0]) "."
+                    @for span in latest(&history.faults) { " " (period(span.from, span.to)) " it is " (fault_wordings(span)[0]) "." }
+                }
+            }
+            @for stall in latest(&view.stalled_starts) {
+                li { (period(stall.from, stall.to.unwrap_or(view.trace.now))) ", " (name(stall.service)) " can’t start without " (name(stall.dependency)) "." }
+            }
+            @for failure in latest(&view.failures) {
+                li { (period(failure.from, failure.to)) " requests fail (" (cause_wordings(failure.cause, &name)[0]) ")." }
+            }
+        }
+        (trace::render_description(state, &view.trace))
+    }
+}
