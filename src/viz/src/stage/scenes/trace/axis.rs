@@ -14,7 +14,7 @@ pub(in crate::stage::scenes) const AXIS_HEIGHT: f32 = 17.0;
 /// The least width of a message's trip.
 const HOP_WIDTH_MIN: f32 = 4.0;
 /// The factors by which an axis zooms out when a run outgrows it. After the last, it leaves out the start.
-const ZOOM_STEPS: [f32; 4] = [1.0, 1.25, 1.6, 2.0];
+const ZOOM_STEPS: [f32; 5] = [1.0, 1.25, 1.6, 2.0, 2.6];
 
 /// Maps times to x.
 pub(in crate::stage::scenes) struct TimeAxis {
@@ -49,6 +49,13 @@ impl Stretches {
             if message.delay > Span::ZERO && released_at <= message.ended_at().unwrap_or(view.now) {
                 add(released_at, Span(trip.0 / 2));
             }
+            // It has to be seen whether a delayed message came before or after its receiver gave up.
+            if message.delay > Span::ZERO {
+                let on_its_way = message.sent_at..=message.ended_at().unwrap_or(view.now);
+                for event in view.events.iter().filter(|it| it.process == message.to && on_its_way.contains(&it.at)) {
+                    add(event.at, Span::ZERO);
+                }
+            }
             if let Some(at) = message.ended_at() {
                 add(at, Span::ZERO);
             }
@@ -56,8 +63,8 @@ impl Stretches {
         for from in view.spans.iter().map(|span| span.from).chain(view.cuts.iter().map(|cut| cut.from)) {
             add(from, Span::ZERO);
         }
-        if let Some(first) = view.events.first() {
-            add(first.at, Span::ZERO);
+        if let Some(first) = view.events.first().filter(|it| all.busy.first().is_none_or(|busy| it.at < busy.0)) {
+            all.add(first.at, first.at);
         }
         all
     }
