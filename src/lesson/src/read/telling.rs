@@ -175,7 +175,10 @@ impl Reader<'_, '_, '_> {
                 has_scene(),
                 "the protocol `app`, `clocks` or `load`, with few enough machines and clients for a row each",
             ),
-            Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
+            Drawing::Queue => (
+                has_scene(),
+                "the protocol `load`, or `app` with one service, up to three dependencies and up to seven clients",
+            ),
             Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
             Drawing::Members => (
                 self.scenario.protocol.name() == "raft" && self.scenario.nodes.len() <= model::view::REPLICAS_MAX,

@@ -411,7 +411,7 @@ mod tests {
     #[test]
     fn a_tally_can_leave_out_the_healthy_start() {
         let state = crate::lab::fixture::course_lab("slow");
-        state.seek(model::testing::ms(20_200));
+        state.seek(model::testing::ms(20_900));
         let pages = state.business_impact().outcome_counts[0];
         let percent = 100 * pages.succeeded / (pages.succeeded + pages.refused_or_failed);
         assert!((13..=17).contains(&percent), "the lesson's answer is about 15%, not {percent}%");

@@ -20,7 +20,7 @@ pub(super) fn trouble_wordings(dependency: &DependencyState) -> Option<[String; 
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect, has_pool: bool) {
     let count = view.dependencies.len() as f32;
-    let (radius, pitch) = ((0.34 * area.height() / count.sqrt()).clamp(17.0, 42.0), area.width() / count);
+    let (radius, pitch) = ((0.34 * area.height() / count.sqrt()).clamp(17.0, canvas.desktop_or_phone(42.0, 28.0)), area.width() / count);
     let service = canvas.process_area(view.service).bounds();
     for (nth, dependency) in view.dependencies.iter().enumerate() {
         let id = dependency.process;
@@ -28,8 +28,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect, ha
             continue;
         }
         let half_size = point(canvas.ring_half_width(id, radius).min(pitch / 2.0 - 4.0), radius);
-        let x = (area.left + pitch * (nth as f32 + 1.0) - half_size.x - 4.0)
-            .min(service.right + if has_pool { 40.0 } else { 20.0 } * count * count);
+        let mut x = area.left + pitch * (nth as f32 + 1.0) - half_size.x - 4.0;
+        if view.dependencies.len() == 1 {
+            x = x.min(service.right + if has_pool { 40.0 } else { 20.0 });
+        }
         let body = ProcessArea { at: point(x, radius + 3.0), half_size };
         draw_machine(canvas, dependency, body, has_pool);
         for caller in canvas.clients_of(id) {
@@ -81,7 +83,7 @@ fn draw_waiting(canvas: &mut SceneCanvas<'_>, view: &PoolView, id: ProcessId, fr
     let kind = if waiting().all(|request| request.is_read == first.is_read) { noun(first.is_read) } else { "request" };
     let words = format!("{} waiting", count_with_noun(waiting().count() as u64, kind));
     let label = Label::new(TextStyle::STRONG.class("halo"), &[&words, "waiting"]);
-    let [upper, lower] = [0.7, 0.4].map(|part| Rect::around(from.lerp(to, part), 7.0, 0.0));
+    let [upper, lower] = [0.7, 0.4].map(|part| Rect::around(from.lerp(to, part), 11.0, 0.0));
     let label = label.at(Anchor::left_of(upper)).at(Anchor::left_of(lower)).at(Anchor::right_of(lower));
     canvas.label(label.at(Anchor::end(point(from.x - 2.0, from.y + 1.0)).by_bottom()).priority(Priority::High));
 }

@@ -1,5 +1,6 @@
 //! An application's scenes: the pool, and the trace of dependencies.
 
+use lesson::lab::Drawing;
 use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::Verdict;
@@ -29,7 +30,7 @@ fn an_answer_shows_cause_and_consequence_at_every_size_and_an_opening_does_not()
         ("one-server", &["auth is down", "turned away", "after 0.5 s"][..]),
         ("three-clocks", &["expires", "hidden by"]),
         ("restart", &["loses its cache", "can’t start", "fail for 16 s"]),
-        ("slow", &["auth is slow", "waiting", "%"]),
+        ("slow", &["auth is slow", "2 orders waiting", "15%"]),
     ] {
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
         let opening = words(&state, block.opening().poster.0 / 1_000);
@@ -153,5 +154,37 @@ fn after_any_faults_the_caches_and_orders_are_those_of_the_run() {
             state.playing.set(false);
         }
         assert_eq!(trace(&state).trace.since > Time::ZERO, is_busy);
+    }
+}
+
+#[test]
+fn a_hosts_lab_is_legible_at_the_limits_and_has_no_scene_past_them() {
+    for (picture, nodes, dependencies, clients, fits) in [
+        (Drawing::Queue, "'S'", 3, 7, true),
+        (Drawing::Queue, "'S'", 3, 2, true),
+        (Drawing::Queue, "'S'", 0, 0, true),
+        (Drawing::Queue, "'S'", 1, 8, false),
+        (Drawing::Queue, "'S', 'T'", 1, 1, false),
+        (Drawing::Trace, "'S'", 5, 20, true),
+        (Drawing::Trace, "'S', 'T'", 1, 0, true),
+        (Drawing::Trace, "'S'", 6, 1, false),
+    ] {
+        let list = |count: u8, item: &dyn Fn(u8) -> String| (0..count).map(item).collect::<Vec<_>>().join(", ");
+        let text = format!(
+            "id = 'a'\ntitle = 'A'\ncaption = 'A.'\nprotocol = 'app'\nnodes = [{nodes}, 'D']\nclients = [{}]\n\
+             app = {{ dependency = [{}] }}\nat = [{}]",
+            list(clients, &|nth| format!("{{ name = 'c{nth}', write_every = '300ms' }}")),
+            list(dependencies, &|nth| format!("{{ name = 'dep{nth}', used = 'each request', cached = '2s' }}")),
+            list(dependencies, &|nth| format!("{{ time = '1s', do = {{ crash = 'dep{nth}' }} }}")),
+        );
+        let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+        let run = lab.start();
+        let mut state = LabState::new(lab, run);
+        state.lesson_text.stake.picture = Some(picture);
+        state.seek(ms(6_000));
+        assert_eq!(draw_scene(&state, DESK).is_some(), fits, "{text}");
+        if fits {
+            assert_legible(&state, &[]);
+        }
     }
 }

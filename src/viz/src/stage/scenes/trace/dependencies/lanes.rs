@@ -48,6 +48,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, tr
             _ => ("tinted t0", TextStyle::PLAIN),
         };
         draw_box(canvas, class, bounds, Label::new(style, &fault_wordings(span)));
+        if span.effect == FaultEffect::Failure && bounds.width() < canvas.text_width(style, span.fault.word()) + 2.0 {
+            canvas.label(Label::new(TextStyle::FAULT, &[span.fault.word()]).at(Anchor::right_of(bounds)));
+        }
     }
     let is_exposed = |answer: &&CachedAnswer| {
         let is_over = answer.lost_by.is_some() || answer.to == answer.expires_at;

@@ -15,7 +15,7 @@ use crate::canvas::{Label, Rect, Scale, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::tallies;
 
-/// The least height of a dependency's row.
+/// The least height at which a dependency's row holds two lines of words.
 const LANE_HEIGHT_MIN: f32 = 27.5;
 /// The height of a line of words between rows.
 const LINE_HEIGHT: f32 = 17.0;
@@ -38,7 +38,9 @@ impl Layout {
     /// Gives each row its least height, and then spends the rest in order of importance.
     fn new(canvas: &SceneCanvas<'_>, view: &DependenciesView) -> Self {
         let (lanes, rows) = (view.dependencies.len() as f32, view.trace.rows.len() as f32);
-        let mut spare = canvas.height - AXIS_HEIGHT - lanes * LANE_HEIGHT_MIN - (rows - lanes) * ROW_PITCH_MIN;
+        let room = canvas.height - AXIS_HEIGHT - (rows - lanes) * ROW_PITCH_MIN;
+        let least_lane = LANE_HEIGHT_MIN.min(room / lanes);
+        let mut spare = room - lanes * least_lane;
         let [durations, causes, lane_extra, footer] = [LINE_HEIGHT, LINE_HEIGHT, 8.0 * lanes, tallies::height(canvas)]
             .map(|wanted| {
                 let given = if spare >= wanted { wanted } else { 0.0 };
@@ -46,7 +48,7 @@ impl Layout {
                 given
             });
         let share = (spare / (rows + 3.0 * lanes)).min(18.0);
-        let lane_height = LANE_HEIGHT_MIN + lane_extra / lanes + 4.0 * share;
+        let lane_height = least_lane + lane_extra / lanes + 4.0 * share;
         let (mut ys, mut y, mut clients_top) = (Vec::new(), (spare - share * (rows + 3.0 * lanes)) / 2.0, 0.0);
         for nth in 0..view.trace.rows.len() {
             let height = if nth < view.dependencies.len() { lane_height } else { ROW_PITCH_MIN + share };
