@@ -20,7 +20,8 @@ pub(super) fn trouble_wordings(dependency: &DependencyState) -> Option<[String; 
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect, has_pool: bool) {
     let count = view.dependencies.len() as f32;
-    let (radius, pitch) = ((0.34 * area.height() / count.sqrt()).clamp(17.0, canvas.desktop_or_phone(42.0, 28.0)), area.width() / count);
+    let (radius, pitch) =
+        ((0.34 * area.height() / count.sqrt()).clamp(17.0, canvas.desktop_or_phone(42.0, 28.0)), area.width() / count);
     let service = canvas.process_area(view.service).bounds();
     for (nth, dependency) in view.dependencies.iter().enumerate() {
         let id = dependency.process;
