@@ -2,6 +2,8 @@
 
 pub mod clocks;
 pub mod curve;
+pub mod dependencies;
 pub mod fan_out;
+pub mod pool;
 pub mod queue;
 pub mod trace;

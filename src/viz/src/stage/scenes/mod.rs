@@ -18,12 +18,14 @@ mod machines;
 mod members;
 mod merge;
 mod pipeline;
+mod pool;
 mod program;
 mod queue;
 pub(crate) mod replicas;
 pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
+mod tallies;
 #[cfg(test)]
 mod tests;
 mod topic;
@@ -40,6 +42,9 @@ use reactive_graph::prelude::*;
 use scene_data::fan_out::{CallTreeView, PagesView};
 use scene_data::queue::QueueingView;
 use scene_data::clocks::ClocksView;
+use scene_data::dependencies::DependenciesView;
+use scene_data::pool::PoolView;
+use scene_data::queue::QueueingView;
 use scene_data::trace::TraceView;
 use sim::Time;
 
@@ -97,6 +102,8 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
             MapLayout::Fan => fan::draw(&mut canvas, view),
             MapLayout::Fleet => fleet::draw(&mut canvas, view),
         },
+        scene if scene.get::<PoolView>().is_some() => pool::draw(&mut canvas, scene.get()?),
+        scene if scene.get::<DependenciesView>().is_some() => trace::dependencies::draw(&mut canvas, scene.get()?),
         SceneView::Watchers(view) => watchers::draw(&mut canvas, view),
         SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
         SceneView::Sites(view) => sites::draw(&mut canvas, view),
@@ -145,6 +152,13 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     }
     if let Some(view) = trace.as_ref().and_then(SceneView::get::<CallTreeView>) {
         return trace::call_tree::render_description(state, view);
+    if let Some(view) = trace.as_ref().and_then(SceneView::get::<DependenciesView>) {
+        return trace::dependencies::render_description(state, view);
+    }
+    if state.lesson_text.stake.picture == Some(Drawing::Queue)
+        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<PoolView>)
+    {
+        return pool::render_description(state, view);
     }
     if is_repeated {
         html! { div.vh { (figures) } }

@@ -5,6 +5,7 @@
 mod axis;
 pub(super) mod call_tree;
 pub(super) mod clocks;
+pub(super) mod dependencies;
 mod description;
 mod events;
 pub(crate) mod marks;
