@@ -48,6 +48,7 @@ for (const form of [...document.querySelectorAll('.predict[id]')].reverse()) {
     if (form.dataset.state) return;
     progress.put('predicted', stable(form.id), choice);
     settle(choice);
+    form.dispatchEvent(new Event('settled'));
   };
   // Where the text stops, it says why. On a phone the lab stands between the question and that place.
   const readOn = document.createElement('button');

@@ -20,6 +20,8 @@ pub struct Telling {
     pub stake: Stake,
     /// The aim of *Attack it*.
     pub attack: Attack,
+    /// The moment that answers the first question about the lab. Until then, its picture holds back any theory.
+    pub answered: Option<Time>,
 }
 
 /// The aim of a lab's *Attack it* button.

@@ -186,10 +186,11 @@ impl<'a> Reader<'a, '_, '_> {
             })
         };
         let (point, leaves_out) = (html(built.point), html(built.leaves_out));
-        let (telling, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
+        let (mut telling, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
         let asked =
             self.predicts.iter().filter(|(spec, ..)| spec.lab.as_ref().is_some_and(|id| *id.get_ref() == lab.id));
         let answered = asked.filter_map(|(spec, ..)| Some(Time(spec.at.as_ref()?.get_ref().0.0))).min();
+        telling.answered = answered;
         let mut block = LabBlock {
             answered,
             lab,

@@ -56,7 +56,7 @@ impl Told {
         let mut reader = Reader { toml, scenario, problems };
         let says = reader.says(&self.says);
         let lines = self.says.iter().map(|said| toml.line(&said.text.span())).collect();
-        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone() }, lines)
+        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone(), answered: None }, lines)
     }
 }
 

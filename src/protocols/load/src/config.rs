@@ -10,6 +10,8 @@ use sim::{ProcessId, Share, Span};
 pub use keys::{KeyDistribution, KeyPlacement, Popularity};
 pub use pool::{ControlPlane, HealthCheck, Zone};
 
+const MILLION: u64 = 1_000_000;
+
 /// The protocol's settings. The default has no tiers, so it can't be run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct LoadConfig {
@@ -104,14 +106,7 @@ impl Tier {
     /// Returns the requests per second that `node` can serve, ignoring later tiers; `None` if unlimited.
     #[must_use]
     pub fn max_node_throughput(&self, node: ProcessId) -> Option<u32> {
-        const MILLION: u64 = 1_000_000;
-        let mean = match self.service_time {
-            ServiceTime::Fixed(span) | ServiceTime::Exponential(span) => span.0,
-            ServiceTime::Bimodal { usual, slow, slow_share } => {
-                let slow_share = u64::from(slow_share.0);
-                (usual.0 * (MILLION - slow_share) + slow.0 * slow_share) / MILLION
-            }
-        };
+        let mean = self.service_time.mean().0;
         let others = self.nodes.len().saturating_sub(1) as u64;
         let times =
             self.slow_nodes.iter().find(|slow| slow.node == node).map_or(1, |slow| u64::from(slow.slowdown_factor));
@@ -159,6 +154,18 @@ pub enum ServiceTime {
         #[serde(rename = "share")]
         slow_share: Share,
     },
+}
+
+impl ServiceTime {
+    pub(crate) fn mean(self) -> Span {
+        match self {
+            Self::Fixed(span) | Self::Exponential(span) => span,
+            Self::Bimodal { usual, slow, slow_share } => {
+                let slow_share = u64::from(slow_share.0);
+                Span((usual.0 * (MILLION - slow_share) + slow.0 * slow_share) / MILLION)
+            }
+        }
+    }
 }
 
 /// A read-through cache.

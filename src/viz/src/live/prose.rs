@@ -29,6 +29,9 @@ pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, V
     let (turned, others): (Vec<_>, Vec<_>) = all.into_iter().partition(|place| place.has_attribute("data-key"));
     let beside = turned.iter().filter(|place| !handle.figure.contains(Some(place)));
     listeners.extend(beside.map(|el| handle.add_listener(el, "input", input::command::on_input)));
+    // A picture may show more once its question is settled.
+    let questions = others.iter().filter(|place| place.has_attribute("data-asks"));
+    listeners.extend(questions.map(|el| handle.add_listener(el, "settled", |handle, _| handle.state.refresh())));
     let switches: Vec<_> =
         others.iter().filter(|place| place.has_attribute("data-switch")).map(ProseSwitch::of).collect();
     (vec![sync_setting_controls(handle, turned), sync_pressed_switches(handle, switches)], listeners)

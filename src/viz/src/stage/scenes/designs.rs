@@ -7,6 +7,7 @@ use model::words::with_commas;
 use sim::{Action, By};
 
 use super::scene_canvas::SceneCanvas;
+use super::tried::Tried;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, point};
 
 const ROW_HEIGHT: f32 = 18.0;
@@ -21,8 +22,7 @@ const RESULT_PART_HUES: [&str; 3] = ["t1", "t2", "is-fault"];
 const KEPT_MAX: usize = 8;
 
 /// The conclusive results of a lab's runs, oldest first, and the seed and assumptions that they share.
-#[derive(Default)]
-struct TriedDesigns(RefCell<(u64, Vec<u64>, Vec<Design>)>);
+type TriedDesigns = RefCell<Tried<(u64, Vec<u64>), Design>>;
 
 /// The designs that are shown.
 pub(super) struct DesignComparison {
@@ -52,18 +52,14 @@ impl DesignComparison {
             (scenario.seed, readers.any(|step| !matches!(step.action, Action::Request { .. })))
         });
         let tried = canvas.state.extensions.get_or_default::<TriedDesigns>();
-        let (known_seed, assumptions, kept) = &mut *tried.0.borrow_mut();
-        if (*known_seed, &*assumptions) != (seed, &designs.assumptions) {
-            (*known_seed, *assumptions, *kept) = (seed, designs.assumptions.clone(), Vec::new());
-        }
+        let kept = &mut *tried.borrow_mut();
+        kept.assume((seed, designs.assumptions.clone()));
         if let Some(design) = designs.all.last().filter(|design| design.is_conclusive && !is_disturbed)
-            && !kept.iter().any(|other| other.settings == design.settings && other.duration > design.duration)
+            && !kept.results().iter().any(|other| other.settings == design.settings && other.duration > design.duration)
         {
-            kept.retain(|other| other.settings != design.settings);
-            kept.push(design.clone());
-            kept.drain(..kept.len().saturating_sub(KEPT_MAX));
+            kept.remember(design.clone(), KEPT_MAX, |other| other.settings == design.settings);
         }
-        let mut all = kept.clone();
+        let mut all = kept.results().to_vec();
         if let Some(price) = designs.downtime_price {
             all.iter_mut().for_each(|design| reprice_downtime(design, price));
         }

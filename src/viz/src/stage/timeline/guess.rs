@@ -1,6 +1,6 @@
 //! A reader's guess: a letter on the timeline, at the moment that will show whether it was right.
 
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
 
 use maud::{Markup, html};
 use reactive_graph::prelude::*;
@@ -39,6 +39,10 @@ pub(super) fn draw_guess(scale: TimelineScale, at: Time, letter: &str, label: Op
 #[derive(Default)]
 struct OpenPredictions(RefCell<Vec<OpenPrediction>>);
 
+/// Whether the page's questions have been registered. A poster's never are.
+#[derive(Default)]
+struct AreQuestionsKnown(Cell<bool>);
+
 /// A lesson's question about this lab, which the run answers on reaching `at`.
 struct OpenPrediction {
     at: Time,
@@ -64,6 +68,7 @@ impl LabState {
             Some(OpenPrediction { at: time_from_attribute(place, "data-asks")?, place: place.clone().into() })
         };
         self.extensions.get_or_default::<OpenPredictions>().0.replace(places.iter().filter_map(ask).collect());
+        self.extensions.get_or_default::<AreQuestionsKnown>().0.set(true);
     }
 
     /// Marks each question that is answered between `from` and `to` as met. Playback pauses there, so that the reader
@@ -93,6 +98,16 @@ impl LabState {
             self.notice.set(String::new());
         }
         self.play_to(None);
+    }
+
+    /// Whether a picture must not give away the answer to the lab's first question: the run hasn't reached it, and the
+    /// reader has neither seen it nor skipped the question.
+    pub(crate) fn withholds_answer(&self) -> bool {
+        let now = self.snapshot.get().view.at;
+        let Some(at) = self.lesson_text.answered.filter(|at| now < *at) else { return false };
+        let questions = self.extensions.get_or_default::<OpenPredictions>();
+        !self.extensions.get_or_default::<AreQuestionsKnown>().0.get()
+            || questions.0.borrow().iter().any(|question| question.at == at && question.is_open())
     }
 
     /// Whether the answer to an open question still lies ahead.

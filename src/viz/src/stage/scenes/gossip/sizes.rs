@@ -10,6 +10,7 @@ use sim::By;
 
 use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
+use crate::stage::scenes::tried::Tried;
 
 const ROW_HEIGHT: f32 = 17.0;
 pub(super) const HEIGHT: f32 = 3.0 * ROW_HEIGHT + 8.0;
@@ -29,8 +30,7 @@ struct Column {
 #[derive(Default)]
 struct TriedSizes {
     scenario: Option<Scenario>,
-    assumptions: (u64, Vec<Dial>),
-    columns: Vec<Column>,
+    columns: Tried<(u64, Vec<Dial>), Column>,
 }
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &GossipView, top: f32) {
@@ -77,18 +77,17 @@ fn record_and_list_sizes(canvas: &SceneCanvas<'_>, current: Column) -> Vec<Colum
     let is_disturbed = canvas.state.scenario.with(|scenario| {
         if tried.scenario.as_ref() != Some(scenario) {
             let others = dials::list(scenario).into_iter().filter(|setting| setting.key != SIZE_SETTING);
-            let assumptions = (scenario.seed, others.map(|setting| setting.dial).collect());
-            tried.columns.retain(|_| tried.assumptions == assumptions);
-            (tried.scenario, tried.assumptions) = (Some(scenario.clone()), assumptions);
+            tried.columns.assume((scenario.seed, others.map(|setting| setting.dial).collect()));
+            tried.scenario = Some(scenario.clone());
         }
         scenario.script.iter().any(|step| step.by == By::Reader)
     });
-    let mut columns = tried.columns.clone();
+    let mut columns = tried.columns.results().to_vec();
     columns.retain(|other| other.nodes != current.nodes);
     columns.drain(..columns.len().saturating_sub(COLUMNS - 1));
     columns.push(current);
     if current.seconds.is_some() && !is_disturbed {
-        tried.columns.clone_from(&columns);
+        tried.columns.remember(current, COLUMNS, |other| other.nodes == current.nodes);
     }
     columns.sort_by_key(|column| column.nodes);
     columns

@@ -1,0 +1,44 @@
+//! Curves: throughput against machines, or response time against utilisation.
+//!
+//! Each trial leaves a measured dot. The curves are theory, and wait until the lab's question has been answered.
+
+mod cluster;
+mod cost;
+mod dots;
+mod latency;
+mod plotting;
+pub(super) mod theory;
+mod throughput;
+
+use lesson::lab::Drawing;
+use maud::{Markup, html};
+use model::words::with_commas;
+use scene_data::curve::CurveView;
+use sim::Span;
+
+use super::scene_canvas::SceneCanvas;
+use crate::lab::state::LabState;
+
+pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
+    if is_latency(canvas.state) { latency::draw(canvas, view) } else { throughput::draw(canvas, view) }
+}
+
+/// Lists the scene's facts for screen readers.
+pub(super) fn describe(state: &LabState, view: &CurveView) -> Markup {
+    let lines = if is_latency(state) { latency::describe(state, view) } else { throughput::describe(state, view) };
+    html! { ul.vh { @for line in lines { li { (line) } } } }
+}
+
+fn is_latency(state: &LabState) -> bool {
+    state.lesson_text.stake.picture == Some(Drawing::Latency)
+}
+
+fn number(value: f32) -> String {
+    with_commas(value.round() as u64)
+}
+
+/// Words a measured time, to about two digits.
+fn rounded_time(us: f32) -> String {
+    let unit = if us < 9_950.0 { 100 } else { 1_000 };
+    Span((us as u64 + unit / 2) / unit * unit).to_string()
+}
