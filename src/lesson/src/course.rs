@@ -529,7 +529,10 @@ impl LabBlock {
             let faults = lab.scenario.script.iter().filter(|act| act.by == By::Lesson && act.action.does_harm());
             let last = faults.map(|act| act.at).filter(|at| *at < answered).max();
             let last = last.or(self.end_of_normal_load().filter(|at| *at < answered)).unwrap_or_default();
-            lab.poster = lab.poster.min(last - Span(2_000_000 / u64::from(lab.slowed.max(1))));
+            // A latency curve keeps an earlier poster, and so opens with the dots that its question starts from.
+            if self.telling.stake.picture != Some(crate::lab::Drawing::Latency) || lab.poster >= answered {
+                lab.poster = lab.poster.min(last - Span(2_000_000 / u64::from(lab.slowed.max(1))));
+            }
             lab.slowed = lab.slowed.min(pace(answered.since(lab.poster)));
         }
         lab

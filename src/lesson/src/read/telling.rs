@@ -173,7 +173,9 @@ impl Reader<'_, '_, '_> {
             Drawing::Commit => (has_scene(), "the protocol `commit`"),
             Drawing::Trace => (has_scene(), "the protocol `app`, `clocks` or `load`"),
             Drawing::Queue => (has_scene(), "the protocol `app` or `load`"),
-            Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
+            Drawing::Throughput | Drawing::Latency => {
+                (has_scene(), "a system under load in which one client calls one tier of identical machines")
+            }
             Drawing::Members => (
                 self.scenario.protocol.name() == "raft" && self.scenario.nodes.len() <= model::view::REPLICAS_MAX,
                 "the protocol `raft`, with up to seven servers",

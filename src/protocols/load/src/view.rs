@@ -3,6 +3,7 @@
 //! It only reads the processes. The tier number takes the place of other protocols' epoch, so each tier and its
 //! messages get their own hue.
 
+mod curve;
 mod keys;
 mod latency;
 mod measured;
@@ -205,6 +206,7 @@ impl FiguresAndScenes<Self> for Load {
         match (kind, self.config.zones.is_empty()) {
             (SceneKind::Queue, _) => Some(SceneView::other(queue::view(self, timeline.world()))),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
+            (SceneKind::Curve, _) => curve::view(self, timeline).map(SceneView::other),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),
             _ => None,
         }

@@ -7,6 +7,7 @@ mod attempts;
 mod bars;
 mod chain;
 mod commit;
+mod curve;
 mod designs;
 pub(crate) mod drawings;
 mod fan;
@@ -28,6 +29,7 @@ mod sites;
 mod tests;
 mod topic;
 mod traffic;
+mod tried;
 mod watchers;
 
 use core::cell::RefCell;
@@ -36,6 +38,7 @@ use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneView};
 use reactive_graph::prelude::*;
+use scene_data::curve::CurveView;
 use scene_data::queue::QueueingView;
 use sim::Time;
 
@@ -76,6 +79,7 @@ fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
         },
         SceneView::Watchers(view) => watchers::draw(&mut canvas, view),
         SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
+        scene if scene.get::<CurveView>().is_some() => curve::draw(&mut canvas, scene.get()?),
         SceneView::Sites(view) => sites::draw(&mut canvas, view),
         SceneView::Zones(view) => sites::draw_zones(&mut canvas, view),
         scene if scene.get::<QueueingView>().is_some() => queue::draw(&mut canvas, scene.get()?),
@@ -102,6 +106,11 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     {
         let names = super::words::process_names(&state.snapshot.get().view);
         return html! { ul.vh { @for line in queue::describe(view, &names) { li { (line) } } } };
+    }
+    if state.lesson_text.stake.scene() == Some(model::view::scene::SceneKind::Curve)
+        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<CurveView>)
+    {
+        return curve::describe(state, view);
     }
     let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
     let is_repeated = is_gossip

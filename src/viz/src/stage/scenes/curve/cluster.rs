@@ -25,7 +25,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
     let at = point(area.left + GROUP_HALF_SIZE.x, area.top + GROUP_HALF_SIZE.y + 2.0);
     let client = canvas.draw_traffic_source(at);
     let (grid, mut rails) = if is_client_above {
-        label_client(canvas, view, Rect { left: area.left + CLIENT_ROOM, bottom: area.top + CLIENT_ROOM - 4.0, ..area });
+        label_client(
+            canvas,
+            view,
+            Rect { left: area.left + CLIENT_ROOM, bottom: area.top + CLIENT_ROOM - 4.0, ..area },
+        );
         let grid = Rect { left: area.left + 1.0, top: area.top + CLIENT_ROOM, ..area };
         let joint = point(at.x, grid.top);
         (grid, line_path(point(at.x, at.y + GROUP_HALF_SIZE.y), joint) + &line_path(joint, point(grid.left, grid.top)))
@@ -36,7 +40,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
     let names = NameWidths::of(canvas, tier.servers.iter().map(|it| it.id).filter(|_| count <= DETAILED_NODES_MAX));
     let columns = column_count(count, grid, 2.0 * names.ring_half_width(RADIUS_MIN), is_client_above);
     let rows = count.div_ceil(columns) as f32;
-    let height = ((grid.height() - 2.0) / rows).clamp(PITCH_MIN, PITCH_MAX).min((canvas.height - grid.top - 2.0) / rows);
+    let height =
+        ((grid.height() - 2.0) / rows).clamp(PITCH_MIN, PITCH_MAX).min((canvas.height - grid.top - 2.0) / rows);
     let width = grid.width() / columns as f32;
     let radius = (height / 2.0 - 2.0).min(0.25 * width).clamp(RADIUS_MIN, 14.0).min(height / 2.0);
     let half_size = names.ring_half_size(radius, width - LINK_MIN);
@@ -45,7 +50,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
     rails += &line_path(point(grid.left, grid.top), point(grid.left + width * (columns - 1) as f32, grid.top));
     canvas.arrangement.has_streams = true;
     for (nth, server) in tier.servers.iter().enumerate() {
-        let from = point(grid.left + width * (nth % columns) as f32, grid.top + 2.0 + height * ((nth / columns) as f32 + 0.5));
+        let from =
+            point(grid.left + width * (nth % columns) as f32, grid.top + 2.0 + height * ((nth / columns) as f32 + 0.5));
         let to = point(from.x + link, from.y);
         rails += &line_path(point(from.x, grid.top.max(from.y - height)), from);
         canvas.route_link(client, server.id, from, to, Point::default());
@@ -54,7 +60,13 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
             rails += &line_path(from, if link < LINK_MIN { to } else { point(pipe.left, to.y) });
             if link >= LINK_MIN {
                 let (id, queued) = (server.id, server.queue.len() as u32);
-                let load = MachineLoad { id, calls: server.rates.sent(), capacity: server.capacity, queued, queue_capacity: tier.queue_limit };
+                let load = MachineLoad {
+                    id,
+                    calls: server.rates.sent(),
+                    capacity: server.capacity,
+                    queued,
+                    queue_capacity: tier.queue_limit,
+                };
                 canvas.draw_queue(load, pipe, false);
                 canvas.explain_queue();
             }

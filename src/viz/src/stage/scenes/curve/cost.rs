@@ -18,7 +18,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, peers_max: u3
     let edge = |slices: u32| scale.at(work + each * slices as f32);
     canvas.rect("solid t1", point(0.0, top), point(edge(0), bottom));
     let gap = if edge(1) - edge(0) > 3.5 { 1.25 } else { 0.0 };
-    let slice = |nth| format!("M{} {}H{}V{}H{0}Z", Coord(edge(nth) + gap), Coord(top), Coord(edge(nth + 1)), Coord(bottom));
+    let slice =
+        |nth| format!("M{} {}H{}V{}H{0}Z", Coord(edge(nth) + gap), Coord(top), Coord(edge(nth + 1)), Coord(bottom));
     canvas.path(if is_summed { "solid is-fault" } else { "solid t0" }, &(0..slices).map(slice).collect::<String>());
     let bar = Rect { left: 0.0, top, right: edge(slices), bottom };
     canvas.reserve(bar);

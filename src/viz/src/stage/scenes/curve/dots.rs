@@ -51,7 +51,11 @@ impl Dot {
             rate: trial.rate,
             utilisation,
             throughput: measured.throughput as f32,
-            latency: measured.latencies.percentile(percentile).filter(|_| measured.throughput > 0).map(|it| it.0 as f32),
+            latency: measured
+                .latencies
+                .percentile(percentile)
+                .filter(|_| measured.throughput > 0)
+                .map(|it| it.0 as f32),
             is_settled: measured.steady_for >= needed,
             is_current: false,
             disturbance: view.disturbance.filter(|_| trial.is_disturbed),
@@ -59,7 +63,8 @@ impl Dot {
     }
 
     fn repeats(&self, other: &Self) -> bool {
-        (self.machines, self.cores, self.rate, self.disturbance) == (other.machines, other.cores, other.rate, other.disturbance)
+        (self.machines, self.cores, self.rate, self.disturbance)
+            == (other.machines, other.cores, other.rate, other.disturbance)
     }
 
     /// Returns the words that qualify its value, with their leading space.

@@ -53,7 +53,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
 
 fn goals(state: &LabState) -> Vec<Goal> {
     let mut goals: Vec<Goal> = Vec::new();
-    for target in state.challenge().or(state.lab().challenge.as_ref()).into_iter().flat_map(lesson::Challenge::targets) {
+    for target in state.challenge().or(state.lab().challenge.as_ref()).into_iter().flat_map(lesson::Challenge::targets)
+    {
         if let Predicate::Latency { percentile, at_least, at_most, .. } = target
             && goals.iter().all(|goal| goal.percentile == *percentile)
         {
@@ -90,7 +91,11 @@ impl<'a> Chart<'a> {
     }
 
     fn title(&self) -> String {
-        if self.percentile == MEDIAN { "median response time".to_owned() } else { format!("p{} response time", self.percentile) }
+        if self.percentile == MEDIAN {
+            "median response time".to_owned()
+        } else {
+            format!("p{} response time", self.percentile)
+        }
     }
 
     fn compares_cores(&self) -> bool {
@@ -106,7 +111,8 @@ impl<'a> Chart<'a> {
         let busiest = theory::utilisation(self.view, rates.max().unwrap_or(0));
         let mut top = (self.view.service_time().0 as f32).max(100.0) * if busiest > 0.91 { 20.0 } else { 10.0 };
         // A slow network can lift all dots off that scale.
-        let settled = self.dots.iter().filter(|dot| dot.is_settled && dot.disturbance.is_none() && dot.utilisation < 1.0);
+        let settled =
+            self.dots.iter().filter(|dot| dot.is_settled && dot.disturbance.is_none() && dot.utilisation < 1.0);
         let least = settled.filter_map(|dot| dot.latency).reduce(f32::min).unwrap_or(0.0);
         while top < least.max(2.0 * self.view.mmc_round_trip.unwrap_or_default().0 as f32) {
             top *= 2.0;
@@ -122,7 +128,11 @@ impl<'a> Chart<'a> {
 
     fn draw(&self, canvas: &mut SceneCanvas<'_>, area: Rect) {
         let capacity = number(1.0 / theory::utilisation(self.view, 1).max(1e-9));
-        let title = if self.goals.is_empty() { "utilisation".to_owned() } else { format!("utilisation: 100% is {capacity} requests a second") };
+        let title = if self.goals.is_empty() {
+            "utilisation".to_owned()
+        } else {
+            format!("utilisation: 100% is {capacity} requests a second")
+        };
         let x = Axis { title: &title, max: 100.0, format: &|percent| format!("{percent}%") };
         let y = Axis { title: &self.title(), max: self.scale_max(), format: &|us| Span(us).to_string() };
         let plot = draw_axes(canvas, area, &x, if canvas.is_narrow { 25 } else { 10 }, &y);
@@ -146,7 +156,8 @@ impl<'a> Chart<'a> {
         let utilisation = theory::utilisation(self.view, rate);
         let (x, load) = (100.0 * utilisation, load_text(utilisation));
         if open.is_some() {
-            let subject = if self.compares_cores() { [&cores_text(self.view.cores), ", ", &load].concat() } else { load };
+            let subject =
+                if self.compares_cores() { [&cores_text(self.view.cores), ", ", &load].concat() } else { load };
             draw_upright(canvas, plot, x, &(subject + ": ?"), plot.y.end);
         } else if self.compares_cores() {
             draw_upright(canvas, plot, x, &load, plot.y.end);
@@ -154,7 +165,9 @@ impl<'a> Chart<'a> {
     }
 
     fn draw_theory(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, cores: u32) {
-        let value = |utilisation| Some((100.0 * utilisation, theory::response_time(self.view, cores, utilisation, self.percentile)?));
+        let value = |utilisation| {
+            Some((100.0 * utilisation, theory::response_time(self.view, cores, utilisation, self.percentile)?))
+        };
         // The points crowd towards full utilisation, where the curve bends.
         let idle = (1..=CURVE_POINTS).rev().map(|nth| f32::from(nth) / f32::from(CURVE_POINTS));
         let class = if cores == self.view.cores { "strand t1 is-heavy" } else { "strand t0" };
@@ -170,15 +183,19 @@ impl<'a> Chart<'a> {
             let (at, name) = (plot.point(x, y), cores_text(cores));
             let label = Label::new(TextStyle::MUTED.class("halo"), &[name]);
             let corner = Anchor::end(point(at.x - 3.0, at.y - 1.0)).by_bottom();
-            canvas.label(label.at(corner).around(Rect::around(at, 2.0, 2.0)).within(label_room(plot)).priority(Priority::High));
+            canvas.label(
+                label.at(corner).around(Rect::around(at, 2.0, 2.0)).within(label_room(plot)).priority(Priority::High),
+            );
         }
     }
 
     fn draw_dot(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, dot: &Dot) {
         let latency = dot.latency.unwrap_or(0.0);
         let is_slow = self.is_slow(latency) || dot.disturbance.is_some();
-        let mark = draw_dot(canvas, plot, dot, (100.0 * dot.utilisation, latency), if is_slow { "is-fault" } else { "t1" });
-        let (plain, strong) = (TextStyle::PLAIN.class("halo"), if is_slow { TextStyle::FAULT } else { TextStyle::STRONG }.class("halo"));
+        let mark =
+            draw_dot(canvas, plot, dot, (100.0 * dot.utilisation, latency), if is_slow { "is-fault" } else { "t1" });
+        let (plain, strong) =
+            (TextStyle::PLAIN.class("halo"), if is_slow { TextStyle::FAULT } else { TextStyle::STRONG }.class("halo"));
         let (value, load) = (rounded_time(latency), load_text(dot.utilisation));
         let subjects = match dot.rate {
             _ if self.compares_cores() => [cores_text(dot.cores), cores_text(dot.cores)],
@@ -189,7 +206,10 @@ impl<'a> Chart<'a> {
             let caveat = if dot.is_current { dot.caveat() } else { "" };
             Wording::new(plain, &[subject, ": "].concat()).then(strong.larger(larger), &value).then(plain, caveat)
         };
-        let long = wording(&subjects[usize::from(!dot.is_current)], if dot.is_current && !self.compares_cores() { 6 } else { 0 });
+        let long = wording(
+            &subjects[usize::from(!dot.is_current)],
+            if dot.is_current && !self.compares_cores() { 6 } else { 0 },
+        );
         let mut label = Label::of(long).or(wording(&subjects[1], 0)).or(Wording::new(strong, &value));
         // The curves of fewer cores pass above a dot.
         if self.cores.iter().all(|cores| *cores <= dot.cores) && self.compares_cores() {

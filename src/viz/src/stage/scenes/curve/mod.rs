@@ -13,11 +13,13 @@ mod throughput;
 use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::words::with_commas;
+use reactive_graph::prelude::*;
 use scene_data::curve::CurveView;
 use sim::Span;
 
 use super::scene_canvas::SceneCanvas;
 use crate::lab::state::LabState;
+use crate::stage::words::process_names;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
     if is_latency(canvas.state) { latency::draw(canvas, view) } else { throughput::draw(canvas, view) }
@@ -25,7 +27,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
 
 /// Lists the scene's facts for screen readers.
 pub(super) fn describe(state: &LabState, view: &CurveView) -> Markup {
-    let lines = if is_latency(state) { latency::describe(state, view) } else { throughput::describe(state, view) };
+    let mut lines = if is_latency(state) { latency::describe(state, view) } else { throughput::describe(state, view) };
+    lines.extend(super::queue::describe(&view.queues, &process_names(&state.snapshot.get().view)));
     html! { ul.vh { @for line in lines { li { (line) } } } }
 }
 

@@ -43,7 +43,12 @@ pub(super) fn label_room(plot: Plot) -> Rect {
 }
 
 /// Draws a rising curve until it leaves the plot. Returns its points.
-pub(super) fn draw_curve(canvas: &mut SceneCanvas<'_>, plot: Plot, class: &str, values: &mut dyn Iterator<Item = (f32, f32)>) -> Vec<Point> {
+pub(super) fn draw_curve(
+    canvas: &mut SceneCanvas<'_>,
+    plot: Plot,
+    class: &str,
+    values: &mut dyn Iterator<Item = (f32, f32)>,
+) -> Vec<Point> {
     let mut inside: Vec<(f32, f32)> = Vec::new();
     for (x, y) in values {
         if plot.y.unclamped(y) < plot.y.end {
@@ -70,7 +75,11 @@ pub(super) fn draw_level(canvas: &mut SceneCanvas<'_>, plot: Plot, value: f32, m
     canvas.avoid_line(from, to);
     for is_below in [is_label_below, !is_label_below] {
         let y = from.y + if is_below { 3.0 } else { -3.0 };
-        for anchor in [Anchor::start(point(from.x + 5.0, y)), Anchor::end(point(to.x, y)), Anchor::middle(point(from.x.midpoint(to.x), y))] {
+        for anchor in [
+            Anchor::start(point(from.x + 5.0, y)),
+            Anchor::end(point(to.x, y)),
+            Anchor::middle(point(from.x.midpoint(to.x), y)),
+        ] {
             label = label.at(if is_below { anchor.by_top() } else { anchor.by_bottom() });
         }
     }

@@ -28,8 +28,14 @@ pub(super) fn utilisation(view: &CurveView, rate: u32) -> f32 {
 }
 
 /// Returns a percentile of an M/M/c queue's response time, in µs, with the round trip.
-pub(in crate::stage::scenes) fn response_time(view: &CurveView, cores: u32, utilisation: f32, percentile: u8) -> Option<f32> {
-    let round_trip = view.mmc_round_trip.filter(|_| utilisation < 1.0 && cores <= CORES_MAX && percentile < 100)?.0 as f32;
+pub(in crate::stage::scenes) fn response_time(
+    view: &CurveView,
+    cores: u32,
+    utilisation: f32,
+    percentile: u8,
+) -> Option<f32> {
+    let round_trip =
+        view.mmc_round_trip.filter(|_| utilisation < 1.0 && cores <= CORES_MAX && percentile < 100)?.0 as f32;
     let (tier, work) = (&view.queues.tiers[0], view.work.0 as f32);
     let (waits, spare) = (erlang_c(cores, utilisation), cores as f32 * (1.0 - utilisation));
     // The chance of taking longer than `time` services. A request that waits does so for `1 / spare` on average.

@@ -54,7 +54,8 @@ fn machines(count: u32) -> String {
 /// Draws up to `most` machines, on a scale that holds the ideal for the `usual` number.
 fn draw_chart(canvas: &mut SceneCanvas<'_>, view: &CurveView, dots: &[Dot], area: Rect, usual: u32, most: u32) {
     let (count, x_max) = (view.machines as f32, most as f32);
-    let mut y_max = 1.1 * theory::ideal_capacity(view, usual as f32).unwrap_or(10.0).max(demand(view).unwrap_or(0) as f32);
+    let mut y_max =
+        1.1 * theory::ideal_capacity(view, usual as f32).unwrap_or(10.0).max(demand(view).unwrap_or(0) as f32);
     while dots.iter().any(|dot| dot.throughput > y_max) {
         y_max *= 2.0;
     }
@@ -68,7 +69,10 @@ fn draw_chart(canvas: &mut SceneCanvas<'_>, view: &CurveView, dots: &[Dot], area
     if !canvas.state.withholds_answer() && theory::capacity(view, count).is_some() {
         let counts = (0..=CURVE_SEGMENTS).map(|nth| 1.0 + (x_max - 1.0) * f32::from(nth) / f32::from(CURVE_SEGMENTS));
         draw_curve(canvas, plot, "strand t1", &mut counts.map_while(|it| Some((it, theory::capacity(view, it)?))));
-        explain_theory(canvas, if view.disturbance.is_some() { "capacity without faults" } else { "capacity, in theory" });
+        explain_theory(
+            canvas,
+            if view.disturbance.is_some() { "capacity without faults" } else { "capacity, in theory" },
+        );
         if dots.last().is_some_and(|dot| dot.is_current && dot.disturbance.is_none()) {
             draw_loss(canvas, view, plot);
         }
@@ -111,13 +115,17 @@ fn label_ideal(canvas: &mut SceneCanvas<'_>, view: &CurveView, plot: Plot, end: 
         (Label::new(style, &[format!("ideal: {} each", number(ideal / view.machines as f32)), "ideal".to_owned()]), end)
     };
     let mark = Rect::around(point(mark.x, mark.y + 3.0), 6.0, 3.0);
-    canvas.label(label.at(Anchor::right_of(mark)).at(Anchor::left_of(mark)).within(label_room(plot)).priority(Priority::High));
+    canvas.label(
+        label.at(Anchor::right_of(mark)).at(Anchor::left_of(mark)).within(label_room(plot)).priority(Priority::High),
+    );
 }
 
 /// Measures the gap between the ideal and the capacity.
 fn draw_loss(canvas: &mut SceneCanvas<'_>, view: &CurveView, plot: Plot) {
     let count = view.machines as f32;
-    let Some((ideal, capacity)) = theory::ideal_capacity(view, count).zip(theory::capacity(view, count)) else { return };
+    let Some((ideal, capacity)) = theory::ideal_capacity(view, count).zip(theory::capacity(view, count)) else {
+        return;
+    };
     let (from, to) = (plot.point(count, ideal), plot.point(count, capacity));
     if to.y - from.y < 22.0 {
         return;
@@ -125,7 +133,8 @@ fn draw_loss(canvas: &mut SceneCanvas<'_>, view: &CurveView, plot: Plot) {
     canvas.line("tail is-fault", from, to);
     canvas.reserve(Rect::between(from, to).inflate(2.0, 0.0));
     let (lost, style) = (number(ideal - capacity) + " lost", TextStyle::FAULT.class("halo"));
-    let label = Label::new(style, &[[&lost, " to coordination"].concat()]).or(Wording::new(style, &lost).line(style, "to coordination"));
+    let label = Label::new(style, &[[&lost, " to coordination"].concat()])
+        .or(Wording::new(style, &lost).line(style, "to coordination"));
     let mut label = label.or(Wording::new(style, &lost)).within(label_room(plot));
     for side in [Anchor::right_of, Anchor::left_of] {
         for part in [0.45, 0.6] {

@@ -75,7 +75,10 @@ fn each_rate_is_measured_over_its_last_ten_seconds() {
         };
         let measured = trial.measurement.as_ref().unwrap();
         assert_eq!((trial.rate, measured.throughput), (Some(rate), (answered(end) - answered(end - 10_000)) / 10));
-        assert_eq!(measured.latencies, LatencyHistogram::from_windows(metrics.windows_between(ms(end - 10_000), ms(end))));
+        assert_eq!(
+            measured.latencies,
+            LatencyHistogram::from_windows(metrics.windows_between(ms(end - 10_000), ms(end)))
+        );
     }
 }
 
@@ -97,7 +100,8 @@ fn response_times_in_theory_are_those_of_long_runs() {
         let view = view_at(&state, (40_000_000 / rate).min(60_000));
         let all = LatencyHistogram::from_windows(&state.with_run(|run| run.metrics()).unwrap().windows);
         for percentile in [50, 99] {
-            let expected = theory::response_time(&view, cores, rate as f32 * 0.0018 / cores as f32, percentile).unwrap();
+            let expected =
+                theory::response_time(&view, cores, rate as f32 * 0.0018 / cores as f32, percentile).unwrap();
             let ratio = all.percentile(percentile).unwrap().0 as f32 / expected;
             assert!((0.88..1.15).contains(&ratio), "{settings:?}, p{percentile}: {ratio}");
         }
