@@ -34,8 +34,6 @@ pub struct CurveView {
     pub serves_at_capacity: bool,
     /// The mean round trip, if the system is an M/M/c queue as long as no call is refused or times out.
     pub mmc_round_trip: Option<Span>,
-    /// The settings, as keys and values, that give one core the same initial utilisation.
-    pub single_core_settings: [(&'static str, u32); 2],
 }
 
 impl CurveView {
@@ -68,6 +66,8 @@ pub struct Measurement {
     pub throughput: u32,
     /// The time until each answer or timeout.
     pub latencies: LatencyHistogram,
+    /// Their median over up to thirty seconds, which evens out the swings of a busy queue.
+    pub median: Option<Span>,
 }
 
 /// A reason why measurements don't follow from a run's settings.

@@ -133,7 +133,7 @@ const states = [
   { name: 'home', page: pages.home, lab: 'home', steps: opening, at: [desk, '390-dark'] },
   { name: 'caches', page: 'what-breaks/the-computer-you-didnt-know-existed/', lab: 'three-clocks', steps: (plate) => plate.jumpTo(12_100), at: widths },
   { name: 'ledger', page: 'what-breaks/slow-dead-or-lost/', lab: 'twice', steps: (plate) => plate.jumpTo(300), at: widths },
-  { name: 'curves', page: 'scaling/one-big-box-first/', lab: 'one-box', steps: opening, at: widths },
+  { name: 'curves', page: 'scaling/one-big-box-first/', lab: 'sixteen-workers', steps: (plate) => plate.jumpTo(5_000), at: widths },
   { name: 'shelves', page: 'consistency/partition/', lab: 'oversold', steps: (plate) => plate.jumpTo(1_450), at: widths },
   { name: 'load', page: 'operating-it/cascades-and-storms/', lab: 'a-short-stall', steps: (plate) => plate.jumpTo(25_000), at: widths },
   { name: 'traffic', page: 'scaling/queues-balancers-and-the-tail/', lab: 'sinkhole', steps: (plate) => plate.jumpTo(12_000), at: [desk, '390-dark'] },

@@ -12,7 +12,7 @@ describe('a lab with 2,000 requests a second', () => {
   after(async () => { await browser?.close(); await site?.close(); });
 
   for (const viewport of [wide, narrow]) {
-    test(`draws them as streams, tells its charts as tables, and plays faster than life, ${viewport.width} wide`, async () => {
+    test(`draws them as queues, tells its charts as tables, and plays faster than life, ${viewport.width} wide`, async () => {
       const { page, context, record } = await visit(browser, site.at('scaling/one-big-box-first/'), { viewport });
       // Playing pauses where a question is answered.
       await readOn(page);
@@ -20,13 +20,12 @@ describe('a lab with 2,000 requests a second', () => {
       await plate.goTo(3_000);
       const drawn = () => plate.root.evaluate((root) => ({
         messages: root.querySelectorAll('.msg').length,
-        streams: root.querySelectorAll('.stream').length,
-        offset: root.querySelector('.streams').getAttribute('stroke-dashoffset'),
+        links: root.querySelectorAll('[data-link]').length,
+        queues: [...root.querySelectorAll('.stage-svg .waiting')].map((one) => one.getAttribute('d')).join(),
       }));
       const still = await drawn();
       assert.equal(still.messages, 0);
-      // Calls, answers and refusals, each between the client and sixteen workers.
-      assert.ok(still.streams >= 32 && still.streams <= 48, `${still.streams} streams`);
+      assert.equal(still.links, 16);
 
       await plate.open('charts');
       const tables = plate.root.locator('.chart table');
@@ -41,8 +40,8 @@ describe('a lab with 2,000 requests a second', () => {
       assert.equal(await speed.inputValue(), '0');
       const { us } = await plate.state();
       await plate.press('play');
-      await until('the streams to move and the lab to go on by two seconds', async () => ({ ...await drawn(), us: (await plate.state()).us }),
-        (now) => now.us > us + 2_000_000 && now.offset !== still.offset && now.messages === 0);
+      await until('the queues to move and the lab to go on by two seconds', async () => ({ ...await drawn(), us: (await plate.state()).us }),
+        (now) => now.us > us + 2_000_000 && now.queues !== still.queues && now.messages === 0);
       await plate.press('play');
       await page.keyboard.press('[');
       assert.equal(await speed.inputValue(), '1');

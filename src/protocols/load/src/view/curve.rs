@@ -16,6 +16,8 @@ use crate::{
 const WARM_UP_WINDOWS: usize = 10;
 const MEASURED_WINDOWS: usize = 100;
 const DRAIN_WINDOWS: usize = 600;
+/// The most windows that a median covers.
+const MEDIAN_WINDOWS: usize = 300;
 /// The most trials of a run that are measured.
 const MEASURED_TRIALS: usize = 8;
 /// The shortest queue that keeps a busy machine from going idle between random arrivals.
@@ -55,8 +57,11 @@ pub(super) fn view(load: &Load, timeline: &Timeline<Load>) -> Option<CurveView> 
     let client = ProcessId(load.node_count);
     let round_trip = |node: ProcessId| Some(delay(world.quality(client, node))? + delay(world.quality(node, client))?);
     let calls = &config.workload.call_config;
+    let mut queues = super::queue::view(load, world);
+    // A trial has its own utilisation, which that of the last moments would seem to contradict.
+    queues.tiers[0].servers.iter_mut().for_each(|server| server.percent_busy = None);
     Some(CurveView {
-        queues: super::queue::view(load, world),
+        queues,
         machines,
         cores,
         fan_out: calls.fan_out,
@@ -72,10 +77,6 @@ pub(super) fn view(load: &Load, timeline: &Timeline<Load>) -> Option<CurveView> 
             && calls.balancing_policy != BalancingPolicy::Random
             && tier.nodes.iter().all(|node| round_trip(*node).is_some_and(|trip| trip.0 * 4 <= calls.timeout.0)),
         mmc_round_trip: round_trip(tier.nodes[0]).filter(|_| is_plain && is_mmc(config, tier)),
-        single_core_settings: [
-            ("load.client.rate", config.workload.requests_per_second / cores.max(1)),
-            ("load.tier.0.concurrency", 1),
-        ],
     })
 }
 
@@ -126,13 +127,16 @@ fn measure(all: &ChunkedVec<WindowCounts>, start: &Start, end: Time, drained_at:
     let length = ((end.0 / METRICS_WINDOW.0) as usize).checked_sub(first).filter(|length| *length > 0)?;
     let is_drained = |it: &WindowCounts| it.in_flight_at_end.saturating_sub(it.requests_started / 10) <= drained_at;
     let draining = all.iter_from(first).take(length.min(DRAIN_WINDOWS)).take_while(|it| !is_drained(it)).count();
-    let steady = (length - draining.max(WARM_UP_WINDOWS.min(length / 2))).min(MEASURED_WINDOWS);
+    let steady = (length - draining.max(WARM_UP_WINDOWS.min(length / 2))).min(MEDIAN_WINDOWS);
     let count = if steady == 0 || start.is_disturbed { length.div_ceil(2).min(MOVING_AVERAGE_WINDOWS) } else { steady };
+    let median = LatencyHistogram::from_windows(all.iter_from(first + length - count).take(count)).percentile(50);
+    let count = count.min(MEASURED_WINDOWS);
     let windows = || all.iter_from(first + length - count).take(count);
     Some(Measurement {
         steady_for: Span(METRICS_WINDOW.0 * steady.min(count) as u64),
         throughput: per_second(windows().map(|it| (it.answered_in_time + it.answered_late) as usize).sum(), count),
         latencies: LatencyHistogram::from_windows(windows()),
+        median,
     })
 }
 

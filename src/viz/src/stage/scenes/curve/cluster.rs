@@ -11,13 +11,13 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The least and the greatest distance between rows.
 const PITCH_MIN: f32 = 24.0;
-const PITCH_MAX: f32 = 52.0;
+const PITCH_MAX: f32 = 60.0;
 /// The room for the client, above the grid or to its left.
 const CLIENT_ROOM: f32 = 38.0;
 /// The shortest link that has room for a queue, and the longest link.
-const LINK_MIN: f32 = 13.0;
+const LINK_MIN: f32 = 11.0;
 const LINK_MAX: f32 = 44.0;
-const RADIUS_MIN: f32 = 10.0;
+const RADIUS_MIN: f32 = 10.5;
 
 /// Draws them from the top of an area, and returns their bottom. A crowd of machines may take more than its height.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, is_client_above: bool) -> f32 {
@@ -56,7 +56,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
         rails += &line_path(point(from.x, grid.top.max(from.y - height)), from);
         canvas.route_link(client, server.id, from, to, Point::default());
         if !canvas.is_stream_cut(client, server.id) {
-            let pipe = Rect { left: from.x + 0.25 * link, ..Rect::around(to, 0.0, 4.0) };
+            let pipe = Rect::around(from.lerp(to, 0.5), 0.43 * link - 1.0, 3.5);
             rails += &line_path(from, if link < LINK_MIN { to } else { point(pipe.left, to.y) });
             if link >= LINK_MIN {
                 let (id, queued) = (server.id, server.queue.len() as u32);
@@ -69,6 +69,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
                 };
                 canvas.draw_queue(load, pipe, false);
                 canvas.explain_queue();
+                rails += &line_path(point(pipe.right, to.y), to);
             }
         }
         let body = ProcessArea { at: point(to.x + half_size.x, to.y), half_size };
@@ -90,8 +91,9 @@ fn column_count(count: usize, grid: Rect, ring_width: f32, prefers_square: bool)
 
 fn label_client(canvas: &mut SceneCanvas<'_>, view: &CurveView, room: Rect) {
     let rate = view.trials.last().and_then(|trial| trial.rate).unwrap_or(view.queues.offered);
-    let sent = Wording::new(TextStyle::PLAIN, &(number(rate as f32) + " requests a second"));
+    let [long, short] = [" requests a second", " requests/s"].map(|unit| number(rate as f32) + unit);
     let served = view.queues.percent_answered.map(|percent| format!("{percent}% get served")).unwrap_or_default();
     let anchor = Anchor::start(point(room.left + 3.0, room.top + 2.0)).by_top();
-    canvas.label(Label::of(sent.line(TextStyle::MUTED, &served)).at(anchor).within(room));
+    let wording = |sent| Wording::new(TextStyle::PLAIN, sent).line(TextStyle::MUTED, &served);
+    canvas.label(Label::of(wording(&long)).or(wording(&short)).at(anchor).within(room));
 }

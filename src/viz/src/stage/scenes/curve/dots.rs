@@ -1,12 +1,9 @@
 //! The measured dots: those of the run up to its cursor, and those that comparable runs have left.
 
-use core::cell::{OnceCell, RefCell};
+use core::cell::RefCell;
 
-use model::dials;
-use model::view::scene::SceneKind;
-use registry::Scenario;
 use scene_data::curve::{CurveView, Disturbance, Trial};
-use sim::{Span, Time};
+use sim::Span;
 
 use super::{is_latency, theory};
 use crate::canvas::fingerprint::{fingerprint, hash_value};
@@ -19,8 +16,6 @@ const KEPT_MAX: usize = 16;
 const SHORT_TRIAL: Span = Span::from_secs(2);
 const LONG_TRIAL: Span = Span::from_secs(9);
 const BUSY: f32 = 0.45;
-/// The end of the run on one core, which allows for a long trial and its warm-up.
-const BASELINE_END: Time = Time(10_000_000);
 
 /// A trial's result.
 #[derive(Clone, Copy)]
@@ -40,10 +35,11 @@ pub(super) struct Dot {
 }
 
 impl Dot {
-    fn of(state: &LabState, view: &CurveView, trial: &Trial, percentile: u8) -> Option<Self> {
+    fn of(state: &LabState, view: &CurveView, trial: &Trial, percentile: Option<u8>) -> Option<Self> {
         let measured = trial.measurement.as_ref()?;
         let utilisation = theory::utilisation(view, trial.rate.unwrap_or(measured.throughput));
         let needed = if is_latency(state) && utilisation > BUSY { LONG_TRIAL } else { SHORT_TRIAL };
+        let latency = percentile.map_or(measured.median, |it| measured.latencies.percentile(it));
         Some(Self {
             trial: trial.id,
             machines: view.machines,
@@ -51,11 +47,7 @@ impl Dot {
             rate: trial.rate,
             utilisation,
             throughput: measured.throughput as f32,
-            latency: measured
-                .latencies
-                .percentile(percentile)
-                .filter(|_| measured.throughput > 0)
-                .map(|it| it.0 as f32),
+            latency: latency.filter(|_| measured.throughput > 0).map(|it| it.0 as f32),
             is_settled: measured.steady_for >= needed,
             is_current: false,
             disturbance: view.disturbance.filter(|_| trial.is_disturbed),
@@ -78,15 +70,13 @@ impl Dot {
     }
 }
 
-fn assumptions(scenario: &Scenario, view: &CurveView, percentile: u8) -> u64 {
-    fingerprint(&[scenario.seed, hash_value(&scenario.network), view.assumptions, percentile.into()])
-}
-
 /// Remembers the run's undisturbed dots. Returns them after those of other runs, and the current one last.
-pub(super) fn record_and_list(state: &LabState, view: &CurveView, percentile: u8) -> Vec<Dot> {
+/// `percentile` is that of the lab's goals; without any, dots have the median.
+pub(super) fn record_and_list(state: &LabState, view: &CurveView, percentile: Option<u8>) -> Vec<Dot> {
     let tried = state.extensions.get_or_default::<RefCell<Tried<u64, Dot>>>();
     let tried = &mut *tried.borrow_mut();
-    tried.assume(state.scenario.with(|scenario| assumptions(scenario, view, percentile)));
+    let (seed, network) = state.scenario.with(|scenario| (scenario.seed, hash_value(&scenario.network)));
+    tried.assume(fingerprint(&[seed, network, view.assumptions, percentile.unwrap_or(0).into()]));
     // The run's own dots never come from memory, so rewinding takes them back.
     let is_own = |dot: &Dot| view.trials.iter().chain(&view.planned).any(|trial| trial.id == dot.trial);
     let mut dots: Vec<Dot> = tried.results().iter().copied().filter(|dot| !is_own(dot)).collect();
@@ -104,43 +94,4 @@ pub(super) fn record_and_list(state: &LabState, view: &CurveView, percentile: u8
         }
     }
     dots
-}
-
-/// The lesson's own machine, and its run with one core at the same utilisation.
-#[derive(Clone, Copy)]
-pub(super) struct Baseline {
-    pub lesson_cores: u32,
-    assumptions: u64,
-    dot: Dot,
-}
-
-impl Baseline {
-    /// Returns it if the lesson has one machine with several cores, at one rate. It is simulated once.
-    pub(super) fn of(state: &LabState, percentile: u8) -> Option<Self> {
-        *state.extensions.get_or_default::<OnceCell<Option<Self>>>().get_or_init(|| {
-            let (mut scenario, scene) = (state.lab().scenario.clone(), state.lab().start().scene(SceneKind::Curve)?);
-            let lesson = scene.get::<CurveView>()?;
-            if lesson.cores < 2 || lesson.machines > 1 || !lesson.planned.is_empty() {
-                return None;
-            }
-            for (key, value) in lesson.single_core_settings {
-                dials::set(&mut scenario, key, &value.to_string()).ok()?;
-            }
-            let mut run = scenario.start().ok()?;
-            run.seek(BASELINE_END);
-            let scene = run.scene(SceneKind::Curve)?;
-            let view = scene.get::<CurveView>()?;
-            let dot = Dot::of(state, view, view.trials.first()?, percentile)?;
-            Some(Self { lesson_cores: lesson.cores, assumptions: assumptions(&scenario, view, percentile), dot })
-        })
-    }
-
-    /// Adds its dot, if it can be compared with the run and the reader hasn't measured the same.
-    pub(super) fn add_to(&self, dots: &mut Vec<Dot>, state: &LabState, view: &CurveView, percentile: u8) {
-        if state.scenario.with(|scenario| assumptions(scenario, view, percentile)) == self.assumptions
-            && !dots.iter().any(|dot| dot.repeats(&self.dot))
-        {
-            dots.insert(0, self.dot);
-        }
-    }
 }

@@ -1,26 +1,37 @@
 //! Response time against utilisation, under the live queue.
 
+use core::cell::OnceCell;
+
 use check::Predicate;
+use maud::html;
+use model::view::scene::SceneKind;
 use model::words::count_with_noun;
 use scene_data::curve::CurveView;
 use sim::Span;
 
-use super::dots::{self, Baseline, Dot};
+use super::dots::{self, Dot};
 use super::plotting::{
     Axis, CHART_HEIGHT_MIN, draw_axes, draw_curve, draw_dot, draw_level, draw_upright, explain_theory, label_dot,
-    label_room,
 };
 use super::{number, rounded_time, theory};
-use crate::canvas::{Anchor, Label, Plot, Priority, Rect, TextStyle, Wording, point};
+use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::lab::state::LabState;
 use crate::stage::scenes::queue;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::rate_text;
 
+/// The mark of a value that is computed.
+const EXPECTED_PATH: &str = "M0-5 5 0 0 5-5 0Z";
 const MEDIAN: u8 = 50;
 const CURVE_POINTS: u8 = 40;
 /// Without a goal, a median counts as slow from this many times the service time.
-const SLOW_FACTOR: f32 = 5.0;
+const SLOW_FACTOR: f32 = 6.0;
+/// The width of the margin in which numbers of cores are compared.
+const MARGIN: f32 = 84.0;
+
+/// The number of cores in the lesson's own run.
+#[derive(Default)]
+struct LessonCores(OnceCell<Option<u32>>);
 
 /// A bound on the response time that the lab's challenge asks for.
 struct Goal {
@@ -66,6 +77,11 @@ fn goals(state: &LabState) -> Vec<Goal> {
     goals
 }
 
+fn lesson_cores(state: &LabState) -> Option<u32> {
+    let find = || Some(state.lab().start().scene(SceneKind::Curve)?.get::<CurveView>()?.cores);
+    *state.extensions.get_or_default::<LessonCores>().0.get_or_init(find)
+}
+
 fn cores_text(count: u32) -> String {
     count_with_noun(count.into(), "core")
 }
@@ -77,17 +93,18 @@ fn load_text(utilisation: f32) -> String {
 impl<'a> Chart<'a> {
     fn of(state: &LabState, view: &'a CurveView) -> Self {
         let goals = goals(state);
-        let percentile = goals.first().map_or(MEDIAN, |goal| goal.percentile);
+        let percentile = goals.first().map(|goal| goal.percentile);
         let (mut dots, mut compared) = (dots::record_and_list(state, view, percentile), Vec::new());
-        if let Some(baseline) = goals.is_empty().then(|| Baseline::of(state, percentile)).flatten() {
-            baseline.add_to(&mut dots, state, view, percentile);
-            compared = vec![1, baseline.lesson_cores.isqrt(), baseline.lesson_cores];
+        if let Some(cores) =
+            lesson_cores(state).filter(|cores| *cores > 1 && goals.is_empty() && view.mmc_round_trip.is_some())
+        {
+            compared = vec![1, cores.isqrt(), cores];
             compared.dedup();
         }
         compared.retain(|count| *count != view.cores);
         compared.push(view.cores);
         dots.retain(|dot| dot.machines == view.machines && dot.cores > 0 && dot.latency.is_some());
-        Self { view, percentile, goals, dots, cores: compared }
+        Self { view, percentile: percentile.unwrap_or(MEDIAN), goals, dots, cores: compared }
     }
 
     fn title(&self) -> String {
@@ -134,16 +151,32 @@ impl<'a> Chart<'a> {
             format!("utilisation: 100% is {capacity} requests a second")
         };
         let x = Axis { title: &title, max: 100.0, format: &|percent| format!("{percent}%") };
-        let y = Axis { title: &self.title(), max: self.scale_max(), format: &|us| Span(us).to_string() };
-        let plot = draw_axes(canvas, area, &x, if canvas.is_narrow { 25 } else { 10 }, &y);
+        let heading = format!("{}, for {} of work", self.title(), self.view.service_time());
+        let y = Axis {
+            title: &if self.compares_cores() { self.title() } else { heading },
+            max: self.scale_max(),
+            format: &|us| Span(us).to_string(),
+        };
+        let area = Rect { right: area.right - if self.compares_cores() { MARGIN } else { 0.0 }, ..area };
+        let plot = draw_axes(canvas, area, &x, if area.width() < 440.0 { 25 } else { 10 }, &y);
         for goal in &self.goals {
-            let words = format!("goal: {} {}", if goal.is_upper_bound { "under" } else { "over" }, goal.time);
-            draw_level(canvas, plot, goal.time.0 as f32, Label::new(TextStyle::MUTED, &[words]), goal.is_upper_bound);
+            let words = format!("{} {}", if goal.is_upper_bound { "goal: under" } else { "slow: over" }, goal.time);
+            draw_level(
+                canvas,
+                plot,
+                goal.time.0 as f32,
+                Label::new(TextStyle::MUTED.class("halo"), &[words]),
+                goal.is_upper_bound,
+            );
         }
         let is_withheld = canvas.state.withholds_answer();
         self.draw_next_trial(canvas, plot, is_withheld);
         if !is_withheld {
             self.cores.iter().for_each(|cores| self.draw_theory(canvas, plot, *cores));
+        }
+        // One core is the baseline that a question about more cores starts from.
+        for cores in self.cores.iter().filter(|cores| !is_withheld || (**cores == 1 && self.view.cores > 1)) {
+            self.label_theory(canvas, plot, *cores);
         }
         self.dots.iter().for_each(|dot| self.draw_dot(canvas, plot, dot));
     }
@@ -174,18 +207,29 @@ impl<'a> Chart<'a> {
         if draw_curve(canvas, plot, class, &mut idle.map_while(|it| value(1.0 - it * it))).is_empty() {
             return;
         }
-        explain_theory(canvas, if self.view.disturbance.is_some() { "theory, without faults" } else { "theory" });
+        explain_theory(
+            canvas,
+            if self.view.disturbance.is_some() { "theory, without faults" } else { "theory, in the long run" },
+        );
+    }
+
+    /// Marks the theory for a number of cores that has no dot, at the run's utilisation.
+    fn label_theory(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, cores: u32) {
         let rate = self.view.trials.last().and_then(|trial| trial.rate).unwrap_or(0);
-        if let Some((x, y)) = value(theory::utilisation(self.view, rate))
-            && self.compares_cores()
+        let utilisation = theory::utilisation(self.view, rate);
+        if self.compares_cores()
             && self.dots.iter().all(|dot| dot.cores != cores)
+            && let Some(latency) = theory::response_time(self.view, cores, utilisation, self.percentile)
         {
-            let (at, name) = (plot.point(x, y), cores_text(cores));
-            let label = Label::new(TextStyle::MUTED.class("halo"), &[name]);
-            let corner = Anchor::end(point(at.x - 3.0, at.y - 1.0)).by_bottom();
-            canvas.label(
-                label.at(corner).around(Rect::around(at, 2.0, 2.0)).within(label_room(plot)).priority(Priority::High),
-            );
+            let at = plot.point(100.0 * utilisation, latency);
+            let (hue, style) =
+                if self.is_slow(latency) { ("is-fault", TextStyle::FAULT) } else { ("t0", TextStyle::STRONG) };
+            canvas.symbol(&["solid ", hue].concat(), at, EXPECTED_PATH);
+            canvas.add_to_key(html! { path.solid.t0 d=(EXPECTED_PATH) {} }, "expected");
+            let wording =
+                Wording::new(TextStyle::PLAIN, &(cores_text(cores) + ": ")).then(style, &rounded_time(latency));
+            let label = in_margin(canvas, plot, at, Label::of(wording));
+            canvas.label(label.key(cores.into()).priority(Priority::High));
         }
     }
 
@@ -208,16 +252,28 @@ impl<'a> Chart<'a> {
         };
         let long = wording(
             &subjects[usize::from(!dot.is_current)],
-            if dot.is_current && !self.compares_cores() { 6 } else { 0 },
+            if dot.is_current && !self.compares_cores() && (is_slow || plot.area().height() > 130.0) { 6 } else { 0 },
         );
-        let mut label = Label::of(long).or(wording(&subjects[1], 0)).or(Wording::new(strong, &value));
-        // The curves of fewer cores pass above a dot.
-        if self.cores.iter().all(|cores| *cores <= dot.cores) && self.compares_cores() {
-            label = label.at(Anchor::below(mark)).sliding();
+        let short = Wording::new(plain, &[&subjects[1], ": "].concat()).then(strong, &value);
+        let label = Label::of(long).or(wording(&subjects[1], 0)).or(short).or(Wording::new(strong, &value));
+        if self.compares_cores() && dot.utilisation > 0.7 {
+            let label = in_margin(canvas, plot, mark.centre(), label).key(dot.trial);
+            return canvas.label(label.priority(if dot.is_current { Priority::Required } else { Priority::High }));
         }
-        let corner = Anchor::end(point(mark.left, mark.top + 2.0)).by_bottom();
-        label_dot(canvas, plot, dot, mark, label.at(Anchor::left_of(mark)).at(corner));
+        // The current dot is steered towards a goal's line, so its label stays above it.
+        let corner = Anchor::end(point(mark.left - if is_slow { 10.0 } else { 0.0 }, mark.top + 2.0)).by_bottom();
+        let label = if dot.is_current && !self.goals.is_empty() { label } else { label.at(Anchor::left_of(mark)) };
+        label_dot(canvas, plot, dot, mark, label.at(corner).at(Anchor::above(mark)));
     }
+}
+
+/// Draws a line from a mark to the right margin, and anchors a label at its end.
+fn in_margin(canvas: &mut SceneCanvas<'_>, plot: Plot, mark: Point, label: Label) -> Label {
+    let x = plot.x.end + 8.0;
+    canvas.line("guide", point(mark.x + 7.0, mark.y), point(x - 2.0, mark.y));
+    [0.0, -4.0, 4.0, -8.0, 8.0, -14.0]
+        .into_iter()
+        .fold(label, |label, shift| label.at(Anchor::start(point(x, mark.y + shift))))
 }
 
 pub(super) fn describe(state: &LabState, view: &CurveView) -> Vec<String> {

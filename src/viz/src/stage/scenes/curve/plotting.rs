@@ -23,7 +23,11 @@ pub(super) struct Axis<'a> {
 pub(super) fn draw_axes(canvas: &mut SceneCanvas<'_>, area: Rect, x: &Axis<'_>, x_step: u64, y: &Axis<'_>) -> Plot {
     let inner = Rect { top: area.top + 22.0, right: area.right - 17.0, bottom: area.bottom - 30.0, ..area };
     let scale = Plot::new(inner, x.max, y.max).y;
-    let ticks: Vec<_> = scale.ticks(scale.tick_step(26.0)).skip(1).map(|it| (it as f32, (y.format)(it))).collect();
+    let ticks: Vec<_> = scale
+        .ticks(scale.tick_step((inner.height() / 5.5).max(22.0)))
+        .skip(1)
+        .map(|it| (it as f32, (y.format)(it)))
+        .collect();
     let gutter = ticks.iter().map(|(_, text)| canvas.text_width(TextStyle::FAINT, text)).fold(0.0, f32::max) + 6.0;
     let plot = Plot::new(Rect { left: area.left + gutter, ..inner }, x.max, y.max);
     canvas.line("axis", plot.point(0.0, 0.0), plot.point(0.0, y.max));
@@ -73,15 +77,10 @@ pub(super) fn draw_level(canvas: &mut SceneCanvas<'_>, plot: Plot, value: f32, m
     let (from, to) = (point(plot.x.start, plot.y.at(value)), point(plot.x.end, plot.y.at(value)));
     canvas.line("tick absent", from, to);
     canvas.avoid_line(from, to);
-    for is_below in [is_label_below, !is_label_below] {
-        let y = from.y + if is_below { 3.0 } else { -3.0 };
-        for anchor in [
-            Anchor::start(point(from.x + 5.0, y)),
-            Anchor::end(point(to.x, y)),
-            Anchor::middle(point(from.x.midpoint(to.x), y)),
-        ] {
-            label = label.at(if is_below { anchor.by_top() } else { anchor.by_bottom() });
-        }
+    let y = from.y + if is_label_below { 3.0 } else { -3.0 };
+    let starts = [0.0, 0.25, 0.5, 0.6].map(|part| Anchor::start(point(from.lerp(to, part).x + 5.0, y)));
+    for anchor in starts.into_iter().chain([Anchor::end(point(to.x, y))]) {
+        label = label.at(if is_label_below { anchor.by_top() } else { anchor.by_bottom() });
     }
     canvas.label(label.within(label_room(plot)).priority(Priority::High));
 }

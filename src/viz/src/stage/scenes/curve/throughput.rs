@@ -42,7 +42,7 @@ fn demand(view: &CurveView) -> Option<u32> {
 }
 
 fn comparable_dots(state: &LabState, view: &CurveView) -> Vec<Dot> {
-    let mut dots = dots::record_and_list(state, view, 50);
+    let mut dots = dots::record_and_list(state, view, None);
     dots.retain(|dot| (dot.cores, dot.rate) == (view.cores, demand(view)));
     dots
 }
@@ -93,12 +93,14 @@ fn draw_chart(canvas: &mut SceneCanvas<'_>, view: &CurveView, dots: &[Dot], area
             let (large, on) = (Wording::new(strong.larger(6), &value), format!("with {}", machines(dot.machines)));
             let small = Wording::new(strong, &value);
             let one_line = small.clone().then(plain, &[" ", &on, dot.caveat()].concat());
-            Label::of(large.then(plain, dot.caveat()).line(plain, &on)).or(one_line).or(small)
+            let has_room_below = plot.y.start - mark.bottom > 34.0;
+            let two_lines = has_room_below.then(|| large.then(plain, dot.caveat()).line(plain, &on));
+            Label::of(two_lines.unwrap_or_default()).or(one_line).or(small)
         } else {
             Label::new(plain, &[value])
         };
         let corner = Anchor::start(point(mark.right, mark.bottom)).by_top();
-        label_dot(canvas, plot, dot, mark, label.at(corner));
+        label_dot(canvas, plot, dot, mark, label.at(corner).at(Anchor::right_of(mark)));
     }
 }
 
@@ -131,6 +133,9 @@ fn draw_loss(canvas: &mut SceneCanvas<'_>, view: &CurveView, plot: Plot) {
         return;
     }
     canvas.line("tail is-fault", from, to);
+    if plot.y.unclamped(ideal) < plot.y.end {
+        canvas.draw_arrowhead("is-fault", to, point(from.x, from.y - 7.0));
+    }
     canvas.reserve(Rect::between(from, to).inflate(2.0, 0.0));
     let (lost, style) = (number(ideal - capacity) + " lost", TextStyle::FAULT.class("halo"));
     let label = Label::new(style, &[[&lost, " to coordination"].concat()])

@@ -6,6 +6,7 @@ mod figures;
 mod lane;
 mod layout;
 mod marks;
+mod remark;
 mod rows;
 mod slots;
 mod streams;

@@ -36,7 +36,7 @@ fn each_answer_has_its_cause_and_its_figure() {
     let cases: [(_, _, &[&str]); 3] = [
         ("sixteen-workers", 5_000, &["4 ms of work", "6 ms coordinating with 15 peers", "|1,600|", "2,400 lost"]),
         ("the-last-few-percent", 41_000, &["50% busy: ", "80% busy: ", "95% busy: "]),
-        ("same-utilisation", 10_000, &["1 core: ", "|4 cores|", "16 cores: |11 ms|", "|90% busy|"]),
+        ("same-utilisation", 10_000, &["1 core: |69 ms|", "4 cores: |", "16 cores: |11 ms|", "|90% busy|"]),
     ];
     for (id, at, expected) in cases {
         let said = words(&lab(id, &[]), at);
@@ -80,6 +80,13 @@ fn each_rate_is_measured_over_its_last_ten_seconds() {
             LatencyHistogram::from_windows(metrics.windows_between(ms(end - 10_000), ms(end)))
         );
     }
+}
+
+#[test]
+fn a_lull_at_the_end_doesnt_flatten_the_curve() {
+    let view = view_at(&lab("the-last-few-percent", &[]), 60_000);
+    let medians: Vec<u64> = view.trials.iter().filter_map(|it| Some(it.measurement.as_ref()?.median?.0)).collect();
+    assert!(medians.len() == 3 && medians.windows(2).all(|pair| pair[1] > 2 * pair[0]), "{medians:?}");
 }
 
 #[test]
@@ -136,7 +143,7 @@ fn only_comparable_runs_without_faults_leave_dots() {
     assert!(spoken(&state, 5_000).contains("1,500 a second after a fault"));
     state.set_setting("load.machines", "1").unwrap();
     let said = words(&state, 5_000);
-    assert!(said.contains("|250|") && said.contains("|1,600|") && !said.contains("1,500"), "{said}");
+    assert!(said.contains("|250|") && said.contains("|1,600|") && !spoken(&state, 5_000).contains("1,500"), "{said}");
     for (key, other, usual) in [("load.client.rate", "900", "2000"), ("load.tier.0.coordination", "1ms", "400us")] {
         assert!(words(&state, 5_000).contains("|1,600|"));
         state.set_setting(key, other).unwrap();
@@ -178,4 +185,14 @@ fn each_of_many_machines_has_its_own_target_and_link() {
             }
         }
     }
+}
+
+#[test]
+fn one_box_has_no_peers_and_serves_nothing_once_it_is_down() {
+    let state = lab("one-box", &[]);
+    state.hooks.set(Some(&crate::ssr::poster::POSTER_HOOKS));
+    let said = words(&state, 3_000);
+    assert!(said.contains("16 cores share memory") && said.contains("|100%|"), "{said}");
+    assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
+    assert!(words(&state, 5_000).contains("|0%|"));
 }
