@@ -55,7 +55,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
         let to = point(from.x + link, from.y);
         rails += &line_path(point(from.x, grid.top.max(from.y - height)), from);
         canvas.route_link(client, server.id, from, to, Point::default());
-        if !canvas.is_stream_cut(client, server.id) {
+        let is_cut = canvas.is_stream_cut(client, server.id);
+        if !is_cut {
             let pipe = Rect::around(from.lerp(to, 0.5), 0.43 * link - 1.0, 3.5);
             rails += &line_path(from, if link < LINK_MIN { to } else { point(pipe.left, to.y) });
             if link >= LINK_MIN {
@@ -74,7 +75,15 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, area: Rect, i
         }
         let body = ProcessArea { at: point(to.x + half_size.x, to.y), half_size };
         let tone = if nth < view.machines as usize { Tone::Plain } else { Tone::Faint };
-        canvas.draw_ring(server.id, body, if server.fails_fast { "is-fault" } else { "is-plain" }, tone);
+        // Where a link is too short to show its cut, the ring does.
+        let class = if is_cut && link < LINK_MIN {
+            "is-fault absent"
+        } else if server.fails_fast {
+            "is-fault"
+        } else {
+            "is-plain"
+        };
+        canvas.draw_ring(server.id, body, class, tone);
     }
     canvas.path("lifeline", &rails);
     (grid.top + 2.0 + height * rows).max(at.y + GROUP_HALF_SIZE.y)

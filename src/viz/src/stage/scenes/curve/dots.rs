@@ -77,8 +77,10 @@ pub(super) fn record_and_list(state: &LabState, view: &CurveView, percentile: Op
     let tried = &mut *tried.borrow_mut();
     let (seed, network) = state.scenario.with(|scenario| (scenario.seed, hash_value(&scenario.network)));
     tried.assume(fingerprint(&[seed, network, view.assumptions, percentile.unwrap_or(0).into()]));
-    // The run's own dots never come from memory, so rewinding takes them back.
-    let is_own = |dot: &Dot| view.trials.iter().chain(&view.planned).any(|trial| trial.id == dot.trial);
+    // The present trial and the later ones never come from memory, so rewinding takes their dots back.
+    let own =
+        || view.trials.iter().filter(|it| it.measurement.is_some()).chain(view.trials.last()).chain(&view.planned);
+    let is_own = |dot: &Dot| own().any(|trial| trial.id == dot.trial);
     let mut dots: Vec<Dot> = tried.results().iter().copied().filter(|dot| !is_own(dot)).collect();
     for dot in view.trials.iter().filter_map(|trial| Dot::of(state, view, trial, percentile)) {
         let improves = |known: &[Dot]| {

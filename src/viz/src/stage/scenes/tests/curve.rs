@@ -164,6 +164,16 @@ fn rewinding_takes_a_dot_back_but_starting_again_keeps_it() {
 }
 
 #[test]
+fn an_early_dot_outlasts_many_changes_of_rate() {
+    let state = lab("the-last-few-percent", &[]);
+    assert!(words(&state, 11_000).contains("50% busy"));
+    for nth in 0..10 {
+        set_live(&state, 11_000 + 200 * nth, "rate", if nth % 2 == 0 { "80" } else { "95" });
+    }
+    assert!(words(&state, 14_000).contains("50% busy"));
+}
+
+#[test]
 fn the_backlog_of_an_overload_isnt_blamed_on_the_next_rate() {
     let state = lab("two-thousand", &[]);
     set_live(&state, 0, "rate", "3000");
