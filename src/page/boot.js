@@ -72,7 +72,7 @@ const complete = () => controls ??= load().then(async glue => {
   try {
     const names = [...new Set([...document.querySelectorAll('[data-lab]')].map(plate => `${plate.dataset.code}_queries`))];
     if (document.querySelector('[data-part="strip"], [data-part="work"]')) names.push('drawings');
-    if (document.querySelector('.has-scene')) names.push('scenes');
+    names.push(...new Set([...document.querySelectorAll('[data-scene-chunk]')].map(stage => stage.dataset.sceneChunk)));
     await Promise.all([...names, 'controls'].map(instantiate));
     await loadChunks(names.join(' '));
     const first = document.querySelector('[data-mounted][data-lab]');

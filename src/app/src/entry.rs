@@ -44,8 +44,8 @@ split_points! {
     controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
         &[("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", picture::draw_request_queues)];
-    scenes: &'static (Illustrate, &'static [Part]) =
-        &(scenes::draw_scene, &[("scene-key", key::render_scene_legend), ("figures", scenes::render_scene_statistics)]);
+    scenes: &'static SceneEntries = install_scenes(&scenes::systems::SCENES);
+    request_scenes: &'static SceneEntries = install_scenes(&scenes::requests::SCENES);
     details: &'static DetailsChunk = &details::CHUNK;
     menus: OpenMenu = menus::open;
     history: fn(&HtmlElement) -> Result<(), JsValue> = history_editor::mount;
@@ -56,6 +56,14 @@ split_points! {
     repair: fn() = repair::mount;
     attack_worker: fn(&str, &Function) = worker::attack_lab;
     repair_worker: fn(&str, &Function) = worker::attack_script;
+}
+
+/// The function that draws a scene, and the parts around it.
+type SceneEntries = (Illustrate, &'static [Part]);
+
+fn install_scenes(set: &'static scenes::SceneSet) -> &'static SceneEntries {
+    scenes::add_scenes(set);
+    &(scenes::draw_scene, &[("scene-key", key::render_scene_legend), ("figures", scenes::render_scene_statistics)])
 }
 
 const NOT_LOADED_MESSAGE: &str = "A part of the page is missing.";
@@ -74,8 +82,11 @@ pub fn on_chunk_loaded(name: &str) {
         "details" => chunks::DETAILS.set(poll_loaded(split::details())),
         "menus" => chunks::MENUS.set(poll_loaded(split::menus())),
         "drawings" => chunks::DRAWING_PARTS.set(poll_loaded(split::drawings()).unwrap_or_default()),
-        "scenes" => {
-            if let Some((illustrate, parts)) = poll_loaded(split::scenes()) {
+        "scenes" | "request_scenes" if chunks::is_loaded(name) => {}
+        "scenes" | "request_scenes" => {
+            let entries =
+                if name == "scenes" { poll_loaded(split::scenes()) } else { poll_loaded(split::request_scenes()) };
+            if let Some((illustrate, parts)) = entries {
                 ILLUSTRATE.set(Some(*illustrate));
                 chunks::SCENE_PARTS.set(parts);
             }

@@ -6,11 +6,11 @@ use std::path::Path;
 use check::history::Level;
 use check::hunt::Mix;
 use registry::Scenario;
-use sim::{Action, By, Latency, Span, Time};
+use sim::{By, Span, Time};
 
 use crate::attack::{Preset, Target};
 use crate::board::Board;
-use crate::lab::{Claim, Drawing, Lab, Telling, pace};
+use crate::lab::{Claim, Lab, Telling, pace};
 use crate::problem::Problem;
 use crate::read::ReadCache;
 use crate::repair::Repair;
@@ -343,6 +343,8 @@ pub struct LabBlock {
     pub lab: Lab,
     /// The first moment that answers a question which stands before it.
     pub answered: Option<Time>,
+    /// The moment that such a question starts from, if it names one.
+    pub asked_from: Option<Time>,
     /// What the prose says of it.
     pub claims: Vec<Claim>,
     /// The one idea that it shows; empty if the author does not say. HTML.
@@ -520,44 +522,19 @@ impl Lesson {
 }
 
 impl LabBlock {
-    /// The lab as the page opens it. If it is asked about, that is two seconds of the reader's time before the last thing
-    /// that the lesson breaks on the way to the answer, at a pace that gets there within twenty.
+    /// The lab as the page opens it. If it is asked about, it opens where the question says, or else two seconds of the
+    /// reader's time before the lesson's last fault. Its pace reaches the answer within twenty seconds.
     #[must_use]
     pub fn opening(&self) -> Lab {
         let mut lab = self.lab.clone();
         if let Some(answered) = self.answered {
             let faults = lab.scenario.script.iter().filter(|act| act.by == By::Lesson && act.action.does_harm());
-            let last = faults.map(|act| act.at).filter(|at| *at < answered).max();
-            let last = last.or(self.end_of_normal_load().filter(|at| *at < answered)).unwrap_or_default();
-            let mut start = last - Span(2_000_000 / u64::from(lab.slowed.max(1)));
-            // A trace is empty before its first request.
-            let requests = lab.scenario.script.iter().filter(|act| matches!(act.action, Action::Request { .. }));
-            if self.telling.stake.picture == Some(Drawing::Trace)
-                && let Some(first) = requests.map(|act| act.at).min().filter(|at| (start..last).contains(at))
-            {
-                start = Time(first.0.midpoint(last.0));
-            }
-            lab.poster = lab.poster.min(self.first_stamp_time().map_or(start, |at| start.max(at)));
+            let last = faults.map(|act| act.at).filter(|at| *at < answered).max().unwrap_or_default();
+            let before_fault = last - Span(2_000_000 / u64::from(lab.slowed.max(1)));
+            lab.poster = self.asked_from.unwrap_or(lab.poster.min(before_fault));
             lab.slowed = lab.slowed.min(pace(answered.since(lab.poster)));
         }
         lab
-    }
-
-    /// Returns the time of a queue scene's second sentence. Opening there gives its chart some normal traffic to show.
-    fn end_of_normal_load(&self) -> Option<Time> {
-        let is_queue = self.telling.stake.scene() == Some(model::view::scene::SceneKind::Queue);
-        self.telling.says.get(1).filter(|_| is_queue && self.lab.scenario.protocol.tier_count() > 0).map(|said| said.at)
-    }
-
-    /// Returns a moment just after the first request of a trace of clocks, whose faults come before any write.
-    fn first_stamp_time(&self) -> Option<Time> {
-        let scenario = &self.lab.scenario;
-        let requests = scenario.script.iter().filter(|act| matches!(act.action, Action::Request { .. }));
-        let (Latency::Fixed(latency) | Latency::Uniform(_, latency) | Latency::LongTail { usual: latency, .. }) =
-            scenario.network.quality.latency;
-        let arrived = requests.map(|act| act.at).min()? + latency;
-        let has_stamps = self.telling.stake.picture == Some(Drawing::Trace) && scenario.protocol.name() == "clocks";
-        Some(arrived).filter(|at| has_stamps && Some(*at) < self.answered)
     }
 }
 

@@ -49,11 +49,6 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
     fn tier_count(_config: &Self::Config) -> usize {
         0
     }
-
-    /// Returns how many requests a second a node can handle, if that has a limit.
-    fn node_capacity_rps(_config: &Self::Config, _node: ProcessId) -> Option<u32> {
-        None
-    }
 }
 
 /// A protocol's constants. Set those that apply, and take the rest from [`Descriptor::DEFAULT`].

@@ -9,7 +9,6 @@ use model::system::{FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::Legend;
 use serde::Serialize;
-use sim::ProcessId;
 
 macro_rules! protocol_config {
     ($($name:ident: $krate:ident::$Protocol:ident, $rest:ident;)*) => {
@@ -105,12 +104,6 @@ impl ProtocolConfig {
     #[must_use]
     pub fn tier_count(&self) -> usize {
         dispatch!(self, |P, config| P::tier_count(config))
-    }
-
-    /// See [`System::node_capacity_rps`].
-    #[must_use]
-    pub fn node_capacity_rps(&self, node: ProcessId) -> Option<u32> {
-        dispatch!(self, |P, config| P::node_capacity_rps(config, node))
     }
 
     pub(crate) fn randomize(&mut self, dice: &mut SeededRng, nodes: u8) {

@@ -20,6 +20,8 @@ pub struct Telling {
     pub stake: Stake,
     /// The aim of *Attack it*.
     pub attack: Attack,
+    /// The moment that answers the first question about the lab. Until then, its picture holds back any theory.
+    pub answered: Option<Time>,
 }
 
 /// The aim of a lab's *Attack it* button.
@@ -297,6 +299,13 @@ impl Stake {
     #[must_use]
     pub fn has_scene(&self) -> bool {
         self.scene().is_some() || self.picture == Some(Drawing::Members)
+    }
+
+    /// Returns the chunk of the WASM that draws the stage's scene, if it has one.
+    #[must_use]
+    pub fn scene_chunk(&self) -> Option<&'static str> {
+        let follows_requests = self.scene().is_some_and(SceneKind::follows_requests);
+        self.has_scene().then_some(if follows_requests { "request_scenes" } else { "scenes" })
     }
 
     /// Returns the kind of scene that the stage needs from the protocol, if any.

@@ -186,12 +186,17 @@ impl<'a> Reader<'a, '_, '_> {
             })
         };
         let (point, leaves_out) = (html(built.point), html(built.leaves_out));
-        let (telling, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
+        let (mut telling, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
         let asked =
             self.predicts.iter().filter(|(spec, ..)| spec.lab.as_ref().is_some_and(|id| *id.get_ref() == lab.id));
-        let answered = asked.filter_map(|(spec, ..)| Some(Time(spec.at.as_ref()?.get_ref().0.0))).min();
+        let first =
+            asked.filter_map(|(spec, ..)| Some((Time(spec.at.as_ref()?.get_ref().0.0), spec))).min_by_key(|it| it.0);
+        let answered = first.map(|(at, _)| at);
+        let asked_from = first.and_then(|(_, spec)| Some(Time(spec.from.as_ref()?.get_ref().0.0)));
+        telling.answered = answered;
         let mut block = LabBlock {
             answered,
+            asked_from,
             lab,
             claims: built.claims,
             point,
@@ -299,6 +304,12 @@ impl<'a> Reader<'a, '_, '_> {
                 let help = format!("write each of {} once", letters.join(", "));
                 self.prose.problems.add(toml.line(&wished.span()), "this is no order of the choices", help);
             }
+        }
+        if let Some(from) = &spec.from
+            && spec.at.as_ref().is_none_or(|at| at.get_ref().0 <= from.get_ref().0)
+        {
+            let help = "choose an earlier time, or leave `from` out";
+            self.prose.problems.add(toml.line(&from.span()), "`from` has to come before the answer's `at`", help);
         }
         let attack = self.attack_of(spec, toml);
         let (plate, at, claims) = match (&spec.attack, &spec.lab) {

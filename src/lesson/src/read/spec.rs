@@ -652,6 +652,7 @@ pub(crate) struct PredictSpec {
     pub(crate) answer: Spanned<String>,
     pub(crate) order: Option<Spanned<String>>,
     pub(crate) lab: Option<Spanned<String>>,
+    pub(crate) from: Option<Spanned<SpanText>>,
     pub(crate) at: Option<Spanned<SpanText>>,
     pub(crate) attack: Option<Spanned<String>>,
     pub(crate) history: Option<Spanned<String>>,

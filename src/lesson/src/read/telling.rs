@@ -56,7 +56,7 @@ impl Told {
         let mut reader = Reader { toml, scenario, problems };
         let says = reader.says(&self.says);
         let lines = self.says.iter().map(|said| toml.line(&said.text.span())).collect();
-        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone() }, lines)
+        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone(), answered: None }, lines)
     }
 }
 
@@ -175,7 +175,9 @@ impl Reader<'_, '_, '_> {
                 has_scene(),
                 "the protocol `load`, or `app` with one service, up to three dependencies and up to seven clients",
             ),
-            Drawing::Throughput | Drawing::Latency => (has_scene(), "a system under load with one tier"),
+            Drawing::Throughput | Drawing::Latency => {
+                (has_scene(), "a system under load in which one client calls one tier of identical machines")
+            }
             Drawing::Members => (
                 self.scenario.protocol.name() == "raft" && self.scenario.nodes.len() <= model::view::REPLICAS_MAX,
                 "the protocol `raft`, with up to seven servers",

@@ -519,6 +519,17 @@ that = { leaders = 2 }
 "#;
 
 #[test]
+fn a_question_can_open_its_lab_at_any_moment_before_the_answer() {
+    let asked = |from: &str| {
+        let question = PREDICT.replacen("at = ", &format!("from = '{from}'\nat = "), 1);
+        read(&map(), &LESSON.replacen("```lab", &format!("{question}\n```lab"), 1))
+    };
+    let course = asked("3900ms").unwrap();
+    assert_eq!(course.lesson("electing").unwrap().page.lab("first").unwrap().opening().poster.0, 3_900_000);
+    assert!(asked("4s").unwrap_err().contains("`from` has to come before the answer's `at`"));
+}
+
+#[test]
 fn a_question_belongs_to_a_lab_of_its_page() {
     let check = |from: &str, to: &str, expected: &str| {
         let lesson = format!("{LESSON}{}", PREDICT.replacen(from, to, 1));

@@ -141,10 +141,10 @@ impl FiguresAndScenes<Self> for App {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
         match kind {
             SceneKind::Trace if self.config.dependencies.is_empty() => {
-                requests::view(self, names, timeline).map(SceneView::other)
+                requests::view(self, names, timeline).map(SceneView::Trace)
             }
-            SceneKind::Trace => dependencies::view(timeline).map(SceneView::other),
-            SceneKind::Queue => pool::view(timeline).map(SceneView::other),
+            SceneKind::Trace => dependencies::view(timeline).map(Box::new).map(SceneView::Dependencies),
+            SceneKind::Queue => pool::view(timeline).map(SceneView::Pool),
             _ => None,
         }
     }

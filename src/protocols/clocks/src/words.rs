@@ -6,8 +6,8 @@ use core::cmp::Ordering;
 use std::sync::Arc;
 
 use model::client::QUEUED_REQUESTS_MAX;
+use model::view::scene::clocks::format_reading;
 use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, join_with_and};
-use scene_data::clocks::format_reading;
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;

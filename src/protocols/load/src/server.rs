@@ -10,7 +10,7 @@ use litemap::LiteMap;
 use model::op::Op;
 use model::process::RoleHandler;
 use model::view::RequestCounts;
-use scene_data::queue::Request;
+use model::view::scene::queue::Request;
 use sim::{ProcessId, Span, Time};
 
 use super::cache::{Cache, Lookup};

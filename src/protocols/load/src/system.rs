@@ -119,8 +119,4 @@ impl System for Load {
     fn tier_count(config: &LoadConfig) -> usize {
         config.tiers.len()
     }
-
-    fn node_capacity_rps(config: &LoadConfig, node: ProcessId) -> Option<u32> {
-        config.tiers.iter().find(|tier| tier.nodes.contains(&node))?.max_node_throughput(node)
-    }
 }

@@ -3,6 +3,7 @@
 //! It only reads the processes. The tier number takes the place of other protocols' epoch, so each tier and its
 //! messages get their own hue.
 
+mod curve;
 mod keys;
 mod latency;
 mod measured;
@@ -205,8 +206,9 @@ impl FiguresAndScenes<Self> for Load {
         let measured = || Measured::of(self, names, timeline.world());
         match (kind, self.config.zones.is_empty()) {
             (SceneKind::Trace, _) => trace::scene(self, timeline),
-            (SceneKind::Queue, _) => Some(SceneView::other(queue::view(self, timeline.world()))),
+            (SceneKind::Queue, _) => Some(SceneView::Queueing(queue::view(self, timeline.world()))),
             (SceneKind::Keys, true) => Some(SceneView::Keys(keys::view(&measured()?, timeline))),
+            (SceneKind::Curve, _) => curve::view(self, timeline).map(Box::new).map(SceneView::Curve),
             (SceneKind::Sites, false) => Some(SceneView::Zones(zones::view(&measured()?))),
             _ => None,
         }

@@ -67,7 +67,7 @@ thread_local! {
     pub static MENUS: Cell<Option<OpenMenu>> = const { Cell::new(None) };
     /// The parts that the chunk `drawings` draws. A page that has any loads it with `controls`.
     pub static DRAWING_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
-    /// The same for the chunk `scenes`.
+    /// The same for the chunks with scenes.
     pub static SCENE_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
     static LOADED_CHUNKS: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
     /// The function of `boot.js` that fetches chunks.

@@ -45,7 +45,7 @@ pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
     let works = !has_load_in_scene(state) && !state.server_requests().is_empty();
     html! {
-        div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] {
+        div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] data-scene-chunk=[stake.scene_chunk()] {
             div.stage-stack {
                 div data-part="stage" { (draw(state, "stage")) }
                 @if works { div.work-over data-part="work" { (draw(state, "work")) } }

@@ -17,9 +17,15 @@ use crate::components::widgets::is_embedded;
 
 /// Safari allows a page a hundred changes of its address in ten seconds.
 const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);
-/// The protocols whose runs can have a scene beside the map.
-const PROTOCOLS_WITH_SCENES: [&str; 8] =
-    ["load", "fleet", "merge", "coordination", "programs", "commit", "gossip", "consumers"];
+
+/// Returns the chunks of the scenes that a protocol's runs can have beside the map, each after a space.
+fn scene_chunks(protocol: &str) -> &'static str {
+    match protocol {
+        "load" => " scenes request_scenes",
+        "fleet" | "merge" | "coordination" | "programs" | "commit" | "gossip" | "consumers" => " scenes",
+        _ => "",
+    }
+}
 
 impl SavedRun {
     pub(super) fn from_page_url() -> Option<Self> {
@@ -47,10 +53,7 @@ impl Playground {
     async fn load_protocol_chunks(self, protocol: &str) -> Result<bool, String> {
         self.open_request_count.update_value(|count| *count += 1);
         let request = self.open_request_count.get_value();
-        let names = format!(
-            "{protocol} {protocol}_queries drawings{}",
-            if PROTOCOLS_WITH_SCENES.contains(&protocol) { " scenes" } else { "" }
-        );
+        let names = format!("{protocol} {protocol}_queries drawings{}", scene_chunks(protocol));
         let loading = self.load_chunks.get_value().call1(&JsValue::NULL, &names.into()).unwrap_or_default();
         let unreachable = "the code for it could not be fetched. Check the connection, or allow this site in your ad blocker, and try again";
         JsFuture::from(loading.unchecked_into::<js_sys::Promise>()).await.map_err(|_| unreachable)?;

@@ -99,8 +99,11 @@ fn file_of(chunk: &str, users: &[&str], size: usize) -> String {
 fn file_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
     let soon = users.contains(&"controls");
     // Drawings and scenes are fetched with `controls`.
-    let users: Vec<&str> =
-        users.iter().copied().filter(|user| !soon || !matches!(*user, "drawings" | "scenes")).collect();
+    let users: Vec<&str> = users
+        .iter()
+        .copied()
+        .filter(|user| !soon || !matches!(*user, "drawings" | "scenes" | "request_scenes"))
+        .collect();
     let protocol = chunk.trim_end_matches("_queries");
     match users[..] {
         [alone] => alone.to_owned(),
@@ -114,7 +117,7 @@ fn file_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
 
 /// Returns whether a chunk is fetched only once a lab is mounted.
 fn comes_later(chunk: &str) -> bool {
-    matches!(chunk, "controls" | "drawings" | "scenes") || chunk.ends_with("_queries")
+    matches!(chunk, "controls" | "drawings" | "scenes" | "request_scenes") || chunk.ends_with("_queries")
 }
 
 #[cfg(test)]

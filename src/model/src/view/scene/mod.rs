@@ -1,16 +1,23 @@
 //! Scenes: pictures that show a system's own state. The protocol supplies the facts and the words, and the page places
 //! them.
 
+pub mod clocks;
 mod commit;
+pub mod curve;
+pub mod dependencies;
 mod design;
+pub mod fan_out;
 mod gossip;
 mod keys;
 mod lanes;
 mod merge;
 mod pipeline;
+pub mod pool;
+pub mod queue;
 mod services;
 mod sites;
 mod topic;
+pub mod trace;
 mod watchers;
 
 use sim::ProcessId;
@@ -69,6 +76,14 @@ pub enum SceneKind {
     Curve,
 }
 
+impl SceneKind {
+    /// Whether it is one of the scenes that follow requests, which the page fetches apart from the others.
+    #[must_use]
+    pub const fn follows_requests(self) -> bool {
+        matches!(self, Self::Trace | Self::Queue | Self::Curve)
+    }
+}
+
 /// Something that the reader can do by dragging one process onto another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
@@ -113,29 +128,20 @@ pub enum SceneView {
     Topic(TopicView),
     /// Transfers between two databases.
     Commit(CommitView),
-    /// A view of the crate `scene-data`.
-    Other(OtherScene),
-}
-
-/// A view of the crate `scene-data`.
-#[derive(Clone, Debug)]
-pub struct OtherScene(std::rc::Rc<dyn core::any::Any>);
-
-impl PartialEq for OtherScene {
-    fn eq(&self, other: &Self) -> bool {
-        std::rc::Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
-impl SceneView {
-    /// Wraps a view.
-    pub fn other<T: 'static>(view: T) -> Self {
-        Self::Other(OtherScene(std::rc::Rc::new(view)))
-    }
-
-    /// Unwraps a view.
-    #[must_use]
-    pub fn get<T: 'static>(&self) -> Option<&T> {
-        if let Self::Other(other) = self { other.0.downcast_ref() } else { None }
-    }
+    /// Requests on their way to a store and back.
+    Trace(trace::TraceView),
+    /// Replicas with their clocks, and the writes that they stamp.
+    Clocks(Box<clocks::ClocksView>),
+    /// A service's dependencies, with their faults and cached answers.
+    Dependencies(Box<dependencies::DependenciesView>),
+    /// Pages that each wait for many calls.
+    Pages(fan_out::PagesView),
+    /// One request's calls and retries through the tiers.
+    CallTree(fan_out::CallTreeView),
+    /// Named customers' requests in a service's pool.
+    Pool(pool::PoolView),
+    /// Tiers of queues and workers under load.
+    Queueing(queue::QueueingView),
+    /// One tier's measured throughput and latency.
+    Curve(Box<curve::CurveView>),
 }

@@ -2,7 +2,7 @@
 
 use model::op::{OpKind, Outcome};
 use model::view::Verdict;
-use scene_data::dependencies::{CompletedRequest, FailureCause};
+use model::view::scene::dependencies::{CompletedRequest, FailureCause};
 use sim::{Event, EventKind, OpId, ProcessId, Time};
 
 use crate::note::RefusalReason;

@@ -1,10 +1,12 @@
 //! The queue scene: the customers, and their requests in the service's connection pool.
 
 use model::view::Verdict;
-use scene_data::dependencies::DependencyFault;
-use scene_data::pool::{Customer, DependencyState, POOL_CUSTOMERS_MAX, POOL_DEPENDENCIES_MAX, PoolView, PooledRequest};
-use scene_data::queue::Request;
-use scene_data::trace::recent_events;
+use model::view::scene::dependencies::DependencyFault;
+use model::view::scene::pool::{
+    Customer, DependencyState, POOL_CUSTOMERS_MAX, POOL_DEPENDENCIES_MAX, PoolView, PooledRequest,
+};
+use model::view::scene::queue::Request;
+use model::view::scene::trace::recent_events;
 use sim::{Latency, ProcessId, Protocol as _, Span, Timeline, World};
 
 use super::completions::{Completions, only_reads};

@@ -5,8 +5,8 @@ mod writes;
 
 use model::op::{Op, Outcome};
 use model::view::scene::Label;
+use model::view::scene::trace::{MessageContent, MessageRole, TRACE_ROWS_MAX, TraceRow, TraceView, recent_events};
 use model::words::Names;
-use scene_data::trace::{MessageContent, MessageRole, TRACE_ROWS_MAX, TraceRow, TraceView, recent_events};
 use sim::{Event, EventId, EventKind, OpId, ProcessId, Protocol as _, Span, Timeline};
 
 use crate::message::IdempotencyKey;

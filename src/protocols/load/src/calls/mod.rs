@@ -11,7 +11,7 @@ mod routing;
 use std::collections::VecDeque;
 
 use litemap::LiteMap;
-use scene_data::queue::Flow;
+use model::view::scene::queue::Flow;
 use sim::{ProcessId, Span, Time};
 
 use crate::config::CallConfig;

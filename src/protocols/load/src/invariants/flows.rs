@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS};
 use model::collections::chunked::ChunkedVec;
-use scene_data::queue::{ClientSettings, Flow, TierSample, Traffic};
+use model::view::scene::queue::{ClientSettings, Flow, TierSample, Traffic};
 use sim::{ProcessId, Span, Time};
 
 use crate::{BalancingPolicy, Client};

@@ -11,7 +11,7 @@ mod violation;
 use std::sync::Arc;
 
 use model::chart::{Metrics, WindowCounts};
-use scene_data::queue::Flow;
+use model::view::scene::queue::Flow;
 use sim::{Monitor, ProcessId, Time};
 
 use super::calls::{CallStats, Caller, TENTHS_PER_TOKEN};

@@ -1,7 +1,6 @@
 //! Dials, validation and warnings.
 
 use model::dials;
-use model::system::System as _;
 use sim::By;
 
 use super::*;
@@ -99,7 +98,7 @@ fn resizing_identical_machines_keeps_the_clients_scripted_requests() {
     lab.script = vec![done(Action::Crash(node(1).into())), asked(2)];
     for (count, can) in [(31, 25), (1, 100)] {
         dials::set(&mut lab, "load.machines", &count.to_string()).unwrap();
-        assert_eq!((lab.nodes.len(), Load::node_capacity_rps(&lab.protocol.0, node(0))), (count, Some(can)));
+        assert_eq!((lab.nodes.len(), lab.protocol.0.tiers[0].max_node_throughput(node(0))), (count, Some(can)));
         assert_eq!(lab.script, [asked(count)]);
     }
     for count in ["0", "65", "300"] {

@@ -3,7 +3,7 @@
 mod pages;
 mod tree;
 
-use scene_data::fan_out::{CallTreeView, PagesView};
+use model::view::scene::fan_out::{CallTreeView, PagesView};
 use sim::{ProcessId, Time};
 
 pub(crate) use self::pages::{PageLog, PageRecord};

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use scene_data::fan_out::{PagesView, Speed, SpeedCounts};
+use model::view::scene::fan_out::{PagesView, Speed, SpeedCounts};
 use sim::{Span, Time};
 
 use crate::calls::{CallEvent, Settlement};

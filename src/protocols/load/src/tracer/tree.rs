@@ -1,6 +1,6 @@
 //! Sampled requests, each with the tree of calls that it caused.
 
-use scene_data::fan_out::{CallOutcome, CallTreeView, TreeCall};
+use model::view::scene::fan_out::{CallOutcome, CallTreeView, TreeCall};
 use sim::{ProcessId, Span, Time};
 
 use crate::Member;

@@ -1,7 +1,7 @@
 //! The scene of queues and workers.
 
 use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts};
-use scene_data::queue::{Flow, QueueingView, Request, ServerView, TierView};
+use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierView};
 use sim::{ProcessId, Protocol as _, Span, Time, World};
 
 use crate::calls::TENTHS_PER_TOKEN;

@@ -4,7 +4,7 @@ use core::cmp::Reverse;
 
 use model::chart::METRICS_WINDOW;
 use model::view::scene::SceneView;
-use scene_data::fan_out::{CallLayer, CallTreeView, Page, PagesView, Speed};
+use model::view::scene::fan_out::{CallLayer, CallTreeView, Page, PagesView, Speed};
 use sim::{EventKind, ProcessId, Span, Timeline, World};
 
 use crate::tracer::{PageLog, PageRecord, Tracer, TreeSampler};
@@ -20,8 +20,8 @@ pub(super) fn scene(load: &Load, timeline: &Timeline<Load>) -> Option<SceneView>
     let (world, id) = (timeline.world(), ProcessId(load.node_count));
     let (tracer, client) = (world.monitor().tracer.as_ref()?, world.process(id)?.client()?);
     Some(match tracer {
-        Tracer::Pages(log) => SceneView::other(Pages { timeline, log, id, client }.view()),
-        Tracer::Tree(sampler) => SceneView::other(call_tree(load, world, sampler, client)),
+        Tracer::Pages(log) => SceneView::Pages(Pages { timeline, log, id, client }.view()),
+        Tracer::Tree(sampler) => SceneView::CallTree(call_tree(load, world, sampler, client)),
     })
 }
 

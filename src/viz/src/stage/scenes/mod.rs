@@ -1,12 +1,13 @@
-//! The scenes: lanes, maps, pipelines, sites, keys, merges, gossip, topics, commits and members. The page fetches them with the labs that use them.
+//! The scenes. The page fetches them with the labs that use them, in two chunks: [`requests`] and [`systems`].
 //!
-//! Each module turns one [`SceneView`] into marks on a [`SceneCanvas`]. It also places the processes and routes their links,
+//! Each module turns one `SceneView` into marks on a `SceneCanvas`. It also places the processes and routes their links,
 //! so that the stage can make them pressable ([`crate::stage::illustration`]).
 
 mod attempts;
 mod bars;
 mod chain;
 mod commit;
+mod curve;
 mod designs;
 pub(crate) mod drawings;
 mod fan;
@@ -22,37 +23,49 @@ mod pool;
 mod program;
 mod queue;
 pub(crate) mod replicas;
+pub mod requests;
 pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
+pub mod systems;
 mod tallies;
 #[cfg(test)]
 mod tests;
 mod topic;
 pub(crate) mod trace;
 mod traffic;
+mod tried;
 mod watchers;
 
 use core::cell::RefCell;
 
-use lesson::lab::Drawing;
-use maud::{Markup, html};
-use model::view::scene::{MapLayout, SceneView};
+use maud::Markup;
 use reactive_graph::prelude::*;
-use scene_data::fan_out::{CallTreeView, PagesView};
-use scene_data::queue::QueueingView;
-use scene_data::clocks::ClocksView;
-use scene_data::dependencies::DependenciesView;
-use scene_data::pool::PoolView;
-use scene_data::queue::QueueingView;
-use scene_data::trace::TraceView;
 use sim::Time;
 
-use self::scene_canvas::SceneCanvas;
 pub use self::trace::step_row::draw_step_row;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
-use crate::stage::illustration::Illustration;
+use crate::stage::illustration::{Illustrate, Illustration};
+
+/// The scenes of one chunk. Both functions return `None` for a lab whose scene is in another.
+pub struct SceneSet {
+    draw: Illustrate,
+    render_figures: fn(&LabState) -> Option<Markup>,
+}
+
+thread_local! {
+    /// The sets that the page has loaded.
+    #[cfg(target_arch = "wasm32")]
+    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = const { RefCell::new(Vec::new()) };
+    #[cfg(not(target_arch = "wasm32"))]
+    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = RefCell::new(vec![&requests::SCENES, &systems::SCENES]);
+}
+
+/// Makes a chunk's scenes available to [`draw_scene`].
+pub fn add_scenes(set: &'static SceneSet) {
+    LOADED_SETS.with_borrow_mut(|sets| sets.push(set));
+}
 
 /// The marks of the scene that was drawn last, so that its key needn't draw it again during playback.
 #[derive(Default)]
@@ -70,101 +83,14 @@ pub fn draw_scene(state: &LabState, frame: Viewport) -> Option<Illustration> {
 }
 
 fn illustrate(state: &LabState, frame: Viewport) -> Option<Illustration> {
-    let snapshot = state.snapshot.get();
-    let mut canvas = SceneCanvas::new(state, &snapshot, frame);
-    if state.lesson_text.stake.picture == Some(Drawing::Members) {
-        members::draw(&mut canvas);
-        return Some(canvas.into_illustration());
-    }
-    let scene = &current_scene_data(state)?;
-    if let Some(view) = scene.get::<ClocksView>() {
-        trace::clocks::draw(&mut canvas, view);
-        return Some(canvas.into_illustration());
-    }
-    if let Some(view) = scene.get::<TraceView>() {
-        trace::requests::draw(&mut canvas, view);
-        return Some(canvas.into_illustration());
-    }
-    if let Some(view) = scene.get::<PagesView>() {
-        trace::pages::draw(&mut canvas, view);
-        return Some(canvas.into_illustration());
-    }
-    if let Some(view) = scene.get::<CallTreeView>() {
-        trace::call_tree::draw(&mut canvas, view);
-        return Some(canvas.into_illustration());
-    }
-    trace::outcomes::set_aside_ledger_footer(&mut canvas);
-    match scene {
-        SceneView::Lanes(view) => lanes::draw(&mut canvas, view),
-        SceneView::Attempts(view) => attempts::draw(&mut canvas, view),
-        SceneView::Services(view) => match view.layout {
-            MapLayout::Chain => chain::draw(&mut canvas, view),
-            MapLayout::Fan => fan::draw(&mut canvas, view),
-            MapLayout::Fleet => fleet::draw(&mut canvas, view),
-        },
-        scene if scene.get::<PoolView>().is_some() => pool::draw(&mut canvas, scene.get()?),
-        scene if scene.get::<DependenciesView>().is_some() => trace::dependencies::draw(&mut canvas, scene.get()?),
-        SceneView::Watchers(view) => watchers::draw(&mut canvas, view),
-        SceneView::Pipeline(view) => pipeline::draw(&mut canvas, view),
-        SceneView::Sites(view) => sites::draw(&mut canvas, view),
-        SceneView::Zones(view) => sites::draw_zones(&mut canvas, view),
-        scene if scene.get::<QueueingView>().is_some() => queue::draw(&mut canvas, scene.get()?),
-        SceneView::Keys(view) => keys::draw(&mut canvas, view),
-        SceneView::Counter(view) => merge::draw_counter(&mut canvas, view),
-        SceneView::List(view) => merge::draw_list(&mut canvas, view),
-        SceneView::Gossip(view) => gossip::draw(&mut canvas, view),
-        SceneView::Topic(view) => topic::draw(&mut canvas, view),
-        SceneView::Commit(view) => commit::draw(&mut canvas, view),
-        SceneView::Other(_) => {}
-    }
-    Some(canvas.into_illustration())
-}
-
-fn current_scene_data(state: &LabState) -> Option<SceneView> {
-    let kind = state.lesson_text.stake.scene_anywhere()?;
-    state.with_run(|run| run.scene(kind))
+    LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| (set.draw)(state, frame)))
 }
 
 /// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
 pub fn render_scene_statistics(state: &LabState) -> Markup {
-    if state.lesson_text.stake.scene() == Some(model::view::scene::SceneKind::Queue)
-        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<QueueingView>)
-    {
-        let names = super::words::process_names(&state.snapshot.get().view);
-        return html! {
-            @if state.with_run(|run| !run.summary().figures.is_empty()) { (super::figures::render_run_statistics(state)) }
-            ul.vh { @for line in queue::describe(view, &names) { li { (line) } } }
-        };
-    }
-    let is_gossip = state.lesson_text.stake.picture == Some(Drawing::Gossip);
-    let is_repeated = is_gossip
-        && matches!(current_scene_data(state), Some(SceneView::Gossip(view)) if gossip::compares_cluster_sizes(state, &view));
-    let figures = super::figures::render_run_statistics(state);
-    let trace = (state.lesson_text.stake.picture == Some(Drawing::Trace)).then(|| current_scene_data(state)).flatten();
-    if let Some(view) = trace.as_ref().and_then(SceneView::get::<ClocksView>) {
-        return trace::clocks::render_description(state, view);
-    }
-    if let Some(view) = trace.as_ref().and_then(SceneView::get::<TraceView>) {
-        return trace::render_description(state, view);
-    }
-    if let Some(view) = trace.as_ref().and_then(SceneView::get::<PagesView>) {
-        return trace::pages::render_description(view);
-    }
-    if let Some(view) = trace.as_ref().and_then(SceneView::get::<CallTreeView>) {
-        return trace::call_tree::render_description(state, view);
-    if let Some(view) = trace.as_ref().and_then(SceneView::get::<DependenciesView>) {
-        return trace::dependencies::render_description(state, view);
-    }
-    if state.lesson_text.stake.picture == Some(Drawing::Queue)
-        && let Some(view) = current_scene_data(state).as_ref().and_then(SceneView::get::<PoolView>)
-    {
-        return pool::render_description(state, view);
-    }
-    if is_repeated {
-        html! { div.vh { (figures) } }
-    } else {
-        figures
-    }
+    // It has to follow the run even while the settings allow no scene.
+    state.snapshot.track();
+    LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| (set.render_figures)(state))).unwrap_or_default()
 }
 
 /// Returns the marks that are in the scene, each with its meaning.

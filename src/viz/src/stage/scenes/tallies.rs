@@ -4,7 +4,7 @@ use core::cell::RefCell;
 
 use model::headline::format_span;
 use model::view::OutcomeCounts;
-use scene_data::trace::RowOutcome;
+use model::view::scene::trace::RowOutcome;
 use sim::Time;
 
 use super::scene_canvas::SceneCanvas;

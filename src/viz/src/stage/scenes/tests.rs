@@ -1,6 +1,7 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
 mod clocks;
+mod curve;
 mod dependencies;
 mod failed_steps;
 mod fan_out;
@@ -14,9 +15,11 @@ mod tight_spaces;
 mod trace;
 
 use lesson::course::LabBlock;
+use lesson::lab::Drawing;
 use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::scene::SceneKind;
+use model::view::scene::SceneView;
 use sim::{Action, ProcessId, Time};
 
 use super::*;
@@ -43,6 +46,10 @@ fn words(state: &LabState, at: u64) -> String {
     let markup = draw_scene(state, DESK).unwrap().markup;
     let texts = markup.split('<').filter_map(|piece| Some(piece.split_once('>')?.1)).filter(|text| !text.is_empty());
     ["|", &texts.collect::<Vec<_>>().join("|").replace("&gt;", ">").replace("&lt;", "<"), "|"].concat()
+}
+
+fn current_scene_data(state: &LabState) -> Option<SceneView> {
+    state.with_run(|run| run.scene(state.lesson_text.stake.scene_anywhere()?))
 }
 
 #[test]

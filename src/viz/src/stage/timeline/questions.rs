@@ -1,7 +1,7 @@
 //! A lesson's questions, which the run answers on reaching their moments. The timeline doesn't mark those moments,
 //! because a question may ask when something happens.
 
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
 
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
@@ -13,6 +13,10 @@ use crate::lab::state::LabState;
 /// The questions that the run has not answered yet.
 #[derive(Default)]
 struct OpenPredictions(RefCell<Vec<OpenPrediction>>);
+
+/// Whether the page's questions have been registered. A poster's never are.
+#[derive(Default)]
+struct AreQuestionsKnown(Cell<bool>);
 
 /// A lesson's question about this lab, which the run answers on reaching `at`.
 struct OpenPrediction {
@@ -39,6 +43,7 @@ impl LabState {
             Some(OpenPrediction { at: time_from_attribute(place, "data-asks")?, place: place.clone().into() })
         };
         self.extensions.get_or_default::<OpenPredictions>().0.replace(places.iter().filter_map(ask).collect());
+        self.extensions.get_or_default::<AreQuestionsKnown>().0.set(true);
     }
 
     /// Marks each question that is answered between `from` and `to` as met. Playback pauses there, so that the reader
@@ -68,6 +73,16 @@ impl LabState {
             self.notice.set(String::new());
         }
         self.play_to(None);
+    }
+
+    /// Whether a picture must not give away the answer to the lab's first question: the run hasn't reached it, and the
+    /// reader has neither seen it nor skipped the question.
+    pub(crate) fn withholds_answer(&self) -> bool {
+        let now = self.snapshot.get().view.at;
+        let Some(at) = self.lesson_text.answered.filter(|at| now < *at) else { return false };
+        let questions = self.extensions.get_or_default::<OpenPredictions>();
+        !self.extensions.get_or_default::<AreQuestionsKnown>().0.get()
+            || questions.0.borrow().iter().any(|question| question.at == at && question.is_open())
     }
 
     /// Whether the answer to an open question still lies ahead.

@@ -1,6 +1,6 @@
 //! Follows one dependency's cached answers through the trace.
 
-use scene_data::dependencies::{CachedAnswer, DependencyHistory, StalledStart};
+use model::view::scene::dependencies::{CachedAnswer, DependencyHistory, StalledStart};
 use sim::{ClockChange, Event, EventKind, ProcessId, Span, Time, World};
 
 use crate::dependency_cache::FOREVER;

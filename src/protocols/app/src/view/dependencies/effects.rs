@@ -1,9 +1,9 @@
 //! Works out when a dependency's fault made requests fail, and what hid it at other times.
 
-use scene_data::dependencies::{
+use model::view::scene::dependencies::{
     DependenciesView, DependencyFault, DependencyFaultSpan, DependencyHistory, FailureCause, FaultEffect,
 };
-use scene_data::trace::TraceSpanKind;
+use model::view::scene::trace::TraceSpanKind;
 use sim::Time;
 
 /// Returns a dependency's faults, divided wherever the gravest fault or its effect changes.

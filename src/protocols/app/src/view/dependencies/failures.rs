@@ -1,6 +1,6 @@
 //! Joins failed requests into periods with one cause.
 
-use scene_data::dependencies::{FailureCause, FailurePeriod};
+use model::view::scene::dependencies::{FailureCause, FailurePeriod};
 use sim::Time;
 
 use crate::view::completions::Completion;

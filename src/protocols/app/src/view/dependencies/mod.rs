@@ -4,8 +4,8 @@ mod caches;
 mod effects;
 mod failures;
 
-use scene_data::dependencies::DependenciesView;
-use scene_data::trace::{TRACE_ROWS_MAX, TraceRow, TraceView, recent_events};
+use model::view::scene::dependencies::DependenciesView;
+use model::view::scene::trace::{TRACE_ROWS_MAX, TraceRow, TraceView, recent_events};
 use sim::{ProcessId, Protocol as _, Timeline};
 
 use self::caches::CacheHistory;

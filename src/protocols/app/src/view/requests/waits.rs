@@ -4,8 +4,8 @@ use model::headline::format_span;
 use model::op::Outcome;
 use model::view::Verdict;
 use model::view::scene::Label;
+use model::view::scene::trace::{TraceEvent, TraceEventKind, TraceSpan, TraceView};
 use model::words::describe_outcome;
-use scene_data::trace::{TraceEvent, TraceEventKind, TraceSpan, TraceView};
 use sim::{Event, EventKind, OpId, ProcessId, Span, Time};
 
 use super::{Recent, label};

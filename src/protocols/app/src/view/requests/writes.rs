@@ -2,7 +2,7 @@
 
 use model::op::Op;
 use model::view::scene::Label;
-use scene_data::trace::{RowOutcome, TraceEvent, TraceEventKind, TraceSpan, TraceSpanKind, TraceView};
+use model::view::scene::trace::{RowOutcome, TraceEvent, TraceEventKind, TraceSpan, TraceSpanKind, TraceView};
 use sim::{EventId, EventKind, Time};
 
 use super::{Recent, label, op_words};

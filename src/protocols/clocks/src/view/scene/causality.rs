@@ -1,6 +1,6 @@
 //! The happened-before relation among recent events, from their messages rather than their stamps.
 
-use scene_data::trace::TRACE_ROWS_MAX;
+use model::view::scene::trace::TRACE_ROWS_MAX;
 use sim::{EventId, EventKind, MsgId, ProcessId, Trace};
 
 use super::Event;

@@ -2,8 +2,8 @@
 
 use core::cmp::Ordering;
 
+use model::view::scene::clocks::{MessageCount, NamedDuration, ReplicaHistory, StampEvidence, WriteVector};
 use model::words::Names;
-use scene_data::clocks::{MessageCount, NamedDuration, ReplicaHistory, StampEvidence, WriteVector};
 use sim::{EventKind, ProcessId, Span, Time, Timeline};
 
 use super::Event;

@@ -7,10 +7,10 @@ mod wall_clock;
 mod writes;
 
 use model::protocol_view::FiguresAndScenes;
+use model::view::scene::clocks::{ClocksView, ReplicaHistory, StampEvidence};
+use model::view::scene::trace::{MessageFate, TRACE_ROWS_MAX, TraceRow, recent_events};
 use model::view::scene::{SceneKind, SceneView};
 use model::words::Names;
-use scene_data::clocks::{ClocksView, ReplicaHistory, StampEvidence};
-use scene_data::trace::{MessageFate, TRACE_ROWS_MAX, TraceRow, recent_events};
 use sim::{ProcessId, Protocol as _, Timeline};
 
 use self::writes::KeyHistory;
@@ -24,7 +24,7 @@ const EVENTS_MAX: usize = 800;
 impl FiguresAndScenes<Self> for Clocks {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
         let fits = kind == SceneKind::Trace && usize::from(self.population()) <= TRACE_ROWS_MAX;
-        fits.then(|| SceneView::other(self.clocks_view(names, timeline)))
+        fits.then(|| SceneView::Clocks(Box::new(self.clocks_view(names, timeline))))
     }
 }
 

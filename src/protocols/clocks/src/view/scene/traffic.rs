@@ -2,8 +2,10 @@
 
 use model::op::{Op, Outcome};
 use model::view::Verdict;
+use model::view::scene::trace::{
+    MessageContent, MessageRole, TraceEvent, TraceEventKind, TraceMessage, TraceRow, TraceView,
+};
 use model::words::describe_outcome;
-use scene_data::trace::{MessageContent, MessageRole, TraceEvent, TraceEventKind, TraceMessage, TraceRow, TraceView};
 use sim::{EventKind, Loss, Timeline};
 
 use super::causality::delivery_behind;

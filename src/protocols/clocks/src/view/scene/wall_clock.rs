@@ -1,6 +1,6 @@
 //! A wall clock's past readings, worked back from its present one.
 
-use scene_data::clocks::ClockSetting;
+use model::view::scene::clocks::ClockSetting;
 use sim::{ClockChange, EventKind, ProcessId, Time, World};
 
 use super::Event;

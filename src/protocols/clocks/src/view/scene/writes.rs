@@ -4,7 +4,7 @@ use core::cmp::Ordering;
 use std::sync::Arc;
 
 use model::op::Outcome;
-use scene_data::clocks::{StampedWrite, WrittenValue};
+use model::view::scene::clocks::{StampedWrite, WrittenValue};
 use sim::{EventKind, ProcessId, Time, Timeline};
 
 use super::Event;

@@ -2,7 +2,7 @@
 
 use maud::html;
 use model::view::Verdict;
-use scene_data::pool::{Customer, PoolView};
+use model::view::scene::pool::{Customer, PoolView};
 
 use super::requests::{ORDER_HUE, READ_HUE, draw_page};
 use crate::canvas::symbols::{PERSON_HALF_SIZE, PERSON_PATH};

@@ -2,8 +2,8 @@
 
 use maud::html;
 use model::headline::format_span;
+use model::view::scene::pool::{DependencyState, PoolView};
 use model::words::count_with_noun;
-use scene_data::pool::{DependencyState, PoolView};
 use sim::ProcessId;
 
 use super::requests::{ORDER_HUE, noun};

@@ -1,8 +1,8 @@
 //! An application's queue scene in words, for screen readers.
 
 use maud::{Markup, html};
+use model::view::scene::pool::PoolView;
 use reactive_graph::prelude::*;
-use scene_data::pool::PoolView;
 use sim::ProcessId;
 
 use super::customers::{outcome_words, wait_words};

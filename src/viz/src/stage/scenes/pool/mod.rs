@@ -8,8 +8,8 @@ mod requests;
 mod service;
 
 use model::view::Status;
-use scene_data::pool::PoolView;
-use scene_data::queue::Request;
+use model::view::scene::pool::PoolView;
+use model::view::scene::queue::Request;
 use sim::ProcessId;
 
 pub(super) use self::description::render_description;

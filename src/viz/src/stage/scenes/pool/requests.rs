@@ -1,7 +1,7 @@
 //! A customer's request: an order is the queue scene's draining disc, and a read is a page.
 
 use maud::html;
-use scene_data::pool::PooledRequest;
+use model::view::scene::pool::PooledRequest;
 
 use crate::canvas::{Anchor, Point, TextStyle, point};
 use crate::stage::scenes::queue::{Marks, explain};

@@ -1,8 +1,8 @@
 //! The service with the requests inside it: a ring, or an outline around its queue and its connections.
 
 use maud::html;
+use model::view::scene::pool::{PoolView, PooledRequest};
 use model::words::count_with_noun;
-use scene_data::pool::{PoolView, PooledRequest};
 
 use super::requests;
 use crate::canvas::symbols::pipe_path;

@@ -2,8 +2,8 @@
 
 use model::headline::format_span;
 use model::view::Status;
+use model::view::scene::queue::{Flow, QueueingView, Traffic};
 use reactive_graph::prelude::*;
-use scene_data::queue::{Flow, QueueingView, Traffic};
 use sim::Time;
 
 use super::episodes::{self, Episode};

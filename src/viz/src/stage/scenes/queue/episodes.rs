@@ -2,8 +2,8 @@
 
 use model::headline::format_span;
 use model::view::Status;
+use model::view::scene::queue::QueueingView;
 use reactive_graph::prelude::*;
-use scene_data::queue::QueueingView;
 use sim::{ProcessId, Span, Time};
 
 use super::marks::push;

@@ -1,7 +1,7 @@
 //! The scene's main figures, in a line above it and in words.
 
 use model::headline::format_span;
-use scene_data::queue::{Flow, QueueingView};
+use model::view::scene::queue::{Flow, QueueingView};
 
 use super::{abandoned_count, number, percent};
 use crate::canvas::{Anchor, Label, TextStyle, Wording, point};

@@ -2,7 +2,7 @@
 
 use model::headline::format_span;
 use model::view::Status;
-use scene_data::queue::{Flow, Request, TierView};
+use model::view::scene::queue::{Flow, Request, TierView};
 
 use super::layout::{Column, Detail, Station};
 use super::marks::{FAULT_HUE, FIRST_HUE, push};
@@ -52,6 +52,7 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &
     }
     draw_refusals(canvas, station, last_line);
     label_workers(canvas, tier, station);
+    super::remark::draw(canvas, tier, station, last_line);
 }
 
 /// Draws the line behind which a request has more work ahead of it than its timeout allows, and returns its x.

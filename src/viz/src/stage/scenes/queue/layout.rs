@@ -1,7 +1,7 @@
 //! Places the tiers in columns, and each tier's servers in rows or, where those don't fit, in a grid.
 
 use model::view::NodeKind;
-use scene_data::queue::{QueueingView, ServerView, TierView};
+use model::view::scene::queue::{QueueingView, ServerView, TierView};
 
 use super::{Slots, Tube, timeout_backlog};
 use crate::canvas::{Point, Rect, point};

@@ -1,7 +1,7 @@
 //! Requests as marks: a disc whose fill drains towards its timeout, or a diamond for a retry or a hedge.
 
 use maud::{Markup, html};
-use scene_data::queue::Request;
+use model::view::scene::queue::Request;
 
 use crate::canvas::{Point, point};
 use crate::dom::number::write_coord;

@@ -6,13 +6,14 @@ mod figures;
 mod lane;
 mod layout;
 mod marks;
+mod remark;
 mod rows;
 mod slots;
 mod streams;
 mod tiers;
 mod tube;
 
-use scene_data::queue::{QueueingView, Request, ServerView, TierView};
+use model::view::scene::queue::{QueueingView, Request, ServerView, TierView};
 use sim::Span;
 
 pub(super) use self::figures::describe;

@@ -2,7 +2,7 @@
 
 use model::headline::format_span;
 use model::view::Status;
-use scene_data::queue::{Flow, QueueingView, ServerView};
+use model::view::scene::queue::{Flow, QueueingView, ServerView};
 
 use super::lane::draw_timeout_line;
 use super::layout::{Column, OUTLET, Station};

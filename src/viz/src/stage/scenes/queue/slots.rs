@@ -1,6 +1,6 @@
 //! A server's workers, as square slots that each hold a request.
 
-use scene_data::queue::Request;
+use model::view::scene::queue::Request;
 
 use super::marks::{Marks, push};
 use crate::canvas::{Point, Rect, point};

@@ -1,8 +1,8 @@
 //! Requests on their way: into a queue, out of a server, off a full queue, and back to their caller as retries.
 
 use maud::html;
+use model::view::scene::queue::{Flow, Request, TierView, Traffic};
 use model::words::count_with_noun;
-use scene_data::queue::{Flow, Request, TierView, Traffic};
 
 use super::marks::{FAULT_HUE, FIRST_HUE, Marks, REPEAT_HUE, push, scatter};
 use super::number;

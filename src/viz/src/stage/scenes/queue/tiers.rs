@@ -1,7 +1,7 @@
 //! The clients, the tiers, and the links between them.
 
+use model::view::scene::queue::{Flow, QueueingView, Request, Traffic};
 use model::view::{NodeKind, Status};
-use scene_data::queue::{Flow, QueueingView, Request, Traffic};
 use sim::ProcessId;
 
 use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count};

@@ -1,6 +1,6 @@
 //! A queue as a tube, whose head is at the right.
 
-use scene_data::queue::Request;
+use model::view::scene::queue::Request;
 
 use super::marks::{Marks, push, scatter};
 use crate::canvas::symbols::pipe_path;

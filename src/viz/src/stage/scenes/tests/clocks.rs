@@ -4,8 +4,9 @@ use model::op::Op;
 use model::rng::SeededRng;
 use model::testing::{A, B, C, ms};
 use model::view::scene::SceneKind;
+use model::view::scene::SceneView;
+use model::view::scene::clocks::{ClocksView, StampEvidence, format_reading};
 use reactive_graph::prelude::*;
-use scene_data::clocks::{ClocksView, StampEvidence, format_reading};
 use sim::{Action, ClockChange, ProcessId, Span};
 
 use super::{DESK, draw_scene, lab, labs, render_scene_statistics, words};
@@ -21,7 +22,8 @@ const KINDS: [&str; 4] = ["wall", "lamport", "vector", "hybrid"];
 fn view_at(state: &LabState, at: u64) -> ClocksView {
     state.seek(ms(at));
     let scene = state.with_run(|run| run.scene(SceneKind::Trace));
-    scene.and_then(|scene| scene.get::<ClocksView>().cloned()).expect("the lab has clocks")
+    let Some(SceneView::Clocks(view)) = scene else { panic!("the lab has another scene") };
+    *view
 }
 
 fn step_clock(state: &LabState, at: u64, who: ProcessId, by_ms: i64) {

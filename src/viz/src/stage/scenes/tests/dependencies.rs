@@ -5,9 +5,10 @@ use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::Verdict;
 use model::view::scene::SceneKind;
+use model::view::scene::SceneView;
+use model::view::scene::dependencies::{DependenciesView, FailureCause, FaultEffect};
+use model::view::scene::pool::PoolView;
 use reactive_graph::prelude::*;
-use scene_data::dependencies::{DependenciesView, FailureCause, FaultEffect};
-use scene_data::pool::PoolView;
 use sim::{Action, ProcessId, Span, Time};
 
 use super::legibility::assert_legible;
@@ -17,11 +18,17 @@ use crate::lab::state::LabState;
 use crate::stage::layout::Scene;
 
 fn trace(state: &LabState) -> DependenciesView {
-    state.with_run(|run| run.scene(SceneKind::Trace)).unwrap().get::<DependenciesView>().unwrap().clone()
+    let Some(SceneView::Dependencies(view)) = state.with_run(|run| run.scene(SceneKind::Trace)) else {
+        panic!("the lab has another scene")
+    };
+    *view
 }
 
 fn pool(state: &LabState) -> PoolView {
-    state.with_run(|run| run.scene(SceneKind::Queue)).unwrap().get::<PoolView>().unwrap().clone()
+    let Some(SceneView::Pool(view)) = state.with_run(|run| run.scene(SceneKind::Queue)) else {
+        panic!("the lab has another scene")
+    };
+    view
 }
 
 #[test]

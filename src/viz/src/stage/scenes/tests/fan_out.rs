@@ -1,19 +1,21 @@
 //! The traces of a system under load, against the run's own measures.
 
+use model::view::scene::fan_out::{CallOutcome, CallTreeView, PagesView, Speed};
 use model::view::sequence::StepKind;
-use scene_data::fan_out::{CallOutcome, CallTreeView, PagesView, Speed};
 
 use super::legibility::assert_legible;
 use super::*;
 
 fn pages(state: &LabState, at: u64) -> PagesView {
     state.seek(ms(at));
-    current_scene_data(state).and_then(|scene| scene.get().cloned()).expect("pages")
+    let Some(SceneView::Pages(view)) = current_scene_data(state) else { panic!("the lab has another scene") };
+    view
 }
 
 fn tree(state: &LabState, at: u64) -> CallTreeView {
     state.seek(ms(at));
-    current_scene_data(state).and_then(|scene| scene.get().cloned()).expect("a tree")
+    let Some(SceneView::CallTree(view)) = current_scene_data(state) else { panic!("the lab has another scene") };
+    view
 }
 
 fn count(view: &PagesView, speed: Speed) -> usize {

@@ -1,8 +1,8 @@
 //! The queue scene: its facts against the run's events, its words, and its layout in systems of any size.
 
+use model::view::scene::queue::{Flow, QueueingView};
 use protocol_load::{Load, LoadConfig, Tier};
 use registry::ProtocolConfig;
-use scene_data::queue::{Flow, QueueingView};
 use sim::{EventKind, Protocol as _};
 
 use super::*;
@@ -10,7 +10,8 @@ use crate::canvas::audit::audit;
 
 fn view_at(state: &LabState, at: u64) -> QueueingView {
     state.seek(ms(at));
-    current_scene_data(state).and_then(|scene| scene.get().cloned()).unwrap()
+    let Some(SceneView::Queueing(view)) = current_scene_data(state) else { panic!("the lab has another scene") };
+    view
 }
 
 fn assert_says(state: &LabState, at: u64, phrases: &[&str]) {

@@ -1,6 +1,6 @@
 //! The trace of requests, in the labs of the lesson on timeouts.
 
-use scene_data::trace::{MessageFate, TraceEventKind, TraceView};
+use model::view::scene::trace::{MessageFate, TraceEventKind, TraceView};
 use sim::Span;
 
 use super::*;
@@ -17,7 +17,8 @@ const DATABASE: ProcessId = ProcessId(1);
 
 fn trace_at(state: &LabState, at: Time) -> TraceView {
     state.seek(at);
-    current_scene_data(state).unwrap().get::<TraceView>().unwrap().clone()
+    let Some(SceneView::Trace(view)) = current_scene_data(state) else { panic!("the lab has another scene") };
+    view
 }
 
 /// Returns the scene's words in the lesson's terms, with a space between lines.

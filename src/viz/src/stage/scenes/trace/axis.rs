@@ -4,7 +4,7 @@
 //! distance along the axis, in the µs that it would stand for if nothing were shortened.
 
 use model::headline::format_span;
-use scene_data::trace::{TraceMessage, TraceSpanKind, TraceView};
+use model::view::scene::trace::{TraceMessage, TraceSpanKind, TraceView};
 use sim::{Span, Time};
 
 use crate::canvas::{Anchor, Canvas, Label, Priority, Scale, TextStyle, line_path, point};

@@ -2,10 +2,10 @@
 
 use maud::{Markup, html};
 use model::view::Status;
+use model::view::scene::fan_out::{CallLayer, CallOutcome, CallTreeView, TreeCall};
+use model::view::scene::trace::TraceRow;
 use model::words::{count_with_noun, with_commas};
 use reactive_graph::prelude::*;
-use scene_data::fan_out::{CallLayer, CallOutcome, CallTreeView, TreeCall};
-use scene_data::trace::TraceRow;
 
 use super::Rows;
 use super::marks::Arrows;

@@ -1,8 +1,8 @@
 //! A trace in words, for screen readers.
 
 use maud::{Markup, html};
+use model::view::scene::trace::{MessageFate, TraceEventKind, TraceView};
 use reactive_graph::prelude::*;
-use scene_data::trace::{MessageFate, TraceEventKind, TraceView};
 use sim::{ProcessId, Span, Time};
 
 use super::messages::noun;

@@ -1,7 +1,7 @@
 //! Events: timeouts and answers on a row, and the values and keys that are stored under it.
 
 use model::view::Verdict;
-use scene_data::trace::{TraceEvent, TraceEventKind, TraceSpanKind};
+use model::view::scene::trace::{TraceEvent, TraceEventKind, TraceSpanKind};
 
 use super::spans::{VALUE_BOTTOM, VALUE_TOP, draw_box};
 use super::{LIFELINE_OVERSHOOT, Trace, hue_class, wrapping_label};

@@ -1,8 +1,8 @@
 //! Messages, as arrows that grow while they are in flight and then stay.
 
 use maud::html;
+use model::view::scene::trace::{MessageFate, MessageRole, TraceMessage};
 use reactive_graph::prelude::*;
-use scene_data::trace::{MessageFate, MessageRole, TraceMessage};
 use sim::{Span, Time};
 
 use super::events::{KEY_HALF_HEIGHT, draw_key, key_width};

@@ -17,7 +17,7 @@ mod rows;
 mod spans;
 pub(super) mod step_row;
 
-use scene_data::trace::TraceView;
+use model::view::scene::trace::TraceView;
 use sim::{ProcessId, Time};
 
 pub(super) use self::axis::{AXIS_HEIGHT, TimeAxis};

@@ -3,7 +3,7 @@
 use core::cell::RefCell;
 
 use lesson::lab::Drawing;
-use scene_data::trace::RowOutcome;
+use model::view::scene::trace::RowOutcome;
 use sim::Time;
 
 use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Rect, TextStyle, Wording, point};

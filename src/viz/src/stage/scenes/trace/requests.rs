@@ -2,9 +2,8 @@
 
 use core::cell::OnceCell;
 
-use model::view::scene::SceneKind;
-use scene_data::clocks::ClocksView;
-use scene_data::trace::{RowOutcome, TraceView};
+use model::view::scene::trace::{RowOutcome, TraceView};
+use model::view::scene::{SceneKind, SceneView};
 use sim::{Span, Time};
 
 use super::outcomes::{self, COLUMN_WIDTH, FOOTER_HEIGHT};
@@ -79,9 +78,11 @@ pub(super) fn story_hops(state: &LabState, hop: Span) -> f32 {
         // The last sentence may come before the last response has made its two hops.
         let end = state.lesson_text.says.last().map_or(lab.scenario.until, |said| said.at + hop + hop);
         run.seek(end.min(STORY_END_MAX));
-        let hops = run.scene(SceneKind::Trace).and_then(|scene| {
-            scene.get::<ClocksView>().map(|view| &view.trace).or(scene.get::<TraceView>()).map(TimeAxis::hops_needed)
-        });
+        let hops = match run.scene(SceneKind::Trace) {
+            Some(SceneView::Clocks(view)) => Some(TimeAxis::hops_needed(&view.trace)),
+            Some(SceneView::Trace(view)) => Some(TimeAxis::hops_needed(&view)),
+            _ => None,
+        };
         hops.filter(|hops| *hops <= HOPS_RANGE.1).map_or(OPEN_ENDED_HOPS, |hops| hops.max(HOPS_RANGE.0))
     })
 }

@@ -1,7 +1,7 @@
 //! A trace's rows. Their heads are the pressable processes, with the links between them.
 
 use model::view::NodeKind;
-use scene_data::trace::TraceRow;
+use model::view::scene::trace::TraceRow;
 use sim::ProcessId;
 
 use crate::canvas::symbols::PERSON_HALF_SIZE;

@@ -2,7 +2,7 @@
 
 use model::headline::format_span;
 use model::view::Status;
-use scene_data::trace::{TraceSpan, TraceSpanKind, TraceView};
+use model::view::scene::trace::{TraceSpan, TraceSpanKind, TraceView};
 use sim::Time;
 
 use super::{LIFELINE_OVERSHOOT, Trace, hue_class, marks};

@@ -46,7 +46,7 @@ fn draw_lane(canvas: &mut Canvas, step: StepKind, hue: &'static str, id: Process
     let (mut arrows, from, to) = (Arrows::default(), point(-8.0, MESSAGE_Y), point(0.0, MESSAGE_Y));
     match step {
         StepKind::Local(node) if node == id => {
-            canvas.rect(&["hollow ", hue].concat(), point(-4.0, -9.0), point(4.0, 9.0))
+            canvas.rect(&["hollow ", hue].concat(), point(-4.0, -9.0), point(4.0, 9.0));
         }
         StepKind::Delivery(a, b) if [a, b] == [id; 2] => arrows.arrow(canvas, hue, from, to),
         StepKind::Loss(a, b) if [a, b] == [id; 2] => _ = arrows.lost(canvas, hue, from, to),

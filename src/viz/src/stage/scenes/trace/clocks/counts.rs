@@ -1,8 +1,8 @@
 //! Lamport counts at the ends of messages. Those on the chain between the last two writes stand out.
 
 use maud::html;
-use scene_data::clocks::{ClocksView, MessageCount};
-use scene_data::trace::TraceMessage;
+use model::view::scene::clocks::{ClocksView, MessageCount};
+use model::view::scene::trace::TraceMessage;
 
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;

@@ -1,9 +1,9 @@
 //! The clocks, stamps and values in words, for screen readers.
 
 use maud::{Markup, html};
+use model::view::scene::clocks::{ClocksView, StampEvidence};
+use model::view::scene::trace::TraceEvent;
 use model::words::join_with_and;
-use scene_data::clocks::{ClocksView, StampEvidence};
-use scene_data::trace::TraceEvent;
 use sim::ProcessId;
 
 use super::durations::format_length;

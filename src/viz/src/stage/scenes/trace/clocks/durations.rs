@@ -1,7 +1,7 @@
 //! Two durations as bars on one scale: a clock's error, and the margin that it has to stay within.
 
 use model::headline::format_span;
-use scene_data::clocks::NamedDuration;
+use model::view::scene::clocks::NamedDuration;
 use sim::Span;
 
 use crate::canvas::{Anchor, Rect, TextStyle, point};

@@ -1,8 +1,8 @@
 //! Messages by weight, so that the way from one write to the next stands out.
 
 use maud::PreEscaped;
-use scene_data::clocks::ClocksView;
-use scene_data::trace::{MessageFate, MessageRole, TraceMessage, TraceView};
+use model::view::scene::clocks::ClocksView;
+use model::view::scene::trace::{MessageFate, MessageRole, TraceMessage, TraceView};
 
 use crate::canvas::{Point, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;

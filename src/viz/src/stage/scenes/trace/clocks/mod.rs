@@ -8,8 +8,8 @@ mod values;
 mod vectors;
 mod wall_clocks;
 
-use scene_data::clocks::{ClocksView, StampEvidence};
-use scene_data::trace::TraceView;
+use model::view::scene::clocks::{ClocksView, StampEvidence};
+use model::view::scene::trace::TraceView;
 use sim::ProcessId;
 
 pub(in crate::stage::scenes) use self::description::render_description;
@@ -64,7 +64,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Clocks
         StampEvidence::Counts(counts) => counts::draw(canvas, &trace, view, counts),
         StampEvidence::Durations(durations) if has_footer => durations::draw(canvas, footer, durations),
         StampEvidence::Vectors { writes, verdict } if has_footer => {
-            vectors::draw_table(canvas, footer, writes, verdict)
+            vectors::draw_table(canvas, footer, writes, verdict);
         }
         _ => {}
     }

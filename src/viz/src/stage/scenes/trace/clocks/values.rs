@@ -1,6 +1,6 @@
 //! Values: a card for each write, a band for as long as a replica holds it, and a column of what each holds now.
 
-use scene_data::clocks::{ClocksView, StampEvidence, StampedWrite};
+use model::view::scene::clocks::{ClocksView, StampEvidence, StampedWrite};
 use sim::ProcessId;
 
 use super::quiet_side;

@@ -1,6 +1,6 @@
 //! Vector clocks: the last two writes' pasts as shaded areas, and their vectors entry by entry.
 
-use scene_data::clocks::WriteVector;
+use model::view::scene::clocks::WriteVector;
 use sim::ProcessId;
 
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};

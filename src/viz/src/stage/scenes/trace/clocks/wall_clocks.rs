@@ -4,7 +4,7 @@ use core::f32::consts::TAU;
 
 use model::headline::format_span;
 use model::view::NodeView;
-use scene_data::clocks::{ClockSetting, ClocksView, format_reading};
+use model::view::scene::clocks::{ClockSetting, ClocksView, format_reading};
 use sim::{ProcessId, Span, Time};
 
 use super::quiet_side;

@@ -1,8 +1,8 @@
 //! The trace of dependencies in words, for screen readers.
 
 use maud::{Markup, html};
+use model::view::scene::dependencies::DependenciesView;
 use reactive_graph::prelude::*;
-use scene_data::dependencies::DependenciesView;
 use sim::ProcessId;
 
 use super::failures::cause_wordings;

@@ -3,7 +3,7 @@
 use maud::html;
 use model::headline::format_span;
 use model::view::Verdict;
-use scene_data::dependencies::{DependenciesView, FailureCause, FailurePeriod};
+use model::view::scene::dependencies::{DependenciesView, FailureCause, FailurePeriod};
 use sim::{ProcessId, Span, Time};
 
 use super::lanes::Lane;

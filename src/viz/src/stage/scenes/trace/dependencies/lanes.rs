@@ -1,7 +1,7 @@
 //! A dependency's row: the time that its cached answer has left, as a height, above a bar for each fault.
 
 use model::headline::format_span;
-use scene_data::dependencies::{CachedAnswer, DependencyFaultSpan, DependencyHistory, FaultEffect};
+use model::view::scene::dependencies::{CachedAnswer, DependencyFaultSpan, DependencyHistory, FaultEffect};
 use sim::{Span, Time};
 
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, point};

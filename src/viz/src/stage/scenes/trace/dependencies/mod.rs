@@ -4,8 +4,8 @@ mod description;
 mod failures;
 mod lanes;
 
-use scene_data::dependencies::{DependenciesView, StalledStart};
-use scene_data::trace::{TraceSpan, TraceSpanKind};
+use model::view::scene::dependencies::{DependenciesView, StalledStart};
+use model::view::scene::trace::{TraceSpan, TraceSpanKind};
 use sim::{Span, Time};
 
 pub(in crate::stage::scenes) use self::description::render_description;

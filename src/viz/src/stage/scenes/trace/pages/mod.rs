@@ -4,7 +4,7 @@ mod opened;
 mod recent;
 mod words;
 
-use scene_data::fan_out::{Page, PagesView, Speed, SpeedCounts};
+use model::view::scene::fan_out::{Page, PagesView, Speed, SpeedCounts};
 
 pub(in crate::stage::scenes) use self::words::render_description;
 use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, Wording, point};

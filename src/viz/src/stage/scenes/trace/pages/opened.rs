@@ -1,8 +1,8 @@
 //! The opened page: the client above its machines, each above the calls that it got.
 
+use model::view::scene::fan_out::{PagesView, Speed};
 use model::words::count_with_noun;
 use reactive_graph::prelude::*;
-use scene_data::fan_out::{PagesView, Speed};
 
 use super::{Columns, LINE_HEIGHT, add_call, is_harm, words};
 use crate::canvas::symbols::PERSON_HALF_SIZE;

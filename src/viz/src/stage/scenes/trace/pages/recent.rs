@@ -2,7 +2,7 @@
 
 use maud::html;
 use model::headline::format_span;
-use scene_data::fan_out::{Page, PagesView, Speed};
+use model::view::scene::fan_out::{Page, PagesView, Speed};
 
 use super::{Columns, LINE_HEIGHT, add_call, is_harm, words};
 use crate::canvas::{Anchor, Label, Rect, TextStyle, Wording, point};

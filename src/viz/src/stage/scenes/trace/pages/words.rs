@@ -2,8 +2,8 @@
 
 use maud::{Markup, html};
 use model::headline::format_span;
+use model::view::scene::fan_out::{PagesView, Speed, SpeedCounts};
 use model::words::{count_with_noun, with_commas};
-use scene_data::fan_out::{PagesView, Speed, SpeedCounts};
 
 use super::is_harm;
 use crate::canvas::{TextStyle, Wording};

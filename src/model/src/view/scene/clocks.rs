@@ -1,9 +1,9 @@
 //! A trace of timestamped writes: each replica's clock, the writes to one key, and the values that survive.
 
-use model::view::scene::Label;
+use super::Label;
 use sim::{MsgId, ProcessId, Span, Time};
 
-use crate::trace::{TraceMessage, TraceView};
+use super::trace::{TraceMessage, TraceView};
 
 /// The recent writes to the key that was written last.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,8 +2,8 @@
 
 use sim::{ProcessId, Span};
 
-use crate::dependencies::{CompletedRequest, DependencyFault};
-use crate::queue::Request;
+use super::dependencies::{CompletedRequest, DependencyFault};
+use super::queue::Request;
 
 /// The most customers that fit the smallest picture.
 pub const POOL_CUSTOMERS_MAX: usize = 7;

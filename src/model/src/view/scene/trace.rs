@@ -2,8 +2,8 @@
 
 mod gather;
 
-use model::view::Verdict;
-use model::view::scene::Label;
+use super::Label;
+use crate::view::Verdict;
 use sim::{EventId, MsgId, ProcessId, Span, Time};
 
 pub use self::gather::recent_events;

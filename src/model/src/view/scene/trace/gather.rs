@@ -130,7 +130,7 @@ impl TraceMessage {
         match change {
             MessageChange::Due(due) => self.arrives_at = due,
             MessageChange::Delayed(due) => {
-                (self.delay, self.arrives_at) = (self.delay + due.since(self.arrives_at), due)
+                (self.delay, self.arrives_at) = (self.delay + due.since(self.arrives_at), due);
             }
             MessageChange::Queued(at) => (self.fate, self.arrives_at) = (MessageFate::Queued, at),
             MessageChange::Delivered(at) => self.fate = MessageFate::Delivered(at),

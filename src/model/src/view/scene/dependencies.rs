@@ -1,9 +1,9 @@
 //! The trace of an application's dependencies: their faults, the cached answers that hide them, and the failed requests.
 
-use model::view::Verdict;
+use crate::view::Verdict;
 use sim::{ProcessId, Span, Time};
 
-use crate::trace::TraceView;
+use super::trace::TraceView;
 
 /// The latest part of a run, up to the cursor.
 #[derive(Clone, Debug, Default, PartialEq)]
