@@ -3,6 +3,7 @@
 
 use core::ops::Range;
 
+use litemap::LiteMap;
 use sim::{EventKind as Kind, OpId, ProcessId, Time};
 
 use super::{Simulation, ViewBuilder};
@@ -190,10 +191,13 @@ impl ViewBuilder<'_, dyn Service> {
             .collect();
         reported.sort_by_key(|row| row.at);
         let mut recorded = Vec::new();
-        let mut seen: Vec<OpId> = Vec::new();
+        let mut by_op: LiteMap<OpId, (&String, bool)> = LiteMap::new();
+        for (record, amount) in &amounts {
+            by_op.insert(record.id, (amount, false));
+        }
         for (at, id) in self.recorded() {
-            let Some((_, amount)) = amounts.iter().find(|(record, _)| record.id == id) else { continue };
-            let is_duplicate = seen.contains(&id);
+            let Some(&mut (amount, ref mut is_seen)) = by_op.get_mut(&id) else { continue };
+            let is_duplicate = core::mem::replace(is_seen, true);
             if !is_duplicate || self.run.applies_duplicates() {
                 recorded.push(LedgerRow {
                     at,
@@ -203,7 +207,6 @@ impl ViewBuilder<'_, dyn Service> {
                     is_duplicate,
                 });
             }
-            seen.push(id);
         }
         LedgerView { reported_to_clients: reported, recorded_by_servers: recorded }
     }
@@ -218,12 +221,14 @@ impl ViewBuilder<'_, dyn Service> {
                 .any(|(id, committed)| index <= *committed && self.run.log_holds(*id, index, epoch))
         };
         // A server that has lost its disk uses the same positions again.
-        let mut kept: Vec<Append> = Vec::new();
+        let (mut kept, mut latest) = (Vec::new(), LiteMap::new_vec());
         for append in self.run.appended_ops(&holds) {
-            kept.retain(|earlier| earlier.position != append.position);
-            kept.push(append);
+            if let Some(earlier) = latest.insert(append.position, kept.len()) {
+                kept[earlier] = None;
+            }
+            kept.push(Some((append.at, append.id)));
         }
-        kept.into_iter().map(|append| (append.at, append.id)).collect()
+        kept.into_iter().flatten().collect()
     }
 
     /// Returns the servers whose logs count, each with the last index that does: the newest leader up to its commit
