@@ -46,10 +46,10 @@ pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: Lesso
 /// CSS classes, and a text description.
 pub fn stage_svg_and_description(lab: &Lab, run: &mut Run) -> (String, String) {
     run.seek(lab.poster);
-    let view = run.view();
-    let work = queues::draw_overlay(&run.server_requests(), &view, Viewport::WIDE, "is-still");
+    let (view, requests) = (run.view(), run.server_requests());
+    let work = queues::draw_overlay(&requests, &view, Viewport::WIDE, "is-still");
     (
-        stage::draw_static_stage(&view, Viewport::WIDE).into_string() + &work.into_string(),
+        stage::draw_static_stage(&view, !requests.is_empty(), Viewport::WIDE).into_string() + &work.into_string(),
         words::stage_accessible_name(&view),
     )
 }

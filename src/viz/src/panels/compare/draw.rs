@@ -31,7 +31,7 @@ fn render_compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, fram
             h4 { (side.name) }
             p.compare-sum { (words::render_with_styled_names(&run_summary_text(side), &words::process_names(&side.view))) }
             div.stage-stack {
-                (picture::draw_static_stage(&side.view, frame))
+                (picture::draw_static_stage(&side.view, !side.server_requests.is_empty(), frame))
                 @if !side.server_requests.is_empty() { div.work-over { (queues::draw_overlay(&side.server_requests, &side.view, frame, "is-still")) } }
             }
             (draw_comparison_lanes(pair, side))

@@ -144,7 +144,7 @@ impl Picture {
     }
 
     /// Builds a non-interactive picture.
-    fn non_interactive(view: &View, frame: Viewport) -> Self {
+    fn non_interactive(view: &View, has_queues: bool, frame: Viewport) -> Self {
         let scene = Arc::new(Scene::of(view, frame));
         let (apart, mesh) = unbatched_link_indexes(&scene, Selection::Nothing);
         Self {
@@ -153,8 +153,7 @@ impl Picture {
             illustration: None,
             is_hero: false,
             names: words::process_names(view),
-            // A view doesn't say whether there are queues, but servers with logs have none.
-            ring: RingScene::of(view, &scene, view.nodes.iter().all(|node| !node.keeps_log), true),
+            ring: RingScene::of(view, &scene, has_queues, true),
             named_clients: People::default(),
             one_key: false,
             min_visible_wait: Span::ZERO,
@@ -494,7 +493,7 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
 
 /// Draws a run's stage as a non-interactive image.
 #[must_use]
-pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
+pub(crate) fn draw_static_stage(view: &View, has_queues: bool, frame: Viewport) -> Markup {
     const POSTER_REPLACEMENTS: [(&str, &str); 6] = [
         ("role=\"button\"", "aria-hidden=\"true\""),
         ("role=\"group\"", "role=\"img\""),
@@ -503,8 +502,10 @@ pub(crate) fn draw_static_stage(view: &View, frame: Viewport) -> Markup {
         ("data-process=", "data-id="),
         ("data-link=", "data-of="),
     ];
-    let mut marks =
-        Picture::non_interactive(view, frame).draw_svg("is-still").into_string().replace("tabindex=\"0\"", "");
+    let mut marks = Picture::non_interactive(view, has_queues, frame)
+        .draw_svg("is-still")
+        .into_string()
+        .replace("tabindex=\"0\"", "");
     for (live, still) in POSTER_REPLACEMENTS {
         marks = marks.replace(live, still);
     }
