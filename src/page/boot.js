@@ -66,7 +66,7 @@ export const loadChunks = async names => {
   for (const name of names.split(' ')) glue.on_chunk_loaded(name);
   return glue;
 };
-// The chunk `controls` is fetched once the first lab is mounted, with the rest of what the page's labs need.
+// The chunk `controls` is fetched once the first lab is mounted, or as a scene opens, with the rest of what the page's labs need.
 let controls;
 const complete = () => controls ??= load().then(async glue => {
   try {
@@ -132,6 +132,7 @@ const mount = async (plate, lands = false) => {
     // The playground decides which lab it holds, and mounts that itself.
     if (opener) await (await Promise.all([loadChunks(`playground ${plate.dataset.code}`), complete()]))[0].open_playground(loadChunks);
     const glue = await loadChunks(plate.dataset.code);
+    if (plate.querySelector('.has-scene')) complete();   // its picture can't move without the rest
     await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
     if (!opener) {

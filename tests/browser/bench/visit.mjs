@@ -18,6 +18,7 @@ const visited = [
   { what: 'home', path: pages.home, goals: { ...RAFT, task: TASK_BUDGET_MS } },
   { what: 'the lesson on elections', path: pages.lesson, goals: RAFT },
   { what: 'the lesson on partitions', path: 'consistency/partition/', goals: OTHER },
+  { what: 'lesson 1', path: 'what-breaks/the-computer-you-didnt-know-existed/', goals: OTHER },
   // Its protocol has the most code.
   { what: 'the first lesson on load', path: 'scaling/one-big-box-first/', goals: OTHER },
 ];
@@ -44,7 +45,9 @@ function watch() {
   window.visited = new Promise((done) => {
     new MutationObserver(() => {
       const { dataset } = document.querySelector('[data-lab]');
-      if ('mounted' in dataset) times.lives ??= performance.now();
+      // A scene keeps its poster until the lab is complete.
+      const hasScene = document.querySelector('[data-lab]').querySelector('.has-scene');
+      if ((hasScene ? 'complete' : 'mounted') in dataset) times.lives ??= performance.now();
       if (!('complete' in dataset)) return;
       times.complete ??= performance.now();
       setTimeout(done, 1_000, times);

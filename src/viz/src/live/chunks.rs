@@ -13,8 +13,9 @@ use crate::dom::events::Listener;
 use crate::dom::page::document;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
 use crate::lab::state::{ControlHooks, LabState, Selection};
-use crate::stage::command::{Command, DetailsCommand, ToolCommand};
+use crate::stage::command::{Command, CoreCommand, DetailsCommand, ToolCommand};
 use crate::stage::handle::LabHandle;
+use crate::stage::illustration;
 use crate::stage::parts::Part;
 use crate::stage::stroke::Stroke;
 
@@ -100,6 +101,12 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         needed
     };
     let needed = match command {
+        // The run would pass unseen behind the poster.
+        Command::Core(CoreCommand::TogglePlay | CoreCommand::PlayToAnswer { .. })
+            if illustration::is_loading(state) =>
+        {
+            Vec::new()
+        }
         Command::Core(_) => return None,
         Command::Tool(_) => Vec::new(),
         Command::OpenMenu(..) => vec!["menus"],
@@ -130,8 +137,12 @@ pub fn fetch(chunks: &str) {
 pub(crate) fn defer_command(state: &LabState, command: Command, chunks: &str) {
     let pending = state.extensions.get_or_default::<PendingCommands>();
     let mut pending = pending.0.borrow_mut();
-    // A reader who presses again while waiting doesn't mean to close what hasn't opened yet.
-    pending.retain(|earlier| !matches!((earlier, &command), (Command::Details(a), Command::Details(b)) if a == b));
+    // A reader who presses again while waiting doesn't mean to close what hasn't opened yet, or to stop what hasn't started.
+    pending.retain(|earlier| match (earlier, &command) {
+        (Command::Details(a), Command::Details(b)) => a != b,
+        (Command::Core(_), Command::Core(_)) => false,
+        _ => true,
+    });
     pending.push(command);
     state.notice.set("One moment: this part of the lab is on its way.".to_owned());
     fetch(chunks);

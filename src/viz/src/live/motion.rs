@@ -59,7 +59,7 @@ struct OpeningItems(RefCell<Option<(Viewport, DrawnItems)>>);
 pub(super) fn prepare_stage(state: &LabState, picture: &Picture) -> maud::Markup {
     let drawn = DrawnItems::of(picture, &DrawnItems::default(), &mut state.anchor_memory("stage").borrow_mut());
     let markup = picture.draw_svg_of(&drawn, "");
-    if !illustration::is_loading(state) {
+    if !state.lesson_text.stake.has_scene() {
         state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.scene.viewport, drawn)));
     }
     markup

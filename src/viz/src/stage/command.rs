@@ -26,7 +26,7 @@ pub enum Command {
 }
 
 /// A command that works as soon as the lab is mounted.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CoreCommand {
     /// Plays or pauses.
     TogglePlay,
