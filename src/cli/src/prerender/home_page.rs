@@ -29,7 +29,7 @@ pub(super) fn render(context: &Context) -> Result<String, Problem> {
     let body = html! {
         a.skip href="#contents" { "Skip to the contents" }
         header.bar {
-            @if context.is_cutset() { span.bar-where { "Distributed systems, in your browser" } } @else { (chrome::wordmark(context)) }
+            @if context.is_cutset() { span.bar-where { "Distributed systems" span { ", in your browser" } } } @else { (chrome::wordmark(context)) }
             nav.site aria-label="Site" {
                 a href=(context.links.to("contents/")) { "Contents" }
                 a href=(context.links.to(paths::PLAYGROUND)) { "Playground" }
