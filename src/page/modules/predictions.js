@@ -77,6 +77,7 @@ for (const form of [...document.querySelectorAll('.predict[id]')].reverse()) {
   }).observe(form, { attributeFilter: ['data-met'] });
   form.addEventListener('click', event => {
     form.removeAttribute('data-unread');
+    if (event.target.closest('[data-do="play-on"]')) form.querySelector('output').textContent = 'Watch the lab. The answer appears when the run reaches it.';
     const button = event.target.closest('button[value]');
     if (!button) return;
     if (button.value === 'keep' && !chosen()) { form.querySelector('output').textContent = 'Choose one first, or read on.'; return; }
