@@ -136,6 +136,12 @@ pub fn decode_own(bytes: &[u8]) -> Result<(Lab, Sealed), BadCode> {
 pub struct Sealed(Vec<u8>);
 
 impl Sealed {
+    /// Whether there is a challenge, which the first byte tells.
+    #[must_use]
+    pub fn has_challenge(&self) -> bool {
+        self.0.first() == Some(&1)
+    }
+
     /// Reads the challenge, if there is one.
     ///
     /// # Errors
@@ -388,6 +394,7 @@ mod tests {
             let bytes = URL_SAFE_NO_PAD.decode(encode(&whole)).unwrap();
             let (frame, sealed) = decode_own(&bytes).unwrap();
             assert_eq!(frame, Lab { challenge: None, ..whole.clone() });
+            assert_eq!(sealed.has_challenge(), whole.challenge.is_some());
             assert_eq!(sealed.open(), Ok(whole.challenge));
             assert!(decode_own(&bytes[..bytes.len() - 1]).is_err());
         }

@@ -78,9 +78,8 @@ impl Recent<'_> {
         use MessageRole::{Request, Response, Retry};
         let (role, words, op_id) = match (message, self.note_before(sent)) {
             (Message::Request { id, attempt: 0, op, .. }, _) => (Request, op_words(op), Some(*id)),
-            (Message::Request { id, .. }, _) | (Message::Statement { id, .. }, Some(Note::RetriesStatement { .. })) => {
-                (Retry, label(&["retry"]), Some(*id))
-            }
+            (Message::Request { id, op, .. }, _) => (Retry, op_words(op), Some(*id)),
+            (Message::Statement { id, .. }, Some(Note::RetriesStatement { .. })) => (Retry, Vec::new(), Some(*id)),
             (Message::Statement { id, .. }, _) => (Request, Vec::new(), Some(*id)),
             (Message::StatementResult { .. }, note) => {
                 let statement = self.statement_of(sent);

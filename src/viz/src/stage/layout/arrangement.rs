@@ -36,6 +36,7 @@ pub struct Route {
 
 /// The processes' areas, by id, and the routes. A link without a route is not drawn, nor are its messages.
 #[derive(Clone, Debug, Default, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent")]
 pub struct Arrangement {
     pub bodies: Vec<ProcessArea>,
     pub routes: Vec<Route>,
@@ -46,6 +47,10 @@ pub struct Arrangement {
     /// Whether the illustration is a trace, which draws its own messages. Without streams, its links are at the left of
     /// its rows.
     pub is_trace: bool,
+    /// Whether its links would be a tangle, so that whole ones show only while the reader could cut them.
+    pub has_quiet_links: bool,
+    /// The servers whose messages aren't drawn, because an arrow of the illustration stands for them.
+    pub summarised: Vec<ProcessId>,
     /// The moves that dragging a process can make, each with its drop area.
     pub moves: Vec<(Move, ProcessArea)>,
 }
@@ -78,7 +83,7 @@ impl Route {
 impl Arrangement {
     /// Returns a message's position at fraction `part` of its route, if it is drawn. Routine traffic is not.
     pub(super) fn message_point_at(&self, message: &MessageView, part: f32) -> Option<Point> {
-        if self.is_trace {
+        if self.is_trace || self.summarised.iter().any(|id| [message.from, message.to].contains(id)) {
             return None;
         }
         let is_routine = message.shape == MessageShape::Heartbeat;

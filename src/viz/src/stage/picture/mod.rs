@@ -221,6 +221,7 @@ impl Picture {
         let is_told = |nth: usize| nth == NODES_LAYER || (nth == CLIENTS_LAYER && cfg!(feature = "csr"));
         html! {
             svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
+                .has-quiet-links[self.scene.arrangement.as_ref().is_some_and(|it| it.has_quiet_links)]
                 .is-ring[self.scene.has_ring()].is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
                 role="group" aria-label=(words::stage_accessible_name(view)) {
                 @for (i, l) in LAYERS.iter().enumerate() {

@@ -27,9 +27,13 @@ pub(super) fn height(canvas: &SceneCanvas<'_>) -> f32 {
     }
 }
 
+pub(super) fn ended_requests(canvas: &SceneCanvas<'_>) -> u32 {
+    canvas.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum()
+}
+
 /// Counting reads every request of the run, so playback does it only after one has ended.
 fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
-    let ended: u32 = canvas.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum();
+    let ended = ended_requests(canvas);
     let known = canvas.state.extensions.get_or_default::<RefCell<KnownCounts>>();
     let kept = known.take().0.filter(|(then, _)| *then == ended && canvas.state.is_playback_update.get());
     let counts = kept.map_or_else(|| canvas.state.business_impact().outcome_counts, |(_, counts)| counts);
@@ -37,7 +41,7 @@ fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
     counts
 }
 
-/// Draws one tally as two counts, or two tallies as shares to the right of `left`, the first one large.
+/// Draws one tally as two counts, or two tallies as shares to the right of `left`.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
     if !are_tallies_in_scene(canvas.state) {
         return;
@@ -59,11 +63,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
         let x = left + width * nth as f32;
         let all = count.succeeded + count.refused_or_failed + count.timed_out;
         let Some(percent) = (100 * count.succeeded + all / 2).checked_div(all) else { continue };
-        let style = if nth > 0 {
-            TextStyle::STRONG
-        } else {
-            TextStyle::TOTAL.class(if count.succeeded < all { "is-fault" } else { "" })
-        };
+        let style = TextStyle::TOTAL.class(if count.succeeded < all { "is-fault" } else { "" });
         let share = Wording::new(style, &format!("{percent}%"));
         let label =
             Label::of(share.clone().then(TextStyle::MUTED, &format!("\u{a0} {} of {all}", count.succeeded))).or(share);

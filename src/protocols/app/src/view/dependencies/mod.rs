@@ -4,6 +4,7 @@ mod caches;
 mod effects;
 mod failures;
 
+use model::view::Verdict;
 use model::view::scene::dependencies::DependenciesView;
 use model::view::scene::trace::{TRACE_ROWS_MAX, TraceRow, TraceView, recent_events};
 use sim::{ProcessId, Protocol as _, Timeline};
@@ -38,7 +39,8 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<DependenciesView> {
         }
         if let Some(end) = completions.observe(event) {
             failures.observe(&end);
-            if !end.request.is_read || only_reads(app, end.request.client) {
+            // A read that times out holds up its client, and would otherwise leave a gap in the row.
+            if !end.request.is_read || end.request.verdict == Verdict::Unknown || only_reads(app, end.request.client) {
                 view.requests.push(end.request);
             }
         }
@@ -46,7 +48,7 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<DependenciesView> {
     view.failures = failures.periods;
     for cache in caches {
         let (mut history, stalled_starts) = cache.finish(now);
-        history.faults = effects::divide_faults(&view, &history);
+        history.faults = effects::divide_faults(app, &view, &history);
         view.dependencies.push(history);
         view.stalled_starts.extend(stalled_starts);
     }

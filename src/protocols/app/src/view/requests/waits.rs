@@ -97,7 +97,8 @@ impl Waits<'_> {
             Outcome::Unknown if was_answered => (Verdict::Unknown, label(&["told it’s unknown", "unknown"])),
             Outcome::Unknown => (Verdict::Unknown, Vec::new()),
         };
-        let is_read = matches!(outcome, Outcome::Value(_) | Outcome::Siblings(_));
+        let is_read = matches!(outcome, Outcome::Value(_) | Outcome::Siblings(_))
+ || self.recent.events.iter().any(|it| matches!(&it.kind, EventKind::Sent { message: Message::Request { id: sent, op, .. }, .. } if *sent == id && !op.is_write()));
         self.add_event(event, id, TraceEventKind::Answer { verdict, is_read }, words);
     }
 

@@ -74,10 +74,11 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, column: Rect, 
     }
 }
 
-/// Whether a customer's request holds a connection while it waits for a dependency that is in trouble.
+/// Whether a customer's request holds a connection, either after a refusal or while a dependency is in trouble.
 fn is_held_up(canvas: &SceneCanvas<'_>, view: &PoolView, customer: &Customer) -> bool {
     let own = view.active.iter().filter(|it| it.client == customer.process && it.mark.patience > 0);
-    own.filter_map(|it| it.waits_for).any(|id| id != view.database && !canvas.view.nodes[id.index()].hidden)
+    own.filter_map(|it| it.waits_for)
+        .any(|id| customer.was_refused_by_service || (id != view.database && !canvas.view.nodes[id.index()].hidden))
 }
 
 fn draw_customer(canvas: &mut SceneCanvas<'_>, customer: &Customer, row: Rect, scale: f32, is_waiting: bool) {

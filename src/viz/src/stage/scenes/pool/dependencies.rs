@@ -43,7 +43,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect, ha
             let from = if has_pool { on_outline } else { canvas.edge_point_facing(view.service, body.at) };
             let to = canvas.edge_point_facing(id, from);
             canvas.route_link(view.service, id, from, to, Point::default());
-            draw_waiting(canvas, view, id, from, to);
+            draw_waiting(canvas, view, id, from, to, has_pool);
         }
     }
 }
@@ -53,13 +53,15 @@ fn draw_machine(canvas: &mut SceneCanvas<'_>, dependency: &DependencyState, body
     let name = canvas.process_name(id);
     canvas.draw_plain_ring(id, body, "is-plain");
     let is_harmful = trouble.is_some() && !dependency.is_cached;
+    // One that still answers, however slowly, is only outlined.
+    let is_solid = is_harmful && dependency.fault.is_some();
     if is_harmful {
         let disc = bounds.inflate(1.0, 1.0);
         canvas.add_markup(&html! {
-            rect.solid.is-fault x=(Coord(disc.left)) y=(Coord(disc.top)) width=(Coord(disc.width())) height=(Coord(disc.height())) rx=(Coord(disc.height() / 2.0)) {}
+            rect.(if is_solid { "solid" } else { "hollow" }).is-fault x=(Coord(disc.left)) y=(Coord(disc.top)) width=(Coord(disc.width())) height=(Coord(disc.height())) rx=(Coord(disc.height() / 2.0)) {}
         });
     }
-    canvas.draw_name_in_mark(id, if is_harmful { "on-solid is-fault" } else { "" }, bounds.inflate(-2.0, -2.0));
+    canvas.draw_name_in_mark(id, if is_solid { "on-solid is-fault" } else { "" }, bounds.inflate(-2.0, -2.0));
     let Some([long, short]) = trouble else { return };
     let remark = match () {
         () if dependency.is_cached => "but its answer is cached",
@@ -75,14 +77,21 @@ fn draw_machine(canvas: &mut SceneCanvas<'_>, dependency: &DependencyState, body
 }
 
 /// Draws an arrow along the link to a dependency, if requests are waiting for it.
-fn draw_waiting(canvas: &mut SceneCanvas<'_>, view: &PoolView, id: ProcessId, from: Point, to: Point) {
+fn draw_waiting(canvas: &mut SceneCanvas<'_>, view: &PoolView, id: ProcessId, from: Point, to: Point, has_pool: bool) {
     let waiting = || view.active.iter().filter(|request| request.waits_for == Some(id));
     let Some(first) = waiting().next() else { return };
     if !canvas.view.links.iter().any(|link| link.b == id && link.is_cut()) {
         canvas.arrow(ORDER_HUE, from, to);
+        // Where the reader can drop a message, it has to stay in sight.
+        if !canvas.state.allows_cuts() {
+            canvas.arrangement.summarised.push(id);
+        }
     }
     let kind = if waiting().all(|request| request.is_read == first.is_read) { noun(first.is_read) } else { "request" };
-    let words = format!("{} waiting", count_with_noun(waiting().count() as u64, kind));
+    // They aren't the requests whose refusals are drawn beside the customers.
+    let is_new = !has_pool && view.customers.iter().any(|customer| customer.was_refused_by_service);
+    let kind = [if is_new { "more " } else { "" }, kind].concat();
+    let words = format!("{} waiting", count_with_noun(waiting().count() as u64, &kind));
     let label = Label::new(TextStyle::STRONG.class("halo"), &[&words, "waiting"]);
     let [upper, lower] = [0.7, 0.4].map(|part| Rect::around(from.lerp(to, part), 11.0, 0.0));
     let label = label.at(Anchor::left_of(upper)).at(Anchor::left_of(lower)).at(Anchor::right_of(lower));

@@ -34,7 +34,7 @@ pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &Pool
             }
             @for (customer, client) in view.customers.iter().zip(&snapshot.view.clients) {
                 @if let Some(verdict) = client.last_outcome {
-                    li { (name(client.id)) ": " (outcome_words(state, verdict)) " " (wait_words(customer)) }
+                    li { (name(client.id)) "’s last request: " ([outcome_words(state, verdict), &wait_words(customer)].join(" ").trim_end()) "." }
                 }
             }
         }

@@ -60,9 +60,9 @@ fn draw_with_pool(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect) -> 
 /// Draws the service and the database in a frame, as an architecture diagram has them.
 fn draw_as_diagram(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect) {
     let frame = Rect { left: area.left - 6.0, right: area.right - 1.0, ..area };
-    canvas.rect("enclosure", point(frame.left, frame.top), point(frame.right, frame.bottom));
-    let title =
-        Label::new(TextStyle::FAINT, &["the diagram"]).at(Anchor::end(point(frame.right - 6.0, frame.top + 11.0)));
+    canvas.rect("enclosure is-strong", point(frame.left, frame.top), point(frame.right, frame.bottom));
+    let title = Label::new(TextStyle::STRONG, &["Architecture diagram", "Diagram"])
+        .at(Anchor::end(point(frame.right - 6.0, frame.top + 11.0)));
     canvas.label(title);
     let padding = (0.16 * area.width() - 32.0).max(0.0);
     let radius = (area.height() / 2.0 - 22.0).min(0.25 * area.width()).clamp(46.0, 72.0);

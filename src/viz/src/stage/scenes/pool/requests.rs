@@ -3,7 +3,7 @@
 use maud::html;
 use model::view::scene::pool::PooledRequest;
 
-use crate::canvas::{Anchor, Point, TextStyle, point};
+use crate::canvas::Point;
 use crate::stage::scenes::queue::{Marks, explain};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -31,24 +31,12 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, request: &PooledRequest, at: Po
     let words = match (sample.patience, sample.is_repeat) {
         (0, _) => "abandoned order",
         (_, true) => "retry",
-        (_, false) => "order (empty at its timeout)",
+        (_, false) => "order, with its time left",
     };
     sample.patience = 60 * sample.patience.min(1);
     explain(canvas, sample, words);
 }
 
-fn radius_in_column(width: f32) -> f32 {
-    (0.28 * width).clamp(7.0, 11.0)
-}
-
-pub(super) fn draw_empty_place(canvas: &mut SceneCanvas<'_>, at: Point, width: f32) {
-    canvas.dot("wash", point(at.x, at.y - 7.0), radius_in_column(width));
-}
-
-/// Draws a request with its customer's name under it, in a column of some width.
-pub(super) fn draw_named(canvas: &mut SceneCanvas<'_>, request: &PooledRequest, at: Point, width: f32) {
-    let radius = radius_in_column(width);
-    draw(canvas, request, point(at.x, at.y - 7.0), radius);
-    let name = canvas.metrics.abbreviate(TextStyle::SMALL_NAME, width - 0.5, &canvas.process_name(request.client), &[]);
-    canvas.text(TextStyle::SMALL_NAME, Anchor::middle(point(at.x, at.y + radius + 1.5)), &name);
+pub(super) fn radius_in_column(width: f32) -> f32 {
+    (0.3 * width).clamp(7.0, 11.0)
 }

@@ -39,12 +39,18 @@ pub(super) fn draw_ring(canvas: &mut SceneCanvas<'_>, view: &PoolView, at: Point
         }
     }
     for (nth, request) in places.into_iter().enumerate() {
-        let place = point(at.x + pitch * (nth as f32 - 1.0), at.y + 0.22 * radius);
+        let place = point(at.x + pitch * (nth as f32 - 1.0), at.y + 0.12 * radius);
         match request {
-            Some(request) => requests::draw_named(canvas, request, place, pitch),
-            None => requests::draw_empty_place(canvas, place, pitch),
+            Some(request) => requests::draw(canvas, request, place, requests::radius_in_column(pitch)),
+            None => canvas.dot("wash", place, requests::radius_in_column(pitch)),
         }
     }
+    canvas.fitted_text(
+        TextStyle::MUTED,
+        Anchor::middle(point(at.x, at.y + 0.5 * radius)),
+        1.5 * radius,
+        &["in progress"],
+    );
 }
 
 fn draw_name(canvas: &mut SceneCanvas<'_>, view: &PoolView, room: Rect) {
@@ -90,7 +96,12 @@ fn draw_queue(canvas: &mut SceneCanvas<'_>, view: &PoolView, bounds: Rect, has_c
         return canvas.text(TextStyle::MUTED, Anchor::middle(bounds.centre()), "no queue");
     }
     let pitch = (bounds.width() - 18.0) / QUEUE_PLACES_MAX as f32;
-    let tube = Rect { left: bounds.right - 18.0 - pitch * places as f32, ..bounds };
+    let tube = Rect {
+        top: bounds.top + 4.0,
+        bottom: bounds.bottom - 4.0,
+        left: bounds.right - 18.0 - pitch * places as f32,
+        ..bounds
+    };
     canvas.path("tube", &pipe_path(tube, true));
     for (nth, request) in view.queued.iter().enumerate().take(places) {
         let at = point(tube.right - 14.0 - pitch * (nth as f32 + 0.5), tube.centre().y);
@@ -102,7 +113,7 @@ fn draw_queue(canvas: &mut SceneCanvas<'_>, view: &PoolView, bounds: Rect, has_c
                 &[format!("+{}", view.queued.len() - nth)],
             );
         } else {
-            requests::draw_named(canvas, request, at, pitch.min(if bounds.height() < 44.0 { 30.0 } else { 44.0 }));
+            requests::draw(canvas, request, at, requests::radius_in_column(pitch));
         }
     }
     if has_caption {

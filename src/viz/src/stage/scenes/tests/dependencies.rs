@@ -12,7 +12,7 @@ use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Span, Time};
 
 use super::legibility::assert_legible;
-use super::{DESK, draw_scene, lab, labs, words};
+use super::{DESK, draw_scene, lab, labs, render_scene_statistics, words};
 use crate::lab::fixture::{solved_challenge_lab, start_lab_with_settings};
 use crate::lab::state::LabState;
 use crate::stage::layout::Scene;
@@ -110,7 +110,7 @@ fn each_failure_has_its_cause_and_one_fault_hides_another() {
     let shown = words(&state, 30_000);
     let causes = trace(&state).failures.into_iter().map(|it| it.cause).filter(|it| *it != FailureCause::NoResponse);
     assert_eq!(causes.collect::<Vec<_>>(), [3, 4, 2].map(|id| FailureCause::Dependency(ProcessId(id))));
-    assert!(shown.contains("hidden by another fault") && shown.contains("because of DNS"), "{shown}");
+    assert!(shown.contains("hidden by faults in config and DNS") && shown.contains("because of DNS"), "{shown}");
     assert_legible(&state, &["DNS", "auth", "config"]);
 }
 
@@ -122,7 +122,7 @@ fn a_healthy_dependency_in_a_trace_can_be_pressed_and_cut_off() {
     let scene = Scene::from_arrangement(view, DESK, draw_scene(&state, DESK).unwrap().arrangement);
     assert!(view.nodes.iter().all(|node| !node.hidden) && scene.links.iter().any(|it| (it.a, it.b) == link));
     state.toggle_link(link.0, link.1);
-    assert!(words(&state, 15_000).contains("|cut off, "));
+    assert!(words(&state, 15_000).contains("|cut off"));
 }
 
 /// Odd seeds are so busy that the scene leaves out the start of the run.
@@ -149,7 +149,8 @@ fn after_any_faults_the_caches_and_orders_are_those_of_the_run() {
             }
             if view.trace.since == Time::ZERO {
                 let tally = state.business_impact().outcome_counts[0];
-                let count = |verdict| view.requests.iter().filter(|it| it.verdict == verdict).count() as u32;
+                let count =
+                    |verdict| view.requests.iter().filter(|it| !it.is_read && it.verdict == verdict).count() as u32;
                 assert_eq!(
                     [Verdict::Ok, Verdict::Failed, Verdict::Unknown].map(count),
                     [tally.succeeded, tally.refused_or_failed, tally.timed_out]
@@ -192,6 +193,50 @@ fn a_hosts_lab_is_legible_at_the_limits_and_has_no_scene_past_them() {
         assert_eq!(draw_scene(&state, DESK).is_some(), fits, "{text}");
         if fits {
             assert_legible(&state, &[]);
+        }
+    }
+}
+
+#[test]
+fn a_browsers_dependency_is_never_hidden_by_a_fault_behind_the_service() {
+    let state = solved_challenge_lab("break-the-shop");
+    for at in (15_000..26_000).step_by(250).map(ms) {
+        state.seek(at);
+        assert!(trace(&state).dependencies[0].faults.iter().all(|it| it.effect != FaultEffect::HiddenByFault), "{at}");
+    }
+}
+
+#[test]
+fn nobody_is_shown_both_turned_away_and_inside_the_service() {
+    for (id, at) in [("one-server", 7_250), ("slow", 20_900)] {
+        let state = lab(id, &[]);
+        state.hooks.set(Some(&crate::ssr::poster::POSTER_HOOKS));
+        let shown = words(&state, at);
+        assert_eq!(shown.matches("Ana").count(), 1, "{shown}");
+    }
+}
+
+#[test]
+fn a_refresh_and_an_unanswered_read_leave_a_mark() {
+    assert!(words(&lab("three-clocks", &[]), 51_000).contains("last refreshed at 5 s"));
+    let state = lab("restart", &[]);
+    state.seek(ms(29_000));
+    assert_eq!(trace(&state).requests.iter().filter(|it| (it.from..it.to).contains(&ms(13_000))).count(), 2);
+}
+
+#[test]
+fn a_screen_reader_gets_cause_and_consequence_once_they_have_happened() {
+    for (id, at, parts) in [
+        ("one-server", 7_250, ["auth is down.", "Ana’s last request: turned away after 0.5 s."]),
+        ("three-clocks", 51_000, ["it is down, but hidden by the cache.", "requests fail (because of DNS)."]),
+        ("restart", 29_000, ["S can’t start without config.", "requests fail (because of config)."]),
+        ("slow", 20_900, ["Dan’s order holds a connection, and waits for auth.", "Eve’s last request: turned away"]),
+    ] {
+        let state = lab(id, &[]);
+        for (at, is_said) in [(at, true), (2_000, false)] {
+            state.seek(ms(at));
+            let said = render_scene_statistics(&state).0;
+            assert!(parts.iter().all(|part| said.contains(part) == is_said), "{said}");
         }
     }
 }

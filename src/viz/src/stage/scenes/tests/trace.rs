@@ -37,12 +37,22 @@ fn each_answer_shows_its_cause_and_its_consequence() {
         (
             lab("twice", &[]),
             310,
-            &[("response lost", 1), ("retry", 1), ("charged again", 1), ("told 30", 1), ("charged 60", 1)],
+            &[("response lost", 1), ("retry", 1), ("charged again", 1), ("she paid 30", 1), ("charged 60", 1)],
         ),
         (
             lab("five-browsers", &[]),
             15_000,
-            &[("no answer", 5), ("lost", 2), ("crashed", 2), ("delayed", 1), ("Orders stored 3", 1), ("fail", 0)],
+            &[
+                ("no answer", 5),
+                ("lost", 3),
+                ("tea", 2),
+                ("milk", 2),
+                ("2.9 s", 0),
+                ("crashed", 2),
+                ("delayed", 1),
+                ("Orders stored 3", 1),
+                ("fail", 0),
+            ],
         ),
         (
             lab("with-a-key", &[]),
@@ -50,10 +60,18 @@ fn each_answer_shows_its_cause_and_its_consequence() {
             &[("key Ana-1", 4), ("same response", 1), ("not charged", 1), ("was charged 30", 1)],
         ),
         (lab("with-a-key", &new_keys), 310, &[("key Ana-1-2", 2), ("charged again", 1)]),
-        (lab("late-retry", &[]), 700, &[("lost", 1), ("retry", 1), ("Noor’s 40 is overwritten", 1)]),
+        (lab("late-retry", &[]), 700, &[("lost", 1), ("retry price = 30", 1), ("Noor’s 40 is overwritten", 1)]),
         (lab("late-retry", &[("app.idempotency_keys", "true")]), 700, &[("same key", 1), ("overwritten", 0)]),
-        (lab("failed", &[]), 1_630, &[("told it failed", 1), ("paused for 1.5 s", 1), ("charged anyway", 1)]),
-        (lab("failed", &[("app.rules.fail_on_timeout", "false")]), 1_630, &[("fail", 0), ("anyway", 0)]),
+        (
+            lab("failed", &[]),
+            1_630,
+            &[("told it failed", 1), ("paused for 1.5 s", 1), ("charged anyway", 1), ("idle time skipped", 1)],
+        ),
+        (
+            lab("failed", &[("app.rules.fail_on_timeout", "false")]),
+            1_630,
+            &[("fail", 0), ("anyway", 0), ("she paid ?", 1)],
+        ),
         (lab("charge-twice", &[]), 2_160, &[("retry timer", 2)]),
         (
             solved_challenge_lab("charge-twice"),
@@ -190,4 +208,32 @@ fn a_screen_reader_gets_the_story() {
     state.seek(ms(310));
     let said = render_scene_statistics(&state).0;
     assert!(said.contains("response from S to c1: lost.") && said.contains("stored again."), "{said}");
+}
+
+#[test]
+fn only_writes_that_ended_without_a_row_are_called_not_stored() {
+    for (id, at, count) in
+        [("five-browsers", 2_900, 0), ("five-browsers", 15_000, 2), ("failed", 1_000, 0), ("failed", 1_602, 0)]
+    {
+        let state = lab(id, &[]);
+        state.seek(ms(at));
+        for said in [text(&state, LAPTOP), render_scene_statistics(&state).0] {
+            assert_eq!(said.replace("charged", "stored").matches("not stored").count(), count, "{said}");
+        }
+    }
+}
+
+#[test]
+fn totals_kept_during_playback_are_those_of_a_recount() {
+    for id in ["twice", "failed", "charge-twice"] {
+        let (playing, paused) = (lab(id, &[]), lab(id, &[]));
+        for at in (0..2_400).step_by(20).map(ms) {
+            playing.seek(at);
+            paused.seek(at);
+            playing.is_playback_update.set(true);
+            let totals =
+                |state| text(state, LAPTOP).split(' ').filter(|word| word.parse::<u8>().is_ok()).collect::<String>();
+            assert_eq!(totals(&playing), totals(&paused), "{id} at {at}");
+        }
+    }
 }

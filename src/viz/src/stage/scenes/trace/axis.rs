@@ -153,11 +153,11 @@ impl TimeAxis {
         self.left + (self.right - self.left) * (self.stretches.length_until(at) / self.length).min(1.0)
     }
 
-    /// Draws the axis with its line at `y`. A shortened stretch is dotted, and says how long it was.
+    /// Draws the axis with its line at `y`. A shortened stretch is dotted, and the first one is explained.
     pub(in crate::stage::scenes) fn draw(&self, canvas: &mut Canvas, view: &TraceView, y: f32) {
         if self.is_linear {
             let scale = Scale::new((self.start.0 as f32, self.start.0 as f32 + self.length), self.left, self.right);
-            let step = scale.tick_step(60.0).max(1_000);
+            let step = scale.tick_step(48.0).max(1_000);
             let (unit, name) = if step < 1_000_000 { (1_000, "ms") } else { (1_000_000, "s") };
             return canvas.draw_x_axis(scale, y, step, &|us| format!("{} {name}", us / unit));
         }
@@ -168,10 +168,13 @@ impl TimeAxis {
             if to.since(from).0 as f32 > 2.0 * self.stretches.idle_max {
                 let [left, right] = [from, to].map(|at| point(self.x(at), y));
                 solid += &(line_path(pen, left) + "m-2 4 4-8" + &line_path(right, right) + "m-2 4 4-8");
+                if dotted.is_empty() {
+                    let label = Label::new(TextStyle::FAINT, &["idle time skipped"]).priority(Priority::Low);
+                    let label = label.at(Anchor::middle(point(left.x.midpoint(right.x), y + 10.5)));
+                    canvas.label(label.at(Anchor::start(point(left.x, y + 10.5))).sliding());
+                }
                 dotted += &line_path(left, right);
                 pen = right;
-                let label = Label::new(TextStyle::FAINT, &[format_span(to.since(from))]).priority(Priority::Low);
-                canvas.label(label.at(Anchor::middle(point(left.x.midpoint(right.x), y + 10.5))).sliding());
             }
         }
         canvas.path("axis", &(solid + &line_path(pen, point(self.right + 8.0, y)) + "m-5-3.5 5 3.5-5 3.5"));

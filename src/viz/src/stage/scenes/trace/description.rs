@@ -7,6 +7,7 @@ use sim::{ProcessId, Span, Time};
 
 use super::messages::noun;
 use super::spans::outage_words;
+use super::unstored::{NOT_STORED, unstored_write};
 use crate::lab::state::LabState;
 use crate::stage::order::insertion_sort_by_key;
 use crate::stage::words::process_names;
@@ -31,6 +32,9 @@ pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &Trac
             _ => "",
         };
         add(event.at, name(event.process), [value, longest(&event.words)], &event.key);
+        if let Some(request) = unstored_write(view, event) {
+            add(event.at, name(event.process), [longest(&request.content.words), NOT_STORED], "");
+        }
     }
     for message in &view.messages {
         let fate = match message.fate {

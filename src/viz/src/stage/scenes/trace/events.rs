@@ -17,7 +17,8 @@ const STRIKE_PATH: &str = "M-5 5 5-5";
 const QUESTION_MARK_PATH: &str = "M-2.2-1.8a2.2 2.2 0 1 1 3.3 1.9Q0 .6 0 1.8M0 3v1.5";
 const DISC_RADIUS: f32 = 7.0;
 const VALUE_STYLE: TextStyle = TextStyle::STRONG.larger(1);
-const VALUE_WIDTH_MAX: f32 = 60.0;
+pub(super) const VALUE_WIDTH_MIN: f32 = 34.0;
+pub(super) const VALUE_WIDTH_MAX: f32 = 60.0;
 const RECORD_GAP: f32 = 3.0;
 
 /// A value and a key, side by side under their event. Either may have no width.
@@ -40,7 +41,8 @@ impl<'a> Record<'a> {
             _ => return None,
         };
         let text = canvas.metrics.fit(VALUE_STYLE, VALUE_WIDTH_MAX, &wordings);
-        let value_width = if text.is_empty() { 0.0 } else { (canvas.text_width(VALUE_STYLE, &text) + 10.0).max(34.0) };
+        let value_width =
+            if text.is_empty() { 0.0 } else { (canvas.text_width(VALUE_STYLE, &text) + 10.0).max(VALUE_WIDTH_MIN) };
         let key_width = if event.key.is_empty() { 0.0 } else { key_width(canvas, &event.key) };
         Some(Self { event, at, wordings, left: 0.0, value_width, key_width })
     }

@@ -64,6 +64,7 @@ impl Arrows {
         let (base, spread) = (to.lerp(from, HEAD_LENGTH / length), HEAD_HALF_WIDTH / length);
         let (dx, dy) = ((to.y - from.y) * spread, (from.x - to.x) * spread);
         self.line(canvas, "strand", hue, from, base);
+        canvas.avoid_line(point(base.x + dx, base.y + dy), point(base.x - dx, base.y - dy));
         let head = self.0.path_for("solid", hue).move_to(to.x, to.y);
         head.line_to(base.x + dx, base.y + dy).line_to(base.x - dx, base.y - dy).push_relative("z");
     }

@@ -8,7 +8,7 @@ use sim::{Span, Time};
 use super::events::{KEY_HALF_HEIGHT, draw_key, key_width};
 use super::marks::{Arrows, OUTAGE_HALF_WIDTH};
 use super::{Trace, hue_class, wrapping_label};
-use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
 use crate::lab::state::Selection;
 use crate::stage::node::selection_brackets_path;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -17,6 +17,8 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 const DETAILED_MESSAGES_MAX: usize = 48;
 /// Arrows that are closer than this share their words.
 const REPEAT_DISTANCE: f32 = 16.0;
+/// The room that words need between the heads and an arrow.
+const LEFT_WORDS_ROOM: f32 = 36.0;
 /// The distance between an arrow's ends and the lifelines.
 const CLEARANCE: f32 = 4.0;
 
@@ -52,20 +54,22 @@ impl Trace<'_> {
             }
         }
         arrows.draw(canvas);
-        let mut labelled: Vec<(Point, &[String])> = Vec::new();
+        let mut labelled: Vec<(Point, (MessageRole, &[String]))> = Vec::new();
         let duplicated = ["duplicated".to_owned()];
         for (message, way, corners) in &detailed {
             draw_target(canvas, message, corners);
             let is_copy = detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
             let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
             let words: &[String] = if is_copy { &duplicated } else { &message.content.words };
-            let is_repeated = labelled.iter().any(|(at, said)| *said == words && at.distance(middle) < REPEAT_DISTANCE);
+            let said = (message.content.role, words);
+            let is_repeated =
+                labelled.iter().any(|(at, other)| *other == said && at.distance(middle) < REPEAT_DISTANCE);
             if is_repeated || !(self.axis.start..self.view.now).contains(&message.sent_at) {
                 continue;
             }
-            labelled.push((middle, words));
+            labelled.push((middle, said));
             if !is_copy {
-                draw_content(canvas, message, from, middle);
+                draw_content(canvas, message, from, middle, self.axis.left);
             } else if message.content.role != MessageRole::Response {
                 let mark = Rect::around(middle, 3.0, 9.0);
                 let label = Label::new(TextStyle::FAULT.class("halo"), words).at(Anchor::left_of(mark));
@@ -118,8 +122,9 @@ impl Trace<'_> {
         if is_lost && end <= arrives_at {
             let short_by = if end == arrives_at { OUTAGE_HALF_WIDTH + 2.0 } else { 0.0 };
             let cross = tip.lerp(from, (short_by / (tip.y - from.y).abs().max(1.0)).min(1.0));
-            // A loss at the receiver is explained by its outage.
-            fault = Some((arrows.lost(canvas, hue, from, cross), "lost")).filter(|_| end < arrives_at);
+            // Requests pile up at a receiver that is down, and its outage explains them all.
+            fault = Some((arrows.lost(canvas, hue, from, cross), "lost"))
+                .filter(|_| end < arrives_at || message.content.role == MessageRole::Response);
         } else {
             arrows.arrow(canvas, hue, from, tip);
         }
@@ -137,9 +142,15 @@ impl Trace<'_> {
         }
         if let Some((mark, word)) = fault.filter(|_| has_words) {
             let wordings = [format!("{} {word}", noun(message)), word.to_owned()];
-            let label = wrapping_label(canvas, TextStyle::FAULT.class("halo"), &wordings).max_width(64.0);
+            // Other arrows are close at a receiver, and among many clients on a phone.
+            let is_tight = is_lost && (end == arrives_at || (canvas.is_narrow && canvas.view.clients.len() > 2));
+            let label = wrapping_label(canvas, TextStyle::FAULT.class("halo"), &wordings[usize::from(is_tight)..])
+                .max_width(64.0);
             let label = if is_lost { label.at(Anchor::right_of(mark.inflate(-2.0, 0.0))) } else { label };
-            canvas.label(label.at(Anchor::above(mark)).around(mark).priority(Priority::High).key(message.id.0.into()));
+            let above = [0.0, 7.0].map(|shift| Anchor::above(mark.translate(point(shift, 0.0))));
+            canvas.label(
+                above.into_iter().fold(label, Label::at).around(mark).priority(Priority::High).key(message.id.0.into()),
+            );
         }
         corners
     }
@@ -157,8 +168,8 @@ fn draw_target(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, corners: &[
     }
 }
 
-/// Puts a message's key on the first half of its way, and its words beside that.
-fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Point, middle: Point) {
+/// Puts a message's key on the first half of its way, and its words beside that. The rows begin at `left`.
+fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Point, middle: Point, left: f32) {
     let content = &message.content;
     if !content.key.is_empty() {
         let half_width = key_width(canvas, &content.key) / 2.0;
@@ -167,23 +178,35 @@ fn draw_content(canvas: &mut SceneCanvas<'_>, message: &TraceMessage, from: Poin
             draw_key(canvas, &content.key, content.hue, bounds);
         }
     }
-    let (style, priority) = match content.role {
-        MessageRole::Retry => (TextStyle::STRONG, Priority::High),
-        MessageRole::Request | MessageRole::OneWay => (TextStyle::PLAIN, Priority::Normal),
-        MessageRole::Response => (TextStyle::MUTED, Priority::Normal),
+    let mut label = match content.role {
+        MessageRole::Retry => {
+            let retry = Wording::new(TextStyle::STRONG.class("halo"), noun(message));
+            let carried = content.words.first().map(|text| canvas.in_lesson_terms(text)).unwrap_or_default();
+            Label::of(retry.clone().line(TextStyle::PLAIN.class("halo"), &carried)).or(retry).priority(Priority::High)
+        }
+        _ if content.words.is_empty() => return,
+        MessageRole::Response => wrapping_label(canvas, TextStyle::MUTED.class("halo"), &content.words),
+        _ => wrapping_label(canvas, TextStyle::PLAIN.class("halo"), &content.words),
     };
-    let mut label = wrapping_label(canvas, style.class("halo"), &content.words).priority(priority);
     let rise = (middle.y - from.y).abs().max(1.0);
     let gap = 4.0 + (12.0 * (middle.x - from.x) / rise).min(10.0);
     // A request's words stay near its sender, however many rows it crosses.
     let is_near_sender = matches!(content.role, MessageRole::Request | MessageRole::Retry);
     let parts = if is_near_sender { [22.0, 9.0, 36.0].map(|px| (px / rise).min(1.2)) } else { [0.8, 0.4, 1.3] };
-    for at in parts.map(|part| from.lerp(middle, part)) {
-        label = label.at(Anchor::start(point(at.x + gap, at.y))).at(Anchor::end(point(at.x - gap, at.y)));
+    // Among many clients a response follows closely, and words between the two arrows could belong to either.
+    let prefers_left = is_near_sender && canvas.view.clients.len() > 2;
+    let farther = (content.role == MessageRole::Retry).then_some(1.0);
+    for at in parts.into_iter().chain(farther).map(|part| from.lerp(middle, part)) {
+        let (before, after) = (Anchor::end(point(at.x - gap, at.y)), Anchor::start(point(at.x + gap, at.y)));
+        label = if prefers_left && from.x < left + LEFT_WORDS_ROOM {
+            label.at(after)
+        } else if prefers_left {
+            label.at(before).at(after)
+        } else {
+            label.at(after).at(before)
+        };
     }
     // Among several clients' arrows on a phone, a long label would seem to belong to the next one.
     let phone_width = if content.role == MessageRole::Request && canvas.view.clients.len() > 1 { 36.0 } else { 66.0 };
-    if !content.words.is_empty() {
-        canvas.label(label.max_width(canvas.desktop_or_phone(140.0, phone_width)).key(u64::from(message.id.0) << 32));
-    }
+    canvas.label(label.max_width(canvas.desktop_or_phone(140.0, phone_width)).key(u64::from(message.id.0) << 32));
 }

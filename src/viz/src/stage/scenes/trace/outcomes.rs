@@ -3,38 +3,41 @@
 use core::cell::RefCell;
 
 use lesson::lab::Drawing;
+use model::view::Verdict;
 use model::view::scene::trace::RowOutcome;
-use sim::Time;
 
 use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
+use crate::stage::scenes::tallies::ended_requests;
 use crate::stage::stakes::{amounts_total, format_signed};
 
 pub(in crate::stage::scenes) const COLUMN_WIDTH: f32 = 84.0;
 pub(in crate::stage::scenes) const FOOTER_HEIGHT: f32 = 26.0;
 
-/// The ledger's totals, with the time of the last event before they were added up.
+/// The ledger's totals, with the counts of ended requests and of log entries when they were added up.
 #[derive(Default)]
-struct KnownTotals(Option<(Option<Time>, [i64; 2])>);
+struct KnownTotals(Option<((u32, u64), [String; 2])>);
 
 /// Returns the totals of the lesson's ledger: as reported to clients, and as recorded.
 pub(in crate::stage::scenes) fn ledger_totals(canvas: &SceneCanvas<'_>, is_harm: bool) -> Option<[RowOutcome; 2]> {
     let (state, words) = (canvas.state, canvas.state.lesson_text.stake.ledger.as_ref()?);
-    // Adding up reads the whole run, so playback does it only after an event.
+    // Adding up reads the whole run, so playback does it only when either total can have changed.
     let known = state.extensions.get_or_default::<RefCell<KnownTotals>>();
-    let last_event = state.with_run(|run| run.previous_event_time());
-    let kept = known.take().0.filter(|(at, _)| *at == last_event && state.is_playback_update.get());
+    let entries = canvas.view.nodes.iter().map(|node| node.log.last_index + node.log.commit_index).sum();
+    let progress = (ended_requests(canvas), entries);
+    let kept = known.take().0.filter(|(then, _)| *then == progress && state.is_playback_update.get());
     let (_, totals) = kept.unwrap_or_else(|| {
         let ledger = state.business_impact().ledger;
-        (last_event, [ledger.reported_to_clients, ledger.recorded_by_servers].map(|rows| amounts_total(words, &rows)))
+        let is_in_doubt =
+            !words.counted && ledger.reported_to_clients.iter().any(|row| row.verdict == Verdict::Unknown);
+        let [told, recorded] = [ledger.reported_to_clients, ledger.recorded_by_servers]
+            .map(|rows| format_signed(amounts_total(words, &rows)));
+        (progress, [if is_in_doubt { "?".to_owned() } else { told }, recorded])
     });
-    known.replace(KnownTotals(Some((last_event, totals))));
-    let outcome = |title: &str, total, is_harm| RowOutcome {
-        title: title.replace('*', ""),
-        figure: format_signed(total),
-        is_harm,
-    };
-    Some([outcome(&words.told, totals[0], false), outcome(&words.recorded, totals[1], is_harm)])
+    known.replace(KnownTotals(Some((progress, totals.clone()))));
+    let outcome = |title: &str, figure, is_harm| RowOutcome { title: title.replace('*', ""), figure, is_harm };
+    let [told, recorded] = totals;
+    Some([outcome(&words.told, told, false), outcome(&words.recorded, recorded, is_harm)])
 }
 
 /// Writes the ledger's totals under a trace that has no place of its own for them, and leaves it the room above.

@@ -64,6 +64,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &TraceV
     trace.draw_cuts(canvas);
     trace.draw_spans(canvas);
     trace.draw_events(canvas);
+    trace.draw_unstored_writes(canvas);
     trace.draw_messages(canvas);
 }
 
@@ -71,7 +72,8 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &TraceV
 pub(super) fn story_hops(state: &LabState, hop: Span) -> f32 {
     *state.extensions.get_or_default::<StoryHops>().0.get_or_init(|| {
         let lab = state.lab();
-        if lab.challenge.is_some() {
+        // In a page, the challenge comes apart from the lab and is decoded later.
+        if lab.challenge.is_some() || state.encoded_challenge.as_ref().is_some_and(lesson::Sealed::has_challenge) {
             return OPEN_ENDED_HOPS;
         }
         let mut run = lab.start();

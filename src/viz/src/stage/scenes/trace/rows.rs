@@ -103,7 +103,8 @@ impl Rows {
     fn head_half_size(&self, canvas: &SceneCanvas<'_>, nth: usize) -> Point {
         let (id, y) = self.all[nth];
         let others = self.all.iter().filter(|row| row.0 != id);
-        let room = others.map(|row| (row.1 - y).abs() / 2.0 - 2.0).fold(y.min(canvas.height - y), f32::min);
+        let margin = |other| if is_database(canvas, id) || is_database(canvas, other) { 4.5 } else { 2.0 };
+        let room = others.map(|row| (row.1 - y).abs() / 2.0 - margin(row.0)).fold(y.min(canvas.height - y), f32::min);
         if is_client(canvas, id) {
             point(PERSON_HALF_SIZE, PERSON_HALF_SIZE)
         } else if is_database(canvas, id) {

@@ -96,13 +96,9 @@ pub(super) fn outage_words(view: &TraceView, span: &TraceSpan) -> Vec<String> {
 
 fn draw_band(canvas: &mut SceneCanvas<'_>, span: &TraceSpan, band: Rect) {
     let hue = if span.is_harm { "is-fault" } else { hue_class(span.hue) };
-    let (fill, style) = if span.kind == TraceSpanKind::Cached && !span.is_harm {
-        ("tinted ", TextStyle::PLAIN)
-    } else {
-        ("solid ", TextStyle::STRONG.larger(1).class("on-solid").class(hue))
-    };
+    let style = TextStyle::STRONG.larger(1).class("on-solid").class(hue);
     let words: Vec<_> = span.words.iter().map(|text| canvas.in_lesson_terms(text)).collect();
-    draw_box(canvas, &[fill, hue].concat(), band, Label::new(style, &words));
+    draw_box(canvas, &["solid ", hue].concat(), band, Label::new(style, &words));
 }
 
 /// Draws a box, with a label inside if that fits.

@@ -27,7 +27,7 @@ pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &Depe
             @for history in &view.dependencies {
                 li {
                     "Answers from " (name(history.process)) " are " (cache_wordings(history)[0]) "."
-                    @for span in latest(&history.faults) { " " (period(span.from, span.to)) " it is " (fault_wordings(span)[0]) "." }
+                    @for span in latest(&history.faults) { " " (period(span.from, span.to)) " it is " (fault_wordings(view, span, &name)[0]) "." }
                 }
             }
             @for stall in latest(&view.stalled_starts) {

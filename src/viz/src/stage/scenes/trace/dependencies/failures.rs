@@ -27,7 +27,11 @@ pub(super) fn cause_wordings(cause: FailureCause, name: &dyn Fn(ProcessId) -> St
 
 /// Returns the word for what the marks stand for.
 fn noun(view: &DependenciesView) -> &'static str {
-    if view.requests.iter().any(|request| request.is_read) { "request" } else { "order" }
+    if view.requests.iter().any(|request| request.is_read && request.verdict != Verdict::Unknown) {
+        "request"
+    } else {
+        "order"
+    }
 }
 
 pub(super) fn draw_periods(canvas: &mut SceneCanvas<'_>, view: &DependenciesView, trace: &Trace<'_>, layout: &Layout) {
@@ -37,9 +41,13 @@ pub(super) fn draw_periods(canvas: &mut SceneCanvas<'_>, view: &DependenciesView
         let (left, right) = (trace.axis.x(period.from), trace.axis.x(period.to));
         let source = if let FailureCause::Dependency(id) = period.cause { trace.rows.y(id) } else { None };
         let top = source.map_or(layout.ys[view.dependencies.len()], |y| Lane::around(y, layout.lane_height).base);
-        let edge = (right - 1.5).max(left + 1.0);
+        let edge = right.max(left + 1.0);
         bands.path_for("band", "").move_to(left, top).line_to(edge, top).line_to(edge, bottom).line_to(left, bottom);
-        if right - left >= LABELLED_WIDTH_MIN {
+        // The red bar of a lone dependency already names the cause.
+        let is_obvious = source.is_some()
+            && view.dependencies.len() == 1
+            && view.dependencies[0].faults.iter().any(|it| it.from < period.to && period.from < it.to);
+        if !is_obvious && right - left >= LABELLED_WIDTH_MIN {
             // A line shows where the cause changes within one outage.
             let follows_another = |other: &FailurePeriod| {
                 other.cause != FailureCause::NoResponse
@@ -49,9 +57,9 @@ pub(super) fn draw_periods(canvas: &mut SceneCanvas<'_>, view: &DependenciesView
             if source.is_some() && view.failures.iter().any(follows_another) {
                 bands.path_for("strand is-fine", "is-fault").move_to(left, clients_top - 12.0).vertical_to(bottom);
             }
-            let label = Label::new(TextStyle::FAULT, &cause_wordings(period.cause, &|id| canvas.process_name(id)));
+            let label = Label::new(TextStyle::PLAIN, &cause_wordings(period.cause, &|id| canvas.process_name(id)));
             let label = label.at(Anchor::middle(point(left.midpoint(right), clients_top - 4.0)));
-            canvas.label(label.max_width((right - left).max(36.0)).sliding().priority(Priority::High));
+            canvas.label(label.max_width((right - left).max(44.0)).sliding().priority(Priority::High));
         }
         match outages.last_mut().filter(|last| period.from <= last.1) {
             Some(last) => last.1 = last.1.max(period.to),
@@ -70,7 +78,7 @@ pub(super) fn draw_periods(canvas: &mut SceneCanvas<'_>, view: &DependenciesView
 
 /// Draws a bracket under an outage, with its length.
 fn draw_duration(canvas: &mut SceneCanvas<'_>, bounds: Rect, length: Span, noun: &str) {
-    let (left, top, right) = (Coord(bounds.left), Coord(bounds.top - 4.0), Coord(bounds.right - 1.5));
+    let (left, top, right) = (Coord(bounds.left), Coord(bounds.top - 4.0), Coord(bounds.right));
     canvas.path("strand is-fault", &format!("M{left} {top}v4H{right}v-4"));
     let second = Span::from_secs(1).0;
     let length =
@@ -85,7 +93,7 @@ fn draw_duration(canvas: &mut SceneCanvas<'_>, bounds: Rect, length: Span, noun:
     );
 }
 
-/// Draws a dot for each request that succeeded, a cross for each refusal, and a ring for each timeout.
+/// Draws a dot for each request that succeeded, a cross for each refusal, and a line to a ring for each timeout.
 pub(super) fn draw_requests(canvas: &mut SceneCanvas<'_>, view: &DependenciesView, trace: &Trace<'_>) {
     let second_width = trace.axis.x(trace.axis.start + Span::from_secs(1)) - trace.axis.left;
     let radius = (0.36 * second_width).clamp(1.5, 4.0);
@@ -93,27 +101,29 @@ pub(super) fn draw_requests(canvas: &mut SceneCanvas<'_>, view: &DependenciesVie
     for request in &view.requests {
         let Some(at) = trace.point(request.client, request.from) else { continue };
         let x = at.x + radius;
-        let (class, hue) = match request.verdict {
-            Verdict::Ok => ("solid", "t1"),
-            Verdict::Unknown => ("hollow", "is-fault"),
+        match request.verdict {
+            Verdict::Ok => _ = paths.path_for("solid", "t1").circle(x, at.y, radius),
+            Verdict::Unknown => {
+                let end = (trace.axis.x(request.to) - radius - 2.0).max(x);
+                paths.path_for("strand", "is-fault").move_to(at.x, at.y).line_to(end - radius, at.y);
+                paths.path_for("hollow", "is-fault").circle(end, at.y, radius);
+            }
             Verdict::Failed => {
                 let half = radius.max(2.5);
                 for rise in [half, -half] {
                     paths.path_for("strand", "is-fault").move_to(x - half, at.y - rise).line_to(x + half, at.y + rise);
                 }
-                continue;
             }
-        };
-        paths.path_for(class, hue).circle(x, at.y, radius);
+        }
     }
     canvas.add_markup(&paths.draw());
     for (verdict, symbol, outcome) in [
-        (Verdict::Ok, html! { circle.solid.t1 r="4.5" {} }, " accepted"),
-        (Verdict::Failed, html! { path.cross d=(CROSS_PATH) {} }, " refused"),
-        (Verdict::Unknown, html! { circle.hollow.is-fault r="4.5" {} }, " unanswered"),
+        (Verdict::Ok, html! { circle.solid.t1 r="4.5" {} }, [noun(view), " accepted"]),
+        (Verdict::Failed, html! { path.cross d=(CROSS_PATH) {} }, [noun(view), " refused"]),
+        (Verdict::Unknown, html! { circle.hollow.is-fault r="4.5" {} }, ["request", " unanswered"]),
     ] {
         if view.requests.iter().any(|request| request.verdict == verdict) {
-            canvas.add_to_key(symbol, &[noun(view), outcome].concat());
+            canvas.add_to_key(symbol, &outcome.concat());
         }
     }
 }

@@ -1,8 +1,10 @@
 //! A dependency's row: the time that its cached answer has left, as a height, above a bar for each fault.
 
 use model::headline::format_span;
-use model::view::scene::dependencies::{CachedAnswer, DependencyFaultSpan, DependencyHistory, FaultEffect};
-use sim::{Span, Time};
+use model::view::scene::dependencies::{
+    CachedAnswer, DependenciesView, DependencyFaultSpan, DependencyHistory, FailureCause, FaultEffect,
+};
+use sim::{ProcessId, Span, Time};
 
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -25,8 +27,8 @@ pub(super) struct Lane {
 
 impl Lane {
     pub(super) fn around(y: f32, height: f32) -> Self {
-        let used = height - (0.25 * (height - 27.0)).max(0.0);
-        let (cache, fault) = ((used - 13.5).min(0.56 * used).min(34.0), (0.44 * used).clamp(13.5, 24.0));
+        let used = height - (0.33 * (height - 27.0)).max(0.0);
+        let (cache, fault) = ((used - 13.5).min(0.52 * used).min(34.0), (0.48 * used).clamp(13.5, 24.0));
         let top = y - cache.midpoint(fault);
         Self { top, base: top + cache, bottom: top + cache + fault }
     }
@@ -37,7 +39,13 @@ impl Lane {
     }
 }
 
-pub(super) fn draw(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, trace: &Trace<'_>, lane: Lane) {
+pub(super) fn draw(
+    canvas: &mut SceneCanvas<'_>,
+    view: &DependenciesView,
+    history: &DependencyHistory,
+    trace: &Trace<'_>,
+    lane: Lane,
+) {
     canvas.line("guide", point(trace.axis.left, lane.base), point(trace.axis.right, lane.base));
     draw_answers(canvas, history, trace, lane);
     for span in &history.faults {
@@ -47,7 +55,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, tr
             FaultEffect::Failure => ("solid is-fault", TextStyle::STRONG.class("on-solid").class("is-fault")),
             _ => ("tinted t0", TextStyle::PLAIN),
         };
-        draw_box(canvas, class, bounds, Label::new(style, &fault_wordings(span)));
+        let wordings = fault_wordings(view, span, &|id| canvas.process_name(id));
+        draw_box(canvas, class, bounds, Label::new(style, &wordings));
         if span.effect == FaultEffect::Failure && bounds.width() < canvas.text_width(style, span.fault.word()) + 2.0 {
             canvas.label(Label::new(TextStyle::FAULT, &[span.fault.word()]).at(Anchor::right_of(bounds)));
         }
@@ -64,16 +73,23 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, tr
         lane.words_y(),
     ));
     let style = if history.is_cached { TextStyle::PLAIN } else { TextStyle::MUTED };
-    if !history.is_cached || !history.answers.is_empty() {
-        canvas.label(Label::new(style, &cache_wordings(history)).at(start).priority(Priority::High));
+    let (now, mut wordings) = (trace.view.now, cache_wordings(history));
+    // The time that is left counts from the last refresh, which a fault holds still.
+    if let Some(at) = refreshes(history).next_back()
+        && history.answers.last().is_some_and(|it| (it.from, it.to) == (at, now))
+        && history.faults.last().is_some_and(|it| it.to == now)
+    {
+        wordings.insert(0, format!("{}, last refreshed at {} s", wordings[0], at.0 / 1_000_000));
     }
-    let now = trace.view.now;
+    if !history.is_cached || !history.answers.is_empty() {
+        canvas.label(Label::new(style, &wordings).at(start).priority(Priority::High));
+    }
     if let Some(valid) =
         history.answers.last().filter(|it| history.ttl.is_some() && it.to == now && it.lost_by.is_none())
     {
         let words = format!("{} s left", valid.expires_at.since(now).0.div_ceil(1_000_000));
         let (x, y) = (trace.axis.x(now), lane.words_y());
-        let label = Label::new(TextStyle::PLAIN, &[words]);
+        let label = Label::new(TextStyle::PLAIN, &[words]).priority(Priority::High);
         canvas.label(label.at(Anchor::start(point(x + 4.0, y))).at(Anchor::end(point(x - 4.0, y))));
     }
 }
@@ -89,16 +105,50 @@ pub(super) fn cache_wordings(history: &DependencyHistory) -> Vec<String> {
     }
 }
 
-pub(super) fn fault_wordings(span: &DependencyFaultSpan) -> Vec<String> {
-    let endings: &[&str] = match span.effect {
-        FaultEffect::Unnoticed => &[""],
-        FaultEffect::HiddenByCache => {
-            &[", but hidden by the cache", ", hidden by cache", ", but cached", ", cached", ""]
+pub(super) fn fault_wordings(
+    view: &DependenciesView,
+    span: &DependencyFaultSpan,
+    name: &dyn Fn(ProcessId) -> String,
+) -> Vec<String> {
+    let fault = span.fault.word();
+    let [cover, short] = match span.effect {
+        FaultEffect::Unnoticed | FaultEffect::Failure => return vec![fault.to_owned()],
+        FaultEffect::HiddenByCache => ["the cache", "cache"].map(str::to_owned),
+        FaultEffect::HiddenByFault => {
+            let mut others = Vec::new();
+            for period in view.failures.iter().filter(|it| it.from < span.to && span.from < it.to) {
+                if let FailureCause::Dependency(id) = period.cause
+                    && !others.contains(&name(id))
+                {
+                    others.push(name(id));
+                }
+            }
+            let names = others.join(" and ");
+            [if others.len() == 1 { format!("{names}’s fault") } else { format!("faults in {names}") }, names]
         }
-        FaultEffect::HiddenByFault => &[", but hidden by another fault", ", hidden by other fault", ", hidden", ""],
-        FaultEffect::Failure => &[", with nothing cached", ", no cache", ""],
     };
-    endings.iter().map(|ending| [span.fault.word(), ending].concat()).collect()
+    let mut wordings = vec![format!("{fault}, but hidden by {cover}"), format!("{fault}, hidden by {cover}")];
+    if span.effect == FaultEffect::HiddenByCache {
+        wordings.extend([
+            format!("{fault}, hidden by {short}"),
+            format!("hidden by {short}"),
+            format!("{fault}, cached"),
+        ]);
+    } else {
+        wordings.extend([format!("hidden by {cover}"), format!("hidden by {short}")]);
+    }
+    wordings.push(fault.to_owned());
+    wordings
+}
+
+/// Returns the times at which an answer was replaced by a fresh one before it expired.
+fn refreshes(history: &DependencyHistory) -> impl DoubleEndedIterator<Item = Time> {
+    let is_fresh = |answer: &CachedAnswer| history.ttl == Some(answer.expires_at.since(answer.from));
+    history
+        .answers
+        .windows(2)
+        .filter(move |pair| pair[0].to == pair[1].from && is_fresh(&pair[1]))
+        .map(|pair| pair[1].from)
 }
 
 fn draw_answers(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, trace: &Trace<'_>, lane: Lane) {
@@ -113,6 +163,11 @@ fn draw_answers(canvas: &mut SceneCanvas<'_>, history: &DependencyHistory, trace
         area.line_to(right, y(answer.to)).line_to(right, lane.base);
         paths.path_for("strand", CACHE_HUE).move_to(left, lane.base - 0.8).line_to(right, lane.base - 0.8);
     }
+    for at in refreshes(history) {
+        // The tick stops short of the words.
+        let bottom = (lane.words_y() - 7.0).max(lane.top + 1.0);
+        paths.path_for("strand", CACHE_HUE).move_to(trace.axis.x(at), lane.top - 2.0).vertical_to(bottom);
+    }
     canvas.add_markup(&paths.draw());
 }
 
@@ -121,14 +176,14 @@ fn draw_end(canvas: &mut SceneCanvas<'_>, answer: &CachedAnswer, trace: &Trace<'
     let x = trace.axis.x(answer.to);
     let bottom = answer.lost_by.and_then(|id| trace.rows.y(id)).unwrap_or(lane.base);
     let top = if answer.lost_by.is_some() { lane.top } else { lane.words_y() - 6.0 };
-    canvas.line("strand is-fault", point(x, top), point(x, bottom));
+    canvas.line("strand t0", point(x, top), point(x, bottom));
     canvas.reserve(Rect { left: x - 1.0, top, right: x + 1.0, bottom: lane.base });
     canvas.avoid_line(point(x, top), point(x, bottom));
     let label = match answer.lost_by {
         Some(id) => {
-            Label::new(TextStyle::FAULT, &[&format!("{} loses its cache", canvas.process_name(id)), "cache lost"])
+            Label::new(TextStyle::STRONG, &[&format!("{} loses its cache", canvas.process_name(id)), "cache lost"])
         }
-        None => Label::new(TextStyle::FAULT, &["cache expires", "expires"]),
+        None => Label::new(TextStyle::STRONG, &["cache expires", "expires"]),
     };
     canvas.label(label.at(Anchor::start(point(x + 5.0, lane.words_y()))).priority(Priority::High));
 }
