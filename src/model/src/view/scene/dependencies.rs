@@ -12,7 +12,7 @@ pub struct DependenciesView {
     pub trace: TraceView,
     /// The dependencies.
     pub dependencies: Vec<DependencyHistory>,
-    /// The completed writes, and the reads of clients that only read.
+    /// The completed writes, the reads of clients that only read, and reads that went unanswered.
     pub requests: Vec<CompletedRequest>,
     /// The periods in which requests failed, in order of their start. Those with different causes can overlap.
     pub failures: Vec<FailurePeriod>,

@@ -188,8 +188,6 @@ pub enum TraceSpanKind {
     Waiting,
     /// It held a value.
     Value,
-    /// A cached answer was valid.
-    Cached,
     /// It was down.
     Down,
     /// It was paused.

@@ -30,7 +30,7 @@ impl Trace<'_> {
         let Some((left, right)) = self.x_range(span.from, span.to) else { return };
         let (from, to) = (point(left, y), point(right, y));
         let (bounds, label) = match span.kind {
-            TraceSpanKind::Value | TraceSpanKind::Cached => {
+            TraceSpanKind::Value => {
                 let right = if span.to.is_none() { right + LIFELINE_OVERSHOOT } else { (right - 1.5).max(left + 1.0) };
                 return draw_band(canvas, span, Rect { left, top: y + VALUE_TOP, right, bottom: y + VALUE_BOTTOM });
             }
