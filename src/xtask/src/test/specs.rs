@@ -31,7 +31,7 @@ const SMOKE: [&str; 10] = [
 /// The specs that visit every lesson.
 const LESSONS: [&str; 2] = ["lessons-on-a-laptop", "lessons-on-a-phone"];
 /// The other specs of the release tier.
-const RELEASE: [&str; 12] = [
+const RELEASE: [&str; 13] = [
     "attack",
     "budgets",
     "drawings",
@@ -43,6 +43,7 @@ const RELEASE: [&str; 12] = [
     "offline",
     "playground",
     "projector",
+    "request-scenes",
     "scenes",
 ];
 
