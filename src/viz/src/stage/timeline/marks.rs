@@ -9,6 +9,8 @@ use model::view::{CommandMark, EventKind, InvariantView, LaneView, MarkKind, Run
 use reactive_graph::prelude::*;
 use sim::{Action, By, Target, Time};
 
+use super::labels::STEM_GAP;
+use super::scripted::link_change_label;
 use super::{BAND_TOP, RULER_Y};
 use crate::canvas::PlacedLabel;
 use crate::dom::number::Coord;
@@ -132,7 +134,7 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
             at: mark.event.at,
             verb: Verb::Event(mark.kind),
             object,
-            short_label: if mark.kind == MarkKind::Drop { "lost" } else { mark.kind.label() }.to_owned(),
+            short_label: short_label(state, mark).to_owned(),
             long_label,
             title: Cow::Borrowed(&mark.event.text),
             is_harm: is_fault_or_violation(mark.event.kind),
@@ -193,6 +195,23 @@ fn single_link_label(state: &LabState, story: &RunOverview, at: Time) -> Option<
     })
 }
 
+fn short_label(state: &LabState, mark: &TimelineMark) -> &'static str {
+    match mark.kind {
+        MarkKind::Drop => "lost",
+        MarkKind::ClockChange => "clock change",
+        MarkKind::LinkDegraded => state.with_script(|script| {
+            let mut labels = script.iter().filter_map(|step| match &step.action {
+                Action::Shape { change: Some(change), .. } if step.at == mark.event.at => {
+                    Some(link_change_label(change))
+                }
+                _ => None,
+            });
+            labels.next().filter(|first| labels.all(|other| other == *first)).unwrap_or(mark.kind.label())
+        }),
+        kind => kind.label(),
+    }
+}
+
 fn event_label_and_object(mark: &TimelineMark, story: &RunOverview, state: &LabState) -> (String, Option<String>) {
     // A scene names the harm itself, in plainer words than the invariant's.
     if mark.event.kind == EventKind::Violation && state.lesson_text.stake.has_scene() {
@@ -219,7 +238,7 @@ fn event_label_and_object(mark: &TimelineMark, story: &RunOverview, state: &LabS
     let who = mark.event.process.filter(|_| mark.event.kind != EventKind::Violation);
     let lane = who.and_then(|id| story.server_lanes.iter().find(|lane| lane.process == id));
     let is_first_start = |id| mark.kind == MarkKind::Restart && state.snapshot.get().was_never_up(id, mark.event.at);
-    let label = if who.is_some_and(is_first_start) { "start" } else { mark.kind.label() };
+    let label = if who.is_some_and(is_first_start) { "start" } else { short_label(state, mark) };
     match lane {
         _ if mark.kind == MarkKind::Drop => ("message lost".to_owned(), None),
         _ if mark.kind == MarkKind::Delay => ("message delayed".to_owned(), None),
@@ -243,21 +262,34 @@ pub(super) fn draw_marks(
     now: Time,
 ) -> Markup {
     let (mut drawn, mut last) = (Markup::default(), f32::MIN);
+    let texts: Vec<_> = labels.iter().flatten().map(|label| label.bounds.inflate(3.0 * STEM_GAP, 0.0)).collect();
     for (mark, label) in marks.iter().zip(labels) {
         if label.is_some() || scale.x_px(mark.at) - last >= 1.0 {
             last = scale.x_px(mark.at);
-            drawn.0 += &draw_mark(mark, scale, label.as_ref(), now).0;
+            let stem = match label {
+                Some(_) => (4.0, BAND_TOP + 1.0),
+                // Next to another mark's words, a stem would look like part of a letter, so it stands on the ruler.
+                None if texts.iter().any(|text| (text.left..text.right).contains(&last)) => (RULER_Y - 6.0, RULER_Y),
+                None => (15.0, BAND_TOP + 1.0),
+            };
+            drawn.0 += &draw_mark(mark, scale, stem, label.as_ref(), now).0;
         }
     }
     drawn
 }
 
-fn draw_mark(mark: &Mark<'_>, scale: TimelineScale, label: Option<&PlacedLabel>, now: Time) -> Markup {
+fn draw_mark(
+    mark: &Mark<'_>,
+    scale: TimelineScale,
+    (top, bottom): (f32, f32),
+    label: Option<&PlacedLabel>,
+    now: Time,
+) -> Markup {
     let x = scale.x_percent(mark.at);
     html! {
         g.mark.is-harm[mark.is_harm].is-ahead[mark.at > now] data-at-us=(mark.at.0) data-mark=(mark.verb.label()) {
             title { (if mark.title.is_empty() { &*mark.long_label } else { &*mark.title }) }
-            line.mark-stem x1=(x) x2=(x) y1=(if label.is_some() { "4" } else { "15" }) y2=(Coord(BAND_TOP + 1.0)) {}
+            line.mark-stem x1=(x) x2=(x) y1=(Coord(top)) y2=(Coord(bottom)) {}
             line.mark-hit x1=(x) x2=(x) y1="0" y2=(Coord(RULER_Y)) {}
             (scale.draw_label_at(mark.at, label))
         }
@@ -318,6 +350,23 @@ mod tests {
         assert_eq!(label_after(Some(Verb::Add), &mark), "remove D");
         assert_eq!(label_after(None, &mark), "remove D");
         assert_eq!(label_after(Some(Verb::Remove), &Mark { object: None, ..mark }), "remove D");
+    }
+
+    #[test]
+    fn a_slow_link_is_named_as_such_and_no_stem_touches_its_label() {
+        let state = crate::lab::fixture::course_lab("counting");
+        let slow =
+            sim::Change { latency: Some(sim::Latency::Fixed(sim::Span::from_millis(90))), ..sim::Change::default() };
+        state.timeline_px.set(600.0);
+        for (at, change) in [(1_200, Some(slow)), (1_260, None)] {
+            state.seek(ms(at));
+            assert!(state.apply_action(Action::Shape { from: None, to: None, both: true, change }));
+        }
+        let drawn = draw_actions_layer(&state).0;
+        assert!(
+            drawn.contains(">link delay<") && drawn.contains("y1=\"39\"") && !drawn.contains("y1=\"15\""),
+            "{drawn}"
+        );
     }
 
     #[test]

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By, ProcessId, Target, Time};
+use sim::{Action, By, Change, ProcessId, Target, Time};
 
 use super::labels::{SKIP, STEM_GAP, skip_objects};
 use crate::canvas::PlacedLabel;
@@ -12,6 +12,17 @@ use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
+
+/// Returns a noun for a change to a link's quality.
+pub(super) const fn link_change_label(change: &Change) -> &'static str {
+    match (change.latency, change.loss, change.duplication, change.reordering) {
+        (Some(_), None, None, None) => "link delay",
+        (None, Some(_), None, None) => "packet loss",
+        (None, None, Some(_), None) => "duplication",
+        (None, None, None, Some(_)) => "reordering",
+        _ => "bad link",
+    }
+}
 
 /// Returns a noun for an action, if it changes what the reader sees.
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {
@@ -25,7 +36,7 @@ const fn action_label(action: &Action<Op>) -> Option<&'static str> {
         Action::Pause(_) => "pause",
         Action::Resume(_) => "wake-up",
         Action::Slow { .. } => "slowdown",
-        Action::Shape { .. } => "bad link",
+        Action::Shape { change: Some(change), .. } => link_change_label(change),
         Action::Wipe(_) => "disk wipe",
         Action::DropMessage(_) => "message loss",
         Action::DelayMessage { .. } => "delay",
