@@ -58,6 +58,11 @@ impl ChallengeAttempt {
         Self { shows_solution: true, ..self }
     }
 
+    /// Whether the solution is being shown, and has goals left to reach.
+    pub(super) fn is_solution_unfinished(&self) -> bool {
+        self.shows_solution && self.progress.as_ref().is_some_and(|progress| !progress.passed())
+    }
+
     /// Keeps the hints of an earlier attempt open.
     #[must_use]
     pub(crate) fn with_hints_shown(self, hints_shown: usize) -> Self {

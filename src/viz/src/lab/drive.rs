@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lesson::lab::{Drawing, Said};
+use lesson::lab::{Drawing, Holdings, Said};
 use model::Op;
 use model::view::scene::Move;
 use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
@@ -109,6 +109,7 @@ impl LabState {
         let old = self.snapshot.get_untracked();
         let last = Some(&*old).filter(|_| known);
         let mut snapshot = self.with_run(|run| Snapshot::of(run, wanted, last));
+        let mut has_met_violation = false;
         // Playback stops at the event that violates an invariant, unless it is heading for a question's answer.
         if self.playing.get_untracked()
             && snapshot.view.at > old.view.at
@@ -117,6 +118,7 @@ impl LabState {
             && let Some(at) = first_new_violation_time(&old, &snapshot)
         {
             self.playing.set(false);
+            has_met_violation = true;
             snapshot = self.with_run(|run| {
                 run.seek(at);
                 Snapshot::of(run, wanted, last)
@@ -136,6 +138,9 @@ impl LabState {
         if let Some(rest) = self.hooks.get() {
             // Check the goals whenever playback has stopped, for whatever reason.
             (rest.after_update)(self, !self.playing.get_untracked());
+        }
+        if has_met_violation && self.attempt.with_untracked(ChallengeAttempt::is_solution_unfinished) {
+            self.playing.set(true);
         }
     }
 
@@ -469,17 +474,25 @@ impl LabState {
         !history.is_empty() && history.iter().filter_map(|record| record.op.key()).all(|key| key.len() > 1)
     }
 
+    /// Returns the key that the lab shows the copies of, or else `x`.
+    fn default_key(&self) -> &str {
+        if let Some(Holdings::Copies(key)) = &self.lesson_text.stake.holdings { key } else { "x" }
+    }
+
     /// Sends the next write through the first client.
     pub(crate) fn send_write_request(&self) {
         let asked = self.with_run(|run| {
-            run.op_history().iter().filter(|r| matches!(&r.op, Op::Put { key, .. } if key == "x")).count()
+            run.op_history()
+                .iter()
+                .filter(|r| matches!(&r.op, Op::Put { key, .. } if key == self.default_key()))
+                .count()
         });
-        self.send_client_request(Op::Put { key: "x".to_owned(), value: (asked + 1).to_string() });
+        self.send_client_request(Op::Put { key: self.default_key().to_owned(), value: (asked + 1).to_string() });
     }
 
     /// Sends a read through the first client.
     pub(crate) fn send_read_request(&self) {
-        self.send_client_request(Op::Get { key: "x".to_owned() });
+        self.send_client_request(Op::Get { key: self.default_key().to_owned() });
     }
 
     /// Sends a request from the [active client](Self::active_client).

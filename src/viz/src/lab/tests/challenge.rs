@@ -140,3 +140,18 @@ fn a_run_that_ends_without_passing_names_what_was_missing() {
     state.seek(ms(1_000));
     assert!(state.missed_goal_texts().is_empty());
 }
+
+#[test]
+fn a_solution_plays_past_a_violation_only_while_it_has_goals_left() {
+    for (goals, plays_on) in [(1, false), (2, true)] {
+        let mut lab = crate::lab::fixture::course_lab("lose-what-came-later").lab().clone();
+        let mut challenge = lab.challenge.take().unwrap();
+        challenge.goals.truncate(goals);
+        let state = begun(lab);
+        state.start_challenge(Some(challenge));
+        state.show_solution();
+        state.advance(sim::Span::from_millis(500));
+        assert!((ms(2_100)..ms(2_200)).contains(&state.now()));
+        assert_eq!(state.playing.get_untracked(), plays_on);
+    }
+}

@@ -89,6 +89,10 @@ fn entry_width(words: &str, frame: Viewport) -> f32 {
 
 /// Draws the key of the ring or the rows.
 pub(crate) fn render_legend(state: &LabState) -> Markup {
+    // A scene's key has the same memory, and would keep these entries for as long as the lab plays.
+    if state.lesson_text.stake.has_scene() {
+        return Markup::default();
+    }
     let snapshot = state.snapshot.get();
     if has_fixed_key(state) {
         return render_entries(state, &symbols::introductory_entries(&snapshot));

@@ -80,3 +80,13 @@ fn the_home_page_keeps_its_key_and_names_one_term_whatever_the_reader_does() {
         assert!(!drawn.contains("is-untold") && !drawn.contains("probe"));
     }
 }
+
+#[test]
+fn a_scenes_key_never_lists_the_marks_of_the_ring() {
+    let state = course_lab("last-writer-wins");
+    state.seek(Time(1_100_000));
+    state.playing.set(true);
+    let alone = render_scene_legend(&state).0;
+    render_legend(&state);
+    assert_eq!(render_scene_legend(&state).0, alone);
+}
