@@ -15,7 +15,7 @@ pub(super) struct Delivery<'a> {
     pub message: &'a Message,
     from: ProcessId,
     to: ProcessId,
-    sent: EventId,
+    pub sent: EventId,
     delivered: EventId,
 }
 

@@ -8,13 +8,16 @@ use sim::{EventKind, ProcessId, Span, Time, Timeline};
 
 use super::Event;
 use super::causality::{Frontier, delivery_behind, future, handled_deliveries, past};
-use super::writes::{Write, written_value};
+use super::writes::{Write, time_of_day, written_value};
 use crate::{Clocks, ClocksConfig, Note, Stamp};
 
 /// Returns the true time between two writes, and the skew between the wall clocks that stamped them.
+/// They are the latest write and the one that it loses to, or else the last two.
 pub(super) fn gap_and_skew(names: &Names, writes: &[Write<'_>]) -> Vec<NamedDuration> {
-    let [earlier, later] = writes else { return Vec::new() };
-    let (Stamp::Wall(first), Stamp::Wall(second)) = (&earlier.version.stamp, &later.version.stamp) else {
+    let [.., previous, later] = writes else { return Vec::new() };
+    let highest = writes.iter().max_by_key(|write| time_of_day(&write.version.stamp));
+    let earlier = highest.filter(|write| write.version.stamp > later.version.stamp).unwrap_or(previous);
+    let [Some(first), Some(second)] = [earlier, later].map(|write| time_of_day(&write.version.stamp)) else {
         return Vec::new();
     };
     let gap = later.event.at.since(earlier.event.at);
@@ -50,7 +53,7 @@ pub(super) fn lead_and_limit(
     let (value, limit) = (written_value(write.version).text, config.max_hybrid_clock_lead);
     let ahead = format!("stamp ahead of {}’s clock", names.of(replica));
     let name = vec![format!("{value}’s {ahead}"), ahead, "stamp ahead by".to_owned()];
-    let limit_name = if config.broken_rules.accept_far_future_stamps { "limit, not enforced" } else { "limit" };
+    let limit_name = if config.broken_rules.accept_far_future_stamps { "limit, not enforced" } else { "safety limit" };
     vec![
         NamedDuration { name, length, is_excessive: length > limit },
         NamedDuration { name: vec![limit_name.to_owned()], length: limit, is_excessive: false },
@@ -91,7 +94,7 @@ pub(super) fn vectors(timeline: &Timeline<Clocks>, events: &[&Event], writes: &[
     let supersedes = |write: &Write<'_>| [written_value(write.version).text + " wins", "no entry is lower".to_owned()];
     let verdict = match writes {
         [earlier, later] => match earlier.version.stamp.partial_cmp(&later.version.stamp) {
-            None => ["concurrent", "each is higher somewhere"].map(str::to_owned),
+            None => ["concurrent", "neither write knew of the other"].map(str::to_owned),
             Some(Ordering::Equal) => ["a tie", "all entries are equal"].map(str::to_owned),
             Some(Ordering::Less) => supersedes(later),
             Some(Ordering::Greater) => supersedes(earlier),

@@ -40,7 +40,7 @@ impl Clocks {
         let replicas: Vec<_> = (0..self.replica_count).map(ProcessId).map(replica).collect();
         let last_two = &history.writes[history.writes.len().saturating_sub(2)..];
         let evidence = match self.config.timestamp_kind {
-            StampKind::Wall => StampEvidence::Durations(evidence::gap_and_skew(names, last_two)),
+            StampKind::Wall => StampEvidence::Durations(evidence::gap_and_skew(names, &history.writes)),
             StampKind::Hybrid => {
                 StampEvidence::Durations(evidence::lead_and_limit(names, last_two, &replicas, &self.config))
             }

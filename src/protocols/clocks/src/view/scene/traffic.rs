@@ -1,5 +1,7 @@
 //! The trace's messages, with the clients' answers and the replicas' refusals.
 
+use std::sync::Arc;
+
 use model::op::{Op, Outcome};
 use model::view::Verdict;
 use model::view::scene::trace::{
@@ -12,7 +14,7 @@ use super::causality::delivery_behind;
 use super::writes::{KeyHistory, hue};
 use super::{EVENTS_MAX, Event};
 use crate::store::SIBLING_SEPARATOR;
-use crate::{Clocks, Message, MessageBody, Note};
+use crate::{Clocks, Message, MessageBody, Note, Version};
 
 /// Returns the trace, and apart from it the routine messages that changed nothing.
 pub(super) fn gather(
@@ -28,7 +30,16 @@ pub(super) fn gather(
         let step = TraceEvent { process: event.process.unwrap_or_default(), at: event.at, ..TraceEvent::default() };
         let delivery = || delivery_behind(timeline.trace(), event);
         match &event.kind {
-            EventKind::Completed { outcome, .. } => trace.events.push(answer(outcome, step)),
+            EventKind::Completed { outcome, .. } => {
+                let sent = delivery().and_then(|it| timeline.trace().get(it.sent));
+                let read = sent.and_then(|sent| version_read(history, sent, outcome).zip(Some(sent.at)));
+                let is_stale = read.is_some_and(|(version, at)| history.is_outdated(version, at));
+                trace.events.push(answer(
+                    outcome,
+                    is_stale,
+                    TraceEvent { hue: read.map_or(0, |it| hue(it.0)), ..step },
+                ));
+            }
             EventKind::Dropped { id, loss: Loss::Picked(_), .. } | EventKind::Delayed { id, .. } => notable.push(*id),
             EventKind::Noted(Note::VersionsReconciled(_)) => notable.extend(delivery().map(|it| it.id)),
             EventKind::Noted(note @ (Note::StampTooFarAhead { .. } | Note::WaitingForWallClock { .. })) => {
@@ -43,9 +54,9 @@ pub(super) fn gather(
                     refusals.push((step.process, op));
                     notable.push(delivery.id);
                     let is_ahead = matches!(note, Note::StampTooFarAhead { .. });
-                    let reason = if is_ahead { "ignored: too far ahead" } else { "ignored: clock went back" };
-                    let words = vec![reason.to_owned(), "ignored".to_owned()];
-                    trace.events.push(TraceEvent { words, is_harm: true, ..step });
+                    let reason = if is_ahead { "blocked by the safety limit" } else { "blocked: clock went back" };
+                    let words = vec![reason.to_owned(), "blocked".to_owned()];
+                    trace.events.push(TraceEvent { words, ..step });
                 }
             }
             _ => {}
@@ -87,22 +98,25 @@ fn content(history: &KeyHistory<'_>, sent: &Event, message: &Message) -> Message
             };
             (MessageRole::Request, words, version)
         }
-        MessageBody::Reply { outcome, .. } => {
-            let held = history.held_at(sent.process.unwrap_or_default(), sent.at);
-            let version = held.iter().find(|it| matches!(outcome, Outcome::Value(value) if *value == it.value));
-            (MessageRole::Response, Vec::new(), version)
-        }
+        MessageBody::Reply { outcome, .. } => (MessageRole::Response, Vec::new(), version_read(history, sent, outcome)),
     };
     MessageContent { role, words, hue: version.map_or(0, |version| hue(version)), ..MessageContent::default() }
 }
 
-fn answer(outcome: &Outcome, step: TraceEvent) -> TraceEvent {
+/// Returns the version whose value a response carries.
+fn version_read<'a>(history: &KeyHistory<'a>, sent: &Event, outcome: &Outcome) -> Option<&'a Arc<Version>> {
+    let Outcome::Value(value) = outcome else { return None };
+    history.held_at(sent.process?, sent.at).iter().find(|version| version.value == *value)
+}
+
+fn answer(outcome: &Outcome, is_stale: bool, step: TraceEvent) -> TraceEvent {
     let text = describe_outcome(outcome).replace(SIBLING_SEPARATOR, " and ");
     let (verdict, is_read, words) = match outcome {
         Outcome::Written => (Verdict::Ok, false, Vec::new()),
+        Outcome::Value(_) if is_stale => (Verdict::Ok, true, vec![["stale ", &text].concat(), "stale".to_owned()]),
         Outcome::Value(_) | Outcome::Siblings(_) => (Verdict::Ok, true, vec![["reads ", &text].concat(), text]),
         Outcome::ConditionFailed(_) | Outcome::Refused => (Verdict::Failed, false, vec![text]),
         Outcome::Unknown => (Verdict::Unknown, false, vec!["no response".to_owned()]),
     };
-    TraceEvent { kind: TraceEventKind::Answer { verdict, is_read }, words, ..step }
+    TraceEvent { kind: TraceEventKind::Answer { verdict, is_read }, words, is_harm: is_stale, ..step }
 }

@@ -1,6 +1,5 @@
 //! The recent writes to one key, and their fate at each replica.
 
-use core::cmp::Ordering;
 use std::sync::Arc;
 
 use model::op::Outcome;
@@ -9,7 +8,8 @@ use sim::{EventKind, ProcessId, Time, Timeline};
 
 use super::Event;
 use super::causality::delivery_behind;
-use crate::{Clocks, Member, MessageBody, Note, Stamp, Version, words};
+use crate::stamp::NO_TIME;
+use crate::{Clocks, Member, MessageBody, Note, Stamp, Version};
 
 /// A write with the event that accepted it.
 pub(super) struct Write<'a> {
@@ -17,7 +17,9 @@ pub(super) struct Write<'a> {
     pub version: &'a Arc<Version>,
     /// The replicas that it has reached, each with the time of its first arrival.
     pub reached: Vec<(ProcessId, Time)>,
-    is_confirmed: bool,
+    confirmed_at: Option<Time>,
+    /// Whether the last replica to judge its stamp found it too far ahead.
+    is_blocked: bool,
     /// Whether it gave way to a write that happened after it.
     is_superseded: bool,
 }
@@ -58,8 +60,8 @@ impl<'a> KeyHistory<'a> {
             let Some(who) = event.process else { continue };
             match &event.kind {
                 EventKind::Completed { id, outcome: Outcome::Written } => {
-                    for write in &mut history.writes {
-                        write.is_confirmed |= write.version.op_id == *id;
+                    for write in history.writes.iter_mut().filter(|write| write.version.op_id == *id) {
+                        write.confirmed_at = Some(event.at);
                     }
                 }
                 _ if who.index() >= has_lied.len() => {}
@@ -84,7 +86,14 @@ impl<'a> KeyHistory<'a> {
         match note {
             Note::WriteAccepted { version, .. } if version.key == self.key => {
                 let reached = vec![(who, event.at)];
-                self.writes.push(Write { event, version, reached, is_confirmed: false, is_superseded: false });
+                self.writes.push(Write {
+                    event,
+                    version,
+                    reached,
+                    confirmed_at: None,
+                    is_blocked: false,
+                    is_superseded: false,
+                });
                 // A replica notes the resolution of its own write only if another version survives.
                 let rest = timeline.trace().since(event.id.0 as usize);
                 let mut step = rest.take_while(|next| next.cause == event.cause);
@@ -93,21 +102,22 @@ impl<'a> KeyHistory<'a> {
                 }
             }
             Note::VersionsReconciled(resolution) if resolution.incoming_version.key == self.key => {
-                self.reach(who, event.at, core::slice::from_ref(&resolution.incoming_version));
+                self.reach(who, event.at, core::slice::from_ref(&resolution.incoming_version), false);
                 self.hold(who, event.at, &resolution.discarded_versions, &resolution.kept_versions);
             }
             Note::StampTooFarAhead { .. } => {
                 let body = delivery_behind(timeline.trace(), event).map(|delivery| &delivery.message.body);
                 if let Some(MessageBody::ReplicateWrites(versions)) = body {
-                    self.reach(who, event.at, versions);
+                    self.reach(who, event.at, versions, true);
                 }
             }
             _ => {}
         }
     }
 
-    fn reach(&mut self, who: ProcessId, at: Time, versions: &[Arc<Version>]) {
+    fn reach(&mut self, who: ProcessId, at: Time, versions: &[Arc<Version>], is_blocked: bool) {
         for write in self.writes.iter_mut().filter(|write| versions.contains(write.version)) {
+            write.is_blocked = is_blocked;
             if write.reached.iter().all(|(other, _)| *other != who) {
                 write.reached.push((who, at));
             }
@@ -126,6 +136,13 @@ impl<'a> KeyHistory<'a> {
         self.held[replica.index()].iter().rfind(|held| held.0 <= at).map_or(&[], |held| held.1)
     }
 
+    /// Whether a write that was meant to replace a version had been confirmed by a time.
+    pub(super) fn is_outdated(&self, version: &Version, at: Time) -> bool {
+        self.writes
+            .iter()
+            .any(|it| it.confirmed_at.is_some_and(|then| then < at) && version.happened_before(it.version))
+    }
+
     pub(super) fn held_values(&self, replica: ProcessId) -> Vec<(Time, Vec<WrittenValue>)> {
         let values = |versions: &[Arc<Version>]| versions.iter().map(|version| written_value(version)).collect();
         self.held[replica.index()].iter().map(|(from, versions)| (*from, values(versions))).collect()
@@ -133,16 +150,23 @@ impl<'a> KeyHistory<'a> {
 
     pub(super) fn stamped(&self) -> Vec<StampedWrite> {
         let mut all: Vec<StampedWrite> = Vec::new();
+        let mut highest = 0;
         for (nth, write) in self.writes.iter().enumerate() {
-            let version = write.version;
-            let (mut stamp, mut remark) = (words::spoken_stamp(&version.stamp), Vec::new());
-            if let Some(shown) = all.last_mut() {
-                let previous = &self.writes[nth - 1].version.stamp;
-                remark = compare_stamps(previous, &version.stamp);
+            let (version, rival) = (write.version, self.writes[highest].version);
+            let (mut stamp, mut remark) = (format_stamp(&version.stamp), Vec::new());
+            if let Some(shown) = all.get_mut(highest) {
+                remark = compare_stamps(&rival.stamp, &version.stamp, &shown.value.text);
                 // Rounding must not hide the difference that decides.
-                if *previous != version.stamp && words::spoken_stamp(previous) == stamp {
-                    (shown.stamp, stamp) = (previous.to_string(), version.stamp.to_string());
+                if differ_only_in_decimals(&rival.stamp, &version.stamp) {
+                    (shown.stamp, stamp) = (rival.stamp.to_string(), version.stamp.to_string());
                 }
+            }
+            if write.is_blocked {
+                remark = ["too far from the time of day: blocked", "too far ahead: blocked", "blocked"]
+                    .map(str::to_owned)
+                    .into();
+            } else if version.stamp >= rival.stamp {
+                highest = nth;
             }
             let is_held = self.held.iter().filter_map(|held| held.last()).any(|held| held.1.contains(version));
             all.push(StampedWrite {
@@ -151,7 +175,7 @@ impl<'a> KeyHistory<'a> {
                 value: written_value(version),
                 stamp,
                 remark,
-                is_confirmed: write.is_confirmed,
+                is_confirmed: write.confirmed_at.is_some(),
                 is_lost: !is_held && !write.is_superseded,
             });
         }
@@ -159,18 +183,57 @@ impl<'a> KeyHistory<'a> {
     }
 }
 
-/// Describes a write's stamp against that of the write before it.
-fn compare_stamps(previous: &Stamp, stamp: &Stamp) -> Vec<String> {
-    let wordings: &[&str] = match (stamp.partial_cmp(previous), previous, stamp) {
-        (None, ..) | (_, Stamp::Vector(_), _) => &[],
-        (Some(Ordering::Equal), ..) => &["same stamp: a tie", "a tie"],
-        (Some(Ordering::Less), ..) => &["written later, stamped lower", "stamped lower"],
-        (_, Stamp::Lamport(_), _) => return vec![format!("{stamp} beats {previous}")],
-        (_, Stamp::Hybrid { physical_us: a, .. }, Stamp::Hybrid { physical_us: b, .. }) if a == b => {
-            &["same time, higher count", "higher count"]
+/// Returns a stamp's time of day in µs, if it has one.
+pub(super) const fn time_of_day(stamp: &Stamp) -> Option<i64> {
+    match *stamp {
+        Stamp::Wall(us) | Stamp::Hybrid { physical_us: us, .. } if us != NO_TIME => Some(us),
+        _ => None,
+    }
+}
+
+/// Returns a stamp's time in whole milliseconds, or else its count.
+fn leading_figure(stamp: &Stamp) -> String {
+    time_of_day(stamp)
+        .map_or_else(|| stamp.to_string(), |us| us.saturating_add(500).div_euclid(1_000).to_string().replace('-', "−"))
+}
+
+fn differ_only_in_decimals(one: &Stamp, other: &Stamp) -> bool {
+    time_of_day(one) != time_of_day(other) && leading_figure(one) == leading_figure(other)
+}
+
+/// Formats a stamp. Times are in milliseconds however large they are, so that a column of them is easy to compare.
+fn format_stamp(stamp: &Stamp) -> String {
+    let figure = leading_figure(stamp);
+    match (time_of_day(stamp), stamp) {
+        (None, _) => figure,
+        (_, Stamp::Hybrid { logical, .. }) => format!("{figure} ms, count {logical}"),
+        _ => figure + " ms",
+    }
+}
+
+/// Describes a write's stamp against the highest earlier one, whose write has the value `rival`.
+fn compare_stamps(highest: &Stamp, stamp: &Stamp, rival: &str) -> Vec<String> {
+    let counts = match (stamp, highest) {
+        (Stamp::Vector(_), _) => return Vec::new(),
+        _ if stamp == highest => return vec![format!("a tie with {rival}"), "a tie".to_owned()],
+        (Stamp::Hybrid { physical_us: a, logical: own }, Stamp::Hybrid { physical_us: b, logical: other })
+            if a == b =>
+        {
+            Some([own, other].map(u32::to_string))
         }
-        (_, Stamp::Hybrid { .. }, _) => return Vec::new(),
-        _ => &["written later, stamped higher", "stamped higher"],
+        _ => None,
     };
-    wordings.iter().map(|&text| text.to_owned()).collect()
+    let is_by_count = counts.is_some();
+    let figure: fn(&Stamp) -> String =
+        if differ_only_in_decimals(stamp, highest) { Stamp::to_string } else { leading_figure };
+    let [own, other] = counts.unwrap_or_else(|| [stamp, highest].map(figure));
+    if stamp < highest {
+        let lower = format!("{own} < {other}");
+        vec![format!("written later, but {lower}: loses to {rival}"), format!("later, but {lower}"), lower]
+    } else if is_by_count {
+        let short = format!("higher count: beats {rival}");
+        vec![format!("same time, {short}"), short, "higher count".to_owned()]
+    } else {
+        vec![format!("{own} > {other}: beats {rival}"), format!("{own} > {other}")]
+    }
 }

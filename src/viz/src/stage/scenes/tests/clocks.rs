@@ -5,7 +5,7 @@ use model::rng::SeededRng;
 use model::testing::{A, B, C, ms};
 use model::view::scene::SceneKind;
 use model::view::scene::SceneView;
-use model::view::scene::clocks::{ClocksView, StampEvidence, format_reading};
+use model::view::scene::clocks::{ClocksView, StampEvidence};
 use reactive_graph::prelude::*;
 use sim::{Action, ClockChange, ProcessId, Span};
 
@@ -32,7 +32,7 @@ fn step_clock(state: &LabState, at: u64, who: ProcessId, by_ms: i64) {
 }
 
 fn assert_shows(state: &LabState, at: u64, expected: &[&str]) {
-    let shown = words(state, at).replace('|', " ");
+    let shown = words(state, at).replace('|', " ").replace("&lt;", "<").replace("&gt;", ">");
     for text in expected {
         assert!(shown.contains(text), "“{text}” is missing at {at} ms: {shown}");
     }
@@ -41,8 +41,20 @@ fn assert_shows(state: &LabState, at: u64, expected: &[&str]) {
 #[test]
 fn a_write_is_lost_only_once_it_is_confirmed_and_only_if_the_skew_exceeds_the_gap() {
     let state = lab("last-writer-wins", &[]);
-    assert_shows(&state, 1_450, &["200 ms ahead", "stamp 1211 ms", "stamp 1122 ms", "confirmed, but lost", "111 ms"]);
-    assert!(render_scene_statistics(&state).0.contains("stamps £25 with 1122 ms; written later, stamped lower"));
+    assert_shows(
+        &state,
+        1_450,
+        &[
+            "200 ms ahead",
+            "stamp 1211 ms 1122 ms",
+            "1122 < 1211",
+            "reads £30",
+            "stale £30",
+            "confirmed, but lost",
+            "111 ms",
+        ],
+    );
+    assert!(render_scene_statistics(&state).0.contains("stamps £25 with 1122 ms; written later, but"));
     assert!(!words(&state, 1_130).contains("confirmed") && !words(&state, 1_120).contains("1122"));
     for (who, by_ms, is_lost) in [(B, -116, false), (B, -117, true), (A, -150, false), (C, -150, false)] {
         let state = lab("lose-what-came-later", &[]);
@@ -58,7 +70,7 @@ fn a_write_is_lost_only_once_it_is_confirmed_and_only_if_the_skew_exceeds_the_ga
 #[test]
 fn lamport_counts_climb_from_one_write_to_the_next() {
     let state = lab("counting", &[]);
-    assert_shows(&state, 1_150, &["stamp 3", " 4 5 6 7 8 9 10 11 ", "stamp 12", "12 beats 3"]);
+    assert_shows(&state, 1_150, &["stamp 3", " 10 8 6 4 ", "stamp 12", "12 > 3"]);
     let view = view_at(&state, 1_600);
     assert!(matches!(&view.evidence, StampEvidence::Counts(counts) if counts.iter().all(|it| !it.is_on_chain)));
     assert_eq!(view.writes.iter().map(|write| write.is_lost).collect::<Vec<_>>(), [false, false, true, false]);
@@ -67,7 +79,7 @@ fn lamport_counts_climb_from_one_write_to_the_next() {
 #[test]
 fn siblings_have_separate_pasts_until_a_write_has_seen_both() {
     let state = lab("neither-came-first", &[]);
-    assert_shows(&state, 750, &["[2,0,0,1,0,0]", "[0,2,0,0,1,0]", "concurrent", "keeps both", "reads tea and jam"]);
+    assert_shows(&state, 750, &["tea 2 0 0 1 0 0", "jam 0 2 0 0 1 0", "concurrent", "keeps both", "reads tea and jam"]);
     for at in [750, 1_600] {
         let StampEvidence::Vectors { writes, .. } = view_at(&state, at).evidence else { panic!("no vectors") };
         // The pasts come from the messages, so the vectors are an independent check.
@@ -86,10 +98,33 @@ fn a_hybrid_stamp_runs_ahead_of_a_clock_up_to_the_limit() {
         1_150,
         &["1211 ms, count 1 ", "1211 ms, count 10", "ahead of B’s clock 89 ms", "limit 500 ms"],
     );
-    assert_shows(&state, 3_100, &["ignored", "clock 60.2 s"]);
-    let refusals = |state| view_at(state, 5_000).trace.events.iter().filter(|event| event.is_harm).count();
+    assert_shows(&state, 3_100, &["blocked by the safety limit", "63211 ms, count 1", "higher count: beats £30"]);
+    let refusals = |state| view_at(state, 5_000).trace.events.iter().filter(|event| event.process <= C).count();
     let unlimited = lab("close-to-the-time", &[("clocks.rules.ignore_bound", "true")]);
     assert_eq!([refusals(&state), refusals(&unlimited)], [2, 0]);
+}
+
+#[test]
+fn a_stamp_is_compared_with_the_highest_before_it_and_the_commands_keep_to_the_labs_key() {
+    let state = lab("last-writer-wins", &[]);
+    step_clock(&state, 1_500, A, -550);
+    state.send_write_request();
+    state.send_read_request();
+    let view = view_at(&state, 1_600);
+    assert_eq!(view.key, "price");
+    assert!(view.writes[2].remark[0].ends_with("< 1211: loses to £30"), "{:?}", view.writes);
+    assert!(state.keys_are_words());
+    assert_shows(&state, 1_600, &["stamp 1211 ms", "A’s clock went back 550 ms"]);
+}
+
+#[test]
+fn every_kind_of_clock_is_drawn_with_any_rule_broken() {
+    for rule in ["no_tick_on_send", "no_merge_on_receive", "forget_context", "one_entry", "drop_concurrent"] {
+        for kind in KINDS {
+            let state = lab("counting", &[("clocks.stamp", kind), (&format!("clocks.rules.{rule}"), "true")]);
+            assert_shows(&state, 1_150, &["£25"]);
+        }
+    }
 }
 
 #[test]
@@ -97,7 +132,7 @@ fn the_smallest_pictures_keep_both_stamps() {
     let cases = [
         (0, 1_450, ["1211 ms<", "1122 ms<"]),
         (1, 1_165, ["stamp 3<", "stamp 12<"]),
-        (2, 750, ["[2,0,0", "[0,2,0"]),
+        (2, 750, ["seen at<", "concurrent<"]),
         (4, 1_165, ["count 1<", "count 10<"]),
     ];
     for (nth, at, stamps) in cases {
@@ -151,7 +186,11 @@ fn every_kind_of_clock_stays_true_and_legible_after_faults() {
             }
             for write in view.writes.iter().filter(|_| kind == "wall") {
                 let clock = view.replicas[write.replica.index()].clock.iter().rfind(|it| it.from < write.at);
-                assert!(clock.is_none_or(|it| format_reading(it.reading_at(write.at)) == write.stamp), "{write:?}");
+                let shown_ms: f64 = write.stamp.trim_end_matches(" ms").replace('−', "-").parse().unwrap();
+                assert!(
+                    clock.is_none_or(|it| (it.reading_at(write.at) as f64 - 1_000.0 * shown_ms).abs() <= 500.0),
+                    "{write:?}"
+                );
             }
             for frame in [DESK, phone] {
                 faults

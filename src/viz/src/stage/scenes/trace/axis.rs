@@ -141,13 +141,6 @@ impl TimeAxis {
         Stretches::of(view).length_until(last_activity(view)) / hop(view).0 as f32 + 0.1
     }
 
-    /// Returns the periods that aren't marked as shortened, and the length of the whole axis.
-    pub(super) fn periods_to_scale(&self) -> (Vec<(Time, Time)>, f32) {
-        let Stretches { busy, idle_max } = &self.stretches;
-        let periods = busy.chunk_by(|one, next| next.0.since(one.1).0 as f32 <= 2.0 * idle_max);
-        (periods.map(|all| (all[0].0, all[all.len() - 1].1)).collect(), self.length)
-    }
-
     /// Returns a time's x, which is never off the axis.
     pub(in crate::stage::scenes) fn x(&self, at: Time) -> f32 {
         self.left + (self.right - self.left) * (self.stretches.length_until(at) / self.length).min(1.0)

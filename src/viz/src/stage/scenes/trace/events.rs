@@ -129,7 +129,7 @@ fn event_hue(event: &TraceEvent) -> &'static str {
 }
 
 /// Draws an event's mark on its row, and returns its bounds.
-fn draw_symbol(canvas: &mut SceneCanvas<'_>, event: &TraceEvent, at: Point) -> Rect {
+pub(super) fn draw_symbol(canvas: &mut SceneCanvas<'_>, event: &TraceEvent, at: Point) -> Rect {
     let (fill, radius, glyph) = match event.kind {
         TraceEventKind::Timeout => ("hollow ", DISC_RADIUS, CLOCK_HANDS_PATH),
         TraceEventKind::Answer { verdict: Verdict::Ok, .. } => ("hollow ", DISC_RADIUS, TICK_PATH),

@@ -1,62 +1,52 @@
-//! Lamport counts at the ends of messages. Those on the chain between the last two writes stand out.
+//! Lamport counts, as tags on the messages that carry them.
 
 use maud::html;
 use model::view::scene::clocks::{ClocksView, MessageCount};
-use model::view::scene::trace::TraceMessage;
+use model::view::scene::trace::{MessageFate, TraceMessage};
+use sim::Span;
 
-use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, point};
+use super::messages::ends;
+use crate::canvas::{Anchor, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
-use crate::stage::scenes::trace::Trace;
+use crate::stage::scenes::trace::{Trace, hue_class};
 
 /// The number of counts, from the latest, that can be drawn.
-const COUNTS_MAX: usize = 72;
+const COUNTS_MAX: usize = 36;
+const TAG_HALF_HEIGHT: f32 = 7.5;
 
-/// Draws the chain's counts in discs. Other counts would distract from those, so they appear only until the second write.
+/// Tags the messages that lead from one write to the next. Until the second write, it tags all.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView, counts: &[MessageCount]) {
-    let shown: Vec<_> =
-        counts.iter().rev().filter(|count| count.is_on_chain || view.writes.len() < 2).take(COUNTS_MAX).collect();
-    canvas.add_to_key(html! { circle.solid.is-count r="8" {} }, "the counter, at each send and receive");
-    for count in shown.into_iter().rev() {
-        let message = view.trace.messages.iter().chain(&view.routine).find(|message| message.id == count.message);
-        let text = count.count.to_string();
-        let radius = canvas.desktop_or_phone(10.5, 8.5).max(canvas.text_width(TextStyle::STRONG, &text) / 2.0 + 1.0);
-        let Some(places) = message.and_then(|message| places(trace, view, message, count, radius)) else { continue };
-        let discs = places.map(|at| Rect::around(at, radius, radius));
-        if !count.is_on_chain {
-            let label = Label::new(TextStyle::PLAIN.class("halo"), &[text]).priority(Priority::Low);
-            canvas.label(label.at(Anchor::middle(places[0])));
-        } else if let Some(disc) = canvas.reserve_first_free(&discs) {
-            canvas.dot("solid is-count", disc.centre(), radius - 0.5);
-            canvas.text(TextStyle::STRONG.class("on-solid is-count"), Anchor::middle(disc.centre()), &text);
-        }
+    let sent = counts.iter().rev().filter(|count| !count.is_arrival);
+    let tagged = sent.filter_map(|count| {
+        let message = trace.view.messages.iter().find(|message| message.id == count.message)?;
+        (count.is_on_chain || view.writes.len() < 2).then_some((message, count.count))
+    });
+    let tagged: Vec<_> = tagged.take(COUNTS_MAX).collect();
+    if !tagged.is_empty() {
+        canvas.add_to_key(
+            html! { rect.hollow.is-initial x="-8" y="-6" width="16" height="12" {} },
+            "the sender’s count, carried by the message",
+        );
+    }
+    for (message, count) in tagged {
+        draw_tag(canvas, trace, message, &count.to_string());
     }
 }
 
-/// Returns a count's places: across the row from its arrow, or else on the arrow. An arrival is left of a send.
-fn places(
-    trace: &Trace<'_>,
-    view: &ClocksView,
-    message: &TraceMessage,
-    count: &MessageCount,
-    radius: f32,
-) -> Option<[Point; 4]> {
-    let sent = trace.point(message.from, message.sent_at)?;
-    let arrived = trace.point(message.to, message.ended_at().unwrap_or(message.arrives_at).max(message.arrives_at))?;
-    let (end, other, dx) = if count.is_arrival { (arrived, sent, -radius) } else { (sent, arrived, radius) };
-    let is_client = if count.is_arrival { message.to } else { message.from }.index() >= view.replicas.len();
-    let dy = (radius + if is_client { 7.5 } else { 4.5 }).copysign(end.y - other.y);
-    let across = |dx: f32| point(end.x + dx, end.y + dy);
-    let along = |distance: f32| end.lerp(other, (distance / (end.y - other.y).abs().max(1.0)).min(0.7));
-    // A write sends several messages at once, so each carries its own count.
-    let is_from_write = view.writes.iter().any(|write| (write.replica, write.at) == (message.from, message.sent_at));
-    Some(if is_from_write && !count.is_arrival {
-        [along(radius + 19.0), along(radius + 30.0), point(end.x - radius, end.y - dy), across(-dx)]
-    } else {
-        [
-            across(if is_client { dx / 4.0 } else { dx }),
-            across(1.5 * dx),
-            along(radius + 12.0),
-            point(end.x + dx, end.y),
-        ]
-    })
+/// Draws a tag that follows its arrow's tip, and stays behind about halfway.
+fn draw_tag(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, message: &TraceMessage, text: &str) {
+    let is_straight = message.delay == Span::ZERO && !matches!(message.fate, MessageFate::Lost(_));
+    let Some((from, to)) = ends(trace, message).filter(|_| is_straight) else { return };
+    let flown = trace.view.now.since(message.sent_at).0 as f32 / message.latency().0.max(1) as f32;
+    let behind_tip = (flown.min(1.0) - 21.0 / from.distance(to).max(1.0)).max(0.35 * flown.min(1.0));
+    let half_width = canvas.text_width(TextStyle::STRONG, text) / 2.0 + canvas.desktop_or_phone(5.0, 3.0);
+    let places = [0.62_f32, 0.45, 0.3]
+        .map(|part| Rect::around(from.lerp(to, part.min(behind_tip)), half_width, TAG_HALF_HEIGHT));
+    let Some(tag) = canvas.reserve_first_free(&places) else { return };
+    canvas.rect(
+        &["hollow ", hue_class(message.content.hue)].concat(),
+        point(tag.left, tag.top),
+        point(tag.right, tag.bottom),
+    );
+    canvas.text(TextStyle::STRONG, Anchor::middle(tag.centre()), text);
 }

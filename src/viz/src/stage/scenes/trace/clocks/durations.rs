@@ -2,18 +2,20 @@
 
 use model::headline::format_span;
 use model::view::scene::clocks::NamedDuration;
-use sim::Span;
 
 use crate::canvas::{Anchor, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
-pub(super) const HEIGHT: f32 = 36.0;
+pub(super) const HEIGHT: f32 = 38.0;
 const BAR_PITCH: f32 = 16.0;
-const FIGURE_WIDTH: f32 = 64.0;
+const FIGURE_WIDTH: f32 = 68.0;
 
 /// Formats a duration to the nearest millisecond, like the stamps that it explains.
 pub(super) fn format_length(duration: &NamedDuration) -> String {
-    format_span(duration.length + Span(if duration.length.0 < 1_000 { 0 } else { 500 }))
+    match duration.length.0 {
+        us @ 1_000..100_000_000 => format!("{} ms", (us + 500) / 1_000),
+        _ => format_span(duration.length),
+    }
 }
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, area: Rect, durations: &[NamedDuration]) {

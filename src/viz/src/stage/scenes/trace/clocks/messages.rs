@@ -1,38 +1,25 @@
-//! Messages by weight, so that the way from one write to the next stands out.
+//! The ends of messages, and those that were sent into a cut.
 
-use maud::PreEscaped;
 use model::view::scene::clocks::ClocksView;
-use model::view::scene::trace::{MessageFate, MessageRole, TraceMessage, TraceView};
+use model::view::scene::trace::{MessageFate, TraceMessage};
 
 use crate::canvas::{Point, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::trace::marks::Arrows;
-use crate::stage::scenes::trace::{Rows, Trace, hue_class};
+use crate::stage::scenes::trace::{Trace, hue_class};
 
-/// Draws the messages and returns the trace. Routine ones are thin, and so are forwarded writes that cross other rows.
-pub(super) fn draw<'a>(canvas: &mut SceneCanvas<'_>, trace: Trace<'a>, view: &ClocksView) -> Trace<'a> {
-    let (mut minor, mut major, mut blocked) = (view.routine.clone(), Vec::new(), Arrows::default());
+/// Draws the messages that a cut blocked, and returns all others.
+pub(super) fn draw_blocked(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView) -> Vec<TraceMessage> {
+    let (mut others, mut blocked) = (view.routine.clone(), Arrows::default());
     for message in &trace.view.messages {
-        if let Some((from, cross)) = way_into_cut(&trace, message) {
+        if let Some((from, cross)) = way_into_cut(trace, message) {
             blocked.lost(canvas, hue_class(message.content.hue), from, cross);
-        } else if is_minor(&trace.rows, message) {
-            minor.push(message.clone());
         } else {
-            major.push(message.clone());
+            others.push(message.clone());
         }
     }
     blocked.draw(canvas);
-    let Trace { view: whole, mut rows, mut axis } = trace;
-    let mut part = TraceView { now: whole.now, hop: whole.hop, events: whole.events.clone(), ..TraceView::default() };
-    for (group, messages) in [("<g class=\"trace-minor\">", minor), ("<g>", major)] {
-        part.messages = messages;
-        let layer = Trace { view: &part, rows, axis };
-        canvas.add_markup(&PreEscaped(group.to_owned()));
-        layer.draw_messages(canvas);
-        canvas.add_markup(&PreEscaped("</g>".to_owned()));
-        (rows, axis) = (layer.rows, layer.axis);
-    }
-    Trace { view: whole, rows, axis }
+    others
 }
 
 /// Returns the ends of a message that was sent into a cut. The cut's label explains it, so it needs no words.
@@ -44,7 +31,7 @@ fn way_into_cut(trace: &Trace<'_>, message: &TraceMessage) -> Option<(Point, Poi
     Some((from, point(from.x + 2.0, trace.rows.y_between(from.y, trace.rows.y(message.to)?))))
 }
 
-fn is_minor(rows: &Rows, message: &TraceMessage) -> bool {
-    let [from, to] = [message.from, message.to].map(|id| rows.all.iter().position(|row| row.0 == id).unwrap_or(0));
-    message.content.role == MessageRole::OneWay && from.abs_diff(to) > 1
+/// Returns the start of a message's arrow, and its tip once it has arrived.
+pub(super) fn ends(trace: &Trace<'_>, message: &TraceMessage) -> Option<(Point, Point)> {
+    trace.point(message.from, message.sent_at).zip(trace.point(message.to, message.arrives_at))
 }

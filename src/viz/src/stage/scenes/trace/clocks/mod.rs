@@ -1,9 +1,11 @@
-//! Timestamped writes: each replica's row is the ruler of its own clock, in the colour of the value that it holds.
+//! Timestamped writes: each replica's row has the colour of the value that it holds, above a table of the stamps.
 
 mod counts;
 mod description;
 mod durations;
+mod events;
 mod messages;
+mod stamps;
 mod values;
 mod vectors;
 mod wall_clocks;
@@ -20,24 +22,28 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The distance from the outer rows to the edges of their area.
 const MARGIN: f32 = 15.0;
+/// The least average distance between rows that a footer leaves.
+const PITCH_ABOVE_FOOTER_MIN: f32 = 26.0;
 /// The hops of a story's first exchange, and those of an axis that also has room for its last card.
 const OPENING_HOPS: (f32, f32) = (8.0, 11.0);
 
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &ClocksView) {
-    let wanted = match view.evidence {
-        StampEvidence::Durations(_) => durations::HEIGHT,
-        StampEvidence::Vectors { .. } => vectors::TABLE_HEIGHT,
-        StampEvidence::Counts(_) => 0.0,
+    let gaps = (view.trace.rows.len().max(2) - 1) as f32;
+    let spare = canvas.height - 2.0 * MARGIN - PITCH_ABOVE_FOOTER_MIN * gaps;
+    // A low picture gives up its axis, then its bars, and then its table.
+    let (table, bars) = match view.evidence {
+        StampEvidence::Durations(_) => (stamps::height(canvas, spare), durations::HEIGHT),
+        StampEvidence::Vectors { .. } => (vectors::table_height(spare), 0.0),
+        StampEvidence::Counts(_) => (0.0, 0.0),
     };
-    // A low picture gives up its axis, and then its footer.
-    let pitch = |taken: f32| (canvas.height - taken - 2.0 * MARGIN) / (view.trace.rows.len().max(2) - 1) as f32;
-    let (has_footer, has_axis) =
-        (pitch(wanted) >= 27.0, pitch(wanted + AXIS_HEIGHT) >= if wanted > 0.0 { 70.0 } else { 47.0 });
-    let footer = Rect { top: canvas.height - if has_footer { wanted } else { 0.0 }, ..canvas.bounds() };
+    let has_table = table > 0.0 && table <= spare;
+    let bars = if table + bars + 6.0 * gaps <= spare { bars } else { 0.0 };
+    let footer = Rect { top: canvas.height - if has_table { table + bars } else { 0.0 }, ..canvas.bounds() };
+    let has_axis = spare - footer.height() - AXIS_HEIGHT >= gaps * if has_table { 44.0 } else { 21.0 };
     let bottom = footer.top - if has_axis { AXIS_HEIGHT + 3.0 } else { 0.0 };
     let rows = Rows::draw_heads(canvas, &view.trace.rows, &row_ys(view, bottom));
-    let has_rulers = matches!(view.evidence, StampEvidence::Durations(_));
-    let left = wall_clocks::draw_faces(canvas, has_rulers).max(rows.left) + LIFELINE_OVERSHOOT;
+    let uses_wall_clocks = matches!(view.evidence, StampEvidence::Durations(_));
+    let left = wall_clocks::draw_faces(canvas, uses_wall_clocks).max(rows.left) + LIFELINE_OVERSHOOT;
     let right = values::draw_current(canvas, view, &rows) - LIFELINE_OVERSHOOT - 2.0;
     let axis = TimeAxis::shortened(&view.trace, axis_hops(canvas, &view.trace), left, right);
     if has_axis {
@@ -52,21 +58,32 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &Clocks
     }
     trace.draw_lifelines(canvas);
     values::draw_bands(canvas, &trace, view);
-    if has_rulers {
-        wall_clocks::draw_rulers(canvas, &trace, view);
+    if uses_wall_clocks {
+        wall_clocks::draw_jumps(canvas, &trace, view);
     }
     trace.draw_cuts(canvas);
     trace.draw_spans(canvas);
-    let trace = messages::draw(canvas, trace, view);
-    trace.draw_events(canvas);
-    values::draw_cards(canvas, &trace, view);
+    let drawn = TraceView {
+        now: view.trace.now,
+        hop: view.trace.hop,
+        events: view.trace.events.clone(),
+        messages: messages::draw_blocked(canvas, &trace, view),
+        ..TraceView::default()
+    };
+    let trace = Trace { view: &drawn, ..trace };
+    trace.draw_messages(canvas);
+    events::draw(canvas, &trace);
+    values::draw_cards(canvas, &trace, view, !has_table);
     match &view.evidence {
         StampEvidence::Counts(counts) => counts::draw(canvas, &trace, view, counts),
-        StampEvidence::Durations(durations) if has_footer => durations::draw(canvas, footer, durations),
-        StampEvidence::Vectors { writes, verdict } if has_footer => {
-            vectors::draw_table(canvas, footer, writes, verdict);
+        _ if !has_table => {}
+        StampEvidence::Durations(durations) => {
+            stamps::draw(canvas, Rect { bottom: footer.top + table, ..footer }, &view.writes);
+            if bars > 0.0 {
+                durations::draw(canvas, footer, durations);
+            }
         }
-        _ => {}
+        StampEvidence::Vectors { writes, verdict } => vectors::draw_table(canvas, footer, writes, verdict),
     }
 }
 
@@ -75,13 +92,23 @@ fn row_ys(view: &ClocksView, bottom: f32) -> Vec<f32> {
     let rows = &view.trace.rows;
     let is_replica = |nth: usize| rows[nth].process.index() < view.replicas.len();
     let weight = |nth: usize| match (is_replica(nth - 1), is_replica(nth)) {
-        (true, true) => 2.4,
+        (true, true) => 2.0,
         (false, false) => 0.2,
         (true, false) if rows[nth - 1].process.0 >= 2 => 0.5,
         (false, true) if rows[nth].process.0 > 0 => 0.9,
         _ => 1.0,
     };
-    let [above, below] = [0, rows.len() - 1].map(|nth| MARGIN + if is_replica(nth) { 5.0 } else { 0.0 });
+    let has_room_for_labels = bottom > 36.0 * rows.len() as f32;
+    let [above, below] = [0, rows.len() - 1].map(|nth| {
+        MARGIN
+            + if has_room_for_labels {
+                7.0
+            } else if is_replica(nth) {
+                5.0
+            } else {
+                0.0
+            }
+    });
     let spare = bottom - above - below - ROW_PITCH_MIN * (rows.len() - 1) as f32;
     let total: f32 = (1..rows.len()).map(weight).sum();
     let mut ys = vec![above];

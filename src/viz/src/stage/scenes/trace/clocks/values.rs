@@ -1,30 +1,24 @@
 //! Values: a card for each write, a band for as long as a replica holds it, and a column of what each holds now.
 
-use model::view::scene::clocks::{ClocksView, StampEvidence, StampedWrite};
+use model::view::scene::clocks::{ClocksView, StampedWrite};
 use sim::ProcessId;
 
+use super::messages::ends;
 use super::quiet_side;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::{CELL_HEIGHT, Fill, SceneCanvas};
-use crate::stage::scenes::trace::{LIFELINE_OVERSHOOT, Rows, Trace, hue_class, wrapping_label};
+use crate::stage::scenes::trace::{LIFELINE_OVERSHOOT, Rows, Trace, hue_class};
 use crate::stage::timeline::path::PathsByStyle;
 
 /// The number of writes, from the latest, that can have a card.
 const CARDS_MAX: usize = 8;
-const CARD_TEXT_WIDTH_MAX: f32 = 112.0;
-/// The height below which a picture has smaller cards.
-const LOW_HEIGHT: f32 = 260.0;
+const CARD_TEXT_WIDTH_MAX: f32 = 64.0;
+pub(super) const CARD_HALF_HEIGHT: f32 = 9.0;
+const CARD_STYLE: TextStyle = TextStyle::STRONG.larger(1);
 const DOT_RADIUS: f32 = 4.5;
 /// The thickness of a band, which `.tail` sets.
 const BAND_WIDTH: f32 = 4.0;
 const SIBLING_BANDS_MAX: usize = 3;
-
-/// A write with its place on its row, and its card's if there is room.
-struct Card<'a> {
-    write: &'a StampedWrite,
-    at: Point,
-    placed: Option<(Rect, Wording)>,
-}
 
 /// Draws the values that each replica holds at the cursor, and returns the left edge of their column.
 pub(super) fn draw_current(canvas: &mut SceneCanvas<'_>, view: &ClocksView, rows: &Rows) -> f32 {
@@ -77,99 +71,82 @@ pub(super) fn draw_bands(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: 
     canvas.add_markup(&bands.draw());
 }
 
-/// Finds room for the writes' cards. Returns them latest first, which is also their order of priority.
-fn place_cards<'a>(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &'a ClocksView) -> Vec<Card<'a>> {
-    let card = |write: &'a StampedWrite| Some(Card { write, at: trace.point(write.replica, write.at)?, placed: None });
-    let mut cards: Vec<Card<'a>> = view.writes.iter().rev().filter_map(card).collect();
-    let is_count = matches!(view.evidence, StampEvidence::Counts(_));
-    for card in cards.iter().take(2) {
-        canvas.reserve(Rect::around(card.at, DOT_RADIUS, DOT_RADIUS));
-    }
-    for (nth, card) in cards.iter_mut().enumerate().take(CARDS_MAX) {
-        let (at, side) = (card.at, quiet_side(card.write.replica));
-        card.placed = card_wordings(canvas, card.write, is_count).into_iter().find_map(|wording| {
-            let size = wording.size(canvas.metrics);
-            let half = point(size.x / 2.0 + canvas.desktop_or_phone(6.0, 3.5), size.y / 2.0 + 3.5);
-            let (dx, near, far) = (half.x + DOT_RADIUS + 3.0, side * (half.y + 8.0), side * (half.y + 20.0));
-            // Only the last two writes may leave their row, and none may lie on another.
-            let dys = [0.0, near, -near, far, -far].into_iter().take(if nth < 2 { 5 } else { 1 });
-            let places =
-                dys.flat_map(|dy| [dx, -dx].map(|dx| Rect::around(point(at.x + dx, at.y + dy), half.x, half.y)));
-            let is_allowed = |place: &Rect| {
-                let mut others = trace.rows.all.iter().filter(|row| row.0 != card.write.replica);
-                place.left >= trace.axis.left - LIFELINE_OVERSHOOT
-                    && !others.any(|row| (place.top..place.bottom).contains(&row.1))
-            };
-            Some((canvas.reserve_first_free(&places.filter(is_allowed).collect::<Vec<_>>())?, wording))
-        });
-    }
-    cards
+pub(super) fn card_width(canvas: &SceneCanvas<'_>, write: &StampedWrite) -> f32 {
+    canvas.text_width(CARD_STYLE, &write.value.text).min(CARD_TEXT_WIDTH_MAX) + canvas.desktop_or_phone(12.0, 7.0)
 }
 
-/// Returns a value above its stamp, beside it, and alone. A low, wide picture prefers the second.
-fn card_wordings(canvas: &SceneCanvas<'_>, write: &StampedWrite, is_count: bool) -> [Wording; 3] {
-    let [strong, plain] = [TextStyle::STRONG, TextStyle::PLAIN]
-        .map(|style| if write.is_lost { style } else { style.class("on-solid").class(hue_class(write.value.hue)) });
-    let is_low = canvas.height < LOW_HEIGHT;
-    let large = strong.larger(if is_low { 0 } else { 3 });
-    let long = ["stamp ", &write.stamp].concat();
-    let has_room = !canvas.is_narrow && !is_low && canvas.text_width(plain, &long) <= CARD_TEXT_WIDTH_MAX - 12.0;
-    let stamp =
-        canvas.metrics.truncate(plain, CARD_TEXT_WIDTH_MAX, if is_count || has_room { &long } else { &write.stamp });
-    let value = canvas.metrics.truncate(large, CARD_TEXT_WIDTH_MAX, &write.value.text);
-    let (stacked, alone) = (Wording::new(large, &value).line(plain, &stamp), Wording::new(strong, &value));
-    let flat = alone.clone().then(plain, &[" · ", &stamp].concat());
-    if is_low && flat.size(canvas.metrics).x < 0.23 * canvas.width {
-        [flat, stacked, alone]
-    } else {
-        [stacked, flat, alone]
+pub(super) fn draw_card(canvas: &mut SceneCanvas<'_>, write: &StampedWrite, bounds: Rect) {
+    let (from, to, hue) =
+        (point(bounds.left, bounds.top), point(bounds.right, bounds.bottom), hue_class(write.value.hue));
+    let (fill, style) =
+        if write.is_lost { ("tinted ", CARD_STYLE) } else { ("solid ", CARD_STYLE.class("on-solid").class(hue)) };
+    canvas.rect(&[fill, hue].concat(), from, to);
+    canvas.fitted_text(style, Anchor::middle(bounds.centre()), CARD_TEXT_WIDTH_MAX, &[&write.value.text]);
+    if write.is_lost {
+        canvas.rect("harm absent", from, to);
     }
+}
+
+/// Reserves a place for a card beside its write, clear of the arrows if possible.
+fn place_card(
+    canvas: &mut SceneCanvas<'_>,
+    trace: &Trace<'_>,
+    write: &StampedWrite,
+    at: Point,
+    arrows: &[(Point, Point)],
+) -> Option<Rect> {
+    let half_width = card_width(canvas, write) / 2.0;
+    let (dx, dy) = (half_width + DOT_RADIUS + 6.0, quiet_side(write.replica) * (CARD_HALF_HEIGHT + 4.0));
+    let places = [(dx, 0.0), (-dx, 0.0), (-dx, dy), (dx, dy), (dx + 8.0, -dy)]
+        .map(|(dx, dy)| Rect::around(point(at.x + dx, at.y + dy), half_width, CARD_HALF_HEIGHT));
+    let inside = places.into_iter().filter(|place| place.left >= trace.axis.left - LIFELINE_OVERSHOOT);
+    let clear = inside.clone().filter(|place| !arrows.iter().any(|&(from, to)| place.is_crossed_by(from, to)));
+    canvas.reserve_first_free(&clear.chain(inside).collect::<Vec<_>>())
 }
 
 pub(super) const fn loss_words(write: &StampedWrite) -> &'static str {
     if write.is_confirmed { "confirmed, but lost" } else { "discarded" }
 }
 
-/// Draws the cards. The latest loss and the latest remark are spelled out.
-pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView) {
-    let cards = &place_cards(canvas, trace, view);
-    for card in cards {
-        let hue = hue_class(card.write.value.hue);
-        if let Some((bounds, _)) = &card.placed {
-            canvas.line(&["strand ", hue].concat(), card.at, bounds.centre());
-        }
-        canvas.dot(&["solid ", hue].concat(), card.at, DOT_RADIUS);
+/// Draws the writes, and spells out the latest loss. Without a table, the stamps stand by their cards.
+pub(super) fn draw_cards(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView, shows_stamps: bool) {
+    let arrows: Vec<_> = trace.view.messages.iter().filter_map(|message| ends(trace, message)).collect();
+    let writes: Vec<_> =
+        view.writes.iter().rev().filter_map(|it| Some((it, trace.point(it.replica, it.at)?))).collect();
+    for &(write, at) in &writes {
+        canvas.dot(&["solid ", hue_class(write.value.hue)].concat(), at, DOT_RADIUS);
+        canvas.reserve(Rect::around(at, DOT_RADIUS, DOT_RADIUS));
     }
-    let (mut has_loss, mut has_remark) = (false, false);
-    for Card { write, placed, .. } in cards {
-        let Some((bounds, wording)) = placed else { continue };
-        let (from, to) = (point(bounds.left, bounds.top), point(bounds.right, bounds.bottom));
-        canvas.rect(&[if write.is_lost { "tinted " } else { "solid " }, hue_class(write.value.hue)].concat(), from, to);
-        canvas.styled_text(Anchor::middle(bounds.centre()), wording);
-        if write.is_lost {
-            canvas.rect("harm absent", from, to);
-        }
-        if write.is_lost && !has_loss {
-            has_loss = true;
+    let latest_loss = writes.iter().position(|(write, _)| write.is_lost);
+    for (nth, &(write, at)) in writes.iter().enumerate().take(CARDS_MAX) {
+        let Some(card) = place_card(canvas, trace, write, at, &arrows) else { continue };
+        canvas.line(&["strand ", hue_class(write.value.hue)].concat(), at, card.centre());
+        draw_card(canvas, write, card);
+        if latest_loss == Some(nth) {
             let label = Label::new(TextStyle::STRONG, &[loss_words(write), "lost"]).badge();
-            let below = Anchor::start(point(from.x - 1.0, to.y + 1.0)).by_top();
-            // In a low picture it has to pass the confirmation's tick on the next row.
-            let aside = Anchor::start(point(bounds.centre().x, to.y + 1.0)).by_top();
-            let below_right = if canvas.height < LOW_HEIGHT { aside } else { below };
-            canvas.label(label.at(below).at(below_right).around(*bounds).priority(Priority::High));
+            canvas.label(beside_card(label, card).priority(Priority::High));
         }
-        if !write.remark.is_empty() && !has_remark {
-            has_remark = true;
-            let label = wrapping_label(canvas, TextStyle::STRONG.class("halo"), &write.remark);
-            let above = Anchor::start(point(from.x + 10.0, from.y - 3.0)).by_bottom();
-            canvas.label(
-                label
-                    .max_width(100.0)
-                    .at(above)
-                    .at(Anchor::above(*bounds))
-                    .at(Anchor::below(*bounds))
-                    .priority(Priority::High),
-            );
+        if shows_stamps {
+            let style = TextStyle::STRONG.larger(if canvas.is_narrow { 1 } else { 3 }).class("halo");
+            let stamp = Wording::new(style, &["stamp ", &write.stamp].concat());
+            let remarks = write.remark.iter().filter(|_| nth == 0);
+            let label = remarks.fold(Label::of(Wording::default()), |label, text| {
+                label.or(stamp.clone().line(TextStyle::PLAIN.class("halo"), text))
+            });
+            canvas.label(beside_card(label.or(stamp), card).priority(if nth < 2 {
+                Priority::High
+            } else {
+                Priority::Low
+            }));
         }
     }
+}
+
+/// Adds anchors above and below a card. Those further right clear the arrows that leave its write.
+fn beside_card(mut label: Label, card: Rect) -> Label {
+    for x in [0.0, 8.0, 18.0].map(|dx| card.left + dx) {
+        label = label.at(Anchor::start(point(x, card.top - 2.0)).by_bottom());
+        label = label.at(Anchor::start(point(x, card.bottom + 2.0)).by_top());
+    }
+    label.around(card)
 }

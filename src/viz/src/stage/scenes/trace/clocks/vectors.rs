@@ -8,8 +8,7 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::trace::{LIFELINE_OVERSHOOT, Trace, hue_class, wrapping_label};
 use crate::stage::timeline::path::PathsByStyle;
 
-pub(super) const TABLE_HEIGHT: f32 = 52.0;
-const LINE_HEIGHT: f32 = 17.0;
+const HEADER_HEIGHT: f32 = 20.0;
 /// The distance by which a past reaches beyond its outer rows, and beyond its last events.
 const PAST_PADDING: Point = point(5.0, 11.0);
 
@@ -41,14 +40,26 @@ pub(super) fn draw_pasts(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, writes
     canvas.add_markup(&areas.draw());
 }
 
+/// Returns the table's height, which takes a good share of the room that the rows can spare.
+pub(super) fn table_height(spare: f32) -> f32 {
+    (0.52 * spare).clamp(54.0, 92.0)
+}
+
 /// Draws the vectors under the processes' names. An entry that is higher than the other vector's is filled.
 pub(super) fn draw_table(canvas: &mut SceneCanvas<'_>, area: Rect, writes: &[WriteVector], verdict: &[String; 2]) {
     let Some(columns) = writes.first().map(|write| write.entries.len()) else { return };
-    let (left, verdict_width) = (canvas.desktop_or_phone(92.0, 50.0), canvas.desktop_or_phone(160.0, 88.0));
-    let pitch = ((area.right - verdict_width - left) / columns as f32).min(38.0);
+    let (left, verdict_width) =
+        (canvas.desktop_or_phone(92.0, 50.0), canvas.desktop_or_phone(140.0, 0.29 * area.width() - 2.0));
+    let pitch = ((area.right - verdict_width - left) / columns as f32).min(54.0);
+    let line_height = (area.height() - HEADER_HEIGHT) / 2.0;
+    let larger = if line_height >= 26.0 && pitch >= 40.0 { 6 } else { 0 };
     let place = |column: usize, line: usize| {
-        point(left + pitch * (column as f32 + 0.5), area.bottom - LINE_HEIGHT * (2.5 - line as f32))
+        let y =
+            if line == 0 { area.top + HEADER_HEIGHT / 2.0 } else { area.bottom - line_height * (2.5 - line as f32) };
+        point(left + pitch * (column as f32 + 0.5), y)
     };
+    let corner = Anchor::end(point(left - 5.0, place(0, 0).y));
+    canvas.fitted_text(TextStyle::MUTED, corner, left - 5.0, &["events seen at", "seen at"]);
     for column in 0..columns {
         let (style, name) = (TextStyle::SMALL_NAME, canvas.process_name(ProcessId(column as u8)));
         let name = canvas.metrics.abbreviate(style, pitch - 2.0, &name, &canvas.view.nodes);
@@ -56,21 +67,24 @@ pub(super) fn draw_table(canvas: &mut SceneCanvas<'_>, area: Rect, writes: &[Wri
     }
     for (line, write) in (1..).zip(writes) {
         let (hue, head) = (hue_class(write.value.hue), Anchor::end(point(left - 5.0, place(0, line).y)));
-        canvas.fitted_text(TextStyle::STRONG, head, left - 5.0, &[&write.value.text]);
+        canvas.fitted_text(TextStyle::STRONG.larger(larger), head, left - 5.0, &[&write.value.text]);
         for (column, entry) in write.entries.iter().enumerate() {
             let (fill, style) = if writes.iter().any(|other| other.entries[column] < *entry) {
                 ("solid ", TextStyle::STRONG.class("on-solid").class(hue))
             } else {
                 ("wash ", TextStyle::MUTED)
             };
-            let cell = Rect::around(place(column, line), pitch / 2.0 - 1.0, LINE_HEIGHT / 2.0 - 0.5);
+            let cell = Rect::around(place(column, line), pitch / 2.0 - 1.0, line_height / 2.0 - 0.5);
             canvas.rect(&[fill, hue].concat(), point(cell.left, cell.top), point(cell.right, cell.bottom));
-            canvas.fitted_text(style, Anchor::middle(cell.centre()), cell.width(), &[entry.to_string()]);
+            canvas.fitted_text(style.larger(larger), Anchor::middle(cell.centre()), cell.width(), &[entry.to_string()]);
         }
     }
     let room = Rect { left: left + pitch * columns as f32 + 8.0, ..area };
-    let result = Wording::new(TextStyle::STRONG.larger(3), &verdict[0]);
-    let label = Label::of(result.clone().line(TextStyle::MUTED, &verdict[1])).or(result);
+    let result = Wording::new(TextStyle::STRONG.larger(larger.max(3)), &verdict[0]);
+    let words: Vec<&str> = verdict[1].split(' ').collect();
+    let explained = words.chunks(3).fold(result.clone(), |all, line| all.line(TextStyle::PLAIN, &line.join(" ")));
+    let label = Label::of(if verdict[1].is_empty() { Wording::default() } else { explained }).or(result);
     let label = label.or(Wording::new(TextStyle::STRONG, &verdict[0])).or_truncated();
-    canvas.label(label.at(Anchor::start(point(room.left, area.bottom - LINE_HEIGHT))).within(room).required());
+    canvas
+        .label(label.at(Anchor::start(point(room.left, area.bottom - line_height.max(26.0)))).within(room).required());
 }

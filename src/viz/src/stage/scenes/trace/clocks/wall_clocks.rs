@@ -1,14 +1,14 @@
-//! Each replica's wall clock: a face by its name, and a ruler along its row.
+//! Each replica's wall clock: a face by its name, and its jumps on its row.
 
 use core::f32::consts::TAU;
 
 use model::headline::format_span;
 use model::view::NodeView;
-use model::view::scene::clocks::{ClockSetting, ClocksView, format_reading};
-use sim::{ProcessId, Span, Time};
+use model::view::scene::clocks::ClocksView;
+use sim::{ProcessId, Span};
 
 use super::quiet_side;
-use crate::canvas::{Anchor, Label, Point, Priority, Rect, Scale, TextStyle, Wording, line_path, point};
+use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::node::describe_faults;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -16,9 +16,8 @@ use crate::stage::scenes::trace::Trace;
 
 /// The time in which a face's long hand goes round, in µs.
 const TURN_US: i64 = 1_000_000;
-/// The least distance between a ruler's figures.
-const FIGURE_PITCH_MIN: f32 = 44.0;
-const TICKS_PER_FIGURE: i64 = 5;
+/// The height below which a picture has smaller faces, to leave room for words between them.
+const LOW_HEIGHT: f32 = 260.0;
 
 /// Returns the size and the direction of a clock's offset: `200 ms`, `ahead`.
 pub(super) fn offset_words(us: i64) -> (String, &'static str) {
@@ -27,7 +26,8 @@ pub(super) fn offset_words(us: i64) -> (String, &'static str) {
 
 /// Draws the faces, and returns their right edge. If stamps don't use the clocks, only a wrong one has a face.
 pub(super) fn draw_faces(canvas: &mut SceneCanvas<'_>, are_used: bool) -> f32 {
-    let (view, radius) = (canvas.view, canvas.desktop_or_phone(13.0, 11.0));
+    let (view, radius) =
+        (canvas.view, if canvas.height < LOW_HEIGHT { 9.0 } else { canvas.desktop_or_phone(13.0, 11.0) });
     let x =
         view.nodes.iter().map(|node| canvas.process_area(node.id).bounds().right).fold(0.0, f32::max) + 6.0 + radius;
     for node in &view.nodes {
@@ -81,9 +81,10 @@ fn label_faults(canvas: &mut SceneCanvas<'_>, node: &NodeView, face: Rect, is_us
         let style = if is_used { TextStyle::FAULT } else { TextStyle::MUTED }.class("halo");
         let sign = if node.machine.clock_offset_us > 0 { "+" } else { "−" };
         let label = Label::of(Wording::new(style, &size).line(style, direction));
-        let label = label.or(Wording::new(style, &[&size, " ", direction].concat()));
         let label = places(label.or(Wording::new(style, &[sign, &size].concat())));
-        canvas.label(label.at(Anchor::right_of(face)).priority(Priority::High));
+        let by_face =
+            off_row(Anchor::start, point(face.left - 3.0, face.centre().y), quiet_side(node.id), face.height() / 2.0);
+        canvas.label(label.at(by_face).at(Anchor::right_of(face)).priority(Priority::High));
     }
     let mut rest = node.clone();
     rest.machine.clock_offset_us = 0;
@@ -96,56 +97,21 @@ fn off_row(align: fn(Point) -> Anchor, at: Point, side: f32, distance: f32) -> A
     if side > 0.0 { anchor.by_top() } else { anchor.by_bottom() }
 }
 
-/// Draws each clock's readings wherever the axis is to scale, and its jumps.
-pub(super) fn draw_rulers(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView) {
-    let (periods, length) = trace.axis.periods_to_scale();
-    let scale = Scale::new((0.0, length), trace.axis.left, trace.axis.right);
-    let tick_us = scale.tick_step(FIGURE_PITCH_MIN).max(1_000).cast_signed() / TICKS_PER_FIGURE;
-    let mut ticks = String::new();
+/// Marks the moments at which a clock was stepped.
+pub(super) fn draw_jumps(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, view: &ClocksView) {
     for (id, replica) in (0..).map(ProcessId).zip(&view.replicas) {
-        let side = quiet_side(id);
-        for (nth, setting) in replica.clock.iter().enumerate() {
-            let end = replica.clock.get(nth + 1).map_or(view.trace.now, |next| next.from);
-            let clipped = periods.iter().map(|&(from, to)| (from.max(setting.from), to.min(end)));
-            for tick in clipped.filter(|(from, to)| from < to).flat_map(|period| ticks_in(*setting, period, tick_us)) {
-                let Some(at) = trace.point(id, setting.time_of(tick * tick_us)) else { continue };
-                let has_figure = tick % TICKS_PER_FIGURE == 0;
-                ticks += &line_path(at, point(at.x, at.y + side * if has_figure { 10.0 } else { 6.5 }));
-                if has_figure {
-                    let (full, ms) = (format_reading(tick * tick_us), tick * tick_us / 1_000);
-                    let figure = if (0..10_000).contains(&ms) { ms.to_string() } else { full };
-                    let label = Label::new(TextStyle::FAINT.class("halo"), &[figure]).priority(Priority::Low);
-                    let [middle, start] = [Anchor::middle, Anchor::start].map(|align| off_row(align, at, side, 12.0));
-                    // Where rows are close, a figure beyond a card would seem to belong to the next ruler.
-                    let has_room = trace.rows.all.iter().all(|row| !(1.0..70.0).contains(&(side * (row.1 - at.y))));
-                    let beyond_card = if has_room && at.x > trace.axis.left {
-                        off_row(Anchor::middle, at, side, 20.0)
-                    } else {
-                        middle
-                    };
-                    canvas.label(
-                        label.at(middle).at(start).at(beyond_card).key(tick.cast_unsigned() << 8 | u64::from(id.0)),
-                    );
-                }
-            }
-            if let Some(at) = trace.point(id, setting.from).filter(|at| setting.step_us != 0 && at.x > trace.axis.left)
-            {
-                draw_jump(canvas, at, side, setting.step_us);
+        for setting in replica.clock.iter().filter(|setting| setting.step_us != 0) {
+            if let Some(at) = trace.point(id, setting.from).filter(|at| at.x > trace.axis.left) {
+                draw_jump(canvas, at, quiet_side(id), setting.step_us);
             }
         }
     }
-    canvas.path("clock-ticks", &ticks);
-}
-
-/// Returns the numbers of the ticks that a clock passes in a period.
-fn ticks_in(setting: ClockSetting, (from, to): (Time, Time), tick_us: i64) -> core::ops::RangeInclusive<i64> {
-    (setting.reading_at(from) + tick_us - 1).div_euclid(tick_us)..=setting.reading_at(to).div_euclid(tick_us)
 }
 
 fn draw_jump(canvas: &mut SceneCanvas<'_>, at: Point, side: f32, step_us: i64) {
-    canvas.line("strand is-fault", at, point(at.x, at.y + side * 32.0));
+    canvas.line("strand is-fault", at, point(at.x, at.y + side * 24.0));
     let [before, after] = [-4.0, 4.0].map(|dx| point(at.x + dx, at.y));
     let step = [if step_us > 0 { "+" } else { "−" }, &offset_words(step_us).0].concat();
     let label = Label::new(TextStyle::FAULT.class("halo"), &[["clock ", &step].concat(), step]);
-    canvas.label(label.at(off_row(Anchor::end, before, side, 21.0)).at(off_row(Anchor::start, after, side, 21.0)));
+    canvas.label(label.at(off_row(Anchor::end, before, side, 11.0)).at(off_row(Anchor::start, after, side, 11.0)));
 }
