@@ -64,7 +64,7 @@ pub struct StampedWrite {
     pub value: WrittenValue,
     /// Its timestamp, as a person would say it.
     pub stamp: String,
-    /// The comparison of its timestamp with the previous write's. May be empty.
+    /// The comparison of its timestamp with the highest earlier one, or why it is blocked. May be empty.
     pub remark: Label,
     /// Whether its client has a confirmation.
     pub is_confirmed: bool,
@@ -131,13 +131,6 @@ impl ClockSetting {
     pub fn reading_at(self, at: Time) -> i64 {
         let passed = at.since(self.from).0.cast_signed();
         self.reading_us + passed + passed.saturating_mul(self.drift_ppm.into()) / MILLION
-    }
-
-    /// Returns the true time at which the clock reaches a reading.
-    #[must_use]
-    pub fn time_of(self, reading_us: i64) -> Time {
-        let shown = (reading_us - self.reading_us).max(0);
-        self.from + Span((shown.saturating_mul(MILLION) / (MILLION + i64::from(self.drift_ppm))).unsigned_abs())
     }
 }
 
