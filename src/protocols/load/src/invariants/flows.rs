@@ -20,8 +20,8 @@ pub(crate) struct FlowMeters {
     pub failures: u32,
     pub outages: Vec<(Time, Time)>,
     pub settings: Vec<(Time, ClientSettings)>,
-    /// The node of the latest answer that a caller was waiting for.
-    last_responder: Option<ProcessId>,
+    /// The node whose answer was counted as in time in this step.
+    responder: Option<ProcessId>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -52,14 +52,22 @@ impl FlowMeters {
         let node = &mut self.nodes[id.index()];
         node.totals[flow] += count;
         self.tiers[node.tier].totals[flow] += count;
-        if flow == Flow::InTime {
-            self.last_responder = Some(id);
+    }
+
+    /// Records what happened to a caller's calls in one step.
+    pub(super) fn record_step(&mut self, flows: &[(ProcessId, Flow)]) {
+        self.responder = None;
+        for &(id, flow) in flows {
+            self.record(id, flow, 1);
+            if flow == Flow::InTime {
+                self.responder = Some(id);
+            }
         }
     }
 
     /// Counts the answer of this step as late, because its request has missed the response deadline.
     pub(super) fn record_missed_deadline(&mut self) {
-        let Some(id) = self.last_responder.take() else { return };
+        let Some(id) = self.responder.take() else { return };
         let node = &mut self.nodes[id.index()];
         node.totals[Flow::InTime] -= 1;
         self.tiers[node.tier].totals[Flow::InTime] -= 1;
@@ -92,7 +100,6 @@ impl FlowMeters {
 
     /// Ends a window. `waiting` returns the length of a node's queue.
     pub(super) fn close_window(&mut self, waiting: &dyn Fn(usize) -> u32) {
-        self.last_responder = None;
         for tier in &mut self.tiers {
             tier.closed.push(TierSample { calls: tier.totals, backlog: 0 });
         }

@@ -170,7 +170,7 @@ impl Monitor<Member> for InvariantMonitor {
     fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
         self.meters.advance_to(at);
         if let Some(caller) = processes[who.index()].as_ref().and_then(Member::caller) {
-            caller.flows.iter().for_each(|(node, flow)| self.meters.flows.record(*node, *flow, 1));
+            self.meters.flows.record_step(&caller.flows);
         }
         let first = violations.len();
         match processes[who.index()].as_ref() {

@@ -1,4 +1,4 @@
-//! The bottleneck's past: its backlog, and its calls and answers against its capacity. Or else the tail latency.
+//! The bottleneck's past: its calls and answers against its capacity. Or else the tail latency.
 
 use model::headline::format_span;
 use model::view::Status;
@@ -8,7 +8,7 @@ use sim::Time;
 
 use super::episodes::{self, Episode};
 use super::marks::push;
-use super::{number, timeout_backlog};
+use super::{backlog, number};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::lab::viewport::TimelineScale;
 use crate::stage::order::insertion_sort_by_key;
@@ -18,39 +18,44 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 const SMOOTHING_US: u64 = 500_000;
 /// The height from which the backlog has a chart too.
 const TWO_CHARTS_HEIGHT: f32 = 84.0;
-/// The share of the backlog's chart that is below the timeout. The rest has its own scale.
-const BELOW_TIMEOUT: f32 = 0.42;
+/// The least step by which the time axis grows, in µs.
+const AXIS_STEP_US: u64 = 5_000_000;
 /// A capacity of more than this many times the load is left out, because it would flatten the chart.
 const CAPACITY_RATIO_MAX: f32 = 10.0;
-const HATCH_PITCH: f32 = 4.0;
+const HATCH_PITCH: f32 = 8.0;
 
 /// Times in µs, each with a value.
-type Series = Vec<(f32, f32)>;
+pub(super) type Series = Vec<(f32, f32)>;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect) {
-    let left = room.left + canvas.desktop_or_phone(70.0, 58.0);
+    let left = room.left + canvas.desktop_or_phone(62.0, 56.0);
     let mut area = Rect { left, top: room.top + 16.0, right: room.right - 1.0, bottom: room.bottom - 17.0 };
-    let end = TimelineScale::of(canvas.state, &canvas.state.snapshot.get()).end.max(canvas.view.at);
-    let (time, episodes) = (Scale::until(end, area.left, area.right), episodes::find(canvas, view));
+    let (time, episodes) = (Scale::until(axis_end(canvas), area.left, area.right), episodes::find(canvas, view));
     episodes::draw(canvas, &episodes, time, area);
     canvas.draw_seconds_axis(time, area.bottom);
     if !view.tail_latency.is_empty() {
         return draw_tail_latency(canvas, view, time, area);
     }
-    let tier = &view.tiers[view.bottleneck];
-    if let ([server], [_]) = (&tier.servers[..], &view.tiers[..]) {
+    if view.tiers.len() == 1 && view.tiers[0].servers.len() == 1 {
         episodes::draw_recovery(canvas, view, &episodes, time, area.top);
-        let has_room = area.height() >= TWO_CHARTS_HEIGHT;
-        if let Some(limit) = timeout_backlog(tier, server).filter(|it| has_room && *it <= 10 * tier.queue_limit) {
-            let bottom = area.top + 0.36 * area.height();
-            draw_backlog(canvas, view, limit, time, Rect { top: area.top + 5.0, bottom, ..area });
-            area.top = bottom;
-        }
+    }
+    if let Some(limit) = backlog::charted_limit(canvas, view).filter(|_| area.height() >= TWO_CHARTS_HEIGHT) {
+        let bottom = area.top + 0.42 * area.height();
+        backlog::draw(canvas, view, &episodes, limit, time, Rect { top: area.top + 7.0, bottom, ..area });
+        area.top = bottom;
     }
     draw_load(canvas, view, &episodes, time, Rect { top: area.top + 5.0, ..area });
 }
 
-fn fill(canvas: &mut SceneCanvas<'_>, class: &str, plot: Plot, series: &Series) {
+/// Returns the end of the time axis, which grows in steps so that the run so far nearly fills it.
+fn axis_end(canvas: &SceneCanvas<'_>) -> Time {
+    let shown = canvas.view.at.max(canvas.state.lab().poster).0.max(2 * AXIS_STEP_US);
+    let step = AXIS_STEP_US * shown.div_ceil(8 * AXIS_STEP_US).next_power_of_two();
+    let timeline = TimelineScale::of(canvas.state, &canvas.state.snapshot.get());
+    Time(shown.next_multiple_of(step)).min(timeline.end).max(canvas.view.at)
+}
+
+pub(super) fn fill(canvas: &mut SceneCanvas<'_>, class: &str, plot: Plot, series: &Series) {
     let mut d = plot.line_path(series);
     if let Some((start, _)) = series.first() {
         push(&mut d, 'V', &[plot.y.start]);
@@ -59,7 +64,7 @@ fn fill(canvas: &mut SceneCanvas<'_>, class: &str, plot: Plot, series: &Series) 
     canvas.path(class, &d);
 }
 
-fn label_axis(canvas: &mut SceneCanvas<'_>, label: Label, area: Rect, y: f32) {
+pub(super) fn label_axis(canvas: &mut SceneCanvas<'_>, label: Label, area: Rect, y: f32) {
     let anchor = Anchor::end(point(area.left - 5.0, y));
     canvas.label(label.at(anchor).at(anchor.by_bottom()).at(anchor.by_top()));
 }
@@ -89,40 +94,13 @@ fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Sc
     );
 }
 
-/// Draws the queue's length against `limit`, the most requests that can be served within the timeout.
-fn draw_backlog(canvas: &mut SceneCanvas<'_>, view: &QueueingView, limit: u32, time: Scale, area: Rect) {
-    let (tier, plot) =
-        (&view.tiers[view.bottleneck], Plot { x: time, y: Scale::new((0.0, 1.0), area.bottom, area.top) });
-    let top = tier.servers[0].peak_queue.max(2 * limit);
-    let low = Scale::new((0.0, limit as f32), 0.0, BELOW_TIMEOUT);
-    let high = Scale::new((limit as f32, top as f32), 0.0, 1.0 - BELOW_TIMEOUT);
-    let level = |backlog: u32| low.at(backlog as f32) + high.at(backlog as f32);
-    let all: Series =
-        (1..).zip(&view.history).map(|(nth, it)| ((nth * view.step.0) as f32, level(it.backlog))).collect();
-    let (y, name) = (plot.y.at(BELOW_TIMEOUT), Wording::new(TextStyle::MUTED, "queue"));
-    if tier.is_lifo {
-        fill(canvas, "tinted t1", plot, &all);
-    } else {
-        fill(canvas, "wasted", plot, &all);
-        fill(canvas, "tinted t1", plot, &all.iter().map(|(at, level)| (*at, level.min(BELOW_TIMEOUT))).collect());
-        canvas.line("limit", point(area.left, y), point(area.right, y));
-        let wordings = [format!("timeout at {}", number(limit))];
-        let label = Label::new(TextStyle::MUTED, &wordings).at(Anchor::end(point(area.right, y - 2.0)).by_bottom());
-        canvas.label(label.priority(Priority::Low));
-    }
-    canvas.path("strand is-fine is-plain", &plot.line_path(&all));
-    canvas.line("axis", point(area.left, area.bottom), point(area.right, area.bottom));
-    label_axis(canvas, Label::of(name.line(TextStyle::MUTED, "length")), area, area.centre().y);
-}
-
-/// Returns a rate over time. No mean reaches across the start or the end of an episode, so those edges stay sharp.
-fn rates(view: &QueueingView, episodes: &[Episode], count: fn(&Traffic) -> u32) -> Series {
+/// Returns a rate over time. No mean reaches across a recovery or either end of an episode, so those stay sharp.
+fn rates(view: &QueueingView, edges: &[Time], count: fn(&Traffic) -> u32) -> Series {
     let (step, length) = (view.step.0, view.history.len());
     let (reach, mut series) = (SMOOTHING_US.div_ceil(step) as usize, Series::with_capacity(length));
-    let edges = || episodes.iter().flat_map(|it| [it.from, it.to]).map(|at| (at.0 / step) as usize);
     let mut start = 0;
     while start < length {
-        let end = edges().filter(|edge| *edge > start).fold(length, usize::min);
+        let end = edges.iter().map(|at| (at.0 / step) as usize).filter(|edge| *edge > start).fold(length, usize::min);
         for nth in (start..end).step_by(2).chain([end]) {
             let samples = &view.history[nth.saturating_sub(reach).max(start)..end.min(nth + reach)];
             let sum: u32 = samples.iter().map(|it| count(&it.calls)).sum();
@@ -148,11 +126,26 @@ fn capacities(canvas: &SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode
     moments.into_iter().map(capacity).collect()
 }
 
+/// Puts a band on top of a series, as far as it fits under a ceiling.
+fn stack(base: &Series, band: &Series, ceiling: &Series) -> Series {
+    base.iter()
+        .zip(band)
+        .zip(ceiling)
+        .map(|((&(at, base), band), top)| (at, (base + band.1).min(top.1).max(base)))
+        .collect()
+}
+
 fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode], time: Scale, area: Rect) {
     let tier = &view.tiers[view.bottleneck];
-    let (sent, first) = (rates(view, episodes, Traffic::sent), rates(view, episodes, |it| it[Flow::First]));
-    let in_time = rates(view, episodes, |it| it[Flow::InTime]);
-    let answered = rates(view, episodes, |it| it[Flow::InTime] + it[Flow::Late] + it[Flow::Error]);
+    let recovery = episodes::aftermath(view, episodes, canvas.view.at).and_then(|(_, end)| end);
+    let edges: Vec<Time> = episodes.iter().flat_map(|it| [it.from, it.to]).chain(recovery).collect();
+    let (sent, first) = (rates(view, &edges, Traffic::sent), rates(view, &edges, |it| it[Flow::First]));
+    let in_time = rates(view, &edges, |it| it[Flow::InTime]);
+    let served = rates(view, &edges, |it| it[Flow::InTime] + it[Flow::Late]);
+    let answered = stack(&served, &rates(view, &edges, |it| it[Flow::Error]), &sent);
+    // Among retries there is no telling which band a refusal belongs to.
+    let refusable = if tier.totals[Flow::Retry] == 0 { &first } else { &answered };
+    let refused = stack(&answered, &rates(view, &edges, |it| it[Flow::Refused] + it[Flow::Shed]), refusable);
     let full: f32 = tier.servers.iter().map(|server| server.capacity.unwrap_or(0) as f32).sum();
     let usual = view.settings.first().map_or(0.0, |it| it.1.rate as f32);
     let has_capacity = full > 0.0 && full <= CAPACITY_RATIO_MAX * sent.iter().fold(usual, |peak, it| peak.max(it.1));
@@ -164,9 +157,12 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
         fill(canvas, "tinted t2", plot, &sent);
         draw_hatching(canvas, plot, &sent);
     }
-    for (class, series) in [("tinted is-plain", &first), ("wasted", &answered), ("solid t1", &in_time)] {
-        fill(canvas, class, plot, series);
+    fill(canvas, "tinted is-plain", plot, &first);
+    if refused != answered {
+        fill(canvas, "solid is-fault", plot, &refused);
     }
+    fill(canvas, "wasted", plot, &answered);
+    fill(canvas, "solid t1", plot, &in_time);
     canvas.path("strand is-fine is-plain", &plot.line_path(&sent));
     let capacities = capacities(canvas, view, episodes);
     if let Some(&(_, capacity)) = capacities.last().filter(|_| has_capacity) {
@@ -181,27 +177,35 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     let (totals, strong) = (&tier.totals, TextStyle::STRONG);
     let harm: &[&str] = match totals[Flow::Error] > totals[Flow::Late] {
         true => &["errors"],
-        false => &["wasted work: answered too late", "answered too late", "too late"],
+        false => &["wasted work: answered too late", "wasted work", "wasted"],
     };
     let repeats = if totals[Flow::Hedge] > totals[Flow::Retry] { "hedges" } else { "retries" };
     let is_behind_cache = view.tiers[..view.bottleneck].last().is_some_and(|it| it.servers[0].cache.is_some());
-    let is_refused = totals[Flow::Refused] + totals[Flow::Shed] > 0
-        && totals[Flow::Late] == 0
-        && episodes.iter().all(|it| it.stopped.is_none());
-    let excess = if is_behind_cache {
-        "cache misses"
-    } else if is_refused {
-        "refused"
-    } else {
-        "unanswered"
-    };
+    let excess = if is_behind_cache { "cache misses" } else { "unanswered" };
     label_band(canvas, plot, &Series::new(), &in_time, strong.class("on-solid t1"), &["answered in time", "in time"]);
     let under_demand = answered.iter().zip(&sent).map(|(one, other)| (one.0, one.1.min(other.1))).collect();
     label_band(canvas, plot, &in_time, &under_demand, strong, harm);
     let under_repeats = answered.iter().zip(&first).map(|(one, other)| (one.0, one.1.max(other.1))).collect();
     label_band(canvas, plot, &under_repeats, &sent, strong.class("halo"), &[repeats]);
-    label_band(canvas, plot, &answered, &first, TextStyle::PLAIN, &[excess]);
+    label_band(canvas, plot, &refused, &first, TextStyle::PLAIN, &[excess]);
+    label_refusals(canvas, plot, &answered, &refused, &sent);
     label_demand(canvas, view, plot, &sent);
+}
+
+/// Returns the y of a series' highest point between two x.
+fn crest(plot: Plot, series: &Series, left: f32, right: f32) -> f32 {
+    let between = series.iter().filter(|(at, _)| (left..=right).contains(&plot.x.at(*at)));
+    plot.y.at(between.fold(0.0, |top, it| it.1.max(top)))
+}
+
+/// Names the band of refusals from above, because it is often too thin to write in.
+fn label_refusals(canvas: &mut SceneCanvas<'_>, plot: Plot, low: &Series, high: &Series, sent: &Series) {
+    let Some((_, &(at, rate))) = low.iter().zip(high).find(|(low, high)| high.1 > 1.1 * low.1) else { return };
+    let band = plot.point(at, rate);
+    let y = (crest(plot, sent, band.x - 45.0, band.x + 45.0) - 3.0).max(plot.y.end + 12.0).min(band.y);
+    canvas.line("strand is-fine is-fault", band, point(band.x, y));
+    let label = Label::new(TextStyle::FAULT.larger(2).class("halo"), &["refused"]);
+    canvas.label(label.at(Anchor::middle(point(band.x, y)).by_bottom()).sliding());
 }
 
 /// Names the line of all calls, at its end.
@@ -216,7 +220,8 @@ fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, s
     let label = Label::new(TextStyle::PLAIN.class("halo"), &[name]);
     let label =
         [0.0, 13.0, -13.0].iter().fold(label, |it, down| it.at(Anchor::start(point(end.x + 5.0, end.y + down))));
-    canvas.label(if view.tiers.len() == 1 { label } else { label.at(Anchor::end(point(plot.x.end, plot.y.end))) });
+    let above = point(end.x, crest(plot, sent, end.x - 60.0, end.x) - 2.0);
+    canvas.label(label.at(Anchor::end(above).by_bottom()));
 }
 
 /// Hatches the area under a series.
@@ -241,7 +246,8 @@ fn label_band(
     style: TextStyle,
     wordings: &[&str],
 ) {
-    for (text, height) in wordings.iter().flat_map(|text| [(text, 26.0), (text, 13.0)]) {
+    let sizes = [(style.larger(3), 36.0), (style, 26.0), (style, 13.0)];
+    for (text, (style, height)) in wordings.iter().flat_map(|text| sizes.map(|size| (text, size))) {
         let width = canvas.text_width(style, text) + 10.0;
         for start in 0..high.len() {
             let left = plot.x.at(high[start].0);

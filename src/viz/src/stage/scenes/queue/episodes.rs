@@ -8,7 +8,7 @@ use sim::{ProcessId, Span, Time};
 
 use super::marks::push;
 use super::{number, timeout_backlog};
-use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, point};
+use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The time without a failure after which a system counts as recovered.
@@ -103,6 +103,15 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, episodes: &[Episode], time: Sca
     }
 }
 
+/// Returns the end of the last episode, if failures outlasted it, and the time at which they stopped, if they have.
+pub(super) fn aftermath(view: &QueueingView, episodes: &[Episode], now: Time) -> Option<(Time, Option<Time>)> {
+    let end = episodes.iter().filter(|it| it.to > it.from).map(|it| it.to).max()?;
+    let outlasts =
+        |(from, to): &&(Time, Time)| *from <= end + view.tiers[0].timeout && *to > end + Span::from_millis(100);
+    let &(_, last) = view.outages.iter().rfind(outlasts)?;
+    Some((end, (now.since(last) >= QUIET).then_some(last)))
+}
+
 /// Measures the time from the end of the last episode until requests stopped failing.
 pub(super) fn draw_recovery(
     canvas: &mut SceneCanvas<'_>,
@@ -112,12 +121,8 @@ pub(super) fn draw_recovery(
     y: f32,
 ) {
     let now = canvas.view.at;
-    let Some(end) = episodes.iter().filter(|it| it.to > it.from).map(|it| it.to).max() else { return };
-    let is_aftermath =
-        |(from, to): &&(Time, Time)| *from <= end + view.tiers[0].timeout && *to > end + Span::from_millis(100);
-    let Some(&(_, last)) = view.outages.iter().rfind(is_aftermath) else { return };
-    let has_recovered = now.since(last) >= QUIET;
-    let until = if has_recovered { last } else { now };
+    let Some((end, recovery)) = aftermath(view, episodes, now) else { return };
+    let (has_recovered, until) = (recovery.is_some(), recovery.unwrap_or(now));
     let (span, left, right, mut d) =
         (format_span(until.since(end)), time.at_time(end), time.at_time(until), String::new());
     push(&mut d, 'M', &[left, y + 4.0, left, y, right, y, right, if has_recovered { y + 4.0 } else { y }]);
@@ -125,14 +130,18 @@ pub(super) fn draw_recovery(
     let label = if has_recovered {
         Label::new(TextStyle::FAULT, &[format!("{span} to recover")])
     } else {
-        Label::new(TextStyle::FAULT, &[format!("still failing {span} later"), "still failing".to_owned()])
+        let long = format!("still failing {span} later");
+        Label::new(TextStyle::FAULT.larger(3), &[&long])
+            .or(Wording::new(TextStyle::FAULT, &long))
+            .or(Wording::new(TextStyle::FAULT, "still failing"))
     };
-    let [middle, start] = [left.midpoint(right), left].map(|x| point(x, y - 9.0));
+    let [middle, start] = [left.midpoint(right), left].map(|x| point(x, y - 10.0));
     canvas.label(
         label
             .sliding()
             .at(Anchor::middle(middle))
             .at(Anchor::start(start))
+            .at(Anchor::end(point(time.end, start.y)))
             .at(Anchor::start(point(right + 5.0, y + 7.0))),
     );
 }

@@ -70,7 +70,8 @@ pub(super) fn margins(view: &QueueingView, detail: Detail) -> (f32, f32) {
     let above = if has_loop && detail == Detail::Full { 31.0 } else { 18.0 };
     let below = match (row_count(view), detail) {
         (1, Detail::Full) if view.tiers.iter().any(|tier| tier.servers[0].cache.is_some()) => 58.0,
-        (1, Detail::Full) => 32.0,
+        (1, Detail::Full) if view.tiers[0].workers > 3 => 32.0,
+        (1, Detail::Full) => 24.0,
         (1, Detail::Brief) => 18.0,
         _ if view.tiers.len() > 1 => 16.0,
         _ => 0.0,
@@ -147,9 +148,8 @@ pub(super) fn columns<'a>(
 fn places(tier: &TierView, is_timed: bool) -> u32 {
     let (limit, nice) = (tier.queue_limit, |count: u32| round_up_to_nice(count.into()) as u32);
     let peak = tier.servers.iter().map(|it| it.peak_queue.min(limit)).max().unwrap_or(0);
-    // A queue that holds only a sliver of the timeout would vanish on that scale.
-    let usual = match timeout_backlog(tier, &tier.servers[0]).filter(|backlog| is_timed && *backlog <= 10 * limit) {
-        Some(backlog) if limit <= SCALE_TIMEOUTS_MAX * backlog => limit.max(SCALE_TIMEOUTS * backlog),
+    let usual = match timeout_backlog(tier, &tier.servers[0]).filter(|backlog| is_timed && backlog / 10 <= limit) {
+        Some(backlog) if limit / SCALE_TIMEOUTS_MAX <= backlog => limit,
         Some(backlog) => SCALE_TIMEOUTS * backlog,
         None => limit.min(if tier.servers.len() == 1 { 20 } else { 5 }),
     };

@@ -60,7 +60,7 @@ impl Marks {
     }
 
     pub(in crate::stage::scenes) fn request(&mut self, at: Point, request: Request) {
-        let shape = if request.is_repeat { push_diamond } else { push_disc };
+        let shape = if request.is_repeat && request.patience > 0 { push_diamond } else { push_disc };
         let (outline, fill) = &mut self.paths[if request.patience == 0 { 2 } else { usize::from(request.is_repeat) }];
         shape(outline, at, self.radius, 1.0);
         if request.patience > 0 {

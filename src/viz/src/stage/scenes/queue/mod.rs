@@ -1,5 +1,6 @@
 //! Requests that pass through tiers of queues and workers, above a chart of the run so far.
 
+mod backlog;
 mod chart;
 mod episodes;
 mod figures;
@@ -13,15 +14,15 @@ mod streams;
 mod tiers;
 mod tube;
 
+use lesson::Control;
 use model::view::scene::queue::{QueueingView, Request, ServerView, TierView};
-use sim::Span;
 
 pub(super) use self::figures::describe;
 use self::layout::{Detail, ROW_HEIGHT_MIN, margins, row_count};
 pub(super) use self::marks::{Marks, explain};
 pub(super) use self::slots::Slots;
 pub(super) use self::streams::draw_bounce;
-pub(super) use self::tube::Tube;
+use self::tube::Tube;
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::Rect;
 
@@ -35,12 +36,14 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     let body = if row_count(view) == 1 {
         let has_many_workers = view.tiers.iter().any(|tier| tier.workers > 3);
         let for_clients = (tiers::CLIENT_PITCH * canvas.view.clients.len() as f32).min(0.55 * room);
-        (room * if has_many_workers { 0.32 } else { 0.18 }).clamp(32.0, 88.0).max(for_clients)
+        (room * if has_many_workers { 0.32 } else { 0.1 }).clamp(32.0, 88.0).max(for_clients)
     } else if rows * ROW_HEIGHT_MIN <= room {
         (rows * (0.56 * room / rows).clamp(24.0, 70.0)).min(room)
     } else {
         0.6 * room
     };
+    // The streams stand for the messages, unless the reader can pick one to drop.
+    canvas.arrangement.is_trace = !canvas.state.lab().controls.contains(&Control::Network);
     let has_chart = room - body >= CHART_HEIGHT_MIN;
     let bottom = if has_chart { top + above + body + below } else { whole.bottom };
     tiers::draw(canvas, view, Rect { top, bottom, ..whole }, Detail::Full);
@@ -62,16 +65,18 @@ fn percent(part: u32, whole: u32) -> String {
     format!("{}%", (100 * u64::from(part) + u64::from(whole / 2)) / u64::from(whole.max(1)))
 }
 
+/// Returns a server's share of its tier's calls. The tier's own rate is rounded separately, so it isn't the whole.
+fn traffic_share(tier: &TierView, server: &ServerView) -> String {
+    percent(server.rates.sent(), tier.servers.iter().map(|it| it.rates.sent()).sum())
+}
+
 fn abandoned_count(requests: &[Request]) -> u32 {
     requests.iter().filter(|it| it.patience == 0).count() as u32
 }
 
 /// Returns the number of requests that a server can work through within its callers' timeout.
 fn timeout_backlog(tier: &TierView, server: &ServerView) -> Option<u32> {
-    u32::try_from(u64::from(server.capacity?) * tier.timeout.0 / 1_000_000).ok().filter(|count| *count > 0)
-}
-
-/// Returns the time that a server needs for some requests.
-fn work_time(server: &ServerView, requests: u32) -> Option<Span> {
-    (u64::from(requests) * 1_000_000).checked_div(server.capacity?.into()).map(Span)
+    u32::try_from(u64::from(server.capacity?).saturating_mul(tier.timeout.0) / 1_000_000)
+        .ok()
+        .filter(|count| *count > 0)
 }

@@ -123,7 +123,7 @@ pub(super) fn draw_retry_loop(canvas: &mut SceneCanvas<'_>, tier: &TierView, fro
     if let Some(tokens) = tier.tokens {
         draw_tokens(canvas, point(to.x + 18.0, y), tokens);
     }
-    let (short, denied) = (format!("{} retries/s", number(rate)), tier.totals[Flow::RetryDenied]);
+    let denied = tier.totals[Flow::RetryDenied];
     let (style, wordings) = match tier.tokens {
         Some(_) if denied > 0 => {
             let (allowed, denied) = (number(tier.totals[Flow::Retry]), number(denied));
@@ -134,8 +134,8 @@ pub(super) fn draw_retry_loop(canvas: &mut SceneCanvas<'_>, tier: &TierView, fro
             let tokens = count_with_noun(left.into(), "token");
             (TextStyle::MUTED, [format!("retry budget: {tokens}"), tokens])
         }
-        None if rate > 0 => (TextStyle::STRONG, [format!("failures come back as {short}"), short]),
-        None => (TextStyle::MUTED, ["failures are retried".to_owned(), short]),
+        None if rate > 0 => (TextStyle::STRONG, ["failures come back as retries", "retries"].map(str::to_owned)),
+        None => (TextStyle::MUTED, ["failures are retried", "retries"].map(str::to_owned)),
     };
     let label = Label::new(style, &wordings).at(Anchor::start(point(to.x + 6.0, y - 7.0)).by_bottom());
     canvas.label(label.sliding().priority(Priority::High));

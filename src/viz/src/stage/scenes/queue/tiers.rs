@@ -25,7 +25,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
     let body = Rect { top: area.top + above, bottom: area.bottom - below, ..area };
     let (columns, is_lane) = (columns(canvas, view, body, detail), row_count(view) == 1);
     canvas.arrangement.has_streams = true;
-    explain_marks(canvas, view);
+    explain_marks(canvas, view, &columns[view.bottleneck]);
     let mut callers =
         draw_clients(canvas, view, body.inflate(0.0, below.min(if detail == Detail::Brief { 12.0 } else { 1.0 })));
     for (index, column) in columns.iter().enumerate() {
@@ -84,8 +84,8 @@ fn width_per_call(column: &Column<'_>) -> f32 {
     column.stations.first().map_or(0.0, |it| it.room.height().min(28.0)) / rates.fold(1.0, f32::max)
 }
 
-fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
-    explain(canvas, Request { patience: 55, ..Request::FRESH }, "request, with its time left");
+fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: &Column<'_>) {
+    explain(canvas, Request { patience: 55, ..Request::FRESH }, "request and time left");
     for tier in &view.tiers {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
             explain(canvas, Request::ABANDONED, "abandoned");
@@ -95,6 +95,9 @@ fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
                 explain(canvas, Request::REPEAT, word);
             }
         }
+    }
+    if let Some(tube) = bottleneck.stations.first().and_then(|it| it.tube).filter(|tube| tube.per_mark > 1) {
+        explain(canvas, Request::FRESH, &format!("= {} in the queue", number(tube.per_mark)));
     }
 }
 

@@ -16,7 +16,7 @@ const ROWS_MAX: u32 = 4;
 const TAIL: f32 = 7.0;
 
 #[derive(Clone, Copy)]
-pub(in crate::stage::scenes) struct Tube {
+pub(super) struct Tube {
     pub bounds: Rect,
     /// The number of requests that a mark stands for.
     pub per_mark: u32,
@@ -30,12 +30,14 @@ pub(in crate::stage::scenes) struct Tube {
 
 impl Tube {
     /// Lays out a queue of up to `limit` requests, on a scale at which `room` holds at least `places`.
-    pub(in crate::stage::scenes) fn new(room: Rect, places: u32, limit: u32) -> Self {
+    pub(super) fn new(room: Rect, places: u32, limit: u32) -> Self {
         let head = room.right - (room.height() / 2.0).min(14.0) - 1.0;
         let (length, places) = ((head - room.left - TAIL).max(PITCH_MIN), places.max(1));
         let columns = (length / PITCH_MIN) as u32;
         let rows_max = (((room.height() - 4.0) / PITCH_MIN) as u32).clamp(1, ROWS_MAX);
-        let per_mark = round_up_to_nice(places.div_ceil(columns * rows_max).into()).max(1) as u32;
+        // Marks that stand for several requests are only a gauge, so one row of them is enough.
+        let per_mark =
+            if places <= columns * rows_max { 1 } else { round_up_to_nice(places.div_ceil(columns).into()) as u32 };
         let rows = places.div_ceil(per_mark * columns);
         let height = room.height().min(rows as f32 * PITCH_MAX + 11.0);
         let pitch =
@@ -46,18 +48,18 @@ impl Tube {
     }
 
     /// Returns the x that a queue of some length reaches back to.
-    pub(in crate::stage::scenes) fn reach(&self, requests: u32) -> f32 {
+    pub(super) fn reach(&self, requests: u32) -> f32 {
         self.head - self.pitch.x * requests as f32 / (self.per_mark * self.rows) as f32
     }
 
     /// Returns the centre of the nth mark from the head.
-    pub(in crate::stage::scenes) fn place(&self, nth: u32) -> Point {
+    pub(super) fn place(&self, nth: u32) -> Point {
         let (column, row) = ((nth / self.rows) as f32 + 0.5, (nth % self.rows) as f32 + 0.5);
         point(self.head - self.pitch.x * column, self.bounds.bottom - 2.0 - self.pitch.y * row)
     }
 
     /// Draws it with its requests, the next to be served first.
-    pub(in crate::stage::scenes) fn draw(&self, canvas: &mut SceneCanvas<'_>, queue: &[Request]) {
+    pub(super) fn draw(&self, canvas: &mut SceneCanvas<'_>, queue: &[Request]) {
         self.draw_walls(canvas);
         let mut marks = Marks::new(self.pitch.x.min(self.pitch.y) * 0.39);
         for (nth, group) in (0..).zip(queue.chunks(self.per_mark as usize)) {

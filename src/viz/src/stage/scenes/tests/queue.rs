@@ -88,11 +88,11 @@ fn an_answer_after_the_response_deadline_is_late() {
 #[test]
 fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
     let cases: [(&str, &[&str]); 6] = [
-        ("queue-of-a-thousand", &["rush", "wasted work", "the queue reached", "7.6 s to recover"]),
-        ("queue-of-fifty", &["rush", "refused at once", "|84%|"]),
-        ("sinkhole", &["looks idle", "fails instantly", "|21%|"]),
-        ("a-short-stall", &["3 s pause", "still failing", "retries/s", "|570/s|"]),
-        ("with-a-budget", &["20 allowed", "stale requests", "|841|"]),
+        ("queue-of-a-thousand", &["rush", "wasted work", "7.6 s to recover"]),
+        ("queue-of-fifty", &["rush", "refused at once", "|refused|", "|84%|"]),
+        ("sinkhole", &["looks idle", "lost its data", "fails instantly", "|21%|"]),
+        ("a-short-stall", &["3 s pause", "still failing", "come back as retries", "wasted work", "|570|"]),
+        ("with-a-budget", &["20 allowed", "stale requests", "shedding clears", "|841|"]),
         ("a-cold-cache", &["S restarts", "too late to be cached", "|216|"]),
     ];
     for (id, phrases) in cases {
@@ -104,6 +104,31 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
     }
     assert_says(&solved_challenge_lab("one-slow-machine"), 25_000, &["hedged", "10× slower", "p99 now"]);
     assert_says(&solved_challenge_lab("bring-it-back"), 20_000, &["restart empties the queue", "no more retries"]);
+}
+
+#[test]
+fn a_lab_charts_its_queue_throughout_or_never() {
+    for (id, has_chart) in
+        [("a-short-stall", false), ("queue-of-fifty", false), ("queue-of-a-thousand", true), ("bring-it-back", true)]
+    {
+        let state = lab(id, &[]);
+        assert_eq!([0, 6_000, 30_000].map(|at| words(&state, at).contains("queue|length")), [has_chart; 3], "{id}");
+    }
+    assert_says(&lab("smallest-push", &[]), 20_000, &["s to drain"]);
+}
+
+#[test]
+fn an_abandoned_answer_that_misses_the_deadline_leaves_other_answers_in_time() {
+    let settings = [
+        ("load.client.deadline", "1s"),
+        ("load.client.calls.retries", "1"),
+        ("load.client.calls.backoff", "5s"),
+        ("load.rules.take_every_answer", "true"),
+    ];
+    let [strict, lax] =
+        [3, 4].map(|count| view_at(&lab("one-slow-machine", &settings[..count]), 4_000).tiers[0].totals);
+    assert!(strict[Flow::Late] > 0);
+    assert!(lax[Flow::InTime] >= strict[Flow::InTime], "{lax:?}, {strict:?}");
 }
 
 #[test]
