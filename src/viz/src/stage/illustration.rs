@@ -3,9 +3,11 @@
 
 use core::cell::Cell;
 
+use lesson::lab::{Drawing, Holdings};
 use maud::{Markup, PreEscaped, html};
 use model::View;
 use model::view::{ClientView, NodeView};
+use reactive_graph::prelude::*;
 
 use crate::canvas::line_path;
 use crate::dom::number::Coord;
@@ -65,10 +67,17 @@ pub(crate) fn draw_legend_symbol(symbol: &Markup) -> Markup {
 
 /// Draws the scene beside the playground's map. It isn't interactive: the map has the buttons and the links.
 pub(crate) fn draw_beside_map(state: &LabState) -> Markup {
-    let frame = Viewport::NARROW.with_layout(Layout::Illustrated, 320, 280);
+    // Under load the map shows little, so the queues get as much room.
+    let is_main = state.lesson_text.stake.holdings == Some(Holdings::Scene(Drawing::Queue));
+    let (usual, width, height) = match is_main {
+        true if state.viewport.get().is_narrow() => (Viewport::NARROW, 354, 230),
+        true => (Viewport::WIDE, 560, 300),
+        false => (Viewport::NARROW, 320, 280),
+    };
+    let frame = usual.with_layout(Layout::Illustrated, width, height);
     html! {
         @if let Some(illustration) = ILLUSTRATE.get().and_then(|illustrate| illustrate(state, frame)) {
-            svg.table-svg.is-scene viewBox="0 0 320 280" width="320" height="280" translate="no" aria-hidden="true" {
+            svg.table-svg.is-scene.is-main[is_main] viewBox={ "0 0 " (width) " " (height) } width=(width) height=(height) translate="no" aria-hidden="true" {
                 @for route in illustration.arrangement.routes.iter().filter(|_| !illustration.arrangement.has_streams) {
                     path.link d=(line_path(route.from, route.to)) {}
                 }

@@ -29,7 +29,7 @@ pub(super) type Series = Vec<(f32, f32)>;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect) {
     let left = room.left + canvas.desktop_or_phone(62.0, 56.0);
-    let mut area = Rect { left, top: room.top + 16.0, right: room.right - 1.0, bottom: room.bottom - 17.0 };
+    let mut area = Rect { left, top: room.top + 16.0, right: room.right - 13.0, bottom: room.bottom - 17.0 };
     let (time, episodes) = (Scale::until(axis_end(canvas), area.left, area.right), episodes::find(canvas, view));
     episodes::draw(canvas, &episodes, time, area);
     canvas.draw_seconds_axis(time, area.bottom);
@@ -126,6 +126,10 @@ fn capacities(canvas: &SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode
     moments.into_iter().map(capacity).collect()
 }
 
+fn lower(one: &Series, other: &Series) -> Series {
+    one.iter().zip(other).map(|(one, other)| (one.0, one.1.min(other.1))).collect()
+}
+
 /// Puts a band on top of a series, as far as it fits under a ceiling.
 fn stack(base: &Series, band: &Series, ceiling: &Series) -> Series {
     base.iter()
@@ -163,6 +167,13 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     }
     fill(canvas, "wasted", plot, &answered);
     fill(canvas, "solid t1", plot, &in_time);
+    if tier.totals[Flow::Retry] > 0 {
+        // Retries that fit into the headroom would be hidden under the answers.
+        let is_hidden = |nth: usize| in_time[nth].1 > first[nth].1;
+        let top = (0..sent.len()).map(|nth| if is_hidden(nth) { sent[nth] } else { first[nth] });
+        let outline: Series = top.chain(first.iter().rev().copied()).collect();
+        canvas.path("tinted t2", &plot.line_path(&outline));
+    }
     canvas.path("strand is-fine is-plain", &plot.line_path(&sent));
     let capacities = capacities(canvas, view, episodes);
     if let Some(&(_, capacity)) = capacities.last().filter(|_| has_capacity) {
@@ -182,10 +193,23 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     let repeats = if totals[Flow::Hedge] > totals[Flow::Retry] { "hedges" } else { "retries" };
     let is_behind_cache = view.tiers[..view.bottleneck].last().is_some_and(|it| it.servers[0].cache.is_some());
     let excess = if is_behind_cache { "cache misses" } else { "unanswered" };
-    label_band(canvas, plot, &Series::new(), &in_time, strong.class("on-solid t1"), &["answered in time", "in time"]);
-    let under_demand = answered.iter().zip(&sent).map(|(one, other)| (one.0, one.1.min(other.1))).collect();
+    let under_first = lower(&in_time, &first);
+    label_band(
+        canvas,
+        plot,
+        &Series::new(),
+        &under_first,
+        strong.class("on-solid t1"),
+        &["answered in time", "in time"],
+    );
+    let under_demand = lower(&answered, &sent);
     label_band(canvas, plot, &in_time, &under_demand, strong, harm);
-    let under_repeats = answered.iter().zip(&first).map(|(one, other)| (one.0, one.1.max(other.1))).collect();
+    let under_repeats = answered
+        .iter()
+        .zip(&first)
+        .zip(&in_time)
+        .map(|((all, first), good)| (all.0, if good.1 > first.1 { first.1 } else { all.1.max(first.1) }))
+        .collect();
     label_band(canvas, plot, &under_repeats, &sent, strong.class("halo"), &[repeats]);
     label_band(canvas, plot, &refused, &first, TextStyle::PLAIN, &[excess]);
     label_refusals(canvas, plot, &answered, &refused, &sent);

@@ -1,4 +1,4 @@
-//! The events that a chart names: pauses, crashes, rushes and changed settings, and the recovery after them.
+//! The events that a chart names: pauses, crashes, cuts, rushes and changed settings, and the recovery after them.
 
 use model::headline::format_span;
 use model::view::Status;
@@ -65,6 +65,10 @@ pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode
             all.push(Episode { from: span.from, to, stopped: Some(node.id), wordings: [long, short.to_owned()] });
         }
     }
+    for cut in snapshot.overview.cuts.iter().filter(|cut| cut.from <= now) {
+        let to = cut.to.map_or(now, |to| to.min(now));
+        all.push(Episode { from: cut.from, to, stopped: None, wordings: ["network cut", "cut"].map(str::to_owned) });
+    }
     all
 }
 
@@ -95,6 +99,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, episodes: &[Episode], time: Sca
                 label = label.at(Anchor::end(point(right - 7.0, y)));
             } else if episode.to > episode.from && episodes.iter().filter(is_near).count() == 1 {
                 label = label.at(Anchor::middle(point(left.midpoint(right), y)));
+            }
+            if canvas.is_narrow && episodes.len() > 2 && episode.stopped.is_some() {
+                label = label.max_width(60.0);
             }
             label = label.at(Anchor::start(point(left, y)));
             let inside = Anchor::start(point(right + 6.0, area.centre().y));
@@ -136,12 +143,10 @@ pub(super) fn draw_recovery(
             .or(Wording::new(TextStyle::FAULT, "still failing"))
     };
     let [middle, start] = [left.midpoint(right), left].map(|x| point(x, y - 10.0));
-    canvas.label(
-        label
-            .sliding()
-            .at(Anchor::middle(middle))
-            .at(Anchor::start(start))
-            .at(Anchor::end(point(time.end, start.y)))
-            .at(Anchor::start(point(right + 5.0, y + 7.0))),
-    );
+    let label = label.sliding().at(Anchor::middle(middle)).at(Anchor::start(start));
+    canvas.label(if has_recovered {
+        label.at(Anchor::start(point(right + 5.0, y + 7.0)))
+    } else {
+        label.at(Anchor::end(point(right + 50.0, start.y)))
+    });
 }

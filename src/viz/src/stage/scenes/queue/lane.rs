@@ -25,12 +25,7 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &
         }
         let has_line_to_itself = station.server.rates[Flow::Refused] + tier.totals[Flow::Shed] == 0;
         let priority = if detail == Detail::Full && has_line_to_itself { Priority::Required } else { Priority::High };
-        canvas.label(
-            queue_label(tier, station, tube)
-                .at(Anchor::end(point(canvas.width, y + 2.0)))
-                .at(Anchor::start(point(0.0, y)))
-                .priority(priority),
-        );
+        canvas.label(queue_label(tier, station, tube).at(Anchor::end(point(canvas.width, y + 3.0))).priority(priority));
         if tier.is_lifo {
             draw_queue_jump(canvas, station, tube);
         }
@@ -69,6 +64,7 @@ fn queue_label(tier: &TierView, station: &Station<'_>, tube: &Tube) -> Label {
         .or(short.clone())
         .at(anchor)
         .at(Anchor::end(point(tube.bounds.right - 20.0, y)))
+        .at(Anchor::end(point(tube.bounds.right + 10.0, y)))
         .at(Anchor::start(point(tube.bounds.left, y)))
         .sliding()
         .key(1)

@@ -34,7 +34,9 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column
         if server.rates[Flow::Refused] > 0 {
             draw_bounce(canvas, point(entrance.x - 2.0, entrance.y), point(entrance.x - 36.0, entrance.y + 11.0));
         }
-        if prefers_idle && tier.rates[Flow::Hedge] == 0 {
+        if canvas.server_status(server.id) == Status::Down {
+            label_lost_calls(canvas, station);
+        } else if prefers_idle && tier.rates[Flow::Hedge] == 0 {
             label_in_flight(canvas, station);
         }
     }
@@ -42,9 +44,7 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column
     let y = area.top - 8.0;
     let heading = Label::new(TextStyle::MUTED, &["share of the traffic", "share"]);
     canvas.label(heading.at(Anchor::start(point(left, y))).priority(Priority::High));
-    if let Some(tube) =
-        column.stations[0].tube.filter(|tube| tube.per_mark > 1 && view.bottleneck + 1 < view.tiers.len())
-    {
+    if let Some(tube) = column.stations[0].tube.filter(|tube| tube.per_mark > 1) {
         let label = Label::new(TextStyle::FAINT, &[format!("1 mark = {}", number(tube.per_mark))]);
         canvas.label(label.at(Anchor::end(point(area.right, y))).priority(Priority::High));
     }
@@ -83,6 +83,14 @@ fn note(status: Status, server: &ServerView, prefers_idle: bool) -> Label {
             Label::new(TextStyle::FAINT, &[server.percent_busy.map(|it| format!("{it}% busy")).unwrap_or_default()])
         }
     }
+}
+
+/// Says what becomes of calls to a crashed server, which count as failures only once they time out.
+fn label_lost_calls(canvas: &mut SceneCanvas<'_>, station: &Station<'_>) {
+    let Some(tube) = station.tube.filter(|_| station.server.rates.sent() > 0) else { return };
+    let inside = Rect { right: tube.reach(0), ..tube.bounds };
+    let label = Label::new(TextStyle::FAULT, &["calls will time out", "no answer", "lost"]);
+    canvas.label(label.at(Anchor::middle(inside.centre())).within(inside));
 }
 
 /// Writes the number of requests that a server holds, in the free part of its tube.

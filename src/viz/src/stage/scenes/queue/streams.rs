@@ -145,12 +145,12 @@ fn draw_tokens(canvas: &mut SceneCanvas<'_>, at: Point, (left, most): (u32, u32)
     let (places, mut d) = (most.clamp(1, TOKENS_MAX), String::new());
     canvas.rect(
         "hollow is-plain",
-        point(at.x, at.y - 5.5),
-        point(at.x + TOKEN_PITCH * places as f32 + 4.0, at.y + 5.5),
+        point(at.x, at.y - 4.0),
+        point(at.x + TOKEN_PITCH * places as f32 + 4.0, at.y + 6.0),
     );
     for nth in 0..(left * places).div_ceil(most.max(1)) {
-        push(&mut d, 'M', &[at.x + 2.0 + TOKEN_PITCH * (nth as f32 + 0.5), at.y - 3.5]);
-        d.push_str("v7");
+        push(&mut d, 'M', &[at.x + 2.0 + TOKEN_PITCH * (nth as f32 + 0.5), at.y - 2.0]);
+        d.push_str("v6");
     }
     canvas.path("stop t2", &d);
 }

@@ -7,11 +7,11 @@ use sim::ProcessId;
 use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count};
 use super::marks::explain;
 use super::streams::{Channel, draw_retry_loop};
-use super::{abandoned_count, lane, number, rows};
+use super::{Tube, abandoned_count, lane, number, rows};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::stage::layout::{ProcessArea, Route};
 use crate::stage::scenes::machines::{NameWidths, Tone};
-use crate::stage::scenes::scene_canvas::SceneCanvas;
+use crate::stage::scenes::scene_canvas::{CROSS_PATH, SceneCanvas};
 
 pub(super) const CLIENT_PITCH: f32 = 26.0;
 /// The most callers whose links to a tier are drawn.
@@ -85,10 +85,13 @@ fn width_per_call(column: &Column<'_>) -> f32 {
 }
 
 fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: &Column<'_>) {
-    explain(canvas, Request { patience: 55, ..Request::FRESH }, "request and time left");
+    explain(canvas, Request { patience: 55, ..Request::FRESH }, "request, with its time left");
     for tier in &view.tiers {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
             explain(canvas, Request::ABANDONED, "abandoned");
+        }
+        if tier.totals[Flow::Error] > 0 {
+            canvas.add_to_key(maud::html! { path.cross d=(CROSS_PATH) {} }, "error");
         }
         for (flow, word) in [(Flow::Retry, "retry"), (Flow::Hedge, "hedge")] {
             if tier.totals[flow] > 0 {
@@ -96,7 +99,7 @@ fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: 
             }
         }
     }
-    if let Some(tube) = bottleneck.stations.first().and_then(|it| it.tube).filter(|tube| tube.per_mark > 1) {
+    if let [Station { tube: Some(tube @ Tube { per_mark: 2.., .. }), .. }] = &bottleneck.stations[..] {
         explain(canvas, Request::FRESH, &format!("= {} in the queue", number(tube.per_mark)));
     }
 }

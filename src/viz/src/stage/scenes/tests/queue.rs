@@ -132,6 +132,48 @@ fn an_abandoned_answer_that_misses_the_deadline_leaves_other_answers_in_time() {
 }
 
 #[test]
+fn failures_during_a_cut_are_not_blamed_on_a_pause() {
+    let state = lab("a-short-stall", &[]);
+    state.seek(ms(1_000));
+    assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
+    let said = words(&state, 20_000);
+    assert!(said.contains("network cut") && !said.contains("still failing"), "{said}");
+}
+
+#[test]
+fn solved_challenges_keep_their_story_on_a_phone() {
+    let mut sheet = String::new();
+    for (id, at, phrase) in [
+        ("one-slow-machine", 25_000, "hedg"),
+        ("bring-it-back", 20_000, "restart"),
+        ("smallest-push", 36_000, "to drain"),
+    ] {
+        let state = solved_challenge_lab(id);
+        state.seek(ms(at));
+        for (usual, width, height) in [(Viewport::WIDE, 600, 340), (Viewport::NARROW, 354, 300)] {
+            let markup = draw_scene(&state, usual.with_layout(Layout::Illustrated, width, height)).unwrap().markup;
+            sheet += &format!("<svg width={width} height={height}>{markup}</svg>");
+            #[cfg(feature = "ssr")]
+            crate::ssr::layout_test::save_sheet("solved-queues", &sheet);
+            assert!(markup.contains(phrase), "{id}, {width} wide");
+        }
+    }
+}
+
+#[test]
+fn retries_that_fit_into_the_headroom_are_drawn_over_the_answers() {
+    let state = lab(
+        "a-short-stall",
+        &[("load.client.rate", "200"), ("load.client.calls.backoff", "30s"), ("load.client.calls.jitter", "true")],
+    );
+    state.seek(ms(45_000));
+    let markup = draw_scene(&state, DESK).unwrap().markup;
+    #[cfg(feature = "ssr")]
+    crate::ssr::layout_test::save_sheet("jitter", &format!("<svg width=588 height=380>{markup}</svg>"));
+    assert!(markup.rfind("tinted t2") > markup.rfind("\"solid t1") && markup.contains(">retries<"));
+}
+
+#[test]
 fn capacity_counts_only_the_running_machines() {
     let (state, [one, other]) = (system(1, &[2], "n"), [0, 1].map(ProcessId));
     for (at, action, phrases) in [
@@ -143,6 +185,7 @@ fn capacity_counts_only_the_running_machines() {
         assert!(state.apply_action(action));
         assert_says(&state, at, &phrases);
     }
+    assert_says(&state, 2_900, &["calls will time out"]);
     assert_says(&state, 1_500, &["capacity|400/s", "|50%|"]);
 }
 
