@@ -7,11 +7,11 @@ use sim::ProcessId;
 use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count};
 use super::marks::explain;
 use super::streams::{Channel, draw_retry_loop};
-use super::{abandoned_count, lane, number, rows};
+use super::{Tube, abandoned_count, lane, number, rows};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::stage::layout::{ProcessArea, Route};
 use crate::stage::scenes::machines::{NameWidths, Tone};
-use crate::stage::scenes::scene_canvas::SceneCanvas;
+use crate::stage::scenes::scene_canvas::{CROSS_PATH, SceneCanvas};
 
 pub(super) const CLIENT_PITCH: f32 = 26.0;
 /// The most callers whose links to a tier are drawn.
@@ -25,7 +25,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
     let body = Rect { top: area.top + above, bottom: area.bottom - below, ..area };
     let (columns, is_lane) = (columns(canvas, view, body, detail), row_count(view) == 1);
     canvas.arrangement.has_streams = true;
-    explain_marks(canvas, view);
+    explain_marks(canvas, view, &columns[view.bottleneck]);
     let mut callers =
         draw_clients(canvas, view, body.inflate(0.0, below.min(if detail == Detail::Brief { 12.0 } else { 1.0 })));
     for (index, column) in columns.iter().enumerate() {
@@ -84,17 +84,23 @@ fn width_per_call(column: &Column<'_>) -> f32 {
     column.stations.first().map_or(0.0, |it| it.room.height().min(28.0)) / rates.fold(1.0, f32::max)
 }
 
-fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
+fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: &Column<'_>) {
     explain(canvas, Request { patience: 55, ..Request::FRESH }, "request, with its time left");
     for tier in &view.tiers {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
             explain(canvas, Request::ABANDONED, "abandoned");
+        }
+        if tier.totals[Flow::Error] > 0 {
+            canvas.add_to_key(maud::html! { path.cross d=(CROSS_PATH) {} }, "error");
         }
         for (flow, word) in [(Flow::Retry, "retry"), (Flow::Hedge, "hedge")] {
             if tier.totals[flow] > 0 {
                 explain(canvas, Request::REPEAT, word);
             }
         }
+    }
+    if let [Station { tube: Some(tube @ Tube { per_mark: 2.., .. }), .. }] = &bottleneck.stations[..] {
+        explain(canvas, Request::FRESH, &format!("= {} in the queue", number(tube.per_mark)));
     }
 }
 

@@ -88,11 +88,11 @@ fn an_answer_after_the_response_deadline_is_late() {
 #[test]
 fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
     let cases: [(&str, &[&str]); 6] = [
-        ("queue-of-a-thousand", &["rush", "wasted work", "the queue reached", "7.6 s to recover"]),
-        ("queue-of-fifty", &["rush", "refused at once", "|84%|"]),
-        ("sinkhole", &["looks idle", "fails instantly", "|21%|"]),
-        ("a-short-stall", &["3 s pause", "still failing", "retries/s", "|570/s|"]),
-        ("with-a-budget", &["20 allowed", "stale requests", "|841|"]),
+        ("queue-of-a-thousand", &["rush", "wasted work", "7.6 s to recover"]),
+        ("queue-of-fifty", &["rush", "refused at once", "|refused|", "|84%|"]),
+        ("sinkhole", &["looks idle", "lost its data", "fails instantly", "|21%|"]),
+        ("a-short-stall", &["3 s pause", "still failing", "come back as retries", "wasted work", "|570|"]),
+        ("with-a-budget", &["20 allowed", "stale requests", "shedding clears", "|841|"]),
         ("a-cold-cache", &["S restarts", "too late to be cached", "|216|"]),
     ];
     for (id, phrases) in cases {
@@ -107,6 +107,73 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
 }
 
 #[test]
+fn a_lab_charts_its_queue_throughout_or_never() {
+    for (id, has_chart) in
+        [("a-short-stall", false), ("queue-of-fifty", false), ("queue-of-a-thousand", true), ("bring-it-back", true)]
+    {
+        let state = lab(id, &[]);
+        assert_eq!([0, 6_000, 30_000].map(|at| words(&state, at).contains("queue|length")), [has_chart; 3], "{id}");
+    }
+    assert_says(&lab("smallest-push", &[]), 20_000, &["s to drain"]);
+}
+
+#[test]
+fn an_abandoned_answer_that_misses_the_deadline_leaves_other_answers_in_time() {
+    let settings = [
+        ("load.client.deadline", "1s"),
+        ("load.client.calls.retries", "1"),
+        ("load.client.calls.backoff", "5s"),
+        ("load.rules.take_every_answer", "true"),
+    ];
+    let [strict, lax] =
+        [3, 4].map(|count| view_at(&lab("one-slow-machine", &settings[..count]), 4_000).tiers[0].totals);
+    assert!(strict[Flow::Late] > 0);
+    assert!(lax[Flow::InTime] >= strict[Flow::InTime], "{lax:?}, {strict:?}");
+}
+
+#[test]
+fn failures_during_a_cut_are_not_blamed_on_a_pause() {
+    let state = lab("a-short-stall", &[]);
+    state.seek(ms(1_000));
+    assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
+    let said = words(&state, 20_000);
+    assert!(said.contains("network cut") && !said.contains("still failing"), "{said}");
+}
+
+#[test]
+fn solved_challenges_keep_their_story_on_a_phone() {
+    let mut sheet = String::new();
+    for (id, at, phrase) in [
+        ("one-slow-machine", 25_000, "hedg"),
+        ("bring-it-back", 20_000, "restart"),
+        ("smallest-push", 36_000, "to drain"),
+    ] {
+        let state = solved_challenge_lab(id);
+        state.seek(ms(at));
+        for (usual, width, height) in [(Viewport::WIDE, 600, 340), (Viewport::NARROW, 354, 300)] {
+            let markup = draw_scene(&state, usual.with_layout(Layout::Illustrated, width, height)).unwrap().markup;
+            sheet += &format!("<svg width={width} height={height}>{markup}</svg>");
+            #[cfg(feature = "ssr")]
+            crate::ssr::layout_test::save_sheet("solved-queues", &sheet);
+            assert!(markup.contains(phrase), "{id}, {width} wide");
+        }
+    }
+}
+
+#[test]
+fn retries_that_fit_into_the_headroom_are_drawn_over_the_answers() {
+    let state = lab(
+        "a-short-stall",
+        &[("load.client.rate", "200"), ("load.client.calls.backoff", "30s"), ("load.client.calls.jitter", "true")],
+    );
+    state.seek(ms(45_000));
+    let markup = draw_scene(&state, DESK).unwrap().markup;
+    #[cfg(feature = "ssr")]
+    crate::ssr::layout_test::save_sheet("jitter", &format!("<svg width=588 height=380>{markup}</svg>"));
+    assert!(markup.rfind("tinted t2") > markup.rfind("\"solid t1") && markup.contains(">retries<"));
+}
+
+#[test]
 fn capacity_counts_only_the_running_machines() {
     let (state, [one, other]) = (system(1, &[2], "n"), [0, 1].map(ProcessId));
     for (at, action, phrases) in [
@@ -118,6 +185,7 @@ fn capacity_counts_only_the_running_machines() {
         assert!(state.apply_action(action));
         assert_says(&state, at, &phrases);
     }
+    assert_says(&state, 2_900, &["calls will time out"]);
     assert_says(&state, 1_500, &["capacity|400/s", "|50%|"]);
 }
 
