@@ -12,10 +12,11 @@ use crate::{ServiceTime, Tier, Workload};
 #[derive(Clone, Debug)]
 pub(crate) struct PageLog {
     pub slow_from: Span,
-    /// The unfinished pages, by number.
+    /// The unfinished pages, by number. There is one for each of the client's open requests.
     pub open: VecDeque<PageRecord>,
     /// The pages that finished last, oldest first.
     pub recent: VecDeque<PageRecord>,
+    /// The calls of the finished pages.
     pub calls: SpeedCounts,
     pub pages: SpeedCounts,
 }
@@ -26,6 +27,7 @@ pub(crate) struct PageRecord {
     pub started: Time,
     pub ended: Option<Time>,
     pub speed: Speed,
+    settled_calls: u32,
     /// The settled calls that weren't simply fast, each with its index.
     pub exceptions: Vec<(usize, Speed)>,
 }
@@ -44,7 +46,14 @@ impl PageLog {
         for event in client.request_events() {
             if let RequestEvent::Started(number) = *event {
                 let (speed, exceptions) = (Speed::Unanswered, Vec::new());
-                self.open.push_back(PageRecord { number, started: at, ended: None, speed, exceptions });
+                self.open.push_back(PageRecord {
+                    number,
+                    started: at,
+                    ended: None,
+                    speed,
+                    settled_calls: 0,
+                    exceptions,
+                });
             }
         }
         for event in &client.outgoing_calls.events {
@@ -80,7 +89,7 @@ impl PageLog {
             Settlement::AnsweredAfterHedge => Speed::Hedged,
             Settlement::AnsweredAfterRetry => Speed::Retried,
         };
-        count(&mut self.calls, speed);
+        page.settled_calls += 1;
         if speed != Speed::Fast {
             page.exceptions.push((nth, speed));
         }
@@ -94,6 +103,10 @@ impl PageLog {
             (false, false) => Speed::Fast,
         };
         count(&mut self.pages, speed);
+        self.calls.total += page.settled_calls - page.exceptions.len() as u32;
+        for (_, speed) in &page.exceptions {
+            count(&mut self.calls, *speed);
+        }
         if self.recent.len() == PagesView::RECENT_MAX {
             self.recent.pop_front();
         }

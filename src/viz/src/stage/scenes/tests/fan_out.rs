@@ -26,7 +26,7 @@ fn count(view: &PagesView, speed: Speed) -> usize {
 fn a_page_is_slow_if_any_of_its_calls_is() {
     for calls in [1, 10, 100] {
         let state = lab("one-slow-call", &[("load.client.calls.fan_out", &calls.to_string())]);
-        assert!(!words(&state, 0).contains("slow"));
+        assert!(!words(&state, 0).contains("slow") && !words(&state, 0).contains("pages"));
         assert_legible(&state, &["a dot for each call"]);
         let (early, view) = (pages(&state, 3_000), pages(&state, 20_000));
         assert_legible(&state, &["One page"]);
@@ -41,10 +41,7 @@ fn a_page_is_slow_if_any_of_its_calls_is() {
         let second = model::chart::LatencyHistogram::bucket_index(sim::Span::from_secs(1));
         assert_eq!(view.pages.total, buckets().map(|bucket| bucket.1).sum::<u32>());
         assert_eq!(view.pages.slow, buckets().filter(|bucket| bucket.0 >= second).map(|bucket| bucket.1).sum::<u32>());
-        let received: u32 =
-            metrics.nodes.iter().flat_map(|node| &node.windows).map(|window| window.calls_received).sum();
-        let in_service: u32 = state.server_requests().iter().map(|server| server.active.count).sum();
-        assert_eq!(view.calls.total, received - in_service);
+        assert_eq!(view.calls.total, view.pages.total * calls as u32);
         assert_eq!(pages(&state, 3_000), early);
     }
 }
@@ -55,6 +52,21 @@ fn the_answer_about_pages_shows_one_slow_call_and_eight_fast_pages() {
     state.seek(labs().find(|block| block.lab.id == "one-slow-call").unwrap().answered.unwrap());
     assert_legible(&state, &["99 fast", "1 slow", "waited 1 s", ">8 fast", ">1%"]);
     assert!(render_scene_statistics(&state).0.contains("Last 20 pages: 8 fast, 12 slow."));
+    let said = words(&state, 19_000);
+    assert!(said.find("|1 s|").unwrap() < said.rfind("|15 ms|").unwrap(), "slow and fast pages are mixed: {said}");
+}
+
+#[test]
+fn only_open_requests_and_the_last_pages_are_kept() {
+    for setting in [("network.loss", "5%"), ("load.tier.0.concurrency", "1"), ("load.client.calls.hedge_after", "5ms")]
+    {
+        let state = lab("one-slow-call", &[setting, ("load.client.calls.fan_out", "10")]);
+        state.seek(ms(2_000));
+        assert!(state.apply_action(Action::Crash(ProcessId(2).into())));
+        let (view, metrics) = (pages(&state, 20_000), state.with_run(|run| run.metrics()).unwrap());
+        let in_flight = metrics.windows.last().unwrap().in_flight_at_end as usize;
+        assert_eq!((view.unfinished, view.recent.len()), (in_flight, PagesView::RECENT_MAX), "{setting:?}");
+    }
 }
 
 #[test]
@@ -97,6 +109,7 @@ fn each_layer_multiplies_the_calls_by_its_attempts() {
         }
         assert!(tree(&state, 3_000).calls.iter().map(|call| call.outcome).eq([CallOutcome::Succeeded; 4]));
         assert!(!words(&state, 3_000).contains("fail"));
+        assert!(["user", "front end", "service"].iter().all(|role| words(&state, 3_000).contains(role)));
     }
 }
 

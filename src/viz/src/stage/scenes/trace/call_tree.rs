@@ -1,9 +1,9 @@
 //! One request as a tree of calls, with a row for each layer. A caller's attempts are in order from left to right.
 
 use maud::{Markup, html};
-use model::view::Status;
 use model::view::scene::fan_out::{CallLayer, CallOutcome, CallTreeView, TreeCall};
 use model::view::scene::trace::TraceRow;
+use model::view::{NodeKind, Status};
 use model::words::{count_with_noun, with_commas};
 use reactive_graph::prelude::*;
 
@@ -24,25 +24,41 @@ const MARK_RADIUS_MAX: f32 = 5.0;
 
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &CallTreeView) {
     let (top, bottom) = (21.0, canvas.height - 36.0);
-    let heads: Vec<_> =
-        view.layers.iter().map(|layer| TraceRow { process: layer.process, ..TraceRow::default() }).collect();
+    let head = |(nth, layer): (usize, &CallLayer)| TraceRow {
+        process: layer.process,
+        caption: role(canvas, layer, nth),
+        ..TraceRow::default()
+    };
+    let heads: Vec<_> = view.layers.iter().enumerate().map(head).collect();
     let ys = Rows::spread(canvas, &heads, top, bottom);
     let rows = Rows::draw_heads(canvas, &heads, &ys);
-    let area = Rect { left: rows.left, top, right: canvas.width - canvas.desktop_or_phone(112.0, 84.0), bottom };
+    let area = Rect { left: rows.left + 3.0, top, right: canvas.width - canvas.desktop_or_phone(112.0, 84.0), bottom };
     for (nth, (layer, &y)) in view.layers.iter().zip(&ys).enumerate() {
         canvas.line("guide", point(area.left, y), point(area.right, y));
         let x = area.right + canvas.desktop_or_phone(12.0, 6.0);
         draw_counts(canvas, layer, nth, point(x, y), ys[1] - ys[0]);
         if let Some((retries, next)) = layer.retries.zip(ys.get(nth + 1)) {
             let (name, policy) = (canvas.process_name(layer.process), retry_policy(retries));
-            let named = Wording::name(TextStyle::SMALL_NAME.class("muted"), &name)
-                .then(TextStyle::MUTED, &[" ", &policy].concat());
-            let label = Label::of(named).or(Wording::new(TextStyle::MUTED, &policy));
+            let name = Wording::name(TextStyle::SMALL_NAME.class("muted"), &name);
+            let by_role = Wording::new(TextStyle::MUTED, heads[nth].caption).line(TextStyle::MUTED, &policy);
+            let label = Label::of(if next - y >= 64.0 { by_role } else { Wording::default() })
+                .or(name.then(TextStyle::MUTED, &[" ", &policy].concat()))
+                .or(Wording::new(TextStyle::MUTED, &policy));
             canvas.label(label.at(Anchor::start(point(x, y.midpoint(*next)))).priority(Priority::High));
         }
     }
     draw_calls(canvas, view, area, &ys);
     draw_cause(canvas, view, point(area.centre().x, bottom + 26.0));
+}
+
+/// Names a layer by its place in the chain.
+fn role(canvas: &SceneCanvas<'_>, layer: &CallLayer, nth: usize) -> &'static str {
+    match canvas.view.nodes.get(layer.process.index()) {
+        None => "user",
+        Some(node) if node.kind == NodeKind::Database => "database",
+        Some(_) if nth == 1 => "front end",
+        Some(_) => "service",
+    }
 }
 
 /// Returns each call's middle, in leaves from the left, and the number of leaves.

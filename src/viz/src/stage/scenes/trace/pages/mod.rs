@@ -15,6 +15,10 @@ use crate::stage::timeline::path::PathsByStyle;
 const LINE_HEIGHT: f32 = 17.0;
 
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView) {
+    if view.recent.is_empty() {
+        let whole = canvas.bounds();
+        return opened::draw(canvas, view, whole);
+    }
     let is_tall = canvas.height >= 290.0;
     let all = Rect { bottom: canvas.height - if is_tall { 34.0 } else { LINE_HEIGHT }, ..canvas.bounds() };
     let (opened, recent, middle) = if canvas.is_narrow {
@@ -27,12 +31,10 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesV
     };
     opened::draw(canvas, view, opened);
     recent::draw(canvas, view, recent);
-    if view.pages.total > 0 {
-        let footer = Rect { top: all.bottom + if is_tall { 5.0 } else { 1.0 }, ..canvas.bounds() };
-        canvas.line("guide", point(0.0, footer.top), point(footer.right, footer.top));
-        draw_share(canvas, view.calls, "call", Rect { right: middle - 10.0, ..footer });
-        draw_share(canvas, view.pages, "page", Rect { left: middle, ..footer });
-    }
+    let footer = Rect { top: all.bottom + if is_tall { 5.0 } else { 1.0 }, ..canvas.bounds() };
+    canvas.line("guide", point(0.0, footer.top), point(footer.right, footer.top));
+    draw_share(canvas, view.calls, "call", Rect { right: middle - 10.0, ..footer });
+    draw_share(canvas, view.pages, "page", Rect { left: middle, ..footer });
 }
 
 /// Writes the share of the whole run's calls or pages that weren't fast.

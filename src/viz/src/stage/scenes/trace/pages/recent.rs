@@ -1,4 +1,4 @@
-//! The latest pages, fast ones first: a miniature of each one's calls, above the time that it took.
+//! The latest pages, in the order in which they finished: a miniature of each one's calls, above the time that it took.
 
 use maud::html;
 use model::headline::format_span;
@@ -23,23 +23,17 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView, area: Rect) {
     let cell = point(grid.width() / abreast as f32, grid.height() / (PagesView::RECENT_MAX / abreast) as f32);
     let width = cell.x - canvas.desktop_or_phone(8.0, 5.0);
     let size = point(width, (cell.y - TIME_HEIGHT - canvas.desktop_or_phone(4.0, 0.0)).min(width * 1.25));
-    let mut pages =
-        words::PAGE_SPEEDS.iter().flat_map(|speed| view.recent.iter().filter(move |page| page.speed == *speed));
     let mut marks = PathsByStyle::default();
     for nth in 0..PagesView::RECENT_MAX {
         let from = point(grid.left + 2.0 + cell.x * (nth % abreast) as f32, grid.top + cell.y * (nth / abreast) as f32);
         let to = point(from.x + size.x, from.y + size.y);
         let card = Rect::between(from, to);
         canvas.reserve(card);
-        let Some(page) = pages.next() else {
+        let Some(page) = view.recent.get(nth) else {
             canvas.rect("enclosure absent", from, to);
             continue;
         };
         canvas.rect(if is_harm(page.speed) { "band" } else { "enclosure" }, from, to);
-        if page.number == view.opened.number {
-            canvas.rect("strand is-plain", from, to);
-            canvas.explain_cell("strand is-plain", "the page shown call by call");
-        }
         draw_miniature(canvas, &mut marks, &Columns::of(view, page), card.inflate(-2.5, -2.5));
         draw_time(canvas, page, card, cell.x);
     }

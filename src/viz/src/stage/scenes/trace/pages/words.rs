@@ -8,9 +8,6 @@ use model::words::{count_with_noun, with_commas};
 use super::is_harm;
 use crate::canvas::{TextStyle, Wording};
 
-/// The states of finished pages, in the order in which they are drawn.
-pub(super) const PAGE_SPEEDS: [Speed; 3] = [Speed::Fast, Speed::Slow, Speed::Failed];
-
 /// Parts of a list such as "99 fast, 1 slow".
 type Parts = Vec<(Speed, String)>;
 
