@@ -13,7 +13,9 @@ pub(super) const HEIGHT: f32 = 36.0;
 /// Draws the bar at the top, on a scale that has room for `peers_max`. Unless `is_summed`, it has only the first slice.
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, peers_max: u32, is_summed: bool) {
     let (work, each, total) = (view.work.0 as f32, view.cost_per_peer.0 as f32, view.service_time());
-    let scale = Scale::new((0.0, work + each * peers_max.max(view.peers) as f32), 0.0, canvas.width - 70.0);
+    // Work alone is a short bar, so that labs with and without coordination can be compared.
+    let longest = (work + each * peers_max.max(view.peers) as f32).max(4.0 * work);
+    let scale = Scale::new((0.0, longest), 0.0, canvas.width - 70.0);
     let (top, bottom, slices) = (17.0, HEIGHT - 3.0, if is_summed { view.peers } else { view.peers.min(1) });
     let edge = |slices: u32| scale.at(work + each * slices as f32);
     canvas.rect("solid t1", point(0.0, top), point(edge(0), bottom));
@@ -27,7 +29,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView, peers_max: u3
     let words = format!("{} of work", view.work);
     canvas.text(TextStyle::STRONG, Anchor::start(point(0.0, 7.0)), &words);
     let label = if total == view.work {
-        Label::new(TextStyle::MUTED, &["and no coordination"])
+        Label::new(TextStyle::STRONG, &["and no coordination"])
     } else if is_summed {
         let (cost, peers) = (Span(total.0 - view.work.0), count_with_noun(view.peers.into(), "peer"));
         Label::new(TextStyle::FAULT, &[format!("+ {cost} coordinating with {peers}"), format!("+ {cost} for {peers}")])

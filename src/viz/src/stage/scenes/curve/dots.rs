@@ -71,7 +71,7 @@ impl Dot {
 }
 
 /// Remembers the run's undisturbed dots. Returns them after those of other runs, and the current one last.
-/// `percentile` is that of the lab's goals; without any, dots have the median.
+/// Without a `percentile`, dots have the median.
 pub(super) fn record_and_list(state: &LabState, view: &CurveView, percentile: Option<u8>) -> Vec<Dot> {
     let tried = state.extensions.get_or_default::<RefCell<Tried<u64, Dot>>>();
     let tried = &mut *tried.borrow_mut();

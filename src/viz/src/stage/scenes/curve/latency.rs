@@ -1,11 +1,7 @@
 //! Response time against utilisation, under the live queue.
 
-use core::cell::OnceCell;
-
 use check::Predicate;
-use maud::html;
 use model::view::scene::curve::CurveView;
-use model::view::scene::{SceneKind, SceneView};
 use model::words::count_with_noun;
 use sim::Span;
 
@@ -13,25 +9,24 @@ use super::dots::{self, Dot};
 use super::plotting::{
     Axis, CHART_HEIGHT_MIN, draw_axes, draw_curve, draw_dot, draw_level, draw_upright, explain_theory, label_dot,
 };
-use super::{number, rounded_time, theory};
+use super::{lesson_cores, number, rounded_time, theory};
 use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, TextStyle, Wording, point};
+use crate::dom::number::Coord;
 use crate::lab::state::LabState;
 use crate::stage::scenes::queue;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::traffic::rate_text;
 
-/// The mark of a value that is computed.
-const EXPECTED_PATH: &str = "M0-5 5 0 0 5-5 0Z";
 const MEDIAN: u8 = 50;
 const CURVE_POINTS: u8 = 40;
 /// Without a goal, a median counts as slow from this many times the service time.
 const SLOW_FACTOR: f32 = 6.0;
-/// The width of the margin in which numbers of cores are compared.
-const MARGIN: f32 = 84.0;
-
-/// The number of cores in the lesson's own run.
-#[derive(Default)]
-struct LessonCores(OnceCell<Option<u32>>);
+/// The width of the right margin, which is for labels.
+const MARGIN: f32 = 58.0;
+/// The utilisations at which the curves for different numbers of cores are far enough apart to be labelled.
+const COMPARABLE: core::ops::Range<f32> = 0.7..0.99;
+/// The utilisation from which a curve is so steep that it would part a dot from a label on its left.
+const STEEP: f32 = 0.97;
 
 /// A bound on the response time that the lab's challenge asks for.
 struct Goal {
@@ -77,14 +72,6 @@ fn goals(state: &LabState) -> Vec<Goal> {
     goals
 }
 
-fn lesson_cores(state: &LabState) -> Option<u32> {
-    let find = || match state.lab().start().scene(SceneKind::Curve)? {
-        SceneView::Curve(view) => Some(view.cores),
-        _ => None,
-    };
-    *state.extensions.get_or_default::<LessonCores>().0.get_or_init(find)
-}
-
 fn cores_text(count: u32) -> String {
     count_with_noun(count.into(), "core")
 }
@@ -98,9 +85,7 @@ impl<'a> Chart<'a> {
         let goals = goals(state);
         let percentile = goals.first().map(|goal| goal.percentile);
         let (mut dots, mut compared) = (dots::record_and_list(state, view, percentile), Vec::new());
-        if let Some(cores) =
-            lesson_cores(state).filter(|cores| *cores > 1 && goals.is_empty() && view.mmc_round_trip.is_some())
-        {
+        if let Some(cores) = lesson_cores(state).filter(|_| goals.is_empty() && view.mmc_round_trip.is_some()) {
             compared = vec![1, cores.isqrt(), cores];
             compared.dedup();
         }
@@ -120,6 +105,24 @@ impl<'a> Chart<'a> {
 
     fn compares_cores(&self) -> bool {
         self.cores.len() > 1 || self.dots.iter().any(|dot| dot.cores != self.view.cores)
+    }
+
+    /// Returns the run's utilisation, if cores are compared at it. Their curves end there, at their labels.
+    fn compared_at(&self) -> Option<f32> {
+        let utilisation = theory::utilisation(self.view, self.view.trials.last()?.rate?);
+        (self.compares_cores() && COMPARABLE.contains(&utilisation)).then_some(utilisation)
+    }
+
+    /// Returns the utilisation at which the curves end, if they end early. A challenge's curve reaches only as far as the
+    /// loads that have been tried, so that it gives nothing away.
+    fn curve_end(&self) -> Option<f32> {
+        let begun = self.view.trials.iter().filter_map(|trial| Some(theory::utilisation(self.view, trial.rate?)));
+        let tried = begun.chain(self.dots.iter().map(|dot| dot.utilisation)).fold(0.0, f32::max);
+        self.compared_at().or((!self.goals.is_empty() && tried <= STEEP).then_some(tried))
+    }
+
+    fn theory(&self, cores: u32, utilisation: f32) -> Option<f32> {
+        theory::response_time(self.view, cores, utilisation, self.percentile)
     }
 
     /// Returns the top of the scale in µs. It follows from the settings, so that it stays still while dots move.
@@ -147,41 +150,57 @@ impl<'a> Chart<'a> {
     }
 
     fn draw(&self, canvas: &mut SceneCanvas<'_>, area: Rect) {
-        let capacity = number(1.0 / theory::utilisation(self.view, 1).max(1e-9));
-        let title = if self.goals.is_empty() {
-            "utilisation".to_owned()
-        } else {
-            format!("utilisation: 100% is {capacity} requests a second")
-        };
-        let x = Axis { title: &title, max: 100.0, format: &|percent| format!("{percent}%") };
+        let x = Axis { title: "utilisation", max: 100.0, format: &|percent| format!("{percent}%") };
         let heading = format!("{}, for {} of work", self.title(), self.view.service_time());
         let y = Axis {
             title: &if self.compares_cores() { self.title() } else { heading },
             max: self.scale_max(),
             format: &|us| Span(us).to_string(),
         };
-        let area = Rect { right: area.right - if self.compares_cores() { MARGIN } else { 0.0 }, ..area };
+        let area = Rect { right: area.right - MARGIN, ..area };
         let plot = draw_axes(canvas, area, &x, if area.width() < 440.0 { 25 } else { 10 }, &y);
-        for goal in &self.goals {
-            let words = format!("{} {}", if goal.is_upper_bound { "goal: under" } else { "slow: over" }, goal.time);
-            draw_level(
-                canvas,
-                plot,
-                goal.time.0 as f32,
-                Label::new(TextStyle::MUTED.class("halo"), &[words]),
-                goal.is_upper_bound,
-            );
-        }
         let is_withheld = canvas.state.withholds_answer();
-        self.draw_next_trial(canvas, plot, is_withheld);
         if !is_withheld {
-            self.cores.iter().for_each(|cores| self.draw_theory(canvas, plot, *cores));
+            self.draw_work(canvas, plot);
         }
-        // One core is the baseline that a question about more cores starts from.
-        for cores in self.cores.iter().filter(|cores| !is_withheld || (**cores == 1 && self.view.cores > 1)) {
-            self.label_theory(canvas, plot, *cores);
+        let is_comparing = self.compared_at().is_some();
+        for &cores in &self.cores {
+            // One core is the baseline that a question about more cores starts from.
+            let is_own = cores == self.view.cores;
+            if (is_own || is_comparing) && (!is_withheld || (cores == 1 && !is_own)) {
+                self.draw_theory(canvas, plot, cores);
+            }
         }
+        if !is_comparing {
+            let top = point(plot.x.end, plot.y.end);
+            canvas.line("tick", point(top.x, plot.y.start), top);
+            canvas.label(Label::new(TextStyle::STRONG, &["capacity"]).at(Anchor::above(Rect::around(top, 0.0, 2.0))));
+        }
+        for (nth, goal) in self.goals.iter().enumerate() {
+            let name = if nth == 0 { "goal" } else { "next goal" };
+            let words = format!("{name}: {} {}", if goal.is_upper_bound { "under" } else { "push it over" }, goal.time);
+            let label = Label::new(TextStyle::MUTED.class("halo"), &[words]);
+            draw_level(canvas, plot, plot.point(100.0, goal.time.0 as f32), label, goal.is_upper_bound);
+        }
+        self.draw_next_trial(canvas, plot, is_withheld);
         self.dots.iter().for_each(|dot| self.draw_dot(canvas, plot, dot));
+    }
+
+    /// Shades the time that a request takes at an idle machine, above the round trip.
+    fn draw_work(&self, canvas: &mut SceneCanvas<'_>, plot: Plot) {
+        let Some((idle, trip)) = self.theory(self.view.cores, 0.0).zip(self.view.mmc_round_trip) else { return };
+        let (from, to) = (plot.point(0.0, idle), plot.point(100.0 * self.curve_end().unwrap_or(1.0), trip.0 as f32));
+        canvas.rect("tinted t1", from, to);
+        if self.curve_end().is_some() {
+            canvas.explain_cell("tinted t1", "working");
+            return canvas.explain_cell("band", "waiting");
+        }
+        let beside = |y| Anchor::start(point(to.x + 7.0, y));
+        canvas.label(
+            Label::new(TextStyle::STRONG, &["working"]).at(beside(from.y.midpoint(to.y).min(plot.y.start - 5.0))),
+        );
+        let waiting = Label::new(TextStyle::FAULT, &["waiting"]).at(beside(from.y + 0.3 * (plot.y.end - from.y)));
+        canvas.label(waiting.at(beside(from.y - 17.0)));
     }
 
     /// Marks the utilisation that has no dot yet, or else the one at which cores are compared.
@@ -200,47 +219,53 @@ impl<'a> Chart<'a> {
         }
     }
 
+    /// Draws a curve, and shades the waiting under it.
     fn draw_theory(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, cores: u32) {
-        let value = |utilisation| {
-            Some((100.0 * utilisation, theory::response_time(self.view, cores, utilisation, self.percentile)?))
+        let end = self.curve_end().unwrap_or(1.0);
+        let value = |utilisation| Some((100.0 * utilisation, self.theory(cores, utilisation)?));
+        // The points crowd towards the end, where the curve bends.
+        let rest = (0..=CURVE_POINTS).rev().map(|nth| f32::from(nth) / f32::from(CURVE_POINTS));
+        let class = match cores {
+            _ if cores == self.view.cores => "strand t1 is-heavy",
+            1 => "strand is-plain",
+            _ => "strand is-plain absent",
         };
-        // The points crowd towards full utilisation, where the curve bends.
-        let idle = (1..=CURVE_POINTS).rev().map(|nth| f32::from(nth) / f32::from(CURVE_POINTS));
-        let class = if cores == self.view.cores { "strand t1 is-heavy" } else { "strand t0" };
-        if draw_curve(canvas, plot, class, &mut idle.map_while(|it| value(1.0 - it * it))).is_empty() {
-            return;
+        let points = draw_curve(canvas, plot, class, &mut rest.map_while(|it| value(end * (1.0 - it * it))));
+        let [first, .., last] = points[..] else { return };
+        // A curve that ends inside the plot says nothing about higher loads.
+        let right = if last.y <= plot.y.end + 0.5 { plot.x.at(100.0 * end) } else { last.x };
+        let outline: Vec<_> = points.iter().map(|at| format!("{} {}", Coord(at.x), Coord(at.y))).collect();
+        canvas.path("band", &format!("M{}H{}V{}Z", outline.join(" "), Coord(right), Coord(first.y)));
+        if self.compared_at().is_some() {
+            canvas.explain_cell("band", "waiting");
+            self.label_theory(canvas, plot, cores, end);
         }
-        explain_theory(
-            canvas,
-            if self.view.disturbance.is_some() { "theory, without faults" } else { "theory, in the long run" },
-        );
+        if cores == self.view.cores {
+            explain_theory(canvas, if self.view.disturbance.is_some() { "theory, without faults" } else { "theory" });
+        }
     }
 
-    /// Marks the theory for a number of cores that has no dot, at the run's utilisation.
-    fn label_theory(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, cores: u32) {
-        let rate = self.view.trials.last().and_then(|trial| trial.rate).unwrap_or(0);
-        let utilisation = theory::utilisation(self.view, rate);
-        if self.compares_cores()
-            && self.dots.iter().all(|dot| dot.cores != cores)
-            && let Some(latency) = theory::response_time(self.view, cores, utilisation, self.percentile)
+    /// Labels the end of a curve, unless a dot does.
+    fn label_theory(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, cores: u32, utilisation: f32) {
+        if !self.dots.iter().any(|dot| dot.cores == cores && self.is_compared(dot))
+            && let Some(latency) = self.theory(cores, utilisation)
         {
-            let at = plot.point(100.0 * utilisation, latency);
-            let (hue, style) =
-                if self.is_slow(latency) { ("is-fault", TextStyle::FAULT) } else { ("t0", TextStyle::STRONG) };
-            canvas.symbol(&["solid ", hue].concat(), at, EXPECTED_PATH);
-            canvas.add_to_key(html! { path.solid.t0 d=(EXPECTED_PATH) {} }, "expected");
+            let style = if self.is_slow(latency) { TextStyle::FAULT } else { TextStyle::STRONG };
             let wording =
                 Wording::new(TextStyle::PLAIN, &(cores_text(cores) + ": ")).then(style, &rounded_time(latency));
-            let label = in_margin(canvas, plot, at, Label::of(wording));
+            let label = to_right_of(plot.point(100.0 * utilisation, latency), Label::of(wording));
             canvas.label(label.key(cores.into()).priority(Priority::High));
         }
+    }
+
+    fn is_compared(&self, dot: &Dot) -> bool {
+        self.compared_at().is_some_and(|utilisation| (utilisation - dot.utilisation).abs() < 0.01)
     }
 
     fn draw_dot(&self, canvas: &mut SceneCanvas<'_>, plot: Plot, dot: &Dot) {
         let latency = dot.latency.unwrap_or(0.0);
         let is_slow = self.is_slow(latency) || dot.disturbance.is_some();
-        let mark =
-            draw_dot(canvas, plot, dot, (100.0 * dot.utilisation, latency), if is_slow { "is-fault" } else { "t1" });
+        let mark = draw_dot(canvas, plot, dot, (100.0 * dot.utilisation, latency));
         let (plain, strong) =
             (TextStyle::PLAIN.class("halo"), if is_slow { TextStyle::FAULT } else { TextStyle::STRONG }.class("halo"));
         let (value, load) = (rounded_time(latency), load_text(dot.utilisation));
@@ -249,31 +274,40 @@ impl<'a> Chart<'a> {
             Some(rate) if !self.goals.is_empty() => [[&rate_text(rate), ", ", &load].concat(), rate_text(rate)],
             _ => [load.clone(), load],
         };
+        let caveat = if dot.is_current { dot.caveat() } else { "" };
+        if dot.utilisation > STEEP && dot.is_current && dot.disturbance.is_none() && !self.is_compared(dot) {
+            let stacked = |larger| {
+                Wording::new(strong.larger(larger), &value).line(plain, caveat.trim_start()).line(plain, &subjects[1])
+            };
+            let load = if self.goals.is_empty() { String::new() } else { load_text(dot.utilisation) };
+            let label =
+                Label::of(stacked(6).line(plain, &load)).or(stacked(6)).or(stacked(0)).or(Wording::new(strong, &value));
+            return label_dot(canvas, plot, dot, mark, to_right_of(point(plot.x.end, mark.centre().y), label));
+        }
         let wording = |subject: &str, larger| {
-            let caveat = if dot.is_current { dot.caveat() } else { "" };
             Wording::new(plain, &[subject, ": "].concat()).then(strong.larger(larger), &value).then(plain, caveat)
         };
         let long = wording(
             &subjects[usize::from(!dot.is_current)],
-            if dot.is_current && !self.compares_cores() && (is_slow || plot.area().height() > 130.0) { 6 } else { 0 },
+            if dot.is_current && !self.compares_cores() && is_slow { 6 } else { 0 },
         );
         let short = Wording::new(plain, &[&subjects[1], ": "].concat()).then(strong, &value);
         let label = Label::of(long).or(wording(&subjects[1], 0)).or(short).or(Wording::new(strong, &value));
-        if self.compares_cores() && dot.utilisation > 0.7 {
-            let label = in_margin(canvas, plot, mark.centre(), label).key(dot.trial);
+        if self.is_compared(dot) {
+            let label = to_right_of(mark.centre(), label).key(dot.trial);
             return canvas.label(label.priority(if dot.is_current { Priority::Required } else { Priority::High }));
         }
-        // The current dot is steered towards a goal's line, so its label stays above it.
-        let corner = Anchor::end(point(mark.left - if is_slow { 10.0 } else { 0.0 }, mark.top + 2.0)).by_bottom();
-        let label = if dot.is_current && !self.goals.is_empty() { label } else { label.at(Anchor::left_of(mark)) };
-        label_dot(canvas, plot, dot, mark, label.at(corner).at(Anchor::above(mark)));
+        // The curve rises to the right, so the upper left is clear of it.
+        let curve = self.theory(dot.cores, dot.utilisation - 0.01).map_or(mark.top, |it| plot.y.at(it));
+        let corner = Anchor::end(point(mark.left - 3.0, curve.max(mark.top - 8.0).min(mark.top) - 1.0)).by_bottom();
+        let label = if is_slow { label.at(Anchor::left_of(mark.inflate(4.0, 0.0))) } else { label };
+        label_dot(canvas, plot, dot, mark, label.at(corner).at(Anchor::above(mark)).sliding());
     }
 }
 
-/// Draws a line from a mark to the right margin, and anchors a label at its end.
-fn in_margin(canvas: &mut SceneCanvas<'_>, plot: Plot, mark: Point, label: Label) -> Label {
-    let x = plot.x.end + 8.0;
-    canvas.line("guide", point(mark.x + 7.0, mark.y), point(x - 2.0, mark.y));
+/// Anchors a label to the right of a mark, as level with it as there is room.
+fn to_right_of(mark: Point, label: Label) -> Label {
+    let x = mark.x + 9.0;
     [0.0, -4.0, 4.0, -8.0, 8.0, -14.0]
         .into_iter()
         .fold(label, |label, shift| label.at(Anchor::start(point(x, mark.y + shift))))
@@ -291,7 +325,7 @@ pub(super) fn describe(state: &LabState, view: &CurveView) -> Vec<String> {
     if let Some(rate) = view.trials.last().and_then(|trial| trial.rate).filter(|_| !state.withholds_answer()) {
         let utilisation = theory::utilisation(view, rate);
         for cores in &chart.cores {
-            if let Some(latency) = theory::response_time(view, *cores, utilisation, chart.percentile) {
+            if let Some(latency) = chart.theory(*cores, utilisation) {
                 add(*cores, utilisation, latency, " in theory");
             }
         }

@@ -1,8 +1,10 @@
-//! Curves: throughput against machines, or response time against utilisation.
+//! Curves: throughput against machines or cores, or response time against utilisation.
 //!
 //! Each trial leaves a measured dot. The curves are theory, and wait until the lab's question has been answered.
 
+mod client;
 mod cluster;
+mod cores;
 mod cost;
 mod dots;
 mod latency;
@@ -10,9 +12,12 @@ mod plotting;
 pub(super) mod theory;
 mod throughput;
 
+use core::cell::OnceCell;
+
 use lesson::lab::Drawing;
 use maud::{Markup, html};
 use model::view::scene::curve::CurveView;
+use model::view::scene::{SceneKind, SceneView};
 use model::words::with_commas;
 use reactive_graph::prelude::*;
 use sim::Span;
@@ -20,6 +25,9 @@ use sim::Span;
 use super::scene_canvas::SceneCanvas;
 use crate::lab::state::LabState;
 use crate::stage::words::process_names;
+
+#[derive(Default)]
+struct LessonCores(OnceCell<Option<u32>>);
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
     if is_latency(canvas.state) { latency::draw(canvas, view) } else { throughput::draw(canvas, view) }
@@ -36,12 +44,26 @@ fn is_latency(state: &LabState) -> bool {
     state.lesson_text.stake.picture == Some(Drawing::Latency)
 }
 
+/// Returns the number of cores in the lesson's own run, if it has several.
+fn lesson_cores(state: &LabState) -> Option<u32> {
+    let find = || match state.lab().start().scene(SceneKind::Curve)? {
+        SceneView::Curve(view) if view.cores > 1 => Some(view.cores),
+        _ => None,
+    };
+    *state.extensions.get_or_default::<LessonCores>().0.get_or_init(find)
+}
+
 fn number(value: f32) -> String {
     with_commas(value.round() as u64)
 }
 
 /// Words a measured time, to about two digits.
 fn rounded_time(us: f32) -> String {
-    let unit = if us < 9_950.0 { 100 } else { 1_000 };
+    let unit = match us as u64 {
+        ..9_950 => 100,
+        9_950..1_000_000 => 1_000,
+        1_000_000..10_000_000 => 100_000,
+        _ => 1_000_000,
+    };
     Span((us as u64 + unit / 2) / unit * unit).to_string()
 }

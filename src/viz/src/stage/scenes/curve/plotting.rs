@@ -9,6 +9,8 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 /// The height below which a chart is left out.
 pub(super) const CHART_HEIGHT_MIN: f32 = 100.0;
 const DOT_RADIUS: f32 = 5.0;
+/// A measurement is square, because a disc is a request.
+const MEASURED_PATH: &str = "M-4.5-4.5h9v9h-9Z";
 /// The mark of a value above the scale.
 const OFF_SCALE_PATH: &str = "M0-6 6 5H-6Z";
 
@@ -72,9 +74,9 @@ pub(super) fn draw_curve(
     points
 }
 
-/// Draws a dashed line across a plot, and labels it as near to its left end as there is room.
-pub(super) fn draw_level(canvas: &mut SceneCanvas<'_>, plot: Plot, value: f32, mut label: Label, is_label_below: bool) {
-    let (from, to) = (point(plot.x.start, plot.y.at(value)), point(plot.x.end, plot.y.at(value)));
+/// Draws a dashed line from the vertical axis to a point, and labels it as near to its left end as there is room.
+pub(super) fn draw_level(canvas: &mut SceneCanvas<'_>, plot: Plot, to: Point, mut label: Label, is_label_below: bool) {
+    let from = point(plot.x.start, to.y);
     canvas.line("tick absent", from, to);
     canvas.avoid_line(from, to);
     let y = from.y + if is_label_below { 3.0 } else { -3.0 };
@@ -96,29 +98,31 @@ pub(super) fn draw_upright(canvas: &mut SceneCanvas<'_>, plot: Plot, x: f32, wor
 }
 
 /// Draws a dot at its values, and returns its bounds.
-pub(super) fn draw_dot(canvas: &mut SceneCanvas<'_>, plot: Plot, dot: &Dot, (x, y): (f32, f32), hue: &str) -> Rect {
-    let (at, radius) = (plot.point(x, y), DOT_RADIUS + if dot.is_current { 1.0 } else { -0.5 });
-    let class = [if dot.is_settled { "solid " } else { "hollow " }, hue].concat();
-    canvas.dot("backdrop", at, radius + 1.5);
+pub(super) fn draw_dot(canvas: &mut SceneCanvas<'_>, plot: Plot, dot: &Dot, (x, y): (f32, f32)) -> Rect {
+    let (at, class) = (plot.point(x, y), if dot.is_settled { "solid is-plain" } else { "hollow is-plain" });
     if dot.disturbance.is_some() {
         canvas.cross(at);
     } else if plot.y.unclamped(y) < plot.y.end {
-        canvas.symbol(&class, at, OFF_SCALE_PATH);
+        canvas.symbol(class, at, OFF_SCALE_PATH);
     } else {
-        canvas.dot(&class, at, radius);
+        canvas.symbol(class, at, MEASURED_PATH);
     }
-    canvas.add_to_key(html! { circle.solid.t1 r="5" {} }, "measured");
+    canvas.add_to_key(html! { path.solid.is-plain d=(MEASURED_PATH) {} }, "measured");
     if !dot.is_settled && dot.disturbance.is_none() {
-        canvas.add_to_key(html! { circle.hollow.t1 r="4.5" {} }, "partly measured");
+        canvas.add_to_key(html! { path.hollow.is-plain d=(MEASURED_PATH) {} }, "partly measured");
     }
-    let bounds = Rect::around(at, radius, radius);
+    let bounds = Rect::around(at, DOT_RADIUS, DOT_RADIUS);
     canvas.reserve(bounds);
     bounds
 }
 
 /// Adds a dot's label, which may go to any side if its own anchors have no room.
 pub(super) fn label_dot(canvas: &mut SceneCanvas<'_>, plot: Plot, dot: &Dot, mark: Rect, label: Label) {
-    let label = label.around(mark).around(mark.inflate(12.0, 10.0)).within(label_room(plot)).key(dot.trial);
+    let label = label
+        .around(mark)
+        .around(mark.inflate(12.0, 10.0))
+        .within(Rect { right: canvas.width, ..label_room(plot) })
+        .key(dot.trial);
     canvas.label(label.priority(if dot.is_current { Priority::Required } else { Priority::High }));
 }
 

@@ -52,7 +52,6 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &
     }
     draw_refusals(canvas, station, last_line);
     label_workers(canvas, tier, station);
-    super::remark::draw(canvas, tier, station, last_line);
 }
 
 /// Draws the line behind which a request has more work ahead of it than its timeout allows, and returns its x.

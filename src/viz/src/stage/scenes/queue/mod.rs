@@ -6,7 +6,6 @@ mod figures;
 mod lane;
 mod layout;
 mod marks;
-mod remark;
 mod rows;
 mod slots;
 mod streams;

@@ -35,8 +35,12 @@ fn set_live(state: &LabState, at: u64, key: &str, value: &str) {
 #[test]
 fn each_answer_has_its_cause_and_its_figure() {
     let cases: [(_, _, &[&str]); 3] = [
-        ("sixteen-workers", 5_000, &["4 ms of work", "6 ms coordinating with 15 peers", "|1,600|", "2,400 lost"]),
-        ("the-last-few-percent", 41_000, &["50% busy: ", "80% busy: ", "95% busy: "]),
+        ("sixteen-workers", 5_000, &["4 ms of work", "6 ms coordinating with 15 peers", "|1,600|", "capacity lost"]),
+        (
+            "the-last-few-percent",
+            41_000,
+            &["50% busy: ", "80% busy: ", "95% busy: ", "|working|", "|waiting|", "|capacity|"],
+        ),
         ("same-utilisation", 10_000, &["1 core: |69 ms|", "4 cores: |", "16 cores: |11 ms|", "|90% busy|"]),
     ];
     for (id, at, expected) in cases {
@@ -165,6 +169,14 @@ fn rewinding_takes_a_dot_back_but_starting_again_keeps_it() {
 }
 
 #[test]
+fn a_challenges_curve_waits_for_the_load_to_get_there() {
+    let state = lab("two-thousand", &[]);
+    set_live(&state, 3_000, "rate", "2200");
+    assert_eq!([2_900, 4_000].map(|at| words(&state, at).contains("|waiting|")), [false, true]);
+    assert!(!words(&state, 2_900).contains("2,222"));
+}
+
+#[test]
 fn an_early_dot_outlasts_many_changes_of_rate() {
     let state = lab("the-last-few-percent", &[]);
     assert!(words(&state, 11_000).contains("50% busy"));
@@ -203,7 +215,19 @@ fn one_box_has_no_peers_and_serves_nothing_once_it_is_down() {
     let state = lab("one-box", &[]);
     state.hooks.set(Some(&crate::ssr::poster::POSTER_HOOKS));
     let said = words(&state, 3_000);
-    assert!(said.contains("16 cores share memory") && said.contains("|100%|"), "{said}");
+    let expected = ["no coordination", "shared memory", "100% get served", "by 16 cores", "4,000", "spare", "p99: 6"];
+    assert!(expected.iter().all(|it| said.contains(it)), "{said}");
     assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
-    assert!(words(&state, 5_000).contains("|0%|"));
+    assert!(words(&state, 5_000).contains("|0% get served|") && !words(&state, 5_000).contains("spare"));
+}
+
+#[test]
+fn each_number_of_cores_leaves_a_dot() {
+    let state = lab("one-box", &[("load.tier.0.concurrency", "4")]);
+    assert!(!words(&state, 3_000).contains("spare"));
+    for cores in ["1", "7", "200"] {
+        state.set_setting("load.tier.0.concurrency", cores).unwrap();
+        assert!(spoken(&state, 3_000).contains("4 cores served 1,000 a second."));
+        legibility::assert_legible(&state, &["shared memory"]);
+    }
 }
