@@ -31,7 +31,6 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &
         }
     }
     label_workers(canvas, tier, station);
-    super::remark::draw(canvas, tier, station, last_line);
 }
 
 fn queue_label(tier: &TierView, station: &Station<'_>, tube: &Tube) -> Label {
