@@ -4,6 +4,7 @@
 use lesson::lab::{Drawing, Holdings, Stake, Telling};
 use lesson::{Lab, Size};
 use model::view::Summary;
+use model::view::scene::SceneKind;
 use registry::{Run, Scenario};
 use sim::{Action, By, Time};
 
@@ -40,6 +41,8 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
         stake.holdings = Some(Holdings::Figures);
     } else if scenario.protocol.tier_count() > 0 {
         stake.holdings = Some(Holdings::Scene(Drawing::Queue));
+    } else if run.scene(SceneKind::Trace).is_some() {
+        stake.holdings = Some(Holdings::Scene(Drawing::Trace));
     } else if fits_rows(lab) {
         stake.holdings = Some(Holdings::Rows);
     } else {

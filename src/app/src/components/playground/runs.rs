@@ -22,6 +22,7 @@ const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);
 fn scene_chunks(protocol: &str) -> &'static str {
     match protocol {
         "load" => " scenes request_scenes",
+        "app" | "clocks" => " request_scenes",
         "fleet" | "merge" | "coordination" | "programs" | "commit" | "gossip" | "consumers" => " scenes",
         _ => "",
     }

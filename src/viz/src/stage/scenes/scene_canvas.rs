@@ -122,6 +122,10 @@ impl<'a> SceneCanvas<'a> {
         self.state.in_lesson_terms(text, &self.names)
     }
 
+    pub(super) fn ended_requests(&self) -> u32 {
+        self.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum()
+    }
+
     pub(super) fn cross(&mut self, at: Point) {
         self.symbol("cross", at, CROSS_PATH);
         self.reserve(Rect::around(at, 4.0, 4.0));

@@ -27,13 +27,9 @@ pub(super) fn height(canvas: &SceneCanvas<'_>) -> f32 {
     }
 }
 
-pub(super) fn ended_requests(canvas: &SceneCanvas<'_>) -> u32 {
-    canvas.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum()
-}
-
 /// Counting reads every request of the run, so playback does it only after one has ended.
 fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
-    let ended = ended_requests(canvas);
+    let ended = canvas.ended_requests();
     let known = canvas.state.extensions.get_or_default::<RefCell<KnownCounts>>();
     let kept = known.take().0.filter(|(then, _)| *then == ended && canvas.state.is_playback_update.get());
     let counts = kept.map_or_else(|| canvas.state.business_impact().outcome_counts, |(_, counts)| counts);

@@ -2,14 +2,12 @@
 
 use sim::Time;
 
-use super::marks::{Mark, Rank};
+use super::marks::{Mark, Rank, STEM_GAP};
 use crate::canvas::{Anchor, AnchorMemory, Label, Metrics, PlacedLabel, Priority, TextStyle, point};
 use crate::lab::viewport::TimelineScale;
 
 /// The middle of the row.
 const ROW_Y: f32 = 9.5;
-/// The space between a stem and its label.
-pub(super) const STEM_GAP: f32 = 3.0;
 
 /// The labels that have room, in the order of what they name.
 pub(super) struct PlacedRow {

@@ -7,16 +7,17 @@ use model::collections::members::Members;
 use model::op::Admin;
 use model::view::{CommandMark, EventKind, InvariantView, LaneView, MarkKind, RunOverview, Status, TimelineMark};
 use reactive_graph::prelude::*;
-use sim::{Action, By, Target, Time};
+use sim::{Action, By, Change, Target, Time};
 
-use super::labels::STEM_GAP;
-use super::scripted::link_change_label;
 use super::{BAND_TOP, RULER_Y};
 use crate::canvas::PlacedLabel;
 use crate::dom::number::Coord;
 use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
+
+/// The space between a stem and its label.
+pub(super) const STEM_GAP: f32 = 3.0;
 
 /// A moment on the line.
 pub(super) struct Mark<'a> {
@@ -299,6 +300,17 @@ fn draw_mark(
 #[must_use]
 pub(super) const fn is_fault_or_violation(kind: EventKind) -> bool {
     matches!(kind, EventKind::Fault | EventKind::Violation)
+}
+
+/// Returns a noun for a change to a link's quality.
+pub(super) const fn link_change_label(change: &Change) -> &'static str {
+    match (change.latency, change.loss, change.duplication, change.reordering) {
+        (Some(_), None, None, None) => "link delay",
+        (None, Some(_), None, None) => "packet loss",
+        (None, None, Some(_), None) => "duplication",
+        (None, None, None, Some(_)) => "reordering",
+        _ => "bad link",
+    }
 }
 
 #[cfg(test)]

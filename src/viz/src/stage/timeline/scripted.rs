@@ -4,25 +4,15 @@ use maud::{Markup, html};
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By, Change, ProcessId, Target, Time};
+use sim::{Action, By, ProcessId, Target, Time};
 
-use super::labels::{SKIP, STEM_GAP, skip_objects};
+use super::labels::{SKIP, skip_objects};
+use super::marks::{STEM_GAP, link_change_label};
 use crate::canvas::PlacedLabel;
 use crate::dom::number::{Coord, Percent};
 use crate::lab::snapshot::SETUP_ENDS_AT;
 use crate::lab::state::LabState;
 use crate::lab::viewport::TimelineScale;
-
-/// Returns a noun for a change to a link's quality.
-pub(super) const fn link_change_label(change: &Change) -> &'static str {
-    match (change.latency, change.loss, change.duplication, change.reordering) {
-        (Some(_), None, None, None) => "link delay",
-        (None, Some(_), None, None) => "packet loss",
-        (None, None, Some(_), None) => "duplication",
-        (None, None, None, Some(_)) => "reordering",
-        _ => "bad link",
-    }
-}
 
 /// Returns a noun for an action, if it changes what the reader sees.
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {

@@ -16,7 +16,6 @@ const SECOND_LINE: f32 = 24.0;
 const CACHE_LINE: f32 = 35.0;
 
 pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>, detail: Detail) {
-    let last_line = station.room.bottom + if detail == Detail::Full { SECOND_LINE } else { FIRST_LINE };
     let y = station.room.bottom + FIRST_LINE;
     draw_refusals(canvas, station, y);
     if let Some(tube) = &station.tube {

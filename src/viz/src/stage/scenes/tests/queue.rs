@@ -32,7 +32,7 @@ fn system(clients: usize, tiers: &[u8], prefix: &str) -> LabState {
     config.workload.call_config.max_retries = 1;
     scenario.protocol = ProtocolConfig::Load(config);
     scenario.nodes = (0..tiers.iter().sum::<u8>()).map(|nth| format!("{prefix}{nth}")).collect();
-    scenario.clients = (1..=clients).map(|nth| model::scenario::ClientConfig::idle(&format!("c{nth}"))).collect();
+    scenario.clients = (1..=clients).map(|nth| model::scenario::ClientConfig::idle(format!("c{nth}"))).collect();
     scenario.script.clear();
     start_lab_with_settings(&block, &[])
 }

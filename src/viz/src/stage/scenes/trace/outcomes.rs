@@ -8,7 +8,6 @@ use model::view::scene::trace::RowOutcome;
 
 use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
-use crate::stage::scenes::tallies::ended_requests;
 use crate::stage::stakes::{amounts_total, format_signed};
 
 pub(in crate::stage::scenes) const COLUMN_WIDTH: f32 = 84.0;
@@ -24,7 +23,7 @@ pub(in crate::stage::scenes) fn ledger_totals(canvas: &SceneCanvas<'_>, is_harm:
     // Adding up reads the whole run, so playback does it only when either total can have changed.
     let known = state.extensions.get_or_default::<RefCell<KnownTotals>>();
     let entries = canvas.view.nodes.iter().map(|node| node.log.last_index + node.log.commit_index).sum();
-    let progress = (ended_requests(canvas), entries);
+    let progress = (canvas.ended_requests(), entries);
     let kept = known.take().0.filter(|(then, _)| *then == progress && state.is_playback_update.get());
     let (_, totals) = kept.unwrap_or_else(|| {
         let ledger = state.business_impact().ledger;
