@@ -2,6 +2,8 @@
 
 use sim::{ProcessId, Span};
 
+use super::queue::Flow;
+
 /// Pages that each wait for several calls to one tier.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PagesView {
@@ -17,7 +19,7 @@ pub struct PagesView {
     pub recent: Vec<Page>,
     /// The number of pages that are still waiting.
     pub unfinished: usize,
-    /// All finished calls of the run.
+    /// The calls of all finished pages.
     pub calls: SpeedCounts,
     /// All finished pages of the run.
     pub pages: SpeedCounts,
@@ -107,6 +109,8 @@ pub struct TreeCall {
     pub parent: usize,
     /// The index of the layer that it was sent to.
     pub layer: usize,
+    /// Whether it is a first attempt, a retry or a hedge.
+    pub attempt: Flow,
     /// Its result, as its caller sees it.
     pub outcome: CallOutcome,
 }

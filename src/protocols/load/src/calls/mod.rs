@@ -276,7 +276,7 @@ impl Caller {
             ctx.note(Note::BreakerHalfOpen);
         }
         self.open.insert(call.sequence, OpenCall { task: id, target, sent: ctx.clock() });
-        self.events.push(CallEvent::Sent { call, request: task.request, owner: task.owner });
+        self.events.push(CallEvent::Sent { call, request: task.request, owner: task.owner, attempt: flow });
         let (to, under_way) = &mut self.targets[target];
         *under_way += 1;
         let attempt = task.attempts + 1;

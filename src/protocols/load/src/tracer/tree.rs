@@ -1,6 +1,7 @@
 //! Sampled requests, each with the tree of calls that it caused.
 
 use model::view::scene::fan_out::{CallOutcome, CallTreeView, TreeCall};
+use model::view::scene::queue::Flow;
 use sim::{ProcessId, Span, Time};
 
 use crate::Member;
@@ -63,7 +64,7 @@ impl TreeSampler {
 
     fn start(&mut self, at: Time, number: u32) {
         if self.open.last().is_none_or(|last| at.since(last.started) >= OVERDUE) {
-            let calls = vec![TreeCall { parent: 0, layer: 0, outcome: CallOutcome::Pending }];
+            let calls = vec![TreeCall { parent: 0, layer: 0, attempt: Flow::First, outcome: CallOutcome::Pending }];
             let counts = core::array::from_fn(|layer| u32::from(layer == 0));
             self.open.truncate(1);
             self.open.push(Sample { number, started: at, calls, counts, ids: vec![None], pending: Vec::new() });
@@ -88,7 +89,7 @@ impl Sample {
         let mut has_progressed = false;
         for event in member.caller().map_or(&[][..], |caller| &caller.events) {
             match *event {
-                CallEvent::Sent { call, request, owner } if request.sequence == self.number => {
+                CallEvent::Sent { call, request, owner, attempt } if request.sequence == self.number => {
                     self.counts[layer] += 1;
                     let incoming = member.server().and_then(|server| server.incoming_call(owner));
                     if self.calls.len() < CALLS_MAX
@@ -97,7 +98,7 @@ impl Sample {
                     {
                         self.pending.push((who, call.sequence, self.calls.len()));
                         self.ids.push(Some((who, call)));
-                        self.calls.push(TreeCall { parent, layer, outcome: CallOutcome::Pending });
+                        self.calls.push(TreeCall { parent, layer, attempt, outcome: CallOutcome::Pending });
                     }
                 }
                 CallEvent::Closed { call, failure } => has_progressed |= self.close(who, Some(call), outcome(failure)),

@@ -1,6 +1,7 @@
 //! The traces of a system under load, against the run's own measures.
 
 use model::view::scene::fan_out::{CallOutcome, CallTreeView, PagesView, Speed};
+use model::view::scene::queue::Flow;
 use model::view::sequence::StepKind;
 
 use super::legibility::assert_legible;
@@ -105,6 +106,8 @@ fn each_layer_multiplies_the_calls_by_its_attempts() {
         }
         for (nth, call) in view.calls.iter().enumerate() {
             let children = view.calls[1..].iter().filter(|child| child.parent == nth).count() as u32;
+            let is_retry = view.calls[..nth].iter().skip(1).any(|earlier| earlier.parent == call.parent);
+            assert_eq!(call.attempt, if is_retry { Flow::Retry } else { Flow::First });
             assert_eq!((children, call.outcome), (attempts.get(call.layer).copied().unwrap_or(0), CallOutcome::Failed));
         }
         assert!(tree(&state, 3_000).calls.iter().map(|call| call.outcome).eq([CallOutcome::Succeeded; 4]));

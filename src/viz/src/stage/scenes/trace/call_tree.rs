@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 use model::view::scene::fan_out::{CallLayer, CallOutcome, CallTreeView, TreeCall};
+use model::view::scene::queue::Flow;
 use model::view::scene::trace::TraceRow;
 use model::view::{NodeKind, Status};
 use model::words::{count_with_noun, with_commas};
@@ -20,6 +21,7 @@ const TWO_WAY_PITCH: f32 = 56.0;
 const LEAF_PITCH_MAX: f32 = 110.0;
 /// The width per call below which a layer's calls are plain lines.
 const ARROW_PITCH: f32 = 12.0;
+const NAMED_CALLS_MAX: u32 = 3;
 const MARK_RADIUS_MAX: f32 = 5.0;
 
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, view: &CallTreeView) {
@@ -102,21 +104,42 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, view: &CallTreeView, area: Rect, ys:
             continue;
         }
         let (from, to) = (point(parent.x, parent.y + MARK_RADIUS_MAX + 3.0), point(at.x, at.y - radius - 3.0));
+        let sent = attempt_hue(call.attempt);
         match call.outcome {
             CallOutcome::Succeeded | CallOutcome::Failed if pitch >= TWO_WAY_PITCH => {
                 let from = point(from.lerp(to, 0.2).x, from.y);
                 let gap = 4.5 * from.distance(to) / (to.y - from.y);
                 let hue = if call.outcome == CallOutcome::Failed { "is-fault" } else { "t1" };
-                arrows.arrow(canvas, "t1", point(from.x - gap, from.y), point(to.x - gap, to.y));
+                arrows.arrow(canvas, sent, point(from.x - gap, from.y), point(to.x - gap, to.y));
                 arrows.arrow(canvas, hue, point(to.x + gap, to.y), point(from.x + gap, from.y));
             }
-            _ if room >= ARROW_PITCH => arrows.arrow(canvas, "t1", from, to),
-            _ => arrows.line(canvas, "strand is-fine", "t1", from, to),
+            _ if room >= ARROW_PITCH => arrows.arrow(canvas, sent, from, to),
+            _ => arrows.line(canvas, "strand is-fine", sent, from, to),
         }
     }
     arrows.draw(canvas);
     canvas.add_markup(&marks.draw());
-    canvas.reserve(area.inflate(0.0, MARK_RADIUS_MAX));
+    canvas.reserve(Rect { top: ys[1], ..area }.inflate(0.0, MARK_RADIUS_MAX));
+    // Only the client's arrows have room for their names.
+    let are_named = (2..=NAMED_CALLS_MAX).contains(&view.layers[1].call_count);
+    for (nth, call) in view.calls.iter().enumerate().filter(|(_, call)| are_named && call.layer == 1) {
+        let middle = place(0).lerp(place(nth), 0.6);
+        let label = Label::new(TextStyle::STRONG.class("halo"), &[attempt_words(call.attempt)]).key(nth as u64);
+        let gap = if pitch >= TWO_WAY_PITCH { 11.0 } else { 4.0 };
+        let anchor = if middle.x < place(0).x - 1.0 {
+            Anchor::end(point(middle.x - gap, middle.y)).by_bottom()
+        } else if middle.x > place(0).x + 1.0 {
+            Anchor::start(point(middle.x + gap, middle.y)).by_bottom()
+        } else {
+            Anchor::start(point(middle.x + gap, middle.y))
+        };
+        canvas.label(label.at(anchor));
+    }
+    for attempt in [Flow::First, Flow::Retry, Flow::Hedge] {
+        if view.calls.iter().any(|call| call.attempt == attempt) {
+            canvas.add_to_key(html! { path.strand.(attempt_hue(attempt)) d="M-9 0H9" {} }, attempt_words(attempt));
+        }
+    }
     for outcome in [CallOutcome::Succeeded, CallOutcome::Pending, CallOutcome::Failed, CallOutcome::Unanswered] {
         if view.calls.iter().any(|call| call.outcome == outcome) {
             let mut symbol = PathsByStyle::default();
@@ -194,6 +217,18 @@ fn retry_policy(retries: u32) -> String {
         1 => "retries once".to_owned(),
         2 => "retries twice".to_owned(),
         _ => format!("retries {retries} times"),
+    }
+}
+
+const fn attempt_hue(attempt: Flow) -> &'static str {
+    if matches!(attempt, Flow::First) { "t1" } else { "t2" }
+}
+
+const fn attempt_words(attempt: Flow) -> &'static str {
+    match attempt {
+        Flow::Retry => "retry",
+        Flow::Hedge => "hedge",
+        _ => "first try",
     }
 }
 
