@@ -24,6 +24,11 @@ impl LabState {
         self.challenge.get().and_then(Option::as_ref)
     }
 
+    /// Whether the lab has a challenge, even if the page hasn't decoded it yet.
+    pub(crate) fn has_challenge(&self) -> bool {
+        self.lab().challenge.is_some() || self.encoded_challenge.as_ref().is_some_and(lesson::Sealed::has_challenge)
+    }
+
     /// Returns the text of the goal that was reached last.
     #[must_use]
     pub(crate) fn last_reached_goal_text(&self) -> Option<&str> {

@@ -28,7 +28,6 @@ pub(crate) mod ring;
 mod scene_canvas;
 mod sites;
 pub mod systems;
-mod tallies;
 #[cfg(test)]
 mod tests;
 mod topic;

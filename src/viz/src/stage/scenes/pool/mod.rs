@@ -15,7 +15,7 @@ use sim::ProcessId;
 pub(super) use self::description::render_description;
 use super::queue::Marks;
 use super::scene_canvas::SceneCanvas;
-use super::tallies;
+use super::trace::tallies;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, point};
 
 /// The distance between the orders in the database.

@@ -4,8 +4,8 @@ use model::headline::format_span;
 use model::view::scene::queue::{Flow, QueueingView};
 use sim::Span;
 
-use super::chart::{Series, fill, label_axis};
 use super::episodes::Episode;
+use super::series::{Series, fill, label_axis};
 use super::{number, timeout_backlog};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -21,7 +21,7 @@ pub(super) fn charted_limit(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Op
     let [tier] = &view.tiers[..] else { return None };
     let [server] = &tier.servers[..] else { return None };
     let has_retries = view.settings.first().map_or(tier.has_retries, |(_, it)| it.retries > 0);
-    let can_drain = !has_retries || tier.tokens.is_some() || canvas.state.lab().challenge.is_some();
+    let can_drain = !has_retries || tier.tokens.is_some() || canvas.state.has_challenge();
     timeout_backlog(tier, server).filter(|limit| can_drain && *limit < tier.queue_limit)
 }
 

@@ -8,6 +8,7 @@ use sim::Time;
 
 use super::episodes::{self, Episode};
 use super::marks::push;
+use super::series::{Series, fill, label_axis};
 use super::{backlog, number};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::lab::viewport::TimelineScale;
@@ -23,9 +24,6 @@ const AXIS_STEP_US: u64 = 5_000_000;
 /// A capacity of more than this many times the load is left out, because it would flatten the chart.
 const CAPACITY_RATIO_MAX: f32 = 10.0;
 const HATCH_PITCH: f32 = 8.0;
-
-/// Times in µs, each with a value.
-pub(super) type Series = Vec<(f32, f32)>;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect) {
     let left = room.left + canvas.desktop_or_phone(62.0, 56.0);
@@ -53,20 +51,6 @@ fn axis_end(canvas: &SceneCanvas<'_>) -> Time {
     let step = AXIS_STEP_US * shown.div_ceil(8 * AXIS_STEP_US).next_power_of_two();
     let timeline = TimelineScale::of(canvas.state, &canvas.state.snapshot.get());
     Time(shown.next_multiple_of(step)).min(timeline.end).max(canvas.view.at)
-}
-
-pub(super) fn fill(canvas: &mut SceneCanvas<'_>, class: &str, plot: Plot, series: &Series) {
-    let mut d = plot.line_path(series);
-    if let Some((start, _)) = series.first() {
-        push(&mut d, 'V', &[plot.y.start]);
-        push(&mut d, 'H', &[plot.x.at(*start)]);
-    }
-    canvas.path(class, &d);
-}
-
-pub(super) fn label_axis(canvas: &mut SceneCanvas<'_>, label: Label, area: Rect, y: f32) {
-    let anchor = Anchor::end(point(area.left - 5.0, y));
-    canvas.label(label.at(anchor).at(anchor.by_bottom()).at(anchor.by_top()));
 }
 
 fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Scale, area: Rect) {

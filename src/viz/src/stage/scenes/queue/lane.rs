@@ -12,7 +12,6 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The distances from a tube down to the two lines of labels, and to the path that fills a cache.
 const FIRST_LINE: f32 = 10.0;
-const SECOND_LINE: f32 = 24.0;
 const CACHE_LINE: f32 = 35.0;
 
 pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>, detail: Detail) {

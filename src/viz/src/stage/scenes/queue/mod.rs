@@ -8,6 +8,7 @@ mod lane;
 mod layout;
 mod marks;
 mod rows;
+mod series;
 mod slots;
 mod streams;
 mod tiers;

@@ -16,6 +16,7 @@ pub(super) mod requests;
 mod rows;
 mod spans;
 pub(super) mod step_row;
+pub(super) mod tallies;
 mod unstored;
 
 use model::view::scene::trace::TraceView;

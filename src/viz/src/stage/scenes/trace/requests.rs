@@ -73,7 +73,7 @@ pub(super) fn story_hops(state: &LabState, hop: Span) -> f32 {
     *state.extensions.get_or_default::<StoryHops>().0.get_or_init(|| {
         let lab = state.lab();
         // In a page, the challenge comes apart from the lab and is decoded later.
-        if lab.challenge.is_some() || state.encoded_challenge.as_ref().is_some_and(lesson::Sealed::has_challenge) {
+        if state.has_challenge() {
             return OPEN_ENDED_HOPS;
         }
         let mut run = lab.start();

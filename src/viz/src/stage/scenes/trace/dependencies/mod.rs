@@ -9,10 +9,10 @@ use model::view::scene::dependencies::DependenciesView;
 use sim::{Span, Time};
 
 pub(in crate::stage::scenes) use self::description::render_description;
+use super::tallies;
 use super::{AXIS_HEIGHT, ROW_PITCH_MIN, Rows, TimeAxis, Trace};
 use crate::canvas::point;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
-use crate::stage::scenes::tallies;
 
 /// The least height at which a dependency's row holds two lines of words.
 const LANE_HEIGHT_MIN: f32 = 27.5;

@@ -7,9 +7,9 @@ use model::view::OutcomeCounts;
 use model::view::scene::trace::RowOutcome;
 use sim::Time;
 
-use super::scene_canvas::SceneCanvas;
-use super::trace::outcomes::{FOOTER_HEIGHT, draw_footer};
+use super::outcomes::{FOOTER_HEIGHT, draw_footer};
 use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
+use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::stakes::{are_tallies_in_scene, unsuccessful_label};
 
 const SHARES_HEIGHT: f32 = 42.0;
@@ -19,7 +19,7 @@ const SHARES_HEIGHT: f32 = 42.0;
 struct KnownCounts(Option<(u32, Vec<OutcomeCounts>)>);
 
 /// Returns the height that the tallies need.
-pub(super) fn height(canvas: &SceneCanvas<'_>) -> f32 {
+pub(in crate::stage::scenes) fn height(canvas: &SceneCanvas<'_>) -> f32 {
     match canvas.state.lesson_text.stake.tallies.len() {
         _ if !are_tallies_in_scene(canvas.state) => 0.0,
         1 => FOOTER_HEIGHT,
@@ -38,7 +38,7 @@ fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
 }
 
 /// Draws one tally as two counts, or two tallies as shares to the right of `left`.
-pub(super) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
+pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
     if !are_tallies_in_scene(canvas.state) {
         return;
     }
