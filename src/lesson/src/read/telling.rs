@@ -142,6 +142,10 @@ impl Reader<'_, '_, '_> {
             stake.picture = self.scenario.start().ok().and_then(|run| Drawing::scene_of(&run));
             stake.holdings.get_or_insert(Holdings::Figures);
         }
+        // Under load, only keys and zones have figures, and they have scenes of their own.
+        if stake.picture.is_none() && self.scenario.protocol.tier_count() > 0 && !self.has_figures() {
+            stake.picture = Some(Drawing::Queue);
+        }
         // A scene has the figures under it anyway.
         if stake.has_scene() {
             stake.holdings.take_if(|holdings| *holdings == Holdings::Figures);

@@ -314,3 +314,14 @@ fn a_picture_is_refused_where_there_is_nothing_for_it_to_draw() {
     let told = "36: this picture needs a system under load with one tier; leave `picture` out";
     check("\n[challenge]", "[stake]\npicture = 'load'\n[challenge]", told);
 }
+
+#[test]
+fn a_lab_under_load_is_drawn_as_queues_by_default_and_by_the_older_names() {
+    for stake in ["", "stake.picture = 'load'", "stake.picture = 'traffic'"] {
+        let lab = "id = 'shop'\ntitle = 'T'\ncaption = 'C.'\nprotocol = 'load'\nnodes = ['api']\nclients = 1\nseed = 1\n\
+                   until = '5s'\nload.tier = [{ name = 'service', nodes = ['api'] }]";
+        let course = read(&format!("{LESSON}\n```lab\n{lab}\n{stake}\n```\n"), GLOSSARY).unwrap();
+        let block = course.lesson("two").unwrap().page.lab("shop").unwrap();
+        assert_eq!(block.telling.stake.scene(), Some(model::view::scene::SceneKind::Queue), "{stake}");
+    }
+}

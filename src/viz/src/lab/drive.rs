@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use lesson::lab::{Drawing, Holdings, Said};
+use lesson::lab::{Holdings, Said};
 use model::Op;
 use model::view::scene::Move;
+use model::view::scene::SceneKind;
 use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
 use reactive_graph::prelude::*;
 use registry::{Run, Scenario};
@@ -68,7 +69,7 @@ impl LabState {
                 || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
         });
         // A trace's arrows and waits grow between events, and the requests in a queue age.
-        if happened || outdated || matches!(self.lesson_text.stake.picture, Some(Drawing::Trace | Drawing::Queue)) {
+        if happened || outdated || matches!(self.lesson_text.stake.scene(), Some(SceneKind::Trace | SceneKind::Queue)) {
             self.update_snapshot(true, true);
         }
         self.pause_if_run_ended();

@@ -11,7 +11,9 @@ use sim::ProcessId;
 /// Like the trace itself, this waits for the protocol's queries.
 pub(super) fn reveal_hidden_servers(view: &mut View, stake: &Stake, scenario: &Scenario) {
     let is_needed = stake.picture == Some(Drawing::Trace) && view.nodes.iter().any(|node| node.hidden);
-    if !is_needed || scenario.protocol.query_chunk().is_none() {
+    // A link may have brought a run with more processes than the lab's.
+    let is_covered = view.nodes.len() == scenario.nodes.len() && view.clients.len() <= scenario.clients.len();
+    if !is_needed || !is_covered || scenario.protocol.query_chunk().is_none() {
         return;
     }
     let (is_linked, count) = (scenario.link_predicate(), (view.nodes.len() + view.clients.len()) as u8);

@@ -137,7 +137,7 @@ pub fn fetch(chunks: &str) {
 pub(crate) fn defer_command(state: &LabState, command: Command, chunks: &str) {
     let pending = state.extensions.get_or_default::<PendingCommands>();
     let mut pending = pending.0.borrow_mut();
-    // A reader who presses again while waiting doesn't mean to close what hasn't opened yet, or to stop what hasn't started.
+    // A reader who presses again while waiting doesn't mean to undo what hasn't happened yet.
     pending.retain(|earlier| match (earlier, &command) {
         (Command::Details(a), Command::Details(b)) => a != b,
         (Command::Core(_), Command::Core(_)) => false,

@@ -25,7 +25,7 @@ pub(crate) fn dispatch(handle: &LabHandle, command: Command) {
     if let Some(missing) = chunks::missing_chunks(state, &command) {
         return chunks::defer_command(state, command, &missing);
     }
-    // These two depend on whether the short menu is open.
+    // Escape depends on whether the short menu is open.
     if !matches!(command, Command::Tool(ToolCommand::Escape)) {
         menu::close_short(handle);
     }

@@ -10,7 +10,7 @@ use super::{Tube, abandoned_count, draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
-/// The distances from a tube down to the two lines of labels, and to the path that fills a cache.
+/// The distances from a tube down to its labels, and to the path that fills a cache.
 const FIRST_LINE: f32 = 10.0;
 const CACHE_LINE: f32 = 35.0;
 
