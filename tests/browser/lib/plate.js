@@ -60,7 +60,7 @@ export class Plate {
   }
 
   node = (name) => this.root.locator(`[data-node="${name}"]`);
-  link = (a, b) => this.root.locator(`[data-link="${[a, b].sort().join('-')}"]`);
+  link = (a, b) => this.root.locator(`[data-link="${a}-${b}"], [data-link="${b}-${a}"]`);
   button = (name) => this.root.locator(`[data-do="${name}"]`);
   playhead = () => this.root.locator('[data-playhead]');
   /** The sentence under the picture. */

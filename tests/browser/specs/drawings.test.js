@@ -146,7 +146,7 @@ describe('what is at stake', () => {
 
   test('the reader chooses how many machines there are', async () => {
     const { page, plate, context, record } = await open('scaling/one-big-box-first/', 'sixteen-workers');
-    const theory = plate.root.locator('.stage-svg .strand.t1');
+    const theory = plate.root.locator('.stage-svg path.strand.t1');
     assert.equal(await theory.count(), 0);
     await readOn(page);
     await theory.waitFor();

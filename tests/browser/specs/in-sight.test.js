@@ -126,8 +126,7 @@ test('on a phone, "The whole story" shows the causes', async (t) => {
 });
 
 test('charts without data say so', async (t) => {
-  const plate = await open(t, phone, 'scaling/queues-balancers-and-the-tail/', 'queue-of-a-thousand');
-  await plate.jumpTo(0);
+  const plate = await open(t, phone, 'scaling/queues-balancers-and-the-tail/', 'one-slow-call');
   await plate.root.locator('.to-closer').tap();
   await seen(plate.root.getByText('Nothing has been measured yet'));
 });

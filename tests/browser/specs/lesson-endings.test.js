@@ -30,7 +30,7 @@ describe('the end of a lesson', () => {
     const { page, context } = await visit(browser, site.at('consistency/quorums/'));
     const headings = await page.locator('main h2[id]:not(figure *, section *)').evaluateAll((all) => all.map(({ id }) => id));
     assert.deepEqual(headings.slice(-3), ['to-take-away', 'practice', 'further-reading']);
-    assert.match(await page.locator('.meta').innerText(), /Optional practice: \d+ minutes/);
+    assert.match(await page.locator('ul.meta').innerText(), /Optional practice: \d+ minutes/);
     await context.close();
   });
 });

@@ -14,6 +14,8 @@ const lessons = [
   'scaling/queues-balancers-and-the-tail/',
   'operating-it/cascades-and-storms/',
 ];
+/** The challenges that allow no faults. */
+const faultless = ['two-thousand', 'one-slow-machine'];
 
 let site, browser;
 before(async () => {
@@ -44,8 +46,10 @@ for (const lesson of lessons) {
       await t.test(lab, async () => {
         const plate = await mount(page, lab);
         const { links, nodes } = await plate.state();
-        await plate.pressLink(...Object.keys(links).find((link) => links[link] === 'none').split('-'));
-        await plate.until('a cut', isCut);
+        if (!faultless.includes(lab)) {
+          await plate.pressLink(...Object.keys(links).find((link) => links[link] === 'none').split('-'));
+          await plate.until('a cut', isCut);
+        }
         await plate.node(Object.keys(nodes)[0]).click();
         await plate.root.locator('.chosen button').first().waitFor();
         await page.keyboard.press('Escape');

@@ -12,7 +12,6 @@ use registry::{Run, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
-use super::hidden_servers::reveal_hidden_servers;
 use super::snapshot::{Snapshot, SnapshotRequest};
 use super::state::{LabState, Selection};
 
@@ -126,7 +125,7 @@ impl LabState {
             });
         }
         snapshot.mark_databases(&self.lesson_text.stake.databases);
-        reveal_hidden_servers(&mut snapshot.view, &self.lesson_text.stake, &self.lab().scenario);
+        self.reveal_hidden_servers(&mut snapshot.view, &self.lesson_text.stake);
         if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
             self.record_scenario();
         }

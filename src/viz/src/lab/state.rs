@@ -5,7 +5,7 @@ use core::ops::Range;
 use std::sync::Arc;
 
 use check::Predicate;
-use lesson::lab::{People, Said, Telling};
+use lesson::lab::{People, Said, Stake, Telling};
 use lesson::{Challenge, Control, Lab, Sealed};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
@@ -19,7 +19,6 @@ use sim::{EventId, ProcessId, Time};
 use super::attempt::ChallengeAttempt;
 use super::comparison::Comparison;
 use super::extensions::Extensions;
-use super::hidden_servers::reveal_hidden_servers;
 use super::minimize::SolutionMinimizer;
 use super::scenario::CurrentScenario;
 use super::sheet::Sheet;
@@ -173,7 +172,7 @@ impl LabState {
     pub fn set_lesson_text(&mut self, text: Telling) {
         if let Some(snapshot) = Arc::get_mut(&mut self.snapshot.write_untracked()) {
             snapshot.mark_databases(&text.stake.databases);
-            reveal_hidden_servers(&mut snapshot.view, &text.stake, &self.lab().scenario);
+            self.reveal_hidden_servers(&mut snapshot.view, &text.stake);
         }
         self.lesson_text = text;
     }
@@ -198,6 +197,17 @@ impl LabState {
     /// Overrides the caption, for when the run has changed.
     pub fn set_caption(&self, caption: String) {
         self.extensions.get_or_default::<Caption>().0.replace(Some(caption));
+    }
+
+    /// Completes the view of a trace. A page has to go through its hooks, which keep the queries out of the first chunk.
+    pub(super) fn reveal_hidden_servers(&self, view: &mut model::View, stake: &Stake) {
+        match self.hooks.get() {
+            Some(hooks) => (hooks.reveal_hidden_servers)(view, stake, &self.lab.scenario),
+            #[cfg(target_arch = "wasm32")]
+            None => {}
+            #[cfg(not(target_arch = "wasm32"))]
+            None => super::hidden_servers::reveal_hidden_servers(view, stake, &self.lab.scenario),
+        }
     }
 
     /// Whether this is a home page's Raft cluster, whose picture leaves out the details that only a lesson can explain.
@@ -272,7 +282,7 @@ impl LabState {
             return Arc::clone(whole);
         }
         let mut view = self.with_run(|run| run.view());
-        reveal_hidden_servers(&mut view, &self.lesson_text.stake, &self.lab().scenario);
+        self.reveal_hidden_servers(&mut view, &self.lesson_text.stake);
         let whole = Arc::new(snapshot.with_view(view));
         *known = Some((snapshot, Arc::clone(&whole)));
         whole
@@ -363,6 +373,8 @@ pub(crate) struct ControlHooks {
     pub(super) event_to_explain: fn(&LabState, Option<&Said>) -> Option<EventId>,
     /// Rewrites a sentence in the lesson's terms, given the process names.
     pub(super) with_client_names: fn(&str, &[String], &People) -> String,
+    /// Adds the servers that a trace draws even while they are healthy.
+    pub(super) reveal_hidden_servers: fn(&mut model::View, &Stake, &registry::Scenario),
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
 }

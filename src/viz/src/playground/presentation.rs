@@ -41,7 +41,8 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
         stake.holdings = Some(Holdings::Figures);
     } else if scenario.protocol.tier_count() > 0 {
         stake.holdings = Some(Holdings::Scene(Drawing::Queue));
-    } else if run.scene(SceneKind::Trace).is_some() {
+    } else if run.scene(SceneKind::Trace).is_some() && (is_quiet(scenario) || !fits_rows(lab)) {
+        // A steady stream of writes would bury the stamps in a trace, so rows show that where they can.
         stake.holdings = Some(Holdings::Scene(Drawing::Trace));
     } else if fits_rows(lab) {
         stake.holdings = Some(Holdings::Rows);
@@ -51,6 +52,11 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
     Telling { stake, ..Telling::default() }
 }
 
+/// Whether clients send only the requests that they are asked to.
+fn is_quiet(scenario: &Scenario) -> bool {
+    scenario.clients.iter().all(|client| client.op_interval.is_none())
+}
+
 /// Returns the key that all the lesson's scripted requests use, if there is one and clients send no others.
 fn sole_requested_key(scenario: &Scenario) -> Option<String> {
     let mut keys = scenario.script.iter().filter(|act| act.by == By::Lesson).filter_map(|act| match &act.action {
@@ -58,6 +64,5 @@ fn sole_requested_key(scenario: &Scenario) -> Option<String> {
         _ => None,
     });
     let first = keys.next()?;
-    let is_quiet = scenario.clients.iter().all(|client| client.op_interval.is_none());
-    (is_quiet && keys.all(|key| key == first)).then(|| first.to_owned())
+    (is_quiet(scenario) && keys.all(|key| key == first)).then(|| first.to_owned())
 }

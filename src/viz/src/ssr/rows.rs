@@ -34,7 +34,7 @@ pub fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_ou
     }
 }
 
-/// Whether a scene takes the place of the small charts, and of the queues on the ring.
+/// Whether a scene takes the place of the small charts.
 fn has_load_in_scene(state: &LabState) -> bool {
     let stake = &state.lesson_text.stake;
     stake.has_scene() || stake.scene_anywhere() == Some(SceneKind::Queue)
@@ -43,7 +43,7 @@ fn has_load_in_scene(state: &LabState) -> bool {
 /// Renders the picture, with its legend and business figures.
 pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
-    let works = !has_load_in_scene(state) && !state.server_requests().is_empty();
+    let works = !stake.has_scene() && !state.server_requests().is_empty();
     html! {
         div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] data-scene-chunk=[stake.scene_chunk()] {
             div.stage-stack {

@@ -151,7 +151,7 @@ impl<'a> Chart<'a> {
 
     fn draw(&self, canvas: &mut SceneCanvas<'_>, area: Rect) {
         let x = Axis { title: "utilisation", max: 100.0, format: &|percent| format!("{percent}%") };
-        let heading = format!("{}, for {} of work", self.title(), self.view.service_time());
+        let heading = format!("{}; work averages {}", self.title(), self.view.service_time());
         let y = Axis {
             title: &if self.compares_cores() { self.title() } else { heading },
             max: self.scale_max(),

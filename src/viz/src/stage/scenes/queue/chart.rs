@@ -66,8 +66,10 @@ fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Sc
     label_axis(canvas, Label::of(top).or(Wording::new(TextStyle::STRONG, &format_span(worst))), area, plot.y.end);
     let end = plot.point(now.0 as f32, latest.0 as f32);
     canvas.dot("solid t1", end, 3.0);
-    let (label, dot) =
-        (Label::new(TextStyle::STRONG, &[format!("p99 now {}", format_span(latest))]), Rect::around(end, 3.0, 3.0));
+    let (label, dot) = (
+        Label::new(TextStyle::STRONG.class("halo"), &[format!("p99 now {}", format_span(latest))]),
+        Rect::around(end, 3.0, 3.0),
+    );
     canvas.label(
         label
             .at(Anchor::above(dot))

@@ -103,6 +103,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, episodes: &[Episode], time: Sca
             if canvas.is_narrow && episodes.len() > 2 && episode.stopped.is_some() {
                 label = label.max_width(60.0);
             }
+            // A setting's words end at its line, so that they don't run into those of a later episode.
+            if episode.to == episode.from && episodes.iter().any(|other| other.from > episode.from) {
+                label = label.at(Anchor::end(point(left, y)));
+            }
             label = label.at(Anchor::start(point(left, y)));
             let inside = Anchor::start(point(right + 6.0, area.centre().y));
             canvas.label(if episode.stopped.is_none() { label.at(inside) } else { label });

@@ -100,7 +100,7 @@ fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: 
         }
     }
     if let [Station { tube: Some(tube @ Tube { per_mark: 2.., .. }), .. }] = &bottleneck.stations[..] {
-        explain(canvas, Request::FRESH, &format!("= {} in the queue", number(tube.per_mark)));
+        explain(canvas, Request::FRESH, &format!("up to {} in the queue", number(tube.per_mark)));
     }
 }
 

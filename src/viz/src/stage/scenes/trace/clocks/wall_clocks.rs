@@ -80,7 +80,9 @@ fn label_faults(canvas: &mut SceneCanvas<'_>, node: &NodeView, face: Rect, is_us
         let (size, direction) = offset_words(node.machine.clock_offset_us);
         let style = if is_used { TextStyle::FAULT } else { TextStyle::MUTED }.class("halo");
         let sign = if node.machine.clock_offset_us > 0 { "+" } else { "−" };
-        let label = Label::of(Wording::new(style, &size).line(style, direction));
+        // Between two faces it could be about either, so it names its own where that fits.
+        let named = Wording::new(style, &[&node.name, " is ", &size].concat()).line(style, direction);
+        let label = Label::of(named).or(Wording::new(style, &size).line(style, direction)).max_width(76.0);
         let label = places(label.or(Wording::new(style, &[sign, &size].concat())));
         let by_face =
             off_row(Anchor::start, point(face.left - 3.0, face.centre().y), quiet_side(node.id), face.height() / 2.0);
