@@ -22,7 +22,7 @@ visitEachLesson('a laptop', {
     await t.test('axe finds nothing', async () => assert.deepEqual(await findings(page), []));
     await restoreSticky(page);
     await t.test('each lab that is asked about shows its answer within twenty seconds', () => answersComeSoon(prerendered));
-    await t.test('the code that makes a lab live stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
+    await t.test('the code that mounts a lab stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
     await t.test('every lab comes to life, plays, stops, and unfolds over the text', () => labsPlay(page));
     await t.test('clients are drawn on their side of a cut', () => clientsKeepSides(page, prerendered));
   },

@@ -21,7 +21,7 @@ describe('a lab with 2,000 requests a second', () => {
       const drawn = () => plate.root.evaluate((root) => ({
         messages: root.querySelectorAll('.msg').length,
         links: root.querySelectorAll('[data-link]').length,
-        queues: [...root.querySelectorAll('.stage-svg .waiting')].map((one) => one.getAttribute('d')).join(),
+        queues: [...root.querySelectorAll('.stage-svg path.solid.t1')].map((one) => one.getAttribute('d')).join(),
       }));
       const still = await drawn();
       assert.equal(still.messages, 0);
