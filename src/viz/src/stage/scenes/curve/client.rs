@@ -1,6 +1,7 @@
 //! The client, and its links with the requests that wait at their ends.
 
 use maud::html;
+use model::view::Status;
 use model::view::scene::curve::CurveView;
 use model::view::scene::queue::ServerView;
 
@@ -10,6 +11,8 @@ use crate::stage::scenes::machines::GROUP_HALF_SIZE;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::timeline::path::PathsByStyle;
 
+/// The time in which a queue's marks advance by one place, in µs. Their real speed would be a blur.
+const ADVANCE_US: u64 = 300_000;
 /// The room for the client, above the machines or to their left.
 pub(super) const ROOM: f32 = 38.0;
 const QUEUE_PITCH: f32 = 6.5;
@@ -50,8 +53,10 @@ pub(super) fn draw_link(
     let (length, waiting) = (from.distance(to), server.queue.len());
     let places = ((length - 3.0) / QUEUE_PITCH) as usize;
     let taken = (waiting * places).div_ceil(view.queues.tiers[0].queue_limit.max(1) as usize);
+    let is_serving = canvas.view.nodes[server.id.index()].status == Status::Up;
+    let advance = if is_serving { (canvas.view.at.0 % ADVANCE_US) as f32 / ADVANCE_US as f32 } else { 0.0 };
     for nth in 0..taken.min(places).min(waiting) {
-        let at = to.lerp(from, QUEUE_PITCH * (nth as f32 + 0.9) / length);
+        let at = to.lerp(from, QUEUE_PITCH * (nth as f32 + 1.4 - advance) / length);
         marks.path_for("solid", "t1").circle(at.x, at.y, 2.4);
     }
     canvas.add_to_key(html! { @for x in [-6, 0, 6] { circle.solid.t1 cx=(x) r="2.4" {} } }, "queue");
