@@ -10,7 +10,6 @@ use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration::Illustration;
-use crate::stage::words::process_names;
 
 /// The chunk `request_scenes`.
 pub static SCENES: SceneSet = SceneSet { draw, render_figures };
@@ -50,7 +49,7 @@ fn render_figures(state: &LabState) -> Option<Markup> {
         SceneView::Pool(view) => pool::render_description(state, view),
         SceneView::Queueing(view) => html! {
             @if state.with_run(|run| !run.summary().figures.is_empty()) { (render_run_statistics(state)) }
-            ul.vh { @for line in queue::describe(view, &process_names(&state.snapshot.get().view)) { li { (line) } } }
+            ul.vh { @for line in queue::describe(view, &state.snapshot.get().view) { li { (line) } } }
         },
         SceneView::Curve(view) => curve::describe(state, view),
         _ => return None,

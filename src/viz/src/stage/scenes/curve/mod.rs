@@ -24,7 +24,6 @@ use sim::Span;
 
 use super::scene_canvas::SceneCanvas;
 use crate::lab::state::LabState;
-use crate::stage::words::process_names;
 
 #[derive(Default)]
 struct LessonCores(OnceCell<Option<u32>>);
@@ -36,7 +35,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
 /// Lists the scene's facts for screen readers.
 pub(super) fn describe(state: &LabState, view: &CurveView) -> Markup {
     let mut lines = if is_latency(state) { latency::describe(state, view) } else { throughput::describe(state, view) };
-    lines.extend(super::queue::describe(&view.queues, &process_names(&state.snapshot.get().view)));
+    lines.extend(super::queue::describe(&view.queues, &state.snapshot.get().view));
     html! { ul.vh { @for line in lines { li { (line) } } } }
 }
 

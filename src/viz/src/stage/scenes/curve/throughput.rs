@@ -148,8 +148,13 @@ fn draw_chart(canvas: &mut SceneCanvas<'_>, view: &CurveView, dots: &[Dot], area
         let (value, plain) = (number(dot.throughput), TextStyle::PLAIN.class("halo"));
         let label = if dot.is_current {
             let strong = if dot.disturbance.is_some() { TextStyle::FAULT } else { TextStyle::STRONG }.class("halo");
-            let (large, on) =
-                (Wording::new(strong.larger(6), &value), format!("served by {}", unit.words(unit.count_in(dot))));
+            let large = Wording::new(strong.larger(6), &value);
+            // After a fault, not all of them may be serving.
+            let on = if dot.disturbance.is_some() {
+                "served a second".to_owned()
+            } else {
+                format!("served by {}", unit.words(unit.count_in(dot)))
+            };
             let small = Wording::new(strong, &value);
             let one_line = small.clone().then(plain, &[" served", dot.caveat()].concat());
             let has_room_below = plot.y.start - mark.bottom > 34.0;

@@ -146,6 +146,7 @@ fn only_comparable_runs_without_faults_leave_dots() {
     assert!(words(&state, 1_500).contains(" so far") && !words(&state, 3_000).contains(" so far"));
     assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
     assert!(spoken(&state, 5_000).contains("1,500 a second after a fault"));
+    assert!(!words(&state, 5_000).contains("served by 16"));
     state.set_setting("load.machines", "1").unwrap();
     let said = words(&state, 5_000);
     assert!(said.contains("|250|") && said.contains("|1,600|") && !spoken(&state, 5_000).contains("1,500"), "{said}");

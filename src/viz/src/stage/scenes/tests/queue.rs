@@ -174,6 +174,17 @@ fn retries_that_fit_into_the_headroom_are_drawn_over_the_answers() {
 }
 
 #[test]
+fn a_stopped_server_is_not_said_to_answer() {
+    for fault in [Action::Crash, Action::Pause] {
+        let state = lab("a-short-stall", &[]);
+        assert!(words(&state, 3_000).contains("100%"));
+        assert!(state.apply_action(fault(ProcessId(0).into())));
+        let said = words(&state, 4_500);
+        assert!(said.contains("0%") && !said.contains("100%"), "{said}");
+    }
+}
+
+#[test]
 fn capacity_counts_only_the_running_machines() {
     let (state, [one, other]) = (system(1, &[2], "n"), [0, 1].map(ProcessId));
     for (at, action, phrases) in [
