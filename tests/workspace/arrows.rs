@@ -5,8 +5,20 @@
 use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 12] =
-    ["sim", "model", PROTOCOL, "registry", "check", "histories", "lesson", "viz", "app", "html", "compress", "cutset"];
+const ORDER: [&str; 12] = [
+    "sim",
+    "model",
+    PROTOCOL,
+    "registry",
+    "check",
+    "history-formats",
+    "lesson",
+    "viz",
+    "ui",
+    "html-tokenizer",
+    "compress",
+    "cutset",
+];
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
 /// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.
@@ -20,9 +32,9 @@ const BESIDE: [(&str, usize); 8] = [
     ("workspace-hack", 0),
     ("model-checking", 3),
     ("bench", 7),
-    ("pack", 0),
+    ("release-zip", 0),
     ("wasm-tests", 7),
-    ("dropped", 7),
+    ("file-reader", 7),
 ];
 
 /// The crates that decide what a run is, and all that they may use besides each other. No clock, no chance of the
@@ -103,16 +115,16 @@ fn a_wrong_arrow_is_caught() {
         ("protocol-raft", "registry", true),
         ("check", "protocol-raft", false),
         ("check", "lesson", false),
-        ("lesson", "app", false),
-        ("viz", "app", false),
-        ("app", "cutset", false),
+        ("lesson", "ui", false),
+        ("viz", "ui", false),
+        ("ui", "cutset", false),
         ("sim", "web-sys", false),
         ("protocol-raft", "leptos", false),
         ("check", "tokio", false),
         ("sim", "rand", false),
         ("xtask", "sim", false),
-        ("wasm-tests", "app", false),
-        ("dropped", "app", false),
+        ("wasm-tests", "ui", false),
+        ("file-reader", "ui", false),
         ("cutset", "xtask", true),
         ("newcomer", "sim", false),
     ];
@@ -129,7 +141,7 @@ fn a_right_arrow_is_let_through() {
         ("cutset", "viz", false),
         ("sim", "proptest", true),
         ("check", "serde", false),
-        ("app", "leptos", false),
+        ("ui", "leptos", false),
         ("xtask", "serde_json", true),
         ("wasm-tests", "lesson", false),
     ];

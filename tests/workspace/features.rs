@@ -7,7 +7,7 @@ use std::process::Command;
 fn crates(args: &str) -> BTreeSet<String> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--locked", "--prefix", "none", "--format", "{p} [{f}]"]).args(args.split_whitespace());
-    cargo.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
+    cargo.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."));
     let output = cargo.output().expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
@@ -21,14 +21,14 @@ fn assert_shared(part: &str, whole: &str, except: &str) {
     let different: Vec<_> = alone.difference(&together).filter(|line| !is_excepted(line)).collect();
     assert!(
         different.is_empty(),
-        "`cargo tree {whole}` turns on more features than `{part}`. Add them to src/workspace-hack: {different:#?}"
+        "`cargo tree {whole}` turns on more features than `{part}`. Add them to src/tools/workspace-hack: {different:#?}"
     );
 }
 
 #[test]
 fn the_programs_share_their_builds_with_the_tests() {
     assert_shared("--package cutset", "", "");
-    let reader = "--target wasm32-unknown-unknown --package dropped";
+    let reader = "--target wasm32-unknown-unknown --package file-reader";
     assert_shared(reader, &format!("{reader} --package wasm-tests"), "");
 }
 

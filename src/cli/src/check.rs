@@ -9,8 +9,8 @@ use std::process::ExitCode;
 use std::thread;
 
 use ::check::history::{Level, Limits, ModelKind, Options as Judging, Report, Verdict};
-use histories::transactions::levels::NamedLevel;
-use histories::{First, Pairs, Reading, Recorded, first, report};
+use history_formats::transactions::levels::NamedLevel;
+use history_formats::{First, Pairs, Reading, Recorded, first, report};
 use lesson::problem::suggest;
 
 use crate::out;
@@ -132,7 +132,7 @@ fn judge(options: &Options) -> Result<u8, Problem> {
     let file = input::file(&options.history).map_err(|problem| named(&options.history, &problem))?;
     let name = file.display().to_string();
     let wrong = |what: &dyn std::fmt::Display| named(&file, what);
-    let read = input::open(&file).and_then(|text| Ok(histories::read(text, options.reading())?));
+    let read = input::open(&file).and_then(|text| Ok(history_formats::read(text, options.reading())?));
     let (recorder, assumed) = match read.map_err(|problem| wrong(&problem))? {
         Recorded::Operations(recorder, assumed) => (recorder, assumed),
         Recorded::Transactions(recorder) => {

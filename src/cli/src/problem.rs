@@ -19,8 +19,8 @@ impl Problem {
     }
 }
 
-impl From<histories::Problem> for Problem {
-    fn from(problem: histories::Problem) -> Self {
+impl From<history_formats::Problem> for Problem {
+    fn from(problem: history_formats::Problem) -> Self {
         Self(problem.0)
     }
 }

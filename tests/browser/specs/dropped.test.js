@@ -30,7 +30,7 @@ describe('a file on the playground', () => {
   });
 
   test('a scenario that is dropped runs, and nothing has left the page', async () => {
-    await drop(page, 'mine.toml', readFileSync(fromRoot('src/dropped/example.toml'), 'utf8'));
+    await drop(page, 'mine.toml', readFileSync(fromRoot('src/file-reader/example.toml'), 'utf8'));
     await page.locator('[data-playground]').getByText('Opened mine.toml.').first().waitFor();
     assert.match(await page.getByRole('heading', { level: 1 }).innerText(), /Three/);
     assert.deepEqual([record.errors, record.breaches, record.requests.filter((url) => !url.startsWith(site.origin))], [[], [], []]);

@@ -13,10 +13,10 @@ const OF_STORE: [&str; 6] =
 /// The text of a history, as UTF-8 unless it is something else than text.
 pub(super) fn open(path: &Path) -> Result<Box<dyn Read>, Problem> {
     if path.as_os_str() == "-" {
-        return Ok(histories::text(stdin().lock())?);
+        return Ok(history_formats::text(stdin().lock())?);
     }
     let file = File::open(path).map_err(|error| Problem(format!("can't be opened: {error}")))?;
-    Ok(histories::text(file)?)
+    Ok(history_formats::text(file)?)
 }
 
 /// The file to read: of a folder, the one that has the history.

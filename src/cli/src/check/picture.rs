@@ -5,7 +5,7 @@
 mod lanes;
 
 use ::check::history::{Diagnosis, History, Level, ModelKind, Options, Report, Verdict, Witness, diagnose, failures};
-use histories::report::{Listing, asked, listing, sentence, size, strongest};
+use history_formats::report::{Listing, asked, listing, sentence, size, strongest};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 const STYLE: &str = include_str!("picture/style.css");

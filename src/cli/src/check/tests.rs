@@ -11,7 +11,7 @@ mod truth;
 /// Reads a history of single operations.
 fn operations(input: &[u8], pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), Problem> {
     corpus::keep(input);
-    match histories::read(input, Reading { pairs, is_exact: false })? {
+    match history_formats::read(input, Reading { pairs, is_exact: false })? {
         Recorded::Operations(recorder, assumed) => Ok((recorder, assumed)),
         Recorded::Transactions(_) => Err(Problem("has transactions".to_owned())),
     }

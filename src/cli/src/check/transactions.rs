@@ -1,9 +1,9 @@
 //! `cutset check` on a history of transactions: what the flags mean for it, and its exit code.
 
 use ::check::transactions::{self, Level, Recorder, Report, Verdict};
-use histories::first;
-use histories::transactions::levels::NamedLevel;
-use histories::transactions::report;
+use history_formats::first;
+use history_formats::transactions::levels::NamedLevel;
+use history_formats::transactions::report;
 
 use super::{Asked, FAILS, Options, UNKNOWN};
 use crate::problem::Problem;

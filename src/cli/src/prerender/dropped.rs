@@ -1,4 +1,4 @@
-//! What the playground has for the files that are dropped on it. `src/dropped/README.md` says how they are read.
+//! What the playground has for the files that are dropped on it. `src/file-reader/README.md` says how they are read.
 
 use std::fs;
 use std::path::Path;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use html::Token;
+use html_tokenizer::Token;
 
 use super::problem::Problem;
 use super::social::Picture;
@@ -72,7 +72,7 @@ impl Shell {
 
     fn parse(html: &str) -> Self {
         let mut shell = Self::default();
-        for token in html::tokens(html) {
+        for token in html_tokenizer::tokens(html) {
             let Token::StartTag(tag) = token else { continue };
             let get = |key: &str| {
                 let value = tag.attributes.get(key.as_bytes());

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use html::Token;
+use html_tokenizer::Token;
 use lesson::course::{Block, LabBlock, Lesson, Predict, SpeakerNotes};
 use lesson::link;
 use maud::{Markup, PreEscaped, html};
@@ -194,7 +194,7 @@ fn last_paragraph(html: &str) -> String {
     let mut text = String::new();
     // For each open element, what ends it here; `None` if it is left out with all that it holds.
     let mut open: Vec<Option<&str>> = Vec::new();
-    for token in html::tokens(paragraph) {
+    for token in html_tokenizer::tokens(paragraph) {
         let is_shown = open.iter().all(Option::is_some);
         match token {
             Token::StartTag(tag) if matches!(&tag.name[..], b"br" | b"input") => {}

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use html::{StartTag, Token};
+use html_tokenizer::{StartTag, Token};
 
 use super::address::SiteUrl;
 use super::files;
@@ -139,7 +139,7 @@ impl Facts {
     fn of(html: &str) -> Self {
         let mut facts = Self::default();
         let mut open: Vec<String> = Vec::new();
-        for token in html::tokens(html) {
+        for token in html_tokenizer::tokens(html) {
             match token {
                 Token::StartTag(tag) => {
                     let name = text(&tag.name);

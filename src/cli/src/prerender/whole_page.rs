@@ -4,7 +4,7 @@
 //! Lessons are written once, in `lesson_page`. Here their ids get the lesson's name before them, and links between
 //! lessons stay on the page.
 
-use html::{StartTag, Token};
+use html_tokenizer::{StartTag, Token};
 use lesson::course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
@@ -112,7 +112,7 @@ fn moved(html: &str, name: &str, context: &Context) -> String {
     let mut out = String::with_capacity(html.len());
     // How deep the walk is in something that is left out.
     let mut depth = 0_usize;
-    for token in html::tokens(html) {
+    for token in html_tokenizer::tokens(html) {
         match token {
             Token::StartTag(tag) => {
                 let opens = !tag.self_closing && !VOID.iter().any(|void| void.as_bytes() == &**tag.name);

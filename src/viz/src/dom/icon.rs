@@ -84,7 +84,7 @@ mod tests {
     fn every_icon_that_is_used_is_drawn() {
         let (drawn, mut met) = (super::draw_sprite().into_string(), 0);
         let crates = Path::new(env!("CARGO_MANIFEST_DIR"));
-        for file in ["src", "../app/src"].iter().flat_map(|folder| sources(&crates.join(folder))) {
+        for file in ["src", "../ui/src"].iter().flat_map(|folder| sources(&crates.join(folder))) {
             let code = std::fs::read_to_string(file).unwrap();
             let uses = [" icon(\"", "(icon(\"", "::icon(\"", "<Icon name=\""].map(|start| code.split(start).skip(1));
             for name in uses.into_iter().flatten().filter_map(|rest| rest.split('"').next()) {

@@ -19,7 +19,7 @@ fn inspections(code: &str) -> Vec<String> {
 
 #[test]
 fn no_fact_is_read_from_a_label() {
-    for folder in ["src", "../check/src", "../app/src"] {
+    for folder in ["src", "../check/src", "../ui/src"] {
         for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)) {
             let found = inspections(&std::fs::read_to_string(&path).unwrap());
             assert!(found.is_empty(), "{} has {found:?}: give the view a typed field", path.display());

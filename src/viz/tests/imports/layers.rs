@@ -59,7 +59,7 @@ fn wrong(layer: &str, depth: usize, code: &str) -> Vec<String> {
 
 #[test]
 fn every_arrow_between_the_layers_points_down() {
-    let roots = ["viz", "app"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(name).join("src"));
+    let roots = ["viz", "ui"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(name).join("src"));
     let (mut findings, mut met) = (Vec::new(), 0);
     for (root, path) in roots.iter().flat_map(|root| sources(root).into_iter().map(move |path| (root, path))) {
         let within = path.strip_prefix(root).expect("it lies there");

@@ -8,7 +8,7 @@ import { choose, drop, file, pageSays, playground, shown } from '../../lib/dropp
 import { fromRoot, serve } from '../../lib/site.js';
 
 const MIB = 2 ** 20;
-const scenario = readFileSync(fromRoot('src/dropped/example.toml'), 'utf8');
+const scenario = readFileSync(fromRoot('src/file-reader/example.toml'), 'utf8');
 
 const event = (process, type, f, value = null, key = undefined) => `${JSON.stringify({ process, type, f, value, key })}\n`;
 const done = (process, f, value, key) => event(process, 'invoke', f, f === 'read' ? null : value, key) + event(process, 'ok', f, value, key);

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ::check::history::{End, History, Key, Op, Witness};
-use histories::report::{asked, deed};
+use history_formats::report::{asked, deed};
 use maud::{Markup, html};
 
 /// The most operations that are drawn of a history in which nothing is wrong, and of a window.

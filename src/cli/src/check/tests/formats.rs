@@ -201,7 +201,7 @@ fn read_file(name: &str, bytes: &[u8]) -> Result<usize, String> {
     let file = input::file(folder.path()).map_err(|problem| problem.to_string())?;
     corpus::keep(bytes);
     match input::open(&file)
-        .and_then(|text| Ok(histories::read(text, Reading::default())?))
+        .and_then(|text| Ok(history_formats::read(text, Reading::default())?))
         .map_err(|problem| problem.0)?
     {
         Recorded::Operations(recorder, _) => Ok(recorder.finish().ops().len()),

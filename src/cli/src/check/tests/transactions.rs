@@ -18,7 +18,7 @@ pub(super) fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
     let command = Command::try_parse_from(["check", "h"].into_iter().chain(flags.split_whitespace()));
     let options = command.map_err(|error| error.to_string())?.options;
     corpus::keep(text.as_bytes());
-    match histories::read(text.as_bytes(), options.reading()).map_err(|problem| problem.0)? {
+    match history_formats::read(text.as_bytes(), options.reading()).map_err(|problem| problem.0)? {
         Recorded::Transactions(recorder) => {
             crate::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
         }
