@@ -5,14 +5,15 @@
 //! write the transcripts afresh, and read the difference before you keep it:
 //!
 //! ```text
-//! UPDATE_TRANSCRIPTS=1 cargo test --package lesson --features read --test scenarios
+//! UPDATE_TRANSCRIPTS=1 cargo test --package course --test scenarios
 //! ```
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use lesson::{Lab, claims, transcript};
+use course::{claims, transcript};
+use labs::Lab;
 use libtest_mimic::{Arguments, Failed, Trial};
 use model::view::{EventKind, Violation};
 use sim::Time;
@@ -28,8 +29,8 @@ fn main() {
 
 /// Whether a scenario does what it claims, as it was written down.
 fn holds(file: &Path) -> Result<(), Failed> {
-    let (lab, claimed) =
-        Lab::read(file).map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))?;
+    let (lab, claimed) = course::lab_file::read(file)
+        .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))?;
     if claimed.is_empty() {
         return Err("it claims nothing: say with [[claim]] what it shows".into());
     }

@@ -3,7 +3,7 @@
 // arrives or a file has been edited. Published sites don't have this script.
 
 /**
- * @typedef {object} Status written by `xtask/src/status.rs`, or by `cli/src/course/preview.rs`
+ * @typedef {object} Status written by `xtask/src/status.rs`, or by `cli/src/own_course/preview.rs`
  * @property {string} [step] the current step as a clause; empty when nothing is left to build
  * @property {boolean} [labs] whether the labs' code is built
  * @property {boolean} [reader] whether the playground's file reader is built

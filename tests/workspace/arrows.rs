@@ -5,14 +5,15 @@
 use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 12] = [
+const ORDER: [&str; 13] = [
     "sim",
     "model",
     PROTOCOL,
     "registry",
     "check",
     "history-formats",
-    "lesson",
+    "labs",
+    "course",
     "viz",
     "ui",
     "html-tokenizer",
@@ -22,7 +23,7 @@ const ORDER: [&str; 12] = [
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
 /// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.
-const NAME_PROTOCOLS: [&str; 3] = ["registry", "lesson", "bench"];
+const NAME_PROTOCOLS: [&str; 3] = ["registry", "labs", "bench"];
 
 /// Crates beside the order, with how many of its crates they may use: the tasks and the packer handle the others
 /// from outside, the tests in WASM take what the page takes, and so does the playground's worker.
@@ -31,10 +32,10 @@ const BESIDE: [(&str, usize); 8] = [
     ("bindgen", 0),
     ("workspace-hack", 0),
     ("model-checking", 3),
-    ("bench", 7),
+    ("bench", 8),
     ("release-zip", 0),
-    ("wasm-tests", 7),
-    ("file-reader", 7),
+    ("wasm-tests", 8),
+    ("file-reader", 8),
 ];
 
 /// The crates that decide what a run is, and all that they may use besides each other. No clock, no chance of the
@@ -114,8 +115,8 @@ fn a_wrong_arrow_is_caught() {
         ("model", "protocol-raft", true),
         ("protocol-raft", "registry", true),
         ("check", "protocol-raft", false),
-        ("check", "lesson", false),
-        ("lesson", "ui", false),
+        ("check", "labs", false),
+        ("labs", "ui", false),
         ("viz", "ui", false),
         ("ui", "cutset", false),
         ("sim", "web-sys", false),
@@ -143,7 +144,7 @@ fn a_right_arrow_is_let_through() {
         ("check", "serde", false),
         ("ui", "leptos", false),
         ("xtask", "serde_json", true),
-        ("wasm-tests", "lesson", false),
+        ("wasm-tests", "labs", false),
     ];
     for (from, to, test) in cases {
         assert_eq!(wrong(&Arrow { from, to, test }), None, "{from} -> {to}");

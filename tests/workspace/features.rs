@@ -40,7 +40,7 @@ fn serve_shares_its_build_with_the_tests() {
 
 #[test]
 fn testing_one_package_does_not_compile_the_crates_below_it_again() {
-    for package in ["protocol-raft", "check", "lesson --features read", "viz --features ssr,lesson/read"] {
+    for package in ["protocol-raft", "check", "labs", "course", "viz --features ssr"] {
         assert_shared(&format!("--package {package}"), "", "");
     }
 }

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use lesson::attack::{Outcome, RUN_COUNTS};
-use lesson::repair::Repair;
+use course::repair::Repair;
+use labs::attack::{Outcome, RUN_COUNTS};
 
 use crate::problem::Problem;
 use crate::{out, stock};
@@ -24,7 +24,7 @@ pub(crate) struct Options {
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     let repair = find(&options.repair)?;
     let source = match &options.script {
-        Some(path) => lesson::saved::text(path).map_err(|problem| Problem(problem.to_string()))?,
+        Some(path) => course::saved::text(path).map_err(|problem| Problem(problem.to_string()))?,
         None => repair.exercise.script.clone(),
     };
     let result = repair.attack_and_warn(&source, options.runs, &mut |warning| match warning.line {
@@ -57,7 +57,7 @@ fn find(name: &str) -> Result<Repair, Problem> {
         Some(found) if !Path::new(name).exists() => found,
         None if !Path::new(name).exists() => {
             let ids = stock.repair_ids();
-            let help = lesson::problem::suggest(name, ids.iter().map(String::as_str));
+            let help = course::problem::suggest(name, ids.iter().map(String::as_str));
             return Err(Problem(format!("there is no file or stock repair `{name}`; {help}")));
         }
         _ => Repair::read(Path::new(name)),

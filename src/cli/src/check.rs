@@ -9,9 +9,9 @@ use std::process::ExitCode;
 use std::thread;
 
 use ::check::history::{Level, Limits, ModelKind, Options as Judging, Report, Verdict};
+use course::problem::suggest;
 use history_formats::transactions::levels::NamedLevel;
 use history_formats::{First, Pairs, Reading, Recorded, first, report};
-use lesson::problem::suggest;
 
 use crate::out;
 use crate::problem::Problem;

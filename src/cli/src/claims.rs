@@ -3,10 +3,10 @@
 
 use std::path::{Path, PathBuf};
 
-use lesson::claims::Luck;
-use lesson::course::{Origin, Page};
-use lesson::problem::suggest;
-use lesson::{Course, claims};
+use course::claims::Luck;
+use course::problem::suggest;
+use course::{Course, claims};
+use course::{Origin, Page};
 
 use crate::problem::Problem;
 use crate::seeds::Seeds;
@@ -47,7 +47,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
         out::line(failure);
     }
     let summary = format!("{} claims replayed, {} false", report.replayed, report.failed.len());
-    let mut missing = lesson::whole::missing(&course);
+    let mut missing = course::whole::missing(&course);
     if options.lesson.is_some() {
         missing.retain(|problem| pages.iter().any(|page| page.file == problem.file));
     }

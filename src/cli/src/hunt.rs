@@ -9,11 +9,11 @@ use std::time::{Duration, Instant};
 
 use check::history::Level;
 use check::hunt::{Found, Judge, Kind, Mix, Outcome, Shape, Stopped, Tally, as_it_stands, hunt, judge};
-use lesson::Lab;
-use lesson::attack::{DeclaredPromise, Target};
-use lesson::lab::Telling;
-use lesson::problem::suggest;
-use lesson::write::{Heading, lab_toml};
+use course::problem::suggest;
+use labs::Lab;
+use labs::Telling;
+use labs::attack::{DeclaredPromise, Target};
+use labs::write::{Heading, lab_toml};
 use registry::Scenario;
 use sim::{Span, Time};
 

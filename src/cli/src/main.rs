@@ -5,10 +5,10 @@
 mod attack;
 mod check;
 mod claims;
-#[cfg(feature = "finish")]
-mod course;
 mod hunt;
 mod out;
+#[cfg(feature = "finish")]
+mod own_course;
 mod poster;
 mod prerender;
 mod problem;
@@ -29,12 +29,12 @@ use problem::Problem;
 enum Command {
     /// Start a course of your own, with one small lesson
     #[cfg(feature = "finish")]
-    New(course::new::Options),
+    New(own_course::new::Options),
     /// Serve a course or a built site, for you or for a room
     Serve(serve::Options),
     /// Write a course's static site
     #[cfg(feature = "finish")]
-    Build(course::build::Options),
+    Build(own_course::build::Options),
     /// Run a lab and print what happens
     Run(run::Options),
     /// Run a lab with many seeds and random faults until a promise is broken
@@ -66,9 +66,9 @@ fn perform(command: &Command) -> Result<ExitCode, Problem> {
         // Its exit code says more than whether it could do its work.
         Command::Check(options) => return Ok(check::run(options)),
         #[cfg(feature = "finish")]
-        Command::New(options) => course::new::run(options),
+        Command::New(options) => own_course::new::run(options),
         #[cfg(feature = "finish")]
-        Command::Build(options) => course::build::run(options),
+        Command::Build(options) => own_course::build::run(options),
         Command::Run(options) => run::run(options),
         Command::Hunt(options) => hunt::run(options),
         Command::Attack(options) => attack::run(options),

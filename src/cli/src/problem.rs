@@ -14,7 +14,7 @@ impl Problem {
     }
 
     /// Everything that is wrong with a course's files, one a line.
-    pub(crate) fn of_course(found: &[lesson::Problem]) -> Self {
+    pub(crate) fn of_course(found: &[course::Problem]) -> Self {
         Self(found.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))
     }
 }

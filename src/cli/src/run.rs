@@ -4,10 +4,11 @@
 use std::fmt::Write as _;
 use std::path::Path;
 
-use lesson::claims::{self, Failure};
-use lesson::lab::Telling;
-use lesson::problem::suggest;
-use lesson::{Claim, Lab, Size, link, transcript};
+use course::claims::{self, Failure};
+use course::problem::suggest;
+use course::transcript;
+use labs::Telling;
+use labs::{Claim, Lab, Size, link};
 use model::headline::Headline;
 use model::view::{EventView, Figure, View, Violation};
 use serde::Serialize;
@@ -145,7 +146,7 @@ impl Account {
 fn shared(name: &str) -> Result<Option<Lab>, Problem> {
     let Some(asked) = link::read(name).filter(|asked| !asked.run.is_empty()) else { return Ok(None) };
     let bad = |bad| Problem(format!("the link's run can't be read: {bad}"));
-    let (scenario, poster) = lesson::decode_run(&asked.run).map_err(bad)?;
+    let (scenario, poster) = labs::decode_run(&asked.run).map_err(bad)?;
     Ok(Some(Lab {
         id: asked.lab,
         title: String::new(),
@@ -180,8 +181,8 @@ pub(crate) fn find_told(name: &str) -> Result<(Lab, Telling), Problem> {
     if lesson_and_id(name).is_some() {
         return look_up(name).map(|found| (found.lab, found.telling));
     }
-    let text = lesson::saved::text(Path::new(name)).map_err(|problem| Problem::of_course(&[problem]))?;
-    Lab::parse_with_telling(name, &text).map_err(|found| Problem::of_course(&found))
+    let text = course::saved::text(Path::new(name)).map_err(|problem| Problem::of_course(&[problem]))?;
+    course::lab_file::parse_with_telling(name, &text).map_err(|found| Problem::of_course(&found))
 }
 
 /// Splits the name of a lesson's lab. The id is empty if only the lesson is named.
@@ -191,7 +192,7 @@ fn lesson_and_id(name: &str) -> Option<(&str, &str)> {
 
 fn look_up(name: &str) -> Result<Found, Problem> {
     let Some((file, id)) = lesson_and_id(name) else {
-        let (lab, claims) = Lab::read(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
+        let (lab, claims) = course::lab_file::read(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
         return Ok(Found { lab, telling: Telling::default(), claims, file: name.to_owned(), line: 1 });
     };
     let file = Path::new(file);

@@ -23,7 +23,7 @@ use tokio::net::TcpListener;
 use tower_http::services::fs::TokioBackend;
 
 #[cfg(feature = "finish")]
-use crate::course::preview::Preview;
+use crate::own_course::preview::Preview;
 use crate::problem::Problem;
 use crate::stock::embedded::Embedded;
 use crate::stock::installed::InstalledCourse;

@@ -8,7 +8,7 @@ pub(crate) mod installed;
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 
-use lesson::{Course, ReadCache, Stock};
+use course::{Course, ReadCache, Stock};
 
 use crate::problem::Problem;
 use embedded::Embedded;
@@ -17,7 +17,7 @@ use embedded::Embedded;
 pub(crate) fn lessons() -> Stock {
     let Some(sources) = Embedded::sources() else { return Stock::read(&project().join("content")) };
     let text = |(path, bytes): (String, Cow<'_, [u8]>)| {
-        Some((path.strip_prefix("content/")?.to_owned(), lesson::saved::text_of(&path, bytes.into_owned()).ok()?))
+        Some((path.strip_prefix("content/")?.to_owned(), course::saved::text_of(&path, bytes.into_owned()).ok()?))
     };
     sources.files(|path| path.starts_with("content/")).into_iter().filter_map(text).collect()
 }

@@ -1,9 +1,9 @@
-//! What can't be ordered, as a history that the reader can change ([`lesson::board`]).
+//! What can't be ordered, as a history that the reader can change ([`labs::board`]).
 
 use check::history::{Answer, Call, Datum, End, History, Level, Op, Verdict, Witness};
-use lesson::board::{self, ACTS_MAX, Act, Board, Does, PROCESSES_MAX, WORD_MAX};
+use labs::board::{self, ACTS_MAX, Act, Board, Does, PROCESSES_MAX, WORD_MAX};
 
-use lesson::file_report;
+use labs::file_report;
 
 /// The moment at a board's right end, and how much of that is left free at either end.
 const UNTIL: u32 = 100;

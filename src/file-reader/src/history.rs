@@ -8,7 +8,7 @@ use check::transactions;
 use history_formats::{First, Pairs, Reading, Recorded, first, report};
 
 use crate::shown;
-use lesson::file_report::FileReport;
+use labs::file_report::FileReport;
 
 /// A fifth of the command's steps, and memory that a phone has to spare.
 const LIMITS: Limits = Limits { steps: 10_000_000, bytes: 256 << 20 };

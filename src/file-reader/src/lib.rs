@@ -1,7 +1,7 @@
 //! What the playground does with a file: it turns a scenario into the code of a run, and judges a history.
 //!
 //! Its two programs are WASM modules, which run in a worker (`src/page/dropped/worker.js`). It knows no page: it says
-//! what it finds as JSON (`lesson::file_report`). The README says why it is apart from the app.
+//! what it finds as JSON (`labs::file_report`). The README says why it is apart from the app.
 
 mod board;
 mod history;
@@ -11,7 +11,7 @@ mod shown;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 pub use history::Given;
-use lesson::file_report::FileReport;
+use labs::file_report::FileReport;
 use scenario::Likeness;
 
 #[wasm_bindgen]

@@ -1,8 +1,9 @@
 //! A scenario: what `cutset run` reads, by itself or as a `lab` block among other text.
 
-use lesson::{Lab, decode_run, encode_run, saved};
+use course::saved;
+use labs::{decode_run, encode_run};
 
-use lesson::file_report::FileReport;
+use labs::file_report::FileReport;
 
 /// The longest scenario, in bytes.
 const BYTES_MAX: usize = 1 << 20;
@@ -73,7 +74,7 @@ pub(crate) fn read(name: &str, bytes: &[u8]) -> FileReport {
         return wrong(format!("{name}: is a scenario of more than {} MiB; `cutset run` can run it", BYTES_MAX >> 20));
     }
     let text = saved::text_of(name, bytes.to_vec()).map_err(|problem| vec![problem]);
-    match text.and_then(|text| Ok((Lab::parse(name, &block(&text))?.0, places(&text)))) {
+    match text.and_then(|text| Ok((course::lab_file::parse(name, &block(&text))?.0, places(&text)))) {
         Ok((lab, places)) => {
             let code = encode_run(&lab.scenario, lab.poster);
             decode_run(&code)

@@ -3,11 +3,11 @@ use std::fmt::Write as _;
 
 use check::ClientHistory;
 use check::history::{Answer, Call, Datum, End};
-use lesson::{Lab, decode_run};
+use labs::decode_run;
 use serde_json::json;
 
 use super::*;
-use lesson::file_report::{Judged, Role, Verdict};
+use labs::file_report::{Judged, Role, Verdict};
 
 const SCENARIO: &str = include_str!("../example.toml");
 const EXAMPLE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../page/dropped/example.jsonl");
@@ -41,7 +41,7 @@ fn problem(name: &str, bytes: impl AsRef<[u8]>) -> String {
 
 #[test]
 fn a_scenario_is_the_same_run_however_it_was_saved_and_whatever_its_name() {
-    let (lab, _) = Lab::parse("", SCENARIO).unwrap();
+    let (lab, _) = course::lab_file::parse("", SCENARIO).unwrap();
     let wide = format!("\u{feff}{SCENARIO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let block = format!("A lesson.\n\n```lab\n{SCENARIO}```\n\nprotocol = 1\n");
     let fenced = ["toml", ""].map(|language| format!("```{language}\n{SCENARIO}```"));
@@ -135,7 +135,7 @@ fn a_long_history_says_how_far_it_is_read_and_is_shown_in_few_marks() {
 
 /// The clients' history of the example's run.
 fn example() -> String {
-    let (lab, _) = Lab::parse("example.toml", SCENARIO).unwrap();
+    let (lab, _) = course::lab_file::parse("example.toml", SCENARIO).unwrap();
     let mut run = lab.scenario.start().unwrap();
     run.seek(run.end_time());
     let name = |id: sim::ProcessId| (usize::from(id.0) + 1 - lab.scenario.nodes.len()).to_string();

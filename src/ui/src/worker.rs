@@ -1,7 +1,7 @@
 //! What runs in a Web Worker (`src/page/attack/worker.js`): the attacks. There is no window here.
 
 use js_sys::{Date, Function};
-use lesson::attack::{self, Report, to_text};
+use labs::attack::{self, Report, to_text};
 use wasm_bindgen::JsValue;
 
 /// How long reports on runs are collected before they are posted, in ms.

@@ -1,6 +1,6 @@
 //! What is measured: the same runs natively and in WASM. Nothing here looks at a clock.
 
-use lesson::{Lab, decode};
+use labs::{Lab, decode};
 use model::View;
 use model::scenario::ClientConfig;
 use model::testing::{self, action_at, writer};

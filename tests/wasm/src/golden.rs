@@ -7,7 +7,7 @@
 
 use core::fmt;
 
-use lesson::Lab;
+use labs::Lab;
 use registry::{Scenario, random};
 
 /// A line of the golden file.
@@ -37,7 +37,7 @@ impl Line {
     /// The line of a lab, with the hash that its run has here.
     #[must_use]
     pub fn of_lab(lab: &Lab) -> Self {
-        Self::Lab { id: lab.id.clone(), hash: crate::hash(&lab.scenario), code: lesson::encode(lab) }
+        Self::Lab { id: lab.id.clone(), hash: crate::hash(&lab.scenario), code: labs::encode(lab) }
     }
 
     /// The line of a random scenario, with the hash that its run has here.
@@ -100,7 +100,7 @@ impl Line {
     pub fn scenario(&self) -> Scenario {
         match self {
             Self::Lab { id, code, .. } => {
-                let lab = lesson::decode(code).unwrap_or_else(|bad| panic!("lab {id}: {bad}"));
+                let lab = labs::decode(code).unwrap_or_else(|bad| panic!("lab {id}: {bad}"));
                 assert_eq!(&lab.id, id, "the code is of another lab");
                 lab.scenario
             }

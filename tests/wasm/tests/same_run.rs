@@ -1,7 +1,7 @@
 //! A scenario determines its run, byte for byte: natively, in WASM, and on the day after tomorrow.
 //! The same tests are compiled for both.
 
-use lesson::{decode, encode};
+use labs::{decode, encode};
 use registry::{Run, Scenario, random};
 use sim::{Action, ProcessId, Span, Target, Time};
 #[cfg(target_arch = "wasm32")]
@@ -81,7 +81,7 @@ fn meddle(run: &mut Run) {
 mod native {
     use std::{env, fs, path::Path};
 
-    use lesson::Course;
+    use course::Course;
     use registry::ProtocolConfig;
     use wasm_tests::edition::{Changed, Frames, record};
 
@@ -154,7 +154,7 @@ mod native {
     /// What the golden file should hold, from the course as it stands.
     fn current() -> String {
         let course = course();
-        let labs = course.pages().flat_map(lesson::course::Page::labs).map(|block| Line::of_lab(&block.lab));
+        let labs = course.pages().flat_map(course::Page::labs).map(|block| Line::of_lab(&block.lab));
         let count = |name| if name == "raft" { RANDOM } else { OF_EACH_SYSTEM };
         let of = |&name| (0..count(name)).map(move |number| Line::of_random(name, number));
         let lines = labs.chain(ProtocolConfig::NAMES.iter().flat_map(of));

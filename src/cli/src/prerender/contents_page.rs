@@ -1,6 +1,6 @@
 //! The contents: every lesson with its sections, its labs and its challenges, and how far the reader has come.
 
-use lesson::course::{Entry, Lesson, Part};
+use course::{Entry, Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, About, plural, roman};

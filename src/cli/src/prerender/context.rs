@@ -1,6 +1,6 @@
 //! The inputs of a page.
 
-use lesson::Course;
+use course::Course;
 
 use super::address::{Links, SiteUrl};
 use super::memo::Memo;

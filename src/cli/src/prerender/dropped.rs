@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use check::history::Level;
-use lesson::Board;
+use labs::Board;
 use maud::{Markup, PreEscaped, html};
 
 use super::bundle::{self, Bundle};

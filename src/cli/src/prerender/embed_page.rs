@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use lesson::course::{LabBlock, Moved, Page};
-use lesson::{Control, Course, Lab, Size};
+use course::Course;
+use course::{LabBlock, Moved, Page};
+use labs::{Control, Lab, Size};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::address::{Links, SiteUrl};

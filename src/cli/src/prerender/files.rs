@@ -11,7 +11,7 @@ use super::problem::Problem;
 
 /// Reads a text file.
 pub(super) fn read(path: &Path) -> Result<String, Problem> {
-    lesson::saved::text(path).map_err(|problem| Problem::Course(vec![problem]))
+    course::saved::text(path).map_err(|problem| Problem::Course(vec![problem]))
 }
 
 /// Writes a file if it is new or differs, and drops the compressed copies of what it replaces.

@@ -1,6 +1,6 @@
 //! The glossary: every word that the course gives a meaning, with the lesson that introduces it.
 
-use lesson::course::Term;
+use course::Term;
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, About, lower_figures};

@@ -1,7 +1,7 @@
 //! The home page: a live cluster, the promise, the ways in, the lessons, and what hosts of workshops need to know.
 //! Also the page for what is not found.
 
-use lesson::course::{Block, Entry, Part};
+use course::{Block, Entry, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, About, lower_figures, roman};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lesson::course::{Block, Entry, Incident, Lesson, Origin, Part, Practice, Source, SpeakerNotes};
+use course::{Block, Entry, Incident, Lesson, Origin, Part, Practice, Source, SpeakerNotes};
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, About, lower_figures, plural, raw, roman};
@@ -140,7 +140,7 @@ fn head(context: &Context, lesson: &Lesson, part: &Part) -> Markup {
                 ul.meta {
                     li { "Lesson " (meta.number) }
                     li { "About " (meta.minutes) " minutes" }
-                    @if let Some(minutes) = lesson::whole::practice_minutes(&lesson.page) {
+                    @if let Some(minutes) = course::whole::practice_minutes(&lesson.page) {
                         li { a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": " (minutes) " minutes" }
                     }
                     @if plates > 0 {

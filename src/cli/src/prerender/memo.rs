@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Mutex;
 
-use lesson::course::Entry;
-use lesson::lab::Telling;
-use lesson::{Course, Lab};
+use course::Course;
+use course::Entry;
+use labs::Lab;
+use labs::Telling;
 
 use super::problem::Problem;
 use super::shell::Shell;

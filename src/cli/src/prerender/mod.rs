@@ -63,7 +63,7 @@ mod workshops_page;
 use std::path::{Path, PathBuf};
 
 use context::Context;
-use lesson::{Course, ReadCache, Stock};
+use course::{Course, ReadCache, Stock};
 
 use crate::out;
 use address::Links;

@@ -1,6 +1,6 @@
 //! The page that is left at an address where a lesson stood once: it leads on, with a script or without.
 
-use lesson::course::Moved;
+use course::Moved;
 use maud::{DOCTYPE, html};
 
 use super::address::{Links, SiteUrl};

@@ -1,7 +1,7 @@
 //! What can be found in a lesson, in the order of its page: sections, plates and challenges, with their numbers, their
 //! addresses and what they say. The contents, the margin of a lesson and the search are made from it.
 
-use lesson::course::{Block, Lesson, Practice};
+use course::{Block, Lesson, Practice};
 use maud::{Markup, html};
 
 use super::chrome::{lower_figures, named, raw};

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use lesson::{Course, ReadCache, Stock};
+use course::{Course, ReadCache, Stock};
 use maud::{DOCTYPE, html};
 
 use super::address::SiteUrl;

@@ -1,8 +1,8 @@
 //! What stands between the paragraphs: plates, questions with their answers, challenges.
 
-use lesson::course::{LabBlock, Predict};
-use lesson::lab::{Challenge, Lab};
-use lesson::{Board, link};
+use course::{LabBlock, Predict};
+use labs::{Board, link};
+use labs::{Challenge, Lab};
 use maud::{Markup, PreEscaped, html};
 
 use super::chrome::{self, lower_figures, named, plural};
@@ -63,7 +63,7 @@ pub(super) fn predict(predict: &Predict) -> Markup {
                 @if us.is_some() {
                     button.btn.is-main.needs-script type="button" data-do="play-on" data-us=[us] { (chrome::icon("play")) "Play, and see" }
                 } @else if let Some(attack) = &predict.attack {
-                    button.btn.is-main.needs-script type="button" value="keep" data-do="attack" data-value=(lesson::attack::to_text(&attack.preset)) { "Attack it, and see" }
+                    button.btn.is-main.needs-script type="button" value="keep" data-do="attack" data-value=(labs::attack::to_text(&attack.preset)) { "Attack it, and see" }
                 } @else {
                     button.btn.is-main.needs-script type="button" value="keep" { "See the verdict" }
                 }

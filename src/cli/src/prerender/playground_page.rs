@@ -1,6 +1,5 @@
 //! The playground: a lab of the reader's own, and under it the place for files.
 
-use lesson::Lab;
 use maud::{Markup, html};
 use viz::ProtocolPreset;
 
@@ -61,7 +60,7 @@ pub(super) fn plate() -> Result<Markup, Problem> {
 fn starts() -> Result<Vec<ProtocolPreset>, Problem> {
     const FILE: &str = "starts.toml";
     let start = |text: &str| {
-        let (lab, _) = Lab::parse(FILE, text).map_err(Problem::Course)?;
+        let (lab, _) = course::lab_file::parse(FILE, text).map_err(Problem::Course)?;
         let (id, places) = (lab.id.clone(), text.lines().find_map(|line| line.strip_prefix("# places: ")));
         let start = ProtocolPreset::new(lab, places.unwrap_or_default());
         start.ok_or_else(|| Problem::Lab(id, format!("its places in {FILE} are not one for each node and client")))
@@ -73,8 +72,8 @@ fn starts() -> Result<Vec<ProtocolPreset>, Problem> {
 mod tests {
     use std::path::Path;
 
-    use lesson::Course;
-    use lesson::write::{Heading, lab_toml};
+    use course::Course;
+    use labs::write::{Heading, lab_toml};
     use model::dials::warnings;
     use registry::ProtocolConfig;
     use registry::Scenario;
@@ -115,11 +114,10 @@ mod tests {
     #[test]
     fn every_lab_of_the_course_opens_with_a_true_sentence_and_leaves_as_a_block_of_the_same_run() {
         let course = Course::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")).unwrap();
-        let (starts, blocks) =
-            (starts().unwrap(), course.pages().flat_map(lesson::course::Page::labs).collect::<Vec<_>>());
+        let (starts, blocks) = (starts().unwrap(), course.pages().flat_map(course::Page::labs).collect::<Vec<_>>());
         assert!(blocks.len() > 90);
-        let open = |block: &&lesson::course::LabBlock| {
-            let (Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
+        let open = |block: &&course::LabBlock| {
+            let (labs::Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
             let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name());
             let caption = viz::playground_caption(start.unwrap(), scenario);
             let (nodes, clients) = caption.rsplit_once(". ").unwrap();
@@ -131,7 +129,7 @@ mod tests {
             assert!(html.contains(drawn), "{id} lacks {drawn}");
 
             let heading = Heading { id: "playground", title: "A run", caption: &caption, poster: at, remark: "" };
-            let (read, _) = Lab::parse(id, &lab_toml(scenario, &heading)).unwrap();
+            let (read, _) = course::lab_file::parse(id, &lab_toml(scenario, &heading)).unwrap();
             assert_eq!((read.caption, hash(&read.scenario, at)), (caption, hash(scenario, at)), "{id}");
             Ok(())
         };

@@ -3,7 +3,7 @@
 //!
 //! It reads and prints as it stands. The components in `app::components::presenter` make it the window that leads the projector's.
 
-use lesson::course::Lesson;
+use course::Lesson;
 use maud::{Markup, html};
 
 use super::chrome::{self, About};

@@ -13,7 +13,7 @@ pub(crate) enum Problem {
     /// A stylesheet can't be joined.
     Style(String),
     /// The course is wrong in these places.
-    Course(Vec<lesson::Problem>),
+    Course(Vec<course::Problem>),
     /// A lab, by its id, can't be run.
     Lab(String, String),
     /// The pages are wrong in these places.

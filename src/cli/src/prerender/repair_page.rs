@@ -1,7 +1,7 @@
 //! The repairs: their list, and a page for each. `app::components::repair` fills a page's `data-place`s.
 
-use lesson::attack::to_text;
-use lesson::repair::Repair;
+use course::repair::Repair;
+use labs::attack::to_text;
 use maud::{Markup, html};
 use registry::scripts::limits;
 

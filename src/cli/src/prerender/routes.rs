@@ -1,7 +1,7 @@
 //! The links that lead a reader along a route, from one stop to the next.
 
-use lesson::course::Lesson;
-use lesson::routes::{Route, Target};
+use course::Lesson;
+use course::routes::{Route, Target};
 use maud::{Markup, html};
 
 use super::chrome::named;

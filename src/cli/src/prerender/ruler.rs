@@ -2,9 +2,9 @@
 //!
 //! Positions are percentages of the width, so that the ruler stretches and its labels don't.
 
-use lesson::Course;
-use lesson::course::Lesson;
-use lesson::routes::Route;
+use course::Course;
+use course::Lesson;
+use course::routes::Route;
 use maud::{Markup, html};
 
 use super::chrome::roman;

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use lesson::Course;
-use lesson::routes::Symptom;
+use course::Course;
+use course::routes::Symptom;
 use maud::{DOCTYPE, PreEscaped, html};
 
 use super::chrome::lower_figures;

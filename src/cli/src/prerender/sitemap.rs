@@ -1,6 +1,6 @@
 //! What search engines are told: which pages there are.
 
-use lesson::Course;
+use course::Course;
 
 use super::address::SiteUrl;
 use super::paths;
@@ -11,7 +11,7 @@ pub(super) fn sitemap(course: &Course, url: &SiteUrl) -> String {
     let mut out = String::from(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n",
     );
-    let lessons = course.lessons().map(lesson::course::Lesson::path);
+    let lessons = course.lessons().map(course::Lesson::path);
     let paths = std::iter::once(String::new())
         .chain(lessons)
         .chain(["contents/", "glossary/", paths::PLAYGROUND].map(str::to_owned));

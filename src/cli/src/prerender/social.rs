@@ -10,9 +10,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use lesson::Course;
-use lesson::course::{LabBlock, Lesson};
-use lesson::lab::Size;
+use course::Course;
+use course::{LabBlock, Lesson};
+use labs::Size;
 use maud::{PreEscaped, html};
 
 use super::problem::Problem;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use course::{Block, LabBlock, Lesson, Predict, SpeakerNotes};
 use html_tokenizer::Token;
-use lesson::course::{Block, LabBlock, Lesson, Predict, SpeakerNotes};
-use lesson::link;
+use labs::link;
 use maud::{Markup, PreEscaped, html};
 use registry::Scenario;
 use sim::Time;
@@ -175,7 +175,7 @@ impl Step<'_> {
 /// A question for a room, with its choices as the lesson shows them, and the lesson's run at the moment that answers it.
 fn poll(setting: &str, predict: &Predict, lesson: &Lesson) -> Markup {
     let lab = lesson.page.labs().find(|block| block.lab.id == predict.plate);
-    let run = lab.zip(predict.at).map(|(block, at)| lesson::encode_run(&block.lab.scenario, at));
+    let run = lab.zip(predict.at).map(|(block, at)| labs::encode_run(&block.lab.scenario, at));
     html! {
         div.poll hidden data-ask={ (lesson.id) "/" (predict.id) } data-plate=(predict.plate) data-answer=(predict.answer_shown()) data-run=[run] {
             p.poll-setting data-setting { (moved(setting, lesson)) }

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use lesson::course::{
+use course::routes::{Route, Stop, Symptom, Target};
+use course::{
     Block, Entry, Home, Incident, Lesson, Meta, Moved, Page, Part, Predict, Recall, Section, SpeakerNotes, Term, Track,
     Workshops,
 };
-use lesson::routes::{Route, Stop, Symptom, Target};
 use sim::Time;
 
 use super::*;

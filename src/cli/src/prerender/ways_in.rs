@@ -1,8 +1,8 @@
 //! The home page's ways into the course: the routes beside the whole course, and the index by symptom.
 
-use lesson::Course;
-use lesson::course::Part;
-use lesson::routes::{Route, Stop, Symptom, Target};
+use course::Course;
+use course::Part;
+use course::routes::{Route, Stop, Symptom, Target};
 use maud::{Markup, html};
 
 use super::chrome::{capital, count, duration, named, plural, roman};

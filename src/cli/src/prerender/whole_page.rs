@@ -4,8 +4,8 @@
 //! Lessons are written once, in `lesson_page`. Here their ids get the lesson's name before them, and links between
 //! lessons stay on the page.
 
+use course::{Lesson, Part};
 use html_tokenizer::{StartTag, Token};
-use lesson::course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::address::Links;

@@ -1,8 +1,8 @@
 //! A worksheet as a form. As it stands it shows every decision with the answers that lead to it, so it works on paper;
 //! `src/page/worksheet.js` shows only those that fit, and keeps the answers in the address.
 
-use lesson::course::{Block, Page};
-use lesson::worksheet::{Decision, Question, Worksheet};
+use course::worksheet::{Decision, Question, Worksheet};
+use course::{Block, Page};
 use maud::{Markup, html};
 
 use super::bundle::Bundle;

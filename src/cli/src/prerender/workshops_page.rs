@@ -1,6 +1,6 @@
 //! The page for hosts: `content/workshops.md`, with the tracks and how long they take.
 
-use lesson::course::{Block, Lesson, Track, Workshops};
+use course::{Block, Lesson, Track, Workshops};
 use maud::{Markup, PreEscaped, html};
 use serde::Serialize;
 

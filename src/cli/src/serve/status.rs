@@ -10,7 +10,7 @@ use axum::routing::get;
 use super::peer::Peer;
 use super::room::Room;
 use super::site::Base;
-use crate::course::preview::{SharedStatus, Status};
+use crate::own_course::preview::{SharedStatus, Status};
 
 /// Answers at `building.json`. While a room is open, only the host's machine is told: a reload would reset the labs that
 /// the participants are working on.

@@ -12,7 +12,7 @@ fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
     let (content, out) = (folder.path().join("content"), folder.path().join("out"));
     fs::create_dir_all(content.join("agreement")).unwrap();
     for file in ["course.toml", "home.md", "agreement/leaders.md"] {
-        fs::copy(project.join("src/lesson/tests/fixture").join(file), content.join(file)).unwrap();
+        fs::copy(project.join("src/course/tests/fixture").join(file), content.join(file)).unwrap();
     }
     let mut child = Command::new(env!("CARGO_BIN_EXE_cutset"))
         .args(["prerender", "--quick", "--early", ".", "--resident", "--content"])

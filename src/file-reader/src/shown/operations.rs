@@ -7,7 +7,7 @@ use model::words::join_with_and;
 use super::near;
 use super::strip::{Span, strip};
 use crate::board;
-use lesson::file_report::{Bar, Judged, Level, Role, Verdict};
+use labs::file_report::{Bar, Judged, Level, Role, Verdict};
 
 /// The most lines that a level's verdict names.
 const LINES_MAX: usize = 6;

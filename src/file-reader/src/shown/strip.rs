@@ -1,6 +1,6 @@
 //! A whole history in a few lanes, however long it is.
 
-use lesson::file_report::Strip;
+use labs::file_report::Strip;
 
 /// The most lanes. Further processes share them.
 const LANES_MAX: usize = 8;

@@ -5,7 +5,7 @@ use history_formats::transactions::report::{evidence, heading, model, size};
 
 use super::near;
 use super::strip::{Span, strip};
-use lesson::file_report::{Anomaly, Bar, Judged, Level, Role, Verdict};
+use labs::file_report::{Anomaly, Bar, Judged, Level, Role, Verdict};
 
 /// The most transactions of an anomaly that are drawn.
 const CORE_MAX: usize = 12;

@@ -68,7 +68,7 @@ mod tests {
     #[test]
     #[cfg(feature = "ssr")]
     fn of_many_logs_the_leaders_and_the_selected_one_are_shown_with_the_first_of_each_part() {
-        let mut lab = crate::lab::fixture::two_leaders_lab(lesson::Size::Full);
+        let mut lab = crate::lab::fixture::two_leaders_lab(labs::Size::Full);
         lab.scenario.nodes = (1..=40).map(|n| format!("n{n}")).collect();
         lab.scenario.clients.clear();
         lab.scenario.script.clear();

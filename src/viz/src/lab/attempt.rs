@@ -1,7 +1,7 @@
 //! The reader's attempt at a challenge: progress on its goals, and the fault budget.
 
 use check::{Finding, Goal, Mark, Progress};
-use lesson::Challenge;
+use labs::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};

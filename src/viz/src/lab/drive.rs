@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use lesson::lab::{Holdings, Said};
+use labs::{Holdings, Said};
 use model::Op;
 use model::view::scene::Move;
 use model::view::scene::SceneKind;

@@ -2,7 +2,7 @@
 
 use core::cell::Cell;
 
-use lesson::lab::Said;
+use labs::Said;
 use model::view::EventKind;
 use sim::{EventId, Time};
 

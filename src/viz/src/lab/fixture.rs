@@ -4,8 +4,9 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use lesson::course::{LabBlock, Page};
-use lesson::{Control, Course, Lab, Panel, Size};
+use course::Course;
+use course::{LabBlock, Page};
+use labs::{Control, Lab, Panel, Size};
 use model::dials;
 use model::scenario::{ClientConfig, Scheduled};
 use model::testing::ms;
@@ -22,7 +23,7 @@ pub(crate) fn course_labs() -> impl Iterator<Item = &'static LabBlock> {
     COURSE.pages().flat_map(Page::labs)
 }
 
-pub(crate) fn course_boards() -> impl Iterator<Item = &'static lesson::board::Board> {
+pub(crate) fn course_boards() -> impl Iterator<Item = &'static labs::board::Board> {
     COURSE.pages().flat_map(Page::boards).map(|block| &block.board)
 }
 

@@ -1,6 +1,6 @@
 //! Reveals the servers that a view hides while they are healthy, for a picture that draws them all the time.
 
-use lesson::lab::{Drawing, Stake};
+use labs::{Drawing, Stake};
 use model::View;
 use model::chunks::AnyConfig as _;
 use model::view::LinkView;

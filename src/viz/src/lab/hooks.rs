@@ -1,7 +1,7 @@
 //! Lab features beyond playback and actions. Their code loads in a later chunk, so the lab calls it through a table of
 //! function pointers.
 
-use lesson::lab::Said;
+use labs::Said;
 use model::headline::Headline;
 use sim::{EventId, Time};
 

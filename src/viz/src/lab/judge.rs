@@ -1,7 +1,7 @@
 //! Checks a lab's challenge during playback, and minimizes the reader's solution once they pass.
 
 use check::Mark;
-use lesson::Challenge;
+use labs::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
@@ -26,7 +26,7 @@ impl LabState {
 
     /// Whether the lab has a challenge, even if the page hasn't decoded it yet.
     pub(crate) fn has_challenge(&self) -> bool {
-        self.lab().challenge.is_some() || self.encoded_challenge.as_ref().is_some_and(lesson::Sealed::has_challenge)
+        self.lab().challenge.is_some() || self.encoded_challenge.as_ref().is_some_and(labs::Sealed::has_challenge)
     }
 
     /// Returns the text of the goal that was reached last.

@@ -2,7 +2,7 @@
 //! goals. Actions that aren't needed are dropped.
 
 use check::Progress;
-use lesson::Challenge;
+use labs::Challenge;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
 use sim::{Span, Time};

@@ -1,6 +1,6 @@
 //! Rewrites generated sentences for lessons whose clients are people.
 
-use lesson::lab::People;
+use labs::People;
 
 /// Substitutes the lesson's names for clients and requests: `S turns c1 away` becomes `S turns Ana away`.
 #[must_use]

@@ -1,6 +1,6 @@
 //! The sheets of *Details and settings*, and the tabs that group them.
 
-use lesson::Panel;
+use labs::Panel;
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// The chunk with what [`Sheet::Machines`] says of a selection, and with its key.

@@ -5,8 +5,8 @@ use core::ops::Range;
 use std::sync::Arc;
 
 use check::Predicate;
-use lesson::lab::{People, Said, Stake, Telling};
-use lesson::{Challenge, Control, Lab, Sealed};
+use labs::{Challenge, Control, Lab, Sealed};
+use labs::{People, Said, Stake, Telling};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
@@ -212,7 +212,7 @@ impl LabState {
 
     /// Whether this is a home page's Raft cluster, whose picture leaves out the details that only a lesson can explain.
     pub(crate) fn is_introductory(&self, view: &model::View) -> bool {
-        self.lab().size == lesson::Size::Hero && view.elects_by_vote && !view.clients.is_empty()
+        self.lab().size == labs::Size::Hero && view.elects_by_vote && !view.clients.is_empty()
     }
 
     /// Whether the reader can act on it.

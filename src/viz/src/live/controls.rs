@@ -59,7 +59,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
         |state| drop(crate::lab::hooks::headline(state, state.with_run(|run| run.cursor_time()))),
         |state| drop(state.full_snapshot()),
-        |state| drop(state.encoded_challenge.as_ref().map(lesson::Sealed::open)),
+        |state| drop(state.encoded_challenge.as_ref().map(labs::Sealed::open)),
         |state| drop(transport::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];

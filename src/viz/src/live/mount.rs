@@ -5,7 +5,7 @@
 use core::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use lesson::Size;
+use labs::Size;
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use wasm_bindgen::closure::Closure;

@@ -83,7 +83,7 @@ fn yield_now() -> impl Future<Output = ()> {
 
 async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
-    let (mut lab, sealed) = lesson::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
+    let (mut lab, sealed) = labs::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
     let caption = figure.query_selector("[data-caption]").ok().flatten();
     lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
     yield_now().await;
@@ -101,7 +101,7 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     state.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
     if let Some(telling) = figure.get_attribute("data-telling") {
         state.set_lesson_text(
-            lesson::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?,
+            labs::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?,
         );
     }
     let state = Rc::new(state);

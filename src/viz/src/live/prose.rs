@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use lesson::lab::{Said, pace};
+use labs::{Said, pace};
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::effect::ImmediateEffect;
@@ -84,7 +84,7 @@ impl ProseSwitch {
     fn of(place: &HtmlElement) -> Self {
         let mut switch = Self { buttons: Vec::new(), actions: Vec::new() };
         for_each_match(place, "button", |button| {
-            if let Ok(act) = lesson::decode_act(&button.get_attribute("data-value").unwrap_or_default()) {
+            if let Ok(act) = labs::decode_act(&button.get_attribute("data-value").unwrap_or_default()) {
                 switch.buttons.push(button.clone());
                 switch.actions.push(act);
             }
@@ -172,14 +172,14 @@ fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
         ("+", Some(span)) if is_first => state.skip_beyond_playback(span),
         ("+", Some(span)) => state.skip_ahead(span),
         ("!", span) => state.play_to(span.map(|span| (state.now() + span, state.lab().slowed.min(pace(span))))),
-        _ => return lesson::decode_act(code).is_ok_and(|action| state.apply_action(action)),
+        _ => return labs::decode_act(code).is_ok_and(|action| state.apply_action(action)),
     }
     true
 }
 
 /// Runs the steps of a control. If all succeed, its `outcome` becomes the sentence under the picture.
 pub(super) fn run_steps(state: &LabState, steps: &str, outcome: Option<String>, is_switch: bool) {
-    let is_done = match lesson::decode_act(steps) {
+    let is_done = match labs::decode_act(steps) {
         Ok(action) if is_switch && outcome.is_none() && !steps.contains(' ') => state.apply_switch(action),
         // After a refused step, the rest would not do what the text says.
         _ => steps.split(' ').enumerate().all(|(nth, code)| run_step(state, code, nth == 0)),

@@ -3,7 +3,7 @@
 pub mod availability;
 pub mod verdict;
 
-use lesson::lab::People;
+use labs::People;
 use maud::{Markup, html};
 use model::view::{ClientLane, OpSpan, Verdict};
 use reactive_graph::prelude::*;

@@ -10,7 +10,7 @@ mod layout;
 mod notes;
 mod stamps;
 
-use lesson::lab::People;
+use labs::People;
 use maud::{Markup, html};
 use reactive_graph::prelude::*;
 use sim::Time;

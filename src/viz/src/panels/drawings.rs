@@ -2,7 +2,7 @@
 //!
 //! This is a separate WASM chunk, which only lessons with such labs fetch.
 
-use lesson::lab::Holdings;
+use labs::Holdings;
 use maud::{Markup, html};
 
 use crate::lab::state::LabState;
@@ -14,7 +14,7 @@ use crate::stage::scenes::drawings::{copies, latencies, standstill};
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn has_drawings(lab: &lesson::Lab, telling: &lesson::lab::Telling) -> bool {
+pub fn has_drawings(lab: &labs::Lab, telling: &labs::Telling) -> bool {
     let stake = &telling.stake;
     let is_under_load = !lab.scenario.protocol.has_kv_clients() && !stake.has_scene();
     is_under_load || crate::stage::picture::has_strip(lab, stake)

@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn a_key_speaks_of_elections_and_terms_only_where_there_are_some() {
-        let mut ring = two_leaders_lab(lesson::Size::Small);
+        let mut ring = two_leaders_lab(labs::Size::Small);
         ring.scenario.nodes.extend(["F", "G", "H", "I"].map(str::to_owned));
         let raft = render_legend(&unscripted_lab(ring)).into_string();
         let others = ["layers", "one-server"].map(|id| render_legend(&course_lab(id)));

@@ -2,7 +2,7 @@
 
 use core::cell::RefCell;
 
-use lesson::{Lab, link};
+use labs::{Lab, link};
 use reactive_graph::prelude::*;
 use registry::Scenario;
 use sim::Time;
@@ -75,7 +75,7 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
 
 /// Decodes a run that must fit this lab.
 fn decode_run(lab: &Lab, code: &str) -> Result<(Scenario, Time), String> {
-    let (scenario, moment) = lesson::decode_run(code).map_err(|bad| bad.to_string())?;
+    let (scenario, moment) = labs::decode_run(code).map_err(|bad| bad.to_string())?;
     let own = &lab.scenario;
     // The lesson and its goals refer to these servers and clients.
     let same = scenario.nodes == own.nodes

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use lesson::Size;
+use labs::Size;
 use sim::{Action, ProcessId, Span, Time};
 
 use super::hints::draw_usage_hints;

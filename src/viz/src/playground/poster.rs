@@ -1,6 +1,6 @@
 //! The prerendered playground, which includes each protocol's preset.
 
-use lesson::Lab;
+use labs::Lab;
 use maud::{Markup, html};
 use registry::Scenario;
 use sim::Time;
@@ -56,7 +56,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let mut run = lab.start();
     let telling = presentation::drawings_for(&lab, &run);
     run.seek(at);
-    let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
     let mut state = LabState::new(lab, run);
     state.set_lesson_text(telling);
     state.hooks.set(Some(&POSTER_HOOKS));
@@ -67,7 +67,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     MAP_ARRANGEMENT.set(None);
     Some(html! {
         figure.plate.playground id=(PLAYGROUND_LAB_ID) data-plate=(PLAYGROUND_LAB_ID) aria-labelledby={ (PLAYGROUND_LAB_ID) "-title" } data-code=(scenario.protocol.name())
-            data-opener data-telling=(lesson::encode_telling(&state.lesson_text)) data-lab=(code) {
+            data-opener data-telling=(labs::encode_telling(&state.lesson_text)) data-lab=(code) {
             (render_header_placeholder(&Sentence::of(scenario, &start.lab), starts))
             (render_toolbar_placeholder())
             (rows)
@@ -93,7 +93,7 @@ fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> 
             h1 id={ (PLAYGROUND_LAB_ID) "-title" } data-sentence { (sentence.render_placeholder()) }
             @for ProtocolPreset { lab, places } in starts {
                 data hidden value=(lab.scenario.protocol.name()) title=(lab.title) data-start-places=(places)
-                    data-start=(lesson::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
+                    data-start=(labs::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
             }
             div.plate-acts {
                 button.btn.is-quiet type="button" data-do="share" disabled { (icon("share")) "Share" }

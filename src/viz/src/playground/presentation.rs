@@ -1,8 +1,8 @@
 //! Chooses the lab and the drawings for a scenario. An encoded run holds no lesson text, so both are derived from the
 //! scenario and its protocol's preset.
 
-use lesson::lab::{Drawing, Holdings, Stake, Telling};
-use lesson::{Lab, Size};
+use labs::{Drawing, Holdings, Stake, Telling};
+use labs::{Lab, Size};
 use model::view::Summary;
 use model::view::scene::SceneKind;
 use registry::{Run, Scenario};

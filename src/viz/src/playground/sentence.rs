@@ -2,7 +2,7 @@
 //!
 //! It is derived from the scenario, so it is true of any run. It names what differs from the protocol's preset.
 
-use lesson::Lab;
+use labs::Lab;
 use model::chunks::AnyConfig as _;
 use model::dials;
 use model::op::OpKind;

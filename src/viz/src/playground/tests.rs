@@ -1,6 +1,6 @@
 //! The playground without a page.
 
-use lesson::{Lab, Size};
+use labs::{Lab, Size};
 use model::op::{Admin, Op, OpKind};
 use model::scenario::Scheduled;
 use model::{dials, settings};

@@ -1,8 +1,8 @@
 //! The static figure, shown before any script runs and in print. It is rendered natively by the same code as the live
 //! lab.
 
-use lesson::Lab;
-use lesson::lab::Telling;
+use labs::Lab;
+use labs::Telling;
 use registry::Run;
 
 use crate::lab::state::{ControlHooks, LabState};
@@ -32,8 +32,8 @@ pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: Lesso
     let state = start();
     key::expect_entries(&state, &key::find_expected_entries(&start()));
     let inside = render_figure_content(&state, inserts).into_string();
-    let code = lesson::encode(&Lab { caption: String::new(), ..lab.clone() });
-    let telling = lesson::encode_telling(telling);
+    let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let telling = labs::encode_telling(telling);
     let (class, id) =
         ([figure_class(lab.size), if lab.challenge.is_some() { " has-challenge" } else { "" }].concat(), &lab.id);
     let part = lab.scenario.protocol.name();
@@ -58,7 +58,7 @@ pub fn stage_svg_and_description(lab: &Lab, run: &mut Run) -> (String, String) {
 mod tests {
     use super::*;
     use crate::lab::fixture::two_leaders_lab;
-    use lesson::Size;
+    use labs::Size;
 
     const SIZES: [Size; 2] = [Size::Small, Size::Hero];
 
@@ -81,7 +81,7 @@ mod tests {
             assert!(html.contains("data-cut=\"both\""));
             let code = html.split("data-lab=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
             assert!(html.contains(&format!("data-caption=\"{}\"", lab.caption)));
-            assert_eq!(lesson::decode(code), Ok(Lab { caption: String::new(), ..lab }));
+            assert_eq!(labs::decode(code), Ok(Lab { caption: String::new(), ..lab }));
         }
     }
 }

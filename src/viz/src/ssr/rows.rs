@@ -1,8 +1,8 @@
 //! The layout of the rows below a lab's header. A poster prerenders each part, while the playground, which creates labs
 //! in the browser, leaves them to the live lab.
 
-use lesson::lab::Holdings;
-use lesson::{Control, Lab, Size};
+use labs::Holdings;
+use labs::{Control, Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::view::scene::SceneKind;
 use reactive_graph::prelude::*;

@@ -2,7 +2,7 @@
 //! button for the details. It is rendered once, natively; the live lab updates its parts ([`crate::stage::parts`]) and
 //! button states ([`crate::live::buttons`]).
 
-use lesson::{Lab, Size};
+use labs::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
 
 use crate::dom::icon::icon;

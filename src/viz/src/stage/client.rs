@@ -1,6 +1,6 @@
 //! A client on the stage: a person, with its name and how its last request fared.
 
-use lesson::lab::People;
+use labs::People;
 use maud::{Markup, html};
 use model::view::{ClientView, Verdict};
 use sim::{ProcessId, Span, Time};

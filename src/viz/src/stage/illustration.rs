@@ -3,7 +3,7 @@
 
 use core::cell::Cell;
 
-use lesson::lab::{Drawing, Holdings};
+use labs::{Drawing, Holdings};
 use maud::{Markup, PreEscaped, html};
 use model::View;
 use model::view::{ClientView, NodeView};

@@ -38,7 +38,7 @@ pub fn assign_clients_to_sides(view: &View, frame: Viewport, sides: &[Vec<Proces
 
 #[cfg(test)]
 mod tests {
-    use lesson::{Lab, Size};
+    use labs::{Lab, Size};
     use registry::random;
 
     use super::*;

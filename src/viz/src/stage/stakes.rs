@@ -3,7 +3,7 @@
 
 use core::fmt::Write as _;
 
-use lesson::lab::{Drawing, Ledger, People, Shelf, Stake, Tally, Thing};
+use labs::{Drawing, Ledger, People, Shelf, Stake, Tally, Thing};
 use maud::{Markup, html};
 use model::headline::format_span;
 use model::view::{BusinessImpact, LedgerRow, LedgerView, OutcomeCounts, StockView, Verdict};

@@ -125,7 +125,7 @@ mod tests {
 
     #[test]
     fn a_cluster_without_a_leader_isnt_called_running() {
-        let state = unscripted_lab(two_leaders_lab(lesson::Size::Small));
+        let state = unscripted_lab(two_leaders_lab(labs::Size::Small));
         state.seek(model::testing::ms(50));
         assert!(super::render_status_line(&state).into_string().contains("haven’t elected a leader"));
     }

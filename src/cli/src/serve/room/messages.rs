@@ -105,7 +105,7 @@ impl Put {
         }
         if let Some(run) = set("run") {
             let code = run["code"].as_str().ok_or_else(|| Refusal::malformed("`run` needs a `code`"))?;
-            lesson::decode_run(code).map_err(Refusal::BadRun)?;
+            labs::decode_run(code).map_err(Refusal::BadRun)?;
         }
         Ok(put)
     }
@@ -220,7 +220,7 @@ impl Shared {
         if name.as_ref().is_some_and(|name| name.chars().count() > limits::NAME_CHARS) {
             return Err(Refusal::malformed(format_args!("a name has at most {} characters", limits::NAME_CHARS)));
         }
-        let (run, _) = lesson::decode_run(&code).map_err(Refusal::BadRun)?;
+        let (run, _) = labs::decode_run(&code).map_err(Refusal::BadRun)?;
         Ok(Self { code, says: words::says(&run), name })
     }
 }

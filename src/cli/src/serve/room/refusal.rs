@@ -4,7 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 use axum::http::StatusCode;
-use lesson::BadCode;
+use labs::BadCode;
 
 use super::limits;
 

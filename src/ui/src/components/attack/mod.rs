@@ -4,8 +4,8 @@ mod shrinking;
 mod tiles;
 mod worker;
 
+use labs::attack::{Counterexample, FaultGroup, Mark, Outcome, Report, RunReport};
 use leptos::prelude::*;
-use lesson::attack::{Counterexample, FaultGroup, Mark, Outcome, Report, RunReport};
 use model::words::with_commas;
 
 pub(super) use self::shrinking::{MarkIcon, ShrinkRows};

@@ -1,7 +1,7 @@
 //! A failure as it shrinks: a row of faults for each of a few versions.
 
+use labs::attack::{FaultGroup, Mark};
 use leptos::prelude::*;
-use lesson::attack::{FaultGroup, Mark};
 
 use super::{Progress, count_faults, count_with_noun};
 

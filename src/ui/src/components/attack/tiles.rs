@@ -2,8 +2,8 @@
 
 use core::fmt::Write as _;
 
+use labs::attack::{Outcome, RunReport};
 use leptos::prelude::*;
-use lesson::attack::{Outcome, RunReport};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 

@@ -4,7 +4,7 @@ use core::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
-use lesson::attack::{Report, from_text};
+use labs::attack::{Report, from_text};
 use viz::dom::events::Listener;
 use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};

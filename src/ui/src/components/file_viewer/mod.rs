@@ -6,9 +6,9 @@ mod worker;
 
 use core::time::Duration;
 
+use labs::file_report::{FileReport, Level, Verdict};
 use leptos::ev;
 use leptos::prelude::*;
-use lesson::file_report::{FileReport, Level, Verdict};
 use viz::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
 use viz::panels::history::file_picture::truncate_with_ellipsis;
 use web_sys::{Element, File, ScrollBehavior, ScrollToOptions};

@@ -1,9 +1,9 @@
 //! The options of `cutset check`, with which a history can be checked again.
 
 use check::history::ModelKind;
+use labs::file_report::FileReport;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
-use lesson::file_report::FileReport;
 
 use super::worker::CheckOptions;
 use super::{Viewer, listed_problems};

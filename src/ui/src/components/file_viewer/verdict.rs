@@ -1,8 +1,8 @@
 //! The verdict on a history from a file. Whatever the file says only ever becomes text.
 
+use labs::file_report::{Bar, Board, FileReport, Judged, Level, Role, Verdict};
 use leptos::html::Div;
 use leptos::prelude::*;
-use lesson::file_report::{Bar, Board, FileReport, Judged, Level, Role, Verdict};
 use viz::dom::page::{clone_template, find, focus_without_scrolling};
 use viz::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
 use viz::playground::sentence::{capitalize, spell_number};

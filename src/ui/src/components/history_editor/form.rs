@@ -1,7 +1,7 @@
 //! The form that adds an operation, and edits the selected one.
 
+use labs::board::{Act, Does};
 use leptos::prelude::*;
-use lesson::board::{Act, Does};
 use viz::panels::history::editor::{DragHandle, HistoryEditor};
 
 use super::Editor;

@@ -1,8 +1,8 @@
 //! Dragging and keys in the picture of a history.
 
+use labs::board::Act;
 use leptos::ev;
 use leptos::prelude::*;
-use lesson::board::Act;
 use viz::dom::events::{closest, number_attribute};
 use viz::dom::page::focus;
 use viz::panels::history::editor::{DragHandle, HistoryEditor};

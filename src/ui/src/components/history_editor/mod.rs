@@ -3,9 +3,9 @@
 mod form;
 mod gestures;
 
+use labs::board::{Board, decode};
 use leptos::ev;
 use leptos::prelude::*;
-use lesson::board::{Board, decode};
 use maud::{Markup, html};
 use viz::dom::page::{
     attribute, decode_base64url, find, find_all, find_in_page, find_lab_references, focus, matches_media,

@@ -75,7 +75,7 @@ impl Playground {
         if !self.load_protocol_chunks(run.protocol_name()).await? {
             return Ok(());
         }
-        let (scenario, _) = lesson::decode_run(&run.code).map_err(|bad| bad.to_string())?;
+        let (scenario, _) = labs::decode_run(&run.code).map_err(|bad| bad.to_string())?;
         let (start, _) = self.default_lab_for(run.protocol_name())?;
         match scenario.protocol.script_source().filter(|it| Some(*it) != start.scenario.protocol.script_source()) {
             Some(source) => self.linked_script.set(Some((run.clone(), source.to_owned()))),
@@ -85,7 +85,7 @@ impl Playground {
     }
 
     fn decode_and_open(self, run: &SavedRun) -> EditResult {
-        let (scenario, at) = lesson::decode_run(&run.code).map_err(|bad| bad.to_string())?;
+        let (scenario, at) = labs::decode_run(&run.code).map_err(|bad| bad.to_string())?;
         self.open_scenario(&scenario, at, Places::decode(&run.places, &scenario))
     }
 
@@ -122,7 +122,7 @@ impl Playground {
     fn current_run_and_ms(self) -> Option<(SavedRun, String)> {
         let lab = self.lab().ok()?;
         let at = lab.state.snapshot.get_untracked().view.at;
-        let code = lab.state.scenario.try_with(|scenario| lesson::encode_run(scenario, at))?;
+        let code = lab.state.scenario.try_with(|scenario| labs::encode_run(scenario, at))?;
         Some((
             SavedRun { code, places: lab.figure.get_attribute("data-places").unwrap_or_default() },
             whole_ms(at).to_string(),

@@ -3,8 +3,8 @@
 //! An edit that keeps the processes replays the run in the same lab. Any other mounts a new lab in the same figure.
 
 use js_sys::Function;
+use labs::Lab;
 use leptos::prelude::*;
-use lesson::Lab;
 use maud::{Markup, html};
 use model::op::Admin;
 use model::{Op, dials};
@@ -236,7 +236,7 @@ impl Playground {
     pub(super) fn default_lab_for(self, protocol: &str) -> Result<(Lab, String), String> {
         let start =
             self.find_element(&format!("[data-start][value=\"{protocol}\"]")).ok_or("the page has no such protocol")?;
-        let (lab, _) = lesson::decode_own(&decode_base64url(&attribute(&start, "data-start")).unwrap_or_default())
+        let (lab, _) = labs::decode_own(&decode_base64url(&attribute(&start, "data-start")).unwrap_or_default())
             .map_err(|bad| bad.to_string())?;
         Ok((lab, attribute(&start, "data-start-places")))
     }
@@ -258,7 +258,7 @@ impl Playground {
         let lab = presentation::build_lab(&start, scenario.clone(), at);
         let mut run = lab.start();
         let telling = presentation::drawings_for(&lab, &run);
-        let code = lesson::encode(&lab);
+        let code = labs::encode(&lab);
         // The key under the stage explains the marks that there are once the system is at work.
         if scenario.protocol.has_kv_clients() {
             run.seek(at.min(start.poster));
@@ -276,7 +276,7 @@ impl Playground {
         }
         let _ = figure.set_attribute("data-lab", &code);
         let _ = figure.set_attribute("data-code", scenario.protocol.name());
-        let _ = figure.set_attribute("data-telling", &lesson::encode_telling(&sketch.lesson_text));
+        let _ = figure.set_attribute("data-telling", &labs::encode_telling(&sketch.lesson_text));
         self.mount_lab_with_map(scenario, places)?;
         // The projector's script adds its tools to the new rows.
         let bubbles = EventInit::new();
@@ -397,7 +397,7 @@ impl Playground {
                 if let Some(element) = self.find_element("[data-hints]") {
                     element.remove();
                 }
-                let code = lesson::encode_run(&before.scenario, at.min(before.scenario.until));
+                let code = labs::encode_run(&before.scenario, at.min(before.scenario.until));
                 let mut stack = self.undo_stack.write();
                 stack.push(SavedRun { code, places: before.encoded_places_for_link().unwrap_or_default() });
                 if stack.len() > UNDO_MAX {

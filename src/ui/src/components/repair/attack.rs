@@ -1,7 +1,7 @@
 //! The attack on the script: its verdict, the known traps, and the generated runs.
 
+use labs::attack::{Outcome, RUN_COUNTS};
 use leptos::prelude::*;
-use lesson::attack::{Outcome, RUN_COUNTS};
 use registry::scripts::NO_ERRORS;
 
 use super::script::Warnings;

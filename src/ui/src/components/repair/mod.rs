@@ -40,7 +40,7 @@ fn mount_components() -> Option<()> {
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             event.stop_propagation();
-            bench.start_attack(lesson::attack::RUN_COUNTS[0]);
+            bench.start_attack(labs::attack::RUN_COUNTS[0]);
         }
     });
     Effect::new(move || {
@@ -50,7 +50,7 @@ fn mount_components() -> Option<()> {
     let was_solved = find_in_page("[aria-current][data-solved]").is_some();
     match bench.request_linked_script() {
         true => {}
-        false if was_solved => bench.start_attack(lesson::attack::RUN_COUNTS[0]),
+        false if was_solved => bench.start_attack(labs::attack::RUN_COUNTS[0]),
         false => bench.replay_with_current_script(),
     }
     Some(())

@@ -120,7 +120,7 @@ pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
         <p class="repair-error" role="status">{error}</p>
         <Warnings bench/>
         <div class="repair-tools">
-            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(lesson::attack::RUN_COUNTS[0])>"Attack it"</button>
+            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(labs::attack::RUN_COUNTS[0])>"Attack it"</button>
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
             <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>"Bring my script back"</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>

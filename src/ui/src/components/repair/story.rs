@@ -1,8 +1,8 @@
 //! The run in a few sentences; or, once the script survives, what that does and doesn't show.
 
+use labs::attack::{FaultGroup, RUN_COUNTS};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use lesson::attack::{FaultGroup, RUN_COUNTS};
 use model::words::{join_with_and, with_commas};
 use viz::playground::sentence::capitalize;
 

@@ -1,8 +1,8 @@
 //! The state of a repair's page, and its jobs for the worker.
 
+use labs::attack::repair::{Exercise, Task, add_warnings};
+use labs::attack::{Outcome, Report, from_text, to_text};
 use leptos::prelude::*;
-use lesson::attack::repair::{Exercise, Task, add_warnings};
-use lesson::attack::{Outcome, Report, from_text, to_text};
 use model::view::sequence::{Sequence, StateChange, Step, Warning};
 use sim::Span;
 use viz::dom::page::{attribute, field_value, find, matches_media};
@@ -130,7 +130,7 @@ impl Workbench {
             syntax_error: RwSignal::default(),
             warnings: RwSignal::default(),
             run_codes: StoredValue::default(),
-            progress: RwSignal::new(Progress { total: lesson::attack::RUN_COUNTS[0], ..Progress::default() }),
+            progress: RwSignal::new(Progress { total: labs::attack::RUN_COUNTS[0], ..Progress::default() }),
             attacked_source: RwSignal::default(),
             broken_before: RwSignal::default(),
             growth: RwSignal::default(),

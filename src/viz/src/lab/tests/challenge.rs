@@ -1,8 +1,8 @@
 //! Challenges: passed, lost, and what a reader may use for them.
 
 use check::{Goal, Predicate, Progress};
-use lesson::lab::NamedGoal;
-use lesson::{Challenge, Lab, Size};
+use labs::NamedGoal;
+use labs::{Challenge, Lab, Size};
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, By, ProcessId};

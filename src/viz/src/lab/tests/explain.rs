@@ -1,6 +1,6 @@
 //! What "Why?" is about, beside a lesson's sentence.
 
-use lesson::lab::Said;
+use labs::Said;
 
 use super::{ms, parted};
 

@@ -7,7 +7,7 @@ mod explain;
 mod headline;
 mod suggestions;
 
-use lesson::{Lab, Size};
+use labs::{Lab, Size};
 use model::testing::ms;
 use model::view::{Role, Status};
 use reactive_graph::prelude::*;

@@ -1,6 +1,6 @@
 //! The lanes of a space-time diagram: role bands, term badges, local events, and the cuts between lanes.
 
-use lesson::lab::People;
+use labs::People;
 use maud::{Markup, html};
 use model::view::{CutSpan, EventKind, LaneView, RoleSpan, Status};
 use sim::Time;

@@ -1,7 +1,7 @@
 //! A history's picture: a lane for each process and a bar for each operation. Writes are solid, reads are hollow,
 //! and unanswered operations are open-ended.
 
-use lesson::board::{Act, Board};
+use labs::board::{Act, Board};
 use maud::{Markup, html};
 
 use super::pins::linearization_points;

@@ -1,7 +1,7 @@
 //! The history editor's state: the operations, the selection and the undo stack. A process runs one operation at a
 //! time, so its operations never overlap or touch.
 
-use lesson::board::{ACTS_MAX, Act, Board, Does, WORD_MAX};
+use labs::board::{ACTS_MAX, Act, Board, Does, WORD_MAX};
 
 /// The minimum duration.
 const DURATION_MIN: u32 = 2;

@@ -1,6 +1,6 @@
 //! The prerendered history figure, shown before any script runs and in print.
 
-use lesson::board::{self, Aim, Board};
+use labs::board::{self, Aim, Board};
 use maud::{Markup, html};
 
 use super::draw::{HistoryPicture, PictureWidth};

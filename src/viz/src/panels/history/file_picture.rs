@@ -1,6 +1,6 @@
 //! The picture of a history from a file: an overview strip, and below it the relevant operations, enlarged.
 
-use lesson::file_report::{Bar, Judged, Role};
+use labs::file_report::{Bar, Judged, Role};
 use maud::{Markup, html};
 
 use super::draw::BAR_TEXT;

@@ -1,7 +1,7 @@
 //! Linearization points for the picture. The checker only says whether a valid order exists, so this module searches
 //! for one.
 
-use lesson::board::Act;
+use labs::board::Act;
 
 /// The most search steps before the pins are left out.
 const SEARCH_STEPS_MAX: u32 = 20_000;
@@ -49,7 +49,7 @@ fn try_complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> 
 #[cfg(test)]
 mod tests {
     use check::history::{Level, Verdict};
-    use lesson::board;
+    use labs::board;
 
     use super::*;
 

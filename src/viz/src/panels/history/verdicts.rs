@@ -1,7 +1,7 @@
 //! Each consistency model's verdict on a history, and the operations to highlight.
 
 use check::history::{Level, Verdict};
-use lesson::board::{self, Act, Board};
+use labs::board::{self, Act, Board};
 use maud::{Markup, html};
 use model::words::join_with_and as spoken;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lesson::course::LabBlock;
+use course::LabBlock;
 use model::rng::SeededRng;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
@@ -38,7 +38,7 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
     play(Variant::Lesson, start(block, &[]), &all);
     play(Variant::LongNames, start(&with_long_names(block), &[]), &all);
     if let Some(scenario) = block.lab.solved() {
-        let solved = LabBlock { lab: lesson::Lab { scenario, ..block.lab.clone() }, ..block.clone() };
+        let solved = LabBlock { lab: labs::Lab { scenario, ..block.lab.clone() }, ..block.clone() };
         play(Variant::Solved, start(&solved, &[]), &[Time(last.0 / 2), last]);
     }
     for (key, value) in settings_in_row(block) {

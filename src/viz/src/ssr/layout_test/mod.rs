@@ -7,7 +7,7 @@ mod cases;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use lesson::course::LabBlock;
+use course::LabBlock;
 use reactive_graph::prelude::*;
 
 use self::cases::{Variant, for_each_state, point_time};

@@ -13,7 +13,7 @@ use crate::stage::picture::{narrow_viewport, wide_viewport};
 fn play(number: &str, viewport: fn(&LabState) -> Viewport) -> Vec<String> {
     let block = &mut course_labs().find(|block| block.lab.number == number).unwrap().clone();
     // A trace labels its marks itself, so such a lab is played as a ring.
-    block.telling.stake.picture.take_if(|picture| *picture == lesson::lab::Drawing::Trace);
+    block.telling.stake.picture.take_if(|picture| *picture == labs::Drawing::Trace);
     let poster = render_poster(&block.lab, &block.telling, &mut block.lab.start(), LessonMarkup::default());
     let state = start_lab_with_settings(block, &[]);
     expect_entries(&state, poster.split("data-expected=\"").nth(1).unwrap().split('"').next().unwrap());

@@ -10,8 +10,8 @@ mod sides;
 
 use std::sync::Arc;
 
-use lesson::lab::{Drawing, People, Stake};
-use lesson::{Lab, Size};
+use labs::{Drawing, People, Stake};
+use labs::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::View;
 use model::system::ReplicatedData;

@@ -1,6 +1,6 @@
 //! Chooses among the scenes of a system's own state: its programs, data, sites and members.
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneKind, SceneView};
 use reactive_graph::prelude::*;

@@ -14,8 +14,8 @@ mod tight_spaces;
 #[cfg(feature = "ssr")]
 mod trace;
 
-use lesson::course::LabBlock;
-use lesson::lab::Drawing;
+use course::LabBlock;
+use labs::Drawing;
 use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::scene::SceneKind;
@@ -306,7 +306,7 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
         let head =
             "id = \"a\"\ntitle = \"A\"\ncaption = \"A.\"\nseed = 1\nuntil = \"3s\"\nclients = [{ name = \"c\" }]";
         let text = format!("{head}\nprotocol = \"{protocol}\"\nnodes = [{}]\n{settings}", nodes(count));
-        let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+        let (lab, _) = course::lab_file::parse("a", &text).unwrap();
         let run = lab.start();
         let picture = Drawing::scene_of(&run);
         let mut state = LabState::new(lab, run);
@@ -325,7 +325,7 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
 fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
     let crosses = |both| {
         let text = "id = 'a'\ntitle = 'A'\ncaption = 'A.'\nuntil = '4s'\nprotocol = 'gossip'\nnodes = ['A', 'B']";
-        let (mut lab, _) = lesson::Lab::parse("a", text).unwrap();
+        let (mut lab, _) = course::lab_file::parse("a", text).unwrap();
         let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both };
         lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::By::Lesson, action });
         let run = lab.start();

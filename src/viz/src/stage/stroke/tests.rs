@@ -1,4 +1,4 @@
-use lesson::Size;
+use labs::Size;
 use reactive_graph::prelude::*;
 
 use super::*;

@@ -210,7 +210,7 @@ fn seen(state: &Value) -> String {
 fn scenario(acts: &[Action<Op>]) -> Scenario {
     let lab = "id = 'x'\ntitle = 'X'\ncaption = 'X.'\nprotocol = 'raft'\nnodes = ['A', 'B', 'C']\nclients = 1\n\
                seed = 1\nuntil = '60s'\nposter = '1s'\nat = [{ time = '500ms', do = { crash = 'C' } }]";
-    let mut scenario = lesson::Lab::parse("x.toml", lab).unwrap().0.scenario;
+    let mut scenario = course::lab_file::parse("x.toml", lab).unwrap().0.scenario;
     let timed =
         |(s, action): (u64, &Action<Op>)| Scheduled { at: Time(s * 1_000_000), by: By::Reader, action: action.clone() };
     scenario.script.extend((1..).zip(acts).map(timed));
@@ -222,7 +222,7 @@ fn crash(node: u8) -> Action<Op> {
 }
 
 fn code(scenario: &Scenario) -> String {
-    lesson::encode_run(scenario, Time(0))
+    labs::encode_run(scenario, Time(0))
 }
 
 /// The code of a run in which the reader crashes A. Each seed gives another.

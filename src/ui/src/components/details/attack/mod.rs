@@ -5,10 +5,10 @@ mod session;
 
 use check::history::Level;
 use check::hunt::judge::history_promise;
+use labs::attack::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
+use labs::write::{Heading, lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use lesson::attack::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
-use lesson::write::{Heading, lab_toml};
 use model::view::InvariantView;
 use sim::Time;
 use viz::dom::page::{focus, matches_media};

@@ -1,8 +1,8 @@
 //! The choices of an attack. Changing one starts it again.
 
 use check::hunt::LabPromise;
+use labs::attack::{FaultGroup, Plan, RUN_COUNTS};
 use leptos::prelude::*;
-use lesson::attack::{FaultGroup, Plan, RUN_COUNTS};
 use model::headline::format_span;
 use model::words::{join_with_and, with_commas};
 use sim::{Span, Time};

@@ -3,8 +3,8 @@
 use core::cell::OnceCell;
 
 use check::hunt::LabPromise;
+use labs::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, from_text, to_text};
 use leptos::prelude::*;
-use lesson::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, from_text, to_text};
 use registry::Scenario;
 use sim::Time;
 use viz::lab::drive::SetAsideRun;
@@ -143,7 +143,7 @@ impl Session {
             progress.is_running = true;
         });
         self.worker.write_value().start_job(&to_text(&(
-            lesson::encode_run(&target.run, Time::ZERO),
+            labs::encode_run(&target.run, Time::ZERO),
             target.declared,
             rest,
         )));
@@ -168,7 +168,7 @@ impl Session {
     }
 
     pub(super) fn open_encoded_run(self, lab: LabContext, code: &str, name: String) {
-        if let Ok((scenario, at)) = lesson::decode_run(code) {
+        if let Ok((scenario, at)) = labs::decode_run(code) {
             self.show_run_in_lab(lab, &scenario, at, name);
         }
     }

@@ -1,8 +1,8 @@
 //! The addresses and texts under which a run is shared.
 
+use labs::write::{Heading, lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use lesson::write::{Heading, lab_toml};
 use viz::dom::page::{attribute, find_in_page};
 use viz::lab::state::branch_letter;
 use viz::panels::share_link::current_moment_url;

@@ -59,8 +59,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &CurveView) {
 
 fn goals(state: &LabState) -> Vec<Goal> {
     let mut goals: Vec<Goal> = Vec::new();
-    for target in state.challenge().or(state.lab().challenge.as_ref()).into_iter().flat_map(lesson::Challenge::targets)
-    {
+    for target in state.challenge().or(state.lab().challenge.as_ref()).into_iter().flat_map(labs::Challenge::targets) {
         if let Predicate::Latency { percentile, at_least, at_most, .. } = target
             && goals.iter().all(|goal| goal.percentile == *percentile)
         {

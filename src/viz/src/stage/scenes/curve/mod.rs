@@ -14,7 +14,7 @@ mod throughput;
 
 use core::cell::OnceCell;
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use maud::{Markup, html};
 use model::view::scene::curve::CurveView;
 use model::view::scene::{SceneKind, SceneView};

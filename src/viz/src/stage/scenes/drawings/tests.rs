@@ -1,8 +1,8 @@
 //! The drawings, of real runs.
 
 use check::{Goal, Predicate, SpanText};
-use lesson::Challenge;
-use lesson::lab::{NamedGoal, Stake};
+use labs::Challenge;
+use labs::{NamedGoal, Stake};
 use maud::Render as _;
 use model::testing::ms;
 use sim::{Action, ProcessId, Span};

@@ -83,7 +83,7 @@ fn draw_waiting(canvas: &mut SceneCanvas<'_>, view: &PoolView, id: ProcessId, fr
     if !canvas.view.links.iter().any(|link| link.b == id && link.is_cut()) {
         canvas.arrow(ORDER_HUE, from, to);
         // Where the reader can drop a message, it has to stay in sight.
-        if !canvas.state.lab().controls.contains(&lesson::Control::Network) {
+        if !canvas.state.lab().controls.contains(&labs::Control::Network) {
             canvas.arrangement.summarised.push(id);
         }
     }

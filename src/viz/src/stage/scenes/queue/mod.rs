@@ -14,7 +14,7 @@ mod streams;
 mod tiers;
 mod tube;
 
-use lesson::Control;
+use labs::Control;
 use model::view::scene::queue::{QueueingView, Request, ServerView, TierView};
 
 pub(super) use self::figures::describe;

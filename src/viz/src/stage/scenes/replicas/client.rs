@@ -1,6 +1,6 @@
 //! The note beside a client: its name, its last request and the outcome.
 
-use lesson::lab::People;
+use labs::People;
 use model::view::{ClientView, OpEnd, OpSpan, Verdict};
 use sim::Span;
 

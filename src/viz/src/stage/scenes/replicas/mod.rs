@@ -22,7 +22,7 @@ mod writers;
 
 use std::sync::Arc;
 
-use lesson::lab::{People, Thing};
+use labs::{People, Thing};
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::view::{Decision, NodeView, ReplicaView, ReplicationView, Role, Status, ValuesView, View};
@@ -324,7 +324,7 @@ impl ReplicaScene {
 /// Returns the last index of the prefix that all logs share, excluding the newest entry.
 pub(crate) fn settled_index(state: &LabState, snapshot: &Snapshot) -> u64 {
     // The home page keeps its full colours.
-    let Some(logs) = snapshot.replication.as_ref().filter(|_| state.lab().size != lesson::Size::Hero) else { return 0 };
+    let Some(logs) = snapshot.replication.as_ref().filter(|_| state.lab().size != labs::Size::Hero) else { return 0 };
     // A deposed leader answers from its own last entry, so that stands out too.
     let leaders = snapshot.view.nodes.iter().filter(|node| node.role == Role::Leader && node.status != Status::Down);
     let longest = snapshot.view.nodes.iter().map(|node| node.log.last_index).max().unwrap_or(0);

@@ -1,6 +1,6 @@
 //! The rows, of real runs.
 
-use lesson::Size;
+use labs::Size;
 use model::Op;
 use model::scenario::ClientConfig;
 use model::testing::{A, B, E, ms};

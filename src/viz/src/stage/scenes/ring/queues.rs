@@ -249,7 +249,7 @@ mod tests {
     #[test]
     fn no_queue_stands_on_another_server() {
         for count in 2..=9_u8 {
-            let mut scenario = crate::lab::fixture::two_leaders_lab(lesson::Size::Full).scenario;
+            let mut scenario = crate::lab::fixture::two_leaders_lab(labs::Size::Full).scenario;
             scenario.nodes = (0..count).map(|i| char::from(b'A' + i).to_string()).collect();
             (scenario.clients, scenario.script) = (Vec::new(), Vec::new());
             let scene = Scene::of(&scenario.start().unwrap().view(), Viewport::WIDE);

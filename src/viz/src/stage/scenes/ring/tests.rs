@@ -47,7 +47,7 @@ fn queues_and_labels_keep_clear_of_each_other() {
 #[test]
 fn servers_never_touch_however_many_there_are() {
     for count in (2..=32).chain([48, 64]) {
-        let mut scenario = two_leaders_lab(lesson::Size::Full).scenario;
+        let mut scenario = two_leaders_lab(labs::Size::Full).scenario;
         scenario.nodes = (0..count).map(|nth| format!("n{nth}")).collect();
         scenario.clients.truncate(1);
         scenario.script.clear();
@@ -66,7 +66,7 @@ fn servers_never_touch_however_many_there_are() {
 #[test]
 fn a_database_is_a_cylinder_and_a_crash_has_the_badge() {
     let mut state = course_lab("twice");
-    state.set_lesson_text(lesson::lab::Telling::default());
+    state.set_lesson_text(labs::Telling::default());
     assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
     let markup = Picture::of(&state, Viewport::WIDE, None).draw_svg("").0;
     let counts = ["<circle class=\"ring\"", "<path class=\"ring\"", "fault-badge"].map(|it| markup.matches(it).count());
@@ -76,7 +76,7 @@ fn a_database_is_a_cylinder_and_a_crash_has_the_badge() {
 #[test]
 fn the_scissors_are_in_the_picture_and_each_count_is_on_its_side() {
     for id in (0..5).map(ProcessId) {
-        let state = unscripted_lab(two_leaders_lab(lesson::Size::Full));
+        let state = unscripted_lab(two_leaders_lab(labs::Size::Full));
         assert!(state.apply_action(Action::Isolate(id.into())));
         for frame in viewports(Layout::Ring) {
             let scene = Scene::of(&state.snapshot.get().view, frame);
@@ -92,7 +92,7 @@ fn the_scissors_are_in_the_picture_and_each_count_is_on_its_side() {
 #[test]
 fn a_cut_line_puts_no_process_on_the_wrong_side() {
     for members in 1..31 {
-        let state = unscripted_lab(two_leaders_lab(lesson::Size::Full));
+        let state = unscripted_lab(two_leaders_lab(labs::Size::Full));
         let is_member = |id: u8| (members >> id) & 1 == 1;
         let side = |which| (0..6).filter(|id| is_member(*id) == which).map(|id| ProcessId(id).into()).collect();
         assert!(state.apply_action(Action::Partition { groups: vec![side(true), side(false)] }));

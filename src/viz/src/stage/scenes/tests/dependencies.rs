@@ -1,6 +1,6 @@
 //! An application's scenes: the pool, and the trace of dependencies.
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use model::rng::SeededRng;
 use model::testing::ms;
 use model::view::Verdict;
@@ -185,7 +185,7 @@ fn a_hosts_lab_is_legible_at_the_limits_and_has_no_scene_past_them() {
             list(dependencies, &|nth| format!("{{ name = 'dep{nth}', used = 'each request', cached = '2s' }}")),
             list(dependencies, &|nth| format!("{{ time = '1s', do = {{ crash = 'dep{nth}' }} }}")),
         );
-        let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+        let (lab, _) = course::lab_file::parse("a", &text).unwrap();
         let run = lab.start();
         let mut state = LabState::new(lab, run);
         state.lesson_text.stake.picture = Some(picture);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use model::testing::{C, ms};
 use sim::{Action, Time};
 
@@ -75,7 +75,7 @@ fn a_few_machines_in_zones_have_whole_names() {
         tier = [{{ name = "t", nodes = {names:?} }}]
         zone = [{{ name = "eu-west-1a" }}, {{ name = "eu-west-1b", fails_at = "1s" }}, {{ name = "eu-west-1c" }}]"#
     );
-    let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+    let (lab, _) = course::lab_file::parse("a", &text).unwrap();
     let run = lab.start();
     let picture = Drawing::scene_of(&run);
     let mut state = LabState::new(lab, run);

@@ -1,6 +1,6 @@
 //! The scenes of services, lanes and watchers: their marks, and their points at any size.
 
-use lesson::course::LabBlock;
+use course::LabBlock;
 use model::testing::ms;
 use sim::{Action, ProcessId};
 

@@ -1,6 +1,6 @@
 //! Merges, gossip, topics, commits and members in the states and at the sizes that the layout test doesn't reach.
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use model::testing::ms;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
@@ -41,7 +41,7 @@ fn a_selected_nodes_list_is_legible() {
 fn a_small_cluster_gossips_under_whole_names() {
     let names = ["checkout-api", "payments-db-1", "payments-db-2", "inventory", "auth-gateway", "cache-1", "cache-2"];
     let text = format!("id = 'a'\ntitle = 'A'\ncaption = 'A.'\nuntil = '4s'\nprotocol = 'gossip'\nnodes = {names:?}");
-    let (lab, _) = lesson::Lab::parse("a", &text).unwrap();
+    let (lab, _) = course::lab_file::parse("a", &text).unwrap();
     let run = lab.start();
     let mut state = LabState::new(lab, run);
     state.lesson_text.stake.picture = Some(Drawing::Gossip);

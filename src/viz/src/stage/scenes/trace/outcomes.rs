@@ -2,7 +2,7 @@
 
 use core::cell::RefCell;
 
-use lesson::lab::Drawing;
+use labs::Drawing;
 use model::view::Verdict;
 use model::view::scene::trace::RowOutcome;
 

@@ -1,0 +1,25 @@
+//! The crate's integration tests, in one binary, because each binary takes seconds to link.
+
+mod attack;
+mod blame;
+mod cache;
+mod common;
+mod golden;
+mod headlines;
+mod instructions;
+mod mutants;
+mod own_course;
+mod parts;
+mod predictions;
+mod problems;
+mod promises;
+mod recount;
+mod repairs;
+mod replay;
+mod round_trip;
+mod routes;
+mod sentences;
+mod stock_course;
+mod telling;
+mod tried;
+mod why;

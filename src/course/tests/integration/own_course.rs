@@ -1,0 +1,156 @@
+//! A course that mixes stock lessons with its own.
+
+use std::path::Path;
+use std::sync::LazyLock;
+
+use course::{Block, Origin};
+use course::{Course, Stock};
+
+use crate::common::read_with;
+
+static STOCK: LazyLock<Stock> =
+    LazyLock::new(|| Stock::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")));
+
+const LAB: &str = "```lab\nid = 'l'\ntitle = 'T'\ncaption = 'C'\nprotocol = 'raft'\nnodes = ['A', 'B', 'C']\n";
+
+/// Reads a course whose `lessons/ours.md` has this text.
+fn read(map: &str, text: &str) -> Result<Course, String> {
+    read_with(&STOCK, &[("course.toml", map), ("lessons/ours.md", &format!("+++\ntitle = 'Ours'\n+++\n{text}"))])
+}
+
+fn read_alone(text: &str) -> Result<Course, String> {
+    read("title = 'T'\nlessons = ['ours']", text)
+}
+
+fn prose(course: &Course, id: &str) -> String {
+    let html = |block: &Block| if let Block::Html(html) = block { html.clone() } else { String::new() };
+    course.lesson(id).expect("it is in the course").page.body.iter().map(html).collect()
+}
+
+#[test]
+fn a_title_is_all_that_a_lesson_needs() {
+    let course = read_alone(&format!("Hello.\n\n{LAB}```\n")).unwrap();
+    let lesson = course.lesson("ours").unwrap();
+    assert_eq!((lesson.path(), lesson.meta.number, lesson.meta.minutes), ("lessons/ours/".into(), 1, 5));
+    assert_eq!((&*course.home.title, course.home.page.labs().count()), ("T", 1));
+    assert_eq!(course.workshops.unwrap().tracks[0].lessons, [("ours".to_owned(), vec![])]);
+    assert_eq!((course.glossary.len(), course.symptoms.len(), course.warnings.len()), (0, 0, 0));
+}
+
+/// In either half, each lesson misses some of those that it links to, and has the others in the wrong order.
+#[test]
+fn stock_lessons_can_be_left_out_and_reordered() {
+    for half in 0..2 {
+        let ids: Vec<String> = STOCK.lessons().into_iter().skip(half).step_by(2).rev().map(|(id, _)| id).collect();
+        let course = read_with(&STOCK, &[("course.toml", &format!("title = 'T'\nlessons = {ids:?}"))]).unwrap();
+        assert_eq!(course.lessons().map(|lesson| &lesson.id).collect::<Vec<_>>(), ids.iter().collect::<Vec<_>>());
+        for (number, lesson) in (1..).zip(course.lessons()) {
+            assert_eq!((lesson.meta.number, lesson.page.origin), (number, Origin::Stock));
+            assert!(!prose(&course, &lesson.id).contains("esson #"), "{}", lesson.id);
+            assert!(lesson.page.terms.iter().all(|id| course.glossary.iter().any(|term| term.id == *id)));
+        }
+        assert!(!course.symptoms.is_empty() && course.symptoms.iter().all(|it| ids.contains(&it.target.lesson)));
+        assert_eq!(course::whole::missing(&course), []);
+    }
+}
+
+#[test]
+fn a_link_to_a_lesson_that_is_left_out_keeps_its_words() {
+    let text = "[Lesson #](lesson:quorums#x) on [votes](lesson:quorums), and [lesson #](lesson:there-is-no-now).";
+    let course = read("title = 'T'\nlessons = ['ours', 'there-is-no-now']", text).unwrap();
+    let link = "<a href=\"../../lessons/there-is-no-now/\">lesson\u{a0}2</a>";
+    assert_eq!(prose(&course, "ours"), format!("<p>Cutset’s lesson “Quorums” on votes, and {link}.</p>\n"));
+}
+
+#[test]
+fn a_copy_of_the_stock_course_can_drop_lessons_from_its_map() {
+    let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
+    let names = ["home.md", "workshops.md", "glossary.toml", "routes.toml", "symptoms.toml"];
+    let names = names.into_iter().chain(["agreement/electing-a-leader.md", "agreement/the-replicated-log.md"]);
+    let texts: Vec<_> = names.map(|name| (name, std::fs::read_to_string(content.join(name)).unwrap())).collect();
+    let map = "title = 'T'\n[[part]]\nid = 'agreement'\ntitle = 'A'\n[[part.lesson]]\n\
+               id = 'electing-a-leader'\nnumber = 16\ntitle = 'Electing a leader'\nblurb = 'B'";
+    let files: Vec<_> = texts.iter().map(|(name, text)| (*name, &**text)).chain([("course.toml", map)]).collect();
+    let course = read_with(&STOCK, &files).unwrap();
+    let lessons: Vec<_> = course.lessons().map(|lesson| (lesson.meta.number, lesson.page.origin)).collect();
+    assert_eq!(lessons, [(1, Origin::Adapted)]);
+}
+
+#[test]
+fn a_track_may_say_what_people_know() {
+    let warnings = |known: &str| {
+        let map = "title = 'T'\nlessons = ['ours', 'slow-dead-or-lost']\n[[track]]\ntitle = 'T'\n";
+        let course = read(&format!("{map}lessons = ['slow-dead-or-lost']\nknown = [{known}]"), "").unwrap();
+        course.warnings.iter().map(|warning| warning.help.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(warnings(""), ["put that one before it, or add it to `known`"]);
+    assert_eq!(warnings("'the-computer-you-didnt-know-existed'"), [""; 0]);
+}
+
+#[test]
+fn all_mistakes_are_told_in_one_round_and_none_that_follows_from_another() {
+    let map = "title = 'T'\npromis = 'P'\nlessons = ['ours', 'quorum']\n[[track]]\ntitle = 'T'\nlessons = ['ours']";
+    let text = format!(
+        "[Play](<play:l 0s..1s>) [it](#l@1s), or [the other](<play:m 0s..1s>).\n\n\
+         {LAB}sead = 1\nslowed = 'x'\n[raft]\nhartbeat = '1s'\npre_vot = true\n\
+         [[at]]\ntime = 5\ndo = {{ crash = 'A' }}\n[[at]]\ntime = '1s'\ndo = {{ crash = 'X' }}\n```\n\n\
+         ```predict\nid = 'p'\nlab = 'l'\nat = '1s'\nchoices = [\n  'a',\n  'b',\n]\nquestion = “Q”\n```\n"
+    );
+    let told = read(map, &text).unwrap_err();
+    let expected = [
+        "course.toml:2: unknown key `promis`",
+        "course.toml:3: there is no lesson `quorum`; did you mean `quorums`?",
+        "lessons/ours.md:4: there is no lab `m`",
+        "lessons/ours.md:12: unknown key `sead`",
+        "lessons/ours.md:13: found string",
+        "lessons/ours.md:15: unknown key `hartbeat`",
+        "lessons/ours.md:16: unknown key `pre_vot`",
+        "lessons/ours.md:18: found integer",
+        "lessons/ours.md:22: ",
+        "lessons/ours.md:25: `answer` is missing",
+        "lessons/ours.md:25: `because` is missing",
+        "lessons/ours.md:33: this value is in curly quotes",
+    ];
+    assert_eq!(told.lines().count(), expected.len(), "{told}");
+    assert!(told.lines().zip(expected).all(|(line, start)| line.starts_with(start)), "{told}");
+}
+
+#[test]
+fn html_stays_text() {
+    let course = read_alone("A Vec<u8>.\n\n<script>\nx\n</script>\n\n<!--\nhidden\n-->\n\n## On <b>\n").unwrap();
+    let html = prose(&course, "ours");
+    assert!(html.starts_with("<p>A Vec&lt;u8&gt;.</p>\n<p>&lt;script&gt;\nx\n&lt;/script&gt;\n</p>\n<h2"), "{html}");
+    assert_eq!(course.lesson("ours").unwrap().page.sections[0].title, "On <b>");
+}
+
+#[test]
+fn markup_that_ends_up_as_text_gets_a_warning() {
+    let text = format!("[Play](play:l 0s..1s), or [write](mailto:a@example.org).\n\nA<br>B `](play:`\n\n{LAB}```\n");
+    let warnings: Vec<_> = read_alone(&text).unwrap().warnings.into_iter().map(|it| (it.line, it.what)).collect();
+    assert_eq!(warnings, [(4, "this control is shown as text".into()), (6, "HTML is shown as text".into())]);
+}
+
+#[test]
+fn common_slips_are_answered_with_what_to_write() {
+    let predict = "```predict\nid = 'p'\nquestion = 'Q'\nchoices = ['Yes', 'No']\nanswer = 'No'\nbecause = 'B'\n";
+    for (text, help) in [
+        ("[It](../quorums.md)".to_owned(), "by its id: lesson:quorums"),
+        (format!("{LAB}until = 500\n```"), "such as \"500ms\" or \"2s\""),
+        (format!("{LAB}picture = 'load'\n```"), "below a line `[stake]`"),
+        (format!("{LAB}```\n{predict}lab = 'l'\nat = '1s'\n```"), "write answer = \"b\""),
+    ] {
+        let told = read_alone(&text).unwrap_err();
+        assert!(told.ends_with(help) && told.lines().count() == 1, "{told}");
+    }
+}
+
+#[test]
+fn what_is_too_large_is_refused() {
+    let too_long = read_alone(&"word ".repeat(300_000)).unwrap_err();
+    assert_eq!(too_long, "lessons/ours.md: the file has 1465 KiB; split it: the limit is 1 MiB");
+    let labs: String = (0..210).map(|n| format!("{}```\n", LAB.replace("'l'", &format!("'l{n}'")))).collect();
+    assert_eq!(read_alone(&labs).unwrap_err(), "lessons/ours.md:1404: the lesson has more than 200 labs; split it");
+    let ids: Vec<String> = (0..101).map(|n| format!("l{n}")).collect();
+    let too_many = read(&format!("title = 'T'\nlessons = {ids:?}"), "").unwrap_err();
+    assert_eq!(too_many, "course.toml:1: the course has 101 lessons; split it: the limit is 100");
+}
