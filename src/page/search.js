@@ -1,5 +1,5 @@
 // The search: a dialog over the page. Pagefind looks the words up in the index that lies beside this file; both are made
-// with the site (`src/cli/src/prerender/search.rs`), and nothing of them is fetched before somebody searches.
+// with the site (`src/site-generator/src/search.rs`), and nothing of them is fetched before somebody searches.
 
 const beside = name => new URL(name, import.meta.url).href;
 const site = beside('../');

@@ -5,7 +5,7 @@
 use super::metadata::packages;
 
 /// The crates from left to right. Each may use those to its left.
-const ORDER: [&str; 13] = [
+const ORDER: [&str; 14] = [
     "sim",
     "model",
     PROTOCOL,
@@ -18,6 +18,7 @@ const ORDER: [&str; 13] = [
     "ui",
     "html-tokenizer",
     "compress",
+    "site-generator",
     "cutset",
 ];
 /// Stands for every crate in `src/protocols`. One may be built on another.

@@ -25,6 +25,12 @@ impl From<history_formats::Problem> for Problem {
     }
 }
 
+impl From<site_generator::Problem> for Problem {
+    fn from(problem: site_generator::Problem) -> Self {
+        Self(problem.to_string())
+    }
+}
+
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)

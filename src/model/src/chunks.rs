@@ -1,7 +1,7 @@
 //! A protocol's code as three tables of functions, which a page can fetch separately.
 //!
 //! [`chunks!`](crate::chunks!) makes them statics of the protocol's crate, so the simulator is compiled for a protocol
-//! once, in that crate. `src/cli/src/prerender/split.md` says how they become WASM modules.
+//! once, in that crate. `src/site-generator/split.md` says how they become WASM modules.
 
 use core::any::Any;
 use std::sync::Arc;

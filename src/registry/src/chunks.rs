@@ -1,6 +1,6 @@
 //! Loads the code of protocols on demand, so that no lab waits for a protocol that it doesn't run.
 //!
-//! With `--cfg split` (see `src/cli/src/prerender/split.md`), each protocol but the first has two split points: one that
+//! With `--cfg split` (see `src/site-generator/split.md`), each protocol but the first has two split points: one that
 //! plays a run, and one with the rest, which is fetched once the lab is live. Raft is in the page's first module: on
 //! its own, its pages would wait for some 14 KB more. In any other build all protocols are always loaded.
 

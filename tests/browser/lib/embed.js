@@ -6,7 +6,7 @@ import { Plate } from './plate.js';
 import { dist, fromRoot } from './site.js';
 
 /** The edition that is written. */
-export const edition = readFileSync(fromRoot('src/cli/edition.txt'), 'utf8').trim();
+export const edition = readFileSync(fromRoot('src/site-generator/edition.txt'), 'utf8').trim();
 
 /** The path of a lab's frame below the base. */
 export const frameOf = (lesson, lab) => `embed/${edition}/${lesson}/${lab}/`;

@@ -70,13 +70,15 @@ impl fmt::Display for Changed {
             Self::Runs { edition, labs } => write!(
                 f,
                 "These labs have another run than in edition {edition}, which other people's pages may show: {}.\n\
-                 If you meant that, write {} into src/cli/edition.txt and run\n\
+                 If you meant that, write {} into src/site-generator/edition.txt and run\n\
                  UPDATE_GOLDEN=1 cargo test -p wasm-tests the_golden_file\n\
                  Keep each old lab block in content/frames/{edition}/LESSON.md, and the old record as edition-{edition}.txt.",
                 labs.join(", "),
                 edition + 1,
             ),
-            Self::Lowered { was } => write!(f, "An edition never comes back: write {was} into src/cli/edition.txt."),
+            Self::Lowered { was } => {
+                write!(f, "An edition never comes back: write {was} into src/site-generator/edition.txt.")
+            }
         }
     }
 }

@@ -109,7 +109,8 @@ mod native {
 
     #[test]
     fn the_golden_file_changes_no_frame_within_an_edition() {
-        let edition = include_str!("../../../src/cli/edition.txt").trim().parse().expect("the edition is a number");
+        let edition =
+            include_str!("../../../src/site-generator/edition.txt").trim().parse().expect("the edition is a number");
         let known = include_str!("../edition.txt");
         let current = record(known, edition, &frames(&course(), edition)).unwrap_or_else(|changed| panic!("{changed}"));
         if env::var_os("UPDATE_GOLDEN").is_some() {

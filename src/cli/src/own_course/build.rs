@@ -6,8 +6,8 @@ use std::path::{Component, Path, PathBuf};
 
 use super::workspace::{Workspace, write};
 use crate::out;
-use crate::prerender::{self, SiteUrl};
 use crate::problem::Problem;
+use site_generator::SiteUrl;
 
 /// Lists the files that the last build wrote, one a line.
 const MANIFEST: &str = ".cutset-files";
@@ -56,7 +56,7 @@ fn written_earlier(site: &Path) -> Result<BTreeSet<String>, Problem> {
 
 /// Replaces the `earlier` files of `site` with those of `built`.
 fn publish(built: &Path, site: &Path, earlier: &BTreeSet<String>) -> Result<(), Problem> {
-    let files: BTreeSet<String> = prerender::site_files(built)?.into_iter().collect();
+    let files: BTreeSet<String> = site_generator::site_files(built)?.into_iter().collect();
     let is_link = |path: &Path| !path.as_os_str().is_empty() && site.join(path).is_symlink();
     let is_taken = |path: &&String| !earlier.contains(*path) && site.join(path).exists();
     let linked = files.union(earlier).find(|path| Path::new(path).ancestors().any(is_link));
@@ -102,7 +102,7 @@ mod tests {
         build(site, &["index.html", "old/a/index.html"]).unwrap();
         write(&site.join("CNAME"), b"mine").unwrap();
         build(site, &["index.html", "new/index.html"]).unwrap();
-        assert_eq!(prerender::site_files(site).unwrap(), [MANIFEST, "CNAME", "index.html", "new/index.html"]);
+        assert_eq!(site_generator::site_files(site).unwrap(), [MANIFEST, "CNAME", "index.html", "new/index.html"]);
         assert!(!site.join("old").exists());
 
         assert!(build(site, &["CNAME"]).unwrap_err().0.contains("CNAME, and won't replace it"));

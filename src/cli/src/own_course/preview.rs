@@ -12,8 +12,8 @@ use serde::Serialize;
 
 use super::workspace::Workspace;
 use crate::out;
-use crate::prerender::{CourseWriter, SearchWriter, SiteUrl};
 use crate::problem::Problem;
+use site_generator::{CourseWriter, SearchWriter, SiteUrl};
 
 const POLL: Duration = Duration::from_millis(60);
 /// How deep a course's files lie: `frames/EDITION/LESSON.md`.

@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use tempfile::TempDir;
 
-use crate::prerender::{self, CourseWriter, SiteUrl};
 use crate::problem::Problem;
 use crate::stock;
 use crate::stock::embedded::Embedded;
 use crate::stock::installed::InstalledCourse;
+use site_generator::{CourseWriter, SiteUrl};
 
 /// Removed when it is dropped.
 pub(super) struct Workspace(TempDir);
@@ -37,7 +37,7 @@ impl Workspace {
     fn copy_assets(&self) -> Result<(), Problem> {
         let site = self.site();
         if let Some(embedded) = Embedded::site() {
-            let assets = embedded.files(prerender::is_asset);
+            let assets = embedded.files(site_generator::is_asset);
             return assets.into_iter().try_for_each(|(path, bytes)| write(&site.join(path), &bytes));
         }
         let installed = InstalledCourse::here();
@@ -47,7 +47,7 @@ impl Workspace {
                 installed.missing()
             ))
         })?;
-        for path in prerender::site_files(built)?.into_iter().filter(|path| prerender::is_asset(path)) {
+        for path in site_generator::site_files(built)?.into_iter().filter(|path| site_generator::is_asset(path)) {
             let from = built.join(&path);
             write(&site.join(path), &fs::read(&from).map_err(|error| Problem::at(&from, &error))?)?;
         }

@@ -306,7 +306,7 @@ mod tests {
         include_str!("timeline/runs.rs"),
         include_str!("timeline/scripted.rs"),
         include_str!("transport.rs"),
-        include_str!("../../../cli/src/prerender/plate.rs"),
+        include_str!("../../../site-generator/src/plate.rs"),
     ];
 
     #[test]

@@ -30,7 +30,7 @@ fn cycles(files: &[(String, String)]) -> Vec<String> {
 #[test]
 fn no_modules_import_each_other() {
     for (name, folder) in
-        [("ui", ""), ("viz", ""), ("check", ""), ("model", ""), ("cli", "prerender"), ("course", "read")]
+        [("ui", ""), ("viz", ""), ("check", ""), ("model", ""), ("site-generator", ""), ("course", "read")]
     {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(name).join("src");
         let mut files = Vec::new();

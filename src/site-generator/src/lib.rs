@@ -42,7 +42,6 @@ mod problem;
 mod projector;
 mod regions;
 mod repair_page;
-mod resident;
 mod room;
 mod routes;
 mod ruler;
@@ -65,16 +64,15 @@ use std::path::{Path, PathBuf};
 use context::Context;
 use course::{Course, ReadCache, Stock};
 
-use crate::out;
 use address::Links;
-pub(crate) use address::SiteUrl;
+pub use address::SiteUrl;
 #[cfg(feature = "finish")]
-pub(crate) use files::site_files;
+pub use files::site_files;
 use memo::Memo;
 #[cfg(feature = "finish")]
-pub(crate) use own_course::{CourseWriter, is_asset};
-pub(crate) use problem::Problem;
-pub(crate) use search::SearchWriter;
+pub use own_course::{CourseWriter, is_asset};
+pub use problem::Problem;
+pub use search::SearchWriter;
 use shell::Shell;
 
 /// The scripts and styles that only some pages fetch.
@@ -90,7 +88,7 @@ const BUNDLES: [bundle::Bundle; 7] = [
 
 /// Write every page of the site.
 #[derive(Clone, Debug, clap::Args)]
-pub(crate) struct Options {
+pub struct Options {
     /// The folder of the course
     #[arg(long, default_value = "content")]
     content: PathBuf,
@@ -99,7 +97,7 @@ pub(crate) struct Options {
     style: PathBuf,
     /// The built site to finish
     #[arg(long, env = "TRUNK_STAGING_DIR", default_value = "dist")]
-    out: PathBuf,
+    pub out: PathBuf,
     /// The address that the site will be published at: for search engines, previews and the page for what is not found
     #[arg(long, env = "CUTSET_URL", default_value = "http://127.0.0.1:8080/")]
     url: SiteUrl,
@@ -128,7 +126,7 @@ pub(crate) struct Options {
     early: Option<PathBuf>,
     /// Keep running, and write the draft again for each line of standard input
     #[arg(long, requires = "early")]
-    resident: bool,
+    pub resident: bool,
     /// A folder in which smaller WASM and compressed copies are kept for the next build
     #[arg(long)]
     cache: Option<PathBuf>,
@@ -145,28 +143,8 @@ struct Parting {
     wasm_bindgen: Option<PathBuf>,
 }
 
-/// Finishes the site and says on stdout what was made.
-///
-/// # Errors
-/// What is wrong with the course, with what was built, or with the pages as written.
-pub(crate) fn run(options: &Options) -> Result<(), Problem> {
-    if options.resident {
-        resident::run(options);
-        return Ok(());
-    }
-    let mut writer = Writer::new(options);
-    let site = writer.write()?;
-    writer.finish(&site)?;
-    #[cfg(feature = "finish")]
-    if !options.quick {
-        writer.cache.prune()?;
-    }
-    out::line(format_args!("{} pages in {}", site.pages.len(), options.out.display()));
-    Ok(())
-}
-
 /// Writes a site, and keeps what makes the next time faster.
-struct Writer<'a> {
+pub struct Writer<'a> {
     options: &'a Options,
     stock: Stock,
     lessons: ReadCache,
@@ -177,18 +155,20 @@ struct Writer<'a> {
 }
 
 /// A site whose pages can be served.
-struct Written {
+pub struct Written {
     course: Course,
-    pages: Vec<(String, String)>,
+    /// The path and the HTML of each page.
+    pub pages: Vec<(String, String)>,
     /// The number of pages that were new or different.
-    changed: usize,
+    pub changed: usize,
 }
 
 impl<'a> Writer<'a> {
-    fn new(options: &'a Options) -> Self {
+    /// Creates a writer for a course that may use lessons from `stock`.
+    pub fn new(options: &'a Options, stock: Stock) -> Self {
         Self {
             options,
-            stock: crate::stock::lessons(),
+            stock,
             lessons: ReadCache::default(),
             memo: Memo::default(),
             verifier: verify::Verifier::default(),
@@ -198,7 +178,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Writes the pages and the files that they name.
-    fn write(&mut self) -> Result<Written, Problem> {
+    pub fn write(&mut self) -> Result<Written, Problem> {
         let Options { content, out, url, .. } = self.options;
         let course = Course::read_cached(content, &self.stock, &mut self.lessons).map_err(Problem::Course)?;
         let shell = self.write_assets(&course)?;
@@ -253,7 +233,7 @@ impl<'a> Writer<'a> {
     }
 
     /// Does what no reader of a page waits for: a draft's search, the check of all links, and compression.
-    fn finish(&mut self, site: &Written) -> Result<(), Problem> {
+    pub fn finish(&mut self, site: &Written) -> Result<(), Problem> {
         let Options { out, url, quick, .. } = self.options;
         if let (Some(search), Some(_)) = (self.search(), &self.options.early) {
             search.write_draft(&site.course)?;
@@ -265,6 +245,7 @@ impl<'a> Writer<'a> {
         #[cfg(feature = "finish")]
         if !quick {
             compress::site(out, compress::Effort::Best, &self.cache)?;
+            self.cache.prune()?;
         }
         offline::write(out, *quick)
     }

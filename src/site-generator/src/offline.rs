@@ -49,7 +49,7 @@ struct Bytes {
 
 /// Writes the script by which pages ask for the worker, and returns its name.
 pub(super) fn write_script(out: &Path) -> Result<String, Problem> {
-    files::write_named(out, "offline", "js", &shell::without_comments(include_str!("../../../page/offline.js")))
+    files::write_named(out, "offline", "js", &shell::without_comments(include_str!("../../page/offline.js")))
 }
 
 /// Writes the worker that keeps the site as it now is. A site that is still being written keeps nothing, and takes back
@@ -61,13 +61,13 @@ pub(super) fn write(out: &Path, draft: bool) -> Result<(), Problem> {
     for name in [WORKER, OFF] {
         files::remove_all(&out.join(name))?;
     }
-    let off = shell::without_comments(include_str!("../../../page/sw-off.js"));
+    let off = shell::without_comments(include_str!("../../page/sw-off.js"));
     files::write(&out.join(OFF), off.as_bytes())?;
     let worker = if draft {
         off
     } else {
         let kept = serde_json::to_string(&list(out)?).expect("strings and numbers");
-        format!("const kept = {kept};\n{}", shell::without_comments(include_str!("../../../page/sw.js")))
+        format!("const kept = {kept};\n{}", shell::without_comments(include_str!("../../page/sw.js")))
     };
     files::write(&out.join(WORKER), worker.as_bytes())
 }
@@ -174,8 +174,7 @@ mod tests {
     fn what_it_costs_is_what_is_sent() {
         let site = site(&["icon.png"]);
         files::write(&site.path().join("index.html"), "one line, ".repeat(100).as_bytes()).unwrap();
-        super::super::compress::site(site.path(), crate::prerender::compress::Effort::Best, &Default::default())
-            .unwrap();
+        super::super::compress::site(site.path(), crate::compress::Effort::Best, &Default::default()).unwrap();
         let Bytes { br, gzip, plain } = list(site.path()).unwrap().bytes;
         assert_eq!(plain, 1008);
         assert!(8 < br && br < gzip && gzip < 108, "{br} {gzip}");

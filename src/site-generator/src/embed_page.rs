@@ -20,14 +20,14 @@ use super::{chrome, files, moved, playground_page};
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "embed",
     scripts: &[
-        ("theme.js", include_str!("../../../page/embed/theme.js")),
-        ("frame.js", include_str!("../../../page/embed/frame.js")),
-        ("fit.js", include_str!("../../../page/embed/fit.js")),
-        ("keys.js", include_str!("../../../page/embed/keys.js")),
-        ("common.js", include_str!("../../../page/modules/common.js")),
-        ("dock.js", include_str!("../../../page/modules/dock.js")),
-        ("lab-errors.js", include_str!("../../../page/modules/lab-errors.js")),
-        ("prose-controls.js", include_str!("../../../page/modules/prose-controls.js")),
+        ("theme.js", include_str!("../../page/embed/theme.js")),
+        ("frame.js", include_str!("../../page/embed/frame.js")),
+        ("fit.js", include_str!("../../page/embed/fit.js")),
+        ("keys.js", include_str!("../../page/embed/keys.js")),
+        ("common.js", include_str!("../../page/modules/common.js")),
+        ("dock.js", include_str!("../../page/modules/dock.js")),
+        ("lab-errors.js", include_str!("../../page/modules/lab-errors.js")),
+        ("prose-controls.js", include_str!("../../page/modules/prose-controls.js")),
     ],
     styles: &[("embed.css", "lab")],
 };
@@ -118,7 +118,7 @@ pub(super) fn all(
 
 /// Every edition so far. Other people's pages show the frames of all of them.
 fn editions() -> impl Iterator<Item = u32> {
-    1..=EDITION.parse().expect("src/cli/edition.txt holds a number")
+    1..=EDITION.parse().expect("src/site-generator/edition.txt holds a number")
 }
 
 /// Every lab, once for each edition.

@@ -20,13 +20,13 @@ use super::{
 };
 
 /// Whether a file of the stock site serves any course. Its home page counts, because it names the others.
-pub(crate) fn is_asset(path: &str) -> bool {
+pub fn is_asset(path: &str) -> bool {
     let is_about_lessons = [paths::EMBED, "social/", "search", "sitemap.xml", "robots.txt", "plate.png", "."];
     path == "index.html" || !(path.contains(".html") || is_about_lessons.iter().any(|start| path.starts_with(start)))
 }
 
 /// The writer of one course's site. It keeps what makes the next version faster.
-pub(crate) struct CourseWriter {
+pub struct CourseWriter {
     content: PathBuf,
     stock: Stock,
     style: PathBuf,
@@ -42,7 +42,7 @@ pub(crate) struct CourseWriter {
 
 impl CourseWriter {
     /// `out` must hold the stock site's [assets](is_asset).
-    pub(crate) fn new(content: &Path, stock: Stock, style: &Path, out: &Path, url: SiteUrl) -> Result<Self, Problem> {
+    pub fn new(content: &Path, stock: Stock, style: &Path, out: &Path, url: SiteUrl) -> Result<Self, Problem> {
         let mut shell = Shell::read(out)?;
         write_styles(style, out, false, &mut shell)?;
         write_bundles(style, out, &mut shell)?;
@@ -63,7 +63,7 @@ impl CourseWriter {
     }
 
     /// Writes the finished site. `progress` is told each step.
-    pub(crate) fn build(mut self, progress: impl Fn(&str)) -> Result<Course, Problem> {
+    pub fn build(mut self, progress: impl Fn(&str)) -> Result<Course, Problem> {
         let course = self.read()?;
         progress("Writing the search, the previews and the pages");
         self.shell.search_js = self.search().write(&course)?;
@@ -80,7 +80,7 @@ impl CourseWriter {
 
     /// Prepares a site whose pages follow the edits. Until a version without errors is written, each page is an empty one
     /// that shows them. Returns the writer of its search.
-    pub(crate) fn start_preview(&mut self) -> Result<SearchWriter, Problem> {
+    pub fn start_preview(&mut self) -> Result<SearchWriter, Problem> {
         let (script, search) = (draft::write_building_script(&self.out)?, self.search());
         let (base, title) = (self.url.base(), "This course has errors");
         let page = html! {
@@ -105,14 +105,14 @@ impl CourseWriter {
     }
 
     /// Writes the pages again, unless the course has errors. Returns the course, and whether any page has changed.
-    pub(crate) fn preview(&mut self) -> Result<(Course, bool), Problem> {
+    pub fn preview(&mut self) -> Result<(Course, bool), Problem> {
         let course = self.read()?;
         let has_changed = self.write_pages(&course)?;
         Ok((course, has_changed))
     }
 
     /// Compresses the pages that have changed, for a room on a slow network.
-    pub(crate) fn compress_preview(&self) -> Result<(), Problem> {
+    pub fn compress_preview(&self) -> Result<(), Problem> {
         compress::site(&self.out, Effort::GzipOnly, &Cache::default())
     }
 

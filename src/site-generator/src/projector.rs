@@ -9,10 +9,10 @@ use super::context::Context;
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "projector",
     scripts: &[
-        ("projector.js", include_str!("../../../page/projector/projector.js")),
-        ("filling.js", include_str!("../../../page/projector/filling.js")),
-        ("fit.js", include_str!("../../../page/projector/fit.js")),
-        ("tools.js", include_str!("../../../page/projector/tools.js")),
+        ("projector.js", include_str!("../../page/projector/projector.js")),
+        ("filling.js", include_str!("../../page/projector/filling.js")),
+        ("fit.js", include_str!("../../page/projector/fit.js")),
+        ("tools.js", include_str!("../../page/projector/tools.js")),
     ],
     styles: &[
         ("projector/lesson.css", "projector"),

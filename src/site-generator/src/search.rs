@@ -32,7 +32,7 @@ pub(super) const DRAFT_MODULE: &str = "search/search.js";
 type Files = Vec<(String, Vec<u8>)>;
 
 /// Writes the search of a site.
-pub(crate) struct SearchWriter {
+pub struct SearchWriter {
     /// The program `pagefind`, if it is used instead of the library. A draft's `cutset` compiles faster without that.
     pub(super) program: Option<PathBuf>,
     pub(super) styles: PathBuf,
@@ -62,7 +62,7 @@ impl SearchWriter {
     }
 
     /// Writes the search of a draft.
-    pub(crate) fn write_draft(&self, course: &Course) -> Result<(), Problem> {
+    pub fn write_draft(&self, course: &Course) -> Result<(), Problem> {
         self.write_draft_dialog()?;
         self.write_into_draft(&self.index(course)?)
     }
@@ -79,7 +79,7 @@ impl SearchWriter {
 
     fn dialog(&self) -> Result<Files, Problem> {
         Ok(vec![
-            ("search.js".into(), without_comments(include_str!("../../../page/search.js")).into_bytes()),
+            ("search.js".into(), without_comments(include_str!("../../page/search.js")).into_bytes()),
             ("search.css".into(), squeeze(&files::read(&self.styles.join("search.css"))?).into_bytes()),
         ])
     }

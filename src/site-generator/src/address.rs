@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 /// The address that a site is published at, always ending in a slash: `https://example.org/cutset/`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SiteUrl(String);
+pub struct SiteUrl(String);
 
 impl SiteUrl {
     /// The path of the site on its host, from slash to slash: `/cutset/`.

@@ -43,5 +43,5 @@ pub(super) fn building_script(out: &Path) -> Result<Option<String>, Problem> {
 }
 
 pub(super) fn write_building_script(out: &Path) -> Result<String, Problem> {
-    files::write_named(out, "building", "js", include_str!("../../../page/building.js"))
+    files::write_named(out, "building", "js", include_str!("../../page/building.js"))
 }

@@ -82,7 +82,7 @@ pub(super) fn walk(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
 }
 
 /// Like [`walk`], as paths with slashes that are relative to the folder.
-pub(crate) fn site_files(site: &Path) -> Result<Vec<String>, Problem> {
+pub fn site_files(site: &Path) -> Result<Vec<String>, Problem> {
     let name = |path: &PathBuf| path.strip_prefix(site).unwrap_or(path).to_string_lossy().replace('\\', "/");
     Ok(walk(site)?.iter().map(name).collect())
 }

@@ -11,8 +11,8 @@ use super::shell::Shell;
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "attack",
     scripts: &[
-        ("worker.js", include_str!("../../../page/attack/worker.js")),
-        ("repair.js", include_str!("../../../page/attack/repair.js")),
+        ("worker.js", include_str!("../../page/attack/worker.js")),
+        ("repair.js", include_str!("../../page/attack/repair.js")),
     ],
     styles: &[("repair.css", "lab"), ("sequence.css", "lab")],
 };

@@ -7,7 +7,7 @@ use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{Font, FontData, FontFamily, FontKey, FontResolver, FontStyle, Options, Resolvers, Tree};
 
 use super::SIZE;
-use crate::prerender::Problem;
+use crate::Problem;
 
 /// Draws SVG as PNG.
 pub(super) fn paint(svg: &str, fonts: &Fonts) -> Result<Vec<u8>, String> {
@@ -82,7 +82,7 @@ impl FontResolver for Fonts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::prerender::styles;
+    use crate::styles;
 
     fn here(path: &str) -> PathBuf {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)

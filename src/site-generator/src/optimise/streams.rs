@@ -7,7 +7,7 @@ use wasm_encoder::reencode::{Reencode as _, RoundtripReencoder};
 use wasm_encoder::{CustomSection, ExportSection, Module, RawSection};
 use wasmparser::{Parser, Payload};
 
-use crate::prerender::Problem;
+use crate::Problem;
 
 /// The section in which wasm-bindgen's macros leave word of themselves to its command.
 const BINDGEN: &str = "__wasm_bindgen_unstable";

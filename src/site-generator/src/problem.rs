@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 /// Why a site could not be finished.
 #[derive(Debug)]
-pub(crate) enum Problem {
+pub enum Problem {
     /// A file could not be read or written.
     Io(PathBuf, std::io::Error),
     /// What Trunk should have left is not there.
@@ -31,7 +31,7 @@ impl fmt::Display for Problem {
         match self {
             Self::Io(path, source) => write!(f, "{}: {source}", path.display()),
             Self::Shell(what) | Self::Style(what) => f.write_str(what),
-            Self::Course(problems) => crate::problem::Problem::of_course(problems).fmt(f),
+            Self::Course(problems) => problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n").fmt(f),
             Self::Lab(id, why) => write!(f, "lab {id}: {why}"),
             Self::Broken(findings) => f.write_str(&findings.join("\n")),
         }
@@ -39,9 +39,3 @@ impl fmt::Display for Problem {
 }
 
 impl std::error::Error for Problem {}
-
-impl From<Problem> for crate::problem::Problem {
-    fn from(problem: Problem) -> Self {
-        Self(problem.to_string())
-    }
-}

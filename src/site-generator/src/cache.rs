@@ -61,12 +61,12 @@ impl Cache {
     }
 
     /// Removes the results that this build did not ask for, which bounds the folder's size.
-    pub(super) fn prune(self) -> Result<(), Problem> {
-        let Some(folder) = self.folder.filter(|folder| folder.is_dir()) else { return Ok(()) };
-        let used = self.used.into_inner().expect("no thread panics with the lock");
+    pub(super) fn prune(&self) -> Result<(), Problem> {
+        let Some(folder) = self.folder.as_ref().filter(|folder| folder.is_dir()) else { return Ok(()) };
+        let used = self.used.lock().expect("no thread panics with the lock");
         // The folder is the user's choice, so files that we did not name stay.
         let is_result = |path: &Path| path.extension().is_some_and(|extension| extension == EXTENSION);
-        let all = files::walk(&folder)?;
+        let all = files::walk(folder)?;
         all.iter().filter(|path| is_result(path) && !used.contains(*path)).try_for_each(|path| files::remove(path))
     }
 

@@ -12,7 +12,7 @@ use super::context::Context;
 /// Its script and its styles.
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "worksheet",
-    scripts: &[("worksheet.js", include_str!("../../../page/worksheet.js"))],
+    scripts: &[("worksheet.js", include_str!("../../page/worksheet.js"))],
     styles: &[("worksheet.css", "print")],
 };
 

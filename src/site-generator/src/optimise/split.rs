@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::streams;
-use crate::prerender::{Parting, Problem, files, tool};
+use crate::{Parting, Problem, files, tool};
 
 /// The modules as files in a folder of their own, before they are made small.
 pub(super) struct Parted {

@@ -65,7 +65,7 @@ fn starts() -> Result<Vec<ProtocolPreset>, Problem> {
         let start = ProtocolPreset::new(lab, places.unwrap_or_default());
         start.ok_or_else(|| Problem::Lab(id, format!("its places in {FILE} are not one for each node and client")))
     };
-    include_str!("../../../page/playground/starts.toml").split("\n# ---").map(start).collect()
+    include_str!("../../page/playground/starts.toml").split("\n# ---").map(start).collect()
 }
 
 #[cfg(test)]

@@ -16,10 +16,10 @@ use super::shell::Shell;
 pub(super) const BUNDLE: Bundle = Bundle {
     stem: "dropped",
     scripts: &[
-        ("dropped.js", include_str!("../../../page/dropped/dropped.js")),
-        ("worker.js", include_str!("../../../page/dropped/worker.js")),
-        ("example.jsonl", include_str!("../../../page/dropped/example.jsonl")),
-        ("example.toml", include_str!("../../../page/dropped/example.toml")),
+        ("dropped.js", include_str!("../../page/dropped/dropped.js")),
+        ("worker.js", include_str!("../../page/dropped/worker.js")),
+        ("example.jsonl", include_str!("../../page/dropped/example.jsonl")),
+        ("example.toml", include_str!("../../page/dropped/example.toml")),
     ],
     styles: &[("dropped.css", "lab")],
 };

@@ -7,7 +7,7 @@ use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{ExportSection, ImportSection, Module};
 use wasmparser::{Export, ImportSectionReader, Parser};
 
-use crate::prerender::Problem;
+use crate::Problem;
 
 /// The same glue and the same WASM, in which each of those names is short.
 pub(super) fn shortened(glue: &str, wasm: &[u8]) -> Result<(String, Vec<u8>), Problem> {
