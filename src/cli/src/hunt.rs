@@ -11,7 +11,7 @@ use check::history::Level;
 use check::hunt::{Found, Judge, Kind, Mix, Outcome, Shape, Stopped, Tally, as_it_stands, hunt, judge};
 use course::problem::suggest;
 use labs::Lab;
-use labs::Telling;
+use labs::LessonText;
 use labs::attack::{DeclaredPromise, Target};
 use labs::write::{Heading, lab_toml};
 use registry::Scenario;
@@ -79,8 +79,8 @@ fn about_kinds() -> String {
 
 /// Hunts, and says what came of it.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
-    let (lab, telling) =
-        if options.attack { find_told(&options.lab)? } else { (find(&options.lab)?, Telling::default()) };
+    let (lab, lesson_text) =
+        if options.attack { find_told(&options.lab)? } else { (find(&options.lab)?, LessonText::default()) };
     check_promise(&lab, options)?;
     if options.consistency.is_some() && !lab.scenario.protocol.is_plain_store() {
         return Err(Problem(format!("lab {} is not a key-value store, so --consistency can't judge it", lab.id)));
@@ -103,7 +103,7 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     };
     let mut own_failure = None;
     if options.attack {
-        let declared = DeclaredPromise::of(&telling.attack);
+        let declared = DeclaredPromise::of(&lesson_text.attack);
         own_failure = aim(&mut how, &Target { run: lab.scenario.clone(), declared }, options)
             .map_err(|why| Problem(format!("lab {}: {why}", lab.id)))?;
     } else {

@@ -12,12 +12,12 @@ pub(crate) struct Options {
 
 /// Prints what a page needs once for all its labs, icons and templates, and the plate.
 pub(crate) fn run(options: &Options) -> Result<(), Problem> {
-    let (lab, telling) = run::find_told(&options.lab)?;
+    let (lab, lesson_text) = run::find_told(&options.lab)?;
     let mut run = lab.scenario.start().map_err(|invalid| Problem(format!("lab {}: {invalid}", lab.id)))?;
     let icons = viz::draw_sprite().into_string();
     out::line(format_args!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{icons}</svg>"));
     out::line(viz::render_shared_templates().into_string());
-    out::line(viz::render_poster(&lab, &telling, &mut run, viz::LessonMarkup::default()));
+    out::line(viz::render_poster(&lab, &lesson_text, &mut run, viz::LessonMarkup::default()));
     if let Err(short) = check::stop::reach(&mut run, lab.poster) {
         out::complain(format_args!("lab {}: its poster is at {}, and {short}", lab.id, lab.poster));
     }

@@ -7,7 +7,7 @@ use std::path::Path;
 use course::claims::{self, Failure};
 use course::problem::suggest;
 use course::transcript;
-use labs::Telling;
+use labs::LessonText;
 use labs::{Claim, Lab, Size, link};
 use model::headline::Headline;
 use model::view::{EventView, Figure, View, Violation};
@@ -42,7 +42,9 @@ pub(crate) fn run(options: &Options) -> Result<(), Problem> {
     }
     let until = options.until.map(|span| Time(span.0)).or(shared.as_ref().map(|lab| lab.poster));
     let found = match shared {
-        Some(lab) => Found { lab, telling: Telling::default(), claims: Vec::new(), file: options.lab.clone(), line: 0 },
+        Some(lab) => {
+            Found { lab, lesson_text: LessonText::default(), claims: Vec::new(), file: options.lab.clone(), line: 0 }
+        }
         None => look_up(&options.lab)?,
     };
     let mut account = Account::of(&found.lab, until)?;
@@ -165,7 +167,7 @@ fn shared(name: &str) -> Result<Option<Lab>, Problem> {
 /// A lab with what is claimed of it, and where it begins.
 struct Found {
     lab: Lab,
-    telling: Telling,
+    lesson_text: LessonText,
     claims: Vec<Claim>,
     file: String,
     line: usize,
@@ -177,12 +179,12 @@ pub(crate) fn find(name: &str) -> Result<Lab, Problem> {
 }
 
 /// The same with the lesson's own words for it; a lab in a file of its own has only its `[stake]` and `[promise]`.
-pub(crate) fn find_told(name: &str) -> Result<(Lab, Telling), Problem> {
+pub(crate) fn find_told(name: &str) -> Result<(Lab, LessonText), Problem> {
     if lesson_and_id(name).is_some() {
-        return look_up(name).map(|found| (found.lab, found.telling));
+        return look_up(name).map(|found| (found.lab, found.lesson_text));
     }
     let text = course::saved::text(Path::new(name)).map_err(|problem| Problem::of_course(&[problem]))?;
-    course::lab_file::parse_with_telling(name, &text).map_err(|found| Problem::of_course(&found))
+    course::lab_file::parse_with_lesson_text(name, &text).map_err(|found| Problem::of_course(&found))
 }
 
 /// Splits the name of a lesson's lab. The id is empty if only the lesson is named.
@@ -193,7 +195,7 @@ fn lesson_and_id(name: &str) -> Option<(&str, &str)> {
 fn look_up(name: &str) -> Result<Found, Problem> {
     let Some((file, id)) = lesson_and_id(name) else {
         let (lab, claims) = course::lab_file::read(Path::new(name)).map_err(|found| Problem::of_course(&found))?;
-        return Ok(Found { lab, telling: Telling::default(), claims, file: name.to_owned(), line: 1 });
+        return Ok(Found { lab, lesson_text: LessonText::default(), claims, file: name.to_owned(), line: 1 });
     };
     let file = Path::new(file);
     let content = file.ancestors().find(|folder| folder.join("course.toml").is_file()).ok_or_else(|| {
@@ -212,7 +214,7 @@ fn look_up(name: &str) -> Result<Found, Problem> {
     let answers = page.predicts().filter(|predict| predict.plate == id).flat_map(|predict| &predict.claims);
     Ok(Found {
         lab: block.lab.clone(),
-        telling: block.telling.clone(),
+        lesson_text: block.lesson_text.clone(),
         claims: block.claims.iter().chain(answers).cloned().collect(),
         file: page.file.clone(),
         line: block.line,
@@ -290,8 +292,8 @@ mod tests {
             std::fs::write(&path, text).unwrap();
             find_told(path.to_str().unwrap())
         };
-        let (lab, telling) = read("topic").unwrap();
-        assert!(telling.stake.has_scene() && read("gossip").is_err());
+        let (lab, lesson_text) = read("topic").unwrap();
+        assert!(lesson_text.stake.has_scene() && read("gossip").is_err());
         assert!(Account::of(&lab, None).unwrap().in_words().contains("B is a broker.\n"));
     }
 

@@ -15,7 +15,7 @@ use crate::routes::{Route, Symptom};
 use crate::stock::Stock;
 use labs::attack::{Preset, Target};
 use labs::board::Board;
-use labs::{Claim, Lab, Telling, pace};
+use labs::{Claim, Lab, LessonText, pace};
 
 /// The whole course, checked.
 #[derive(Clone, Debug, PartialEq)]
@@ -341,8 +341,6 @@ pub struct BoardBlock {
 pub struct LabBlock {
     /// The lab.
     pub lab: Lab,
-    /// The first moment that answers a question which stands before it.
-    pub answered: Option<Time>,
     /// The moment that such a question starts from, if it names one.
     pub asked_from: Option<Time>,
     /// What the prose says of it.
@@ -352,7 +350,7 @@ pub struct LabBlock {
     /// What its model leaves out; empty if the author does not say. HTML.
     pub leaves_out: String,
     /// The lesson's own words for its run.
-    pub telling: Telling,
+    pub lesson_text: LessonText,
     /// The line of each of those sentences in the page's file.
     pub sentence_lines: Vec<usize>,
     /// The controls in its own row, one to three elements `div.row-control`, or nothing. HTML, as that of controls in
@@ -527,7 +525,7 @@ impl LabBlock {
     #[must_use]
     pub fn opening(&self) -> Lab {
         let mut lab = self.lab.clone();
-        if let Some(answered) = self.answered {
+        if let Some(answered) = self.lesson_text.answered {
             let faults = lab.scenario.script.iter().filter(|act| act.by == By::Lesson && act.action.does_harm());
             let last = faults.map(|act| act.at).filter(|at| *at < answered).max().unwrap_or_default();
             let before_fault = last - Span(2_000_000 / u64::from(lab.slowed.max(1)));

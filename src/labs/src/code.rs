@@ -17,7 +17,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use sim::{Action, Time};
 
-use crate::lab::{Challenge, Lab, Telling};
+use crate::lab::{Challenge, Lab, LessonText};
 
 /// The version of the format. Raised whenever the meaning of the bytes changes; what they meant until then becomes
 /// a module of its own, as [`v1`] is. Versions 2 and 3 differ only in some protocols' settings, which those read.
@@ -35,7 +35,7 @@ enum Kind {
     Lab = 0,
     Run = 1,
     Act = 2,
-    Telling = 3,
+    LessonText = 3,
 }
 
 /// Why a text is not a lab or a run.
@@ -190,21 +190,25 @@ pub fn decode_act(text: &str) -> Result<Action<Op>, BadCode> {
 
 /// Writes a lesson's own words for a lab as text, for the page that has the lab.
 #[must_use]
-pub fn encode_telling(telling: &Telling) -> String {
-    if *telling == Telling::default() { seal(Kind::Telling, &()) } else { seal(Kind::Telling, telling) }
+pub fn encode_lesson_text(lesson_text: &LessonText) -> String {
+    if *lesson_text == LessonText::default() {
+        seal(Kind::LessonText, &())
+    } else {
+        seal(Kind::LessonText, lesson_text)
+    }
 }
 
 /// Reads them from the bytes that the page has made of the text, as [`decode_own`] does.
 ///
 /// # Errors
 /// Why they are none.
-pub fn decode_telling(bytes: &[u8]) -> Result<Telling, BadCode> {
-    let content = of_kind(Kind::Telling, open(bytes)?.1)?;
+pub fn decode_lesson_text(bytes: &[u8]) -> Result<LessonText, BadCode> {
+    let content = of_kind(Kind::LessonText, open(bytes)?.1)?;
     if content.is_empty() {
-        return Ok(Telling::default());
+        return Ok(LessonText::default());
     }
     match take(content)? {
-        (telling, []) => Ok(telling),
+        (lesson_text, []) => Ok(lesson_text),
         _ => Err(BadCode::Content),
     }
 }
@@ -241,7 +245,7 @@ fn open(bytes: &[u8]) -> Result<(u8, &[u8]), BadCode> {
 fn of_kind(kind: Kind, body: &[u8]) -> Result<&[u8], BadCode> {
     match body.split_first() {
         Some((&found, content)) if found == kind as u8 => Ok(content),
-        Some((&found, _)) if found <= Kind::Telling as u8 => Err(BadCode::Kind),
+        Some((&found, _)) if found <= Kind::LessonText as u8 => Err(BadCode::Kind),
         _ => Err(BadCode::Content),
     }
 }
@@ -402,7 +406,7 @@ mod tests {
 
     #[test]
     fn a_lessons_own_words_survive_being_written_and_read() {
-        let telling = Telling {
+        let lesson_text = LessonText {
             says: vec![Said {
                 why_at: Some(Time(7)),
                 at: Time(300_000),
@@ -415,13 +419,16 @@ mod tests {
                 tallies: vec![Tally { of: Some(OpKind::Append), accepted: "Yes".into(), refused: "No".into() }],
                 ..Stake::default()
             },
-            ..Telling::default()
+            ..LessonText::default()
         };
         let bytes = |text: String| URL_SAFE_NO_PAD.decode(text).unwrap();
-        assert_eq!(decode_telling(&bytes(encode_telling(&telling))), Ok(telling));
-        assert_eq!(decode_telling(&bytes(encode(&lab()))), Err(BadCode::Kind));
-        assert_eq!(decode_telling(&bytes(encode_telling(&Telling::default()))), Ok(Telling::default()));
-        assert!(encode_telling(&Telling::default()).len() < 24, "a lab without any costs the page next to nothing");
+        assert_eq!(decode_lesson_text(&bytes(encode_lesson_text(&lesson_text))), Ok(lesson_text));
+        assert_eq!(decode_lesson_text(&bytes(encode(&lab()))), Err(BadCode::Kind));
+        assert_eq!(decode_lesson_text(&bytes(encode_lesson_text(&LessonText::default()))), Ok(LessonText::default()));
+        assert!(
+            encode_lesson_text(&LessonText::default()).len() < 24,
+            "a lab without any costs the page next to nothing"
+        );
     }
 
     /// A code's bytes without the checksum.

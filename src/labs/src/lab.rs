@@ -7,9 +7,11 @@ use registry::{Run, Scenario};
 use serde::{Deserialize, Serialize};
 use sim::{Span, Time};
 
-pub use telling::{Attack, Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling, Thing};
+pub use lesson_text::{
+    Attack, Drawing, Holdings, Ledger, LessonText, People, SAID_MAX, Said, Shelf, Stake, Tally, Thing,
+};
 
-mod telling;
+mod lesson_text;
 
 /// A lab: a scenario with how it is shown. The order of the fields is that of [`crate::code`]'s bytes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

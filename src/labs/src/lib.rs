@@ -12,6 +12,7 @@ pub mod write;
 
 pub use board::Board;
 pub use code::{
-    BadCode, Sealed, decode, decode_act, decode_own, decode_run, decode_telling, encode, encode_run, encode_telling,
+    BadCode, Sealed, decode, decode_act, decode_lesson_text, decode_own, decode_run, encode, encode_lesson_text,
+    encode_run,
 };
 pub use lab::*;

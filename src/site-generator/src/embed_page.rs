@@ -136,8 +136,8 @@ fn render(context: &Context, source: &Source, block: &LabBlock, number: &str) ->
     let Context { course, links, shell, url, .. } = context;
     let lab = Lab { size: Size::Small, number: number.to_owned(), ..block.opening() };
     let back = links.to(&format!("{}#{}", source.path, lab.id));
-    let drawings = viz::has_drawings(&lab, &block.telling).then_some("drawings");
-    let scenes = block.telling.stake.scene_chunk();
+    let drawings = viz::has_drawings(&lab, &block.lesson_text).then_some("drawings");
+    let scenes = block.lesson_text.stake.scene_chunk();
     let parts = drawings.into_iter().chain(scenes).chain([lab.scenario.protocol.name()]).collect();
     let preview = html! {
         link rel="alternate" type="application/json+oembed" href=(url.of(&context.path) + OEMBED);
@@ -228,7 +228,7 @@ fn plate(context: &Context, lab: &Lab, block: &LabBlock) -> Result<Markup, Probl
         (PreEscaped(&block.row))
     };
     let inserts = viz::LessonMarkup { control_row: &row.0, ..viz::LessonMarkup::default() };
-    let poster = context.memo.poster(&context.path, lab, &block.telling, inserts)?;
+    let poster = context.memo.poster(&context.path, lab, &block.lesson_text, inserts)?;
     // The title links to its lab. Here that would drop the run from the address, and scroll the page around the frame.
     Ok(PreEscaped(poster.replacen(&format!("<a href=\"#{}\">", lab.id), "<a>", 1)))
 }

@@ -74,8 +74,9 @@ fn credit(origin: Origin) -> Markup {
 /// The parts of the app that the page's plates need.
 fn parts(lesson: &Lesson) -> BTreeSet<&str> {
     let protocols = lesson.page.labs().map(|block| block.lab.scenario.protocol.name());
-    let drawn = lesson.page.labs().filter(|block| viz::has_drawings(&block.lab, &block.telling)).map(|_| "drawings");
-    let scenes = lesson.page.labs().filter_map(|block| block.telling.stake.scene_chunk());
+    let drawn =
+        lesson.page.labs().filter(|block| viz::has_drawings(&block.lab, &block.lesson_text)).map(|_| "drawings");
+    let scenes = lesson.page.labs().filter_map(|block| block.lesson_text.stake.scene_chunk());
     protocols.chain(drawn).chain(scenes).chain(lesson.page.boards().map(|_| "history")).collect()
 }
 

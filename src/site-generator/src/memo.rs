@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use course::Course;
 use course::Entry;
 use labs::Lab;
-use labs::Telling;
+use labs::LessonText;
 
 use super::problem::Problem;
 use super::shell::Shell;
@@ -67,16 +67,16 @@ impl Memo {
         &self,
         path: &str,
         lab: &Lab,
-        telling: &Telling,
+        lesson_text: &LessonText,
         inserts: viz::LessonMarkup<'_>,
     ) -> Result<String, Problem> {
-        let (key, inputs) = (format!("{path}#{}", lab.id), format!("{lab:?}{telling:?}{inserts:?}"));
+        let (key, inputs) = (format!("{path}#{}", lab.id), format!("{lab:?}{lesson_text:?}{inserts:?}"));
         let posters = || self.posters.lock().expect("no thread panics with the lock");
         if let Some(poster) = posters().get(&key).filter(|poster| poster.inputs == inputs) {
             return Ok(poster.html.clone());
         }
         let mut run = lab.scenario.start().map_err(|invalid| Problem::Lab(lab.id.clone(), invalid.to_string()))?;
-        let html = viz::render_poster(lab, telling, &mut run, inserts);
+        let html = viz::render_poster(lab, lesson_text, &mut run, inserts);
         posters().insert(key, Poster { inputs, html: html.clone() });
         Ok(html)
     }

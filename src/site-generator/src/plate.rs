@@ -29,9 +29,9 @@ pub(super) fn render_hero(context: &Context, block: &LabBlock, buttons: &Markup)
 }
 
 fn place(context: &Context, lab: &Lab, block: &LabBlock, home: viz::LessonMarkup<'_>) -> Result<Markup, Problem> {
-    let LabBlock { telling, row, leaves_out, .. } = block;
+    let LabBlock { lesson_text, row, leaves_out, .. } = block;
     let inserts = viz::LessonMarkup { control_row: row, model_limitations: &lower_figures(leaves_out), ..home };
-    let drawn = context.memo.poster(&context.path, lab, telling, inserts)?;
+    let drawn = context.memo.poster(&context.path, lab, lesson_text, inserts)?;
     Ok(html! { div.place { (moments(block)) (PreEscaped(drawn)) } })
 }
 

@@ -117,7 +117,7 @@ mod tests {
         let (starts, blocks) = (starts().unwrap(), course.pages().flat_map(course::Page::labs).collect::<Vec<_>>());
         assert!(blocks.len() > 90);
         let open = |block: &&course::LabBlock| {
-            let (labs::Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.telling.stake);
+            let (labs::Lab { id, scenario, poster, .. }, stake) = (&block.lab, &block.lesson_text.stake);
             let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name());
             let caption = viz::playground_caption(start.unwrap(), scenario);
             let (nodes, clients) = caption.rsplit_once(". ").unwrap();

@@ -123,7 +123,7 @@ pub(super) fn steps(lesson: &Lesson) -> Vec<Step<'_>> {
 
 fn people(block: &LabBlock) -> Vec<(&str, &str)> {
     let Scenario { nodes, clients, .. } = &block.lab.scenario;
-    let named = block.telling.stake.people.named.iter();
+    let named = block.lesson_text.stake.people.named.iter();
     named.map(|(id, person)| (&*clients[id.index() - nodes.len()].name, &**person)).collect()
 }
 

@@ -21,7 +21,7 @@ pub(super) struct Mismatch {
 
 /// Checks each sentence that names an event, and the solution. Returns each result with its line.
 pub(super) fn replay(block: &LabBlock) -> Vec<(usize, Result<(), Mismatch>)> {
-    let (says, mut results) = (&block.telling.says, Vec::new());
+    let (says, mut results) = (&block.lesson_text.says, Vec::new());
     if says.iter().any(|said| !said.why.is_empty())
         && let Ok(mut run) = block.lab.scenario.start()
     {

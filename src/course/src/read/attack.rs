@@ -11,9 +11,9 @@ const STEPS: [&str; 6] = ["runs", "faults", "judge", "set", "survives", "breaks"
 /// An error is what is wrong, and what to do.
 pub(super) fn read(text: &str, block: &LabBlock, line: usize) -> Result<AttackClaim, (String, String)> {
     let lab = &block.lab;
-    let mut target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&block.telling.attack) };
+    let mut target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&block.lesson_text.attack) };
     let (mut preset, mut expected) = (Preset { plan: target.default_plan(), settings: Vec::new() }, None);
-    if !block.telling.attack.is_offered(&lab.start().brief_view()) {
+    if !block.lesson_text.attack.is_offered(&lab.start().brief_view()) {
         return Err((
             format!("lab `{}` makes no promise that an attack could break", lab.id),
             "give it a [promise]".to_owned(),

@@ -14,6 +14,7 @@ use sim::{Action, By, Change, ClockChange, MsgId, Network, Pick, ProcessId, Span
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer};
 
+use super::lesson_text::Told;
 use super::names::{self, process};
 use super::prevented;
 use super::settings::Reader;
@@ -22,7 +23,6 @@ use super::spec::{
     GoalSpec, LabSpec, LatencyText, NetworkSpec, PickSpec, PromiseSpec, ReadSpec, ReconfigureSpec, ServerSpec,
     ShareText, TakeSpec, TransferSpec, WriteSpec,
 };
-use super::telling::Told;
 use super::toml_text::TomlText;
 use crate::course::{Prevented, SolutionWhy};
 use crate::problem::{Problems, near, suggest};

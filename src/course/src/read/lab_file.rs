@@ -6,7 +6,7 @@ use super::build;
 use super::toml_text::TomlText;
 use crate::problem::{Problem, Problems};
 use crate::saved;
-use labs::{Claim, Lab, Telling};
+use labs::{Claim, Lab, LessonText};
 
 /// What a lesson's lab must have, and a file may leave out.
 const DEFAULTS: &str = "id = 'file'\ntitle = 'A file'\ncaption = 'A file.'\nseed = 1\nuntil = '10s'\nposter = '0s'";
@@ -33,10 +33,10 @@ pub fn parse(file: &str, text: &str) -> Result<(Lab, Vec<Claim>), Vec<Problem>> 
 ///
 /// # Errors
 /// Everything that is wrong with it, ordered by line.
-pub fn parse_with_telling(file: &str, text: &str) -> Result<(Lab, Telling), Vec<Problem>> {
+pub fn parse_with_lesson_text(file: &str, text: &str) -> Result<(Lab, LessonText), Vec<Problem>> {
     parse_with(file, text, |built, toml, problems| {
         let stake = built.told.read_stake(toml, &built.lab.scenario, problems);
-        (built.lab, Telling { stake, attack: built.told.attack, ..Telling::default() })
+        (built.lab, LessonText { stake, attack: built.told.attack, ..LessonText::default() })
     })
 }
 

@@ -10,7 +10,7 @@ use super::prose::{Prose, Wanted, inline, inline_with_controls};
 use super::spec::PredictSpec;
 use super::targets::Site;
 use super::toml_text::TomlText;
-use super::{attack, blocks, board, build, prose_controls, real_systems, telling, values, worksheet};
+use super::{attack, blocks, board, build, lesson_text, prose_controls, real_systems, values, worksheet};
 use crate::course::{AttackClaim, Block, LabBlock, Page, Practice, Predict};
 use crate::problem::{Problems, suggest};
 use labs::Claim;
@@ -41,7 +41,7 @@ pub(crate) fn read(
     // Without the id of a lab that was refused, a reference to it can't be told from a wrong one.
     if page.labs().count() + page.boards().count() + refused.len() == labs as usize {
         values::fill(&mut page, TomlText { text, first_line }, measured, problems);
-        telling::check_lengths(&page, problems);
+        lesson_text::check_lengths(&page, problems);
         prose_controls::fill(&mut page, &controls, problems);
     }
     for id in &refused {
@@ -186,22 +186,21 @@ impl<'a> Reader<'a, '_, '_> {
             })
         };
         let (point, leaves_out) = (html(built.point), html(built.leaves_out));
-        let (mut telling, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
+        let (mut lesson_text, sentence_lines) = built.told.read(toml, &lab.scenario, self.prose.problems);
         let asked =
             self.predicts.iter().filter(|(spec, ..)| spec.lab.as_ref().is_some_and(|id| *id.get_ref() == lab.id));
         let first =
             asked.filter_map(|(spec, ..)| Some((Time(spec.at.as_ref()?.get_ref().0.0), spec))).min_by_key(|it| it.0);
         let answered = first.map(|(at, _)| at);
         let asked_from = first.and_then(|(_, spec)| Some(Time(spec.from.as_ref()?.get_ref().0.0)));
-        telling.answered = answered;
+        lesson_text.answered = answered;
         let mut block = LabBlock {
-            answered,
             asked_from,
             lab,
             claims: built.claims,
             point,
             leaves_out,
-            telling,
+            lesson_text,
             sentence_lines,
             row: String::new(),
             by_luck: built.by_luck,

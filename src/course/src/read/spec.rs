@@ -3,9 +3,9 @@
 //! Each struct refuses keys that it does not know. `docs/` documents every key here.
 
 mod history;
+mod lesson_text;
 pub(crate) mod page;
 mod promise;
-mod telling;
 
 use core::fmt;
 
@@ -20,9 +20,9 @@ use toml::Spanned;
 use labs::{Control, Panel, Size};
 
 pub(crate) use history::{AimSpec, HistorySpec, OperationSpec};
+pub(crate) use lesson_text::{LedgerSpec, SaidSpec, ShelfSpec, StakeSpec, TallySpec};
 pub(crate) use page::{GlossarySpec, IncidentSpec, NotesSpec, PreventedSpec, RealSystemsSpec, RecallSpec};
 pub(crate) use promise::PromiseSpec;
-pub(crate) use telling::{LedgerSpec, SaidSpec, ShelfSpec, StakeSpec, TallySpec};
 
 /// `content/course.toml`.
 #[derive(Debug, Deserialize)]

@@ -62,7 +62,7 @@ fn texts(page: &mut Page) -> impl Iterator<Item = &mut String> {
         }
         Block::Notes(notes) => vec![&mut notes.ask, &mut notes.show, &mut notes.warn],
         Block::Lab(block) => {
-            let says = block.telling.says.iter_mut().map(|said| &mut said.text);
+            let says = block.lesson_text.says.iter_mut().map(|said| &mut said.text);
             says.chain([&mut block.point, &mut block.leaves_out]).collect()
         }
         Block::Board(_) | Block::Worksheet(_) => Vec::new(),

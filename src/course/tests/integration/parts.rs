@@ -322,6 +322,6 @@ fn a_lab_under_load_is_drawn_as_queues_by_default_and_by_the_older_names() {
                    until = '5s'\nload.tier = [{ name = 'service', nodes = ['api'] }]";
         let course = read(&format!("{LESSON}\n```lab\n{lab}\n{stake}\n```\n"), GLOSSARY).unwrap();
         let block = course.lesson("two").unwrap().page.lab("shop").unwrap();
-        assert_eq!(block.telling.stake.scene(), Some(model::view::scene::SceneKind::Queue), "{stake}");
+        assert_eq!(block.lesson_text.stake.scene(), Some(model::view::scene::SceneKind::Queue), "{stake}");
     }
 }

@@ -13,7 +13,7 @@ use crate::common::COURSE;
 /// Returns the course's labs, each with its name in `promises.txt` and its button.
 fn labs() -> impl Iterator<Item = (String, &'static Attack, Target)> {
     COURSE.lessons().flat_map(|lesson| lesson.page.labs()).map(|block| {
-        let (lab, attack) = (&block.lab, &block.telling.attack);
+        let (lab, attack) = (&block.lab, &block.lesson_text.attack);
         let lesson: String = lab.number.chars().take_while(char::is_ascii_digit).collect();
         let target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(attack) };
         (format!("{lesson}/{}", lab.id), attack, target)
@@ -72,9 +72,9 @@ fn failing_designs_are_found_broken_and_their_fixes_survive() {
 }
 
 fn parse(text: &str) -> Target {
-    let (lab, telling) =
-        course::lab_file::parse_with_telling("a.toml", text).unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
-    Target { run: lab.scenario, declared: DeclaredPromise::of(&telling.attack) }
+    let (lab, lesson_text) = course::lab_file::parse_with_lesson_text("a.toml", text)
+        .unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
+    Target { run: lab.scenario, declared: DeclaredPromise::of(&lesson_text.attack) }
 }
 
 #[test]

@@ -16,7 +16,7 @@ use crate::common::COURSE;
 fn every_lab_says_what_why_names() {
     let is_claimed = |block: &LabBlock| {
         let of_solution = block.solution_why.iter().map(|why| &why.because);
-        block.telling.says.iter().map(|said| &said.because).chain(of_solution).any(|because| !because.is_empty())
+        block.lesson_text.says.iter().map(|said| &said.because).chain(of_solution).any(|because| !because.is_empty())
     };
     let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs());
     let unclaimed: Vec<_> = labs.filter(|block| !is_claimed(block)).map(|block| &block.lab.id).collect();
@@ -26,7 +26,7 @@ fn every_lab_says_what_why_names() {
 fn found(why: &str, because: &str) -> Vec<String> {
     let mut block = lab("lost-vote").clone();
     let (why, because) = (why.to_owned(), vec![because.to_owned()]);
-    block.telling.says = vec![Said { at: block.lab.scenario.until, why, because, ..Said::default() }];
+    block.lesson_text.says = vec![Said { at: block.lab.scenario.until, why, because, ..Said::default() }];
     claims::replay_lab("", &block).failed.into_iter().map(|failure| failure.found).collect()
 }
 
@@ -46,7 +46,7 @@ fn a_false_claim_is_told_with_the_causes_that_there_are() {
 #[test]
 fn a_false_claim_names_the_line_of_its_sentence() {
     let mut block = lab("lost-vote").clone();
-    block.telling.says[1].why = "takes a snapshot".to_owned();
+    block.lesson_text.says[1].why = "takes a snapshot".to_owned();
     let lines: Vec<usize> = claims::replay_lab("", &block).failed.iter().map(|failure| failure.line).collect();
     assert_eq!(lines, [block.sentence_lines[1]]);
     assert!(lines[0] > block.line);
@@ -206,7 +206,7 @@ fn a_price_that_the_store_never_got_is_not_the_latest() {
 #[test]
 fn no_last_sentence_outlives_its_figures() {
     let is_stale = |block: &&LabBlock| {
-        let Some(last) = block.telling.says.last().filter(|last| !last.why.is_empty()) else { return false };
+        let Some(last) = block.lesson_text.says.last().filter(|last| !last.why.is_empty()) else { return false };
         let mut run = block.lab.scenario.start().expect("it runs");
         let [soon, end] = [last.at + Span::from_secs(10), run.end_time()].map(|at| {
             run.seek(at.min(run.end_time()));
@@ -215,7 +215,7 @@ fn no_last_sentence_outlives_its_figures() {
         soon != end && run.view().nodes.iter().all(|node| node.status == Status::Up)
     };
     let labs = COURSE.lessons().flat_map(|lesson| lesson.page.labs());
-    let with_figures = labs.filter(|block| block.telling.stake.has_scene());
+    let with_figures = labs.filter(|block| block.lesson_text.stake.has_scene());
     let stale: Vec<_> = with_figures.filter(is_stale).map(|block| &block.lab.id).collect();
     assert!(stale.is_empty(), "{stale:?}");
 }
@@ -226,6 +226,6 @@ fn a_sentence_can_name_a_message_by_its_moment() {
     let mut block = lab("one-slow-call").clone();
     block.claims.clear();
     assert_eq!(claims::replay_lab("", &block).failed, []);
-    block.telling.says.iter_mut().for_each(|said| said.why_at = None);
+    block.lesson_text.says.iter_mut().for_each(|said| said.why_at = None);
     assert!(claims::replay_lab("", &block).failed[0].found.starts_with("nothing that happens by"));
 }

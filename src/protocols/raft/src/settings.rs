@@ -93,7 +93,7 @@ impl Settings for RaftConfig {
             let near = if round < low { "near" } else { "no less than" };
             all.push(format!(
             "A round trip can take {round}, {near} the shortest election timeout of {low}: servers may ask for votes \
-             although their leader lives. Telling all servers something has to take far less than an election timeout \
+             although their leader lives. LessonText all servers something has to take far less than an election timeout \
              (Ongaro's dissertation, §3.9); etcd's manual advises ten round trips."
         ));
         }

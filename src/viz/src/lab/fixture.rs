@@ -35,7 +35,7 @@ pub(crate) fn start_lab_with_settings(block: &LabBlock, settings: &[(&str, &str)
     }
     let run = lab.start();
     let mut state = LabState::new(lab, run);
-    state.set_lesson_text(block.telling.clone());
+    state.set_lesson_text(block.lesson_text.clone());
     state
 }
 

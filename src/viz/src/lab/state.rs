@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use check::Predicate;
 use labs::{Challenge, Control, Lab, Sealed};
-use labs::{People, Said, Stake, Telling};
+use labs::{LessonText, People, Said, Stake};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
@@ -33,7 +33,7 @@ pub struct LabState {
     /// Whether the lab is interactive. A poster isn't.
     is_live: bool,
     /// The lesson's own words for the lab's run.
-    pub lesson_text: Telling,
+    pub lesson_text: LessonText,
     /// The data to draw. Changes when something happens, not with every frame.
     pub snapshot: ArcRwSignal<Arc<Snapshot>>,
     /// The cache for `full_snapshot()`: a brief snapshot, and its full version.
@@ -126,7 +126,7 @@ impl LabState {
         let snapshot = Snapshot::of(&run, SnapshotRequest::of(None, Selection::Nothing, None), None);
         Self {
             is_live: false,
-            lesson_text: Telling::default(),
+            lesson_text: LessonText::default(),
             snapshot: ArcRwSignal::new(Arc::new(snapshot)),
             full_snapshot: RefCell::default(),
             charts: RefCell::default(),
@@ -169,7 +169,7 @@ impl LabState {
     }
 
     /// Gives a new lab its lesson's words.
-    pub fn set_lesson_text(&mut self, text: Telling) {
+    pub fn set_lesson_text(&mut self, text: LessonText) {
         if let Some(snapshot) = Arc::get_mut(&mut self.snapshot.write_untracked()) {
             snapshot.mark_databases(&text.stake.databases);
             self.reveal_hidden_servers(&mut snapshot.view, &text.stake);

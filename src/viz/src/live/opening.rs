@@ -99,9 +99,9 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     state.make_live();
     state.encoded_challenge = Some(sealed);
     state.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
-    if let Some(telling) = figure.get_attribute("data-telling") {
+    if let Some(lesson_text) = figure.get_attribute("data-telling") {
         state.set_lesson_text(
-            labs::decode_telling(&decode_base64url(&telling)?).map_err(|problem| problem.to_string())?,
+            labs::decode_lesson_text(&decode_base64url(&lesson_text)?).map_err(|problem| problem.to_string())?,
         );
     }
     let state = Rc::new(state);

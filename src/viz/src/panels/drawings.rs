@@ -14,8 +14,8 @@ use crate::stage::scenes::drawings::{copies, latencies, standstill};
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
 #[cfg(feature = "ssr")]
 #[must_use]
-pub fn has_drawings(lab: &labs::Lab, telling: &labs::Telling) -> bool {
-    let stake = &telling.stake;
+pub fn has_drawings(lab: &labs::Lab, lesson_text: &labs::LessonText) -> bool {
+    let stake = &lesson_text.stake;
     let is_under_load = !lab.scenario.protocol.has_kv_clients() && !stake.has_scene();
     is_under_load || crate::stage::picture::has_strip(lab, stake)
 }

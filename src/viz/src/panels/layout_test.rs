@@ -36,7 +36,8 @@ fn the_details_of_each_protocol_are_legible() {
             if let Some(name) = name {
                 name.clone_into(&mut block.lab.scenario.nodes[0]);
             }
-            let (state, end) = (start_lab_with_settings(&block, &[]), block.answered.unwrap_or(block.lab.poster));
+            let (state, end) =
+                (start_lab_with_settings(&block, &[]), block.lesson_text.answered.unwrap_or(block.lab.poster));
             state.compute_details.set(Some(compute_details));
             state.open_sheet.set(Some(Sheet::Messages));
             // Acting in the past starts a second run.

@@ -54,11 +54,11 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name())?;
     let lab = presentation::build_lab(&start.lab, scenario.clone(), at);
     let mut run = lab.start();
-    let telling = presentation::drawings_for(&lab, &run);
+    let lesson_text = presentation::drawings_for(&lab, &run);
     run.seek(at);
     let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
     let mut state = LabState::new(lab, run);
-    state.set_lesson_text(telling);
+    state.set_lesson_text(lesson_text);
     state.hooks.set(Some(&POSTER_HOOKS));
     crate::stage::illustration::ILLUSTRATE.set(Some(crate::stage::scenes::draw_scene));
     let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));
@@ -67,7 +67,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     MAP_ARRANGEMENT.set(None);
     Some(html! {
         figure.plate.playground id=(PLAYGROUND_LAB_ID) data-plate=(PLAYGROUND_LAB_ID) aria-labelledby={ (PLAYGROUND_LAB_ID) "-title" } data-code=(scenario.protocol.name())
-            data-opener data-telling=(labs::encode_telling(&state.lesson_text)) data-lab=(code) {
+            data-opener data-telling=(labs::encode_lesson_text(&state.lesson_text)) data-lab=(code) {
             (render_header_placeholder(&Sentence::of(scenario, &start.lab), starts))
             (render_toolbar_placeholder())
             (rows)

@@ -1,7 +1,7 @@
 //! Chooses the lab and the drawings for a scenario. An encoded run holds no lesson text, so both are derived from the
 //! scenario and its protocol's preset.
 
-use labs::{Drawing, Holdings, Stake, Telling};
+use labs::{Drawing, Holdings, LessonText, Stake};
 use labs::{Lab, Size};
 use model::view::Summary;
 use model::view::scene::SceneKind;
@@ -32,7 +32,7 @@ pub fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
 }
 
 /// Chooses a lab's drawings from its run.
-pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
+pub fn drawings_for(lab: &Lab, run: &Run) -> LessonText {
     let scenario = &lab.scenario;
     let mut stake = Stake::default();
     if let Some(scene) = Drawing::scene_of(run) {
@@ -49,7 +49,7 @@ pub fn drawings_for(lab: &Lab, run: &Run) -> Telling {
     } else {
         stake.holdings = sole_requested_key(scenario).map(Holdings::Copies);
     }
-    Telling { stake, ..Telling::default() }
+    LessonText { stake, ..LessonText::default() }
 }
 
 /// Whether clients send only the requests that they are asked to.

@@ -2,7 +2,7 @@
 //! lab.
 
 use labs::Lab;
-use labs::Telling;
+use labs::LessonText;
 use registry::Run;
 
 use crate::lab::state::{ControlHooks, LabState};
@@ -19,12 +19,12 @@ pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, 
 ///
 /// For mounting, `data-lab` holds the encoded lab without its caption, which is already in the figure. `data-code`
 /// names its protocol's chunk, and `data-telling` holds the lesson's text.
-pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: LessonMarkup<'_>) -> String {
+pub fn render_poster(lab: &Lab, lesson_text: &LessonText, run: &mut Run, inserts: LessonMarkup<'_>) -> String {
     let start = || {
         let mut own = run.scenario().start_unchecked();
         own.seek(lab.poster);
         let mut state = LabState::new(lab.clone(), own);
-        state.set_lesson_text(telling.clone());
+        state.set_lesson_text(lesson_text.clone());
         state.hooks.set(Some(&POSTER_HOOKS));
         state
     };
@@ -33,12 +33,12 @@ pub fn render_poster(lab: &Lab, telling: &Telling, run: &mut Run, inserts: Lesso
     key::expect_entries(&state, &key::find_expected_entries(&start()));
     let inside = render_figure_content(&state, inserts).into_string();
     let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
-    let telling = labs::encode_telling(telling);
+    let lesson_text = labs::encode_lesson_text(lesson_text);
     let (class, id) =
         ([figure_class(lab.size), if lab.challenge.is_some() { " has-challenge" } else { "" }].concat(), &lab.id);
     let part = lab.scenario.protocol.name();
     format!(
-        "<figure class=\"{class}\" id=\"{id}\" data-plate=\"{id}\" aria-labelledby=\"{id}-title\" data-code=\"{part}\" data-telling=\"{telling}\" data-lab=\"{code}\">{inside}</figure>"
+        "<figure class=\"{class}\" id=\"{id}\" data-plate=\"{id}\" aria-labelledby=\"{id}-title\" data-code=\"{part}\" data-telling=\"{lesson_text}\" data-lab=\"{code}\">{inside}</figure>"
     )
 }
 
@@ -72,8 +72,12 @@ mod tests {
     fn a_poster_is_the_whole_plate_shows_the_cut_and_holds_the_lab() {
         for size in SIZES {
             let lab = two_leaders_lab(size);
-            let html =
-                render_poster(&lab, &Telling::default(), &mut lab.scenario.start().unwrap(), LessonMarkup::default());
+            let html = render_poster(
+                &lab,
+                &LessonText::default(),
+                &mut lab.scenario.start().unwrap(),
+                LessonMarkup::default(),
+            );
             keep(&format!("{size:?}"), &html);
             assert!(!html.contains("style="), "the page's policy forbids inline styles");
             assert!(html.contains("This lab in words"));

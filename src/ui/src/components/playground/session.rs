@@ -257,14 +257,14 @@ impl Playground {
             .filter(|old| old.lab().scenario.protocol.name() == scenario.protocol.name());
         let lab = presentation::build_lab(&start, scenario.clone(), at);
         let mut run = lab.start();
-        let telling = presentation::drawings_for(&lab, &run);
+        let lesson_text = presentation::drawings_for(&lab, &run);
         let code = labs::encode(&lab);
         // The key under the stage explains the marks that there are once the system is at work.
         if scenario.protocol.has_kv_clients() {
             run.seek(at.min(start.poster));
         }
         let mut sketch = LabState::new(lab, run);
-        sketch.set_lesson_text(telling);
+        sketch.set_lesson_text(lesson_text);
         let rows = render_figure_body(&sketch, render_map_placeholder, "", "").into_string();
 
         let figure = &self.figure().ok_or(STOPPED_MESSAGE)?;
@@ -276,7 +276,7 @@ impl Playground {
         }
         let _ = figure.set_attribute("data-lab", &code);
         let _ = figure.set_attribute("data-code", scenario.protocol.name());
-        let _ = figure.set_attribute("data-telling", &labs::encode_telling(&sketch.lesson_text));
+        let _ = figure.set_attribute("data-telling", &labs::encode_lesson_text(&sketch.lesson_text));
         self.mount_lab_with_map(scenario, places)?;
         // The projector's script adds its tools to the new rows.
         let bubbles = EventInit::new();

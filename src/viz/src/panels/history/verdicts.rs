@@ -91,7 +91,7 @@ impl Verdicts {
 pub fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
     let strongest = verdicts.rows.iter().position(|(level, holds, _)| *holds == Some(true) && *level <= Level::Pram);
     // Explain the weakest failing model, because its violation breaks the stronger ones too.
-    let telling = verdicts.rows.iter().take_while(|row| row.1 != Some(true)).count().checked_sub(1);
+    let lesson_text = verdicts.rows.iter().take_while(|row| row.1 != Some(true)).count().checked_sub(1);
     html! {
         @for (nth, (level, holds, why)) in verdicts.rows.iter().enumerate() {
             li.is-strongest[strongest == Some(nth)] data-level=(level.word()) data-holds=(match holds { Some(true) => "yes", Some(false) => "no", None => "unknown" }) {
@@ -110,7 +110,7 @@ pub fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
             }
         }
         li.board-why aria-hidden="true" {
-            @if let Some((level, _, why)) = telling.map(|nth| &verdicts.rows[nth]) {
+            @if let Some((level, _, why)) = lesson_text.map(|nth| &verdicts.rows[nth]) {
                 b { (consistency_model_name(*level)) " fails:" } " " (words::render_with_styled_names(why, names))
             } @else if verdicts.is_linearizable {
                 "The pins fit: from left to right, each read finds the latest write."

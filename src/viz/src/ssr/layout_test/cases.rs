@@ -25,7 +25,7 @@ pub(super) enum Variant {
 /// Calls `visit` with a lab in each of its states.
 pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut(&Variant, &LabState)) {
     let (point, end) = (point_time(block), block.lab.scenario.until);
-    let said = block.telling.says.iter().map(|said| said.at);
+    let said = block.lesson_text.says.iter().map(|said| said.at);
     let moments: BTreeSet<Time> = said.chain([block.lab.poster, point]).chain(block.linked.iter().copied()).collect();
     let last = moments.last().map_or(end, |last| end.min(Time(last.0.max(4_000_000) * 3 / 2)));
     let mut play = |variant: Variant, state: LabState, moments: &[Time]| {
@@ -59,7 +59,7 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
 
 /// Returns the moment at which a lab has made its point.
 pub(super) fn point_time(block: &LabBlock) -> Time {
-    block.answered.or(block.telling.says.last().map(|said| said.at)).unwrap_or(block.lab.poster)
+    block.lesson_text.answered.or(block.lesson_text.says.last().map(|said| said.at)).unwrap_or(block.lab.poster)
 }
 
 fn start(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {

@@ -119,7 +119,7 @@ pub(crate) fn save_sheet(name: &str, figures: &str) {
 #[test]
 fn every_lab_is_legible_at_every_size() {
     let is_wanted = |block: &&LabBlock| {
-        let picture = block.telling.stake.picture.map(|picture| format!("{picture:?}").to_lowercase());
+        let picture = block.lesson_text.stake.picture.map(|picture| format!("{picture:?}").to_lowercase());
         let names = [&block.lab.number, block.lab.scenario.protocol.name(), &picture.unwrap_or_default()];
         is_selected("LAYOUT_LABS", &names)
     };

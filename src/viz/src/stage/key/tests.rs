@@ -13,17 +13,17 @@ use crate::stage::picture::{narrow_viewport, wide_viewport};
 fn play(number: &str, viewport: fn(&LabState) -> Viewport) -> Vec<String> {
     let block = &mut course_labs().find(|block| block.lab.number == number).unwrap().clone();
     // A trace labels its marks itself, so such a lab is played as a ring.
-    block.telling.stake.picture.take_if(|picture| *picture == labs::Drawing::Trace);
-    let poster = render_poster(&block.lab, &block.telling, &mut block.lab.start(), LessonMarkup::default());
+    block.lesson_text.stake.picture.take_if(|picture| *picture == labs::Drawing::Trace);
+    let poster = render_poster(&block.lab, &block.lesson_text, &mut block.lab.start(), LessonMarkup::default());
     let state = start_lab_with_settings(block, &[]);
     expect_entries(&state, poster.split("data-expected=\"").nth(1).unwrap().split('"').next().unwrap());
     state.viewport.set(viewport(&state));
-    let end = block.telling.says.last().unwrap().at;
+    let end = block.lesson_text.says.last().unwrap().at;
     let mut lines = vec![String::new(); 2];
     for step in 0..=60 {
         state.seek(Time(end.0 * step / 60));
         state.playing.set(step > 0);
-        let key = render_part(&state, if block.telling.stake.has_scene() { "scene-key" } else { "key" }).0;
+        let key = render_part(&state, if block.lesson_text.stake.has_scene() { "scene-key" } else { "key" }).0;
         let now: Vec<_> =
             key.split("<span class=\"key-line\"").skip(1).map(|line| line.replace("</span>", "")).collect();
         assert!(now.len() == 2 && now.iter().zip(&lines).all(|(new, old)| new.starts_with(old)), "{number}: {key}");

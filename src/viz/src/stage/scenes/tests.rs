@@ -31,7 +31,7 @@ use crate::stage::layout::ProcessArea;
 const DESK: Viewport = Viewport::WIDE.with_layout(Layout::Illustrated, 588, 380);
 
 fn labs() -> impl Iterator<Item = &'static LabBlock> {
-    course_labs().filter(|block| block.telling.stake.has_scene())
+    course_labs().filter(|block| block.lesson_text.stake.has_scene())
 }
 
 /// Two lessons have a lab called `the-checker`. The last one is `the-checker 2`.

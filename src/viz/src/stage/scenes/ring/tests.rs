@@ -66,7 +66,7 @@ fn servers_never_touch_however_many_there_are() {
 #[test]
 fn a_database_is_a_cylinder_and_a_crash_has_the_badge() {
     let mut state = course_lab("twice");
-    state.set_lesson_text(labs::Telling::default());
+    state.set_lesson_text(labs::LessonText::default());
     assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
     let markup = Picture::of(&state, Viewport::WIDE, None).draw_svg("").0;
     let counts = ["<circle class=\"ring\"", "<path class=\"ring\"", "fault-badge"].map(|it| markup.matches(it).count());

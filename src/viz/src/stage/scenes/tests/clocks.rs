@@ -149,7 +149,7 @@ fn the_smallest_pictures_keep_both_stamps() {
 fn each_lab_opens_on_a_write_and_a_question_on_only_one() {
     for block in labs().filter(|block| LABS.contains(&&*block.lab.id)) {
         let writes = view_at(&start_lab_with_settings(block, &[]), block.opening().poster.0 / 1_000).writes.len();
-        assert!(writes == 1 || (writes > 1 && block.answered.is_none()), "{}", block.lab.id);
+        assert!(writes == 1 || (writes > 1 && block.lesson_text.answered.is_none()), "{}", block.lab.id);
     }
 }
 

@@ -97,7 +97,7 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
     ];
     for (id, phrases) in cases {
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
-        assert_says(&state, block.answered.unwrap().0 / 1_000, phrases);
+        assert_says(&state, block.lesson_text.answered.unwrap().0 / 1_000, phrases);
         let opening = block.opening().poster.0 / 1_000;
         let said = words(&state, opening);
         assert!(opening >= 2_000 && !phrases.iter().any(|phrase| said.contains(phrase)), "{id}: {said}");

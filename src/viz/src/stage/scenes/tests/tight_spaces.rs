@@ -69,7 +69,7 @@ fn the_smallest_pictures_keep_cause_and_harm() {
 #[test]
 fn other_sizes_and_moments_are_legible_too() {
     let pictures = [Drawing::Merge, Drawing::Topic, Drawing::Commit, Drawing::Members].map(Some);
-    for block in labs().filter(|block| pictures.contains(&block.telling.stake.picture)) {
+    for block in labs().filter(|block| pictures.contains(&block.lesson_text.stake.picture)) {
         let state = start_lab_with_settings(block, &[]);
         for step in 1..=12 {
             state.seek(Time(block.lab.scenario.until.0.min(15_000_000) * step / 12));

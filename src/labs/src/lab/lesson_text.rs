@@ -13,7 +13,7 @@ pub const SAID_MAX: usize = 90;
 /// A lesson's own words for a lab's run. No part of the [`Lab`](super::Lab): links to runs and the codes of labs are
 /// without it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Telling {
+pub struct LessonText {
     /// Sentences that tell the lesson's own run, in order of time.
     pub says: Vec<Said>,
     /// What is at stake.
@@ -341,7 +341,7 @@ impl Stake {
     }
 }
 
-impl Telling {
+impl LessonText {
     /// The sentence that holds at a moment of the lesson's own run, if it has come to the first.
     #[must_use]
     pub fn said_at(&self, now: Time) -> Option<&Said> {
@@ -356,8 +356,8 @@ mod tests {
     #[test]
     fn a_sentence_holds_from_its_moment_until_the_next() {
         let said = |at, text: &str| Said { at: Time(at), text: text.to_owned(), ..Said::default() };
-        let telling = Telling { says: vec![said(10, "one"), said(20, "two")], ..Telling::default() };
-        let text = |at| telling.said_at(Time(at)).map(|said| &*said.text);
+        let lesson_text = LessonText { says: vec![said(10, "one"), said(20, "two")], ..LessonText::default() };
+        let text = |at| lesson_text.said_at(Time(at)).map(|said| &*said.text);
         assert_eq!(
             [text(9), text(10), text(19), text(20), text(99)],
             [None, Some("one"), Some("one"), Some("two"), Some("two")]

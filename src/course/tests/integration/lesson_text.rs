@@ -37,7 +37,7 @@ fn sentences_tell_the_run_and_values_are_filled_in() {
         "says = [{ at = \"1s\", text = \"*A*'s shop is open.\" }, { at = \"3s\", text = \"{{1 + 1}} lamps, {{shop 3s acknowledged}} sold.\" }]\n",
     );
     let said = |at, text: &str| Said { at: Time(at), text: text.to_owned(), ..Said::default() };
-    assert_eq!(block.telling.says, [said(1_000_000, "*A*’s shop is open."), said(3_000_000, "2 lamps, 1 sold.")]);
+    assert_eq!(block.lesson_text.says, [said(1_000_000, "*A*’s shop is open."), said(3_000_000, "2 lamps, 1 sold.")]);
 }
 
 #[test]
@@ -61,7 +61,7 @@ fn what_is_at_stake_is_named_and_every_name_is_looked_up() {
         "[stake]\npeople = { c2 = \"Ben\", c1 = \"Ana\" }\nserved = \"has a lamp\"\n[stake.shelf]\nkey = \"stock\"\n\
                      thing = \"lamp\"\nthings = \"lamps in stock\"\nsides = { The_west = [\"B\", \"C\"], The_east = [\"A\"] }\n",
     );
-    let stake = block.telling.stake;
+    let stake = block.lesson_text.stake;
     assert_eq!(stake.people.named, [(ProcessId(3), "Ana".to_owned()), (ProcessId(4), "Ben".to_owned())]);
     let shelf = stake.shelf.unwrap();
     assert_eq!((shelf.thing, &*shelf.sides[0].0, &*shelf.sides[1].0), (Thing::Lamp, "The_east", "The_west"));

@@ -15,7 +15,7 @@ use super::spec::{LabSpec, LedgerSpec, SaidSpec, ShelfSpec, StakeSpec, TallySpec
 use super::toml_text::TomlText;
 use crate::course::Page;
 use crate::problem::{Problems, suggest};
-use labs::{Attack, Drawing, Holdings, Ledger, People, SAID_MAX, Said, Shelf, Stake, Tally, Telling};
+use labs::{Attack, Drawing, Holdings, Ledger, LessonText, People, SAID_MAX, Said, Shelf, Stake, Tally};
 
 /// The most tallies that there is room for under a picture.
 const TALLIES_MAX: usize = 4;
@@ -52,17 +52,17 @@ impl Told {
         toml: TomlText<'_>,
         scenario: &Scenario,
         problems: &mut Problems<'_>,
-    ) -> (Telling, Vec<usize>) {
+    ) -> (LessonText, Vec<usize>) {
         let mut reader = Reader { toml, scenario, problems };
         let says = reader.says(&self.says);
         let lines = self.says.iter().map(|said| toml.line(&said.text.span())).collect();
-        (Telling { says, stake: reader.stake(&self.stake), attack: self.attack.clone(), answered: None }, lines)
+        (LessonText { says, stake: reader.stake(&self.stake), attack: self.attack.clone(), answered: None }, lines)
     }
 }
 
 /// Checks that no sentence is too long to be read while the run goes on.
 pub(crate) fn check_lengths(page: &Page, problems: &mut Problems<'_>) {
-    for (said, line) in page.labs().flat_map(|block| block.telling.says.iter().zip(&block.sentence_lines)) {
+    for (said, line) in page.labs().flat_map(|block| block.lesson_text.says.iter().zip(&block.sentence_lines)) {
         let letters = said.text.chars().filter(|c| !matches!(c, '*' | '`')).count();
         if letters > SAID_MAX {
             let help = format!("say it in {SAID_MAX}, or in two sentences with a moment each");
