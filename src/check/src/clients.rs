@@ -43,7 +43,6 @@ impl ClientHistory {
     ///
     /// Events are in the order in which they happened, which a run knows also of those at one moment: who asks after an
     /// answer has come asks later, though the clock shows the same time.
-    #[must_use]
     pub fn of(records: &[OpRecord], until: Time, name: &dyn Fn(ProcessId) -> String) -> Self {
         let appended: BTreeSet<&str> = records
             .iter()

@@ -42,7 +42,6 @@ pub struct Finding {
 
 impl Finding {
     /// Whether all that was found is that an event hasn't happened.
-    #[must_use]
     pub fn awaits_event(&self) -> bool {
         self.found == NOT_YET
     }
@@ -117,7 +116,6 @@ impl Predicate {
 
 impl Facts {
     /// What the run shows at its cursor, as far as these predicates ask for it. Does not move it.
-    #[must_use]
     pub(crate) fn now<'p>(run: &Run, predicates: impl IntoIterator<Item = &'p Predicate>) -> Self {
         Self::gather(run, predicates, QuotedEvents::default())
     }
@@ -174,13 +172,11 @@ impl Facts {
     }
 
     /// The moment.
-    #[must_use]
     pub(crate) fn at(&self) -> Time {
         self.view.at
     }
 
     /// Judges one predicate.
-    #[must_use]
     pub(crate) fn judge(&self, predicate: &Predicate) -> Finding {
         match predicate {
             Predicate::LeaderIn(on) => self.here(self.leaders().any(|node| on.contains(&node.name))),

@@ -132,7 +132,6 @@ fn span(text: &str) -> Result<SpanText, ()> {
 
 impl Measure {
     /// Measures at the run's cursor. `None` if there is no such node or client, or nothing to measure.
-    #[must_use]
     pub fn of(&self, run: &Run) -> Option<Amount> {
         let gauged = if let Self::Gauged(predicate) = self { Some(predicate) } else { None };
         Facts::now(run, gauged).measure(self)

@@ -328,7 +328,6 @@ pub struct NodeGauge {
 
 impl NodeGauge {
     /// The same without the node.
-    #[must_use]
     pub fn gauge(&self) -> Gauge {
         let Self { since, lasting, at_least, at_most, .. } = *self;
         Gauge { since, lasting, at_least, at_most }

@@ -33,7 +33,6 @@ pub struct Progress {
 
 impl Goal {
     /// What it is about.
-    #[must_use]
     pub fn predicate(&self) -> &Predicate {
         match self {
             Self::Reach(predicate) | Self::Keep(predicate) => predicate,
@@ -80,13 +79,11 @@ impl Progress {
     }
 
     /// Each goal's standing, with what was found last; `None` before the first look.
-    #[must_use]
     pub fn goals(&self) -> &[(Mark, Option<Finding>)] {
         &self.goals
     }
 
     /// Whether every goal to be reached has been, and all to be kept are: of none of them that is unknown now.
-    #[must_use]
     pub fn passed(&self) -> bool {
         let mut reached = false;
         for (mark, finding) in &self.goals {
@@ -101,7 +98,6 @@ impl Progress {
     }
 
     /// Whether a goal that had to be kept was lost, so that only going back helps.
-    #[must_use]
     pub fn lost(&self) -> bool {
         self.goals.iter().any(|(mark, _)| matches!(mark, Mark::Lost(_)))
     }

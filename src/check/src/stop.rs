@@ -25,7 +25,6 @@ impl fmt::Display for Stop {
 
 impl Stop {
     /// What stopped the run, if it was stopped as far as it has been simulated: then that is its last event.
-    #[must_use]
     pub fn of(run: &Run) -> Option<Self> {
         let last = run.event(EventId(events_of(run).checked_sub(1)?))?;
         if last.kind != EventKind::RunHalted {

@@ -58,7 +58,6 @@ impl fmt::Display for Failure {
 }
 
 /// Replays every claim of the course.
-#[must_use]
 pub fn replay(course: &Course) -> Report {
     let mut report = replay_pages(course.pages());
     report.add(replay_repairs(&course.repairs));
@@ -66,13 +65,11 @@ pub fn replay(course: &Course) -> Report {
 }
 
 /// Attacks the script and the solution of each repair.
-#[must_use]
 pub fn replay_repairs<'c>(repairs: impl IntoIterator<Item = &'c Repair>) -> Report {
     Report::of(repairs.into_iter().flat_map(attacks::replay_repair))
 }
 
 /// Replays every claim of some of its pages.
-#[must_use]
 pub fn replay_pages<'c>(pages: impl IntoIterator<Item = &'c Page>) -> Report {
     let mut report = Report::default();
     for page in pages {
@@ -82,7 +79,6 @@ pub fn replay_pages<'c>(pages: impl IntoIterator<Item = &'c Page>) -> Report {
 }
 
 /// Replays every claim of one page.
-#[must_use]
 pub fn replay_page(page: &Page) -> Report {
     let mut report = Report::default();
     for block in page.labs() {
@@ -103,7 +99,6 @@ pub fn replay_page(page: &Page) -> Report {
 }
 
 /// Replays one lab's claims and its challenge, and searches for what is prevented. `file` is named in failures.
-#[must_use]
 pub fn replay_lab(file: &str, block: &LabBlock) -> Report {
     let mut report = replay_alone(file, block.line, &block.lab, &block.claims);
     let linked = block.linked.iter().map(|&at| Shown { line: block.line, what: "what a text links to", at });
@@ -127,7 +122,6 @@ pub fn replay_lab(file: &str, block: &LabBlock) -> Report {
 
 /// Replays claims about a lab and its challenge, without any search. `file` is named in failures, and the `line` at which
 /// the lab begins in it.
-#[must_use]
 pub fn replay_alone(file: &str, line: usize, lab: &Lab, claims: &[Claim]) -> Report {
     let mut report = Report::default();
     report.judge(file, lab, claims, &[Shown { line, what: "its poster", at: lab.poster }]);
@@ -138,7 +132,6 @@ pub fn replay_alone(file: &str, line: usize, lab: &Lab, claims: &[Claim]) -> Rep
 }
 
 /// Replays claims about a lab. `file` is named in failures.
-#[must_use]
 pub fn replay_claims(file: &str, lab: &Lab, claims: &[Claim]) -> Report {
     let mut report = Report::default();
     report.judge(file, lab, claims, &[]);
@@ -160,7 +153,6 @@ fn findings<'c>(scenario: &Scenario, claims: impl IntoIterator<Item = &'c Claim>
 
 impl Report {
     /// Whether everything that was claimed is true.
-    #[must_use]
     pub fn holds(&self) -> bool {
         self.failed.is_empty()
     }

@@ -460,7 +460,6 @@ pub struct FrozenLabs {
 
 impl Course {
     /// Returns what a lab's frame shows in an edition: a frozen lab if there is one, or else the lab itself.
-    #[must_use]
     pub fn lab_in_edition<'a>(&'a self, edition: u32, lesson: &str, block: &'a LabBlock) -> &'a LabBlock {
         let frozen = self.frozen.iter().filter(|frozen| frozen.edition >= edition && frozen.lesson == lesson);
         frozen.flat_map(|frozen| &frozen.labs).find(|old| old.lab.id == block.lab.id).unwrap_or(block)
@@ -499,13 +498,11 @@ impl Course {
     }
 
     /// The entry of the map with this id, written or not.
-    #[must_use]
     pub fn entry(&self, id: &str) -> Option<&Entry> {
         self.entries().map(|(_, entry)| entry).find(|entry| entry.id == id)
     }
 
     /// The written lesson with this id.
-    #[must_use]
     pub fn lesson(&self, id: &str) -> Option<&Lesson> {
         self.lessons().find(|lesson| lesson.id == id)
     }
@@ -513,7 +510,6 @@ impl Course {
 
 impl Lesson {
     /// Its address relative to the site's root: `agreement/electing-a-leader/`.
-    #[must_use]
     pub fn path(&self) -> String {
         format!("{}/{}/", self.part, self.id)
     }
@@ -522,7 +518,6 @@ impl Lesson {
 impl LabBlock {
     /// The lab as the page opens it. If it is asked about, it opens where the question says, or else two seconds of the
     /// reader's time before the lesson's last fault. Its pace reaches the answer within twenty seconds.
-    #[must_use]
     pub fn opening(&self) -> Lab {
         let mut lab = self.lab.clone();
         if let Some(answered) = self.lesson_text.answered {
@@ -538,7 +533,6 @@ impl LabBlock {
 
 impl Predict {
     /// Where the right answer stands among the choices as the page shows them.
-    #[must_use]
     pub fn answer_shown(&self) -> usize {
         self.order.iter().position(|index| *index == self.answer).unwrap_or(self.answer)
     }
@@ -566,7 +560,6 @@ impl Page {
     }
 
     /// The lab with this id.
-    #[must_use]
     pub fn lab(&self, id: &str) -> Option<&LabBlock> {
         self.labs().find(|block| block.lab.id == id)
     }

@@ -63,7 +63,6 @@ impl<'a> Problems<'a> {
 }
 
 /// `did you mean `x`?` if one of the options is near enough to be meant, else a list of them all.
-#[must_use]
 pub fn suggest<'o>(wrong: &str, options: impl IntoIterator<Item = &'o str>) -> String {
     let options: Vec<&str> = options.into_iter().collect();
     match near(wrong, options.iter().copied()) {

@@ -47,13 +47,11 @@ pub struct AttackResult {
 
 impl AttackResult {
     /// Returns the number of runs with this outcome.
-    #[must_use]
     pub fn count(&self, outcome: &Outcome) -> usize {
         self.outcomes.iter().filter(|other| *other == outcome).count()
     }
 
     /// Whether every run was judged, and none failed.
-    #[must_use]
     pub fn has_survived(&self) -> bool {
         !self.outcomes.is_empty() && self.count(&Outcome::Survived) == self.outcomes.len()
     }
@@ -70,13 +68,11 @@ impl Repair {
     }
 
     /// Attacks a script as the page does.
-    #[must_use]
     pub fn attack(&self, source: &str) -> AttackResult {
         self.attack_with_runs(source, RUN_COUNTS[0])
     }
 
     /// Attacks a script with another number of runs.
-    #[must_use]
     pub fn attack_with_runs(&self, source: &str, runs: u32) -> AttackResult {
         self.attack_and_warn(source, runs, &mut |_| {})
     }

@@ -56,7 +56,6 @@ pub struct Target {
 
 impl Route {
     /// Returns the minutes of all its stops, if each has some.
-    #[must_use]
     pub fn minutes(&self) -> Option<u32> {
         self.stops.iter().map(|stop| Some(stop.target.minutes).filter(|minutes| *minutes > 0)).sum()
     }

@@ -14,7 +14,6 @@ pub struct Stock(BTreeMap<String, String>);
 
 impl Stock {
     /// Reads a course's folder and the folders of its parts. Files that can't be read are left out.
-    #[must_use]
     pub fn read(dir: &Path) -> Self {
         let entries = |dir: &Path| fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
         let paths = entries(dir).flat_map(|path| if path.is_dir() { entries(&path).collect() } else { vec![path] });
@@ -25,19 +24,16 @@ impl Stock {
     }
 
     /// Returns the id and the title of each lesson, in the order of the stock course.
-    #[must_use]
     pub fn lessons(&self) -> Vec<(String, String)> {
         crate::read::stock_lessons(self).into_iter().map(|lesson| (lesson.id, lesson.title)).collect()
     }
 
     /// Returns the ids of the stock repairs, in order.
-    #[must_use]
     pub fn repair_ids(&self) -> Vec<String> {
         crate::read::stock_repairs(self)
     }
 
     /// Reads a stock repair, if there is one with this id.
-    #[must_use]
     pub fn repair(&self, id: &str) -> Option<Result<Repair, Vec<Problem>>> {
         let file = format!("repairs/{id}.toml");
         Some(Repair::parse(id, &file, self.file(&file)?))

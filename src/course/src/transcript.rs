@@ -56,7 +56,6 @@ impl Transcript {
 }
 
 /// How each node stands, and which clients wait, as sentences.
-#[must_use]
 pub fn state(view: &View) -> Vec<String> {
     let nodes = view.nodes.iter().map(|node| sentence(node, view));
     let clients = view.clients.iter().filter_map(|client| {

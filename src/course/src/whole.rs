@@ -16,7 +16,6 @@ const RECALLS: usize = 3;
 const WORDS: (usize, usize) = (1_200, 2_500);
 
 /// What the course's own lessons lack, ordered by file and line.
-#[must_use]
 pub fn missing(course: &Course) -> Vec<Problem> {
     let is_own = |lesson: &&Lesson| lesson.page.origin != Origin::Stock;
     let mut found: Vec<Problem> = course
@@ -147,7 +146,6 @@ fn estimate(blocks: &[Block], words: usize) -> usize {
 }
 
 /// Returns the minutes that a page's optional exercises take, if it has any.
-#[must_use]
 pub fn practice_minutes(page: &Page) -> Option<usize> {
     page.practice.map(|start| estimate(&page.body[start.first_block..], page.words - start.words_before))
 }

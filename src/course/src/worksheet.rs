@@ -46,7 +46,6 @@ pub struct Decision {
 
 impl Topic {
     /// The place of the decision that these answers lead to, one for each question.
-    #[must_use]
     pub fn decide(&self, answers: &[usize]) -> Option<usize> {
         let fits = |decision: &Decision| decision.when.iter().all(|(question, any)| any.contains(&answers[*question]));
         self.decisions.iter().position(fits)

@@ -21,7 +21,6 @@ extern "C" {
 }
 
 /// Judges a history, and tells the page how far it is and what it finds. False if the file is meant as a scenario.
-#[must_use]
 pub fn open_history(name: &str, bytes: &[u8], given: Given<'_>) -> bool {
     as_history(name, bytes, given, &|report| tell_page(&report)).map(|report| tell_page(&report)).is_some()
 }

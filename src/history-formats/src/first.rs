@@ -99,7 +99,6 @@ fn in_other_words(key: &Datum) -> Option<Datum> {
 
 /// What to try if a history fails only because something was there before it: the first reads of a key agree on a value
 /// that nobody had written by then.
-#[must_use]
 pub fn hint(history: &History, report: &Report) -> Option<String> {
     let failed = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
         Verdict::Fails(witness) => Some(witness.key),

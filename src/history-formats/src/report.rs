@@ -20,7 +20,6 @@ pub(crate) fn joined_note(number: i64) -> String {
 }
 
 /// For a person.
-#[must_use]
 pub fn words(name: &str, history: &History, report: &Report) -> String {
     let mut words = String::new();
     let mut line = |text: std::fmt::Arguments<'_>| writeln!(words, "{text}").expect("writing to memory does not fail");
@@ -51,7 +50,6 @@ pub fn words(name: &str, history: &History, report: &Report) -> String {
 }
 
 /// What is known of a failure beyond its window. Only of linearizability there is more.
-#[must_use]
 pub fn diagnosis(history: &History, report: &Report, level: Level, witness: &Witness) -> Diagnosis {
     if level == Level::Linearizable { diagnose(history, report.kind, witness) } else { Diagnosis::default() }
 }
@@ -67,7 +65,6 @@ pub struct Listing {
 }
 
 /// If there are many, the newest are listed, and those of which something is known.
-#[must_use]
 pub fn listing(history: &History, witness: &Witness, known: &Diagnosis) -> Listing {
     let mut shown = witness.core.clone();
     if shown.len() > LISTED_MAX {
@@ -83,7 +80,6 @@ pub fn listing(history: &History, witness: &Witness, known: &Diagnosis) -> Listi
 }
 
 /// How long a history is.
-#[must_use]
 pub fn size(history: &History) -> String {
     let many = |count: usize, one: &str, more: &str| format!("{count} {}", if count == 1 { one } else { more });
     format!(
@@ -95,7 +91,6 @@ pub fn size(history: &History) -> String {
 }
 
 /// A verdict in a sentence.
-#[must_use]
 pub fn sentence(level: Level, verdict: &Verdict) -> String {
     let phrase = level.phrase();
     match verdict {
@@ -111,7 +106,6 @@ pub fn sentence(level: Level, verdict: &Verdict) -> String {
 }
 
 /// The strongest models that are satisfied, in a sentence.
-#[must_use]
 pub fn strongest(report: &Report) -> String {
     let names: Vec<&str> = report.strongest().into_iter().map(Level::phrase).collect();
     match &names[..] {
@@ -122,13 +116,11 @@ pub fn strongest(report: &Report) -> String {
 }
 
 /// Who did what, and how it ended.
-#[must_use]
 pub fn deed(history: &History, op: &Op) -> String {
     format!("{} {}", history.processes()[op.process as usize], asked(history, op))
 }
 
 /// What was asked, and how it ended: `read 3`.
-#[must_use]
 pub fn asked(history: &History, op: &Op) -> String {
     let value = |value| history.value(value).to_string();
     let asked = match (op.call, op.answer()) {

@@ -144,13 +144,11 @@ fn counterexample(
 }
 
 /// Encodes a message between a page and its worker, or an attribute of the page. Both are of the same build.
-#[must_use]
 pub fn to_text(message: &impl Serialize) -> String {
     URL_SAFE_NO_PAD.encode(postcard::to_allocvec(message).expect("it is made of strings, numbers, lists and enums"))
 }
 
 /// Decodes what [`to_text`] wrote.
-#[must_use]
 pub fn from_text<T: DeserializeOwned>(text: &str) -> Option<T> {
     postcard::from_bytes(&URL_SAFE_NO_PAD.decode(text).ok()?).ok()
 }

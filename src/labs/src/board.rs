@@ -95,7 +95,6 @@ pub struct Reached {
 
 /// The history of some operations on a board. A process does one thing at a time; of what happens at one moment,
 /// requests are made before answers come.
-#[must_use]
 pub fn history(processes: &[String], acts: &[Act]) -> History {
     let mut events: Vec<(u32, Kind, usize)> = Vec::new();
     for (place, act) in acts.iter().enumerate() {
@@ -130,21 +129,18 @@ fn datum(value: &str) -> Datum {
 }
 
 /// Judges a board's history by these models.
-#[must_use]
 pub fn report(history: &History, levels: &[Level]) -> Option<Report> {
     let limits = Limits { steps: 100_000, bytes: 16 << 20 };
     judge(history, levels, Options { limits, ..Options::default() }).ok()
 }
 
 /// The operation on the board that one of its history is.
-#[must_use]
 pub fn place_of(history: &History, op: u32) -> Option<usize> {
     Some(history.ops().get(op as usize)?.line as usize - 1)
 }
 
 impl Aim {
     /// How far these operations come.
-    #[must_use]
     pub fn reached(&self, processes: &[String], acts: &[Act]) -> Vec<Reached> {
         let mut levels = self.holds.clone();
         levels.extend(&self.fails);
@@ -170,7 +166,6 @@ impl Aim {
     }
 
     /// Whether these operations do it.
-    #[must_use]
     pub fn is_met(&self, processes: &[String], acts: &[Act]) -> bool {
         self.reached(processes, acts).iter().all(|goal| goal.holds)
     }
@@ -214,14 +209,12 @@ impl fmt::Display for Does {
 }
 
 /// A board as text, for the page that mounts it: base64url of postcard.
-#[must_use]
 pub fn encode(board: &Board) -> String {
     let bytes = postcard::to_allocvec(board).expect("it is made of strings, numbers and lists");
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
 /// Reads a board from the bytes that a page's own text stands for; `None` if they are none.
-#[must_use]
 pub fn decode(bytes: &[u8]) -> Option<Board> {
     match postcard::take_from_bytes(bytes) {
         Ok((board, [])) => Some(board),

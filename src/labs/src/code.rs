@@ -79,7 +79,6 @@ impl fmt::Display for BadCode {
 impl std::error::Error for BadCode {}
 
 /// Writes a lab as text.
-#[must_use]
 pub fn encode(lab: &Lab) -> String {
     match &lab.challenge {
         Some(Challenge { settings, .. }) if !settings.is_empty() => seal(Kind::Lab, &(lab, settings)),
@@ -88,7 +87,6 @@ pub fn encode(lab: &Lab) -> String {
 }
 
 /// Writes a run alone as text: what happens, with all that was done in its script, and the moment that is looked at.
-#[must_use]
 pub fn encode_run(scenario: &Scenario, moment: Time) -> String {
     seal(Kind::Run, &(scenario, moment))
 }
@@ -137,7 +135,6 @@ pub struct Sealed(Vec<u8>);
 
 impl Sealed {
     /// Whether there is a challenge, which the first byte tells.
-    #[must_use]
     pub fn has_challenge(&self) -> bool {
         self.0.first() == Some(&1)
     }
@@ -171,7 +168,6 @@ pub fn decode_run(text: &str) -> Result<(Scenario, Time), BadCode> {
 }
 
 /// Writes one act as text, for a button of the page that does it.
-#[must_use]
 pub fn encode_act(act: &Action<Op>) -> String {
     seal(Kind::Act, act)
 }
@@ -189,7 +185,6 @@ pub fn decode_act(text: &str) -> Result<Action<Op>, BadCode> {
 }
 
 /// Writes a lesson's own words for a lab as text, for the page that has the lab.
-#[must_use]
 pub fn encode_lesson_text(lesson_text: &LessonText) -> String {
     if *lesson_text == LessonText::default() {
         seal(Kind::LessonText, &())

@@ -1,7 +1,5 @@
 //! What the playground's worker (the crate `dropped`) reports to the page about a file, as JSON.
 
-#![expect(missing_docs, reason = "the fields without a comment are plain from their type's")]
-
 use serde::{Deserialize, Serialize};
 
 /// How far the work is, or what came of it.

@@ -42,20 +42,17 @@ pub struct Lab {
 
 impl Lab {
     /// Starts the lab's own run, at time zero. Its scenario was validated when the lab was written or read.
-    #[must_use]
     pub fn start(&self) -> Run {
         self.scenario.start_unchecked()
     }
 
     /// The scenario with the challenge's solution in its script, if there is a challenge.
-    #[must_use]
     pub fn solved(&self) -> Option<Scenario> {
         self.challenge.as_ref().map(|challenge| challenge.solved(&self.scenario))
     }
 }
 
 /// The slowest pace at which a span is seen in twenty seconds; 0 is five times faster than life.
-#[must_use]
 pub fn pace(span: Span) -> u32 {
     const SEEN_US: u64 = 20_000_000;
     [100, 20, 5, 1].into_iter().find(|slowed| span.0 * u64::from(*slowed) <= SEEN_US).unwrap_or(0)
@@ -156,7 +153,6 @@ impl Challenge {
     }
 
     /// A lab's scenario with the solution in its script.
-    #[must_use]
     pub fn solved(&self, scenario: &Scenario) -> Scenario {
         let mut solved = self.with_settings(scenario);
         for step in &self.solution {
@@ -167,7 +163,6 @@ impl Challenge {
     }
 
     /// Returns a scenario with the solution's settings. Two that differ only in those come out equal.
-    #[must_use]
     pub fn with_settings(&self, scenario: &Scenario) -> Scenario {
         let mut changed = scenario.clone();
         for (key, value) in &self.settings {

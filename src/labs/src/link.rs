@@ -19,7 +19,6 @@ pub struct Asked {
 }
 
 /// A link to a run at a moment. `page` is the address of the lab's page; what stands after its `#` is left out.
-#[must_use]
 pub fn to(page: &str, lab: &str, scenario: &Scenario, moment: Time) -> String {
     let page = page.split('#').next().unwrap_or_default();
     let ms = (moment.0 / 1_000).to_string();
@@ -27,13 +26,11 @@ pub fn to(page: &str, lab: &str, scenario: &Scenario, moment: Time) -> String {
 }
 
 /// What stands after the `#` of a link to a moment of the lesson's own run.
-#[must_use]
 pub fn moment(lab: &str, at: Time) -> String {
     ["lab=", lab, "&ms=", &(at.0 / 1_000).to_string()].concat()
 }
 
 /// What an address asks for after its `#`, if it asks for a lab.
-#[must_use]
 pub fn read(address: &str) -> Option<Asked> {
     let (_, after) = address.split_once('#')?;
     // Some programs write the signs between names and values as their codes.

@@ -29,7 +29,6 @@ pub struct Heading<'a> {
 }
 
 /// Writes a scenario that can be run as the TOML of a lab. Reading it gives the same scenario.
-#[must_use]
 pub fn lab_toml(scenario: &Scenario, heading: &Heading<'_>) -> String {
     let mut toml = String::new();
     let writer = Writer { scenario };

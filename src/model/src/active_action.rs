@@ -13,7 +13,6 @@ use crate::view::{EventKind, LinkView, Status, View};
 /// node is down. Among writes to a live setting, the one with the current value matches. Among other writes, the latest
 /// acknowledged one does, or the first action until there is one. Writes to different keys don't exclude each other, and
 /// none of them matches by default.
-#[must_use]
 pub fn active_actions<C: AnyConfig>(run: &Run<C>, actions: &[Action<Op>]) -> Vec<bool> {
     let active = match actions.first().and_then(key_of) {
         Some(key) if actions.iter().any(|action| key_of(action) != Some(key)) => {
@@ -46,7 +45,6 @@ fn active_write<C: AnyConfig>(run: &Run<C>, writes: &[Action<Op>], default: Opti
 }
 
 /// Returns whether an action's effect can be recognized in a run. It can't if it targets a role, since roles move.
-#[must_use]
 pub fn has_detectable_effect(action: &Action<Op>) -> bool {
     let nothing = View::default();
     matches!(action, Action::Request { op: Op::Put { .. }, .. }) || is_in_effect(&nothing, action).is_some()

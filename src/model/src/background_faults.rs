@@ -35,7 +35,6 @@ impl FailurePattern {
 }
 
 /// Returns a scheduled crash if `fails`, or else a restart.
-#[must_use]
 pub fn crash_or_restart(at: Time, who: ProcessId, fails: bool) -> Scheduled {
     let action = if fails { Action::Crash(who.into()) } else { Action::Restart(who.into()) };
     Scheduled { at, by: By::Lesson, action }

@@ -88,7 +88,6 @@ const BITS: u32 = 4;
 
 impl LatencyHistogram {
     /// Returns the bucket that a latency falls in.
-    #[must_use]
     pub fn bucket_index(span: Span) -> u16 {
         let us = span.0;
         if us < 1 << BITS {
@@ -101,7 +100,6 @@ impl LatencyHistogram {
     }
 
     /// Returns the highest latency in a bucket.
-    #[must_use]
     pub fn bucket_upper_bound(bucket: u16) -> Span {
         let bucket = u64::from(bucket);
         let (row, within) = (bucket >> BITS, bucket & ((1 << BITS) - 1));
@@ -110,7 +108,6 @@ impl LatencyHistogram {
     }
 
     /// Merges the latencies of several windows.
-    #[must_use]
     pub fn from_windows<'a>(windows: impl IntoIterator<Item = &'a WindowCounts>) -> Self {
         let mut all = Self::default();
         windows.into_iter().for_each(|window| all.add(window));
@@ -137,13 +134,11 @@ impl LatencyHistogram {
     }
 
     /// Returns the number of samples.
-    #[must_use]
     pub fn sample_count(&self) -> u64 {
         self.count
     }
 
     /// Returns the nearest-rank percentile, or `None` if there are no samples.
-    #[must_use]
     pub fn percentile(&self, percent: u8) -> Option<Span> {
         let rank = (self.count * u64::from(percent)).div_ceil(100).max(1);
         let mut seen = 0;
@@ -157,7 +152,6 @@ impl LatencyHistogram {
 
 impl Metrics {
     /// Returns the system's windows that lie entirely within a time range.
-    #[must_use]
     pub fn windows_between(&self, from: Time, to: Time) -> &[WindowCounts] {
         windows_within(&self.windows, from, to)
     }
@@ -165,7 +159,6 @@ impl Metrics {
 
 impl NodeMetrics {
     /// Returns the node's windows that lie entirely within a time range.
-    #[must_use]
     pub fn windows_between(&self, from: Time, to: Time) -> &[NodeCounts] {
         windows_within(&self.windows, from, to)
     }
@@ -245,7 +238,6 @@ pub struct ReferenceLine {
 }
 
 /// Builds the charts up to time `to`. `names` holds the nodes' names, by id.
-#[must_use]
 pub fn build_charts(measures: &Metrics, names: &[&str], to: Time) -> Vec<Chart> {
     let chart = |title, unit, decimals, series| Chart {
         title,

@@ -19,20 +19,17 @@ macro_rules! named_enum {
 ///
 /// # Panics
 /// If the choice is not in `named`.
-#[must_use]
 pub fn choice_name<T: Copy + PartialEq>(named: &[(&'static str, T)], chosen: T) -> &'static str {
     let (word, _) = named.iter().find(|(_, one)| *one == chosen).expect("every choice has its word");
     word
 }
 
 /// Returns the choice with this name, if there is one.
-#[must_use]
 pub fn parse_choice<T: Copy>(named: &[(&'static str, T)], word: &str) -> Option<T> {
     named.iter().find(|(name, _)| names_match_loosely(word, name)).map(|(_, one)| *one)
 }
 
 /// Compares names, ignoring case and the kind of separator: `Least connections` matches `least_connections`.
-#[must_use]
 pub fn names_match_loosely(written: &str, word: &str) -> bool {
     let plain = |byte: u8| if matches!(byte, b' ' | b'-') { b'_' } else { byte.to_ascii_lowercase() };
     written.bytes().map(plain).eq(word.bytes().map(plain))

@@ -76,7 +76,6 @@ pub struct SimulationChunk {
 
 impl SimulationChunk {
     /// Instantiates it for a protocol.
-    #[must_use]
     pub const fn of<P: Narrate>() -> Self {
         Self {
             start: |config, scenario| {
@@ -102,7 +101,6 @@ pub struct QueryChunk {
 
 impl QueryChunk {
     /// Instantiates it for a protocol.
-    #[must_use]
     pub const fn of<P: Narrate>() -> Self {
         let Descriptor {
             roles,
@@ -142,7 +140,6 @@ pub struct DetailsPanelChunk {
 
 impl DetailsPanelChunk {
     /// Instantiates it for a protocol.
-    #[must_use]
     pub const fn of<P: Narrate>() -> Self {
         Self {
             details: |run| Some(run.downcast_ref::<Simulation<P>>()?),

@@ -250,7 +250,6 @@ impl<P: ClientProtocol> RoleHandler<P> for Client {
 
 impl Client {
     /// Creates the `nth` client (from 0) of a cluster of `servers` servers.
-    #[must_use]
     pub fn new(nth: usize, servers: u8, config: &ClientConfig) -> Self {
         let near: Vec<ProcessId> = if config.linked_servers.is_empty() {
             (0..servers).map(ProcessId).collect()

@@ -9,7 +9,6 @@ use crate::settings::{FieldRef, ListKind, Setting, Table, entries};
 const SEED_MAX: u64 = i64::MAX.unsigned_abs();
 
 /// Returns every setting of a scenario that has a dial, in the order of the headings.
-#[must_use]
 pub fn list<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<Setting> {
     let (mut copy, mut all) = (scenario.clone(), Vec::new());
     each_dial(&mut copy, &mut |key, label, group, help, field| {
@@ -26,7 +25,6 @@ pub fn list<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<Setting> {
 }
 
 /// Returns the settings that readers are offered: those of [`list`] that aren't retired.
-#[must_use]
 pub fn offered<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<Setting> {
     let mut settings = list(scenario);
     settings.retain(|setting| setting.heading != crate::settings::RETIRED_HEADING);
@@ -60,7 +58,6 @@ pub fn set<C: AnyConfig>(scenario: &mut Scenario<C>, key: &str, value: &str) -> 
 }
 
 /// Returns a sentence for each setting that is allowed but risky.
-#[must_use]
 pub fn warnings<C: AnyConfig>(scenario: &Scenario<C>) -> Vec<String> {
     let protocol = &scenario.protocol;
     protocol

@@ -39,7 +39,6 @@ const fn minus_ln(i: u64) -> u64 {
 }
 
 /// Maps 64 random bits to an exponentially distributed number with mean `mean / per`, rounded.
-#[must_use]
 pub fn sample_exponential(bits: u64, mean: u64, per: u64) -> u64 {
     let bits = bits | 1;
     let halvings = bits.leading_zeros();

@@ -69,7 +69,6 @@ pub enum Op {
 
 impl Op {
     /// Returns whether it is a write, which gets a log entry under any settings.
-    #[must_use]
     pub const fn is_write(&self) -> bool {
         match self {
             Self::Put { .. } | Self::Append { .. } | Self::Cas { .. } | Self::Delete { .. } | Self::Take { .. } => true,
@@ -78,7 +77,6 @@ impl Op {
     }
 
     /// Returns its kind, or `None` for an admin command.
-    #[must_use]
     pub const fn kind(&self) -> Option<OpKind> {
         Some(match self {
             Self::Put { .. } => OpKind::Put,
@@ -92,7 +90,6 @@ impl Op {
     }
 
     /// Returns its key, or `None` for an admin command.
-    #[must_use]
     pub fn key(&self) -> Option<&str> {
         match self {
             Self::Put { key, .. }
@@ -107,7 +104,6 @@ impl Op {
     }
 
     /// Returns the key and the mode of a read. `usual` is the mode of reads that don't specify one.
-    #[must_use]
     pub fn read_key_and_mode(&self, usual: ReadMode) -> Option<(&str, ReadMode)> {
         match self {
             Self::Get { key } => Some((key, usual)),
@@ -153,7 +149,6 @@ pub enum AdminKind {
 
 impl AdminKind {
     /// Builds the command once the roles are resolved. Returns `None` if `servers` is empty.
-    #[must_use]
     pub fn to_command(self, mut servers: Vec<ProcessId>) -> Option<Admin> {
         let first = *servers.first()?;
         Some(match self {

@@ -35,7 +35,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
 
     /// Returns the fault by which a process lost state between two events: its latest disk wipe, or else its latest
     /// crash.
-    #[must_use]
     pub fn latest_wipe_or_crash(&self, who: ProcessId, after: EventId, before: EventId) -> Option<&'a Event<P>> {
         let actions = || self.actions_on(who, before).take_while(move |action| action.id > after);
         let wiped = actions().find(|action| matches!(action.kind, Kind::Wiped { .. }));
@@ -43,7 +42,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the latest crash, pause, slowdown or link degradation that is still in effect at an event.
-    #[must_use]
     pub fn active_fault(&self, before: EventId) -> Option<&'a Event<P>> {
         let lasts = |action: &&Event<P>| {
             let latest = match (&action.kind, action.process) {
@@ -71,7 +69,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the crash or pause of a process that is in effect at an event.
-    #[must_use]
     pub fn active_crash_or_pause(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
         let turned = |action: &&Event<P>| {
             matches!(
@@ -84,13 +81,11 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the pause of a process that is in effect at an event.
-    #[must_use]
     pub fn active_pause(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
         self.active_crash_or_pause(who, before).filter(|action| matches!(action.kind, Kind::Paused { .. }))
     }
 
     /// Returns the slowdown of a process that is in effect at an event.
-    #[must_use]
     pub fn active_slowdown(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
         let latest = self.actions_on(who, before).find(|action| matches!(action.kind, Kind::Slowed { .. }))?;
         matches!(latest.kind, Kind::Slowed { times: 1.., .. }).then_some(latest)
@@ -98,7 +93,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
 
     /// Returns a process's clock drift at an event, in parts per million, and the action that set it. `None` if it is
     /// 0.
-    #[must_use]
     pub fn active_clock_drift(&self, who: ProcessId, before: EventId) -> Option<(i32, &'a Event<P>)> {
         let drift = |action: &'a Event<P>| match action.kind {
             Kind::ClockSet { change: ClockChange::Drift(ppm), .. } => Some((ppm, action)),
@@ -108,7 +102,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the change in a link's quality that is in effect at an event.
-    #[must_use]
     pub fn active_link_change(&self, link: (ProcessId, ProcessId), before: EventId) -> Option<&'a Event<P>> {
         let shapes = |action: &&Event<P>| matches!(&action.kind, Kind::Shaped { links, .. } if links.contains(&link));
         let latest = self.actions_before(before).find(shapes)?;
@@ -116,7 +109,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns a fault that makes one process's messages seem late to another: a slow machine, link or clock.
-    #[must_use]
     pub fn slowdown_between(&self, from: ProcessId, to: ProcessId, before: EventId) -> Option<(CauseLink, EventId)> {
         let slow = self.active_slowdown(from, before).or_else(|| self.active_slowdown(to, before));
         let link = || self.active_link_change((from, to), before).map(|act| (CauseLink::LinkDegraded, act.id));
@@ -127,7 +119,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the latest heal of a message's link, if the message is the first to arrive over that link since.
-    #[must_use]
     pub fn heal_before_delivery(&self, delivered: &Event<P>) -> Option<&'a Event<P>> {
         let (Kind::Delivered { from, .. }, Some(to)) = (&delivered.kind, delivered.process) else { return None };
         let heals =
@@ -141,7 +132,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the latest event that delayed a message, created it as a duplicate, or queued it at its receiver.
-    #[must_use]
     pub fn delay_or_duplication(&self, id: MsgId, sent: EventId, arrived: EventId) -> Option<&'a Event<P>> {
         self.events_between(arrived, sent).find(|event| match event.kind {
             Kind::Delayed { id: other, .. } | Kind::Waits { id: other, .. } => other == id,
@@ -157,7 +147,6 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     }
 
     /// Returns the message that a `Sent` event carries.
-    #[must_use]
     pub fn sent_message(&self, sent: EventId) -> Option<&'a MsgOf<P>> {
         if let Kind::Sent { message, .. } = &self.trace.get(sent)?.kind { Some(message) } else { None }
     }

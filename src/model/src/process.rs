@@ -44,7 +44,6 @@ macro_rules! impl_process {
     ($Enum:ident { $($Role:ident $(=> $accessor:ident)?),+ }: Msg = $Msg:ty, Timer = $Timer:ty, Disk = $Disk:ty, Note = $Note:ty) => {
         impl $Enum {$($(
             /// Returns the process if it has this role.
-            #[must_use]
             pub fn $accessor(&self) -> Option<&$Role> {
                 if let Self::$Role(role) = self { Some(role) } else { None }
             }

@@ -12,7 +12,6 @@ pub enum QuorumSizeRule {
 
 impl QuorumSizeRule {
     /// The quorum size for this many voters; at least 1.
-    #[must_use]
     pub const fn size(self, voters: u8) -> u8 {
         match self {
             Self::Majority => voters / 2 + 1,

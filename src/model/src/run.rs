@@ -40,7 +40,6 @@ impl<C: AnyConfig> Scenario<C> {
     }
 
     /// Returns the links of a valid scenario.
-    #[must_use]
     pub fn link_predicate(&self) -> LinkPredicate {
         (self.protocol.query_chunk().expect(LOADED).links)(self.protocol.as_any(), &self.with_protocol(()))
     }
@@ -69,7 +68,6 @@ impl<C: AnyConfig> Scenario<C> {
     ///
     /// # Panics
     /// If it has too many servers, or the protocol's code is not loaded.
-    #[must_use]
     pub fn start_unchecked(&self) -> Run<C> {
         let chunk = self.protocol.simulation_chunk().expect(LOADED);
         Run::new(self.protocol.clone(), (chunk.start)(self.protocol.as_any(), self.with_protocol(())))

@@ -61,7 +61,6 @@ impl ClientConfig {
     pub const DEFAULT_TIMEOUT: Span = Span::from_secs(1);
 
     /// Returns a client that is linked to all servers and acts only when asked.
-    #[must_use]
     pub fn idle(name: impl Into<String>) -> Self {
         let (name, timeout) = (name.into(), Self::DEFAULT_TIMEOUT);
         Self { name, linked_servers: Vec::new(), op_interval: None, op_kinds: Vec::new(), timeout }

@@ -144,14 +144,12 @@ impl AnyConfig for ProtocolConfig {
 
 /// Decodes a protocol's settings, as postcard, from the start of the bytes. Returns `None` if they are malformed, or
 /// the protocol is not loaded.
-#[must_use]
 pub fn decode_config(bytes: &[u8]) -> Option<DecodedConfig<'_>> {
     let (&nth, bytes) = bytes.split_first()?;
     (core(NAMES.get(usize::from(nth))?)?.decode)(bytes)
 }
 
 /// Decodes settings from an earlier version of share links, from 2 on. It needs both of the protocol's modules.
-#[must_use]
 pub fn decode_old_config(version: u8, bytes: &[u8]) -> Option<DecodedConfig<'_>> {
     let (&nth, settings) = bytes.split_first()?;
     let name = NAMES.get(usize::from(nth)).filter(|name| core(name).is_some())?;

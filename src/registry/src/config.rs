@@ -31,7 +31,6 @@ macro_rules! protocol_config {
             }
 
             /// Returns the name of its folder, of its table in a lab file, and of its WASM module.
-            #[must_use]
             pub const fn name(&self) -> &'static str {
                 match self {
                     $(Self::$Protocol(_) => stringify!($name),)*
@@ -59,7 +58,6 @@ crate::protocols!(protocol_config);
 macro_rules! descriptor_fields {
     ($($field:ident: $Type:ty;)*) => {$(
         #[doc = concat!("See [`model::system::Descriptor::", stringify!($field), "`].")]
-        #[must_use]
         pub const fn $field(&self) -> $Type {
             dispatch!(self, |P, _| const { P::DESCRIPTOR.$field })
         }
@@ -84,13 +82,11 @@ impl ProtocolConfig {
     }
 
     /// See [`model::system::Descriptor::draws_messages_as`].
-    #[must_use]
     pub fn draws_messages_as(&self, shape: &MessageShape) -> bool {
         dispatch!(self, |P, _| const { P::DESCRIPTOR.draws_messages_as }(shape))
     }
 
     /// See [`System::fault_search_profile`].
-    #[must_use]
     pub fn fault_search_profile(&self, nodes: usize) -> FaultSearchProfile {
         dispatch!(self, |P, config| P::fault_search_profile(config, u8::try_from(nodes).unwrap_or(u8::MAX)))
     }
@@ -101,7 +97,6 @@ impl ProtocolConfig {
     }
 
     /// See [`System::tier_count`].
-    #[must_use]
     pub fn tier_count(&self) -> usize {
         dispatch!(self, |P, config| P::tier_count(config))
     }

@@ -11,7 +11,6 @@ use crate::{ProtocolConfig, Scenario};
 
 /// Returns the invariants that only check the simulator's own counts and limits. A lab that breaks a rule on
 /// purpose is about them, so it has none.
-#[must_use]
 pub fn bookkeeping(protocol: &ProtocolConfig) -> &'static [&'static str] {
     match protocol {
         ProtocolConfig::Load(config) if config.broken_rules == BrokenLoadRules::default() => &[
@@ -30,7 +29,6 @@ pub fn bookkeeping(protocol: &ProtocolConfig) -> &'static [&'static str] {
 
 /// Returns the invariants that a run lists, but whose condition its settings or actions don't meet. They hold whatever
 /// happens.
-#[must_use]
 pub fn waived(scenario: &Scenario) -> Vec<&'static str> {
     let is_set = |setting: &str, to: &str| {
         scenario.script.iter().any(|it| {

@@ -7,19 +7,16 @@ use crate::ProtocolConfig;
 
 impl ProtocolConfig {
     /// Returns the settings of nodes that run a script.
-    #[must_use]
     pub const fn of_script(service: Service, source: String) -> Self {
         Self::Scripts(ScriptsConfig { service, source: Source(source) })
     }
 
     /// Returns the script that its nodes run, if they run one.
-    #[must_use]
     pub fn script_source(&self) -> Option<&str> {
         if let Self::Scripts(config) = self { Some(&config.source.0) } else { None }
     }
 
     /// Returns the settings of nodes that run a script, if its nodes do.
-    #[must_use]
     pub const fn script_config(&self) -> Option<&ScriptsConfig> {
         if let Self::Scripts(config) = self { Some(config) } else { None }
     }

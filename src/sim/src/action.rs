@@ -155,7 +155,6 @@ pub enum Action<Op> {
 
 impl<Op> Action<Op> {
     /// Whether it is a fault, as opposed to a repair or a request.
-    #[must_use]
     pub fn does_harm(&self) -> bool {
         match self {
             Self::Partition { .. }
@@ -180,7 +179,6 @@ impl<Op> Action<Op> {
 
     /// Whether nothing of it is left to repair after the `later` actions. A fault that names a role has to be repaired
     /// on all `servers`, because any of them may have had that role.
-    #[must_use]
     pub fn is_repaired_by(&self, later: &[Scheduled<Op>], servers: u8) -> bool
     where
         Op: PartialEq,
@@ -213,7 +211,6 @@ impl<Op> Action<Op> {
     }
 
     /// What it acts on. Processes named inside a request's `Op` are not included.
-    #[must_use]
     pub fn targets(&self) -> Targets<'_> {
         match self {
             Self::Partition { groups } | Self::PartitionOneWay { groups } => Targets::Sides(groups),
@@ -240,7 +237,6 @@ impl<Op> Action<Op> {
 
     /// Replaces each target by `map`, and a request's operation by `map_op`. Returns `None` if either does, except that
     /// a partition only loses that member as long as two sides remain.
-    #[must_use]
     pub fn map_targets(
         mut self,
         map: impl Fn(&Target) -> Option<Target>,

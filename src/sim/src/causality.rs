@@ -27,19 +27,16 @@ pub struct EventSet {
 
 impl EventSet {
     /// Whether an event is in the set.
-    #[must_use]
     pub fn contains(&self, id: EventId) -> bool {
         self.bits.has(id.0)
     }
 
     /// How many events are in the set.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.bits.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
     /// Whether no event is in the set.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.bits.words.iter().all(|&word| word == 0)
     }
@@ -55,7 +52,6 @@ impl EventSet {
 
 impl<P: Protocol> Trace<P> {
     /// All events that happened before this one. Takes time in proportion to the events up to it.
-    #[must_use]
     pub fn past(&self, id: EventId) -> EventSet {
         let mut past = EventSet::default();
         let Some(last) = self.get(id) else { return past };
@@ -71,7 +67,6 @@ impl<P: Protocol> Trace<P> {
     }
 
     /// All events that this one happened before. Takes time in proportion to the events after it.
-    #[must_use]
     pub fn future(&self, id: EventId) -> EventSet {
         let mut future = EventSet::default();
         let Some(first) = self.get(id) else { return future };

@@ -21,7 +21,6 @@ impl Default for Digest {
 
 impl Digest {
     /// Returns the digest of a value.
-    #[must_use]
     pub fn of(value: &impl core::hash::Hash) -> u64 {
         let mut digest = Self::default();
         value.hash(&mut digest);

@@ -39,13 +39,11 @@ pub struct Chance {
 
 impl Chance {
     /// Chance for the run with this seed.
-    #[must_use]
     pub const fn new(seed: u64) -> Self {
         Self { mixed: mix(seed ^ 0x9e37_79b9_7f4a_7c15) }
     }
 
     /// 64 random bits. `nth` counts the draws of the same purpose and identity within the moment, from 0.
-    #[must_use]
     pub const fn bits(self, purpose: Purpose, identity: u64, at: Time, nth: u32) -> u64 {
         let mut h = mix(self.mixed ^ (purpose as u64) ^ ((nth as u64) << 8));
         h = mix(h ^ identity);
@@ -53,7 +51,6 @@ impl Chance {
     }
 
     /// A whole span from `low` to `high`, both included, all equally likely (to within 2^-64 of the range).
-    #[must_use]
     pub fn span(self, purpose: Purpose, identity: u64, at: Time, nth: u32, low: Span, high: Span) -> Span {
         debug_assert!(low <= high, "a range starts at its lower end");
         let width = high.0.saturating_sub(low.0).saturating_add(1);
@@ -62,7 +59,6 @@ impl Chance {
 }
 
 /// Maps 64 random bits onto `0..width` (Lemire 2019, without the rejection step).
-#[must_use]
 pub const fn scale(bits: u64, width: u64) -> u64 {
     // The same number for nearly all widths, without what is a call into a library in WASM.
     if width >> 32 == 0 {

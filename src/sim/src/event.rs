@@ -223,7 +223,6 @@ pub enum EventKind<M, T, N, O, R, B> {
 
 impl<M, T, N, O, R, B> EventKind<M, T, N, O, R, B> {
     /// Who acted, if the event records an action.
-    #[must_use]
     pub fn author(&self) -> Option<By> {
         match *self {
             Self::Crashed { by, .. }

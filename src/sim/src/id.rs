@@ -8,7 +8,6 @@ pub struct ProcessId(pub u8);
 
 impl ProcessId {
     /// The process's place in tables that hold one row a process.
-    #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
     }

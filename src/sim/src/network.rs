@@ -76,7 +76,6 @@ pub struct Network {
 
 impl Network {
     /// A network that loses nothing, with latencies from a range.
-    #[must_use]
     pub const fn uniform(low: Span, high: Span) -> Self {
         let latency = Latency::Uniform(low, high);
         let quality = Quality { latency, loss: Share(0), duplication: Share(0), reordering: Share(0) };
@@ -143,7 +142,6 @@ impl Sending {
 
 impl Quality {
     /// Whether its ranges are ranges and its shares no more than all.
-    #[must_use]
     pub fn is_possible(&self) -> bool {
         self.latency.is_possible() && self.loss.max(self.duplication).max(self.reordering) <= Share::ALL
     }

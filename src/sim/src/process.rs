@@ -229,7 +229,6 @@ pub struct Context<'a, P: Process> {
 impl<'a, P: Process> Context<'a, P> {
     /// A window for one step of process `id`: `at` is the true time, `clock` what its own clock shows.
     /// `effects` collects what it asks for.
-    #[must_use]
     pub fn new(id: ProcessId, at: Time, clock: Time, chance: Chance, effects: &'a mut Vec<EffectOf<P>>) -> Self {
         Self { id, clock, wall: clock.0.cast_signed(), at, chance, draws: 0, effects }
     }
@@ -247,26 +246,22 @@ impl<'a, P: Process> Context<'a, P> {
     }
 
     /// How many times the process has drawn in this moment.
-    #[must_use]
     pub fn draws(&self) -> u32 {
         self.draws
     }
 
     /// Who takes this step.
-    #[must_use]
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
     /// What the process's own clock shows: it never goes back, but may be fast or slow. Timers run on it.
-    #[must_use]
     pub fn clock(&self) -> Time {
         self.clock
     }
 
     /// The process's time of day, in µs: its own clock with all the jumps that somebody made it take. It may go
     /// back, and below zero.
-    #[must_use]
     pub fn wall(&self) -> i64 {
         self.wall
     }

@@ -19,7 +19,6 @@ impl Time {
     pub const ZERO: Self = Self(0);
 
     /// How long after `earlier` this is; zero if it is not after it.
-    #[must_use]
     pub const fn since(self, earlier: Self) -> Span {
         Span(self.0.saturating_sub(earlier.0))
     }
@@ -30,13 +29,11 @@ impl Span {
     pub const ZERO: Self = Self(0);
 
     /// A span of whole milliseconds.
-    #[must_use]
     pub const fn from_millis(ms: u64) -> Self {
         Self(ms * 1_000)
     }
 
     /// A span of whole seconds.
-    #[must_use]
     pub const fn from_secs(s: u64) -> Self {
         Self(s * 1_000_000)
     }

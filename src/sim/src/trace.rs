@@ -44,25 +44,21 @@ impl<P: Protocol> Trace<P> {
     }
 
     /// How many events there are.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.sealed.len() * CHUNK + self.open.len()
     }
 
     /// Whether nothing has happened yet.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// One event, if it has happened.
-    #[must_use]
     pub fn get(&self, id: EventId) -> Option<&Event<P>> {
         self.at(id.0 as usize)
     }
 
     /// A digest of all events, the same on every platform. It is computed from all of them when it is asked for.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         let mut digest = Digest::default();
         self.iter().for_each(|event| event.hash(&mut digest));
@@ -70,7 +66,6 @@ impl<P: Protocol> Trace<P> {
     }
 
     /// The number of the first event that two records do not have in common, be it that one of them ends there.
-    #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<EventId> {
         let shared = self.sealed.iter().zip(&other.sealed).take_while(|(a, b)| Arc::ptr_eq(a, b)).count() * CHUNK;
         let digest = |event: &Event<P>| {
@@ -105,25 +100,21 @@ impl<P: Protocol> Trace<P> {
     }
 
     /// The first event after a moment.
-    #[must_use]
     pub fn first_after(&self, at: Time) -> Option<&Event<P>> {
         self.at(self.count_until(at))
     }
 
     /// The last event before a moment.
-    #[must_use]
     pub fn last_before(&self, at: Time) -> Option<&Event<P>> {
         self.count_before(at).checked_sub(1).and_then(|index| self.at(index))
     }
 
     /// How many events happened before a moment.
-    #[must_use]
     pub fn count_before(&self, at: Time) -> usize {
         self.partition_point(|event| event.at < at)
     }
 
     /// How many events happened up to and with a moment.
-    #[must_use]
     pub fn count_until(&self, at: Time) -> usize {
         self.partition_point(|event| event.at <= at)
     }

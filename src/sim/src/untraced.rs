@@ -20,7 +20,6 @@ pub struct UntracedRun<P: Protocol> {
 
 impl<P: Protocol> UntracedRun<P> {
     /// Starts every process. The arguments are those of [`Timeline::new`](crate::Timeline::new).
-    #[must_use]
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>) -> Self {
         let (setup, mut trace) = (Setup { protocol, chance: Chance::new(seed), network }, Trace::of_outcomes());
         let world = World::new(&setup, &mut trace);
@@ -34,19 +33,16 @@ impl<P: Protocol> UntracedRun<P> {
     }
 
     /// Returns the protocol with its settings.
-    #[must_use]
     pub fn protocol(&self) -> &P {
         &self.setup.protocol
     }
 
     /// Returns the current state.
-    #[must_use]
     pub fn world(&self) -> &World<P> {
         &self.world
     }
 
     /// Returns the `Invoked`, `Completed` and `Violated` events so far, with the ids that a trace would give them.
-    #[must_use]
     pub fn outcomes(&self) -> &[Event<P>] {
         self.trace.outcomes()
     }

@@ -141,7 +141,6 @@ pub fn on_chunk_failed() {
 /// Runs the nth piece of the chunk `controls` before it is registered, so that the browser compiles it in short tasks.
 /// Returns whether there is another piece.
 #[wasm_bindgen]
-#[must_use]
 pub fn warm_up(figure: &HtmlElement, nth: usize) -> bool {
     let loaded = mounted_state(figure).zip(poll_loaded(split::controls()));
     loaded.is_some_and(|(state, controls)| with_current_figure(figure, || (controls.warm_up)(&state, nth)))
@@ -149,7 +148,6 @@ pub fn warm_up(figure: &HtmlElement, nth: usize) -> bool {
 
 /// Returns a link to a lab's current run, or an empty string before `controls` is attached.
 #[wasm_bindgen]
-#[must_use]
 pub fn run_link(figure: &HtmlElement) -> String {
     mounted_state(figure)
         .and_then(|state| Some((chunks::attached_controls(&state)?.share_link)(&state)))
@@ -158,7 +156,6 @@ pub fn run_link(figure: &HtmlElement) -> String {
 
 /// Returns a text that changes with a run's settings and actions, but not with its moment. It is empty for the lesson's run.
 #[wasm_bindgen]
-#[must_use]
 pub fn run_changes(figure: &HtmlElement) -> String {
     mounted_state(figure)
         .and_then(|state| Some((chunks::attached_controls(&state)?.run_changes)(&state)))
@@ -176,7 +173,6 @@ pub fn mount_history(figure: &HtmlElement) -> Result<(), JsValue> {
 
 /// Opens the run in the page's address in the playground. `load_chunks` takes names separated by spaces.
 #[wasm_bindgen]
-#[must_use]
 pub fn open_playground(load_chunks: Function) -> Option<Promise> {
     poll_loaded(split::playground()).map(|open| open(load_chunks))
 }
@@ -199,7 +195,6 @@ pub fn mount_presenter(client: RoomClient) {
 
 /// Returns the sentences that hold a lab's controls, and which of them are on, as JSON for the presenter.
 #[wasm_bindgen]
-#[must_use]
 pub fn describe_controls(figure: &HtmlElement) -> Option<String> {
     poll_loaded(split::remote()).map(|remote| (remote.describe)(figure))
 }

@@ -14,14 +14,12 @@ use wasm_tests::golden::Line;
 use wasm_tests::started;
 
 /// Five servers and a client that writes each 100 ms, for so long.
-#[must_use]
 pub fn steady(seconds: u64) -> Scenario {
     cluster(5, Network::default(), RaftConfig::default(), seconds)
 }
 
 /// A cluster of so many servers whose links are slow enough that at any moment about ten messages a server are on
 /// their way: 100 servers have 1,000.
-#[must_use]
 pub fn crowd(servers: u8, seconds: u64) -> Scenario {
     let network = Network::uniform(Span::from_millis(200), Span::from_millis(300));
     let election_timeout_range = (Span::from_millis(1_500), Span::from_millis(3_000));
@@ -29,7 +27,6 @@ pub fn crowd(servers: u8, seconds: u64) -> Scenario {
 }
 
 /// Five servers and so many clients, each of which writes each 100 ms, for ten seconds.
-#[must_use]
 pub fn busy(clients: u8) -> Scenario {
     let base = steady(10);
     let client = |nth| ClientConfig { name: format!("c{nth}"), ..base.clients[0].clone() };
@@ -43,7 +40,6 @@ fn cluster(servers: u8, network: Network, config: RaftConfig, seconds: u64) -> S
 }
 
 /// A year of so many machines that fail monthly, in three rooms.
-#[must_use]
 pub fn year(machines: u8) -> Scenario {
     let config = FleetConfig { shared_resources: vec![SharedResource::default(); 3], ..FleetConfig::default() };
     let nodes = cluster(machines + 3, Network::default(), RaftConfig::default(), 15);
@@ -51,7 +47,6 @@ pub fn year(machines: u8) -> Scenario {
 }
 
 /// A minute of gossip among so many nodes, of which one crashes.
-#[must_use]
 pub fn gossip(nodes: u8) -> Scenario {
     let script = vec![action_at(6_000, Action::Crash(ProcessId(6).into()))];
     let nodes = cluster(nodes, Network::default(), RaftConfig::default(), 60);
@@ -60,7 +55,6 @@ pub fn gossip(nodes: u8) -> Scenario {
 
 /// A second of 2,000 requests for each of so many machines, a multiple of five, which share 10,000 keys on a ring. They are
 /// half busy on average.
-#[must_use]
 pub fn shards(machines: u8) -> Scenario {
     let key_distribution = Some(KeyDistribution {
         key_count: 10_000,
@@ -85,7 +79,6 @@ pub fn shards(machines: u8) -> Scenario {
 ///
 /// # Panics
 /// If the scenario can't be run, or stops at a limit.
-#[must_use]
 pub fn in_frames(scenario: &Scenario) -> Run {
     let mut run = started(scenario);
     for frame in 1..=scenario.until.0 * 60 / 1_000_000 {
@@ -100,7 +93,6 @@ pub fn in_frames(scenario: &Scenario) -> Run {
 ///
 /// # Panics
 /// If the scenario can't be run.
-#[must_use]
 pub fn played(scenario: &Scenario) -> Run {
     let mut run = started(scenario);
     run.seek(run.end_time());
@@ -111,7 +103,6 @@ pub fn played(scenario: &Scenario) -> Run {
 ///
 /// # Panics
 /// If the text is not that of a lab.
-#[must_use]
 pub fn first_frame(code: &str) -> View {
     let lab = decode(code).expect("the golden file's labs can be read");
     let mut run = started(&lab.scenario);
@@ -123,7 +114,6 @@ pub fn first_frame(code: &str) -> View {
 ///
 /// # Panics
 /// If the golden file has no lab.
-#[must_use]
 pub fn a_lab(golden: &str) -> String {
     let lines = Line::read_all(golden);
     let actions = |code: &&String| decode(code).map_or(0, |lab: Lab| lab.scenario.script.len());

@@ -35,13 +35,11 @@ pub enum Line {
 
 impl Line {
     /// The line of a lab, with the hash that its run has here.
-    #[must_use]
     pub fn of_lab(lab: &Lab) -> Self {
         Self::Lab { id: lab.id.clone(), hash: crate::hash(&lab.scenario), code: labs::encode(lab) }
     }
 
     /// The line of a random scenario, with the hash that its run has here.
-    #[must_use]
     pub fn of_random(name: &str, number: u64) -> Self {
         Self::Random { name: name.to_owned(), number, hash: crate::hash(&random::scenario(name, number)) }
     }
@@ -50,7 +48,6 @@ impl Line {
     ///
     /// # Panics
     /// At a line that is none.
-    #[must_use]
     pub fn read_all(text: &str) -> Vec<Self> {
         text.lines()
             .map(|line| Self::read(line).unwrap_or_else(|| panic!("not a line of a golden file: {line}")))
@@ -76,7 +73,6 @@ impl Line {
     }
 
     /// The hash that the run must have.
-    #[must_use]
     pub fn hash(&self) -> u64 {
         match self {
             Self::Lab { hash, .. } | Self::Random { hash, .. } => *hash,
@@ -84,7 +80,6 @@ impl Line {
     }
 
     /// A lab's code.
-    #[must_use]
     pub fn code(&self) -> Option<&String> {
         match self {
             Self::Lab { code, .. } => Some(code),
@@ -96,7 +91,6 @@ impl Line {
     ///
     /// # Panics
     /// If the code does not decode.
-    #[must_use]
     pub fn scenario(&self) -> Scenario {
         match self {
             Self::Lab { id, code, .. } => {

@@ -12,7 +12,6 @@ use registry::{Run, Scenario};
 ///
 /// # Panics
 /// If the scenario can't be run.
-#[must_use]
 pub fn hash(scenario: &Scenario) -> u64 {
     let mut run = started(scenario);
     run.seek(run.end_time());
@@ -23,7 +22,6 @@ pub fn hash(scenario: &Scenario) -> u64 {
 ///
 /// # Panics
 /// If it is not.
-#[must_use]
 pub fn started(scenario: &Scenario) -> Run {
     scenario.start().expect("a scenario of this suite can be run")
 }

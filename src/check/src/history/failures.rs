@@ -11,7 +11,6 @@ use super::verdict::Options;
 /// a failure the judge goes on as if nobody knew what that operation was told.
 ///
 /// The first of a key is the one that a verdict tells of it.
-#[must_use]
 pub fn failures(history: &History, kind: Kind, options: Options, most: usize) -> (Vec<Witness>, bool) {
     let keys = history.by_key();
     let mut open: Vec<(Key, Vec<Item>)> =

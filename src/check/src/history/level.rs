@@ -70,7 +70,6 @@ impl Level {
     ];
 
     /// Its name on the command line.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -85,7 +84,6 @@ impl Level {
     }
 
     /// What a history is that satisfies it, in a sentence's middle.
-    #[must_use]
     pub const fn phrase(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -100,7 +98,6 @@ impl Level {
     }
 
     /// Whether every history that satisfies `self` satisfies `other`.
-    #[must_use]
     pub const fn implies(self, other: Self) -> bool {
         match self {
             Self::Linearizable => true,

@@ -96,7 +96,6 @@ pub struct Op {
 
 impl Op {
     /// The place of the event by which it had taken effect if it ever did; [`u32::MAX`] if that is open for ever.
-    #[must_use]
     pub fn due(&self) -> u32 {
         match (self.end, self.ended) {
             (End::Ok(_), Some(ended)) => ended.place,
@@ -105,7 +104,6 @@ impl Op {
     }
 
     /// What the client was told; `None` if it is not known.
-    #[must_use]
     pub fn answer(&self) -> Option<Answer> {
         match self.end {
             End::Ok(answer) => Some(answer),
@@ -174,7 +172,6 @@ pub struct Item {
 
 impl Item {
     /// An operation of a history; `None` if it failed, so that it never happened.
-    #[must_use]
     pub fn of(index: u32, op: &Op) -> Option<Self> {
         if op.end == End::Failed {
             return None;
@@ -184,13 +181,11 @@ impl Item {
     }
 
     /// Whether it surely happened.
-    #[must_use]
     pub fn is_known(&self) -> bool {
         self.answer.is_some()
     }
 
     /// Whether it may change the state.
-    #[must_use]
     pub fn changes(&self) -> bool {
         !matches!(
             (self.call, self.answer),

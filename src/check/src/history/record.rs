@@ -26,49 +26,41 @@ pub struct History {
 
 impl History {
     /// Every operation, in the order of the invocations.
-    #[must_use]
     pub fn ops(&self) -> &[Op] {
         &self.ops
     }
 
     /// The names of the processes.
-    #[must_use]
     pub fn processes(&self) -> &[String] {
         &self.processes
     }
 
     /// How many keys there are.
-    #[must_use]
     pub fn keys(&self) -> u32 {
         u32::try_from(self.keys.len()).unwrap_or(u32::MAX)
     }
 
     /// What a key is called.
-    #[must_use]
     pub fn key(&self, key: Key) -> &Datum {
         self.keys.get(key.0 as usize).unwrap_or(&Datum::Nil)
     }
 
     /// What a value is.
-    #[must_use]
     pub fn value(&self, value: Value) -> &Datum {
         self.values.get(value.0 as usize).unwrap_or(&Datum::Nil)
     }
 
     /// All values. Their places are what a [`Value`] holds.
-    #[must_use]
     pub fn values(&self) -> &[Datum] {
         &self.values
     }
 
     /// What the search for an order of the operations on a key has to know besides them.
-    #[must_use]
     pub fn ground(&self, key: Key) -> Ground<'_> {
         Ground { values: &self.values, first: self.first.get(key.0 as usize).map_or(&[], Vec::as_slice) }
     }
 
     /// What a register or a key held before the first event.
-    #[must_use]
     pub fn first(&self, key: Key) -> Value {
         match self.ground(key).first {
             [Before { call: Call::Write(value), .. }] => *value,
@@ -86,7 +78,6 @@ impl History {
     }
 
     /// Which operations are on each key, in the order of the invocations.
-    #[must_use]
     pub fn by_key(&self) -> Vec<Vec<u32>> {
         let mut split = vec![Vec::new(); self.keys.len()];
         for (op, index) in self.ops.iter().zip(0..) {
@@ -168,7 +159,6 @@ impl Default for Recorder {
 
 impl Recorder {
     /// Nothing has happened yet.
-    #[must_use]
     pub fn new() -> Self {
         let history = History { values: vec![Datum::Nil], ..History::default() };
         Self {
@@ -191,14 +181,12 @@ impl Recorder {
     }
 
     /// What a process asked and has not been answered.
-    #[must_use]
     pub fn asked(&self, process: &str) -> Option<Call> {
         let open = self.open[*self.processes.get(process)? as usize]?;
         self.history.ops.get(open as usize).map(|op| op.call)
     }
 
     /// The history so far. What is open now is open for ever.
-    #[must_use]
     pub fn finish(self) -> History {
         self.history
     }

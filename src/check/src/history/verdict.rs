@@ -37,13 +37,11 @@ pub struct Report {
 
 impl Report {
     /// The verdict on a model, if it was judged.
-    #[must_use]
     pub fn verdict(&self, level: Level) -> Option<&Verdict> {
         self.verdicts.iter().find(|(judged, _)| *judged == level).map(|(_, verdict)| verdict)
     }
 
     /// The strongest models that are satisfied: none of them follows from another that is.
-    #[must_use]
     pub fn strongest(&self) -> Vec<Level> {
         let held = || self.verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Holds).map(|(level, _)| *level);
         held().filter(|&level| held().all(|other| other == level || !other.implies(level))).collect()

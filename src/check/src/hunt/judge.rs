@@ -50,7 +50,6 @@ pub struct Judge {
 }
 
 /// Returns the name of the promise that the clients' history satisfies a model.
-#[must_use]
 pub fn history_promise(level: Level) -> String {
     ["The clients' history is ", level.phrase()].concat()
 }
@@ -163,7 +162,6 @@ fn workload(scenario: &Scenario) -> Option<Workload> {
 ///
 /// A change of the members counts as broken for ever where a server that is left out may disturb those that are not:
 /// without PreVote and CheckQuorum it deposes one leader after another (paper §6, "the third issue").
-#[must_use]
 pub fn mended_at(scenario: &Scenario) -> Option<Time> {
     let script = &scenario.script;
     let servers = u8::try_from(scenario.nodes.len()).ok()?;

@@ -120,13 +120,11 @@ impl Kind {
     }
 
     /// Its word on the command line.
-    #[must_use]
     pub fn word(self) -> &'static str {
         self.row().1
     }
 
     /// Why not every protocol claims to survive it; `None` if all do.
-    #[must_use]
     pub fn beyond(self) -> Option<&'static str> {
         self.row().3
     }

@@ -135,7 +135,6 @@ pub struct Found {
 }
 
 /// The schedule of this seed, in order of time. The same for the same seed and shape, everywhere.
-#[must_use]
 pub fn schedule(seed: u64, shape: &Shape) -> Vec<model::scenario::Scheduled> {
     match &shape.workload {
         Some(workload) => aimed::schedule(seed, shape, workload),
@@ -144,7 +143,6 @@ pub fn schedule(seed: u64, shape: &Shape) -> Vec<model::scenario::Scheduled> {
 }
 
 /// The scenario with this seed, and its own script joined by the faults that the seed draws.
-#[must_use]
 pub fn stage(scenario: &Scenario, seed: u64, options: &Options) -> Scenario {
     let mut staged = Scenario { seed, until: options.until, ..scenario.clone() };
     staged.script.retain(|scheduled| scheduled.at <= staged.until);

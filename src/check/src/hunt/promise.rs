@@ -42,7 +42,6 @@ pub struct Promise {
 
 impl Promise {
     /// Whether it has checks of its own.
-    #[must_use]
     pub const fn has_checks(&self) -> bool {
         !self.invariants.is_empty() || self.consistency.is_some() || self.that.is_some()
     }
@@ -82,7 +81,6 @@ impl Promise {
     }
 
     /// Lengthens a run, if it ends before the promise is due.
-    #[must_use]
     pub fn with_time_to_recover(&self, mut run: Scenario) -> Scenario {
         if let Some(within) = self.within {
             let last = run.script.iter().rfind(|it| !changes_setting(&run, it)).map_or(Time::ZERO, |it| it.at);
@@ -114,7 +112,6 @@ pub struct LabPromise {
 
 impl LabPromise {
     /// Applies a promise to a valid scenario. The default is the protocol's invariants, and recovery under load.
-    #[must_use]
     pub fn new(lab: &Scenario, declared: Option<&Promise>) -> Self {
         let listed = lab.start_unchecked().brief_view().invariants.into_iter().map(|it| it.name);
         let unmet = invariants::waived(lab);
@@ -159,7 +156,6 @@ impl LabPromise {
 }
 
 /// Returns a run's script without the reader's faults and their repairs. Repairs of the lesson's faults stay.
-#[must_use]
 pub fn without_readers_faults(run: &Scenario) -> Vec<Scheduled> {
     let mut script: Vec<Scheduled> = Vec::new();
     for scheduled in &run.script {

@@ -66,7 +66,6 @@ pub struct Shape {
 
 impl Shape {
     /// What a schedule for this scenario has to fit.
-    #[must_use]
     pub fn of(scenario: &Scenario, faults: u32, mix: &Mix) -> Self {
         let count = |len: usize| u8::try_from(len).unwrap_or(u8::MAX);
         let hunting = scenario.protocol.fault_search_profile(scenario.nodes.len());
@@ -101,7 +100,6 @@ impl Shape {
     }
 
     /// Whether a schedule can have faults of this kind.
-    #[must_use]
     pub fn has(&self, kind: Kind) -> bool {
         match kind {
             Kind::Transfer | Kind::Compact => self.operated,

@@ -21,7 +21,6 @@ pub enum Name<'p> {
 
 impl Predicate {
     /// The names that it speaks of, in the order of its fields.
-    #[must_use]
     pub fn names(&self) -> Vec<Name<'_>> {
         match self {
             Self::LeaderIn(on)

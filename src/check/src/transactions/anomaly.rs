@@ -57,7 +57,6 @@ pub enum AnomalyKind {
 
 impl AnomalyKind {
     /// The weakest level that forbids it. Every stronger level does too.
-    #[must_use]
     pub fn rules_out(self) -> Level {
         match self {
             Self::UnwrittenValue
@@ -78,7 +77,6 @@ impl AnomalyKind {
     }
 
     /// Its common name, and its code in the literature if it has one.
-    #[must_use]
     pub fn names(self) -> (&'static str, Option<&'static str>) {
         match self {
             Self::UnwrittenValue => ("value that nobody wrote", None),
@@ -116,7 +114,6 @@ pub enum Evidence {
 
 impl Evidence {
     /// The transactions that it mentions, in the order of the history.
-    #[must_use]
     pub fn transactions(&self) -> Vec<usize> {
         let of_cycle = |cycle: &[Dependency]| cycle.iter().map(|step| step.from).collect::<Vec<_>>();
         let ops = match self {
@@ -160,7 +157,6 @@ pub enum Flaw {
 
 impl Flaw {
     /// The anomaly that it amounts to.
-    #[must_use]
     pub fn kind(self) -> AnomalyKind {
         match self {
             Self::Unwritten(_) | Self::Vanished => AnomalyKind::UnwrittenValue,
@@ -216,7 +212,6 @@ pub enum Conflict {
 
 impl Conflict {
     /// Its usual abbreviation.
-    #[must_use]
     pub fn word(self) -> &'static str {
         match self {
             Self::WriteWrite => "ww",

@@ -15,50 +15,42 @@ pub struct History {
 
 impl History {
     /// Every transaction, whatever its outcome.
-    #[must_use]
     pub fn transactions(&self) -> &[Transaction] {
         &self.transactions
     }
 
     /// The names of the processes.
-    #[must_use]
     pub fn processes(&self) -> &[String] {
         &self.processes
     }
 
     /// Whether some events name no process. They share one entry of [`Self::processes`].
-    #[must_use]
     pub fn has_unnamed_process(&self) -> bool {
         self.has_unnamed_process
     }
 
     /// The first number that also stood there as text, if the two were taken for one value.
-    #[must_use]
     pub fn joined(&self) -> Option<i64> {
         self.joined
     }
 
     /// Whether any committed transaction reads.
-    #[must_use]
     pub fn has_reads(&self) -> bool {
         let committed = self.transactions.iter().filter(|transaction| transaction.outcome == Outcome::Committed);
         committed.flat_map(|transaction| &transaction.ops).any(|op| matches!(op.action, Action::Read(_)))
     }
 
     /// How many keys there are.
-    #[must_use]
     pub fn keys(&self) -> usize {
         self.keys.len()
     }
 
     /// Whether any key is of this kind.
-    #[must_use]
     pub fn has(&self, kind: KeyKind) -> bool {
         self.keys.iter().any(|key| key.is(kind))
     }
 
     /// The key that an operation reads or writes.
-    #[must_use]
     pub fn key_of(&self, at: At) -> &Datum {
         &self.keys[self.op(at).key].name
     }

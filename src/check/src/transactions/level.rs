@@ -21,7 +21,6 @@ impl Level {
         [Self::ReadCommitted, Self::SnapshotIsolation, Self::Serializable, Self::StrictSerializable];
 
     /// Its name on the command line and in JSON.
-    #[must_use]
     pub fn word(self) -> &'static str {
         match self {
             Self::ReadCommitted => "read-committed",
@@ -32,7 +31,6 @@ impl Level {
     }
 
     /// Its name after "it satisfies" or "it rules out".
-    #[must_use]
     pub fn noun(self) -> &'static str {
         match self {
             Self::ReadCommitted => "read committed",

@@ -51,7 +51,6 @@ pub enum Request {
 
 impl Recorder {
     /// Unless `is_exact`, a number and the text of its digits are one value: many stores return the one for the other.
-    #[must_use]
     pub fn new(is_exact: bool) -> Self {
         Self { is_exact, ..Self::default() }
     }
@@ -66,7 +65,6 @@ impl Recorder {
     }
 
     /// Whether a process has begun a transaction that has not ended.
-    #[must_use]
     pub fn is_open(&self, process: &str) -> bool {
         self.processes.get(process).is_some_and(|process| self.open.contains_key(process))
     }
@@ -97,7 +95,6 @@ impl Recorder {
     }
 
     /// The history. The outcome of a transaction that is still open is unknown.
-    #[must_use]
     pub fn finish(self) -> History {
         self.history
     }

@@ -12,7 +12,6 @@ use crate::history::{Bound, Limits};
 
 /// Judges a history at the three levels that ignore real time, and at strict serializability if that is `wanted`.
 /// The limits apply to each of at most three searches for an order of the writes.
-#[must_use]
 pub fn judge(history: &History, wanted: Level, limits: Limits) -> Report {
     let mut findings = Findings::default();
     let reads = reads::trace(history, &mut findings);
@@ -78,7 +77,6 @@ impl Report {
     ///
     /// # Panics
     /// If that level was not judged.
-    #[must_use]
     pub fn verdict(&self, level: Level) -> Verdict {
         assert!(level <= self.strongest, "{} was not judged", level.noun());
         if self.against(level).next().is_some() {

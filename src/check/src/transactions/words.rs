@@ -16,7 +16,6 @@ const OPS_MAX: usize = 8;
 pub struct Words<'h>(pub &'h History);
 
 /// What a transaction is called: `T1` is the first to begin.
-#[must_use]
 pub fn name(transaction: usize) -> String {
     format!("T{}", transaction + 1)
 }
@@ -27,7 +26,6 @@ fn who(at: At) -> String {
 
 impl Words<'_> {
     /// What a transaction did: `read x = 1, write y = 2`.
-    #[must_use]
     pub fn operations(self, transaction: usize) -> String {
         let whole = &self.0.transactions[transaction];
         let operation = |op| {
@@ -44,7 +42,6 @@ impl Words<'_> {
     }
 
     /// Why one transaction must come before another.
-    #[must_use]
     pub fn dependency(self, dependency: &Dependency) -> String {
         let &Dependency { from, to, conflict, basis } = dependency;
         let fact = match conflict {
@@ -72,7 +69,6 @@ impl Words<'_> {
     }
 
     /// What is wrong with a read.
-    #[must_use]
     pub fn flaw(self, read: At, flaw: Flaw) -> String {
         let element = |read: At, position: usize| &self.0.values[self.0.found(read)[position]].datum;
         let wrong = match flaw {
@@ -106,7 +102,6 @@ impl Words<'_> {
     }
 
     /// What a case assumes, and what its cycle is called.
-    #[must_use]
     pub fn case(self, case: &Case) -> String {
         format!("If {} before {}: {}.", self.did(case.first), self.did(case.second), case.kind)
     }

@@ -70,7 +70,6 @@ struct Subject<'c> {
 }
 
 /// Judges with each of these seeds what pages claim of their labs, and whether challenges can be solved.
-#[must_use]
 pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &Range<u64>) -> Luck {
     let subjects: Vec<Subject<'_>> = pages.into_iter().flat_map(subjects).collect();
     let tries: Vec<(usize, u64)> = (0..subjects.len()).flat_map(|nth| seeds.clone().map(move |s| (nth, s))).collect();

@@ -71,20 +71,17 @@ impl NamedLevel {
     }
 
     /// The level of this name, which is in lower case and has hyphens.
-    #[must_use]
     pub fn find(word: &str) -> Option<Self> {
         let word = SYNONYMS.iter().find(|(synonym, _)| *synonym == word).map_or(word, |(_, usual)| usual);
         Self::all().find(|level| level.word == word)
     }
 
     /// Whether a report has a verdict of its own for it.
-    #[must_use]
     pub fn is_judged(self) -> bool {
         self.word == self.implied_by.word()
     }
 
     /// What follows for it from a report that goes up to `implied_by`. `None` if nothing does.
-    #[must_use]
     pub fn verdict(self, report: &Report) -> Option<Verdict> {
         // Every level forbids these two.
         let is_broken = report.anomalies.iter().any(|anomaly| {
@@ -99,7 +96,6 @@ impl NamedLevel {
     }
 
     /// How the verdict on a level that is not judged itself came about.
-    #[must_use]
     pub fn sentence(self, report: &Report) -> String {
         let (name, stronger) = (self.word.replace('-', " "), self.implied_by.noun());
         let name = super::report::capitalized(&name);

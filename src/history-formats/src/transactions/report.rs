@@ -14,7 +14,6 @@ use crate::report::{NO_READ, joined_note};
 const LISTED_MAX: usize = 12;
 
 /// For a person. `other` is a level that was asked for and is not judged itself.
-#[must_use]
 pub fn words(file: &str, history: &History, report: &Report, other: Option<NamedLevel>, notes: &[String]) -> String {
     let mut lines = vec![format!("{file}: {}, judged as {}.", size(history), model(history))];
     lines.extend(report.levels().map(|level| sentence(report, level)));
@@ -30,14 +29,12 @@ pub fn words(file: &str, history: &History, report: &Report, other: Option<Named
 }
 
 /// The lines that show an anomaly: its transactions, and why they can't be ordered.
-#[must_use]
 pub fn evidence(history: &History, anomaly: &Anomaly) -> [Vec<String>; 2] {
     let transactions = anomaly.evidence.transactions().into_iter().map(|index| listed(history, index).row());
     [shortened(transactions, LISTED_MAX), explanation(history, anomaly, LISTED_MAX)]
 }
 
 /// What a reader could otherwise misread, and what to try. `has_initial` is whether they said what was there at first.
-#[must_use]
 pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<String> {
     let has = |kind| report.anomalies.iter().any(|anomaly| anomaly.kind == kind);
     let is_serializable = report.verdict(Level::Serializable) == Verdict::Holds;
@@ -69,7 +66,6 @@ pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<Strin
 }
 
 /// How long a history is.
-#[must_use]
 pub fn size(history: &History) -> String {
     let many = |count: usize, one: &str, more: &str| format!("{count} {}", if count == 1 { one } else { more });
     let outcomes = match (count(history, Outcome::Failed), count(history, Outcome::Unknown)) {
@@ -92,7 +88,6 @@ fn count(history: &History, outcome: Outcome) -> usize {
 }
 
 /// By the names of Jepsen's workloads.
-#[must_use]
 pub fn model(history: &History) -> &'static str {
     match (history.has(KeyKind::List), history.has(KeyKind::Register)) {
         (true, true) => "list-append and rw-register",
@@ -118,7 +113,6 @@ fn sentence(report: &Report, level: Level) -> String {
 }
 
 /// An anomaly's name, and how many were found.
-#[must_use]
 pub fn heading(anomaly: &Anomaly) -> String {
     let example = if anomaly.count > 1 { format!(", one of {} found", anomaly.count) } else { String::new() };
     format!("{}{example}", capitalized(&anomaly.kind.to_string()))

@@ -14,7 +14,6 @@ pub const RUN_COUNTS: [u32; 2] = [200, 2_000];
 
 /// Kinds of fault that readers switch together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs, reason = "`label` says what each is")]
 pub enum FaultGroup {
     Crashes,
     Cuts,
@@ -31,13 +30,11 @@ impl FaultGroup {
         [Self::Crashes, Self::Cuts, Self::Pauses, Self::Messages, Self::Clocks, Self::Commands, Self::Disks];
 
     /// Returns its word in a lesson's control.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         ["crashes", "cuts", "pauses", "messages", "clocks", "commands", "disks"][self as usize]
     }
 
     /// Returns its name in the page.
-    #[must_use]
     pub const fn label(self) -> &'static str {
         ["crashes", "cuts", "pauses", "lost or late messages", "clock faults", "operator commands", "lost disks"]
             [self as usize]
@@ -95,7 +92,6 @@ impl Default for Plan {
 
 impl Plan {
     /// Returns the seeds.
-    #[must_use]
     pub const fn seeds(&self) -> Range<u32> {
         self.first_seed..self.first_seed.saturating_add(self.runs)
     }
@@ -111,7 +107,6 @@ impl Plan {
     }
 
     /// Returns the flags with which `cutset hunt` tries the same runs.
-    #[must_use]
     pub fn hunt_flags(&self) -> String {
         let Range { start, end } = self.seeds();
         let kinds = self.kinds().map(Kind::word).collect::<Vec<_>>().join(",");

@@ -26,7 +26,6 @@ pub struct DeclaredPromise {
 
 impl DeclaredPromise {
     /// Returns the promise that a lab declares, if any.
-    #[must_use]
     pub fn of(attack: &Attack) -> Option<Self> {
         if let Attack::Promise(encoded) = attack { from_text(encoded) } else { None }
     }
@@ -55,13 +54,11 @@ impl Target {
     }
 
     /// Returns the promise as it applies to the run.
-    #[must_use]
     pub fn promise(&self) -> LabPromise {
         LabPromise::new(&self.run, self.declared.as_ref().map(|it| &it.promise))
     }
 
     /// Returns the attack that the lab's button starts.
-    #[must_use]
     pub fn default_plan(&self) -> Plan {
         self.declared.as_ref().map_or_else(Plan::default, |it| Plan { faults: it.faults.clone(), ..Plan::default() })
     }
@@ -77,7 +74,6 @@ impl Target {
     }
 
     /// Returns the hunt that tries a plan's runs.
-    #[must_use]
     pub fn options(&self, plan: &Plan) -> Options {
         let (lab, mut options, seeds) = (self.promise(), plan.options(&self.run), plan.seeds());
         options.seeds = seeds.start.into()..seeds.end.into();
@@ -87,19 +83,16 @@ impl Target {
     }
 
     /// Returns one of the random runs.
-    #[must_use]
     pub fn staged_run(&self, plan: &Plan, seed: u32) -> Scenario {
         stage(&self.run, seed.into(), &self.options(plan))
     }
 
     /// Returns the run as it stands, long enough to be judged.
-    #[must_use]
     pub fn own_run(&self) -> Scenario {
         self.promise().promise.with_time_to_recover(self.run.clone())
     }
 
     /// Counts the faults of a kind that these runs have besides the lab's own.
-    #[must_use]
     pub fn added_faults(&self, runs: &[RunReport], group: FaultGroup) -> usize {
         let count = |marks: &[Mark]| marks.iter().filter(|mark| mark.group == Some(group)).count();
         let own = count(&Mark::all_of(&self.run));
@@ -107,7 +100,6 @@ impl Target {
     }
 
     /// Whether a report is of [`Self::own_run`], which takes the place of the first run if it breaks the promise.
-    #[must_use]
     pub fn is_own_run(&self, report: &RunReport) -> bool {
         report.number == 1 && report.outcome == Outcome::Broken && report.marks == Mark::all_of(&self.run)
     }

@@ -38,7 +38,6 @@ pub enum Attack {
 
 impl Attack {
     /// Whether a lab with this view has the button.
-    #[must_use]
     pub fn is_offered(&self, view: &View) -> bool {
         match self {
             Self::Invariants => !view.invariants.is_empty(),
@@ -67,7 +66,6 @@ pub struct Said {
 impl Said {
     /// The event that it names: the last up to its moment whose sentence has those words, or else the first from then
     /// until `until`. Messages and timers are too many to search, so they need `why_at`.
-    #[must_use]
     pub fn event(&self, run: &Run, until: Time) -> Option<EventView> {
         if self.why.is_empty() {
             return None;
@@ -164,7 +162,6 @@ pub enum Drawing {
 
 impl Drawing {
     /// Returns the first scene that a run's system fits.
-    #[must_use]
     pub fn scene_of(run: &Run) -> Option<Self> {
         let all = [
             Self::Sites,
@@ -181,7 +178,6 @@ impl Drawing {
     }
 
     /// Returns the kind of scene that it needs from the protocol, if any.
-    #[must_use]
     pub const fn scene(self) -> Option<SceneKind> {
         match self {
             Self::Map => Some(SceneKind::Map),
@@ -216,13 +212,11 @@ pub struct People {
 
 impl People {
     /// The name of a client, if it is a person.
-    #[must_use]
     pub fn name_of(&self, client: ProcessId) -> Option<&str> {
         self.named.iter().find(|(id, _)| *id == client).map(|(_, name)| &**name)
     }
 
     /// What the lesson says of somebody whose request came to this, if it has a word for it.
-    #[must_use]
     pub fn word_for(&self, verdict: Verdict) -> Option<&str> {
         let word = match verdict {
             Verdict::Ok => &self.served,
@@ -288,7 +282,6 @@ pub struct Ledger {
 
 impl Stake {
     /// Whether the story is about the machines themselves, so that the stage shows their logs.
-    #[must_use]
     pub fn is_of_machines(&self) -> bool {
         self.people.named.is_empty()
             && matches!(self.holdings, None | Some(Holdings::Figures | Holdings::Scene(_)))
@@ -296,32 +289,27 @@ impl Stake {
     }
 
     /// Whether the stage draws a scene.
-    #[must_use]
     pub fn has_scene(&self) -> bool {
         self.scene().is_some() || self.picture == Some(Drawing::Members)
     }
 
     /// Returns the chunk of the WASM that draws the stage's scene, if it has one.
-    #[must_use]
     pub fn scene_chunk(&self) -> Option<&'static str> {
         let follows_requests = self.scene().is_some_and(SceneKind::follows_requests);
         self.has_scene().then_some(if follows_requests { "request_scenes" } else { "scenes" })
     }
 
     /// Returns the kind of scene that the stage needs from the protocol, if any.
-    #[must_use]
     pub fn scene(&self) -> Option<SceneKind> {
         self.picture?.scene()
     }
 
     /// Returns the kind of scene that is drawn on the stage or beside it.
-    #[must_use]
     pub fn scene_anywhere(&self) -> Option<SceneKind> {
         if let Some(Holdings::Scene(drawing)) = self.holdings { drawing.scene() } else { self.scene() }
     }
 
     /// The key whose copies are shown.
-    #[must_use]
     pub fn copies(&self) -> Option<&str> {
         match &self.holdings {
             Some(Holdings::Copies(key)) => Some(key),
@@ -330,7 +318,6 @@ impl Stake {
     }
 
     /// What the run is asked for.
-    #[must_use]
     pub fn asked(&self) -> ImpactQuery {
         ImpactQuery {
             op_kinds_to_count: self.tallies.iter().map(|tally| tally.of).collect(),
@@ -343,7 +330,6 @@ impl Stake {
 
 impl LessonText {
     /// The sentence that holds at a moment of the lesson's own run, if it has come to the first.
-    #[must_use]
     pub fn said_at(&self, now: Time) -> Option<&Said> {
         self.says.iter().take_while(|said| said.at <= now).last()
     }

@@ -28,26 +28,22 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// Returns the number of items.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * WIDTH + last.len() - self.skip())
     }
 
     /// Estimates a clone's memory use in bytes: its pointers, plus the last chunk, which is copied when either vector
     /// grows. All other chunks stay shared.
-    #[must_use]
     pub fn bytes_per_clone(&self) -> usize {
         size_of::<Self>() + self.chunks.len() * size_of::<Arc<Vec<T>>>() + WIDTH * size_of::<T>()
     }
 
     /// Returns whether there are no items.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
     /// Returns the item at an index.
-    #[must_use]
     pub fn get(&self, at: usize) -> Option<&T> {
         let at = at.checked_add(self.skip())?;
         self.chunks.get(at / WIDTH)?.get(at % WIDTH)
@@ -60,7 +56,6 @@ impl<T: Clone> ChunkedVec<T> {
     }
 
     /// The last item.
-    #[must_use]
     pub fn last(&self) -> Option<&T> {
         self.chunks.last()?.last()
     }
@@ -137,7 +132,6 @@ impl<T: Clone + Eq> Eq for ChunkedVec<T> {}
 impl<T: Clone + PartialEq> ChunkedVec<T> {
     /// Returns the first index at which the two differ, or the shorter length. A shared chunk costs one pointer
     /// comparison.
-    #[must_use]
     pub fn first_differing_index(&self, other: &Self) -> usize {
         let both = self.chunks.iter().zip(&other.chunks);
         let shared = both.take_while(|(mine, theirs)| self.skip == other.skip && Arc::ptr_eq(mine, theirs)).count();

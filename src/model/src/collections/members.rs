@@ -18,7 +18,6 @@ impl Members {
     pub const EMPTY: Self = Self(0);
 
     /// The servers with the first `count` ids.
-    #[must_use]
     pub fn first_n(count: u8) -> Self {
         (0..count).map(ProcessId).collect()
     }
@@ -28,7 +27,6 @@ impl Members {
     }
 
     /// Whether a server is in it.
-    #[must_use]
     pub const fn contains(self, id: ProcessId) -> bool {
         self.0 & Self::bit(id) != 0
     }
@@ -58,13 +56,11 @@ impl Members {
     }
 
     /// Returns the number of servers.
-    #[must_use]
     pub fn len(self) -> u8 {
         u8::try_from(self.0.count_ones()).unwrap_or(Self::ID_LIMIT)
     }
 
     /// Returns whether the set is empty.
-    #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }

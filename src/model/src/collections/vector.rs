@@ -9,7 +9,6 @@ pub struct VersionVector(LiteMap<ProcessId, u32>);
 
 impl VersionVector {
     /// Returns the counter of a process.
-    #[must_use]
     pub fn get(&self, who: ProcessId) -> u32 {
         self.0.get(&who).copied().unwrap_or(0)
     }
@@ -29,7 +28,6 @@ impl VersionVector {
     }
 
     /// Returns whether every counter is at least as high as the other vector's.
-    #[must_use]
     pub fn covers(&self, other: &Self) -> bool {
         other.iter().all(|(who, number)| self.get(who) >= number)
     }

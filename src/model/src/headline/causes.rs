@@ -50,25 +50,21 @@ pub struct Causes {
 
 impl Causes {
     /// Returns a single cause, from which the chain continues.
-    #[must_use]
     pub fn intermediate_cause(because: CauseLink, event: EventId) -> Self {
         Self { events: vec![(because, event)], has_deeper_causes: true }
     }
 
     /// Returns a root cause, which ends the chain.
-    #[must_use]
     pub fn root_cause(because: CauseLink, event: EventId) -> Self {
         Self { events: vec![(because, event)], has_deeper_causes: false }
     }
 
     /// Returns no causes.
-    #[must_use]
     pub const fn none() -> Self {
         Self { events: Vec::new(), has_deeper_causes: false }
     }
 
     /// Blames a timeout on the first message to or from its process that was lost or queued since the timer was set.
-    #[must_use]
     pub fn blame_timeout_on_message<P: Protocol>(past: &PastEvents<'_, P>, timeout: &Event<P>, since: Time) -> Self {
         timeout.process.and_then(|who| Self::first_undelivered(past, timeout, who, since)).unwrap_or_else(Self::none)
     }

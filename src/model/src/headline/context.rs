@@ -74,7 +74,6 @@ impl<'a, P: ProtocolView> NarrationContext<'a, P> {
     }
 
     /// Describes the fault that keeps a process from hearing a server before an event: `D is paused`, `S can't reach D`.
-    #[must_use]
     pub fn describe_outage(&self, before: EventId, who: ProcessId, of: ProcessId) -> Option<String> {
         let silent = self.name(of);
         match self.past.active_crash_or_pause(of, before).map(|action| &action.kind) {

@@ -68,7 +68,6 @@ impl QuorumRule {
     }
 
     /// Returns whether the servers for which `holds` is true form a quorum.
-    #[must_use]
     pub fn is_met(&self, holds: impl Fn(ProcessId) -> bool) -> bool {
         self.0
             .iter()

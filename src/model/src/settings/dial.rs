@@ -69,7 +69,6 @@ pub enum Dial {
 
 impl Dial {
     /// Returns its value as [`crate::dials::set`] takes it.
-    #[must_use]
     pub fn value_text(&self) -> String {
         let or_never = |value: Option<String>| value.unwrap_or_else(|| "never".to_owned());
         match self {

@@ -23,7 +23,6 @@ pub struct NodeCountDial {
 
 impl NodeCountDial {
     /// Returns the dial with the scenario's number.
-    #[must_use]
     pub fn setting(&self, scenario: &Scenario) -> Setting {
         let (value, (min, max)) = (scenario.nodes.len().saturating_sub(self.other_nodes), self.range);
         Setting {
@@ -69,7 +68,6 @@ impl NodeCountDial {
 }
 
 /// Returns the name of the `nth` of a few nodes: `A`, `B`, and after `Z`, `A2`.
-#[must_use]
 pub fn letter_name(nth: usize) -> String {
     let letter = char::from(b'A' + (nth % 26) as u8);
     if nth < 26 { letter.to_string() } else { format!("{letter}{}", nth / 26 + 1) }

@@ -5,7 +5,6 @@ use core::fmt::{self, Display};
 use sim::{Share, Span};
 
 /// Reads a percentage of at most four decimals.
-#[must_use]
 pub fn parse_percent(text: &str) -> Option<Share> {
     let number = text.trim().strip_suffix('%')?.trim_end();
     let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
@@ -21,7 +20,6 @@ pub fn parse_percent(text: &str) -> Option<Share> {
 }
 
 /// Formats a share as an exact percentage, without the `%`: `2`, `0.05`.
-#[must_use]
 pub fn format_percent_number(Share(ppm): Share) -> String {
     Decimal { whole: u64::from(ppm / 10_000), fraction: u64::from(ppm % 10_000), places: 4 }.to_string()
 }

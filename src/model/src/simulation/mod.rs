@@ -84,7 +84,6 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Returns the kernel's timeline, with the trace and the processes.
-    #[must_use]
     pub fn timeline(&self) -> &Timeline<P> {
         &self.timeline
     }

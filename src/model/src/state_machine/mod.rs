@@ -44,7 +44,6 @@ pub enum Deduplication {
 
 impl KvStateMachine {
     /// Creates an empty store with this [applied count](Self::applied_count), to restore a snapshot into.
-    #[must_use]
     pub fn with_applied_count(effects: u64) -> Self {
         Self { effects, ..Self::default() }
     }
@@ -111,25 +110,21 @@ impl KvStateMachine {
     }
 
     /// Returns the value of a key.
-    #[must_use]
     pub fn value(&self, key: &str) -> Option<&str> {
         self.values.get(key).map(String::as_str)
     }
 
     /// Returns the outcome of reading a key.
-    #[must_use]
     pub fn read(&self, key: &str) -> Outcome {
         Outcome::Value(self.value(key).map(str::to_owned))
     }
 
     /// Whether an operation or a later one of its client was applied.
-    #[must_use]
     pub fn was_applied(&self, id: OpId) -> bool {
         self.sessions.get(&id.client).is_some_and(|session| id.seq <= session.seq)
     }
 
     /// Returns an operation's outcome, if it is the latest one applied for its client.
-    #[must_use]
     pub fn cached_outcome(&self, id: OpId) -> Option<&Outcome> {
         self.sessions.get(&id.client).filter(|session| session.seq == id.seq).map(|session| &session.outcome)
     }
@@ -145,7 +140,6 @@ impl KvStateMachine {
     }
 
     /// Estimates the size of a clone, which shares nothing.
-    #[must_use]
     pub fn bytes_per_clone(&self) -> usize {
         let text: usize = self.values.iter().map(|(key, value)| key.len() + value.len()).sum();
         let rows = self.values.len() * size_of::<(String, String)>();
@@ -153,7 +147,6 @@ impl KvStateMachine {
     }
 
     /// Returns the number of operations applied, including reads but not skipped duplicates.
-    #[must_use]
     pub fn applied_count(&self) -> u64 {
         self.effects
     }

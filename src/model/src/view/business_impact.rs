@@ -61,7 +61,6 @@ pub struct StockView {
 
 impl StockView {
     /// Returns the stored number, which is negative if items were oversold.
-    #[must_use]
     pub fn net_stock(&self) -> i64 {
         i64::from(self.in_stock) - i64::from(self.oversold)
     }
@@ -93,7 +92,6 @@ pub struct LedgerRow {
 
 impl LedgerRow {
     /// Sums the amounts of the successful rows, or counts those rows if an amount is not a number.
-    #[must_use]
     pub fn sum_successful(rows: &[Self]) -> i64 {
         let done = || rows.iter().filter(|row| row.verdict == Verdict::Ok);
         let amounts: Option<Vec<i64>> = done().map(|row| row.amount.parse().ok()).collect();

@@ -41,7 +41,6 @@ impl Eq for Calendar {}
 
 impl Calendar {
     /// Creates the calendar of a run that stands for so many years.
-    #[must_use]
     pub fn new(years: u32, end: Time) -> Self {
         Self { years, end, date: Self::find_date, periods: Self::list_periods }
     }
@@ -51,7 +50,6 @@ impl Calendar {
     }
 
     /// Returns a moment's date: `11 Feb` in a run of one year, and else `year 3`.
-    #[must_use]
     pub fn date(self, at: Time) -> String {
         (self.date)(self, at)
     }
@@ -71,7 +69,6 @@ impl Calendar {
     }
 
     /// Returns the start and the name of each month, or of each year if there are several.
-    #[must_use]
     pub fn periods(self) -> Vec<(Time, String)> {
         (self.periods)(self)
     }

@@ -67,13 +67,11 @@ pub enum EventKind {
 
 impl EventKind {
     /// Returns whether it is anything but a message or a timer.
-    #[must_use]
     pub const fn is_notable(self) -> bool {
         !matches!(self, Self::Message | Self::Timer)
     }
 
     /// Whether the event belongs in a short account of the run.
-    #[must_use]
     pub fn belongs_in_run_summary(self) -> bool {
         !matches!(self, Self::Message | Self::Timer | Self::OtherProtocolStep)
     }
@@ -107,7 +105,6 @@ pub struct CauseStep {
 
 impl CauseStep {
     /// Whether it is a measurement, and not an event of the run.
-    #[must_use]
     pub fn is_measurement(&self) -> bool {
         self.link_to_cause == Some(CauseLink::Measurement)
     }

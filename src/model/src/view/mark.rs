@@ -93,7 +93,6 @@ impl MarkKind {
     }
 
     /// Returns a word or two for it.
-    #[must_use]
     pub const fn label(self) -> &'static str {
         match self {
             Self::Crash => "crash",

@@ -95,20 +95,17 @@ pub struct View {
 
 impl View {
     /// Names a moment in the run's own units: by its date, or else in milliseconds.
-    #[must_use]
     pub fn moment(&self, at: Time) -> String {
         self.calendar.map_or_else(|| (at.0 / 1_000).to_string() + " ms", |calendar| calendar.date(at))
     }
 
     /// Returns the running or paused leader of the latest epoch. A [standalone](Role::Standalone) server counts as one.
-    #[must_use]
     pub fn newest_leader(&self) -> Option<&NodeView> {
         let leaders = self.nodes.iter().filter(|node| node.status.is_up_or_paused() && node.role.decides_writes());
         leaders.max_by_key(|node| node.epoch)
     }
 
     /// Whether any link is cut, in either direction.
-    #[must_use]
     pub fn has_cut_link(&self) -> bool {
         self.links.iter().any(LinkView::is_cut)
     }

@@ -31,7 +31,6 @@ pub struct LinkView {
 
 impl LinkView {
     /// Whether it is cut in either direction.
-    #[must_use]
     pub const fn is_cut(&self) -> bool {
         self.a_to_b_cut || self.b_to_a_cut
     }

@@ -19,7 +19,6 @@ pub enum Status {
 
 impl Status {
     /// Returns whether it is running or paused, and so still has its memory and its role.
-    #[must_use]
     pub const fn is_up_or_paused(self) -> bool {
         !matches!(self, Self::Down)
     }
@@ -44,7 +43,6 @@ pub enum Role {
 
 impl Role {
     /// Returns whether the server decides which writes take effect. JSON and predicates call that leading.
-    #[must_use]
     pub const fn decides_writes(self) -> bool {
         matches!(self, Self::Leader | Self::Standalone)
     }
@@ -190,7 +188,6 @@ pub struct MachineView {
 
 impl MachineView {
     /// Whether a lasting fault affects it.
-    #[must_use]
     pub const fn is_faulty(&self) -> bool {
         let Self {
             slowdown_factor: slowdown,
@@ -272,19 +269,16 @@ impl Default for LogView {
 
 impl LogView {
     /// Returns the number of entries, including those in a snapshot.
-    #[must_use]
     pub const fn len(&self) -> u64 {
         self.last_index
     }
 
     /// Whether it never had any.
-    #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.last_index == 0
     }
 
     /// Returns the number of entries that the server knows to be committed.
-    #[must_use]
     pub fn committed_len(&self) -> u64 {
         self.commit_index.min(self.last_index)
     }
@@ -318,7 +312,6 @@ pub struct Assignment {
 
 impl Assignment {
     /// Returns what an operation assigns, if it is a plain write.
-    #[must_use]
     pub fn of(op: &Op) -> Option<Self> {
         let Op::Put { key, value } = op else { return None };
         Some(Self { key: key.clone(), value: value.clone() })

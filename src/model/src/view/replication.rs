@@ -167,7 +167,6 @@ pub struct JointVoters {
 
 impl JointVoters {
     /// Returns the list in which `supporters` do worst against its majority, and its name: `old` or `new`.
-    #[must_use]
     pub fn deciding_list(self, supporters: Members) -> (Members, &'static str) {
         let margin = |list: Members| i16::from(list.intersection(supporters).len()) - i16::from(list.len() / 2);
         if margin(self.old) < margin(self.new) { (self.old, "old") } else { (self.new, "new") }
@@ -176,7 +175,6 @@ impl JointVoters {
 
 impl ElectionState {
     /// Returns the voters among which `supporters` have a majority only if they are a quorum.
-    #[must_use]
     pub fn deciding_voters(self, supporters: Members) -> Members {
         self.joint.map_or(self.voters, |joint| joint.deciding_list(supporters).0)
     }

@@ -3,13 +3,11 @@
 use super::node::{Row, RowValue};
 
 /// Returns a row that shows text.
-#[must_use]
 pub fn text(key: &'static str, value: String) -> Row {
     Row { key, value: RowValue::Text(value) }
 }
 
 /// Returns a row that shows a number.
-#[must_use]
 pub fn number(key: &'static str, value: u64) -> Row {
     text(key, value.to_string())
 }

@@ -40,7 +40,6 @@ pub enum Unit {
 
 impl Unit {
     /// Splits a figure's name into its unit and its words. Lab files give a unit by starting the name with its sign.
-    #[must_use]
     pub fn split(name: &str) -> (Self, &str) {
         match name.split_once(' ') {
             Some(("€", rest)) => (Self::Euros, rest),
@@ -50,7 +49,6 @@ impl Unit {
     }
 
     /// Returns what is written before and after a number.
-    #[must_use]
     pub const fn affixes(self) -> (&'static str, &'static str) {
         match self {
             Self::Count => ("", ""),

@@ -84,7 +84,6 @@ pub struct QuorumOp {
 
 impl QuorumOp {
     /// Returns a server's response, if it counts.
-    #[must_use]
     pub fn response_of(&self, server: ProcessId) -> Option<&QuorumResponse> {
         self.responses.iter().find(|response| response.server == server)
     }

@@ -8,7 +8,6 @@ use super::op::describe_op;
 use crate::op::Op;
 
 /// An action in the infinitive: `cut A and B from C, D and E`.
-#[must_use]
 pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
     let name = |target: &Target| target_name(names, target);
     match action {
@@ -151,7 +150,6 @@ pub(super) fn change(change: &Change) -> String {
 }
 
 /// Returns the reason for refusing an action, as a clause.
-#[must_use]
 pub fn refusal_reason(names: &Names, why: &Refused) -> String {
     match why {
         Refused::NoSuchProcess(id) => format!("there is no process with the number {}", id.0),
@@ -193,7 +191,6 @@ pub fn refusal_reason(names: &Names, why: &Refused) -> String {
 }
 
 /// Describes a refusal to the person who acted: `This can't be done: A is down`.
-#[must_use]
 pub fn refusal_sentence(names: &Names, why: &Refused) -> String {
     format!("This can't be done: {}", refusal_reason(names, why))
 }

@@ -3,7 +3,6 @@
 use crate::view::CauseLink;
 
 /// Returns the clause that goes between an event and its cause: `it had received this`.
-#[must_use]
 pub fn describe_cause_link(because: CauseLink) -> String {
     let words = match because {
         CauseLink::ExternalAction(by) => return format!("{} did it", super::by_name(by)),

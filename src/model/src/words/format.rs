@@ -7,7 +7,6 @@ use sim::{Latency, Share, Span};
 use crate::settings::text::format_percent_number;
 
 /// Joins words: `A`, `A and B`, `A, B and C`.
-#[must_use]
 pub fn join_with_and<S: Borrow<str>>(words: &[S]) -> String {
     match words {
         [] => "none".to_owned(),
@@ -17,7 +16,6 @@ pub fn join_with_and<S: Borrow<str>>(words: &[S]) -> String {
 }
 
 /// Formats a number with thousands separators: `2,000`.
-#[must_use]
 pub fn with_commas(number: u64) -> String {
     match number {
         0..1_000 => number.to_string(),
@@ -26,14 +24,12 @@ pub fn with_commas(number: u64) -> String {
 }
 
 /// A count with its noun: `1 vote`, `3 votes`.
-#[must_use]
 pub fn count_with_noun(number: u64, noun: &str) -> String {
     let s = if number == 1 { "" } else { "s" };
     format!("{number} {noun}{s}")
 }
 
 /// Formats a duration, rounded down to whole milliseconds unless it is under 10 ms.
-#[must_use]
 pub fn format_span_rounded(span: Span) -> String {
     if span < Span::from_millis(10) { span.to_string() } else { Span(span.0 / 1_000 * 1_000).to_string() }
 }
@@ -74,7 +70,6 @@ pub(crate) fn drift(ppm: i32) -> String {
 }
 
 /// Names an epoch in the protocol's terms: `term 3`, `west`.
-#[must_use]
 pub fn describe_epoch(word: &str, number: u64) -> String {
     match (word, number) {
         ("region", 1) => "west".to_owned(),
@@ -84,7 +79,6 @@ pub fn describe_epoch(word: &str, number: u64) -> String {
 }
 
 /// Returns the epoch label on a node's ring, without numbers that mean nothing to a reader.
-#[must_use]
 pub fn epoch_ring_label(word: &str, number: u64) -> String {
     match (word, number) {
         ("start", 0 | 1) | ("tier", _) => "up".to_owned(),

@@ -79,7 +79,6 @@ pub trait Describe: System<Monitor: Monitor<Self::Process, Violation: InvariantV
 }
 
 /// Describes an event in a short sentence. `op` looks up an operation by id.
-#[must_use]
 pub fn describe_event<'a, P: Describe>(
     names: &Names,
     past: &PastEvents<'_, P>,

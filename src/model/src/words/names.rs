@@ -13,20 +13,17 @@ pub struct Names(Vec<String>);
 
 impl Names {
     /// Returns the names of a scenario's nodes and clients.
-    #[must_use]
     pub fn of_scenario<C>(scenario: &crate::scenario::Scenario<C>) -> Self {
         let clients = scenario.clients.iter().map(|client| client.name.clone());
         Self::new(scenario.nodes.iter().cloned().chain(clients).collect())
     }
 
     /// Takes the names in order of id, servers first.
-    #[must_use]
     pub fn new(names: Vec<String>) -> Self {
         Self(names)
     }
 
     /// A process's name.
-    #[must_use]
     pub fn of(&self, id: ProcessId) -> &str {
         self.0.get(id.index()).map_or("?", String::as_str)
     }
@@ -37,7 +34,6 @@ impl Names {
     }
 
     /// Several names: `A`, `A and B`, `A, B and C`. A long list is written in ranges: `n1 to n20 and n25`.
-    #[must_use]
     pub fn join_with_and(&self, ids: &[ProcessId]) -> String {
         let is_long = ids.len() > LISTED_NAMES_MAX;
         let mut words = Vec::new();

@@ -29,7 +29,6 @@ const EARLIER_WORDS: [(&str, &str); 24] = [
 ];
 
 /// Whether a sentence has these words, or had them in a released wording.
-#[must_use]
 pub fn has_words(sentence: &str, quote: &str) -> bool {
     sentence.contains(quote) || earlier_wording(sentence).contains(quote)
 }

@@ -75,7 +75,6 @@ pub enum LookupSchedule {
 
 impl LookupSchedule {
     /// Whether requests trigger the lookups.
-    #[must_use]
     pub const fn is_request_driven(self) -> bool {
         matches!(self, Self::EachRequest | Self::EachWrite)
     }
@@ -125,7 +124,6 @@ impl Default for Dependency {
 
 impl Dependency {
     /// Creates an uncached dependency of the services.
-    #[must_use]
     pub const fn with_schedule(lookup_schedule: LookupSchedule) -> Self {
         Self { called_by: DependencyCaller::Service, lookup_schedule, cache_ttl: None, timeout: Self::DEFAULT_TIMEOUT }
     }

@@ -91,14 +91,12 @@ pub enum Timer {
 
 impl App {
     /// Returns the database's id. All lower ids are services.
-    #[must_use]
     pub fn database_id(&self) -> ProcessId {
         let dependencies = u8::try_from(self.config.dependencies.len()).unwrap_or(u8::MAX);
         ProcessId(self.node_count.saturating_sub(dependencies).saturating_sub(1))
     }
 
     /// The role of a node.
-    #[must_use]
     pub fn role_of(&self, id: ProcessId) -> NodeRole {
         match id.cmp(&self.database_id()) {
             core::cmp::Ordering::Less => NodeRole::Service,
@@ -121,7 +119,6 @@ impl App {
     }
 
     /// Returns the settings of the dependency with this id.
-    #[must_use]
     pub fn dependency_config(&self, id: ProcessId) -> Option<&Dependency> {
         self.config.dependencies.get(usize::from(id.0.checked_sub(self.first_dependency().0)?))
     }

@@ -106,7 +106,6 @@ impl Default for PrimaryBackupConfig {
 
 impl AckPolicy {
     /// Returns the write quorum among `counted` servers, including the primary.
-    #[must_use]
     pub fn write_quorum(self, counted: u8) -> u8 {
         match self {
             Self::PrimaryOnly => counted.min(1),
@@ -117,7 +116,6 @@ impl AckPolicy {
 
     /// Returns the number of logs, out of `counted`, that the monitor must know for one of them to have every
     /// acknowledged write. Any set of that size overlaps any [`AckPolicy::write_quorum`].
-    #[must_use]
     pub fn failover_read_quorum(self, counted: u8) -> u8 {
         counted - self.write_quorum(counted) + 1
     }

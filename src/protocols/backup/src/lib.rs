@@ -89,7 +89,6 @@ model::named_enum! {
 
 impl Backup {
     /// Returns the number of servers, which excludes the monitor.
-    #[must_use]
     pub fn server_count(&self) -> u8 {
         self.node_count - 1
     }

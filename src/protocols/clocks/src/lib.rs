@@ -142,7 +142,6 @@ model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer
 
 impl Member {
     /// Returns the process's clock.
-    #[must_use]
     pub fn clock(&self) -> &Clock {
         match self {
             Self::Replica(replica) => &replica.clock,
@@ -151,7 +150,6 @@ impl Member {
     }
 
     /// Returns the record of the process's latest step.
-    #[must_use]
     pub fn last_step_record(&self) -> &StepRecord {
         match self {
             Self::Replica(replica) => &replica.last_step_record,

@@ -39,7 +39,6 @@ pub(crate) const NO_TIME: i64 = i64::MIN;
 
 impl Stamp {
     /// Returns the lowest stamp of a kind.
-    #[must_use]
     pub fn initial(by: StampKind, population: u8) -> Self {
         match by {
             StampKind::Wall => Self::Wall(NO_TIME),
@@ -50,7 +49,6 @@ impl Stamp {
     }
 
     /// Returns how far a hybrid stamp is ahead of `wall` (in µs). Zero if it is not ahead, or not hybrid.
-    #[must_use]
     pub fn ahead_of_wall_clock_by(&self, wall: i64) -> Span {
         match self {
             Self::Hybrid { physical_us: of, .. } => Span(of.saturating_sub(wall).max(0).unsigned_abs()),
@@ -59,7 +57,6 @@ impl Stamp {
     }
 
     /// Returns whether the stamp tracks causality, which wall-clock stamps don't.
-    #[must_use]
     pub fn tracks_causality(&self) -> bool {
         !matches!(self, Self::Wall(_))
     }
@@ -124,7 +121,6 @@ pub struct Clock {
 
 impl Clock {
     /// Creates a process's clock, starting at `now`.
-    #[must_use]
     pub fn new(own: ProcessId, reads_wall: bool, now: Stamp) -> Self {
         Self { latest_stamp: now, own: own.index(), reads_wall }
     }

@@ -110,7 +110,6 @@ impl Default for CoordinationConfig {
 
 impl CoordinationConfig {
     /// Returns the number of nodes that aren't servers.
-    #[must_use]
     pub fn non_server_node_count(&self) -> u32 {
         self.cashier_count + u32::from(self.cashier_count > 0) + self.shop_count
     }
@@ -131,7 +130,6 @@ pub struct ProcessIdLayout {
 
 /// A process's role, with its zero-based index within that role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "they are the variants of `Member`")]
 pub enum Role {
     Server,
     Cashier(IndexInRole),
@@ -142,7 +140,6 @@ pub enum Role {
 
 impl ProcessIdLayout {
     /// Lays out `nodes` nodes. The settings must be valid.
-    #[must_use]
     pub fn new(nodes: u8, config: &CoordinationConfig) -> Self {
         let few = |count: u32| u8::try_from(count).expect("valid settings have few nodes");
         let server_count = nodes - few(config.non_server_node_count());
@@ -152,31 +149,26 @@ impl ProcessIdLayout {
     }
 
     /// Returns the book's id, which is meaningful only if there are cashiers.
-    #[must_use]
     pub fn ledger_id(self) -> ProcessId {
         ProcessId(self.server_count + self.cashier_count)
     }
 
     /// Returns the id of the `nth` shop.
-    #[must_use]
     pub fn shop_id(self, nth: u8) -> ProcessId {
         ProcessId(self.ledger_id().0 + u8::from(self.cashier_count > 0) + nth)
     }
 
     /// Returns the number of processes that aren't clients.
-    #[must_use]
     pub fn non_client_count(self) -> u8 {
         self.shop_id(self.shop_count).0
     }
 
     /// Returns the id of the first client, which sets the price.
-    #[must_use]
     pub fn operator_id(self) -> ProcessId {
         self.shop_id(self.shop_count)
     }
 
     /// Returns the role of a process.
-    #[must_use]
     pub fn role_of(self, id: ProcessId) -> Role {
         match id.0 {
             id if id < self.server_count => Role::Server,

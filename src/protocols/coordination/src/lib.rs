@@ -222,7 +222,6 @@ model::impl_process!(Member { Server => server, Cashier, Ledger, Shop, Client }:
 
 impl Member {
     /// Returns the client-side session, if this process uses the service.
-    #[must_use]
     pub fn session(&self) -> Option<&Session> {
         match self {
             Self::Cashier(cashier) => Some(&cashier.session),

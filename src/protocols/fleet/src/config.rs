@@ -50,7 +50,6 @@ model::named_enum! {
 
 impl RequiredMachines {
     /// Returns the required number out of `machines`.
-    #[must_use]
     pub const fn required_count(self, machines: usize) -> usize {
         match self {
             Self::One => 1,
@@ -150,7 +149,6 @@ pub struct FleetLayout {
 
 impl FleetLayout {
     /// Assigns roles to the named nodes.
-    #[must_use]
     pub fn new(config: FleetConfig, node_names: Vec<String>, run_end: Time) -> Self {
         let available = node_names.len().saturating_sub(config.shared_resources.len());
         let shared = (0..=u8::MAX).map(ProcessId).skip(available).zip(&config.shared_resources);
@@ -160,20 +158,17 @@ impl FleetLayout {
     }
 
     /// Returns the number of nodes.
-    #[must_use]
     pub fn node_count(&self) -> u8 {
         u8::try_from(self.node_names.len()).expect("a valid scenario has few nodes")
     }
 
     /// Returns a node's settings, if it is a shared resource.
-    #[must_use]
     pub fn shared_resource(&self, id: ProcessId) -> Option<&SharedResource> {
         let resources = &self.config.shared_resources;
         resources.get((id.index() + resources.len()).checked_sub(self.node_names.len())?)
     }
 
     /// Returns a machine's initial room, if there are rooms.
-    #[must_use]
     pub fn initial_room(&self, machine: usize) -> Option<ProcessId> {
         let used =
             self.config.initial_room_count.map_or(self.room_ids.len(), |rooms| self.room_ids.len().min(rooms as usize));
@@ -181,7 +176,6 @@ impl FleetLayout {
     }
 
     /// Returns a node's failure pattern, or `None` for a machine that is not in use.
-    #[must_use]
     pub fn failure_pattern(&self, id: ProcessId) -> Option<FailurePattern> {
         let (days, hours) = match self.shared_resource(id) {
             Some(shared) => (shared.mean_uptime_days, shared.outage_hours),
@@ -192,19 +186,16 @@ impl FleetLayout {
     }
 
     /// Returns the number of minutes that the whole run represents.
-    #[must_use]
     pub fn modelled_duration_minutes(&self) -> u64 {
         u64::from(self.config.simulated_years) * YEAR
     }
 
     /// Converts represented minutes to simulated time.
-    #[must_use]
     pub fn modelled_minutes_to_sim_time(&self, minutes: u64) -> Span {
         Span(minutes * self.run_end.0 / self.modelled_duration_minutes())
     }
 
     /// Converts simulated time to represented minutes, rounded.
-    #[must_use]
     pub fn sim_time_to_modelled_minutes(&self, span: Span) -> u64 {
         (span.0 * self.modelled_duration_minutes() + self.run_end.0 / 2) / self.run_end.0.max(1)
     }

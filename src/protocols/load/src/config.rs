@@ -104,7 +104,6 @@ pub struct Tier {
 
 impl Tier {
     /// Returns the requests per second that `node` can serve, ignoring later tiers; `None` if unlimited.
-    #[must_use]
     pub fn max_node_throughput(&self, node: ProcessId) -> Option<u32> {
         let mean = self.service_time.mean().0;
         let others = self.nodes.len().saturating_sub(1) as u64;
@@ -335,26 +334,22 @@ impl Default for CallConfig {
 
 impl LoadConfig {
     /// Returns the zero-based index of the node's tier.
-    #[must_use]
     pub fn tier_of(&self, node: ProcessId) -> Option<usize> {
         self.tiers.iter().position(|tier| tier.nodes.contains(&node))
     }
 
     /// Returns the settings for calls to the tier with this index.
-    #[must_use]
     pub fn config_for_calls_to_tier(&self, tier: usize) -> &CallConfig {
         tier.checked_sub(1).map_or(&self.workload.call_config, |before| &self.tiers[before].downstream_calls)
     }
 
     /// Returns the number of the tier's nodes that are in use initially.
-    #[must_use]
     pub fn initial_node_count(&self, tier: usize) -> usize {
         let in_use = self.workload.initial_nodes_in_use.filter(|_| tier == 0);
         in_use.map_or(self.tiers[tier].nodes.len(), |nodes| nodes as usize)
     }
 
     /// Returns the index of the node's zone, if it is in one.
-    #[must_use]
     pub fn zone_of(&self, node: ProcessId) -> Option<usize> {
         match self.control_plane.filter(|control| control.node == node) {
             Some(control) => (control.zone? as usize).checked_sub(1),

@@ -205,7 +205,6 @@ impl Member {
     }
 
     /// Whether this process still needs the answer to `call`.
-    #[must_use]
     pub fn is_awaiting(&self, call: CallId) -> bool {
         match self {
             Self::Server(server) => server.outgoing_calls.as_ref().is_some_and(|caller| caller.is_awaiting(call)),

@@ -70,13 +70,11 @@ impl Default for MergeConfig {
 
 impl MergeConfig {
     /// Returns a replica's initial places.
-    #[must_use]
     pub fn initial_escrow_share(&self, id: ProcessId) -> i64 {
         self.initial_escrow_shares.get(id.index()).map_or(0, |places| places.cast_signed())
     }
 
     /// Returns the total number of places.
-    #[must_use]
     pub fn total_capacity(&self) -> i64 {
         self.initial_escrow_shares.iter().sum::<u64>().cast_signed()
     }

@@ -86,7 +86,6 @@ model::named_enum! {
 
 impl Merge {
     /// Returns the number of replicas.
-    #[must_use]
     pub fn replica_count(&self) -> u8 {
         u8::try_from(self.replica_names.len()).expect("a valid scenario has few replicas")
     }

@@ -206,19 +206,16 @@ impl ServiceConfig {
 
 impl ProgramsConfig {
     /// Returns the index of the service that a node is an instance of.
-    #[must_use]
     pub fn service_index_of_node(&self, node: ProcessId) -> Option<u8> {
         (0..).zip(&self.services).find(|(_, service)| service.instance_nodes.contains(&node)).map(|(nth, _)| nth)
     }
 
     /// Returns the index of the service with this name.
-    #[must_use]
     pub fn service_index_by_name(&self, name: &str) -> Option<u8> {
         (0..).zip(&self.services).find(|(_, service)| service.name == name).map(|(nth, _)| nth)
     }
 
     /// Returns the service at this index.
-    #[must_use]
     pub fn service_by_index(&self, nth: u8) -> &ServiceConfig {
         &self.services[usize::from(nth)]
     }

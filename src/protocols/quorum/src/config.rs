@@ -83,7 +83,6 @@ impl Default for QuorumConfig {
 
 impl QuorumConfig {
     /// Whether every read quorum intersects every write quorum.
-    #[must_use]
     pub fn quorums_overlap(&self) -> bool {
         self.r + self.w > self.n && !self.sloppy_quorum
     }

@@ -86,7 +86,6 @@ model::named_enum! {
 
 impl Quorum {
     /// Returns the ring that maps keys to replicas.
-    #[must_use]
     pub fn ring(&self) -> Ring {
         Ring::new(self.server_count, self.config.n)
     }

@@ -72,32 +72,27 @@ pub struct LogPosition {
 
 impl Entry {
     /// An entry.
-    #[must_use]
     pub fn new(term: u64, command: Command) -> Self {
         let digest = Digest::of(&(term, &command));
         Self { term, command: Arc::new(command), digest }
     }
 
     /// An entry that holds no operation.
-    #[must_use]
     pub fn no_op(term: u64) -> Self {
         Self::new(term, Command::NoOp)
     }
 
     /// An entry that holds a client's operation.
-    #[must_use]
     pub fn client_op(term: u64, id: OpId, op: Op) -> Self {
         Self::new(term, Command::ClientOp { id, op })
     }
 
     /// An entry that changes the configuration.
-    #[must_use]
     pub fn configuration(term: u64, membership: Membership) -> Self {
         Self::new(term, Command::Configuration(membership))
     }
 
     /// A digest of its term and its command.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         self.digest
     }
@@ -105,57 +100,48 @@ impl Entry {
 
 impl Log {
     /// The position before the first entry: index 0, or the last entry that a snapshot covers.
-    #[must_use]
     pub fn snapshot_position(&self) -> LogPosition {
         self.base
     }
 
     /// The index of the first entry that it holds or would hold.
-    #[must_use]
     pub fn first_index(&self) -> u64 {
         self.base.index + 1
     }
 
     /// The index of the last entry; that of the base if there is none.
-    #[must_use]
     pub fn last_index(&self) -> u64 {
         self.end.0.index
     }
 
     /// The position of the last entry.
-    #[must_use]
     pub fn last_position(&self) -> LogPosition {
         self.end.0
     }
 
     /// A digest of the whole log: [`Log::prefix_digest`] its end.
-    #[must_use]
     pub fn digest(&self) -> u64 {
         self.end.1
     }
 
     /// The entry at an index.
-    #[must_use]
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.links.get(self.offset(index)?).map(|link| &link.entry)
     }
 
     /// The term at an index: 0 at the beginning, `None` past the end and where the log was dropped.
-    #[must_use]
     pub fn term_at(&self, index: u64) -> Option<u64> {
         let known = [self.end.0, self.base].into_iter().find(|position| position.index == index);
         known.map(|position| position.term).or_else(|| self.get(index).map(|entry| entry.term))
     }
 
     /// The position at an index, if the log reaches that far, and that far back.
-    #[must_use]
     pub fn position_at(&self, index: u64) -> Option<LogPosition> {
         self.term_at(index).map(|term| LogPosition { term, index })
     }
 
     /// A digest of the whole log up to and including an index, also of what was dropped before the base; `None` past
     /// the end and before the base. Two logs with the same digest at an index are the same up to it.
-    #[must_use]
     pub fn prefix_digest(&self, index: u64) -> Option<u64> {
         if index == self.base.index {
             return Some(self.base_digest);
@@ -164,7 +150,6 @@ impl Log {
     }
 
     /// The approximate number of bytes that a clone doesn't share.
-    #[must_use]
     pub fn bytes_per_clone(&self) -> usize {
         size_of::<Self>() + self.links.bytes_per_clone()
     }
@@ -214,7 +199,6 @@ impl Log {
     }
 
     /// The index of the first entry that it holds whose term is at least `term`; one past the end if there is none.
-    #[must_use]
     pub fn first_index_with_term_at_least(&self, term: u64) -> u64 {
         first_where(self.first_index(), self.last_index() + 1, |index| {
             self.get(index).is_none_or(|entry| entry.term >= term)
@@ -223,7 +207,6 @@ impl Log {
 
     /// The first index at which the two logs differ, or one past the end of the shorter. If they differ before
     /// both begin, the later of the two bases.
-    #[must_use]
     pub fn first_differing_index(&self, other: &Self) -> u64 {
         let begin = self.base.index.max(other.base.index);
         let end = self.last_index().min(other.last_index()) + 1;

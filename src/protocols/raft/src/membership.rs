@@ -19,13 +19,11 @@ pub struct Membership {
 
 impl Membership {
     /// A configuration of these voters alone.
-    #[must_use]
     pub fn from_voters(voters: Members) -> Self {
         Self { voters, old_voters: Members::EMPTY, learners: Members::EMPTY }
     }
 
     /// Whether two configurations decide together (§6, joint consensus).
-    #[must_use]
     pub fn is_joint(self) -> bool {
         !self.old_voters.is_empty()
     }
@@ -36,20 +34,17 @@ impl Membership {
     }
 
     /// The voters of both the old and the new configuration.
-    #[must_use]
     pub fn old_and_new_voters(self) -> Members {
         self.voters.union(self.old_voters)
     }
 
     /// All voters and learners.
-    #[must_use]
     pub fn all_members(self) -> Members {
         self.old_and_new_voters().union(self.learners)
     }
 
     /// Whether these servers form a quorum. In a joint configuration, "agreement (for elections and entry commitment)
     /// requires separate majorities from both the old and new configurations" (§6).
-    #[must_use]
     pub fn is_quorum(self, of: Members, quorum: QuorumSizeRule) -> bool {
         let enough = |half: Members| of.intersection(half).len() >= quorum.size(half.len());
         enough(self.voters) && (!self.is_joint() || enough(self.old_voters))
@@ -83,19 +78,16 @@ pub struct ConfigurationEntry {
 
 impl ConfigurationHistory {
     /// Starts with only the base configuration.
-    #[must_use]
     pub fn new(base: ConfigurationEntry) -> Self {
         Self { base, later: Vec::new() }
     }
 
     /// The configuration in effect.
-    #[must_use]
     pub fn latest(&self) -> ConfigurationEntry {
         self.later.last().copied().unwrap_or(self.base)
     }
 
     /// The configuration in effect at an index; the base for any earlier index.
-    #[must_use]
     pub fn in_effect_at(&self, index: u64) -> ConfigurationEntry {
         self.later.iter().copied().rfind(|one| one.index <= index).unwrap_or(self.base)
     }

@@ -137,7 +137,6 @@ pub enum AppendResult {
 impl Message {
     /// The term that the receiver must catch up with. Client messages have none; nor do pre-vote requests and grants,
     /// whose term has not begun.
-    #[must_use]
     pub fn term(&self) -> Option<u64> {
         match self {
             Self::RequestVote { term, .. }
@@ -156,7 +155,6 @@ impl Message {
     }
 
     /// Whether it is `AppendEntries`.
-    #[must_use]
     pub fn is_append_entries(&self) -> bool {
         matches!(self, Self::AppendEntries { .. })
     }

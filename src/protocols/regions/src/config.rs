@@ -123,7 +123,6 @@ pub enum Region {
 
 impl Region {
     /// Returns the region's number, from 1, which determines its hue.
-    #[must_use]
     pub const fn colour_index(self) -> u64 {
         match self {
             Self::West => 1,
@@ -132,7 +131,6 @@ impl Region {
     }
 
     /// Returns the region's name in lab files and labels.
-    #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
             Self::West => "west",
@@ -143,7 +141,6 @@ impl Region {
 
 impl RegionsConfig {
     /// Returns a node's region in a cluster of `nodes` nodes.
-    #[must_use]
     pub fn region_of(&self, id: ProcessId, nodes: u8) -> Region {
         let west = if self.west_nodes.is_empty() && self.east_nodes.is_empty() {
             id.0 < nodes / 2
@@ -154,7 +151,6 @@ impl RegionsConfig {
     }
 
     /// Returns the home of a non-empty cluster of `nodes` nodes.
-    #[must_use]
     pub fn home_node(&self, nodes: u8) -> ProcessId {
         let of = |region: Region| (0..nodes).map(ProcessId).filter(move |id| self.region_of(*id, nodes) == region);
         let larger = if of(Region::West).count() > of(Region::East).count() { Region::West } else { Region::East };

@@ -62,7 +62,6 @@ impl Service {
     }
 
     /// Returns the names of as many clients as a hunt uses.
-    #[must_use]
     pub const fn client_names(self) -> &'static [&'static str] {
         match self {
             Self::Register | Self::Consensus => &["Ana", "Ben", "Cem"],
@@ -71,7 +70,6 @@ impl Service {
     }
 
     /// Returns a line for the script's author on each kind of request.
-    #[must_use]
     pub const fn request_help(self) -> &'static [&'static str] {
         match self {
             Self::Register => &[

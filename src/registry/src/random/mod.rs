@@ -21,7 +21,6 @@ const A_WHILE: Span = Span::from_millis(300);
 ///
 /// # Panics
 /// If there is no such protocol, or [`model::system::System::random_config`] is not valid with three to seven nodes.
-#[must_use]
 pub fn scenario(name: &str, number: u64) -> Scenario {
     let dice = &mut SeededRng::new(number);
     let nodes: u8 = dice.in_range_as_type(3, 7);

@@ -17,7 +17,6 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Which branch is looked at.
-    #[must_use]
     pub fn current(&self) -> usize {
         self.current
     }
@@ -35,13 +34,11 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// The record of a branch, from the start of the run up to its frontier.
-    #[must_use]
     pub fn trace_of(&self, branch: usize) -> Option<&Trace<P>> {
         Some(&self.branches.get(branch)?.trace)
     }
 
     /// What a branch is called, if somebody gave it a name.
-    #[must_use]
     pub fn name(&self, branch: usize) -> Option<&str> {
         self.branches.get(branch)?.name.as_deref()
     }
@@ -91,7 +88,6 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Panics
     /// If there is no such branch.
-    #[must_use]
     pub fn first_difference(&self, a: usize, b: usize) -> Option<EventId> {
         let (a, b) = (&self.branches[a], &self.branches[b]);
         let both_until = a.tip.now().min(b.tip.now());

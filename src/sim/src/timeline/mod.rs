@@ -68,7 +68,6 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Panics
     /// If the protocol has more than [`crate::world::PROCESSES_MAX`] processes.
-    #[must_use]
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>, end: Time) -> Self {
         let script = in_order(script);
         let setup = Setup { protocol, chance: Chance::new(seed), network };
@@ -98,55 +97,46 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// How many bytes the checkpoints take, as far as [`World::bytes`] knows.
-    #[must_use]
     pub fn checkpoint_bytes(&self) -> usize {
         self.checkpoints.bytes()
     }
 
     /// The protocol with its settings.
-    #[must_use]
     pub fn protocol(&self) -> &P {
         &self.setup.protocol
     }
 
     /// The moment that is looked at.
-    #[must_use]
     pub fn now(&self) -> Time {
         self.world().now()
     }
 
     /// How far this branch has been simulated.
-    #[must_use]
     pub fn frontier(&self) -> Time {
         self.branch().tip.now()
     }
 
     /// Where the run ends.
-    #[must_use]
     pub fn end(&self) -> Time {
         self.end
     }
 
     /// The state of everything at the cursor.
-    #[must_use]
     pub fn world(&self) -> &World<P> {
         self.past.as_ref().unwrap_or(&self.branch().tip)
     }
 
     /// The state of everything at the frontier of this branch.
-    #[must_use]
     pub fn tip(&self) -> &World<P> {
         &self.branch().tip
     }
 
     /// The record of this branch, from the start of the run up to the frontier.
-    #[must_use]
     pub fn trace(&self) -> &Trace<P> {
         &self.branch().trace
     }
 
     /// This branch's script with all that the reader did: a run started with it goes the same way.
-    #[must_use]
     pub fn script(&self) -> &[Scheduled<OpOf<P>>] {
         &self.branch().script
     }
@@ -171,7 +161,6 @@ impl<P: Protocol> Timeline<P> {
 
     /// Replays the world just before and just after the step that an event belongs to, without moving the cursor.
     /// Time alone can't tell them apart from other steps: a process that resumes takes many in one instant.
-    #[must_use]
     pub fn worlds_around(&self, event: EventId, at: Time) -> [World<P>; 2] {
         let (branch, earlier) = (self.branch(), at - Span(1));
         let mut world = World::clone(self.checkpoints.last_until(self.current, earlier));
@@ -215,7 +204,6 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// When the last thing happened before the cursor; `None` at the start.
-    #[must_use]
     pub fn previous_event_time(&self) -> Option<Time> {
         self.trace().last_before(self.now()).map(|event| event.at)
     }

@@ -25,31 +25,26 @@ pub struct ArmedTimer<T> {
 
 impl<P: Protocol> World<P> {
     /// The moment. Everything up to and with it has happened.
-    #[must_use]
     pub fn now(&self) -> Time {
         self.now
     }
 
     /// The processes by id; `None` where one is down.
-    #[must_use]
     pub fn processes(&self) -> &[Option<P::Process>] {
         &self.processes
     }
 
     /// One process; `None` while it is down.
-    #[must_use]
     pub fn process(&self, id: ProcessId) -> Option<&P::Process> {
         self.processes.get(id.index()).and_then(Option::as_ref)
     }
 
     /// What a process has on disk for good: what it would be restarted from.
-    #[must_use]
     pub fn disk(&self, id: ProcessId) -> &DiskOf<P> {
         &self.slots[id.index()].disk
     }
 
     /// The writes that a crash now would undo, oldest first.
-    #[must_use]
     pub fn unsynced(&self, id: ProcessId) -> &[<DiskOf<P> as Disk>::Write] {
         &self.slots[id.index()].unsynced
     }
@@ -63,43 +58,36 @@ impl<P: Protocol> World<P> {
     }
 
     /// One of a process's timers, if it is set.
-    #[must_use]
     pub fn timer(&self, id: ProcessId, timer: TimerOf<P>) -> Option<ArmedTimer<TimerOf<P>>> {
         self.timers(id).find(|armed| armed.timer == timer)
     }
 
     /// Whether a process is stalled.
-    #[must_use]
     pub fn is_paused(&self, id: ProcessId) -> bool {
         self.slots[id.index()].paused
     }
 
     /// How slow a process is: what it needs for one input, in units of [`WORK`]. It stays so over a restart.
-    #[must_use]
     pub fn slowness(&self, id: ProcessId) -> u16 {
         self.slots[id.index()].slowness
     }
 
     /// Whether a process's fsync does nothing and says that it did.
-    #[must_use]
     pub fn lies(&self, id: ProcessId) -> bool {
         self.slots[id.index()].lies
     }
 
     /// What a process's own clock shows.
-    #[must_use]
     pub fn clock(&self, id: ProcessId) -> Time {
         self.slots[id.index()].clock.shows(self.now)
     }
 
     /// A process's time of day, in µs.
-    #[must_use]
     pub fn wall(&self, id: ProcessId) -> i64 {
         self.slots[id.index()].clock.wall(self.now)
     }
 
     /// What a process's clock gains on the true time, in parts per million.
-    #[must_use]
     pub fn drift(&self, id: ProcessId) -> i32 {
         self.slots[id.index()].clock.drift()
     }
@@ -110,13 +98,11 @@ impl<P: Protocol> World<P> {
     }
 
     /// How the link from one process to another treats what is sent over it now.
-    #[must_use]
     pub fn quality(&self, from: ProcessId, to: ProcessId) -> Quality {
         self.links.quality(from, to)
     }
 
     /// In what a link from one process to another is not as it was at first, if somebody changed it.
-    #[must_use]
     pub fn changed(&self, from: ProcessId, to: ProcessId) -> Option<Change> {
         self.links.shape_of((from, to))
     }
@@ -127,43 +113,36 @@ impl<P: Protocol> World<P> {
     }
 
     /// Whether there is a link from one process to another, cut or whole.
-    #[must_use]
     pub fn is_linked(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.exists(from, to)
     }
 
     /// Whether messages from one process to another are cut off.
-    #[must_use]
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.exists(from, to) && self.links.cut_by(from, to).is_some()
     }
 
     /// Whether no link is cut, and none was ever changed: there is no need to ask for each.
-    #[must_use]
     pub fn has_untouched_links(&self) -> bool {
         self.links.are_untouched()
     }
 
     /// The cuts in force, oldest first: one for each act of cutting.
-    #[must_use]
     pub fn cuts(&self) -> &[Cut] {
         self.links.cuts()
     }
 
     /// What watches for broken rules, with what it remembers.
-    #[must_use]
     pub fn monitor(&self) -> &P::Monitor {
         &self.monitor
     }
 
     /// The limit that has stopped the run, if one has.
-    #[must_use]
     pub fn halted(&self) -> Option<Limit> {
         self.halted
     }
 
     /// About how many bytes a clone takes: what bounds checkpoints.
-    #[must_use]
     pub fn bytes(&self) -> usize {
         let processes: usize = self.processes.iter().flatten().map(Process::bytes).sum();
         let slots: usize = self.slots.iter().map(ProcessSlot::bytes).sum();
@@ -172,7 +151,6 @@ impl<P: Protocol> World<P> {
     }
 
     /// How many events have happened.
-    #[must_use]
     pub fn events(&self) -> u32 {
         self.events
     }

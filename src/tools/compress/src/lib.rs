@@ -9,7 +9,6 @@ use brotli::enc::BrotliEncoderParams;
 pub use similarity::order_by_similarity;
 
 /// Returns the content, compressed.
-#[must_use]
 pub fn brotli(mut content: &[u8], params: &BrotliEncoderParams) -> Vec<u8> {
     let mut packed = Vec::new();
     brotli::BrotliCompress(&mut content, &mut packed, params).expect("writing to memory does not fail");

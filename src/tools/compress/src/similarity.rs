@@ -8,7 +8,6 @@ const DECAY: f64 = 0.7;
 /// Returns the indexes of the pieces, ordered so that each resembles those just before it. The first stays first.
 ///
 /// It is greedy: the next piece is the one with the highest Jaccard similarity to the latest ones, by runs of four bytes.
-#[must_use]
 pub fn order_by_similarity(pieces: &[&[u8]]) -> Vec<usize> {
     let grams: Vec<Vec<&[u8]>> = pieces.iter().map(|piece| distinct_four_grams(piece)).collect();
     let mut pieces_with: HashMap<&[u8], Vec<usize>> = HashMap::new();

@@ -6,7 +6,6 @@
 pub use html5gum::{StartTag, Token};
 
 /// The tokens of a text, and what is wrong with it as tokens among them.
-#[must_use]
 pub fn tokens(html: &str) -> Box<dyn Iterator<Item = Token> + '_> {
     Box::new(html5gum::Tokenizer::new(html).map(|Ok(token)| token))
 }

@@ -14,7 +14,6 @@ pub struct Point {
 }
 
 /// Returns the point at these coordinates.
-#[must_use]
 pub const fn point(x: f32, y: f32) -> Point {
     Point { x, y }
 }
@@ -26,20 +25,17 @@ impl Point {
         point(self.x + (to.x - self.x) * t, self.y + (to.y - self.y) * t)
     }
 
-    #[must_use]
     pub(crate) fn distance(self, to: Self) -> f32 {
         ((to.x - self.x) * (to.x - self.x) + (to.y - self.y) * (to.y - self.y)).sqrt()
     }
 
     /// Returns the direction to `to` in degrees, clockwise from the right.
-    #[must_use]
     pub(crate) fn direction_degrees(self, to: Self) -> f32 {
         (to.y - self.y).atan2(to.x - self.x) * 180.0 / PI
     }
 }
 
 /// Returns a number whose sign says which side of a line a point is on.
-#[must_use]
 pub(crate) fn side_of_line(from: Point, to: Point, at: Point) -> f32 {
     (to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x)
 }
@@ -63,7 +59,6 @@ pub(crate) fn intersection_fraction(a: Point, b: Point, c: Point, d: Point) -> O
 }
 
 /// Returns the SVG path of a straight line.
-#[must_use]
 pub(crate) fn line_path(from: Point, to: Point) -> String {
     format!("M{} {}L{} {}", Coord(from.x), Coord(from.y), Coord(to.x), Coord(to.y))
 }

@@ -51,13 +51,11 @@ const ICONS: &[(&str, &str)] = &[
 
 /// Returns the `<symbol>`s of all icons, for the start of a page's body.
 #[cfg(feature = "ssr")]
-#[must_use]
 pub fn draw_sprite() -> Markup {
     html! { @for (name, strokes) in ICONS { symbol id={ "i-" (name) } viewBox="0 0 16 16" { (PreEscaped(strokes)) } } }
 }
 
 /// Returns an icon by name. It is hidden from screen readers, because its control has a label.
-#[must_use]
 pub(crate) fn icon(name: &str) -> Markup {
     html! { svg.icon viewBox="0 0 16 16" width="16" height="16" aria-hidden="true" { use href={ "#i-" (name) } {} } }
 }

@@ -52,7 +52,6 @@ pub(crate) fn write_coord(out: &mut String, x: f32) {
 
 /// Returns the sine and cosine to 1 in 100 000, which is enough for drawing. The standard library's would add a table
 /// for huge angles to the WASM.
-#[must_use]
 pub(crate) fn sin_cos(radians: f32) -> (f32, f32) {
     (sin(radians), sin(radians + FRAC_PI_2))
 }
@@ -87,7 +86,6 @@ pub(crate) fn round_up_to_nice(value: i64) -> i64 {
 }
 
 /// Converts a time to whole milliseconds.
-#[must_use]
 pub const fn whole_ms(at: Time) -> u64 {
     at.0 / 1_000
 }
@@ -110,7 +108,6 @@ impl maud::Render for Percent {
 
 impl Percent {
     /// Formats it for an attribute, with two decimals: `34.21%`.
-    #[must_use]
     pub(crate) fn text(self) -> String {
         let hundredths = (self.0.clamp(-1.0, 2.0) * 10_000.0).round() as i32;
         let (sign, all) = (if hundredths < 0 { "-" } else { "" }, hundredths.unsigned_abs());

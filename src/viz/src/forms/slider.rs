@@ -11,7 +11,6 @@ const RANGE_FACTOR: u64 = 25;
 const SHARE_STOPS_PPM: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
 
 /// The values in order, as settings take them, and the place of the present one. None where nothing can be more or less.
-#[must_use]
 pub fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
     let (mut values, at) = match dial {
         Dial::Duration { value, min, max } => {

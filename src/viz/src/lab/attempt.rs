@@ -47,7 +47,6 @@ pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> + Clon
 
 impl ChallengeAttempt {
     /// Creates a fresh attempt at a lab's challenge.
-    #[must_use]
     pub(crate) fn new(challenge: Option<&Challenge>) -> Self {
         Self { progress: challenge.map(|c| Progress::new(goals(c))), ..Self::default() }
     }
@@ -76,7 +75,6 @@ impl ChallengeAttempt {
     }
 
     /// Whether the goals are being checked.
-    #[must_use]
     pub(crate) fn is_checking_goals(&self) -> bool {
         self.progress.is_some()
     }
@@ -112,7 +110,6 @@ impl ChallengeAttempt {
     }
 
     /// Returns the indices of the goals that a finished run failed or never reached. Empty while it can still pass.
-    #[must_use]
     pub(crate) fn missed_goal_indices(&self) -> Vec<usize> {
         let Some(progress) = self.progress.as_ref().filter(|progress| self.is_over && !progress.passed()) else {
             return Vec::new();
@@ -126,13 +123,11 @@ impl ChallengeAttempt {
     }
 
     /// Whether any hints are still hidden.
-    #[must_use]
     pub(crate) fn has_hints_left(&self, challenge: Option<&Challenge>) -> bool {
         challenge.is_some_and(|c| self.hints_shown < c.hints.len())
     }
 
     /// Returns why an action is refused: the solution is playing, or no faults are left.
-    #[must_use]
     pub(super) fn refusal_for(&self, action: &Action<Op>, challenge: Option<&Challenge>, run: &Run) -> Option<String> {
         let budget = challenge.filter(|_| self.is_checking_goals())?.fault_budget;
         if self.shows_solution {

@@ -29,7 +29,6 @@ pub struct SetAsideRun {
 
 impl LabState {
     /// Returns the time at the cursor.
-    #[must_use]
     pub fn now(&self) -> Time {
         self.with_run(|run| run.cursor_time())
     }
@@ -406,7 +405,6 @@ impl LabState {
     }
 
     /// Returns the selected server, or the selected event's server.
-    #[must_use]
     pub fn selected_server(&self) -> Option<ProcessId> {
         let snapshot = self.snapshot.get_untracked();
         let id = match self.selection.get_untracked() {
@@ -422,7 +420,6 @@ impl LabState {
     }
 
     /// Whether the selected server is paused.
-    #[must_use]
     pub(crate) fn is_selected_server_paused(&self) -> bool {
         self.selected_server().and_then(|id| self.server_status(id)) == Some(Status::Paused)
     }
@@ -461,14 +458,12 @@ impl LabState {
     }
 
     /// Whether clients send to one server at a time.
-    #[must_use]
     pub(crate) fn clients_target_one_server(&self) -> bool {
         self.snapshot
             .with_untracked(|snapshot| snapshot.view.clients.iter().any(|client| client.target_server.is_some()))
     }
 
     /// Whether all keys that clients have used are words, such as those of a shop.
-    #[must_use]
     pub(crate) fn keys_are_words(&self) -> bool {
         let history = self.with_run(|run| run.op_history());
         !history.is_empty() && history.iter().filter_map(|record| record.op.key()).all(|key| key.len() > 1)

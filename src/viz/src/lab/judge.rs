@@ -19,7 +19,6 @@ impl LabState {
     }
 
     /// Returns the lab's challenge, if it has one and it has started.
-    #[must_use]
     pub(crate) fn challenge(&self) -> Option<&Challenge> {
         self.challenge.get().and_then(Option::as_ref)
     }
@@ -30,7 +29,6 @@ impl LabState {
     }
 
     /// Returns the text of the goal that was reached last.
-    #[must_use]
     pub(crate) fn last_reached_goal_text(&self) -> Option<&str> {
         let nth = self.attempt.with_untracked(|trial| {
             let marks = trial.progress.as_ref()?.goals().iter().enumerate();
@@ -42,7 +40,6 @@ impl LabState {
     }
 
     /// Returns the texts of the goals that a finished run missed.
-    #[must_use]
     pub(crate) fn missed_goal_texts(&self) -> Vec<&str> {
         let goals = self.challenge().map_or(&[][..], |challenge| &challenge.goals);
         self.attempt

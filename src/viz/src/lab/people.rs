@@ -3,7 +3,6 @@
 use labs::People;
 
 /// Substitutes the lesson's names for clients and requests: `S turns c1 away` becomes `S turns Ana away`.
-#[must_use]
 pub(super) fn with_client_names(text: &str, names: &[String], people: &People) -> String {
     let person =
         |word: &str| people.named.iter().find(|(id, _)| names.get(id.index()).is_some_and(|name| name == word));

@@ -17,7 +17,6 @@ fn is_cut_off(view: &View, id: ProcessId) -> bool {
 
 impl LabState {
     /// Whether all of a process's links are cut in both directions.
-    #[must_use]
     pub fn is_cut_off(&self, id: ProcessId) -> bool {
         self.snapshot.with(|snapshot| is_cut_off(&snapshot.view, id))
     }

@@ -110,7 +110,6 @@ impl Snapshot {
     }
 
     /// Takes a snapshot at the run's cursor, reusing the valid parts of `known`, the last snapshot.
-    #[must_use]
     pub(crate) fn of(run: &Run, wanted: SnapshotRequest, known: Option<&Self>) -> Self {
         let view = run.brief_view();
         let branch = run.current_branch();
@@ -139,7 +138,6 @@ impl Snapshot {
     }
 
     /// Creates a snapshot from a view alone, without a run.
-    #[must_use]
     pub(crate) fn from_view(view: View) -> Self {
         Self {
             view,
@@ -174,7 +172,6 @@ impl Snapshot {
     }
 
     /// Returns the running leader of the latest epoch.
-    #[must_use]
     pub fn leader(&self) -> Option<&NodeView> {
         self.view.newest_leader()
     }
@@ -185,21 +182,18 @@ impl Snapshot {
     }
 
     /// Returns the members as the leader knows them or, without a leader, the running server with the longest log.
-    #[must_use]
     pub(crate) fn membership(&self) -> Option<ElectionState> {
         let informed = self.view.nodes.iter().filter(|node| self.membership_known_to(node.id).is_some());
         self.membership_known_to(self.leader().or_else(|| informed.max_by_key(|node| node.log.last_index))?.id)
     }
 
     /// Whether a server is a voter in the leader's configuration or, without a leader, in its own if it has one.
-    #[must_use]
     pub fn is_voter(&self, id: ProcessId) -> bool {
         let own = self.membership_known_to(id).filter(|_| self.leader().is_none());
         own.or_else(|| self.membership()).is_none_or(|members| members.voters.contains(id))
     }
 
     /// Whether these servers are enough to elect a leader, by the protocol's rule.
-    #[must_use]
     pub(crate) fn is_quorum(&self, servers: Members) -> bool {
         let all = Members::first_n(self.view.nodes.len() as u8);
         let voters = self.membership().map_or(all, |members| members.deciding_voters(servers));
@@ -207,20 +201,17 @@ impl Snapshot {
     }
 
     /// Whether the settings give a server nothing to do.
-    #[must_use]
     pub(crate) fn is_unused(&self, id: ProcessId) -> bool {
         self.overview.server_lanes.get(id.index()).is_some_and(|lane| lane.is_unused)
     }
 
     /// Whether a server has been down from the start until `at`.
-    #[must_use]
     pub(crate) fn was_never_up(&self, id: ProcessId, at: Time) -> bool {
         let mut spans = self.overview.server_lanes.get(id.index()).into_iter().flat_map(|lane| &lane.role_spans);
         spans.find(|span| span.status == Status::Down).is_some_and(|span| span.from <= SETUP_ENDS_AT && at <= span.to)
     }
 
     /// Returns the server with this id.
-    #[must_use]
     pub fn node(&self, id: ProcessId) -> Option<&NodeView> {
         self.view.nodes.iter().find(|n| n.id == id)
     }
@@ -228,7 +219,6 @@ impl Snapshot {
 
 impl SnapshotRequest {
     /// Returns the request for all sheets on this sheet's tab.
-    #[must_use]
     pub(crate) fn of(sheet: Option<Sheet>, picked: Selection, span: Option<(Time, Time)>) -> Self {
         let tab = sheet.map(Sheet::tab);
         let is_machines = tab == Some(Tab::Machines);
@@ -246,7 +236,6 @@ impl SnapshotRequest {
 
 /// Returns the default zoomed span around `now`, most of it in the past. It advances in steps, so that it holds still
 /// under the playhead for a while.
-#[must_use]
 pub(crate) fn default_zoom_span(now: Time, end: Time) -> (Time, Time) {
     const ZOOM_PAGE_US: u64 = DEFAULT_ZOOM_SPAN.0 / 4;
     let from = now.0.saturating_sub(DEFAULT_ZOOM_SPAN.0 * 13 / 20) / ZOOM_PAGE_US * ZOOM_PAGE_US;

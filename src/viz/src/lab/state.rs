@@ -121,7 +121,6 @@ struct ChartCache {
 
 impl LabState {
     /// Creates a non-interactive lab at its run's cursor.
-    #[must_use]
     pub fn new(lab: Lab, run: Run) -> Self {
         let snapshot = Snapshot::of(&run, SnapshotRequest::of(None, Selection::Nothing, None), None);
         Self {
@@ -183,13 +182,11 @@ impl LabState {
     }
 
     /// Returns the lab's definition.
-    #[must_use]
     pub fn lab(&self) -> &Lab {
         &self.lab
     }
 
     /// Returns the caption from `set_caption`, or else the lab's own.
-    #[must_use]
     pub fn caption(&self) -> String {
         self.extensions.get_or_default::<Caption>().0.borrow().clone().unwrap_or_else(|| self.lab.caption.clone())
     }
@@ -216,25 +213,21 @@ impl LabState {
     }
 
     /// Whether the reader can act on it.
-    #[must_use]
     pub(crate) const fn is_live(&self) -> bool {
         self.is_live
     }
 
     /// Whether a stroke across the picture cuts links. In labs that aren't about cuts, it would be an accident.
-    #[must_use]
     pub(crate) fn allows_cuts(&self) -> bool {
         self.lab.controls.contains(&Control::Cut)
     }
 
     /// Formats a time in the run's own units.
-    #[must_use]
     pub fn format_time(&self, at: Time) -> String {
         self.snapshot.with_untracked(|snapshot| snapshot.view.moment(at))
     }
 
     /// Returns the lesson's sentence for this moment, unless the run was changed.
-    #[must_use]
     pub(crate) fn lesson_sentence_at(&self, now: Time) -> Option<&Said> {
         self.lesson_text.said_at(now).filter(|_| self.is_lesson_run.get())
     }
@@ -256,7 +249,6 @@ impl LabState {
     }
 
     /// Returns the selected process, or the selected event's process.
-    #[must_use]
     pub fn selected_process(&self) -> Option<ProcessId> {
         match self.selection.get() {
             Selection::Process(id) => Some(id),
@@ -274,7 +266,6 @@ impl LabState {
     }
 
     /// Returns the snapshot with the data for the inspector and the logs, which is too slow for every frame.
-    #[must_use]
     pub fn full_snapshot(&self) -> Arc<Snapshot> {
         let snapshot = self.snapshot.get();
         let mut known = self.full_snapshot.borrow_mut();
@@ -306,7 +297,6 @@ impl LabState {
     }
 
     /// Returns the business figures that the lesson asks for.
-    #[must_use]
     pub(crate) fn business_impact(&self) -> BusinessImpact {
         let asked = self.lesson_text.stake.asked();
         let query = ImpactQuery { period: self.judged_period().or(asked.period), ..asked };
@@ -343,7 +333,6 @@ impl LabState {
 }
 
 /// Returns a branch's letter: a, b, c and so on.
-#[must_use]
 pub fn branch_letter(branch: usize) -> char {
     u8::try_from(branch).ok().and_then(|i| b'a'.checked_add(i)).filter(u8::is_ascii_lowercase).map_or('z', char::from)
 }

@@ -48,7 +48,6 @@ impl Viewport {
     }
 
     /// Whether it is for a phone.
-    #[must_use]
     pub const fn is_narrow(self) -> bool {
         self.is_narrow
     }
@@ -63,7 +62,6 @@ impl Viewport {
     }
 
     /// Returns the drawing's width and height.
-    #[must_use]
     pub(crate) const fn size(self) -> (f32, f32) {
         (self.width as f32, self.height as f32)
     }

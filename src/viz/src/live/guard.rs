@@ -14,7 +14,6 @@ use crate::live::mount;
 
 /// Handles an uncaught error on the page by abandoning the lab that caused it. Returns whether a lab did.
 #[wasm_bindgen]
-#[must_use]
 pub fn on_page_error() -> bool {
     let Some(figure) = take_failed_figure() else { return false };
     let link = mount::abandon_crashed_lab(&figure).unwrap_or_default();

@@ -40,7 +40,6 @@ thread_local! {
 /// Runs the next step of opening an unmounted figure's lab. Returns whether steps remain. [`super::mount::mount_lab`] runs any
 /// that are left.
 #[wasm_bindgen]
-#[must_use]
 pub fn open_lab(figure: &HtmlElement) -> bool {
     let mut opening = take_or_start_opening(figure);
     let opened = with_current_figure(figure, || run_next_step(&mut opening));

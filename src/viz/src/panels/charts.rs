@@ -31,7 +31,6 @@ const POINT_SPACING_MIN: f32 = 1.5;
 const TABLE_ROWS_MAX: i64 = 8;
 
 /// Draws all charts that have data.
-#[must_use]
 pub fn render_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let has_data = |chart: &Chart| chart.series.iter().any(|series| !series.points.is_empty());

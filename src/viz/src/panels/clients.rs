@@ -26,7 +26,6 @@ const LANE_HEIGHT: f32 = 30.0;
 const TICK_WIDTH_MAX: f32 = 7.0;
 
 /// Draws a lane for each client, and the availability strip.
-#[must_use]
 pub fn draw_client_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let judged = verdict::verdict_so_far(state, &snapshot);

@@ -28,7 +28,6 @@ const VIEWBOX_WIDTH: f32 = 1_000.0;
 const VIEWBOX_HEIGHT: f32 = 40.0;
 
 /// Renders the charts of the run so far, with their values at the cursor.
-#[must_use]
 pub fn render_small_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (span, now) = (TimelineScale::of(state, &snapshot).end, snapshot.view.at);

@@ -57,7 +57,6 @@ impl DetailLevel {
 }
 
 /// Draws the space-time diagram.
-#[must_use]
 pub fn draw_diagram(state: &LabState) -> Markup {
     let (snapshot, picked) = (state.snapshot.get(), state.selection.get());
     html! {

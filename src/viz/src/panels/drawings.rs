@@ -13,7 +13,6 @@ use crate::stage::scenes::drawings::{copies, latencies, standstill};
 
 /// Returns whether a lab needs this chunk. Every lab with load does, for its curves and queues.
 #[cfg(feature = "ssr")]
-#[must_use]
 pub fn has_drawings(lab: &labs::Lab, lesson_text: &labs::LessonText) -> bool {
     let stake = &lesson_text.stake;
     let is_under_load = !lab.scenario.protocol.has_kv_clients() && !stake.has_scene();
@@ -21,7 +20,6 @@ pub fn has_drawings(lab: &labs::Lab, lesson_text: &labs::LessonText) -> bool {
 }
 
 /// Renders what a lab shows under its picture, such as the replicas' values or the run's statistics.
-#[must_use]
 pub fn render_strip_below_picture(state: &LabState) -> Markup {
     let stake = &state.lesson_text.stake;
     html! {

@@ -14,7 +14,6 @@ use crate::stage::handle::LabHandle;
 
 /// Returns the page's one template for a link that can't be opened.
 #[cfg(feature = "ssr")]
-#[must_use]
 pub(crate) fn render_link_error_template() -> maud::Markup {
     maud::html! {
         template data-for-labs="bad-link" {

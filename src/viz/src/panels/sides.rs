@@ -24,7 +24,6 @@ const TOGGLES_MAX: usize = 7;
 const NAMED_MAX: usize = 4;
 
 /// Draws a toggle for each node, the current sides, and the cut's direction.
-#[must_use]
 pub(crate) fn render_side_picker(state: &LabState) -> Markup {
     let Some(sides) = state.picked_sides.get() else { return html! {} };
     let snapshot = state.snapshot.get();

@@ -32,7 +32,6 @@ const SETTLES_MS: f64 = 700.0;
 const TOLD_AT_ONCE: usize = 6;
 
 /// Describes the current state in sentences. A live lab does so only while the text view is open.
-#[must_use]
 pub(crate) fn render_state_description(state: &LabState) -> Markup {
     if state.is_live() && state.log_line_count.get() == 0 {
         return html! {};
@@ -43,7 +42,6 @@ pub(crate) fn render_state_description(state: &LabState) -> Markup {
 }
 
 /// Lists the latest events, as buttons that go to their moments.
-#[must_use]
 pub(crate) fn render_event_log(state: &LabState) -> Markup {
     let wanted = state.log_line_count.get();
     if wanted == 0 {

@@ -26,7 +26,6 @@ fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Ma
 }
 
 /// Draws a few causes under the sentence that they explain.
-#[must_use]
 pub(crate) fn render_short_answer(state: &LabState) -> Markup {
     let Some(id) = state.why_event.get() else { return html! {} };
     let snapshot = state.snapshot.get();

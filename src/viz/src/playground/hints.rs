@@ -10,7 +10,6 @@ use crate::lab::viewport::Viewport;
 use crate::stage::layout::Scene;
 
 /// Draws each hint that has room, with a line to where it can be tried.
-#[must_use]
 pub fn draw_usage_hints(state: &LabState, frame: Viewport) -> Markup {
     if frame.is_narrow() { Markup::default() } else { map::draw_over_stage(state, frame, "only-wide", &draw_hints) }
 }

@@ -31,7 +31,6 @@ pub struct ProtocolPreset {
 impl ProtocolPreset {
     /// Creates a preset, and sets the lab's link delays from `places`, which is empty, `ring`, or encoded as in a URL.
     /// Returns `None` if the places don't fit the lab's processes.
-    #[must_use]
     pub fn new(mut lab: Lab, places: &str) -> Option<Self> {
         match places {
             "" => {}
@@ -43,13 +42,11 @@ impl ProtocolPreset {
 }
 
 /// Returns a valid scenario's sentence as a caption.
-#[must_use]
 pub fn playground_caption(start: &ProtocolPreset, scenario: &Scenario) -> String {
     Sentence::of(scenario, &start.lab).caption()
 }
 
 /// Renders the whole figure for a valid scenario at a moment. Returns `None` if its protocol has no preset.
-#[must_use]
 pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, at: Time) -> Option<Markup> {
     let start = starts.iter().find(|start| start.lab.scenario.protocol.name() == scenario.protocol.name())?;
     let lab = presentation::build_lab(&start.lab, scenario.clone(), at);

@@ -16,13 +16,11 @@ use crate::stage::parts::render_live_region;
 use crate::stage::{key, picture, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
-#[must_use]
 pub(crate) const fn figure_class(size: Size) -> &'static str {
     if matches!(size, Size::Hero) { "plate hero" } else { "plate" }
 }
 
 /// Renders the figure's content.
-#[must_use]
 pub(crate) fn render_figure_content(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
     let lab = state.lab();
     if lab.size == Size::Hero {
@@ -125,7 +123,6 @@ fn draw_course_title(lab: &Lab) -> Markup {
 }
 
 /// Renders the templates that a page's labs share: the notes about a crashed lab and a bad link.
-#[must_use]
 pub fn render_shared_templates() -> Markup {
     html! {
         template data-for-labs="stopped" { (render_crash_note()) }

@@ -19,7 +19,6 @@ pub(crate) const CROSS_PATH: &str = "M-4.5-4.5 4.5 4.5M4.5-4.5-4.5 4.5";
 const CELLS_MAX: usize = 4;
 
 /// Draws a message in flight at `at`. Its direction never changes, so a frame only has to move it.
-#[must_use]
 pub(crate) fn draw_message(view: &MessageView, scene: &Scene, at: Point, picked: bool) -> Markup {
     let heading = direction_degrees(view, scene);
     let place = format!("translate({} {})", Coord(at.x), Coord(at.y));
@@ -62,7 +61,6 @@ fn draw_moving_text(metrics: Metrics, style: TextStyle, anchor: Anchor, text: &s
 }
 
 /// Hashes a message's appearance, except for its position and its label's text.
-#[must_use]
 pub(crate) fn fingerprint_of(view: &MessageView, scene: &Scene, picked: bool) -> u64 {
     let epochs = match &view.shape {
         MessageShape::Entries(epochs) => {
@@ -92,7 +90,6 @@ const fn is_drawn_as_tag(shape: &MessageShape) -> bool {
 
 /// Draws a crowd's messages as one path per style, so hundreds cost no more per frame than a few. The selected one gets
 /// brackets.
-#[must_use]
 pub(crate) fn draw_batched_messages(
     all: &[MessageView],
     scene: &Scene,
@@ -182,7 +179,6 @@ fn draw_small_tag<'s>(
 }
 
 /// Draws a lost message: a dashed outline, and a cross where it was lost.
-#[must_use]
 pub(crate) fn draw_lost(view: &LostMessageView, scene: &Scene) -> Markup {
     let at = scene.loss_point(&view.message, view.at);
     let heading = scene.position(view.message.from).direction_degrees(scene.position(view.message.to));

@@ -16,7 +16,6 @@ use crate::stage::layout::{Scene, TIMER_RADIUS};
 use crate::stage::words;
 
 /// Returns an epoch's colour class. Six colours repeat, and epoch 0 has none.
-#[must_use]
 pub fn epoch_class(epoch: u64) -> &'static str {
     const EPOCH_CLASSES: [&str; 6] = ["t1", "t2", "t3", "t4", "t5", "t6"];
     match epoch {
@@ -26,7 +25,6 @@ pub fn epoch_class(epoch: u64) -> &'static str {
 }
 
 /// Returns a role's class, which sets the ring's stroke.
-#[must_use]
 pub(crate) const fn role_class(status: Status, stance: Role) -> &'static str {
     match (status, stance) {
         (Status::Down, _) => "is-crashed",
@@ -58,7 +56,6 @@ pub struct NodeFlags {
 
 /// Hashes the appearance of a server's ring. Its timers' progress and its accessible name are left out, because they
 /// are updated in place.
-#[must_use]
 pub(crate) fn fingerprint_of(view: &NodeView, scene: &Scene, shown: NodeFlags) -> u64 {
     let flags =
         [view.election_timer.is_some(), view.heartbeat_timer.is_some(), shown.selected, shown.tab_stop, shown.on_side];
@@ -77,7 +74,6 @@ pub(crate) fn fingerprint_of(view: &NodeView, scene: &Scene, shown: NodeFlags) -
 }
 
 /// Draws a server's `ring` as a button. The stage has one tab stop, and the arrow keys move between servers.
-#[must_use]
 pub(crate) fn draw_server(view: &NodeView, scene: &Scene, all: &View, shown: NodeFlags, ring: &Markup) -> Markup {
     let epoch_word = all.epoch_word;
     let up = view.status.is_up_or_paused();
@@ -145,7 +141,6 @@ fn sin_cos_of_turn(part: f32) -> (f32, f32) {
 }
 
 /// Returns the arc for a timer's remaining time, clockwise from 12 o'clock.
-#[must_use]
 pub(crate) fn timer_arc_path(timer: TimerView, now: Time, radius: f32) -> String {
     let left = timer_fraction_left(timer, now);
     let (sin, cos) = sin_cos_of_turn(left);
@@ -172,7 +167,6 @@ pub(crate) fn timer_start_path(timer: TimerView) -> String {
 }
 
 /// Returns the paths of a leader's heartbeat ticks: elapsed, then remaining.
-#[must_use]
 pub(crate) fn heartbeat_tick_paths(timer: TimerView, now: Time) -> (&'static str, &'static str) {
     let from =
         HEARTBEAT_TICKS_PATH.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
@@ -204,7 +198,6 @@ pub(super) fn client_aria_label(view: &ClientView) -> String {
 }
 
 /// Draws a person, centred on the origin.
-#[must_use]
 pub(crate) fn draw_person_icon() -> Markup {
     html! {
         path.person d=(PERSON_PATH) transform="scale(1.45)" {}
@@ -215,7 +208,6 @@ pub(crate) fn draw_person_icon() -> Markup {
 
 /// Returns a person's class for their last request's outcome: hollow while waiting, solid if served, struck through if
 /// refused, and dashed if unanswered.
-#[must_use]
 pub(crate) const fn outcome_class(ended: Option<Verdict>) -> &'static str {
     match ended {
         None => "is-waiting",

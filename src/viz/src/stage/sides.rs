@@ -9,7 +9,6 @@ use crate::lab::viewport::Viewport;
 use crate::stage::layout::Scene;
 
 /// Adds each unassigned client to the side of the servers it is limited to, or else to the side it is drawn on.
-#[must_use]
 pub fn assign_clients_to_sides(view: &View, frame: Viewport, sides: &[Vec<ProcessId>]) -> Vec<Vec<ProcessId>> {
     let scene = Scene::of(view, frame);
     let side_with = |id: ProcessId| sides.iter().position(|side| side.contains(&id));

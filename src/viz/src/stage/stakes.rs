@@ -17,7 +17,6 @@ use crate::stage::timeline::line::format_time;
 use crate::stage::words::{process_names, render_caption};
 
 /// Draws the strip, or nothing if the lesson has no tallies, shelf or ledger.
-#[must_use]
 pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     let (stake, snapshot) = (&state.lesson_text.stake, state.snapshot.get());
     if stake.tallies.is_empty() && stake.shelf.is_none() && stake.ledger.is_none() {

@@ -46,7 +46,6 @@ const BAND_TOP: f32 = 18.0;
 const LANE_HEIGHT: f32 = 20.0;
 
 impl ChartWidth {
-    #[must_use]
     pub(crate) const fn px(self) -> f32 {
         match self {
             Self::Column => 588.0,
@@ -60,7 +59,6 @@ impl ChartWidth {
     }
 
     /// Returns the axis for a run so far, to the right of its lanes' names.
-    #[must_use]
     pub(crate) fn axis(self, snapshot: &Snapshot) -> Axis {
         let end_time = rounded_end_time(snapshot.overview.simulated_until, snapshot.end);
         Axis { left: names::margin_of(&snapshot.overview), right: self.px() - 10.0, end_time }
@@ -89,12 +87,10 @@ impl Axis {
         Scale::until(self.end_time, self.left, self.right)
     }
 
-    #[must_use]
     pub(crate) fn x(&self, at: Time) -> f32 {
         self.scale().unclamped(at.0 as f32)
     }
 
-    #[must_use]
     pub(crate) fn time_at(&self, x: f32) -> Time {
         let part = ((x - self.left) / (self.right - self.left)).clamp(0.0, 1.0);
         Time((f64::from(part) * self.end_time.0 as f64) as u64)
@@ -146,7 +142,6 @@ impl LanesLayout {
 }
 
 /// Draws the part of the lanes that doesn't depend on the cursor.
-#[must_use]
 pub fn draw_static_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let plan = LanesLayout::of(&snapshot);
@@ -161,7 +156,6 @@ pub fn draw_static_lanes(state: &LabState) -> Markup {
 }
 
 /// Draws the cursor-dependent layer over the lanes: terms, branches and the cursor line.
-#[must_use]
 pub fn draw_lanes_overlay(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let (plan, now) = (LanesLayout::of(&snapshot), snapshot.view.at);

@@ -39,7 +39,6 @@ pub(crate) fn render_speed_select(state: &LabState) -> Markup {
 
 /// Draws the latest notice, or else the latest event, in the lesson's narration or in generic wording. It is empty
 /// while the code that describes events is loading.
-#[must_use]
 pub(crate) fn render_status_line(state: &LabState) -> Markup {
     let said = state.notice.get();
     let snapshot = state.snapshot.get();
@@ -102,7 +101,6 @@ fn is_startup(event: &EventView) -> bool {
 }
 
 /// Lists the missed goals, if a challenge's run has ended without passing.
-#[must_use]
 pub(crate) fn render_failure_verdict(state: &LabState) -> Option<Markup> {
     let missed = state.missed_goal_texts();
     (!missed.is_empty()).then(|| {

@@ -11,14 +11,12 @@ use crate::lab::state::LabState;
 use crate::stage::layout::connected_components;
 
 /// Returns the names of all processes, by id.
-#[must_use]
 pub fn process_names(view: &View) -> Vec<String> {
     view.nodes.iter().map(|n| n.name.clone()).chain(view.clients.iter().map(|c| c.name.clone())).collect()
 }
 
 /// Returns a node's accessible name: `Node D, term 3: leader. 7 log entries, 4 known committed.` It contains the
 /// visible text verbatim, so that voice control users can say what they see.
-#[must_use]
 pub(crate) fn node_accessible_name(node: &NodeView, epoch_word: &str) -> String {
     if node.status == Status::Down {
         return format!("Node {}, down: crashed.{}", node.name, log_summary_text(node));
@@ -68,7 +66,6 @@ fn member_names(names: &[String], ids: &[ProcessId]) -> String {
 }
 
 /// Returns the stage's accessible name: node count, time and leaders.
-#[must_use]
 pub(crate) fn stage_accessible_name(view: &View) -> String {
     [&pluralize(visible_servers(view).len(), "node", "nodes"), " at ", &view.moment(view.at), ". ", &leaders_text(view)]
         .concat()
@@ -81,7 +78,6 @@ fn leading_nodes(view: &View) -> impl Iterator<Item = &NodeView> {
 }
 
 /// Names the leaders in a sentence. It is empty for a leaderless protocol.
-#[must_use]
 pub(crate) fn leaders_text(view: &View) -> String {
     if !view.has_leaders {
         return String::new();
@@ -99,7 +95,6 @@ pub(crate) fn leaders_text(view: &View) -> String {
 }
 
 /// Names the leaders as briefly as possible.
-#[must_use]
 pub(crate) fn short_leaders_text(view: &View) -> String {
     let each: Vec<String> =
         leading_nodes(view).map(|n| format!("{} leads in {} {}", n.name, view.epoch_word, n.epoch)).collect();
@@ -107,7 +102,6 @@ pub(crate) fn short_leaders_text(view: &View) -> String {
 }
 
 /// Describes everything on the stage, for the text view.
-#[must_use]
 pub(crate) fn describe_view(view: &View) -> Vec<String> {
     let names = process_names(view);
     let all = visible_servers(view);
@@ -186,20 +180,17 @@ fn messages_in_flight_text(view: &View) -> String {
 }
 
 /// Formats an event with its time, for a screen reader's log.
-#[must_use]
 pub(crate) fn timed_event_text(view: &View, event: &model::view::EventView) -> String {
     [&view.moment(event.at), ": ", &event.text].concat()
 }
 
 /// Draws a title as a link to its own anchor.
 #[cfg(feature = "ssr")]
-#[must_use]
 pub(crate) fn render_self_link(id: &str, title: &str) -> Markup {
     html! { a href={ "#" (id) } { (title) } }
 }
 
 /// Styles the process names in a text as in the picture.
-#[must_use]
 pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
     let mut out = String::new();
     let mut rest = text;
@@ -219,7 +210,6 @@ pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
 }
 
 /// Renders a sentence about the run, with the lesson's names for its people.
-#[must_use]
 pub fn render_narration(state: &LabState, text: &str, names: &[String]) -> Markup {
     render_with_styled_names(&state.in_lesson_terms(text, names), names)
 }
@@ -230,7 +220,6 @@ const fn is_name_char(c: char) -> bool {
 }
 
 /// Renders a caption, in which `*A*` marks a node's name and backticks mark code.
-#[must_use]
 pub fn render_caption(text: &str) -> Markup {
     html! {
         @for (i, part) in text.split('`').enumerate() {
@@ -255,14 +244,12 @@ fn render_with_subscripts(text: &str) -> Markup {
 }
 
 /// Splits a name like `c1` into its italic letter and its subscript.
-#[must_use]
 pub(crate) fn split_letter_and_subscript(name: &str) -> (&str, &str) {
     let digits = name.find(|c: char| c.is_ascii_digit()).unwrap_or(name.len());
     name.split_at(digits)
 }
 
 /// Styles a process's name as in the picture. In a live lab it is marked as not to be translated.
-#[must_use]
 pub fn render_process_name(name: &str) -> Markup {
     let (letter, index) = split_letter_and_subscript(name);
     let translate = cfg!(feature = "csr").then_some("no");

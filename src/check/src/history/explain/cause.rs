@@ -42,7 +42,6 @@ pub enum Cause {
 
 impl Cause {
     /// Its name for programs.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
             Self::Failed => "failed operation took effect",
@@ -91,7 +90,6 @@ const TOLD_MAX: usize = 5;
 const LATE: u32 = u32::MAX / 2;
 
 /// What is known of a failure of linearizability.
-#[must_use]
 pub fn diagnose(history: &History, kind: Kind, witness: &Witness) -> Diagnosis {
     let core = items(history, &witness.core);
     let last = core.iter().find(|item| Some(item.op) == witness.last).copied();

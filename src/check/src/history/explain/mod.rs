@@ -71,7 +71,6 @@ pub struct Witness {
 
 impl Witness {
     /// When the core began and when it ended, as places of events: the window that can't be ordered.
-    #[must_use]
     pub fn window(&self, history: &History) -> Option<(u32, u32)> {
         let ops = || self.core.iter().map(|&op| &history.ops()[op as usize]);
         let ended = |op: &Op| op.ended.map_or(op.invoked.place, |ended| ended.place);

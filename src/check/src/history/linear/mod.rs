@@ -70,7 +70,6 @@ pub enum Outcome {
 
 /// Whether the operations on one key are linearizable. The ground is [`super::History::ground`], or, for a key that had
 /// nothing at first, just the history's values.
-#[must_use]
 pub fn decide<'h>(ground: impl Into<Ground<'h>>, kind: model::Kind, items: &[Item], limits: Limits) -> Outcome {
     let ground = ground.into();
     let values = ground.values;
@@ -108,7 +107,6 @@ pub enum Order {
 }
 
 /// Looks for an order of the operations on one key. The ground is that of [`decide`].
-#[must_use]
 pub fn order<'h>(ground: impl Into<Ground<'h>>, kind: model::Kind, items: &[Item], limits: Limits) -> Order {
     let ground = ground.into();
     let kept = ground.under(prune::prune(items, &Store::new(ground.values, &[])));

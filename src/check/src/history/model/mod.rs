@@ -125,7 +125,6 @@ impl Kind {
     pub const ALL: [Self; 4] = [Self::Register, Self::Kv, Self::Mutex, Self::Queue];
 
     /// Its name on the command line.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -136,7 +135,6 @@ impl Kind {
     }
 
     /// Whether clients can ask this of it.
-    #[must_use]
     pub const fn takes(self, call: Call) -> bool {
         match call {
             Call::Read | Call::Write(_) | Call::Cas { .. } => matches!(self, Self::Register | Self::Kv),
@@ -162,7 +160,6 @@ impl Kind {
     }
 
     /// The line of the first operation that this model does not take.
-    #[must_use]
     pub fn misfit(self, history: &History) -> Option<u32> {
         history.ops().iter().find(|op| !self.takes(op.call)).map(|op| op.line)
     }
@@ -186,7 +183,6 @@ impl FromStr for Kind {
 }
 
 /// Those of some operations that happened or may have.
-#[must_use]
 pub fn items(history: &History, ops: &[u32]) -> Vec<Item> {
     ops.iter().filter_map(|&index| Item::of(index, &history.ops()[index as usize])).collect()
 }

@@ -16,7 +16,6 @@ pub struct Queue {
 
 impl Queue {
     /// A queue for these operations.
-    #[must_use]
     pub fn new(items: &[Item]) -> Self {
         let mut queue = Self { contents: Vec::new(), states: Table::default(), exits: Table::default(), bytes: 0 };
         queue.number(Box::default());

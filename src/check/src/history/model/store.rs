@@ -30,7 +30,6 @@ struct Texts<'h> {
 
 impl<'h> Store<'h> {
     /// A store for these operations. `values` are those of their history.
-    #[must_use]
     pub fn new(values: &'h [Datum], items: &[Item]) -> Self {
         let appends = items.iter().any(|item| matches!(item.call, Call::Append(_)));
         let texts = appends.then(|| {

@@ -127,7 +127,6 @@ const MILLION: i64 = 1_000_000;
 
 impl ClockSetting {
     /// Returns the clock's reading at a true time, in µs.
-    #[must_use]
     pub fn reading_at(self, at: Time) -> i64 {
         let passed = at.since(self.from).0.cast_signed();
         self.reading_us + passed + passed.saturating_mul(self.drift_ppm.into()) / MILLION
@@ -135,7 +134,6 @@ impl ClockSetting {
 }
 
 /// Formats a clock's reading to the nearest millisecond: `1211 ms`, or from ten seconds on, `63.25 s`.
-#[must_use]
 pub fn format_reading(us: i64) -> String {
     let (sign, ms) = (if us <= -500 { "−" } else { "" }, (us.unsigned_abs() + 500) / 1_000);
     if ms < 10_000 {

@@ -38,7 +38,6 @@ pub struct CurveView {
 
 impl CurveView {
     /// Returns the mean service time of a call, with coordination.
-    #[must_use]
     pub const fn service_time(&self) -> Span {
         Span(self.work.0 + self.cost_per_peer.0 * self.peers as u64)
     }

@@ -137,7 +137,6 @@ pub struct StalledStart {
 
 impl DependencyFault {
     /// Returns its adjective, such as `down`.
-    #[must_use]
     pub const fn word(self) -> &'static str {
         match self {
             Self::Down => "down",

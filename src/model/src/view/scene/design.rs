@@ -44,7 +44,6 @@ pub struct Design {
 
 impl Design {
     /// Returns the sum of its parts.
-    #[must_use]
     pub fn total(&self) -> u64 {
         self.parts.iter().sum()
     }

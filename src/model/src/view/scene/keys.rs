@@ -72,7 +72,6 @@ pub struct MachineLoad {
 
 impl MachineLoad {
     /// Returns the calls a second beyond its capacity.
-    #[must_use]
     pub fn excess(&self) -> u32 {
         self.capacity.map_or(0, |capacity| self.calls.saturating_sub(capacity))
     }
@@ -80,7 +79,6 @@ impl MachineLoad {
 
 impl KeyHome {
     /// Returns the number of its keys.
-    #[must_use]
     pub fn keys(&self) -> u32 {
         self.keys_by_origin.iter().sum()
     }

@@ -78,7 +78,6 @@ pub enum SceneKind {
 
 impl SceneKind {
     /// Whether it is one of the scenes that follow requests, which the page fetches apart from the others.
-    #[must_use]
     pub const fn follows_requests(self) -> bool {
         matches!(self, Self::Trace | Self::Queue | Self::Curve)
     }

@@ -152,13 +152,11 @@ pub struct Traffic([u32; Flow::Shed as usize + 1]);
 
 impl Traffic {
     /// Returns the retries and hedges.
-    #[must_use]
     pub fn repeats(&self) -> u32 {
         self[Flow::Retry] + self[Flow::Hedge]
     }
 
     /// Returns all attempts.
-    #[must_use]
     pub fn sent(&self) -> u32 {
         self[Flow::First] + self.repeats()
     }

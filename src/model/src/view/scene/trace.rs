@@ -207,7 +207,6 @@ pub struct TraceCut {
 
 impl TraceRow {
     /// Returns a row without an outcome.
-    #[must_use]
     pub const fn new(process: ProcessId, caption: &'static str) -> Self {
         Self { process, caption, outcome: None }
     }
@@ -215,7 +214,6 @@ impl TraceRow {
 
 impl TraceMessage {
     /// Returns the time it was handled or lost, if it has been.
-    #[must_use]
     pub const fn ended_at(&self) -> Option<Time> {
         match self.fate {
             MessageFate::InFlight | MessageFate::Queued => None,
@@ -224,7 +222,6 @@ impl TraceMessage {
     }
 
     /// Returns the length of its trip without any delay.
-    #[must_use]
     pub fn latency(&self) -> Span {
         self.arrives_at.since(self.sent_at + self.delay)
     }
@@ -232,7 +229,6 @@ impl TraceMessage {
 
 impl TraceSpanKind {
     /// Whether the process was down or paused.
-    #[must_use]
     pub const fn is_outage(self) -> bool {
         matches!(self, Self::Down | Self::Paused)
     }

@@ -60,7 +60,6 @@ pub struct Server {
 
 impl Server {
     /// Boots a server from its disk, as one of `servers` with ids from 0.
-    #[must_use]
     pub fn new(id: ProcessId, servers: u8, config: Arc<RaftConfig>, disk: PersistentState) -> Self {
         debug_assert!(id.0 < servers, "servers have the first ids");
         let (configured, machine, through) = match disk.snapshot.as_deref() {
@@ -235,25 +234,21 @@ impl Server {
 /// Helpers shared by the handlers.
 impl Server {
     /// Its id.
-    #[must_use]
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
     /// Whether it leads.
-    #[must_use]
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
     /// The configuration in force: the latest in its log, committed or not (§6).
-    #[must_use]
     pub fn membership(&self) -> Membership {
         self.volatile.membership_history.latest().membership
     }
 
     /// Whether its vote counts in the configuration in force.
-    #[must_use]
     pub fn is_voter(&self) -> bool {
         self.membership().old_and_new_voters().contains(self.id)
     }

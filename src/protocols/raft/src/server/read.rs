@@ -48,7 +48,6 @@ impl Server {
 
     /// Whether the leader has committed an entry of its own term: before that it does not know which of the entries
     /// that it has are committed (thesis §6.4, step 1).
-    #[must_use]
     pub fn has_committed_in_its_term(&self) -> bool {
         self.persistent.log.term_at(self.volatile.commit_index) == Some(self.persistent.term)
     }

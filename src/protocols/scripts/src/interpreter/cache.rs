@@ -33,14 +33,12 @@ pub struct HandlerCache(());
 
 impl HandlerCache {
     /// Starts with an empty cache.
-    #[must_use]
     pub fn enable() -> Self {
         CACHE.set(Some(Cache::default()));
         Self(())
     }
 
     /// Returns the work that handlers have taken since, in about the time of a script's step. It is the same on every platform.
-    #[must_use]
     pub fn cost(&self) -> u64 {
         CACHE.with_borrow(|cache| cache.as_ref().map_or(0, |cache| cache.cost))
     }

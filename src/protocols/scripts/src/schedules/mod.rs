@@ -43,7 +43,6 @@ pub struct Target {
 
 impl Target {
     /// Takes the nodes and clients from a repair's scenario.
-    #[must_use]
     pub fn new<C>(scenario: &Scenario<C>, config: &ScriptsConfig, faults: Faults) -> Self {
         let (node_count, client_count) = (scenario.nodes.len() as u8, scenario.clients.len() as u8);
         let cluster = Cluster { node_count, client_count, config: Arc::new(config.clone()) };
@@ -51,7 +50,6 @@ impl Target {
     }
 
     /// Whether a run exceeds, by a time, a limit that a right script can reach too if the run is long or busy enough.
-    #[must_use]
     pub fn exceeds_capacity<C>(&self, scenario: &Scenario<C>, by: Time) -> bool {
         let mut run =
             UntracedRun::new(self.protocol.clone(), scenario.seed, scenario.network.clone(), scenario.script.clone());
@@ -80,7 +78,6 @@ impl Target {
 }
 
 /// Returns the time by which all requests of a schedule need an answer. A burst gets longer, since its requests queue up.
-#[must_use]
 pub fn deadline(script: &[Scheduled]) -> Time {
     let requests = script.iter().filter(|it| matches!(it.action, Action::Request { .. })).count();
     let is_burst = requests > model::client::QUEUED_REQUESTS_MAX;

@@ -25,7 +25,6 @@ pub struct Outage {
 
 impl Target {
     /// Returns the outages that are worth a run.
-    #[must_use]
     pub fn outages(&self) -> Vec<Outage> {
         let hops: &[u64] = match (self.node_count(), self.service()) {
             (1, _) => &[1],
@@ -44,7 +43,6 @@ impl Target {
     }
 
     /// Returns the schedule of an outage, with its length divided by `divisor`.
-    #[must_use]
     pub fn outage(&self, Outage { victim, hop, has_burst, has_restart }: Outage, divisor: u64) -> Vec<Scheduled> {
         let service = self.service();
         let mut at = START + Span(hop * LATENCY.0 + LATENCY.0 / 2);

@@ -15,14 +15,12 @@ use crate::stage::timeline::path::{Path, PathsByStyle};
 const ROW_HEIGHT: f32 = 12.0;
 
 /// Returns the strip's height, or 0 if the run has no availability data.
-#[must_use]
 pub(super) fn strip_height(story: &RunOverview) -> f32 {
     if story.availability.is_empty() { 0.0 } else { ROW_HEIGHT * story.server_lanes.len() as f32 + 20.0 }
 }
 
 /// Draws a row for each server: thick where its side could commit, thin where it could only read, and otherwise dotted,
 /// even if it is unknown whether the side could read.
-#[must_use]
 pub(super) fn draw_availability_strip(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, top: f32) -> Markup {
     let story = &*snapshot.overview;
     if story.availability.is_empty() {

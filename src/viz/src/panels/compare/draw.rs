@@ -18,7 +18,6 @@ use crate::stage::timeline::names::{lane_name, margin_of};
 use crate::stage::{picture, words};
 
 /// Draws each of the two runs, if there are two.
-#[must_use]
 pub fn render_both_runs(state: &LabState) -> Markup {
     let frame = if state.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
     let Some(pair) = state.comparison.runs.get() else { return html! {} };

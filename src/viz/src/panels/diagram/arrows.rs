@@ -37,7 +37,6 @@ impl MessageLine {
 }
 
 /// Returns a message's line, if both ends have lanes.
-#[must_use]
 pub(super) fn message_line(arrow: &Arrow, snapshot: &Snapshot, field: &DiagramLayout) -> Option<MessageLine> {
     let (start, stop) = (field.position_of_lane(arrow.from)?, field.position_of_lane(arrow.to)?);
     let (end_at, end_across) = match arrow.delivery {
@@ -86,7 +85,6 @@ fn loss_cross_position(
 }
 
 /// Draws the messages, and adds the labels of their operations to `labels`.
-#[must_use]
 pub(super) fn draw_message_arrows(
     snapshot: &Snapshot,
     field: &DiagramLayout,
@@ -121,7 +119,6 @@ pub(super) fn draw_message_arrows(
 }
 
 /// Returns whether a message is a cause of the selected event.
-#[must_use]
 pub(super) fn is_cause_of_selection(arrow: &Arrow, snapshot: &Snapshot) -> bool {
     let answer = &snapshot.explanation;
     matches!(arrow.delivery, ArrowEnd::Arrived(end, _) if answer.event == Some(end) || answer.causal_past.contains(end))

@@ -47,7 +47,6 @@ fn event_positions(snapshot: &Snapshot, field: &DiagramLayout) -> Vec<EventPosit
 }
 
 /// Returns the nearest message mark or event within the hit radius.
-#[must_use]
 pub(crate) fn hit_test(snapshot: &Snapshot, field: &DiagramLayout, place: Point) -> Option<Selection> {
     let mut best: Option<(f32, Selection)> = None;
     let mut offer = |distance: f32, picked: Selection| {

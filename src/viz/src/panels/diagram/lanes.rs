@@ -15,7 +15,6 @@ use crate::stage::timeline::names::lane_name;
 use crate::stage::timeline::path::{Path, PathsByStyle};
 
 /// Draws each lane's line.
-#[must_use]
 pub(super) fn draw_lane_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let mut strokes = PathsByStyle::default();
     for lane in &field.lanes {
@@ -56,7 +55,6 @@ fn draw_server_lane(strokes: &mut PathsByStyle, view: &LaneView, place: f32, fie
 }
 
 /// Draws each cut as a line between the lanes that it separates, with dotted lines at its start and end.
-#[must_use]
 pub(super) fn draw_cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {
     let (mut line, mut when) = (Path::default(), Path::default());
     let until = |cut: &CutSpan| cut.to.unwrap_or(snapshot.overview.simulated_until);
@@ -88,7 +86,6 @@ pub(super) fn draw_cut_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Mark
 }
 
 /// Returns the positions between lanes where a cut runs.
-#[must_use]
 pub(super) fn cut_line_positions(cut: &CutSpan, field: &DiagramLayout) -> Vec<f32> {
     let servers: Vec<&Lane> = field.lanes.iter().filter(|l| l.server_index.is_some()).collect();
     let mut found = Vec::new();
@@ -103,7 +100,6 @@ pub(super) fn cut_line_positions(cut: &CutSpan, field: &DiagramLayout) -> Vec<f3
 }
 
 /// Draws the lanes' names, and a badge for the first term and each new one.
-#[must_use]
 pub(super) fn draw_lane_labels(
     canvas: &mut Canvas,
     snapshot: &Snapshot,
@@ -172,7 +168,6 @@ fn draw_epoch_badges(canvas: &mut Canvas, view: &LaneView, place: f32, field: &D
 }
 
 /// Draws events other than messages. Timers, commits and client operations need `all`.
-#[must_use]
 pub(super) fn draw_local_events(snapshot: &Snapshot, field: &DiagramLayout, all: bool) -> Markup {
     let mut strokes = PathsByStyle::default();
     let mut last = (f32::MIN, EventKind::OtherProtocolStep);
@@ -211,7 +206,6 @@ pub(super) fn draw_local_events(snapshot: &Snapshot, field: &DiagramLayout, all:
 }
 
 /// Returns whether `at` is in the visible span.
-#[must_use]
 pub(super) fn is_time_visible(field: &DiagramLayout, at: Time) -> bool {
     field.from <= at && at <= field.to
 }

@@ -47,7 +47,6 @@ pub(crate) struct Lane {
 
 impl DiagramLayout {
     /// Lays out the zoomed span, if there is one.
-    #[must_use]
     pub(crate) fn new(snapshot: &Snapshot, width: ChartWidth) -> Option<Self> {
         let (from, to) = (snapshot.zoomed_span.from, snapshot.zoomed_span.to);
         if to <= from || snapshot.overview.server_lanes.is_empty() {
@@ -70,7 +69,6 @@ impl DiagramLayout {
     }
 
     /// Converts a time to a position along the time axis.
-    #[must_use]
     pub(crate) fn position_of_time(&self, at: Time) -> f32 {
         self.scale().unclamped(at.0 as f32)
     }
@@ -80,32 +78,27 @@ impl DiagramLayout {
     }
 
     /// Converts a position along the time axis to a time.
-    #[must_use]
     pub(crate) fn time_at(&self, along: f32) -> Time {
         let part = ((along - self.start) / (self.end - self.start)).clamp(0.0, 1.0);
         self.from + Span((f64::from(part) * self.to.since(self.from).0 as f64) as u64)
     }
 
     /// Returns the SVG units per µs.
-    #[must_use]
     pub(crate) fn units_per_us(&self) -> f32 {
         (self.end - self.start) / self.to.since(self.from).0.max(1) as f32
     }
 
     /// Returns a lane's position across the time axis.
-    #[must_use]
     pub(crate) fn position_of_lane(&self, id: ProcessId) -> Option<f32> {
         self.lanes.iter().find(|l| l.process == id).map(|l| l.cross_position)
     }
 
     /// Converts positions along and across the time axis to x and y.
-    #[must_use]
     pub(crate) const fn to_xy(&self, along: f32, across: f32) -> (f32, f32) {
         if self.is_vertical { (across, along) } else { (along, across) }
     }
 
     /// Returns the lanes' area as (x, y, width, height).
-    #[must_use]
     pub(crate) fn plot_bounds(&self) -> (f32, f32, f32, f32) {
         let (low, high) = self.lane_extent();
         let (along, across) = (self.end - self.start + 4.0, high - low);
@@ -113,21 +106,18 @@ impl DiagramLayout {
     }
 
     /// Returns the lanes' range across the time axis.
-    #[must_use]
     pub(crate) fn lane_extent(&self) -> (f32, f32) {
         let low = self.lanes.first().map_or(0.0, |l| l.cross_position) - 17.0;
         (low, self.lanes.last().map_or(0.0, |l| l.cross_position) + 17.0)
     }
 
     /// Returns the playhead's offset, off screen if `now` is outside the span.
-    #[must_use]
     pub(crate) fn playhead_offset_at(&self, now: Time) -> (f32, f32) {
         let along = if self.from <= now && now <= self.to { self.position_of_time(now) } else { -9_999.0 };
         if self.is_vertical { (0.0, along) } else { (along, 0.0) }
     }
 
     /// Returns the offset of the overlay that dims the future.
-    #[must_use]
     pub(crate) fn future_overlay_offset_at(&self, now: Time) -> (f32, f32) {
         let (x, y, ..) = self.plot_bounds();
         let along = self.position_of_time(now.clamp(self.from, self.to + Span(1))).min(self.end + 4.0);
@@ -135,7 +125,6 @@ impl DiagramLayout {
     }
 
     /// Draws the time axis.
-    #[must_use]
     pub(crate) fn draw_time_axis(&self, canvas: &mut Canvas) -> Markup {
         let scale = self.scale();
         if !self.is_vertical {

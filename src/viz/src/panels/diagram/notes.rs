@@ -15,7 +15,6 @@ use crate::stage::timeline::path::Path;
 
 const SELECTION_BRACKETS_PATH: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
 
-#[must_use]
 pub(super) fn draw_annotations(
     canvas: &mut Canvas,
     snapshot: &Snapshot,

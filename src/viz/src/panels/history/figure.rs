@@ -10,7 +10,6 @@ use crate::stage::words;
 
 /// Renders the figure, with the history encoded in `data-board` for the script that mounts it. If it answers a
 /// `question`, the verdicts are collapsed and the picture doesn't give them away.
-#[must_use]
 pub fn render_history_figure(board: &Board, question: Option<&str>) -> String {
     let verdicts = Verdicts::judge(board, &board.acts);
     let told = render_verdict_list(&verdicts, &board.processes);
@@ -78,7 +77,6 @@ fn render_form_placeholder(board: &Board) -> Markup {
 }
 
 /// Renders the challenge's goals and hints.
-#[must_use]
 pub fn render_challenge(board: &Board, aim: &Aim, number: &str) -> String {
     let title = [&*board.id, "-challenge"].concat();
     let operations = if aim.operations == 1 { "operation" } else { "operations" };

@@ -41,7 +41,6 @@ thread_local! {
 
 impl Viewport {
     /// Whether space is so tight that servers get smaller rings.
-    #[must_use]
     pub(crate) const fn is_compact(self) -> bool {
         match self.layout {
             Layout::Line => self.height < 230,
@@ -82,7 +81,6 @@ impl Viewport {
     }
 
     /// Whether log cells fit beside the servers.
-    #[must_use]
     pub(crate) const fn has_room_for_logs(self) -> bool {
         !self.fits_only_rings() && !self.is_compact() && (self.height >= 390 || matches!(self.layout, Layout::Line))
     }
@@ -93,7 +91,6 @@ impl Viewport {
     }
 
     /// Whether there is room only for the rings.
-    #[must_use]
     pub(crate) const fn fits_only_rings(self) -> bool {
         self.is_narrow() && matches!(self.layout, Layout::Ring | Layout::Map)
     }
@@ -227,7 +224,6 @@ pub struct Scene {
 
 impl Scene {
     /// Lays out a view in a viewport.
-    #[must_use]
     pub fn of(view: &View, frame: Viewport) -> Self {
         let servers = view.nodes.len();
         if frame.layout == Layout::Rows && servers <= DETAILED_NODES_MAX {
@@ -266,25 +262,21 @@ impl Scene {
     }
 
     /// Lays out the rows without their network, to go beside a map.
-    #[must_use]
     pub(crate) fn rows_only(view: &View, frame: Viewport) -> Self {
         rows::lay_out_rows_only(view, frame)
     }
 
     /// Whether there are so many servers that each is only a small ring.
-    #[must_use]
     pub(crate) const fn is_crowd(&self) -> bool {
         self.label_sides.len() > DETAILED_NODES_MAX && self.arrangement.is_none()
     }
 
     /// Whether the servers are on a ring, which leaves room for labels on the links.
-    #[must_use]
     pub(crate) const fn has_ring(&self) -> bool {
         self.rows.is_none() && self.arrangement.is_none()
     }
 
     /// Returns the radius at which links to a server stop.
-    #[must_use]
     pub(crate) fn link_end_radius(&self) -> f32 {
         if self.is_crowd() || self.rows.is_some() {
             self.ring_radius + 5.0
@@ -293,7 +285,6 @@ impl Scene {
         }
     }
 
-    #[must_use]
     pub(crate) fn timer_radius(&self) -> f32 {
         if self.rows.is_some() {
             self.ring_radius + 4.0
@@ -351,13 +342,11 @@ impl Scene {
     }
 
     /// Returns a process's position.
-    #[must_use]
     pub fn position(&self, id: ProcessId) -> Point {
         self.positions.get(id.index()).copied().unwrap_or_default()
     }
 
     /// Returns the position of a message at fraction `part` of its link.
-    #[must_use]
     pub(crate) fn point_on_link(&self, from: ProcessId, to: ProcessId, part: f32) -> Point {
         let (a, b) = (self.position(from), self.position(to));
         let length = a.distance(b).max(1.0);
@@ -373,7 +362,6 @@ impl Scene {
     }
 
     /// Returns how far the middle of a client's link is moved aside, so that it doesn't pass behind another server.
-    #[must_use]
     fn client_link_bend(&self, one: ProcessId, other: ProcessId) -> Point {
         const BEND_MAX: f32 = 44.0;
         let (server, client) = (one.min(other), one.max(other));
@@ -394,7 +382,6 @@ impl Scene {
     }
 
     /// Returns a message's position at `now`. With `still` (reduced motion), it stays in the middle.
-    #[must_use]
     pub(crate) fn message_position(&self, m: &MessageView, now: Time, still: bool) -> Point {
         let part = if still { 0.5 } else { fraction_travelled(m, now) };
         match &self.arrangement {
@@ -404,7 +391,6 @@ impl Scene {
     }
 
     /// Returns the point where a message was lost. One sent into a cut link ends at the cut.
-    #[must_use]
     pub(crate) fn loss_point(&self, message: &MessageView, at: Time) -> Point {
         let gone = fraction_travelled(message, at);
         if let Some(arrangement) = &self.arrangement {
@@ -430,7 +416,6 @@ impl Scene {
     }
 
     /// Returns the link nearest to a point. Where two overlap, a link between servers wins.
-    #[must_use]
     pub(crate) fn nearest_link(&self, at: Point) -> Option<&LinkGeometry> {
         let distance = |l: &LinkGeometry| {
             l.segments().map(|(from, to)| at.distance(closest_on_segment(at, from, to))).fold(f32::MAX, f32::min)
@@ -440,7 +425,6 @@ impl Scene {
     }
 
     /// Returns the horizontal link that a stroke runs along, within a finger's width.
-    #[must_use]
     pub(crate) fn horizontal_link_along(&self, from: Point, to: Point) -> Option<&LinkGeometry> {
         const NEAR_LINK_DISTANCE: f32 = 36.0;
         let middle = from.lerp(to, 0.5);
@@ -450,7 +434,6 @@ impl Scene {
     }
 
     /// Extends a horizontal stroke through logs or a trace across the network beside them, as the reader intends.
-    #[must_use]
     pub(crate) fn extend_stroke(&self, from: Point, to: Point) -> (Point, Point) {
         let (run, rise) = ((to.x - from.x).abs(), (to.y - from.y).abs());
         let trace_left = self.arrangement.as_ref().filter(|it| it.is_trace && !it.has_streams).map(|_| 0.0);
@@ -468,7 +451,6 @@ impl Scene {
     }
 
     /// Returns the straight line that separates these servers from the others, if there is one.
-    #[must_use]
     pub(crate) fn dividing_line(&self, side: &[ProcessId]) -> Option<(Point, Point)> {
         if self.rows.is_some() {
             return rows::dividing_line(self, side);
@@ -478,7 +460,6 @@ impl Scene {
 }
 
 /// Returns the fraction of its trip that a message has completed, from 0 to 1.
-#[must_use]
 pub(crate) fn fraction_travelled(message: &MessageView, at: Time) -> f32 {
     let whole = message.arrives_at.since(message.sent_at).0.max(1);
     (at.since(message.sent_at).0.min(whole) as f32) / whole as f32

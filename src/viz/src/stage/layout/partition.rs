@@ -17,7 +17,6 @@ use crate::stage::order::insertion_sort_by_key;
 const CUT_TO_CLIENT_DISTANCE: f32 = 20.0;
 
 /// Groups the servers that can still reach each other, directly or not.
-#[must_use]
 pub(crate) fn connected_components(view: &View) -> Vec<Vec<ProcessId>> {
     let mut parts = server_groups(view.nodes.len(), &view.links);
     parts.retain(|members| members.iter().any(|id| view.nodes.get(id.index()).is_none_or(|node| !node.hidden)));

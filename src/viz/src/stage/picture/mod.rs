@@ -278,13 +278,11 @@ impl Picture {
 
 /// Prerenders the stage twice, for a wide page and for a phone. The page's width selects one.
 #[cfg(feature = "ssr")]
-#[must_use]
 pub(crate) fn draw_stage(state: &LabState) -> Markup {
     html! { @for (frame, which) in viewports(state) { (Picture::of(state, frame, None).draw_svg(which)) } }
 }
 
 /// Draws the overlay for each viewport.
-#[must_use]
 pub fn draw_request_queues(state: &LabState) -> Markup {
     let (snapshot, all) = (state.snapshot.get(), state.server_requests());
     html! { @for (frame, which) in viewports(state) { (queues::draw_overlay(&all, &snapshot.view, frame, which)) } }
@@ -309,7 +307,6 @@ pub(crate) fn viewports(state: &LabState) -> Vec<(Viewport, &'static str)> {
 }
 
 /// Returns a lab's viewport on a wide page.
-#[must_use]
 pub(crate) fn wide_viewport(state: &LabState) -> Viewport {
     let lab = state.lab();
     match lab.size {
@@ -323,7 +320,6 @@ pub(crate) fn wide_viewport(state: &LabState) -> Viewport {
 }
 
 /// Returns a lab's viewport on a phone.
-#[must_use]
 pub(crate) fn narrow_viewport(state: &LabState) -> Viewport {
     let lab = state.lab();
     match lab.size {
@@ -493,7 +489,6 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
 }
 
 /// Draws a run's stage as a non-interactive image.
-#[must_use]
 pub(crate) fn draw_static_stage(view: &View, has_queues: bool, frame: Viewport) -> Markup {
     const POSTER_REPLACEMENTS: [(&str, &str); 6] = [
         ("role=\"button\"", "aria-hidden=\"true\""),

@@ -19,7 +19,6 @@ use crate::stage::words::split_letter_and_subscript;
 const STROKE_SPACING_MIN: f32 = 0.75;
 
 /// Orders the lanes by id, but keeps together each side of the last partition that covered all servers.
-#[must_use]
 pub(crate) fn lane_order(story: &RunOverview) -> Vec<usize> {
     let mut order: Vec<usize> = (0..story.server_lanes.len()).collect();
     let whole =
@@ -35,13 +34,11 @@ pub(crate) fn lane_order(story: &RunOverview) -> Vec<usize> {
 }
 
 /// Returns the index of the side of a cut that a process is on.
-#[must_use]
 pub(crate) fn cut_side_index(cut: &CutSpan, id: ProcessId) -> Option<usize> {
     cut.sides.iter().position(|side| side.contains(&id))
 }
 
 /// Draws the lanes, cuts, client operations and ruler.
-#[must_use]
 pub(super) fn draw_lanes(canvas: &mut Canvas, snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
     let story = &*snapshot.overview;
     let mut write_name = |name, class, y| {
@@ -121,7 +118,6 @@ pub(crate) fn add_role_bands(
 }
 
 /// Returns a band's class, which matches the ring's stroke for that role.
-#[must_use]
 pub(crate) const fn band_class(b: &RoleSpan) -> &'static str {
     match role_class(b.status, b.role).as_bytes() {
         b"is-crashed" => "band is-down",
@@ -170,7 +166,6 @@ fn draw_cut_marks(span: &CutSpan, story: &RunOverview, axis: Axis, plan: &LanesL
 }
 
 /// Returns the y of each gap between adjacent lanes that are on different sides of a cut.
-#[must_use]
 pub(super) fn cut_line_ys(span: &CutSpan, story: &RunOverview, plan: &LanesLayout) -> Vec<f32> {
     let side = |row: usize| cut_side_index(span, story.server_lanes[plan.lane_order[row]].process);
     let parted = |row: &usize| matches!((side(*row), side(*row + 1)), (Some(a), Some(b)) if a != b);
@@ -205,7 +200,6 @@ fn draw_operations_row(story: &RunOverview, y: f32, axis: Axis) -> Markup {
     }
 }
 
-#[must_use]
 pub(crate) const fn is_leader_span(b: &RoleSpan) -> bool {
     b.status.is_up_or_paused() && matches!(b.role, Role::Leader)
 }

@@ -26,7 +26,6 @@ const FLAG_WIDTH: f32 = 92.0;
 
 impl TimelineScale {
     /// Returns a lab's current scale. It covers all of the lesson's scripted actions from the start.
-    #[must_use]
     pub(crate) fn of(state: &LabState, snapshot: &Snapshot) -> Self {
         // Cover the first seconds of playback too, so that the timeline doesn't rescale at once.
         let first = Time(FIRST_US / u64::from(state.lab().slowed).max(1));
@@ -41,19 +40,16 @@ impl TimelineScale {
     }
 
     /// Formats a time for the flag.
-    #[must_use]
     pub(crate) fn format_time(&self, at: Time) -> String {
         self.calendar.map_or_else(|| format_time(at, self.end), |calendar| calendar.date(at))
     }
 
     /// Returns a time's position as a share of the width.
-    #[must_use]
     pub(crate) fn x_percent(&self, at: Time) -> Percent {
         Percent(Scale::until(self.end, 0.0, 1.0).unclamped(at.0 as f32))
     }
 
     /// Returns a time's position in px.
-    #[must_use]
     pub(crate) fn x_px(&self, at: Time) -> f32 {
         self.x_percent(at).0 * self.width_px
     }
@@ -78,7 +74,6 @@ impl TimelineScale {
 }
 
 /// Formats a time in ms, or in seconds for a long run.
-#[must_use]
 pub(crate) fn format_time(at: Time, span: Time) -> String {
     if span.0 > 10_000_000 {
         let tenths = at.0 / 100_000;
@@ -89,7 +84,6 @@ pub(crate) fn format_time(at: Time, span: Time) -> String {
 }
 
 /// Draws the part of the timeline that doesn't depend on the cursor.
-#[must_use]
 pub(crate) fn draw_static_timeline(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
@@ -153,7 +147,6 @@ fn draw_ruler_labels(scale: TimelineScale, now: Time) -> Markup {
 }
 
 /// Draws past and upcoming actions, and the zoomed span.
-#[must_use]
 pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
@@ -173,7 +166,6 @@ pub(crate) fn draw_actions_layer(state: &LabState) -> Markup {
 }
 
 /// Draws the playhead, on top of the rest.
-#[must_use]
 pub(crate) fn draw_playhead(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let scale = TimelineScale::of(state, &snapshot);
@@ -215,7 +207,6 @@ fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Markup {
 }
 
 /// Returns the offset that keeps the flag within the timeline.
-#[must_use]
 pub(crate) fn playhead_flag_offset(scale: TimelineScale, at: Time) -> f32 {
     let (x, half) = (scale.x_px(at), FLAG_WIDTH / 2.0);
     (half - x).max(0.0) - (x + half - scale.width_px).max(0.0)

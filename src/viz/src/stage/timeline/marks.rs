@@ -297,7 +297,6 @@ fn draw_mark(
     }
 }
 
-#[must_use]
 pub(super) const fn is_fault_or_violation(kind: EventKind) -> bool {
     matches!(kind, EventKind::Fault | EventKind::Violation)
 }

@@ -61,13 +61,11 @@ impl Path {
         self
     }
 
-    #[must_use]
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     /// Returns the value of the `d` attribute.
-    #[must_use]
     pub(crate) fn d_attribute(&self) -> PreEscaped<&str> {
         PreEscaped(&self.0)
     }
@@ -88,7 +86,6 @@ impl PathsByStyle {
     }
 
     /// Draws the paths in the order they were created.
-    #[must_use]
     pub(crate) fn draw(&self) -> maud::Markup {
         maud::html! { @for (class, hue, path) in &self.0 { path class={ (class) " " (hue) } d=(path.d_attribute()) {} } }
     }

@@ -56,7 +56,6 @@ fn draw_ticks(
 }
 
 /// Formats a ruler label in ms, with one decimal if needed.
-#[must_use]
 pub(crate) fn tick_label(us: u64) -> String {
     let mut said = (us / 1_000).to_string();
     if !us.is_multiple_of(1_000) {

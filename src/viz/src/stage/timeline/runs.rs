@@ -15,7 +15,6 @@ use crate::lab::state::{LabState, Selection, branch_letter};
 const LINE_SPACING: f32 = 14.0;
 
 /// Draws the tree, if the reader has made more than one run.
-#[must_use]
 pub(super) fn draw_branch_tree(mut canvas: Canvas, snapshot: &Snapshot, axis: Axis, plan: &LanesLayout) -> Markup {
     if snapshot.branches.len() < 2 {
         return html! {};

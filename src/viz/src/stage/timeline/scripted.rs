@@ -39,7 +39,6 @@ const fn action_label(action: &Action<Op>) -> Option<&'static str> {
 }
 
 /// Returns the time of the lesson's last scripted action.
-#[must_use]
 pub(super) fn last_scripted_time(state: &LabState) -> Time {
     state.with_script(|script| {
         let acts = script.iter().filter(|act| act.by == By::Lesson && action_label(&act.action).is_some());
@@ -77,7 +76,6 @@ pub(super) fn upcoming_actions_in_lab(state: &LabState, now: Time, end: Time) ->
 }
 
 /// Draws the upcoming actions, with a button in the place of each label. Pressing one removes the action from the run.
-#[must_use]
 pub(super) fn draw_upcoming_actions(
     state: &LabState,
     scale: TimelineScale,

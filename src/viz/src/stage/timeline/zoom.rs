@@ -14,7 +14,6 @@ use crate::stage::timeline::RULER_Y;
 const SHORTEST_US: u64 = 5_000;
 
 /// Draws the window and its grips.
-#[must_use]
 pub(super) fn draw_zoom_window(near: &ZoomedSpan, scale: TimelineScale) -> Markup {
     const LENS_TOP: f32 = 18.0;
     let (from, to) = (scale.x_percent(near.from), scale.x_percent(near.to.min(scale.end)));
@@ -69,7 +68,6 @@ impl LabState {
         self.set_zoomed_span(self.zoomed_span.get_untracked().is_none().then_some((from, from + DEFAULT_ZOOM_SPAN)));
     }
 
-    #[must_use]
     pub(crate) fn zoomed_range(&self) -> (Time, Time) {
         self.snapshot.with_untracked(|s| (s.zoomed_span.from, s.zoomed_span.to))
     }

@@ -59,7 +59,6 @@ pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport,
 }
 
 /// Describes the requests in sentences: `Requests at work: A 7 of 16.`
-#[must_use]
 pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
     let (snapshot, all) = (state.snapshot.get(), state.server_requests());
     let up: Vec<(&str, &ServerRequests)> = all

@@ -20,7 +20,6 @@ const MESSAGE_Y: f32 = 7.0;
 const LOST_AT: f32 = 0.6;
 
 /// Draws a step over a lifeline for each of `lanes`. `down` are the processes that are down after it.
-#[must_use]
 pub fn draw_step_row(step: StepKind, hue: &'static str, lanes: &[ProcessId], down: &[ProcessId]) -> Markup {
     let x = |id: ProcessId| (lanes.iter().position(|lane| *lane == id).unwrap_or(0) as f32 + 0.5) / lanes.len() as f32;
     html! {
