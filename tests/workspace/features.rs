@@ -34,8 +34,8 @@ fn the_programs_share_their_builds_with_the_tests() {
 
 #[test]
 fn serve_shares_its_build_with_the_tests() {
-    // Pagefind asks more of clap, which only the program itself uses.
-    assert_shared("--package cutset --no-default-features", "", "cutset clap clap_builder");
+    // Our two crates have the feature `finish`. Its Pagefind turns on more of clap, which only `cutset` uses.
+    assert_shared("--package cutset --no-default-features", "", "cutset site-generator clap clap_builder");
 }
 
 #[test]

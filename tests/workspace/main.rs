@@ -1,6 +1,11 @@
-//! Rules about the workspace's manifests.
+//! Rules about the workspace's structure, checked in its manifests and in the text of its sources.
 
-mod arrows;
+mod crate_order;
+mod cycles;
 mod features;
+mod imports;
+mod labels;
+mod layers;
 mod metadata;
+mod source;
 mod unused;

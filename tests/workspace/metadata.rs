@@ -7,6 +7,7 @@ use serde_json::Value;
 
 pub(crate) struct Package {
     pub(crate) name: String,
+    pub(crate) src: PathBuf,
     /// The root file of each of its targets.
     pub(crate) roots: Vec<PathBuf>,
     pub(crate) dependencies: Vec<Dependency>,
@@ -25,13 +26,18 @@ pub(crate) fn packages() -> Vec<Package> {
     let list = |value: &Value| value.as_array().expect("it is a list").clone().into_iter();
     let package = |package: Value| Package {
         name: text(&package["name"]),
+        src: PathBuf::from(text(&package["manifest_path"])).with_file_name("src"),
         roots: list(&package["targets"]).map(|target| text(&target["src_path"]).into()).collect(),
         dependencies: list(&package["dependencies"])
-            .map(|on| Dependency {
-                name: text(&on[if on["rename"].is_null() { "name" } else { "rename" }]),
-                is_for_tests: on["kind"] == "dev",
+            .map(|dependency| Dependency {
+                name: text(&dependency[if dependency["rename"].is_null() { "name" } else { "rename" }]),
+                is_for_tests: dependency["kind"] == "dev",
             })
             .collect(),
     };
     list(&metadata["packages"]).map(package).collect()
+}
+
+pub(crate) fn package(name: &str) -> Package {
+    packages().into_iter().find(|package| package.name == name).expect("the package is in the workspace")
 }
