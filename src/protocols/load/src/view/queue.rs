@@ -13,6 +13,10 @@ const SAMPLES_MAX: usize = 480;
 /// The most points in the history of the tail latency, and the fewest windows between two.
 const TAIL_POINTS_MAX: usize = 80;
 const TAIL_WINDOWS: usize = 10;
+/// A request is overdue once it has taken this many times the median latency.
+const OVERDUE_FACTOR: u64 = 4;
+/// The fewest overdue requests that count as an outage, and not as chance.
+const OVERDUE_MIN: u32 = 10;
 
 /// A run at its cursor.
 struct Moment<'a> {
@@ -31,8 +35,6 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
     let tiers: Vec<TierView> = (0..load.config.tiers.len()).map(|index| run.tier(index)).collect();
     let bottleneck = bottleneck(&tiers);
     let step = windows.div_ceil(SAMPLES_MAX).next_power_of_two();
-    let answered = run.recent_sum(|it| it.answered_in_time);
-    let ended = answered + run.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
     let rate = |count: u32| (u64::from(count) * 1_000_000).div_ceil(span_of(run.recent).0.max(1)) as u32;
     let flows = &run.meters.flows;
     let has_tail = load.config.tiers.iter().any(|tier| !tier.slow_nodes.is_empty())
@@ -41,7 +43,7 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
         history: (0..windows / step).map(|nth| flows.tiers[bottleneck].sample(nth * step, (nth + 1) * step)).collect(),
         step: span_of(step),
         offered: rate(run.recent_sum(|it| it.requests_started)),
-        percent_answered: (100 * answered).checked_div(ended),
+        percent_answered: run.percent_answered(),
         tail_latency: if has_tail { run.tail_latency() } else { Vec::new() },
         failures: flows.failures,
         outages: flows.outages.clone(),
@@ -64,6 +66,26 @@ fn bottleneck(tiers: &[TierView]) -> usize {
 impl Moment<'_> {
     fn recent_sum(&self, count: fn(&WindowCounts) -> u32) -> u32 {
         self.meters.windows().iter_from(self.windows - self.recent).map(count).sum()
+    }
+
+    /// Returns the share of recent requests that were answered in time.
+    /// Overdue requests count as unanswered, so that an outage shows before its first timeout.
+    fn percent_answered(&self) -> Option<u32> {
+        let answered = self.recent_sum(|it| it.answered_in_time);
+        let ended = answered + self.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
+        let recent = || self.meters.windows().iter_from(self.windows - self.recent);
+        let Some((last_answer, _)) = recent().enumerate().filter(|(_, it)| it.answered_in_time > 0).last() else {
+            let has_stalled = self.windows > self.recent && self.recent_sum(|it| it.requests_started) >= OVERDUE_MIN;
+            return (ended > 0 || has_stalled).then_some(0);
+        };
+        let median = LatencyHistogram::from_windows(recent().take(last_answer + 1)).percentile(50)?;
+        let due_windows = self.recent.saturating_sub((OVERDUE_FACTOR * median.0).div_ceil(span_of(1).0) as usize);
+        let due_since = |start| recent().take(due_windows).skip(start).map(|it| it.requests_started).sum::<u32>();
+        if due_since(last_answer + 1) >= OVERDUE_MIN {
+            return Some(0);
+        }
+        let due = due_since(0);
+        Some(100 * answered / if due >= ended + OVERDUE_MIN { due } else { ended })
     }
 
     fn tail_latency(&self) -> Vec<(Time, Span)> {

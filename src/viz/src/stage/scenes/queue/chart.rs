@@ -80,7 +80,13 @@ fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Sc
     );
 }
 
-/// Returns a rate over time. No mean reaches across a recovery or either end of an episode, so those stay sharp.
+fn first_retry(view: &QueueingView, since: Time) -> Option<Time> {
+    let start = since.0 / view.step.0;
+    let offset = view.history.iter().skip(start as usize).position(|sample| sample.calls[Flow::Retry] > 0)?;
+    Some(Time((start + offset as u64) * view.step.0))
+}
+
+/// Returns a rate over time. No mean reaches across one of the `edges`, so those stay sharp.
 fn rates(view: &QueueingView, edges: &[Time], count: fn(&Traffic) -> u32) -> Series {
     let (step, length) = (view.step.0, view.history.len());
     let (reach, mut series) = (SMOOTHING_US.div_ceil(step) as usize, Series::with_capacity(length));
@@ -128,7 +134,8 @@ fn stack(base: &Series, band: &Series, ceiling: &Series) -> Series {
 fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode], time: Scale, area: Rect) {
     let tier = &view.tiers[view.bottleneck];
     let recovery = episodes::aftermath(view, episodes, canvas.view.at).and_then(|(_, end)| end);
-    let edges: Vec<Time> = episodes.iter().flat_map(|it| [it.from, it.to]).chain(recovery).collect();
+    let mut edges: Vec<Time> = episodes.iter().flat_map(|it| [it.from, it.to]).chain(recovery).collect();
+    edges.extend(episodes.iter().filter_map(|episode| first_retry(view, episode.from)));
     let (sent, first) = (rates(view, &edges, Traffic::sent), rates(view, &edges, |it| it[Flow::First]));
     let in_time = rates(view, &edges, |it| it[Flow::InTime]);
     let served = rates(view, &edges, |it| it[Flow::InTime] + it[Flow::Late]);

@@ -2,7 +2,6 @@
 
 use model::headline::format_span;
 use model::view::scene::queue::{Flow, QueueingView};
-use model::view::{NodeView, Status};
 
 use super::{abandoned_count, number, percent, traffic_share};
 use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
@@ -16,14 +15,12 @@ struct Figure {
     is_harm: bool,
 }
 
-fn figures(view: &QueueingView, nodes: &[NodeView]) -> Vec<Figure> {
+fn figures(view: &QueueingView) -> Vec<Figure> {
     let front = &view.tiers[0];
     let figure = |value, words: [&str; 2], is_harm| Figure { value, words: words.map(str::to_owned), is_harm };
-    // The measured share counts requests that have ended, so it would stay high until the first ones time out.
-    let is_stopped = front.servers.iter().all(|server| nodes[server.id.index()].status != Status::Up);
-    let percent_answered = if is_stopped { Some(0) } else { view.percent_answered };
-    let share = percent_answered.map_or_else(|| "–".to_owned(), |it| format!("{it}%"));
-    let answered = figure(share, ["answered in time now", "in time now"], percent_answered.is_some_and(|it| it < 50));
+    let share = view.percent_answered.map_or_else(|| "–".to_owned(), |it| format!("{it}%"));
+    let answered =
+        figure(share, ["answered in time now", "in time now"], view.percent_answered.is_some_and(|it| it < 50));
     if let Some((_, p99)) = view.tail_latency.last() {
         let extra = figure(percent(front.rates.repeats(), front.rates[Flow::First]), ["extra calls", "extra"], false);
         let worst = view.tail_latency.iter().fold(*p99, |worst, (_, it)| worst.max(*it));
@@ -31,7 +28,7 @@ fn figures(view: &QueueingView, nodes: &[NodeView]) -> Vec<Figure> {
         return vec![extra, figure(format_span(*p99), [&words, "p99"], *p99 >= front.timeout), answered];
     }
     let caches = view.tiers.iter().flat_map(|tier| &tier.servers).filter_map(|server| server.cache);
-    let is_over = view.failures > 0 && percent_answered == Some(100);
+    let is_over = view.failures > 0 && view.percent_answered == Some(100);
     let first = match caches.map(|(keys, _)| keys).reduce(u32::saturating_add) {
         Some(keys) => figure(number(keys), ["keys cached", "cached"], false),
         None if is_over => figure(number(view.failures), ["failed earlier"; 2], false),
@@ -47,7 +44,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) -> f32 {
     let (style, height) = if is_large { (TextStyle::TOTAL, 31.0) } else { (TextStyle::STRONG.larger(4), 21.0) };
     let at = |share: f32| point(canvas.width * share, height / 2.0 - 1.0);
     let anchors = [Anchor::start(at(0.0)), Anchor::end(at(1.0)), Anchor::middle(at(0.47))];
-    let figures = figures(view, &canvas.view.nodes);
+    let figures = figures(view);
     let width = canvas.width * if figures.len() > 2 { 0.36 } else { 0.55 };
     for (figure, anchor) in figures.iter().zip(anchors) {
         let value = Wording::new(style.class(if figure.is_harm { "is-fault" } else { "" }), &figure.value);
@@ -70,8 +67,7 @@ pub(in crate::stage::scenes) fn describe(view: &QueueingView, cluster: &model::V
         (Flow::Refused, "refused"),
         (Flow::Shed, "shed"),
     ];
-    let figures: Vec<String> =
-        figures(view, &cluster.nodes).iter().map(|it| [&it.value, " ", &it.words[0]].concat()).collect();
+    let figures: Vec<String> = figures(view).iter().map(|it| [&it.value, " ", &it.words[0]].concat()).collect();
     let mut lines = vec![figures.join(", ") + "."];
     for tier in &view.tiers {
         lines.extend(tier.tokens.map(|(left, most)| format!("Tokens in the retry budget: {left} of {most}.")));
