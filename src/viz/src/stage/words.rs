@@ -10,6 +10,11 @@ use crate::dom::number::whole_ms;
 use crate::lab::state::LabState;
 use crate::stage::layout::connected_components;
 
+/// Formats a share, rounded to a whole percentage.
+pub(crate) fn percent(part: u32, whole: u32) -> String {
+    format!("{}%", (100 * u64::from(part) + u64::from(whole / 2)) / u64::from(whole.max(1)))
+}
+
 /// Returns the names of all processes, by id.
 pub fn process_names(view: &View) -> Vec<String> {
     view.nodes.iter().map(|n| n.name.clone()).chain(view.clients.iter().map(|c| c.name.clone())).collect()

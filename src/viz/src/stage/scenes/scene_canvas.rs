@@ -3,10 +3,13 @@
 //! A value keeps its colour wherever it goes. Solid is committed, hollow is uncommitted, dashed is absent and hatched is
 //! waiting. Red marks harm, once it has happened.
 
+use core::cell::RefCell;
 use core::ops::{Deref, DerefMut};
+use std::rc::Rc;
 
 use maud::{Markup, html};
 use model::View;
+use model::view::BusinessImpact;
 use sim::{ProcessId, Time};
 
 use crate::canvas::{Anchor, Canvas, Label, Point, Rect, TextStyle, point};
@@ -46,6 +49,13 @@ pub(super) enum Fill {
 pub(super) const CELL_HEIGHT: f32 = 18.0;
 pub(super) const CROSS_PATH: &str = "M-4-4 4 4M4-4-4 4";
 const ENVELOPE_PATH: &str = "M-7-5H7V5H-7ZM-7-5 0 1 7-5";
+
+#[derive(Default)]
+struct ImpactCache {
+    /// The counts of ended requests and of log entries when `impact` was computed.
+    progress: (u32, u64),
+    impact: Option<Rc<BusinessImpact>>,
+}
 
 impl Deref for SceneCanvas<'_> {
     type Target = Canvas;
@@ -122,8 +132,16 @@ impl<'a> SceneCanvas<'a> {
         self.state.in_lesson_terms(text, &self.names)
     }
 
-    pub(super) fn ended_requests(&self) -> u32 {
-        self.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum()
+    /// Returns the lesson's business figures. They read the whole run, so playback recounts only when they can have changed.
+    pub(super) fn business_impact(&self) -> Rc<BusinessImpact> {
+        let ended = self.view.clients.iter().map(|it| it.acked_ops + it.failed_ops + it.timed_out_ops).sum();
+        let entries = self.view.nodes.iter().map(|node| node.log.last_index + node.log.commit_index).sum();
+        let cache = self.state.extensions.get_or_default::<RefCell<ImpactCache>>();
+        let mut cache = cache.borrow_mut();
+        if cache.progress != (ended, entries) || !self.state.is_playback_update.get() {
+            *cache = ImpactCache { progress: (ended, entries), impact: None };
+        }
+        Rc::clone(cache.impact.get_or_insert_with(|| Rc::new(self.state.business_impact())))
     }
 
     pub(super) fn cross(&mut self, at: Point) {

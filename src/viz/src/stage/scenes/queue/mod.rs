@@ -25,6 +25,7 @@ pub(super) use self::streams::draw_bounce;
 use self::tube::Tube;
 use super::scene_canvas::SceneCanvas;
 use crate::canvas::Rect;
+use crate::stage::words::percent;
 
 /// The height below which the chart is left out.
 const CHART_HEIGHT_MIN: f32 = 60.0;
@@ -59,10 +60,6 @@ pub(super) fn draw_tiers(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area
 
 fn number(count: u32) -> String {
     model::words::with_commas(count.into())
-}
-
-fn percent(part: u32, whole: u32) -> String {
-    format!("{}%", (100 * u64::from(part) + u64::from(whole / 2)) / u64::from(whole.max(1)))
 }
 
 /// Returns a server's share of its tier's calls. The tier's own rate is rounded separately, so it isn't the whole.

@@ -1,7 +1,5 @@
 //! The figures that sum up a trace: at the ends of their rows, or in a line at the bottom.
 
-use core::cell::RefCell;
-
 use labs::Drawing;
 use model::view::Verdict;
 use model::view::scene::trace::RowOutcome;
@@ -13,29 +11,16 @@ use crate::stage::stakes::{amounts_total, format_signed};
 pub(in crate::stage::scenes) const COLUMN_WIDTH: f32 = 84.0;
 pub(in crate::stage::scenes) const FOOTER_HEIGHT: f32 = 26.0;
 
-/// The ledger's totals, with the counts of ended requests and of log entries when they were added up.
-#[derive(Default)]
-struct KnownTotals(Option<((u32, u64), [String; 2])>);
-
 /// Returns the totals of the lesson's ledger: as reported to clients, and as recorded.
 pub(in crate::stage::scenes) fn ledger_totals(canvas: &SceneCanvas<'_>, is_harm: bool) -> Option<[RowOutcome; 2]> {
-    let (state, words) = (canvas.state, canvas.state.lesson_text.stake.ledger.as_ref()?);
-    // Adding up reads the whole run, so playback does it only when either total can have changed.
-    let known = state.extensions.get_or_default::<RefCell<KnownTotals>>();
-    let entries = canvas.view.nodes.iter().map(|node| node.log.last_index + node.log.commit_index).sum();
-    let progress = (canvas.ended_requests(), entries);
-    let kept = known.take().0.filter(|(then, _)| *then == progress && state.is_playback_update.get());
-    let (_, totals) = kept.unwrap_or_else(|| {
-        let ledger = state.business_impact().ledger;
-        let is_in_doubt =
-            !words.counted && ledger.reported_to_clients.iter().any(|row| row.verdict == Verdict::Unknown);
-        let [told, recorded] = [ledger.reported_to_clients, ledger.recorded_by_servers]
-            .map(|rows| format_signed(amounts_total(words, &rows)));
-        (progress, [if is_in_doubt { "?".to_owned() } else { told }, recorded])
-    });
-    known.replace(KnownTotals(Some((progress, totals.clone()))));
+    let words = canvas.state.lesson_text.stake.ledger.as_ref()?;
+    let impact = canvas.business_impact();
+    let ledger = &impact.ledger;
+    let is_in_doubt = !words.counted && ledger.reported_to_clients.iter().any(|row| row.verdict == Verdict::Unknown);
+    let [told, recorded] = [&ledger.reported_to_clients, &ledger.recorded_by_servers]
+        .map(|rows| format_signed(amounts_total(words, rows)));
+    let told = if is_in_doubt { "?".to_owned() } else { told };
     let outcome = |title: &str, figure, is_harm| RowOutcome { title: title.replace('*', ""), figure, is_harm };
-    let [told, recorded] = totals;
     Some([outcome(&words.told, told, false), outcome(&words.recorded, recorded, is_harm)])
 }
 

@@ -1,9 +1,6 @@
 //! A lesson's tallies as figures along the bottom of a scene.
 
-use core::cell::RefCell;
-
 use model::headline::format_span;
-use model::view::OutcomeCounts;
 use model::view::scene::trace::RowOutcome;
 use sim::Time;
 
@@ -11,12 +8,9 @@ use super::outcomes::{FOOTER_HEIGHT, draw_footer};
 use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::stakes::{are_tallies_in_scene, unsuccessful_label};
+use crate::stage::words::percent;
 
 const SHARES_HEIGHT: f32 = 42.0;
-
-/// The tallies, with the number of requests that had ended when they were counted.
-#[derive(Default)]
-struct KnownCounts(Option<(u32, Vec<OutcomeCounts>)>);
 
 /// Returns the height that the tallies need.
 pub(in crate::stage::scenes) fn height(canvas: &SceneCanvas<'_>) -> f32 {
@@ -27,22 +21,14 @@ pub(in crate::stage::scenes) fn height(canvas: &SceneCanvas<'_>) -> f32 {
     }
 }
 
-/// Counting reads every request of the run, so playback does it only after one has ended.
-fn counts(canvas: &SceneCanvas<'_>) -> Vec<OutcomeCounts> {
-    let ended = canvas.ended_requests();
-    let known = canvas.state.extensions.get_or_default::<RefCell<KnownCounts>>();
-    let kept = known.take().0.filter(|(then, _)| *then == ended && canvas.state.is_playback_update.get());
-    let counts = kept.map_or_else(|| canvas.state.business_impact().outcome_counts, |(_, counts)| counts);
-    known.replace(KnownCounts(Some((ended, counts.clone()))));
-    counts
-}
-
 /// Draws one tally as two counts, or two tallies as shares to the right of `left`.
 pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
     if !are_tallies_in_scene(canvas.state) {
         return;
     }
-    let (stake, counts) = (&canvas.state.lesson_text.stake, counts(canvas));
+    let stake = &canvas.state.lesson_text.stake;
+    let impact = canvas.business_impact();
+    let counts = &impact.outcome_counts;
     if let ([words], [count]) = (&stake.tallies[..], &counts[..]) {
         let failed = count.refused_or_failed + count.timed_out;
         let outcome = |title: &str, count: u32, is_harm| RowOutcome {
@@ -58,9 +44,11 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
     for (nth, (words, count)) in stake.tallies.iter().zip(counts).enumerate() {
         let x = left + width * nth as f32;
         let all = count.succeeded + count.refused_or_failed + count.timed_out;
-        let Some(percent) = (100 * count.succeeded + all / 2).checked_div(all) else { continue };
+        if all == 0 {
+            continue;
+        }
         let style = TextStyle::TOTAL.class(if count.succeeded < all { "is-fault" } else { "" });
-        let share = Wording::new(style, &format!("{percent}%"));
+        let share = Wording::new(style, &percent(count.succeeded, all));
         let label =
             Label::of(share.clone().then(TextStyle::MUTED, &format!("\u{a0} {} of {all}", count.succeeded))).or(share);
         canvas.label(label.at(Anchor::start(point(x, y - 7.0)).by_bottom()).max_width(width - 6.0).required());
