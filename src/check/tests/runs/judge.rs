@@ -191,6 +191,7 @@ impl SeekableRun for Told {
                 latest_timestamp: String::new(),
             }],
             links: self.links.clone(),
+            hidden_links: Vec::new(),
             messages: Vec::new(),
             message_streams: Vec::new(),
             lost_messages: Vec::new(),

@@ -30,7 +30,7 @@ impl<P: Narrate> Simulation<P> {
         let nodes: Vec<NodeView> = self.servers().map(|id| self.node(id, server(id))).collect();
         let drawn =
             |a: ProcessId, b: ProcessId| [a, b].iter().all(|id| nodes.get(id.index()).is_none_or(|node| !node.hidden));
-        let links = self.links(&self.everyone().filter(|&id| drawn(id, id)).collect::<Vec<_>>());
+        let (links, hidden_links) = self.links(&self.everyone().map(|id| (id, drawn(id, id))).collect::<Vec<_>>());
         let lost = self.timeline.trace().between(now - LOSS_DISPLAY_TIME, now);
         let (messages, streams, mut losses) = if self.is_flooded() {
             (Vec::new(), self.streams(message), self.latest_losses(lost, message))
@@ -50,6 +50,7 @@ impl<P: Narrate> Simulation<P> {
             is_plain_store: P::DESCRIPTOR.is_plain_store,
             clients: self.everyone().skip(usize::from(servers)).map(|id| self.client(id)).collect(),
             links,
+            hidden_links,
             messages,
             message_streams: streams,
             lost_messages: losses,
@@ -157,24 +158,25 @@ impl<P: Narrate> Simulation<P> {
         process.map_or_else(String::new, |process| self.timeline.protocol().timestamps().process_stamp(process))
     }
 
-    /// Returns the links among the visible processes.
-    fn links(&self, drawn: &[ProcessId]) -> Vec<LinkView> {
+    /// Returns the visible and the hidden links, given each process and whether it is drawn.
+    fn links(&self, processes: &[(ProcessId, bool)]) -> (Vec<LinkView>, Vec<LinkView>) {
         let world = self.timeline.world();
         let untouched = world.has_untouched_links();
         let way = |from, to| {
             if untouched { (false, None) } else { (world.is_cut(from, to), world.changed(from, to).map(Box::new)) }
         };
-        let mut links = Vec::new();
-        for (nth, &a) in drawn.iter().enumerate() {
-            for &b in &drawn[nth + 1..] {
+        let (mut visible, mut hidden) = (Vec::new(), Vec::new());
+        for (nth, &(a, is_a_drawn)) in processes.iter().enumerate() {
+            for &(b, is_b_drawn) in &processes[nth + 1..] {
                 if !world.is_linked(a, b) {
                     continue;
                 }
                 let ((a_to_b_cut, a_to_b_override), (b_to_a_cut, b_to_a_override)) = (way(a, b), way(b, a));
+                let links = if is_a_drawn && is_b_drawn { &mut visible } else { &mut hidden };
                 links.push(LinkView { a, b, a_to_b_cut, b_to_a_cut, a_to_b_override, b_to_a_override });
             }
         }
-        links
+        (visible, hidden)
     }
 
     fn message(&self, flight: &InFlight<MsgOf<P>>, snapshot: &dyn Fn(&MsgOf<P>) -> MessageDisplay) -> MessageView {

@@ -75,6 +75,8 @@ pub struct View {
     pub clients: Vec<ClientView>,
     /// One row for each pair of linked processes, `a < b`.
     pub links: Vec<LinkView>,
+    /// The links of hidden servers, which `links` leaves out.
+    pub hidden_links: Vec<LinkView>,
     /// The messages in flight. Empty while they are shown as [`View::message_streams`].
     pub messages: Vec<MessageView>,
     /// Message flows that are too dense to show one by one.
@@ -94,6 +96,17 @@ pub struct View {
 }
 
 impl View {
+    /// Shows the servers that are hidden while healthy, with their links.
+    pub fn reveal_hidden_servers(&mut self) {
+        for node in &mut self.nodes {
+            node.hidden = false;
+        }
+        while let Some(link) = self.hidden_links.pop() {
+            let index = self.links.iter().take_while(|other| (other.a, other.b) < (link.a, link.b)).count();
+            self.links.insert(index, link);
+        }
+    }
+
     /// Names a moment in the run's own units: by its date, or else in milliseconds.
     pub fn moment(&self, at: Time) -> String {
         self.calendar.map_or_else(|| (at.0 / 1_000).to_string() + " ms", |calendar| calendar.date(at))

@@ -123,8 +123,7 @@ impl LabState {
                 Snapshot::of(run, wanted, last)
             });
         }
-        snapshot.mark_databases(&self.lesson_text.stake.databases);
-        self.reveal_hidden_servers(&mut snapshot.view, &self.lesson_text.stake);
+        snapshot.apply_stake(&self.lesson_text.stake);
         if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
             self.record_scenario();
         }

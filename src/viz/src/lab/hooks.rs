@@ -6,7 +6,6 @@ use model::headline::Headline;
 use sim::{EventId, Time};
 
 use super::explain::event_for_sentence;
-use super::hidden_servers::reveal_hidden_servers;
 use super::people::with_client_names;
 use super::state::{Announce, ControlHooks, LabState};
 
@@ -19,7 +18,6 @@ impl ControlHooks {
             headline,
             event_to_explain: event_for_sentence,
             with_client_names,
-            reveal_hidden_servers,
             announce: tell,
         }
     }

@@ -23,6 +23,5 @@ pub(crate) mod viewport;
 
 #[cfg(test)]
 pub(crate) mod fixture;
-mod hidden_servers;
 #[cfg(test)]
 mod tests;

@@ -1,5 +1,6 @@
 //! Builds the data for drawing one moment of a run, reusing the valid parts of the last snapshot.
 
+use labs::{Drawing, Stake};
 use model::collections::members::Members;
 use std::sync::{Arc, OnceLock};
 
@@ -102,9 +103,12 @@ pub(crate) const DEFAULT_ZOOM_SPAN: Span = Span::from_millis(320);
 pub const RECENT_EVENTS_SHOWN: usize = 6;
 
 impl Snapshot {
-    /// Marks the servers that only the lesson knows to be databases.
-    pub(crate) fn mark_databases(&mut self, databases: &[ProcessId]) {
-        for node in self.view.nodes.iter_mut().filter(|node| databases.contains(&node.id)) {
+    /// Marks the lesson's databases, and reveals hidden servers if its picture always draws them.
+    pub(crate) fn apply_stake(&mut self, stake: &Stake) {
+        if stake.picture == Some(Drawing::Trace) {
+            self.view.reveal_hidden_servers();
+        }
+        for node in self.view.nodes.iter_mut().filter(|node| stake.databases.contains(&node.id)) {
             node.kind = NodeKind::Database;
         }
     }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use check::Predicate;
 use labs::{Challenge, Control, Lab, Sealed};
-use labs::{LessonText, People, Said, Stake};
+use labs::{LessonText, People, Said};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
@@ -170,8 +170,7 @@ impl LabState {
     /// Gives a new lab its lesson's words.
     pub fn set_lesson_text(&mut self, text: LessonText) {
         if let Some(snapshot) = Arc::get_mut(&mut self.snapshot.write_untracked()) {
-            snapshot.mark_databases(&text.stake.databases);
-            self.reveal_hidden_servers(&mut snapshot.view, &text.stake);
+            snapshot.apply_stake(&text.stake);
         }
         self.lesson_text = text;
     }
@@ -194,17 +193,6 @@ impl LabState {
     /// Overrides the caption, for when the run has changed.
     pub fn set_caption(&self, caption: String) {
         self.extensions.get_or_default::<Caption>().0.replace(Some(caption));
-    }
-
-    /// Completes the view of a trace. A page has to go through its hooks, which keep the queries out of the first chunk.
-    pub(super) fn reveal_hidden_servers(&self, view: &mut model::View, stake: &Stake) {
-        match self.hooks.get() {
-            Some(hooks) => (hooks.reveal_hidden_servers)(view, stake, &self.lab.scenario),
-            #[cfg(target_arch = "wasm32")]
-            None => {}
-            #[cfg(not(target_arch = "wasm32"))]
-            None => super::hidden_servers::reveal_hidden_servers(view, stake, &self.lab.scenario),
-        }
     }
 
     /// Whether this is a home page's Raft cluster, whose picture leaves out the details that only a lesson can explain.
@@ -272,9 +260,9 @@ impl LabState {
         if let Some((_, whole)) = known.as_ref().filter(|(of, _)| Arc::ptr_eq(of, &snapshot)) {
             return Arc::clone(whole);
         }
-        let mut view = self.with_run(|run| run.view());
-        self.reveal_hidden_servers(&mut view, &self.lesson_text.stake);
-        let whole = Arc::new(snapshot.with_view(view));
+        let mut whole = snapshot.with_view(self.with_run(|run| run.view()));
+        whole.apply_stake(&self.lesson_text.stake);
+        let whole = Arc::new(whole);
         *known = Some((snapshot, Arc::clone(&whole)));
         whole
     }
@@ -362,8 +350,6 @@ pub(crate) struct ControlHooks {
     pub(super) event_to_explain: fn(&LabState, Option<&Said>) -> Option<EventId>,
     /// Rewrites a sentence in the lesson's terms, given the process names.
     pub(super) with_client_names: fn(&str, &[String], &People) -> String,
-    /// Adds the servers that a trace draws even while they are healthy.
-    pub(super) reveal_hidden_servers: fn(&mut model::View, &Stake, &registry::Scenario),
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
 }
