@@ -44,12 +44,11 @@ pub struct Arrangement {
     pub has_streams: bool,
     /// Whether all servers are linked without lines, so that a stroke separates those on its two sides.
     pub is_mesh: bool,
-    /// Whether the illustration is a trace, which draws its own messages. Without streams, its links are at the left of
-    /// its rows.
+    /// Whether the illustration is a trace, whose links are at the left of its rows.
     pub is_trace: bool,
     /// Whether its links would be a tangle, so that whole ones show only while the reader could cut them.
     pub has_quiet_links: bool,
-    /// The servers whose messages aren't drawn, because an arrow of the illustration stands for them.
+    /// The servers whose messages aren't drawn, because the illustration shows them in its own way.
     pub summarised: Vec<ProcessId>,
     /// The moves that dragging a process can make, each with its drop area.
     pub moves: Vec<(Move, ProcessArea)>,
@@ -83,7 +82,7 @@ impl Route {
 impl Arrangement {
     /// Returns a message's position at fraction `part` of its route, if it is drawn. Routine traffic is not.
     pub(super) fn message_point_at(&self, message: &MessageView, part: f32) -> Option<Point> {
-        if self.is_trace || self.summarised.iter().any(|id| [message.from, message.to].contains(id)) {
+        if self.summarised.iter().any(|id| [message.from, message.to].contains(id)) {
             return None;
         }
         let is_routine = message.shape == MessageShape::Heartbeat;

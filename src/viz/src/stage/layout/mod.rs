@@ -436,7 +436,7 @@ impl Scene {
     /// Extends a horizontal stroke through logs or a trace across the network beside them, as the reader intends.
     pub(crate) fn extend_stroke(&self, from: Point, to: Point) -> (Point, Point) {
         let (run, rise) = ((to.x - from.x).abs(), (to.y - from.y).abs());
-        let trace_left = self.arrangement.as_ref().filter(|it| it.is_trace && !it.has_streams).map(|_| 0.0);
+        let trace_left = self.arrangement.as_ref().filter(|it| it.is_trace).map(|_| 0.0);
         match self.rows.map(|rows| rows.log_left).or(trace_left) {
             Some(rows_left) if run > 40.0 && rise * 3.0 < run && from.x.max(to.x) > rows_left + 20.0 => {
                 let (left, right) = if from.x < to.x { (from, to) } else { (to, from) };

@@ -144,6 +144,11 @@ impl<'a> SceneCanvas<'a> {
         Rc::clone(cache.impact.get_or_insert_with(|| Rc::new(self.state.business_impact())))
     }
 
+    /// Keeps the stage from drawing single messages over this scene.
+    pub(super) fn summarise_all_messages(&mut self) {
+        self.arrangement.summarised = self.view.nodes.iter().map(|node| node.id).collect();
+    }
+
     pub(super) fn cross(&mut self, at: Point) {
         self.symbol("cross", at, CROSS_PATH);
         self.reserve(Rect::around(at, 4.0, 4.0));

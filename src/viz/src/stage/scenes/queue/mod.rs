@@ -44,7 +44,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
         0.6 * room
     };
     // The streams stand for the messages, unless the reader can pick one to drop.
-    canvas.arrangement.is_trace = !canvas.state.lab().controls.contains(&Control::Network);
+    if !canvas.state.lab().controls.contains(&Control::Network) {
+        canvas.summarise_all_messages();
+    }
     let has_chart = room - body >= CHART_HEIGHT_MIN;
     let bottom = if has_chart { top + above + body + below } else { whole.bottom };
     tiers::draw(canvas, view, Rect { top, bottom, ..whole }, Detail::Full);

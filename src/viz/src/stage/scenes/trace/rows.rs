@@ -54,6 +54,7 @@ impl Rows {
     /// Draws the heads at the left edge, one at each y, and routes the links between them.
     pub(in crate::stage::scenes) fn draw_heads(canvas: &mut SceneCanvas<'_>, rows: &[TraceRow], ys: &[f32]) -> Self {
         canvas.arrangement.is_trace = true;
+        canvas.summarise_all_messages();
         let mut placed = Self { all: rows.iter().map(|row| row.process).zip(ys.iter().copied()).collect(), left: 0.0 };
         let links = placed.links(canvas);
         let halves: Vec<Point> = (0..placed.all.len()).map(|nth| placed.head_half_size(canvas, nth)).collect();

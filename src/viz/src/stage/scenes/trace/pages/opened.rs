@@ -26,7 +26,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PagesView, area: Rect) {
     let hub = point(client.x, client.y + PERSON_HALF_SIZE + 1.0);
     let y = hub.y + ((area.height() - 60.0) * 0.22).clamp(16.0, 90.0) + half_size.y;
     // At full speed a page's messages would flash up for a single frame.
-    canvas.arrangement.is_trace = canvas.state.playing.get() && canvas.state.slowdown.get() < MESSAGES_SLOWDOWN_MIN;
+    if canvas.state.playing.get() && canvas.state.slowdown.get() < MESSAGES_SLOWDOWN_MIN {
+        canvas.summarise_all_messages();
+    }
     canvas.arrangement.has_streams = true;
     canvas.draw_client(view.client, client);
     for (nth, &id) in view.machines.iter().enumerate() {
