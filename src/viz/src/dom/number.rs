@@ -50,6 +50,17 @@ pub(crate) fn write_coord(out: &mut String, x: f32) {
     }
 }
 
+/// Appends a command to SVG path data.
+pub(crate) fn write_path_command(d: &mut String, command: char, numbers: &[f32]) {
+    d.push(command);
+    for (index, number) in numbers.iter().enumerate() {
+        if index > 0 {
+            d.push(' ');
+        }
+        write_coord(d, *number);
+    }
+}
+
 /// Returns the sine and cosine to 1 in 100 000, which is enough for drawing. The standard library's would add a table
 /// for huge angles to the WASM.
 pub(crate) fn sin_cos(radians: f32) -> (f32, f32) {

@@ -3,7 +3,7 @@
 
 use maud::PreEscaped;
 
-use crate::dom::number::write_coord;
+use crate::dom::number::write_path_command;
 
 /// The data of one path.
 #[derive(Clone, Debug, Default)]
@@ -11,23 +11,19 @@ pub(crate) struct Path(String);
 
 impl Path {
     pub(crate) fn move_to(&mut self, x: f32, y: f32) -> &mut Self {
-        self.push_coords('M', x, y)
+        self.push('M', &[x, y])
     }
 
     pub(crate) fn line_to(&mut self, x: f32, y: f32) -> &mut Self {
-        self.push_coords('L', x, y)
+        self.push('L', &[x, y])
     }
 
     pub(crate) fn horizontal_to(&mut self, x: f32) -> &mut Self {
-        self.0.push('H');
-        write_coord(&mut self.0, x);
-        self
+        self.push('H', &[x])
     }
 
     pub(crate) fn vertical_to(&mut self, y: f32) -> &mut Self {
-        self.0.push('V');
-        write_coord(&mut self.0, y);
-        self
+        self.push('V', &[y])
     }
 
     /// Appends relative path commands.
@@ -42,22 +38,13 @@ impl Path {
         let r = (r * 10.0).round() / 10.0;
         self.move_to(x - r, y);
         for way in [2.0, -2.0] {
-            self.0.push('a');
-            write_coord(&mut self.0, r);
-            self.0.push(' ');
-            write_coord(&mut self.0, r);
-            self.0.push_str(" 0 1 0 ");
-            write_coord(&mut self.0, way * r);
-            self.0.push_str(" 0");
+            self.push('a', &[r, r, 0.0, 1.0, 0.0, way * r, 0.0]);
         }
         self
     }
 
-    fn push_coords(&mut self, how: char, x: f32, y: f32) -> &mut Self {
-        self.0.push(how);
-        write_coord(&mut self.0, x);
-        self.0.push(' ');
-        write_coord(&mut self.0, y);
+    fn push(&mut self, command: char, numbers: &[f32]) -> &mut Self {
+        write_path_command(&mut self.0, command, numbers);
         self
     }
 

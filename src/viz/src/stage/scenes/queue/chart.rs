@@ -7,10 +7,10 @@ use reactive_graph::prelude::*;
 use sim::Time;
 
 use super::episodes::{self, Episode};
-use super::marks::push;
 use super::series::{Series, fill, label_axis};
 use super::{backlog, number};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
+use crate::dom::number::write_path_command;
 use crate::lab::viewport::TimelineScale;
 use crate::stage::order::insertion_sort_by_key;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -247,7 +247,7 @@ fn draw_hatching(canvas: &mut SceneCanvas<'_>, plot: Plot, series: &Series) {
     for pair in series.windows(2) {
         let [from, to] = [pair[0], pair[1]].map(|(at, rate)| plot.point(at, rate));
         while x < to.x {
-            push(&mut d, 'M', &[x, plot.y.start, x, from.lerp(to, (x - from.x) / (to.x - from.x)).y]);
+            write_path_command(&mut d, 'M', &[x, plot.y.start, x, from.lerp(to, (x - from.x) / (to.x - from.x)).y]);
             x += HATCH_PITCH;
         }
     }

@@ -6,9 +6,9 @@ use model::view::scene::queue::QueueingView;
 use reactive_graph::prelude::*;
 use sim::{ProcessId, Span, Time};
 
-use super::marks::push;
 use super::{number, timeout_backlog};
 use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, Wording, point};
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The time without a failure after which a system counts as recovered.
@@ -136,7 +136,11 @@ pub(super) fn draw_recovery(
     let (has_recovered, until) = (recovery.is_some(), recovery.unwrap_or(now));
     let (span, left, right, mut d) =
         (format_span(until.since(end)), time.at_time(end), time.at_time(until), String::new());
-    push(&mut d, 'M', &[left, y + 4.0, left, y, right, y, right, if has_recovered { y + 4.0 } else { y }]);
+    write_path_command(
+        &mut d,
+        'M',
+        &[left, y + 4.0, left, y, right, y, right, if has_recovered { y + 4.0 } else { y }],
+    );
     canvas.path("harm", &d);
     let label = if has_recovered {
         Label::new(TextStyle::FAULT, &[format!("{span} to recover")])

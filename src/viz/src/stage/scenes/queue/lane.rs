@@ -4,10 +4,11 @@ use model::view::Status;
 use model::view::scene::queue::{Flow, Request, TierView};
 
 use super::layout::{Column, Detail, Station};
-use super::marks::{FAULT_HUE, FIRST_HUE, push};
+use super::marks::{FAULT_HUE, FIRST_HUE};
 use super::streams::{detour_path, draw_bed, draw_procession};
 use super::{Tube, abandoned_count, draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The distances from a tube down to its labels, and to the path that fills a cache.
@@ -152,9 +153,9 @@ pub(super) fn draw_cache(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, ne
     let Some(source) = next.stations.first().filter(|_| in_time + late > 0).map(|it| it.machine) else { return };
     let (from, mut d) = (point(source.centre().x, source.bottom), String::new());
     let end = point(gauge.right + if late > in_time { 20.0 } else { 8.0 }, y);
-    push(&mut d, 'M', &[from.x, from.y]);
-    push(&mut d, 'Q', &[from.x, y, from.x - 12.0, y]);
-    push(&mut d, 'H', &[end.x]);
+    write_path_command(&mut d, 'M', &[from.x, from.y]);
+    write_path_command(&mut d, 'Q', &[from.x, y, from.x - 12.0, y]);
+    write_path_command(&mut d, 'H', &[end.x]);
     canvas.reserve(Rect::between(point(from.x - 6.0, from.y), point(from.x + 3.0, y)));
     let (hue, request, label) = if late > in_time {
         canvas.cross(point(end.x - 7.0, y));

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::view::scene::queue::Request;
 
 use crate::canvas::{Point, point};
-use crate::dom::number::write_coord;
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The colours of first attempts, of retries and hedges, and of harm.
@@ -20,15 +20,6 @@ pub(in crate::stage::scenes) struct Marks {
     crosses: String,
 }
 
-/// Appends a command to a path.
-pub(super) fn push(d: &mut String, command: char, numbers: &[f32]) {
-    d.push(command);
-    for number in numbers {
-        write_coord(d, *number);
-        d.push(' ');
-    }
-}
-
 /// Returns a fraction for each number. Any run of numbers covers 0..1 evenly.
 pub(super) fn scatter(nth: u32) -> f32 {
     (nth.wrapping_add(1).wrapping_mul(0x9E37_79B9) >> 8) as f32 / (1 << 24) as f32
@@ -38,9 +29,9 @@ pub(super) fn scatter(nth: u32) -> f32 {
 fn push_disc(d: &mut String, at: Point, radius: f32, level: f32) {
     let depth = 2.0 * radius * level;
     let half = (depth * (2.0 * radius - depth)).max(0.0).sqrt();
-    push(d, 'M', &[at.x - half, at.y + radius - depth]);
+    write_path_command(d, 'M', &[at.x - half, at.y + radius - depth]);
     for down in [depth, -depth] {
-        push(d, 'a', &[radius, radius, 0.0, 0.0, 0.0, half, down]);
+        write_path_command(d, 'a', &[radius, radius, 0.0, 0.0, 0.0, half, down]);
     }
     d.push('z');
 }
@@ -49,8 +40,8 @@ fn push_disc(d: &mut String, at: Point, radius: f32, level: f32) {
 fn push_diamond(d: &mut String, at: Point, radius: f32, level: f32) {
     let reach = 1.15 * radius;
     let (low, high) = (2.0 * reach * level.min(0.5), 2.0 * reach * (level - 0.5).max(0.0));
-    push(d, 'M', &[at.x, at.y + reach]);
-    push(d, 'l', &[-low, -low, high, -high, 2.0 * (low - high), 0.0, high, high]);
+    write_path_command(d, 'M', &[at.x, at.y + reach]);
+    write_path_command(d, 'l', &[-low, -low, high, -high, 2.0 * (low - high), 0.0, high, high]);
     d.push('z');
 }
 
@@ -74,7 +65,11 @@ impl Marks {
 
     pub(in crate::stage::scenes) fn error(&mut self, at: Point) {
         for rise in [self.radius, -self.radius] {
-            push(&mut self.crosses, 'M', &[at.x - self.radius, at.y - rise, at.x + self.radius, at.y + rise]);
+            write_path_command(
+                &mut self.crosses,
+                'M',
+                &[at.x - self.radius, at.y - rise, at.x + self.radius, at.y + rise],
+            );
         }
     }
 

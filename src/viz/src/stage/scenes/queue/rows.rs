@@ -5,9 +5,10 @@ use model::view::Status;
 use model::view::scene::queue::{Flow, QueueingView, Request, ServerView};
 
 use super::layout::{Column, OUTLET, Station};
-use super::marks::{Marks, REPEAT_HUE, push};
+use super::marks::{Marks, REPEAT_HUE};
 use super::{draw_bounce, number, traffic_share};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// Returns the length of the streams out of the servers, given the room to their right.
@@ -117,8 +118,8 @@ fn draw_hedges(canvas: &mut SceneCanvas<'_>, column: &Column<'_>) {
         column.stations.iter().filter(|it| it.server.id != slowest.server.id && it.server.rates[Flow::Hedge] > 0)
     {
         let y = station.entrance().y;
-        push(&mut d, 'M', &[from.x, from.y, from.x, y - 12.0_f32.copysign(y - from.y)]);
-        push(&mut d, 'Q', &[from.x, y, from.x + 15.0, y]);
+        write_path_command(&mut d, 'M', &[from.x, from.y, from.x, y - 12.0_f32.copysign(y - from.y)]);
+        write_path_command(&mut d, 'Q', &[from.x, y, from.x + 15.0, y]);
         canvas.draw_arrowhead(REPEAT_HUE, point(from.x, y), point(from.x + 22.0, y));
     }
     canvas.path("strand t2", &d);

@@ -1,7 +1,7 @@
 //! What the charts under a queue share.
 
-use super::marks::push;
 use crate::canvas::{Anchor, Label, Plot, Rect, point};
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// Times in µs, each with a value.
@@ -10,8 +10,8 @@ pub(super) type Series = Vec<(f32, f32)>;
 pub(super) fn fill(canvas: &mut SceneCanvas<'_>, class: &str, plot: Plot, series: &Series) {
     let mut d = plot.line_path(series);
     if let Some((start, _)) = series.first() {
-        push(&mut d, 'V', &[plot.y.start]);
-        push(&mut d, 'H', &[plot.x.at(*start)]);
+        write_path_command(&mut d, 'V', &[plot.y.start]);
+        write_path_command(&mut d, 'H', &[plot.x.at(*start)]);
     }
     canvas.path(class, &d);
 }

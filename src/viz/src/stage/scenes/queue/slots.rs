@@ -2,8 +2,9 @@
 
 use model::view::scene::queue::Request;
 
-use super::marks::{Marks, push};
+use super::marks::Marks;
 use crate::canvas::{Point, Rect, point};
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 const PITCH_MIN: f32 = 9.5;
@@ -45,8 +46,8 @@ impl Slots {
         let (mut d, mut marks, side) = (String::new(), Marks::new(self.pitch * 0.3), self.pitch);
         for nth in 0..self.count {
             let centre = self.place(at, nth);
-            push(&mut d, 'M', &[centre.x - side / 2.0, centre.y - side / 2.0]);
-            push(&mut d, 'l', &[side, 0.0, 0.0, side, -side, 0.0]);
+            write_path_command(&mut d, 'M', &[centre.x - side / 2.0, centre.y - side / 2.0]);
+            write_path_command(&mut d, 'l', &[side, 0.0, 0.0, side, -side, 0.0]);
             d.push('z');
             if let Some(request) = active.get((nth * self.per_slot) as usize) {
                 marks.request(centre, *request);

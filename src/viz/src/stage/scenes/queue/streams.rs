@@ -4,10 +4,11 @@ use maud::html;
 use model::view::scene::queue::{Flow, Request, TierView, Traffic};
 use model::words::count_with_noun;
 
-use super::marks::{FAULT_HUE, FIRST_HUE, Marks, REPEAT_HUE, push, scatter};
+use super::marks::{FAULT_HUE, FIRST_HUE, Marks, REPEAT_HUE, scatter};
 use super::number;
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, point};
 use crate::dom::number::Coord;
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The marks on a stream: their radius, their distance along it and across it, and their speed in px a second.
@@ -37,8 +38,8 @@ impl Channel {
         let (Self { from, to, width }, mut d) = (self, String::new());
         let [first, second, third] = flows.map(|flow| rates[flow] as f32);
         let all = first + second + third;
-        push(&mut d, 'M', &[from.x, from.y]);
-        push(&mut d, 'C', &[self.at(1.0 / 3.0).x, from.y, self.at(2.0 / 3.0).x, to.y, to.x, to.y]);
+        write_path_command(&mut d, 'M', &[from.x, from.y]);
+        write_path_command(&mut d, 'C', &[self.at(1.0 / 3.0).x, from.y, self.at(2.0 / 3.0).x, to.y, to.x, to.y]);
         let hue = if flows[0] == Flow::InTime && 2.0 * first < all { FAULT_HUE } else { FIRST_HUE };
         draw_bed(canvas, hue, &d, width);
         let (files, mut marks) = ((width / FILE_WIDTH).round().max(1.0), Marks::new(RADIUS));
@@ -89,8 +90,8 @@ pub(super) fn draw_procession(canvas: &mut SceneCanvas<'_>, from: Point, to: Poi
 pub(in crate::stage::scenes) fn draw_bounce(canvas: &mut SceneCanvas<'_>, from: Point, to: Point) {
     let (corner, mut d, mut marks) = (point(from.x, to.y), String::new(), Marks::new(RADIUS));
     let end = to.lerp(corner, 7.0 / to.distance(corner).max(7.0));
-    push(&mut d, 'M', &[from.x, from.y]);
-    push(&mut d, 'Q', &[corner.x, corner.y, end.x, end.y]);
+    write_path_command(&mut d, 'M', &[from.x, from.y]);
+    write_path_command(&mut d, 'Q', &[corner.x, corner.y, end.x, end.y]);
     canvas.path("strand is-fine is-fault", &d);
     canvas.draw_arrowhead(FAULT_HUE, corner, to);
     for (_, part) in moving_places(canvas, from.distance(end), 10.0, 0.0) {
@@ -102,10 +103,10 @@ pub(in crate::stage::scenes) fn draw_bounce(canvas: &mut SceneCanvas<'_>, from: 
 /// Returns a path that leaves upright, runs level at `y`, and arrives upright.
 pub(super) fn detour_path(from: Point, y: f32, to: Point) -> String {
     let (turn, mut d) = (9.0_f32.copysign(to.x - from.x), String::new());
-    push(&mut d, 'M', &[from.x, from.y]);
-    push(&mut d, 'Q', &[from.x, y, from.x + turn, y]);
-    push(&mut d, 'H', &[to.x - turn]);
-    push(&mut d, 'Q', &[to.x, y, to.x, to.y]);
+    write_path_command(&mut d, 'M', &[from.x, from.y]);
+    write_path_command(&mut d, 'Q', &[from.x, y, from.x + turn, y]);
+    write_path_command(&mut d, 'H', &[to.x - turn]);
+    write_path_command(&mut d, 'Q', &[to.x, y, to.x, to.y]);
     d
 }
 
@@ -149,7 +150,7 @@ fn draw_tokens(canvas: &mut SceneCanvas<'_>, at: Point, (left, most): (u32, u32)
         point(at.x + TOKEN_PITCH * places as f32 + 4.0, at.y + 6.0),
     );
     for nth in 0..(left * places).div_ceil(most.max(1)) {
-        push(&mut d, 'M', &[at.x + 2.0 + TOKEN_PITCH * (nth as f32 + 0.5), at.y - 2.0]);
+        write_path_command(&mut d, 'M', &[at.x + 2.0 + TOKEN_PITCH * (nth as f32 + 0.5), at.y - 2.0]);
         d.push_str("v6");
     }
     canvas.path("stop t2", &d);

@@ -2,10 +2,11 @@
 
 use model::view::scene::queue::Request;
 
-use super::marks::{Marks, push, scatter};
+use super::marks::{Marks, scatter};
 use crate::canvas::symbols::pipe_path;
 use crate::canvas::{Point, Rect, point};
 use crate::dom::number::round_up_to_nice;
+use crate::dom::number::write_path_command;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
 /// The least and the greatest distance between two marks.
@@ -79,10 +80,10 @@ impl Tube {
         let (Rect { left, top, right, bottom }, height) = (self.bounds, self.bounds.height());
         let (mouth, mut d) = ((height / 4.0).min(7.0), String::new());
         for (y, across) in [(top, height), (bottom, -height)] {
-            push(&mut d, 'M', &[left, y]);
+            write_path_command(&mut d, 'M', &[left, y]);
             d.push_str("h2m3 0h3m3 0");
-            push(&mut d, 'H', &[right - mouth]);
-            push(&mut d, 'a', &[mouth, height / 2.0, 0.0, 0.0, 1.0, 0.0, across]);
+            write_path_command(&mut d, 'H', &[right - mouth]);
+            write_path_command(&mut d, 'a', &[mouth, height / 2.0, 0.0, 0.0, 1.0, 0.0, across]);
         }
         canvas.path("tube", &d);
     }
