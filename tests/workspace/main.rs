@@ -2,6 +2,7 @@
 
 mod crate_order;
 mod cycles;
+mod docs;
 mod features;
 mod imports;
 mod labels;

@@ -4,21 +4,7 @@
 //! users connect through a `session`: a `cashier` takes a lock before it updates the `book`, which is outside the
 //! cluster; a `shop` follows a price; and a `client` runs the operations that it is given.
 //!
-//! | guarantee | ZooKeeper | etcd |
-//! |---|---|---|
-//! | every server applies the same changes in the same order | yes | yes |
-//! | a log entry ends a session and deletes its ephemeral nodes | yes | yes, a lease |
-//! | a write can be conditional on its key's version | yes | yes |
-//! | sequence numbers only increase | per parent | revisions, store-wide as here |
-//! | a read through the log is up to date | after `sync`, nearly | by default |
-//! | a local read may be stale | by default | if serializable |
-//! | a client never sees an older state than before, on any server | within one session | no |
-//! | a watch fires once | yes | no, it is a stream |
-//! | watch events arrive in the order of the changes | yes | within one watch |
-//! | a watch event arrives before any newer data is read | yes | no |
-//! | a watch misses nothing while disconnected | except a key created and deleted | yes, until compaction |
-//!
-//! Neither guarantees that two clients see the same state at once, or that a client knows when its session has expired.
+//! `docs/protocols/coordination.md` compares its guarantees with theirs.
 //!
 //! Sources:
 //! - Hunt et al., "ZooKeeper: Wait-free coordination for Internet-scale systems", 2010 (the ZooKeeper paper)
