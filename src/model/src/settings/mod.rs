@@ -1,5 +1,6 @@
 //! A protocol's settings: the [`Table`] that lists them, the dials that readers turn, and how values are written.
 
+mod declare;
 mod dial;
 pub mod node_count;
 mod table;

@@ -1,5 +1,5 @@
-//! The table in which a protocol lists its settings, once. Reading and writing TOML, dials, validation, shrinking and
-//! random scenarios all walk it, each with one `match` over [`FieldRef`].
+//! Generic access to a protocol's settings. Reading and writing TOML, dials, validation, shrinking and random
+//! scenarios all walk a [`Table`], each with one `match` over [`FieldRef`].
 //!
 //! The page neither reads TOML nor shrinks runs, so its release build (`split`) leaves out the methods for that.
 
@@ -12,48 +12,7 @@ type Maximum<T = u32> = T;
 type MaxItems = usize;
 type PartsPerMillion = u32;
 
-/// Implements [`Table`] for a struct. Every field needs a row, and dials appear in the order of the rows:
-///
-/// ```text
-/// #[Always] field as "key": Kind(bounds), "Heading", "Label", "One sentence of help.";
-/// ```
-///
-/// `Kind` is a variant of [`FieldRef`], or [`FieldRef::choice`]. The rest is optional: the [`WhenInLabFile`], a key other
-/// than the field's name, and the words, without which a setting has no dial. An empty heading is that of the enclosing
-/// table. Names, nodes and lists can only be set in a file, so they take no words.
-#[macro_export]
-macro_rules! table {
-    ($Type:ty {$(
-        $(#[$presence:ident])? $field:ident $(as $key:literal)?: $kind:ident $(($($bound:expr),*))?
-        $(, $heading:expr $(, $label:expr, $help:expr)?)?;
-    )*}) => {
-        impl $crate::settings::Table for $Type {
-            fn setting_infos(&self) -> &'static [$crate::settings::SettingInfo] {
-                use $crate::settings::{WhenInLabFile, SettingInfo};
-                // `[given, fallback][0]` is the fallback where a row gives nothing.
-                const ROWS: &[SettingInfo] = &[$(SettingInfo {
-                    key: [$($key,)? stringify!($field)][0],
-                    when_in_lab_file: [$(WhenInLabFile::$presence,)? WhenInLabFile::IfChanged][0],
-                    heading: [$($heading,)? ""][0],
-                    label: [$($($label,)?)? ""][0],
-                    help: [$($($help,)?)? ""][0],
-                }),*];
-                ROWS
-            }
-
-            fn fields(&mut self) -> Vec<$crate::settings::FieldRef<'_>> {
-                let Self { $($field),* } = self;
-                vec![$($crate::settings::FieldRef::$kind($field $($(, $bound)*)?)),*]
-            }
-
-            fn defaults(&self) -> Box<dyn $crate::settings::Table> {
-                Box::new(Self::default())
-            }
-        }
-    };
-}
-
-/// A struct of settings, which is one table in a lab's TOML. Implemented by `table!`.
+/// A struct of settings, which is one table in a lab's TOML. [`crate::settings_table!`] implements it.
 pub trait Table {
     /// Returns the metadata of each setting.
     fn setting_infos(&self) -> &'static [SettingInfo];

@@ -1,32 +1,69 @@
 //! The settings of an application with its database.
 
+use model::settings::{ListKind, RULES_HEADING};
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
-/// An application's settings. With the defaults, no acknowledged order is lost and none is applied twice.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct AppConfig {
-    /// The number of times a browser retries an unanswered operation.
-    pub max_browser_retries: u32,
-    /// The time a browser waits for a reply before it retries.
-    pub browser_retry_timeout: Span,
-    /// Whether retries carry the same key, so the database can deduplicate them. Otherwise every request counts as new.
-    pub use_idempotency_keys: bool,
-    /// The size of each service's database connection pool. A request holds a connection from start to finish.
-    pub connection_pool_size: u32,
-    /// The number of requests that may queue for a connection. Any more are refused.
-    pub pool_queue_capacity: u32,
-    /// The time a service waits for the database before it retries or gives up.
-    pub database_timeout: Span,
-    /// The number of times a service retries an unanswered statement.
-    pub max_database_retries: u32,
-    /// The time the database takes to execute and commit a statement.
-    pub statement_duration: Span,
-    /// The dependencies, which are the scenario's last nodes, in this order.
-    pub dependencies: Vec<Dependency>,
-    /// Deliberately broken rules. None by default.
-    #[serde(rename = "rules")]
-    pub broken_rules: BrokenAppRules,
+model::settings_table! {
+    /// An application's settings. With the defaults, no acknowledged order is lost and none is applied twice.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct AppConfig {
+        pub max_browser_retries: u32 = 2 => {
+            key: "retries", kind: Number(0, RETRIES_MAX), in_file: Always,
+            heading: "Requests", label: "Browsers' retries",
+            help: "How many more times a browser sends an operation that it has no answer to.",
+        }
+        pub browser_retry_timeout: Span = Span::from_millis(300) => {
+            key: "retry_after", kind: Period, in_file: Always,
+            heading: "Time", label: "Browsers try again after",
+            help: "How long a browser waits for an answer before it sends its operation again.",
+        }
+        pub use_idempotency_keys: bool = true => {
+            key: "idempotency_keys", kind: Switch, in_file: Always,
+            heading: "Requests", label: "Idempotency keys",
+            help: "An operation carries a key, the same however often it is sent, and the database does it once.",
+        }
+        pub connection_pool_size: u32 = 4 => {
+            key: "pool", kind: Number(1, POOL_SIZE_MAX),
+            heading: "Requests", label: "Connections",
+            help: "How many requests a service works on at once: each holds a connection to the database.",
+        }
+        pub pool_queue_capacity: u32 = 8 => {
+            key: "queue", kind: Number(0, POOL_SIZE_MAX),
+            heading: "Requests", label: "Requests that may wait",
+            help: "How many requests may wait for a connection; any more are refused.",
+        }
+        pub database_timeout: Span = Span::from_millis(200) => {
+            kind: Period,
+            heading: "Time", label: "Database timeout",
+            help: "How long a service waits for the database before it tries again or gives up.",
+        }
+        pub max_database_retries: u32 = 0 => {
+            key: "database_retries", kind: Number(0, RETRIES_MAX),
+            heading: "Requests", label: "Services' retries",
+            help: "How many more times a service sends a statement that it has no answer to.",
+        }
+        pub statement_duration: Span = Span::from_millis(5) => {
+            key: "database_time", kind: Period,
+            heading: "Time", label: "A statement takes",
+            help: "How long the database works on a statement before it commits and answers.",
+        }
+        /// The dependencies, which are the scenario's last nodes, in this order.
+        pub dependencies: Vec<Dependency> = Vec::new() => {
+            key: "dependency", kind: List(ListKind::OnePerDeclaredNode(DEPENDENCIES_MAX)),
+            heading: "Dependencies",
+        }
+        #[serde(rename = "rules")]
+        pub broken_rules: BrokenAppRules = BrokenAppRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
+
+    display_order: [
+        browser_retry_timeout, database_timeout, statement_duration, max_browser_retries, use_idempotency_keys,
+        max_database_retries, connection_pool_size, pool_queue_capacity, dependencies, broken_rules,
+    ]
 }
 
 /// The maximum number of dependencies.
@@ -36,28 +73,45 @@ pub const RETRIES_MAX: u32 = 20;
 /// The maximum size of a connection pool, and of its queue.
 pub const POOL_SIZE_MAX: u32 = 1_000;
 
-/// A supporting system that the application relies on, such as DNS.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Dependency {
-    /// The kind of process that calls the dependency.
-    pub called_by: DependencyCaller,
-    /// The occasions on which it is called.
-    #[serde(rename = "used")]
-    pub lookup_schedule: LookupSchedule,
-    /// The lifetime of a cached answer. `None` means forever if it is polled or called at startup, else one request.
-    pub cache_ttl: Option<Span>,
-    /// The time a caller waits for its answer.
-    pub timeout: Span,
+model::settings_table! {
+    /// A supporting system that the application relies on, such as DNS.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct Dependency {
+        pub called_by: DependencyCaller = DependencyCaller::Service => {
+            key: "by", kind: choice(&DependencyCaller::NAMED),
+        }
+        #[serde(rename = "used")]
+        pub lookup_schedule: LookupSchedule = LookupSchedule::EachRequest => {
+            key: "used", kind: Custom, in_file: Required,
+        }
+        /// The lifetime of a cached answer. `None` means forever if it is polled or called at startup, else one
+        /// request.
+        pub cache_ttl: Option<Span> = None => {
+            key: "cached", kind: OptionalPeriod,
+            label: "'s answer is good for",
+            help: "How long its last answer is good; never: for one request, or for ever if it is asked \
+                   from time to time.",
+        }
+        pub timeout: Span = Self::DEFAULT_TIMEOUT => {
+            kind: Period,
+            label: " is waited for",
+            help: "How long an answer of this machine is waited for.",
+        }
+    }
+
+    display_order: [lookup_schedule, called_by, timeout, cache_ttl]
 }
 
-/// The kind of process that calls the dependency.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum DependencyCaller {
-    /// Each service.
-    #[default]
-    Service,
-    /// Each browser.
-    Browser,
+model::named_enum! {
+    /// The kind of process that calls the dependency.
+    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+    pub enum DependencyCaller {
+        /// Each service.
+        #[default]
+        Service = "service",
+        /// Each browser.
+        Browser = "browser",
+    }
 }
 
 /// The occasions on which a dependency is called.
@@ -80,54 +134,56 @@ impl LookupSchedule {
     }
 }
 
-/// Rules that a lab can break to show why they exist. All are followed by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenAppRules {
-    /// A service answers as soon as it has sent a write to the database.
-    pub ack_before_commit: bool,
-    /// The database keeps idempotency keys in memory only.
-    pub volatile_dedup_keys: bool,
-    /// A browser generates a new idempotency key for every attempt.
-    pub new_dedup_key_per_try: bool,
-    /// A service reports a database timeout as a failure.
-    pub report_timeout_as_failure: bool,
-    /// A service treats any result on a connection as belonging to the request that currently holds it.
-    pub accept_mismatched_results: bool,
-    /// A service's requests share a variable, so each sends the most recent request's operation to the database.
-    pub requests_share_state: bool,
-    /// A service opens as many connections as there are requests.
-    pub no_pool_limit: bool,
-}
-
-impl Default for AppConfig {
-    fn default() -> Self {
-        Self {
-            max_browser_retries: 2,
-            browser_retry_timeout: Span::from_millis(300),
-            use_idempotency_keys: true,
-            connection_pool_size: 4,
-            pool_queue_capacity: 8,
-            database_timeout: Span::from_millis(200),
-            max_database_retries: 0,
-            statement_duration: Span::from_millis(5),
-            dependencies: Vec::new(),
-            broken_rules: BrokenAppRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they exist. All are followed by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenAppRules {
+        pub ack_before_commit: bool = false => {
+            kind: Switch,
+            label: "Answer before the commit",
+            help: "A service answers as soon as it has sent a write to the database: what is lost then \
+                   was acknowledged.",
+        }
+        pub volatile_dedup_keys: bool = false => {
+            key: "forget_keys_on_restart", kind: Switch,
+            label: "Keys in memory only",
+            help: "The database forgets the idempotency keys in a crash: a retry after it takes effect again.",
+        }
+        pub new_dedup_key_per_try: bool = false => {
+            key: "new_key_for_each_try", kind: Switch,
+            label: "A new key for each try",
+            help: "A browser makes a new idempotency key each time that it sends an operation: nobody knows \
+                   a retry again.",
+        }
+        pub report_timeout_as_failure: bool = false => {
+            key: "fail_on_timeout", kind: Switch,
+            label: "Call a timeout a failure",
+            help: "A service that has no answer from the database says that the operation failed: it may be \
+                   done after all.",
+        }
+        pub accept_mismatched_results: bool = false => {
+            key: "mix_answers", kind: Switch,
+            label: "Take any answer for one's own",
+            help: "A service takes a late answer for that to the request that has the connection now.",
+        }
+        pub requests_share_state: bool = false => {
+            key: "share_request", kind: Switch,
+            label: "Share a variable between requests",
+            help: "Each request is sent to the database as the latest one that came: somebody gets another's order.",
+        }
+        pub no_pool_limit: bool = false => {
+            kind: Switch,
+            label: "No limit on connections",
+            help: "A service opens as many connections as there are requests.",
         }
     }
 }
 
-impl Default for Dependency {
-    fn default() -> Self {
-        Self::with_schedule(LookupSchedule::EachRequest)
-    }
-}
-
 impl Dependency {
-    /// Creates an uncached dependency of the services.
-    pub const fn with_schedule(lookup_schedule: LookupSchedule) -> Self {
-        Self { called_by: DependencyCaller::Service, lookup_schedule, cache_ttl: None, timeout: Self::DEFAULT_TIMEOUT }
-    }
+    pub(crate) const DEFAULT_TIMEOUT: Span = Span::from_millis(500);
 
-    /// The default timeout of a lookup.
-    pub const DEFAULT_TIMEOUT: Span = Span::from_millis(500);
+    /// Creates an uncached dependency of the services.
+    pub fn with_schedule(lookup_schedule: LookupSchedule) -> Self {
+        Self { lookup_schedule, ..Self::default() }
+    }
 }

@@ -1,62 +1,11 @@
-//! The settings table, with its validation and warnings.
+//! Validates combinations of settings, warns of risky ones, and chooses which dials to show.
 
 use model::scenario::{CheckResult, Scenario, TIMER_INTERVAL_MIN, ValidationError};
 use model::settings::text::SpanDisplay;
-use model::settings::{CustomValue, ListKind, RULES_HEADING, Setting, Settings, max_latency};
-use model::table;
+use model::settings::{CustomValue, Setting, Settings, max_latency};
 use model::validation::{WithErrorPath as _, check_client_links, check_span_range, check_that};
 
-use super::config::{
-    AppConfig, BrokenAppRules, DEPENDENCIES_MAX, Dependency, DependencyCaller, LookupSchedule, POOL_SIZE_MAX,
-    RETRIES_MAX,
-};
-
-table!(AppConfig {
-    #[Always] browser_retry_timeout as "retry_after": Period, "Time", "Browsers try again after",
-        "How long a browser waits for an answer before it sends its operation again.";
-    database_timeout: Period, "Time", "Database timeout",
-        "How long a service waits for the database before it tries again or gives up.";
-    statement_duration as "database_time": Period, "Time", "A statement takes",
-        "How long the database works on a statement before it commits and answers.";
-    #[Always] max_browser_retries as "retries": Number(0, RETRIES_MAX), "Requests", "Browsers' retries",
-        "How many more times a browser sends an operation that it has no answer to.";
-    #[Always] use_idempotency_keys as "idempotency_keys": Switch, "Requests", "Idempotency keys",
-        "An operation carries a key, the same however often it is sent, and the database does it once.";
-    max_database_retries as "database_retries": Number(0, RETRIES_MAX), "Requests", "Services' retries",
-        "How many more times a service sends a statement that it has no answer to.";
-    connection_pool_size as "pool": Number(1, POOL_SIZE_MAX), "Requests", "Connections",
-        "How many requests a service works on at once: each holds a connection to the database.";
-    pool_queue_capacity as "queue": Number(0, POOL_SIZE_MAX), "Requests", "Requests that may wait",
-        "How many requests may wait for a connection; any more are refused.";
-    dependencies as "dependency": List(ListKind::OnePerDeclaredNode(DEPENDENCIES_MAX)), "Dependencies";
-    broken_rules as "rules": Table, RULES_HEADING;
-});
-
-table!(Dependency {
-    #[Required] lookup_schedule as "used": Custom;
-    called_by as "by": choice(&[("service", DependencyCaller::Service), ("browser", DependencyCaller::Browser)]);
-    timeout: Period, "", " is waited for",
-        "How long an answer of this machine is waited for.";
-    cache_ttl as "cached": OptionalPeriod, "", "'s answer is good for",
-        "How long its last answer is good; never: for one request, or for ever if it is asked from time to time.";
-});
-
-table!(BrokenAppRules {
-    ack_before_commit: Switch, "", "Answer before the commit",
-        "A service answers as soon as it has sent a write to the database: what is lost then was acknowledged.";
-    volatile_dedup_keys as "forget_keys_on_restart": Switch, "", "Keys in memory only",
-        "The database forgets the idempotency keys in a crash: a retry after it takes effect again.";
-    new_dedup_key_per_try as "new_key_for_each_try": Switch, "", "A new key for each try",
-        "A browser makes a new idempotency key each time that it sends an operation: nobody knows a retry again.";
-    report_timeout_as_failure as "fail_on_timeout": Switch, "", "Call a timeout a failure",
-        "A service that has no answer from the database says that the operation failed: it may be done after all.";
-    accept_mismatched_results as "mix_answers": Switch, "", "Take any answer for one's own",
-        "A service takes a late answer for that to the request that has the connection now.";
-    requests_share_state as "share_request": Switch, "", "Share a variable between requests",
-        "Each request is sent to the database as the latest one that came: somebody gets another's order.";
-    no_pool_limit: Switch, "", "No limit on connections",
-        "A service opens as many connections as there are requests.";
-});
+use crate::config::{AppConfig, LookupSchedule};
 
 impl Settings for AppConfig {
     fn check(&self, scenario: &Scenario) -> Result<(), ValidationError> {

@@ -1,35 +1,79 @@
 //! The settings of primary–backup replication.
 
+use model::settings::{RETIRED_HEADING, RULES_HEADING};
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
-/// Primary–backup settings. With the defaults, no acknowledged write is ever lost.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct PrimaryBackupConfig {
-    /// The servers that must store a write before it is acknowledged.
-    pub ack_policy: AckPolicy,
-    /// The time a semi-synchronous primary waits for a backup before it turns asynchronous until one catches up, like
-    /// MySQL's `rpl_semi_sync_master_timeout`. `None` waits forever.
-    pub semi_sync_timeout: Option<Span>,
-    /// The interval between shipments of new entries. `None` ships them immediately.
-    pub log_shipping_interval: Option<Span>,
-    /// The interval between the primary's heartbeats. Keep it well below the failover timeout.
-    pub heartbeat_interval: Span,
-    /// The time without a heartbeat after which the monitor starts a failover.
-    pub failover_timeout: Span,
-    /// The policy for choosing the new primary among the servers that answered.
-    pub promotion_policy: PromotionPolicy,
-    /// Whether the monitor may promote a server that could lack acknowledged writes, instead of waiting for more
-    /// answers.
-    pub allow_unclean_failover: bool,
-    /// An old primary's way of removing entries that the new primary lacks.
-    pub rejoin_policy: RejoinPolicy,
-    /// Whether a stale primary is rejected, and steps down when it learns of a newer epoch.
-    pub fence_stale_primaries: bool,
-    /// Whether backups also serve reads, which may be stale.
-    pub backups_serve_reads: bool,
-    /// Deliberately broken rules. None by default.
-    pub broken_rules: BrokenBackupRules,
+model::settings_table! {
+    /// Primary–backup settings. With the defaults, no acknowledged write is ever lost.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct PrimaryBackupConfig {
+        pub ack_policy: AckPolicy = AckPolicy::AllInSync => {
+            key: "ack", kind: choice(&AckPolicy::NAMED), in_file: Always,
+            heading: "Replication", label: "Acknowledge when",
+            help: "Who has to have a write before it is acknowledged: the primary alone, one backup too, or all \
+                   backups in sync.",
+        }
+        /// Like MySQL's `rpl_semi_sync_master_timeout`. `None` waits forever.
+        pub semi_sync_timeout: Option<Span> = None => {
+            key: "degrade_after", kind: OptionalPeriod,
+            heading: "Replication", label: "Go on without backups after",
+            help: "A primary that waits for one backup, and to which none has confirmed anything for so long, \
+                   goes on without.",
+        }
+        pub log_shipping_interval: Option<Span> = None => {
+            key: "ship_every", kind: OptionalPeriod,
+            heading: "Replication", label: "Ship each",
+            help: "How often the primary ships what is new to the backups; never: at once.",
+        }
+        /// Keep it well below the failover timeout.
+        pub heartbeat_interval: Span = Span::from_millis(50) => {
+            key: "heartbeat", kind: Period, in_file: Always,
+            heading: "Time", label: "Heartbeat",
+            help: "How often the primary says that it lives.",
+        }
+        pub failover_timeout: Span = Span::from_millis(300) => {
+            kind: Period, in_file: Always,
+            heading: "Time", label: "Failover timeout",
+            help: "How long the monitor hears nothing from the primary before it looks for another.",
+        }
+        pub promotion_policy: PromotionPolicy = PromotionPolicy::MostUpToDate => {
+            key: "promote", kind: choice(&PromotionPolicy::NAMED),
+            heading: "Failover", label: "Promote",
+            help: "Whom the monitor promotes: the one whose log ends last, or the first that answers.",
+        }
+        pub allow_unclean_failover: bool = false => {
+            key: "unclean", kind: Switch,
+            heading: "Failover", label: "Promote any backup that answers",
+            help: "The monitor promotes even if nobody that it hears from may have all that was acknowledged.",
+        }
+        pub rejoin_policy: RejoinPolicy = RejoinPolicy::TruncateDivergedTail => {
+            key: "rejoin", kind: choice(&RejoinPolicy::NAMED),
+            heading: RETIRED_HEADING, label: "An old primary",
+            help: "What it does with entries that the new primary does not have: drop them, or throw away \
+                   its whole log.",
+        }
+        pub fence_stale_primaries: bool = true => {
+            key: "fencing", kind: Switch,
+            heading: "Failover", label: "Fencing",
+            help: "An older epoch's primary is refused, and steps down when it learns of a newer one.",
+        }
+        pub backups_serve_reads: bool = false => {
+            key: "backup_reads", kind: Switch,
+            heading: "Replication", label: "Backups serve reads",
+            help: "Backups answer reads with what they have applied, which may be out of date.",
+        }
+        pub broken_rules: BrokenBackupRules = BrokenBackupRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
+
+    display_order: [
+        failover_timeout, heartbeat_interval, ack_policy, log_shipping_interval, semi_sync_timeout,
+        backups_serve_reads, promotion_policy, allow_unclean_failover, rejoin_policy, fence_stale_primaries,
+        broken_rules,
+    ]
 }
 
 model::named_enum! {
@@ -70,36 +114,35 @@ model::named_enum! {
     }
 }
 
-/// Rules that a lab can break to show why they exist. All are followed by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenBackupRules {
-    /// The primary acknowledges a write before the required backups have it.
-    pub ack_before_replication: bool,
-    /// The monitor promotes the server with the least up-to-date log.
-    pub promote_stalest_server: bool,
-    /// A promotion does not start a new epoch.
-    pub reuse_epoch_on_failover: bool,
-    /// A server keeps entries that the primary does not have, and appends after them.
-    pub keep_diverged_tail: bool,
-    /// A retried operation is appended and applied again.
-    pub apply_duplicate_ops: bool,
-}
-
-impl Default for PrimaryBackupConfig {
-    /// A heartbeat every 50 ms, and a failover after 300 ms without one.
-    fn default() -> Self {
-        Self {
-            ack_policy: AckPolicy::AllInSync,
-            semi_sync_timeout: None,
-            log_shipping_interval: None,
-            heartbeat_interval: Span::from_millis(50),
-            failover_timeout: Span::from_millis(300),
-            promotion_policy: PromotionPolicy::MostUpToDate,
-            allow_unclean_failover: false,
-            rejoin_policy: RejoinPolicy::TruncateDivergedTail,
-            fence_stale_primaries: true,
-            backups_serve_reads: false,
-            broken_rules: BrokenBackupRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they exist. All are followed by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenBackupRules {
+        pub ack_before_replication: bool = false => {
+            key: "ack_before_backup", kind: Switch,
+            label: "Acknowledge before backups have it",
+            help: "The primary does not wait for the backups that it should wait for: a failover loses what \
+                   was acknowledged.",
+        }
+        pub promote_stalest_server: bool = false => {
+            key: "promote_stale", kind: Switch,
+            label: "Promote the stalest",
+            help: "The monitor promotes the server whose log ends first: what only others have is gone.",
+        }
+        pub reuse_epoch_on_failover: bool = false => {
+            key: "reuse_epoch", kind: Switch,
+            label: "Promote in the same epoch",
+            help: "A promotion begins no new epoch: the old primary can't be told from the new one.",
+        }
+        pub keep_diverged_tail: bool = false => {
+            kind: Switch,
+            label: "Keep what the primary lacks",
+            help: "A server keeps entries that the primary does not have and appends after them: the logs part.",
+        }
+        pub apply_duplicate_ops: bool = false => {
+            key: "apply_retries", kind: Switch,
+            label: "Take retries in again",
+            help: "An operation that arrives twice is taken in twice: one append stands there two times.",
         }
     }
 }

@@ -1,21 +1,42 @@
 //! The protocol's settings.
 
+use model::scenario::SPAN_MAX;
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
-/// The settings. The default, Lamport stamps, preserves causality.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct ClocksConfig {
-    /// The kind of stamp that decides which of two writes to a key survives.
-    pub timestamp_kind: StampKind,
-    /// The handling of concurrent writes, which only vector stamps can detect.
-    pub concurrent_write_policy: ConcurrentWritePolicy,
-    /// The maximum lead of a hybrid stamp over the wall clock of the replica that issues or receives it.
-    pub max_hybrid_clock_lead: Span,
-    /// The interval at which unacknowledged writes are resent.
-    pub resend_interval: Span,
-    /// Rules broken on purpose. None by default.
-    pub broken_rules: BrokenClocksRules,
+model::settings_table! {
+    /// The settings. The default, Lamport stamps, preserves causality.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct ClocksConfig {
+        pub timestamp_kind: StampKind = StampKind::Lamport => {
+            key: "stamp", kind: choice(&StampKind::NAMED), in_file: Always,
+            heading: "Stamps", label: "Stamp writes by",
+            help: "What decides which of two writes stays: the time of day, a count, a vector of counts, or a hybrid.",
+        }
+        pub concurrent_write_policy: ConcurrentWritePolicy = ConcurrentWritePolicy::KeepSiblings => {
+            key: "concurrent", kind: choice(&ConcurrentWritePolicy::NAMED),
+            heading: "Stamps", label: "Concurrent writes",
+            help: "What readers are given when neither of two vectors is lower: both writes, or that of the higher id.",
+        }
+        /// The default is that of CockroachDB's `max_offset`.
+        pub max_hybrid_clock_lead: Span = Span::from_millis(500) => {
+            key: "bound", kind: Duration(SPAN_MAX),
+            heading: "Time", label: "Bound of hybrid stamps",
+            help: "How far a hybrid stamp may be ahead of a replica's own clock; what is further ahead is not heeded.",
+        }
+        pub resend_interval: Span = Span::from_millis(100) => {
+            key: "resend", kind: Period,
+            heading: "Time", label: "Send again after",
+            help: "How long a replica waits for confirmation before it sends a write again.",
+        }
+        pub broken_rules: BrokenClocksRules = BrokenClocksRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
+
+    display_order: [resend_interval, max_hybrid_clock_lead, timestamp_kind, concurrent_write_policy, broken_rules]
 }
 
 model::named_enum! {
@@ -46,36 +67,51 @@ model::named_enum! {
     }
 }
 
-/// Rules that a lab can break to show why they are needed. None is broken by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenClocksRules {
-    /// Processes ignore the stamps of received messages (breaks Lamport's second rule).
-    pub no_merge_on_receive: bool,
-    /// Writes and sends don't advance the clock (breaks Lamport's first rule).
-    pub no_tick_on_write_or_send: bool,
-    /// Clients don't pass on the stamps they receive.
-    pub clients_drop_timestamps: bool,
-    /// Replicas don't persist their clocks, so a restart resets them.
-    pub reset_clock_on_restart: bool,
-    /// All processes share one slot in their vectors.
-    pub share_one_vector_slot: bool,
-    /// Of two concurrent writes, the one that arrives later is dropped.
-    pub drop_concurrent_writes: bool,
-    /// If the stamps don't order two writes, the last to arrive wins.
-    pub break_ties_by_arrival: bool,
-    /// Replicas accept any hybrid stamp, however far ahead of their wall clock.
-    pub accept_far_future_stamps: bool,
-}
-
-impl Default for ClocksConfig {
-    /// The bound is 500 ms, like CockroachDB's `max_offset`. Unacknowledged writes are resent every 100 ms.
-    fn default() -> Self {
-        Self {
-            timestamp_kind: StampKind::Lamport,
-            concurrent_write_policy: ConcurrentWritePolicy::KeepSiblings,
-            max_hybrid_clock_lead: Span::from_millis(500),
-            resend_interval: Span::from_millis(100),
-            broken_rules: BrokenClocksRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed. None is broken by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenClocksRules {
+        /// Breaks Lamport's second rule.
+        pub no_merge_on_receive: bool = false => {
+            kind: Switch,
+            label: "Do not merge what is heard",
+            help: "Nobody takes the stamps of messages into account: what happened later may have the lower stamp.",
+        }
+        /// Breaks Lamport's first rule.
+        pub no_tick_on_write_or_send: bool = false => {
+            key: "no_tick_on_send", kind: Switch,
+            label: "Do not count writes and sendings",
+            help: "A clock does not move on with what its process does: two events have the same stamp.",
+        }
+        pub clients_drop_timestamps: bool = false => {
+            key: "forget_context", kind: Switch,
+            label: "Clients forget what they were told",
+            help: "Clients do not hand stamps on: a write loses to what its client had read.",
+        }
+        pub reset_clock_on_restart: bool = false => {
+            key: "forget_clock", kind: Switch,
+            label: "Clocks are not kept on disk",
+            help: "After a crash a replica's clock starts from zero, below stamps that it has already given out.",
+        }
+        pub share_one_vector_slot: bool = false => {
+            key: "one_entry", kind: Switch,
+            label: "Vectors with one entry",
+            help: "All count in the same entry: concurrent writes look ordered, and one is lost without a word.",
+        }
+        pub drop_concurrent_writes: bool = false => {
+            key: "drop_concurrent", kind: Switch,
+            label: "Drop concurrent writes",
+            help: "Of two concurrent writes the one that arrives later is dropped, at each replica another.",
+        }
+        pub break_ties_by_arrival: bool = false => {
+            key: "tie_by_arrival", kind: Switch,
+            label: "Break ties by arrival",
+            help: "Where stamps decide nothing the last arrival is taken: replicas differ for ever.",
+        }
+        pub accept_far_future_stamps: bool = false => {
+            key: "ignore_bound", kind: Switch,
+            label: "Believe any stamp",
+            help: "A hybrid stamp may be any time ahead: one wrong clock pulls all stamps along.",
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The protocol's settings and fixed timeouts.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
@@ -11,19 +12,38 @@ pub(crate) const VOTE_TIMEOUT: Span = Span::from_secs(2);
 /// The time after which a database in doubt follows its [`InDoubtPolicy`].
 pub(crate) const IN_DOUBT_DEADLINE: Span = Span::from_secs(2);
 
-/// The settings. By default every transfer is atomic.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct CommitConfig {
-    /// The way in which a transfer changes both databases.
-    pub method: Method,
-    /// What a database does when it has been in doubt for too long.
-    pub in_doubt_policy: InDoubtPolicy,
-    /// The point of its first transfer at which the first coordinator crashes.
-    pub crash_point: CrashPoint,
-    /// Whether several coordinators share one log. Otherwise each has its own log and its own clients.
-    pub is_replicated: bool,
-    /// Rules broken on purpose. None by default.
-    pub broken_rules: BrokenCommitRules,
+const HEADING: &str = "Transfers";
+
+model::settings_table! {
+    /// The settings. By default every transfer is atomic.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct CommitConfig {
+        pub method: Method = Method::TwoPhase => {
+            kind: choice(&Method::NAMED),
+            heading: HEADING, label: "Method",
+            help: "Two-phase commit locks both accounts until both commit. A saga commits one database \
+                   after the other.",
+        }
+        pub in_doubt_policy: InDoubtPolicy = InDoubtPolicy::Wait => {
+            key: "in_doubt", kind: choice(&InDoubtPolicy::NAMED),
+            heading: HEADING, label: "After 2 s in doubt",
+            help: "A prepared database keeps waiting, rolls back, commits, or asks the other database.",
+        }
+        pub crash_point: CrashPoint = CrashPoint::Never => {
+            key: "crash", kind: choice(&CrashPoint::NAMED),
+            heading: HEADING, label: "The coordinator crashes",
+            help: "The point of its first two-phase commit at which the first coordinator crashes.",
+        }
+        pub is_replicated: bool = true => {
+            key: "replicated", kind: Switch,
+            heading: HEADING, label: "Replicated coordinator",
+            help: "The coordinators share one Raft log. Otherwise each has its own log and its own clients.",
+        }
+        pub broken_rules: BrokenCommitRules = BrokenCommitRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
 }
 
 model::named_enum! {
@@ -69,23 +89,19 @@ model::named_enum! {
     }
 }
 
-/// Rules that a lab can break to show why they are needed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenCommitRules {
-    /// A database votes yes before the prepared transaction is on disk.
-    pub vote_before_fsync: bool,
-    /// The coordinator announces a commit at once, and logs it later.
-    pub announce_before_logging: bool,
-}
-
-impl Default for CommitConfig {
-    fn default() -> Self {
-        Self {
-            method: Method::TwoPhase,
-            in_doubt_policy: InDoubtPolicy::Wait,
-            crash_point: CrashPoint::Never,
-            is_replicated: true,
-            broken_rules: BrokenCommitRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenCommitRules {
+        pub vote_before_fsync: bool = false => {
+            kind: Switch,
+            label: "Vote before fsync",
+            help: "A database that crashes after its vote forgets what it has promised to commit.",
+        }
+        pub announce_before_logging: bool = false => {
+            kind: Switch,
+            label: "Announce before logging",
+            help: "A coordinator that crashes after announcing a commit presumes an abort when it is back.",
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The protocol's settings and fixed timeouts.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
@@ -18,25 +19,54 @@ pub(crate) const AUTO_COMMIT_INTERVAL: Span = Span::from_secs(5);
 /// The wait before a consumer repeats a request, or polls again after finding nothing.
 pub(crate) const BACKOFF: Span = Span::from_millis(500);
 
-/// The settings.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct ConsumersConfig {
-    /// The initial number of partitions.
-    pub partitions: u32,
-    /// The number of orders in the topic at the start.
-    pub backlog: u32,
-    /// The time that a consumer needs for one record.
-    pub record_time: Span,
-    /// The most records in a batch.
-    pub max_poll_records: u32,
-    /// The longest time between two polls. A consumer that exceeds it leaves the group.
-    pub max_poll_interval: Span,
-    /// The point at which offsets are committed.
-    pub commit_mode: CommitMode,
-    /// Whether the warehouse ships each order id only once.
-    pub has_unique_order_ids: bool,
-    /// Rules broken on purpose. None by default.
-    pub broken_rules: BrokenConsumerRules,
+const TOPIC: &str = "Topic";
+pub(crate) const GROUP: &str = "Consumer group";
+
+model::settings_table! {
+    /// The settings.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct ConsumersConfig {
+        pub partitions: u32 = 4 => {
+            kind: Number(1, PARTITIONS_MAX),
+            heading: TOPIC, label: "Partitions",
+            help: "How many logs the topic has at the start. A key always goes to the same one.",
+        }
+        pub backlog: u32 = 48 => {
+            kind: Number(0, 500),
+            heading: TOPIC, label: "Backlog",
+            help: "How many orders are waiting at the start.",
+        }
+        pub record_time: Span = Span::from_millis(500) => {
+            kind: Period,
+            heading: GROUP, label: "Time per record",
+            help: "How long a consumer needs for one order.",
+        }
+        pub max_poll_records: u32 = 10 => {
+            kind: Number(1, 50),
+            heading: GROUP, label: "Batch size",
+            help: "The most records that one poll returns.",
+        }
+        pub max_poll_interval: Span = Span::from_secs(6) => {
+            kind: Period,
+            heading: GROUP, label: "Poll deadline",
+            help: "A consumer that doesn't poll again within this time leaves the group, and loses its partitions.",
+        }
+        pub commit_mode: CommitMode = CommitMode::Auto => {
+            key: "commit", kind: choice(&CommitMode::NAMED),
+            heading: GROUP, label: "Commit offsets",
+            help: "Automatically every 5 s, before or after processing a batch, or in one transaction \
+                   with each result.",
+        }
+        pub has_unique_order_ids: bool = false => {
+            key: "unique_order_ids", kind: Switch,
+            heading: GROUP, label: "Unique order ids",
+            help: "The warehouse remembers each order that it has shipped, and skips repeats.",
+        }
+        pub broken_rules: BrokenConsumerRules = BrokenConsumerRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
 }
 
 model::named_enum! {
@@ -54,26 +84,19 @@ model::named_enum! {
     }
 }
 
-/// Rules that a lab can break to show why they are needed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenConsumerRules {
-    /// The broker accepts commits from consumers that have lost their partitions.
-    pub accept_old_generation: bool,
-    /// Each new record goes to a random partition, whatever its key.
-    pub random_partition: bool,
-}
-
-impl Default for ConsumersConfig {
-    fn default() -> Self {
-        Self {
-            partitions: 4,
-            backlog: 48,
-            record_time: Span::from_millis(500),
-            max_poll_records: 10,
-            max_poll_interval: Span::from_secs(6),
-            commit_mode: CommitMode::Auto,
-            has_unique_order_ids: false,
-            broken_rules: BrokenConsumerRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenConsumerRules {
+        pub accept_old_generation: bool = false => {
+            kind: Switch,
+            label: "Accept commits from old generations",
+            help: "A consumer that has lost its partition can still commit, and set the new owner's offset back.",
+        }
+        pub random_partition: bool = false => {
+            kind: Switch,
+            label: "Partition at random",
+            help: "One customer's orders go to different partitions, so a later one can overtake an earlier one.",
         }
     }
 }

@@ -1,16 +1,13 @@
-//! The settings table, with validation and warnings.
+//! Validates combinations of settings, warns of risky ones, and chooses which dials to show.
 
 use model::scenario::{CheckResult, Scenario, ValidationError};
 use model::settings::node_count::{NodeCountDial, letter_name};
-use model::settings::{RULES_HEADING, Setting, Settings};
-use model::table;
+use model::settings::{Setting, Settings};
 use model::validation::{check_client_links, ensure};
 
-use crate::config::{CONSUMERS_MAX, PARTITIONS_MAX};
-use crate::{BrokenConsumerRules, CommitMode, ConsumersConfig, Layout};
+use crate::config::{CONSUMERS_MAX, GROUP};
+use crate::{CommitMode, ConsumersConfig, Layout};
 
-const TOPIC: &str = "Topic";
-const GROUP: &str = "Consumer group";
 const CONSUMERS: NodeCountDial = NodeCountDial {
     key: "consumers.count",
     label: "Machines",
@@ -19,28 +16,6 @@ const CONSUMERS: NodeCountDial = NodeCountDial {
     other_nodes: Layout::OTHER_NODES as usize,
     name: letter_name,
 };
-
-table!(ConsumersConfig {
-    partitions: Number(1, PARTITIONS_MAX), TOPIC, "Partitions",
-        "How many logs the topic has at the start. A key always goes to the same one.";
-    backlog: Number(0, 500), TOPIC, "Backlog", "How many orders are waiting at the start.";
-    record_time: Period, GROUP, "Time per record", "How long a consumer needs for one order.";
-    max_poll_records: Number(1, 50), GROUP, "Batch size", "The most records that one poll returns.";
-    max_poll_interval: Period, GROUP, "Poll deadline",
-        "A consumer that doesn't poll again within this time leaves the group, and loses its partitions.";
-    commit_mode as "commit": choice(&CommitMode::NAMED), GROUP, "Commit offsets",
-        "Automatically every 5 s, before or after processing a batch, or in one transaction with each result.";
-    has_unique_order_ids as "unique_order_ids": Switch, GROUP, "Unique order ids",
-        "The warehouse remembers each order that it has shipped, and skips repeats.";
-    broken_rules as "rules": Table, RULES_HEADING;
-});
-
-table!(BrokenConsumerRules {
-    accept_old_generation: Switch, "", "Accept commits from old generations",
-        "A consumer that has lost its partition can still commit, and set the new owner's offset back.";
-    random_partition: Switch, "", "Partition at random",
-        "One customer's orders go to different partitions, so a later one can overtake an earlier one.";
-});
 
 impl Settings for ConsumersConfig {
     fn check(&self, scenario: &Scenario) -> Result<(), ValidationError> {

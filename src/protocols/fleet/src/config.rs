@@ -1,6 +1,8 @@
 //! A fleet's settings and layout.
 
 use model::background_faults::FailurePattern;
+use model::scenario::NODES_MAX;
+use model::settings::{ListKind, RULES_HEADING};
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span, Time};
 
@@ -9,30 +11,71 @@ pub(crate) const HOUR: u64 = 60;
 pub(crate) const DAY: u64 = 24 * HOUR;
 pub(crate) const YEAR: u64 = 365 * DAY;
 
-/// The settings.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct FleetConfig {
-    /// The number of machines in use, counted from the first. `None` means all.
-    pub machine_count: Option<u32>,
-    /// The number of those that must be running.
-    pub required_machines: RequiredMachines,
-    /// The failover time, if one machine is enough.
-    pub failover_minutes: u32,
-    /// A machine's mean uptime.
-    pub mean_uptime_days: u32,
-    /// The time to repair a machine.
-    pub repair_hours: u32,
-    /// The number of rooms that machines start in, assigned round-robin. `None` means all.
-    pub initial_room_count: Option<u32>,
-    /// The shared resources, which are the last nodes.
-    pub shared_resources: Vec<SharedResource>,
-    /// The number of years that the run represents, whatever its length.
-    pub simulated_years: u32,
-    /// The prices, if the lab shows a bill.
-    pub prices: Option<Prices>,
-    /// Rules broken on purpose. None by default.
-    #[serde(rename = "rules")]
-    pub broken_rules: BrokenFleetRules,
+/// The maximum number of shared resources.
+const SHARED_MAX: usize = 12;
+/// Upper limits for mean uptime and outage length.
+const DAYS_MAX: u32 = 36_500;
+const HOURS_MAX: u32 = 8_760;
+const PRICE_MAX: u32 = 10_000_000;
+
+model::settings_table! {
+    /// The settings. By default the service needs a majority of machines that fail monthly and take two days to repair.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct FleetConfig {
+        /// Counted from the first. `None` means all.
+        pub machine_count: Option<u32> = None => {
+            key: "machines", kind: OptionalNumber(1, NODES_MAX as u32),
+            heading: "Machines", label: "Machines in use",
+            help: "How many of the machines there are. Each keeps its own failures, however many others there are.",
+        }
+        pub required_machines: RequiredMachines = RequiredMachines::Majority => {
+            key: "needs", kind: choice(&RequiredMachines::NAMED), in_file: Always,
+            heading: "Machines", label: "Have to run",
+            help: "How many of the machines have to run for the service to be up.",
+        }
+        /// Applies only if one machine is enough.
+        pub failover_minutes: u32 = 0 => {
+            key: "switch_minutes", kind: Number(0, 10_000),
+            heading: "Machines", label: "Minutes to switch to a spare",
+            help: "How long the service is down before a spare takes over.",
+        }
+        pub mean_uptime_days: u32 = 30 => {
+            key: "fails_every_days", kind: Number(1, DAYS_MAX), in_file: Always,
+            heading: "Machines", label: "Days between failures",
+            help: "How long a machine runs on average.",
+        }
+        pub repair_hours: u32 = 48 => {
+            kind: Number(1, HOURS_MAX), in_file: Always,
+            heading: "Machines", label: "Hours to repair",
+            help: "How long a failed machine is down.",
+        }
+        /// `None` means all.
+        pub initial_room_count: Option<u32> = None => {
+            key: "rooms", kind: OptionalNumber(1, SHARED_MAX as u32),
+            heading: "What they share", label: "Rooms in use",
+            help: "The machines are dealt to so many rooms, in turn.",
+        }
+        /// The shared resources, which are the last nodes.
+        pub shared_resources: Vec<SharedResource> = Vec::new() => {
+            key: "shared", kind: List(ListKind::OnePerDeclaredNode(SHARED_MAX)),
+            heading: "What they share",
+        }
+        pub simulated_years: u32 = 1 => {
+            key: "years", kind: Number(1, 100),
+            heading: "Time", label: "Years",
+            help: "How many years the run stands for. The figures are the average of a year.",
+        }
+        /// The prices, if the lab shows a bill.
+        pub prices: Option<Prices> = None => {
+            kind: List(ListKind::Optional),
+            heading: "Prices in euros",
+        }
+        #[serde(rename = "rules")]
+        pub broken_rules: BrokenFleetRules = BrokenFleetRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
 }
 
 model::named_enum! {
@@ -59,15 +102,25 @@ impl RequiredMachines {
     }
 }
 
-/// A shared resource, whose outage takes machines down with it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct SharedResource {
-    /// The machines that depend on it.
-    pub shared_by: SharedBy,
-    /// Its mean uptime.
-    pub mean_uptime_days: u32,
-    /// The length of an outage.
-    pub outage_hours: u32,
+model::settings_table! {
+    /// A shared resource, whose outage takes machines down with it.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct SharedResource {
+        /// The machines that depend on it.
+        pub shared_by: SharedBy = SharedBy::MachinesInRoom => {
+            key: "by", kind: choice(&SharedBy::NAMED),
+        }
+        pub mean_uptime_days: u32 = 180 => {
+            key: "fails_every_days", kind: Number(1, DAYS_MAX), in_file: Always,
+            label: ": days between outages",
+            help: "How long it works on average.",
+        }
+        pub outage_hours: u32 = 24 => {
+            kind: Number(1, HOURS_MAX), in_file: Always,
+            label: ": hours of an outage",
+            help: "How long it takes its machines down for.",
+        }
+    }
 }
 
 impl SharedResource {
@@ -87,48 +140,42 @@ model::named_enum! {
     }
 }
 
-/// Prices in euros.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Prices {
-    /// A machine, for a year.
-    pub per_machine_year: u32,
-    /// Each room in use but the first, for a year.
-    pub per_extra_room_year: u32,
-    /// A repair ticket.
-    pub per_technician_visit: u32,
-    /// An hour of downtime.
-    pub per_downtime_hour: u32,
-}
-
-/// Rules that a lab can break to show why they are needed. None is broken by default.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenFleetRules {
-    /// Machines come back without a repair ticket.
-    pub repair_without_technician: bool,
-}
-
-impl Default for FleetConfig {
-    /// Needs a majority of unreliable machines, which fail monthly and take two days to repair.
-    fn default() -> Self {
-        Self {
-            machine_count: None,
-            required_machines: RequiredMachines::Majority,
-            failover_minutes: 0,
-            mean_uptime_days: 30,
-            repair_hours: 48,
-            initial_room_count: None,
-            shared_resources: Vec::new(),
-            simulated_years: 1,
-            prices: None,
-            broken_rules: BrokenFleetRules::default(),
+model::settings_table! {
+    /// Prices in euros.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct Prices {
+        pub per_machine_year: u32 = 0 => {
+            key: "machine", kind: Number(0, PRICE_MAX), in_file: Always,
+            label: "A machine",
+            help: "What a machine costs for a year.",
+        }
+        pub per_extra_room_year: u32 = 0 => {
+            key: "room", kind: Number(0, PRICE_MAX),
+            label: "Another room",
+            help: "What each room but the first costs for a year.",
+        }
+        pub per_technician_visit: u32 = 0 => {
+            key: "call_out", kind: Number(0, PRICE_MAX), in_file: Always,
+            label: "A repair ticket",
+            help: "What it costs when somebody has to repair a machine.",
+        }
+        pub per_downtime_hour: u32 = 0 => {
+            key: "hour_down", kind: Number(0, PRICE_MAX), in_file: Always,
+            label: "An hour down",
+            help: "What an hour without the service costs.",
         }
     }
 }
 
-impl Default for SharedResource {
-    /// A room that loses power twice a year, for a day.
-    fn default() -> Self {
-        Self { shared_by: SharedBy::MachinesInRoom, mean_uptime_days: 180, outage_hours: 24 }
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed. None is broken by default.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenFleetRules {
+        pub repair_without_technician: bool = false => {
+            key: "repairs_need_nobody", kind: Switch,
+            label: "Repairs need nobody",
+            help: "Machines come back without a repair ticket, so spares look as if they made no work.",
+        }
     }
 }
 

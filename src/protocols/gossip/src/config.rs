@@ -1,5 +1,6 @@
 //! The protocol's settings, and the timeouts that follow from them. The defaults are memberlist's `DefaultLANConfig`.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span};
 
@@ -19,47 +20,67 @@ pub(crate) const BETWEEN_STALLS: Span = Span::from_secs(3);
 const SUSPICION_MAX_MULT: u64 = 6;
 const RETRANSMIT_MULT: u8 = 4;
 
-/// The settings.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct GossipConfig {
-    /// The interval between a node's probes. Half of it is the probe timeout.
-    pub probe_interval: Span,
-    /// The number of nodes that are asked to probe one that doesn't answer.
-    pub indirect_checks: u32,
-    /// The shortest suspicion, in probe intervals, for a cluster of ten.
-    pub suspicion_mult: u32,
-    /// Whether a struggling node probes more slowly, and unconfirmed suspicions last longer.
-    pub lifeguard: bool,
-    /// Whether nodes keep trying to reach dead members, as Serf does.
-    pub reconnect: bool,
-    /// A node whose messages are held up in both directions while its timers keep running.
-    pub busy_node: Option<ProcessId>,
-    /// The length of each of its stalls.
-    pub stall: Span,
-    /// Rules broken on purpose. None by default.
-    pub broken_rules: BrokenGossipRules,
+pub(crate) const HEADING: &str = "Failure detection";
+
+model::settings_table! {
+    /// The settings.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct GossipConfig {
+        pub probe_interval: Span = Span::from_secs(1) => {
+            kind: Period,
+            heading: HEADING, label: "Probe interval",
+            help: "How often each node probes another. It waits half of this for the acknowledgment.",
+        }
+        pub indirect_checks: u32 = 3 => {
+            kind: Number(0, 9),
+            heading: HEADING, label: "Indirect probes",
+            help: "How many others a node asks to probe a member that doesn't answer.",
+        }
+        pub suspicion_mult: u32 = 4 => {
+            kind: Number(1, 16),
+            heading: HEADING, label: "Suspicion multiplier",
+            help: "A suspect has this many probe intervals to object, times the logarithm of the cluster's size.",
+        }
+        pub lifeguard: bool = true => {
+            kind: Switch,
+            heading: HEADING, label: "Lifeguard",
+            help: "A node that gets no answers probes more slowly, and a suspicion that nobody confirms lasts six \
+                   times as long.",
+        }
+        pub reconnect: bool = true => {
+            kind: Switch,
+            heading: HEADING, label: "Reconnect",
+            help: "Every 30 s, nodes try to reach a member that they have declared dead.",
+        }
+        /// A node whose messages are held up in both directions while its timers keep running.
+        pub busy_node: Option<ProcessId> = None => {
+            key: "busy", kind: OptionalNode,
+        }
+        pub stall: Span = Span::from_secs(12) => {
+            kind: Duration(Span::from_secs(60)),
+            heading: HEADING, label: "Stalls last",
+            help: "How long the busy node's messages are held up, in both directions, while its timers keep running.",
+        }
+        pub broken_rules: BrokenGossipRules = BrokenGossipRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
 }
 
-/// Rules that a lab can break to show why they are needed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenGossipRules {
-    /// A node that misses one probe is declared dead at once.
-    pub skip_suspicion: bool,
-    /// The update that arrives last wins, whatever its incarnation number.
-    pub ignore_incarnations: bool,
-}
-
-impl Default for GossipConfig {
-    fn default() -> Self {
-        Self {
-            probe_interval: Span::from_secs(1),
-            indirect_checks: 3,
-            suspicion_mult: 4,
-            lifeguard: true,
-            reconnect: true,
-            busy_node: None,
-            stall: Span::from_secs(12),
-            broken_rules: BrokenGossipRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenGossipRules {
+        pub skip_suspicion: bool = false => {
+            kind: Switch,
+            label: "Skip suspicion",
+            help: "A node that misses one probe is declared dead, with no time to object.",
+        }
+        pub ignore_incarnations: bool = false => {
+            kind: Switch,
+            label: "Ignore incarnation numbers",
+            help: "The update that arrives last wins, so an old accusation can undo its refutation.",
         }
     }
 }

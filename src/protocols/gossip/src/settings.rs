@@ -1,15 +1,14 @@
-//! The settings table, with validation and warnings.
+//! Validates combinations of settings, warns of risky ones, and chooses which dials to show.
 
 use model::scenario::{CheckResult, NODES_MAX, Scenario, ValidationError};
 use model::settings::node_count::NodeCountDial;
-use model::settings::{RULES_HEADING, Setting, Settings};
-use model::table;
+use model::settings::{Setting, Settings};
 use model::validation::ensure;
 use sim::Span;
 
-use crate::{BrokenGossipRules, GossipConfig};
+use crate::GossipConfig;
+use crate::config::HEADING;
 
-const HEADING: &str = "Failure detection";
 const PROBE_INTERVAL_MIN: Span = Span::from_millis(100);
 const NODES: NodeCountDial = NodeCountDial {
     key: "gossip.nodes",
@@ -19,30 +18,6 @@ const NODES: NodeCountDial = NodeCountDial {
     other_nodes: 0,
     name: |nth| format!("n{}", nth + 1),
 };
-
-table!(GossipConfig {
-    probe_interval: Period, HEADING, "Probe interval",
-        "How often each node probes another. It waits half of this for the acknowledgment.";
-    indirect_checks: Number(0, 9), HEADING, "Indirect probes",
-        "How many others a node asks to probe a member that doesn't answer.";
-    suspicion_mult: Number(1, 16), HEADING, "Suspicion multiplier",
-        "A suspect has this many probe intervals to object, times the logarithm of the cluster's size.";
-    lifeguard: Switch, HEADING, "Lifeguard",
-        "A node that gets no answers probes more slowly, and a suspicion that nobody confirms lasts six times as long.";
-    reconnect: Switch, HEADING, "Reconnect",
-        "Every 30 s, nodes try to reach a member that they have declared dead.";
-    busy_node as "busy": OptionalNode;
-    stall: Duration(Span::from_secs(60)), HEADING, "Stalls last",
-        "How long the busy node's messages are held up, in both directions, while its timers keep running.";
-    broken_rules as "rules": Table, RULES_HEADING;
-});
-
-table!(BrokenGossipRules {
-    skip_suspicion: Switch, "", "Skip suspicion",
-        "A node that misses one probe is declared dead, with no time to object.";
-    ignore_incarnations: Switch, "", "Ignore incarnation numbers",
-        "The update that arrives last wins, so an old accusation can undo its refutation.";
-});
 
 impl Settings for GossipConfig {
     fn check(&self, _scenario: &Scenario) -> Result<(), ValidationError> {

@@ -27,9 +27,6 @@ type RequestSeq = u32;
 /// A second, in µs.
 const SECOND: u64 = 1_000_000;
 
-/// The maximum rate, in requests per second.
-pub(crate) const RATE_MAX: u32 = 10_000;
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
     workload: Workload,

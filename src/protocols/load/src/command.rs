@@ -6,8 +6,8 @@ use model::settings::LiveSetting;
 use model::settings::text::{format_percent_number, parse_percent};
 use sim::{Share, Span};
 
-use crate::client::{Client, RATE_MAX};
-use crate::config::{BalancingPolicy, CallConfig};
+use crate::client::Client;
+use crate::config::{BalancingPolicy, CallConfig, RATE_MAX};
 use crate::message::CheckKind;
 
 pub(crate) const SPECIAL_KEYS: &[&str] = &["policy/machines", "policy/copies"];

@@ -1,66 +1,139 @@
 //! The settings of a system under load: its clients, its tiers, and how each handles overload.
 
+mod calls;
 mod keys;
 mod pool;
 pub(super) mod v2;
 
+use model::scenario::{NODES_MAX, SPAN_MAX};
+use model::settings::{ListKind, RULES_HEADING};
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Share, Span};
 
+pub use calls::{BalancingPolicy, CallConfig};
 pub use keys::{KeyDistribution, KeyPlacement, Popularity};
 pub use pool::{ControlPlane, HealthCheck, Zone};
 
 const MILLION: u64 = 1_000_000;
 
-/// The protocol's settings. The default has no tiers, so it can't be run.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct LoadConfig {
-    /// The load that each client generates.
-    pub workload: Workload,
-    /// The tiers, front to back.
-    pub tiers: Vec<Tier>,
-    /// The rules that are broken on purpose; none by default.
-    #[serde(rename = "rules")]
-    pub broken_rules: BrokenLoadRules,
-    /// The zones, to which first-tier nodes are assigned round-robin.
-    pub zones: Vec<Zone>,
-    /// The control plane, which starts first-tier spares when other nodes fail their health checks.
-    pub control_plane: Option<ControlPlane>,
+/// The maximum rate, in requests per second.
+pub(crate) const RATE_MAX: u32 = 10_000;
+const TIERS_MAX: usize = 8;
+/// The upper limit of concurrency, queue length and other counts.
+const COUNT_MAX: u32 = 10_000;
+const USERS_MAX: u32 = 1_000;
+const ZONES_MAX: usize = 6;
+
+model::settings_table! {
+    /// The protocol's settings. The default has no tiers, so it can't be run.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct LoadConfig {
+        /// The load that each client generates.
+        pub workload: Workload = Workload::default() => {
+            key: "client", kind: Table,
+            heading: "Clients",
+        }
+        /// The tiers, front to back.
+        pub tiers: Vec<Tier> = Vec::new() => {
+            key: "tier", kind: List(ListKind::UpTo(TIERS_MAX)),
+            heading: "Tiers",
+        }
+        #[serde(rename = "rules")]
+        pub broken_rules: BrokenLoadRules = BrokenLoadRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+        /// The zones, to which first-tier nodes are assigned round-robin.
+        pub zones: Vec<Zone> = Vec::new() => {
+            key: "zone", kind: List(ListKind::UpTo(ZONES_MAX)),
+            heading: "Zones",
+        }
+        /// The control plane, which starts first-tier spares when other nodes fail their health checks.
+        pub control_plane: Option<ControlPlane> = None => {
+            key: "control", kind: List(ListKind::Optional),
+            heading: "Control plane",
+        }
+    }
+
+    display_order: [workload, tiers, zones, control_plane, broken_rules]
 }
 
-/// A client's workload. A client represents many people and sends without waiting for answers (an open loop), unless
-/// `closed_loop_users` is set.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Workload {
-    /// Requests per second.
-    pub requests_per_second: u32,
-    /// Scheduled rate changes, in time order.
-    pub rate_changes: Vec<RateChange>,
-    /// The arrival process.
-    pub arrivals: ArrivalProcess,
-    /// Answers slower than this count as late. `None`: no answer is late.
-    pub response_deadline: Option<Span>,
-    /// The settings for calls to the first tier.
-    pub call_config: CallConfig,
-    /// The number of users in a closed loop, each waiting for an answer before sending again. Overrides the rate.
-    pub closed_loop_users: Option<u32>,
-    /// The mean think time between a user's answer and their next request.
-    pub think_time: Span,
-    /// The key distribution, if requests have keys.
-    pub key_distribution: Option<KeyDistribution>,
-    /// The number of first-tier nodes initially in use; the rest are spares. `None`: all.
-    pub initial_nodes_in_use: Option<u32>,
-    /// The health check for those nodes, if any.
-    pub health_check: Option<HealthCheck>,
+model::settings_table! {
+    /// A client's workload. A client represents many people and sends without waiting for answers (an open loop), unless
+    /// `closed_loop_users` is set.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct Workload {
+        pub requests_per_second: u32 = 100 => {
+            key: "rate", kind: Number(0, RATE_MAX), in_file: Always,
+            label: "Requests a second",
+            help: "How many requests each client begins, whether it is answered or not.",
+        }
+        /// Scheduled rate changes, in time order.
+        pub rate_changes: Vec<RateChange> = Vec::new() => {
+            key: "step", kind: List(ListKind::UpTo(100)),
+        }
+        pub arrivals: ArrivalProcess = ArrivalProcess::Poisson => {
+            kind: choice(&ArrivalProcess::NAMED),
+            label: "Arrivals",
+            help: "Whether requests come independently of each other, or at equal distances.",
+        }
+        pub response_deadline: Option<Span> = None => {
+            key: "deadline", kind: OptionalPeriod,
+            label: "In time within",
+            help: "An answer after this counts as late; never: any answer is in time.",
+        }
+        /// The settings for calls to the first tier.
+        pub call_config: CallConfig = CallConfig::default() => {
+            key: "calls", kind: Table,
+        }
+        pub closed_loop_users: Option<u32> = None => {
+            key: "users", kind: OptionalNumber(1, USERS_MAX),
+            label: "Users who wait",
+            help: "So many people each wait for their answer before they ask again, and the rate does not count; \
+                   never: it does.",
+        }
+        pub think_time: Span = Span::from_secs(1) => {
+            key: "think", kind: Period,
+            label: "They think for",
+            help: "How long a user waits after an answer, on average.",
+        }
+        /// The key distribution, if requests have keys.
+        pub key_distribution: Option<KeyDistribution> = None => {
+            key: "keys", kind: List(ListKind::Optional),
+            heading: "Keys",
+        }
+        /// `None` means all.
+        pub initial_nodes_in_use: Option<u32> = None => {
+            key: "in_use", kind: OptionalNumber(1, NODES_MAX as u32),
+            label: "Machines in use",
+            help: "How many nodes of the first tier are called at first. The others are spares.",
+        }
+        /// The health check for those nodes, if any.
+        pub health_check: Option<HealthCheck> = None => {
+            key: "check", kind: List(ListKind::Optional),
+            heading: "Health checks",
+        }
+    }
+
+    display_order: [
+        requests_per_second, arrivals, response_deadline, closed_loop_users, think_time, initial_nodes_in_use,
+        call_config, rate_changes, key_distribution, health_check,
+    ]
 }
 
-/// A change of a client's rate.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct RateChange {
-    /// The time of the change, on the client's clock.
-    pub at: Span,
-    /// Requests a second from then on.
-    pub requests_per_second: u32,
+model::settings_table! {
+    /// A change of a client's rate.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct RateChange {
+        /// The time of the change, on the client's clock.
+        pub at: Span = Span::ZERO => {
+            kind: Duration(SPAN_MAX), in_file: Required,
+        }
+        /// Requests a second from then on.
+        pub requests_per_second: u32 = 0 => {
+            key: "rate", kind: Number(0, RATE_MAX), in_file: Required,
+        }
+    }
 }
 
 model::named_enum! {
@@ -75,31 +148,64 @@ model::named_enum! {
     }
 }
 
-/// A group of interchangeable machines.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Tier {
-    /// The tier's name, such as `database`.
-    pub name: String,
-    /// The nodes in this tier.
-    pub nodes: Vec<ProcessId>,
-    /// The concurrency limit per node, including requests that wait for the next tier. 0: unlimited.
-    pub concurrency_limit: u32,
-    /// The queue capacity per node. Requests beyond it are refused immediately.
-    pub queue_capacity: u32,
-    /// The order in which the queue is served.
-    pub queue_order: QueueOrder,
-    /// The service time, excluding calls to the next tier.
-    pub service_time: ServiceTime,
-    /// Extra service time for each other node in the tier: the cost of coordinating with it.
-    pub overhead_per_peer: Span,
-    /// Requests queued for longer than this are refused when dequeued. `None`: no load shedding.
-    pub max_queue_wait: Option<Span>,
-    /// A per-node cache that answers without calling the next tier.
-    pub cache: Option<CacheConfig>,
-    /// Nodes that are slower than the rest.
-    pub slow_nodes: Vec<SlowNode>,
-    /// The settings for calls to the next tier.
-    pub downstream_calls: CallConfig,
+model::settings_table! {
+    /// A group of interchangeable machines.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct Tier {
+        /// The tier's name, such as `database`.
+        pub name: String = String::new() => {
+            kind: Name, in_file: Required,
+        }
+        /// The nodes in this tier.
+        pub nodes: Vec<ProcessId> = Vec::new() => {
+            kind: Nodes, in_file: Required,
+        }
+        /// Includes requests that wait for the next tier.
+        pub concurrency_limit: u32 = 1 => {
+            key: "concurrency", kind: Number(0, COUNT_MAX), in_file: Always,
+            label: "at once",
+            help: "How many requests a node works on at once; 0: any number.",
+        }
+        pub queue_capacity: u32 = 100 => {
+            key: "queue", kind: Number(0, COUNT_MAX), in_file: Always,
+            label: "queue",
+            help: "How many requests wait at a node at most. What comes then is refused.",
+        }
+        pub queue_order: QueueOrder = QueueOrder::Fifo => {
+            key: "order", kind: choice(&QueueOrder::NAMED),
+            label: "next",
+            help: "Which of those that wait is next: oldest or newest.",
+        }
+        /// Excludes calls to the next tier.
+        pub service_time: ServiceTime = ServiceTime::Fixed(Span::from_millis(10)) => {
+            key: "service", kind: Custom, in_file: Always,
+            label: "service time",
+            help: "How long a node works on a request by itself.",
+        }
+        pub overhead_per_peer: Span = Span::ZERO => {
+            key: "coordination", kind: Duration(SPAN_MAX),
+            label: "coordination",
+            help: "How much longer a request takes for each other node of the tier.",
+        }
+        /// `None` disables load shedding.
+        pub max_queue_wait: Option<Span> = None => {
+            key: "shed_after", kind: OptionalPeriod,
+            label: "refuse after",
+            help: "A request that has waited longer than this is refused when its turn comes.",
+        }
+        /// A per-node cache that answers without calling the next tier.
+        pub cache: Option<CacheConfig> = None => {
+            kind: List(ListKind::Optional),
+        }
+        /// Nodes that are slower than the rest.
+        pub slow_nodes: Vec<SlowNode> = Vec::new() => {
+            key: "slow", kind: List(ListKind::UpTo(COUNT_MAX as usize)),
+        }
+        /// The settings for calls to the next tier.
+        pub downstream_calls: CallConfig = CallConfig::default() => {
+            key: "calls", kind: Table,
+        }
+    }
 }
 
 impl Tier {
@@ -115,13 +221,19 @@ impl Tier {
     }
 }
 
-/// A node that is slower than the others of its tier.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct SlowNode {
-    /// The node.
-    pub node: ProcessId,
-    /// The factor by which its service time is multiplied.
-    pub slowdown_factor: u32,
+model::settings_table! {
+    /// A node that is slower than the others of its tier.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct SlowNode {
+        /// The node.
+        pub node: ProcessId = ProcessId(0) => {
+            kind: Node, in_file: Required,
+        }
+        /// The factor by which its service time is multiplied.
+        pub slowdown_factor: u32 = 1 => {
+            key: "times", kind: Number(1, 1_000), in_file: Required,
+        }
+    }
 }
 
 model::named_enum! {
@@ -167,167 +279,76 @@ impl ServiceTime {
     }
 }
 
-/// A read-through cache.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct CacheConfig {
-    /// The share of requests that are cacheable, which is the hit rate of a warm cache. The rest always miss.
-    pub warm_hit_rate: Share,
-    /// The number of cacheable keys, all equally popular; ignored if requests have a [`KeyDistribution`]. The cache
-    /// starts warm and is empty after a crash.
-    pub key_count: u32,
-    /// Whether concurrent misses for the same key share one call to the next tier.
-    pub coalesce_misses: bool,
-}
-
-/// The settings for calls from a client or tier to the next tier.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct CallConfig {
-    /// The load-balancing policy.
-    pub balancing_policy: BalancingPolicy,
-    /// The number of calls per request. The request is answered once all of them are.
-    pub fan_out: u32,
-    /// The timeout of each call.
-    pub timeout: Span,
-    /// The maximum number of retries after a failed call.
-    pub max_retries: u32,
-    /// The delay before the first retry, doubled for each further one. 0: retry immediately.
-    pub initial_backoff: Span,
-    /// Whether to wait a random fraction of the backoff instead ("full jitter").
-    pub jitter: bool,
-    /// The capacity of the retry token bucket, which starts full. A retry or hedge costs one token, and each answer
-    /// earns a tenth of one. `None`: retries are free.
-    pub max_retry_tokens: Option<u32>,
-    /// The delay after which an unanswered call is also sent to another node; the first answer wins.
-    pub hedge_after: Option<Span>,
-    /// The number of consecutive failed calls that opens the circuit breaker.
-    pub breaker_threshold: Option<u32>,
-    /// The time the breaker stays open before it allows a single probe.
-    pub breaker_cooldown: Span,
-    /// The maximum backoff. `None`: it keeps doubling.
-    pub backoff_cap: Option<Span>,
-    /// Whether calls carry their deadline, so that servers can drop expired work.
-    pub propagate_deadline: bool,
-    /// The time over which a newly joined node's share of the traffic ramps up from zero.
-    pub slow_start_window: Option<Span>,
-    /// The mapping from keys to their home nodes.
-    pub key_placement: KeyPlacement,
-}
-
-impl CallConfig {
-    /// The upper limit of `max_retries`.
-    pub const RETRIES_MAX: u32 = 10;
-    /// The upper limit of `initial_backoff`.
-    pub const INITIAL_BACKOFF_MAX: Span = Span::from_secs(60);
-    /// The upper limit of `max_retry_tokens`.
-    pub const RETRY_TOKENS_MAX: u32 = 10_000;
-}
-
-model::named_enum! {
-    /// A load-balancing policy. A caller knows only its own in-flight calls to each node.
-    #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-    pub enum BalancingPolicy {
-        /// Each node in turn.
-        #[default]
-        RoundRobin = "round_robin",
-        /// Uniformly at random.
-        Random = "random",
-        /// The node with the fewest calls in flight; ties are broken round-robin.
-        LeastConnections = "least_connections",
-        /// The less loaded of two random nodes, by calls in flight (Mitzenmacher 2001).
-        PowerOfTwoChoices = "two_choices",
-    }
-}
-
-/// Rules that a lab can break, to show what each is for. All are kept by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenLoadRules {
-    /// Queues accept requests even when full.
-    pub ignore_queue_bound: bool,
-    /// Nodes start every request immediately, ignoring their concurrency limit.
-    pub no_concurrency_limit: bool,
-    /// A caller retries and hedges with an empty budget.
-    pub overdraw_retry_budget: bool,
-    /// Clients don't count refused requests.
-    pub omit_refused_from_stats: bool,
-    /// Clients measure latency from the last attempt instead of the first.
-    pub reset_latency_on_retry: bool,
-    /// Clients count answers to requests that have already timed out or been answered.
-    pub count_ended_requests: bool,
-    /// After a resize, every other call is still routed by the old key map.
-    pub route_by_stale_key_map: bool,
-    /// The health checker removes every failing node, ignoring its limit.
-    pub ignore_removal_limit: bool,
-    /// The health checker removes all nodes if all fail, instead of failing open.
-    pub remove_all_unhealthy: bool,
-}
-
-impl Default for Workload {
-    /// A hundred requests a second.
-    fn default() -> Self {
-        Self {
-            requests_per_second: 100,
-            rate_changes: Vec::new(),
-            arrivals: ArrivalProcess::Poisson,
-            response_deadline: None,
-            call_config: CallConfig::default(),
-            closed_loop_users: None,
-            think_time: Span::from_secs(1),
-            key_distribution: None,
-            initial_nodes_in_use: None,
-            health_check: None,
+model::settings_table! {
+    /// A read-through cache.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct CacheConfig {
+        /// The share of requests that are cacheable, which is the hit rate of a warm cache. The rest always miss.
+        pub warm_hit_rate: Share = Share(0) => {
+            key: "hit", kind: Share, in_file: Required,
+        }
+        /// The number of cacheable keys, all equally popular; ignored if requests have a [`KeyDistribution`]. The cache
+        /// starts warm and is empty after a crash.
+        pub key_count: u32 = 1_000 => {
+            key: "keys", kind: Number(1, COUNT_MAX),
+        }
+        pub coalesce_misses: bool = false => {
+            key: "coalesce", kind: Switch,
+            label: "coalesces misses",
+            help: "A miss waits for the answer to an identical one that is under way, instead of asking too.",
         }
     }
 }
 
-impl Default for Tier {
-    /// One request at a time, 10 ms each, with a queue of 100.
-    fn default() -> Self {
-        Self {
-            name: String::new(),
-            nodes: Vec::new(),
-            concurrency_limit: 1,
-            queue_capacity: 100,
-            queue_order: QueueOrder::Fifo,
-            service_time: ServiceTime::Fixed(Span::from_millis(10)),
-            overhead_per_peer: Span::ZERO,
-            max_queue_wait: None,
-            cache: None,
-            slow_nodes: Vec::new(),
-            downstream_calls: CallConfig::default(),
+model::settings_table! {
+    /// Rules that a lab can break, to show what each is for. All are kept by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenLoadRules {
+        pub ignore_queue_bound: bool = false => {
+            kind: Switch,
+            label: "Ignore the queue's bound",
+            help: "A queue takes in whatever comes: it grows without limit, and so do the waits.",
         }
-    }
-}
-
-impl Default for CacheConfig {
-    fn default() -> Self {
-        Self { warm_hit_rate: Share(0), key_count: 1_000, coalesce_misses: false }
-    }
-}
-
-impl Default for SlowNode {
-    fn default() -> Self {
-        Self { node: ProcessId(0), slowdown_factor: 1 }
-    }
-}
-
-impl Default for CallConfig {
-    /// Round robin, a one-second timeout, no retries.
-    fn default() -> Self {
-        Self {
-            balancing_policy: BalancingPolicy::RoundRobin,
-            fan_out: 1,
-            timeout: Span::from_secs(1),
-            max_retries: 0,
-            initial_backoff: Span::ZERO,
-            jitter: false,
-            max_retry_tokens: None,
-            hedge_after: None,
-            breaker_threshold: None,
-            breaker_cooldown: Span::from_secs(1),
-            backoff_cap: None,
-            propagate_deadline: false,
-            slow_start_window: None,
-            key_placement: KeyPlacement::AnyNode,
+        pub no_concurrency_limit: bool = false => {
+            key: "ignore_concurrency", kind: Switch,
+            label: "Ignore concurrency",
+            help: "A node begins to work on whatever comes.",
+        }
+        pub overdraw_retry_budget: bool = false => {
+            key: "overdraw_budget", kind: Switch,
+            label: "Overdraw the retry budget",
+            help: "Callers retry and hedge with nothing left to pay for it.",
+        }
+        pub omit_refused_from_stats: bool = false => {
+            key: "forget_refused", kind: Switch,
+            label: "Forget what was refused",
+            help: "Clients do not count what was refused: a part of the load is in no statistic.",
+        }
+        pub reset_latency_on_retry: bool = false => {
+            key: "restart_stopwatch", kind: Switch,
+            label: "Measure from the last try",
+            help: "Clients set the stopwatch back at each retry: what took long looks fast.",
+        }
+        pub count_ended_requests: bool = false => {
+            key: "take_every_answer", kind: Switch,
+            label: "Take every answer",
+            help: "Clients take an answer for one that they no longer wait for.",
+        }
+        pub route_by_stale_key_map: bool = false => {
+            key: "mix_maps", kind: Switch,
+            label: "Mix old and new maps",
+            help: "After the number of machines has changed, every other call goes by the old map: a key \
+                   has two homes.",
+        }
+        pub ignore_removal_limit: bool = false => {
+            kind: Switch,
+            label: "Ignore the removal limit",
+            help: "The health checker removes whoever fails, however few are left.",
+        }
+        pub remove_all_unhealthy: bool = false => {
+            key: "trust_checker", kind: Switch,
+            label: "Trust the checker",
+            help: "A health checker that reaches nobody removes everybody, instead of doubting itself.",
         }
     }
 }

@@ -1,24 +1,44 @@
 //! The protocol's settings.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span};
+
+use crate::REPLICAS_MAX;
 
 /// The upper limit for one replica's places and for one operation's amount.
 pub(crate) const COUNT_MAX: u32 = 1_000_000;
 
-/// The settings. By default no item is lost or resurrected, and there are no places.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct MergeConfig {
-    /// The strategy for merging two lists.
-    pub list_merge_strategy: ListMerge,
-    /// Each replica's initial places, in id order. Their sum is the total capacity.
-    pub initial_escrow_shares: Vec<u64>,
-    /// The check that a replica makes before it admits someone.
-    pub capacity_check: CapacityCheck,
-    /// The interval at which unacknowledged state is resent.
-    pub state_resend_interval: Span,
-    /// Rules broken on purpose. None by default.
-    pub broken_rules: BrokenMergeRules,
+model::settings_table! {
+    /// The settings. By default no item is lost or resurrected, and there are no places.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct MergeConfig {
+        pub list_merge_strategy: ListMerge = ListMerge::UnionWithTombstones => {
+            key: "lists", kind: choice(&ListMerge::NAMED),
+            heading: "Merging", label: "How two lists become one",
+            help: "Keep what either has and remember what was removed, do the same but forget removals, or keep \
+                   the newer list.",
+        }
+        /// Each replica's initial places, in id order. Their sum is the total capacity.
+        pub initial_escrow_shares: Vec<u64> = Vec::new() => {
+            key: "places", kind: Numbers(REPLICAS_MAX),
+        }
+        pub capacity_check: CapacityCheck = CapacityCheck::OwnEscrowShare => {
+            key: "limit", kind: choice(&CapacityCheck::NAMED),
+            heading: "Merging", label: "Before letting somebody in, check",
+            help: "A replica counts its own places, or compares the total that it has heard of with all the \
+                   room there is.",
+        }
+        pub state_resend_interval: Span = Span::from_millis(200) => {
+            key: "resend", kind: Period,
+            heading: "Merging", label: "Send again after",
+            help: "How long a replica waits for confirmation before it sends its copy again.",
+        }
+        pub broken_rules: BrokenMergeRules = BrokenMergeRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
 }
 
 model::named_enum! {
@@ -47,23 +67,21 @@ model::named_enum! {
     }
 }
 
-/// Rules that a lab can break to show why they are needed. None is broken by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenMergeRules {
-    /// Replicas send visitor increments instead of totals, and add every increment that arrives.
-    pub non_idempotent_increments: bool,
-    /// A replica that runs out of places uses those that it believes another has left.
-    pub spend_peer_shares: bool,
-}
-
-impl Default for MergeConfig {
-    fn default() -> Self {
-        Self {
-            list_merge_strategy: ListMerge::UnionWithTombstones,
-            initial_escrow_shares: Vec::new(),
-            capacity_check: CapacityCheck::OwnEscrowShare,
-            state_resend_interval: Span::from_millis(200),
-            broken_rules: BrokenMergeRules::default(),
+model::settings_table! {
+    /// Rules that a lab can break to show why they are needed. None is broken by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenMergeRules {
+        pub non_idempotent_increments: bool = false => {
+            key: "add_whatever_comes", kind: Switch,
+            label: "Add whatever comes",
+            help: "Replicas send how many more visitors came, not their totals: a message that arrives \
+                   twice counts twice.",
+        }
+        pub spend_peer_shares: bool = false => {
+            key: "borrow_places", kind: Switch,
+            label: "Borrow places",
+            help: "A replica without places uses those that another had left when it last heard: both may \
+                   use the same one.",
         }
     }
 }

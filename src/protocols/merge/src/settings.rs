@@ -1,30 +1,11 @@
-//! The settings table, with validation and warnings.
+//! Validates combinations of settings, warns of risky ones, and chooses which dials to show.
 
 use model::scenario::{Scenario, ValidationError};
-use model::settings::{RULES_HEADING, Setting, Settings};
-use model::table;
+use model::settings::{Setting, Settings};
 use model::validation::ensure;
 
-use super::REPLICAS_MAX;
-use super::config::{BrokenMergeRules, COUNT_MAX, CapacityCheck, ListMerge, MergeConfig};
-
-table!(MergeConfig {
-    list_merge_strategy as "lists": choice(&ListMerge::NAMED), "Merging", "How two lists become one",
-        "Keep what either has and remember what was removed, do the same but forget removals, or keep the newer list.";
-    initial_escrow_shares as "places": Numbers(REPLICAS_MAX);
-    capacity_check as "limit": choice(&CapacityCheck::NAMED), "Merging", "Before letting somebody in, check",
-        "A replica counts its own places, or compares the total that it has heard of with all the room there is.";
-    state_resend_interval as "resend": Period, "Merging", "Send again after",
-        "How long a replica waits for confirmation before it sends its copy again.";
-    broken_rules as "rules": Table, RULES_HEADING;
-});
-
-table!(BrokenMergeRules {
-    non_idempotent_increments as "add_whatever_comes": Switch, "", "Add whatever comes",
-        "Replicas send how many more visitors came, not their totals: a message that arrives twice counts twice.";
-    spend_peer_shares as "borrow_places": Switch, "", "Borrow places",
-        "A replica without places uses those that another had left when it last heard: both may use the same one.";
-});
+use crate::REPLICAS_MAX;
+use crate::config::{COUNT_MAX, CapacityCheck, ListMerge, MergeConfig};
 
 impl Settings for MergeConfig {
     fn check(&self, scenario: &Scenario) -> Result<(), ValidationError> {

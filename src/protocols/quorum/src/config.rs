@@ -1,33 +1,78 @@
 //! The settings of the quorum store.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::Span;
 
-/// The quorum store's settings. The default is N = 3, R = W = 2.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct QuorumConfig {
-    /// The number of replicas of each key (Dynamo's N).
-    pub n: u32,
-    /// The number of responses a read waits for (R).
-    pub r: u32,
-    /// The number of copies a write waits for (W).
-    pub w: u32,
-    /// The way versions of a key are ordered.
-    pub versioning: Versioning,
-    /// Read repair (§5): a read updates the replicas that returned stale versions.
-    pub read_repair: bool,
-    /// Hinted handoff (§4.6): a write that a replica missed is kept elsewhere and delivered later.
-    pub hinted_handoff: bool,
-    /// Sloppy quorums (§4.6): a fallback server replaces an unresponsive replica and counts towards the quorum.
-    pub sloppy_quorum: bool,
-    /// The interval between anti-entropy rounds (§4.7); `None` disables them.
-    pub anti_entropy_interval: Option<Span>,
-    /// The interval between attempts to deliver hints.
-    pub hint_delivery_interval: Span,
-    /// The coordinator's timeout for a server's response.
-    pub replica_timeout: Span,
-    /// Deliberate bugs, all off by default.
-    pub broken_rules: BrokenQuorumRules,
+model::settings_table! {
+    /// The quorum store's settings. The default is N = 3, R = W = 2.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct QuorumConfig {
+        pub n: u32 = 3 => {
+            kind: NodeCount, in_file: Always,
+            heading: "Quorums", label: "Servers that hold a key (N)",
+            help: "How many servers hold each key.",
+        }
+        pub r: u32 = 2 => {
+            kind: NodeCount, in_file: Always,
+            heading: "Quorums", label: "Answers a read waits for (R)",
+            help: "If R + W is no more than N, a read may miss what was acknowledged.",
+        }
+        pub w: u32 = 2 => {
+            kind: NodeCount, in_file: Always,
+            heading: "Quorums", label: "Copies a write waits for (W)",
+            help: "How many servers have to have a write before it is acknowledged.",
+        }
+        pub versioning: Versioning = Versioning::LwwCoordinatorClock => {
+            key: "versions", kind: choice(&Versioning::NAMED), in_file: Always,
+            heading: "Quorums", label: "Versions",
+            help: "By a clock the last writer wins; by vectors, writes that did not know of each other are \
+                   kept side by side.",
+        }
+        /// Dynamo §5.
+        pub read_repair: bool = true => {
+            kind: Switch,
+            heading: "Repair", label: "Read repair",
+            help: "A read brings the servers up to date that answered with less than others.",
+        }
+        /// Dynamo §4.6.
+        pub hinted_handoff: bool = true => {
+            key: "hints", kind: Switch,
+            heading: "Repair", label: "Hints",
+            help: "What a silent server should have is kept elsewhere, and delivered later.",
+        }
+        /// Dynamo §4.6. The fallback counts towards the quorum.
+        pub sloppy_quorum: bool = false => {
+            key: "sloppy", kind: Switch,
+            heading: "Quorums", label: "Sloppy quorums",
+            help: "A server that does not hold the key takes the place of one that is silent, and keeps a hint.",
+        }
+        /// Dynamo §4.7. `None` disables anti-entropy.
+        pub anti_entropy_interval: Option<Span> = None => {
+            key: "anti_entropy", kind: OptionalPeriod,
+            heading: "Repair", label: "Compare each",
+            help: "How often a server compares what it holds with another's, by a tree of digests.",
+        }
+        pub hint_delivery_interval: Span = Span::from_millis(500) => {
+            key: "handoff", kind: Period,
+            heading: "Time", label: "Try hints each",
+            help: "How often a server tries to deliver its hints.",
+        }
+        pub replica_timeout: Span = Span::from_millis(100) => {
+            key: "patience", kind: Period,
+            heading: "Time", label: "Patience",
+            help: "How long a coordinator waits for a server before it does without.",
+        }
+        pub broken_rules: BrokenQuorumRules = BrokenQuorumRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
+
+    display_order: [
+        n, r, w, versioning, sloppy_quorum, read_repair, hinted_handoff, anti_entropy_interval,
+        hint_delivery_interval, replica_timeout, broken_rules,
+    ]
 }
 
 model::named_enum! {
@@ -44,39 +89,44 @@ model::named_enum! {
     }
 }
 
-/// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenQuorumRules {
-    /// Acknowledges a write as soon as one server has it, regardless of W.
-    pub ack_after_one_copy: bool,
-    /// Answers a read after the first response, regardless of R.
-    pub read_from_one_replica: bool,
-    /// Keeps only the sibling that arrived last.
-    pub drop_siblings: bool,
-    /// Keeps versions that a descendant has replaced.
-    pub keep_ancestor_versions: bool,
-    /// Drops a hint as soon as it is sent.
-    pub drop_hints_before_ack: bool,
-    /// Makes read repair spread the first response, overwriting whatever the replicas have.
-    pub repair_from_first_reply: bool,
-    /// Removes a deleted key instead of writing a tombstone.
-    pub delete_without_tombstone: bool,
-}
-
-impl Default for QuorumConfig {
-    fn default() -> Self {
-        Self {
-            n: 3,
-            r: 2,
-            w: 2,
-            versioning: Versioning::LwwCoordinatorClock,
-            read_repair: true,
-            hinted_handoff: true,
-            sloppy_quorum: false,
-            anti_entropy_interval: None,
-            hint_delivery_interval: Span::from_millis(500),
-            replica_timeout: Span::from_millis(100),
-            broken_rules: BrokenQuorumRules::default(),
+model::settings_table! {
+    /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenQuorumRules {
+        pub ack_after_one_copy: bool = false => {
+            key: "ack_before_w", kind: Switch,
+            label: "Acknowledge before W have it",
+            help: "One copy is enough to acknowledge a write: what is lost with it was promised.",
+        }
+        pub read_from_one_replica: bool = false => {
+            key: "answer_before_r", kind: Switch,
+            label: "Answer before R have answered",
+            help: "The first answer is enough for a read: it may miss what was acknowledged.",
+        }
+        pub drop_siblings: bool = false => {
+            kind: Switch,
+            label: "Drop siblings",
+            help: "Of writes that did not know of each other the one that comes last is kept: the others are lost.",
+        }
+        pub keep_ancestor_versions: bool = false => {
+            key: "keep_overwritten", kind: Switch,
+            label: "Keep what is overwritten",
+            help: "A version stays beside one that has seen it: a reader gets values that were replaced long ago.",
+        }
+        pub drop_hints_before_ack: bool = false => {
+            key: "forget_hints", kind: Switch,
+            label: "Forget hints",
+            help: "A hint is dropped as it is sent: if it does not arrive, nobody sends it again.",
+        }
+        pub repair_from_first_reply: bool = false => {
+            key: "repair_backwards", kind: Switch,
+            label: "Repair backwards",
+            help: "Read repair spreads the answer that came first, however old it is.",
+        }
+        pub delete_without_tombstone: bool = false => {
+            key: "delete_outright", kind: Switch,
+            label: "Delete outright",
+            help: "A deleted key leaves no tombstone: a server that missed the delete brings the value back.",
         }
     }
 }

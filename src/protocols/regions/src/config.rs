@@ -1,37 +1,94 @@
 //! The settings of a service in two regions.
 
+use model::settings::RULES_HEADING;
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span};
 
-/// The settings of a service in two regions. By default every operation is either committed by a majority or refused.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct RegionsConfig {
-    /// The nodes of the western region. If both lists are empty, the first half of the nodes, rounded down, is west.
-    pub west_nodes: Vec<ProcessId>,
-    /// The nodes of the eastern region: all the others.
-    pub east_nodes: Vec<ProcessId>,
-    /// The node that orders linearizable operations. Defaults to the first node of the larger region (east on a tie).
-    pub home_node_override: Option<ProcessId>,
-    /// The policy for `stock`, a counter that must not go below zero.
-    pub stock_policy: PartitionPolicy,
-    /// The policy for `likes`, a counter.
-    pub likes_policy: PartitionPolicy,
-    /// The policy for `profile` and all other keys, which are registers.
-    pub profile_policy: PartitionPolicy,
-    /// The location of reads that don't specify a mode.
-    pub read_location: ReadLocation,
-    /// The clients' session guarantee.
-    pub session_mode: SessionMode,
-    /// Whether a node that can't reach the home forwards operations through one that can.
-    pub forward_via_peers: bool,
-    /// The initial stock.
-    pub initial_stock: u32,
-    /// The heartbeat interval. Should be well below `heartbeat_timeout`.
-    pub heartbeat_interval: Span,
-    /// The time without a heartbeat after which a peer counts as unreachable.
-    pub heartbeat_timeout: Span,
-    /// Deliberate bugs, all off by default.
-    pub broken_rules: BrokenRegionsRules,
+/// The maximum initial stock.
+const PIECES_MAX: u32 = 1_000_000;
+const POLICY: &str = "Refuse: the home puts it in order and a majority has to have it, or it is refused. Serve: \
+                      whichever node is asked does it alone and tells the others later.";
+
+model::settings_table! {
+    /// The settings of a service in two regions. By default every operation is either committed by a majority or refused.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct RegionsConfig {
+        /// The nodes of the western region. If both lists are empty, the first half of the nodes, rounded down, is
+        /// west.
+        pub west_nodes: Vec<ProcessId> = Vec::new() => {
+            key: "west", kind: Nodes,
+        }
+        /// The nodes of the eastern region: all the others.
+        pub east_nodes: Vec<ProcessId> = Vec::new() => {
+            key: "east", kind: Nodes,
+        }
+        /// The node that orders linearizable operations. Defaults to the first node of the larger region (east on a
+        /// tie).
+        pub home_node_override: Option<ProcessId> = None => {
+            key: "home", kind: OptionalNode,
+        }
+        /// The policy for `stock`, a counter that must not go below zero.
+        pub stock_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
+            key: "stock", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
+            heading: "Each operation", label: "Stock",
+            help: POLICY,
+        }
+        /// The policy for `likes`, a counter.
+        pub likes_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
+            key: "likes", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
+            heading: "Each operation", label: "Likes",
+            help: POLICY,
+        }
+        /// The policy for `profile` and all other keys, which are registers.
+        pub profile_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
+            key: "profile", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
+            heading: "Each operation", label: "Profile",
+            help: POLICY,
+        }
+        /// Applies to reads that don't specify a mode.
+        pub read_location: ReadLocation = ReadLocation::HomeNode => {
+            key: "reads", kind: choice(&ReadLocation::NAMED), in_file: Always,
+            heading: "Each operation", label: "Reads",
+            help: "Local: by whichever node is asked, from what it knows, maybe stale. Home: by the home.",
+        }
+        pub session_mode: SessionMode = SessionMode::Sticky => {
+            key: "sessions", kind: choice(&SessionMode::NAMED), in_file: Always,
+            heading: "Clients and nodes", label: "Sessions",
+            help: "Any: each operation goes to the next node. Sticky: a client stays with its node. Token: it goes to \
+                   the next node with a token, and a node that has not caught up with that waits.",
+        }
+        pub forward_via_peers: bool = false => {
+            key: "relay", kind: Switch,
+            heading: "Clients and nodes", label: "Pass on by way of others",
+            help: "A node that does not reach the home passes operations on through one that does.",
+        }
+        pub initial_stock: u32 = 100 => {
+            key: "pieces", kind: Number(0, PIECES_MAX),
+            heading: "Clients and nodes", label: "Pieces in stock",
+            help: "How many there are to sell at first.",
+        }
+        /// Keep it well below `heartbeat_timeout`.
+        pub heartbeat_interval: Span = Span::from_millis(100) => {
+            key: "beat", kind: Period,
+            heading: "Time", label: "Beat",
+            help: "How often each node tells each other how far it is.",
+        }
+        /// The default allows for 100 ms of latency between the regions.
+        pub heartbeat_timeout: Span = Span::from_millis(400) => {
+            key: "silence", kind: Period,
+            heading: "Time", label: "Out of reach after",
+            help: "A node that has heard nothing from another for so long takes it to be out of reach.",
+        }
+        pub broken_rules: BrokenRegionsRules = BrokenRegionsRules::default() => {
+            key: "rules", kind: Table,
+            heading: RULES_HEADING,
+        }
+    }
+
+    display_order: [
+        west_nodes, east_nodes, home_node_override, heartbeat_timeout, heartbeat_interval, stock_policy, likes_policy,
+        profile_policy, read_location, session_mode, forward_via_peers, initial_stock, broken_rules,
+    ]
 }
 
 model::named_enum! {
@@ -72,42 +129,44 @@ model::named_enum! {
     }
 }
 
-/// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct BrokenRegionsRules {
-    /// A node that can't reach the home sells stock even though the policy is `refuse`.
-    pub sell_during_partition: bool,
-    /// Merges the nodes' shares of a counter by maximum instead of by sum.
-    pub merge_counters_by_max: bool,
-    /// Discards the loser of two concurrent writes.
-    pub drop_conflicts_silently: bool,
-    /// A node answers without catching up with the client's token.
-    pub ignore_session_token: bool,
-    /// A register keeps the write that arrived last instead of the one with the latest timestamp.
-    pub last_arrival_wins: bool,
-    /// The home acknowledges a write before a majority has it.
-    pub ack_before_majority: bool,
-    /// A node reports a forwarded operation as refused when it gets no response.
-    pub refuse_on_forward_timeout: bool,
-}
-
-impl Default for RegionsConfig {
-    /// A 100 ms heartbeat and a 400 ms timeout allow for 100 ms of latency between the regions.
-    fn default() -> Self {
-        Self {
-            west_nodes: Vec::new(),
-            east_nodes: Vec::new(),
-            home_node_override: None,
-            stock_policy: PartitionPolicy::Linearizable,
-            likes_policy: PartitionPolicy::Linearizable,
-            profile_policy: PartitionPolicy::Linearizable,
-            read_location: ReadLocation::HomeNode,
-            session_mode: SessionMode::Sticky,
-            forward_via_peers: false,
-            initial_stock: 100,
-            heartbeat_interval: Span::from_millis(100),
-            heartbeat_timeout: Span::from_millis(400),
-            broken_rules: BrokenRegionsRules::default(),
+model::settings_table! {
+    /// Deliberate bugs that a lab can enable to show why each rule exists. All are off by default.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct BrokenRegionsRules {
+        pub sell_during_partition: bool = false => {
+            key: "sell_on_both_sides", kind: Switch,
+            label: "Sell on both sides",
+            help: "A node that does not reach the home sells stock all the same: both sides sell the same pieces.",
+        }
+        pub merge_counters_by_max: bool = false => {
+            key: "max_merge", kind: Switch,
+            label: "Merge by the maximum",
+            help: "The nodes' shares of a counter are merged by their maximum: what the others counted is gone.",
+        }
+        pub drop_conflicts_silently: bool = false => {
+            key: "forget_conflicts", kind: Switch,
+            label: "Forget conflicts",
+            help: "The loser of two writes that did not know of each other vanishes, and nobody hears of it.",
+        }
+        pub ignore_session_token: bool = false => {
+            key: "drop_token", kind: Switch,
+            label: "Do not heed tokens",
+            help: "A node answers though it has not caught up with the client: a client does not see what it wrote.",
+        }
+        pub last_arrival_wins: bool = false => {
+            kind: Switch,
+            label: "The last to arrive wins",
+            help: "A register has what arrived last, not what was written last: nodes that know the same differ.",
+        }
+        pub ack_before_majority: bool = false => {
+            key: "ack_alone", kind: Switch,
+            label: "Acknowledge alone",
+            help: "The home acknowledges before a majority has it: its disk alone has what was promised.",
+        }
+        pub refuse_on_forward_timeout: bool = false => {
+            key: "refuse_on_silence", kind: Switch,
+            label: "Take silence for a no",
+            help: "A node says that what it passed on is refused when no answer comes: it may have been done.",
         }
     }
 }

@@ -1,60 +1,14 @@
-//! The settings table, with validation and warnings.
+//! Validates combinations of settings, and warns of risky ones.
 
 use model::scenario::{Scenario, ValidationError};
-use model::settings::{RULES_HEADING, Settings, max_latency};
-use model::table;
+use model::settings::{Settings, max_latency};
 use model::validation::{WithErrorPath as _, check_that, ensure};
 use sim::ProcessId;
 
-use super::config::{BrokenRegionsRules, PartitionPolicy, ReadLocation, RegionsConfig, SessionMode};
+use crate::config::{PartitionPolicy, RegionsConfig, SessionMode};
 
 /// The maximum number of nodes, limited because every node sends heartbeats to every other.
 const REGIONS_NODES_MAX: usize = 16;
-/// The maximum initial stock.
-const PIECES_MAX: u32 = 1_000_000;
-
-const POLICY: &str = "Refuse: the home puts it in order and a majority has to have it, or it is refused. Serve: \
-                      whichever node is asked does it alone and tells the others later.";
-
-table!(RegionsConfig {
-    west_nodes as "west": Nodes;
-    east_nodes as "east": Nodes;
-    home_node_override as "home": OptionalNode;
-    heartbeat_timeout as "silence": Period, "Time", "Out of reach after",
-        "A node that has heard nothing from another for so long takes it to be out of reach.";
-    heartbeat_interval as "beat": Period, "Time", "Beat",
-        "How often each node tells each other how far it is.";
-    #[Always] stock_policy as "stock": choice(&PartitionPolicy::NAMED), "Each operation", "Stock", POLICY;
-    #[Always] likes_policy as "likes": choice(&PartitionPolicy::NAMED), "Each operation", "Likes", POLICY;
-    #[Always] profile_policy as "profile": choice(&PartitionPolicy::NAMED), "Each operation", "Profile", POLICY;
-    #[Always] read_location as "reads": choice(&ReadLocation::NAMED), "Each operation", "Reads",
-        "Local: by whichever node is asked, from what it knows, maybe stale. Home: by the home.";
-    #[Always] session_mode as "sessions": choice(&SessionMode::NAMED), "Clients and nodes", "Sessions",
-        "Any: each operation goes to the next node. Sticky: a client stays with its node. Token: it goes to the next \
-             node with a token, and a node that has not caught up with that waits.";
-    forward_via_peers as "relay": Switch, "Clients and nodes", "Pass on by way of others",
-        "A node that does not reach the home passes operations on through one that does.";
-    initial_stock as "pieces": Number(0, PIECES_MAX), "Clients and nodes", "Pieces in stock",
-        "How many there are to sell at first.";
-    broken_rules as "rules": Table, RULES_HEADING;
-});
-
-table!(BrokenRegionsRules {
-    sell_during_partition as "sell_on_both_sides": Switch, "", "Sell on both sides",
-        "A node that does not reach the home sells stock all the same: both sides sell the same pieces.";
-    merge_counters_by_max as "max_merge": Switch, "", "Merge by the maximum",
-        "The nodes' shares of a counter are merged by their maximum: what the others counted is gone.";
-    drop_conflicts_silently as "forget_conflicts": Switch, "", "Forget conflicts",
-        "The loser of two writes that did not know of each other vanishes, and nobody hears of it.";
-    ignore_session_token as "drop_token": Switch, "", "Do not heed tokens",
-        "A node answers though it has not caught up with the client: a client does not see what it wrote.";
-    last_arrival_wins: Switch, "", "The last to arrive wins",
-        "A register has what arrived last, not what was written last: nodes that know the same differ.";
-    ack_before_majority as "ack_alone": Switch, "", "Acknowledge alone",
-        "The home acknowledges before a majority has it: its disk alone has what was promised.";
-    refuse_on_forward_timeout as "refuse_on_silence": Switch, "", "Take silence for a no",
-        "A node says that what it passed on is refused when no answer comes: it may have been done.";
-});
 
 impl Settings for RegionsConfig {
     fn check(&self, scenario: &Scenario) -> Result<(), ValidationError> {

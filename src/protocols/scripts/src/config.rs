@@ -4,13 +4,19 @@ use serde::{Deserialize, Serialize};
 
 use crate::Service;
 
-/// The settings.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct ScriptsConfig {
-    /// What clients ask, and which answers are right.
-    pub service: Service,
-    /// The script of all nodes.
-    pub source: Source,
+model::settings_table! {
+    /// The settings.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct ScriptsConfig {
+        /// What clients ask, and which answers are right.
+        pub service: Service = Service::default() => {
+            kind: choice(&Service::NAMED), in_file: Always,
+        }
+        /// The script of all nodes.
+        pub source: Source = Source::default() => {
+            kind: Custom, in_file: Always,
+        }
+    }
 }
 
 /// The text of a script.

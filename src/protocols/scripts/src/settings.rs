@@ -1,16 +1,10 @@
-//! The settings table, with validation.
+//! Validates combinations of settings, and the syntax of the script.
 
 use model::scenario::{CheckResult, Scenario, ValidationError};
 use model::settings::{CustomValue, Settings};
-use model::table;
 use model::validation::{check_client_links, ensure};
 
-use crate::{ScriptsConfig, Service, Source, check_syntax, limits};
-
-table!(ScriptsConfig {
-    #[Always] service: choice(&Service::NAMED);
-    #[Always] source: Custom;
-});
+use crate::{ScriptsConfig, Source, check_syntax, limits};
 
 impl CustomValue for Source {
     fn to_key_values(&self) -> Vec<(&'static str, String)> {

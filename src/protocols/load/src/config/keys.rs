@@ -1,23 +1,47 @@
 //! Key popularity and placement.
 
+use model::scenario::NODES_MAX;
 use serde::{Deserialize, Serialize};
 use sim::Share;
 
-/// The keys that requests access, numbered by popularity. The first is the hot key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct KeyDistribution {
-    /// The number of keys.
-    pub key_count: u32,
-    /// The share of requests for the hot key, on top of its share under `popularity`.
-    pub hot_key_share: Share,
-    /// The distribution of the remaining requests over all keys.
-    pub popularity: Popularity,
-    /// The share of writes. A write goes to every replica, and passes through a cache, invalidating the key.
-    pub write_share: Share,
-    /// The number of replicas of each replicated key. A read goes to one of them.
-    pub replica_count: u32,
-    /// The number of keys that are replicated, starting with the most popular.
-    pub replicated_key_count: u32,
+use super::COUNT_MAX;
+
+model::settings_table! {
+    /// The keys that requests access, numbered by popularity. The first is the hot key.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+    pub struct KeyDistribution {
+        pub key_count: u32 = 1_000 => {
+            key: "count", kind: Number(1, COUNT_MAX), in_file: Always,
+            label: "Keys",
+            help: "How many different things are asked for.",
+        }
+        /// On top of its share under `popularity`.
+        pub hot_key_share: Share = Share(0) => {
+            key: "hot", kind: Share,
+            label: "For the hot key",
+            help: "How many of all requests ask for one and the same key.",
+        }
+        pub popularity: Popularity = Popularity::Uniform => {
+            kind: choice(&Popularity::NAMED),
+            label: "Popularity",
+            help: "Whether the other requests ask for all keys equally often, or for the nth in proportion to 1 / n.",
+        }
+        pub write_share: Share = Share(0) => {
+            key: "writes", kind: Share,
+            label: "Writes",
+            help: "How many requests are writes. A write goes to every copy, and a cache drops its key.",
+        }
+        pub replica_count: u32 = 1 => {
+            key: "copies", kind: Number(1, NODES_MAX as u32),
+            label: "Copies",
+            help: "How many nodes hold a popular key. A read asks one of them.",
+        }
+        pub replicated_key_count: u32 = 1 => {
+            key: "copied", kind: Number(1, COUNT_MAX),
+            label: "Keys with copies",
+            help: "How many of the most popular keys are copied.",
+        }
+    }
 }
 
 model::named_enum! {
@@ -45,18 +69,5 @@ model::named_enum! {
         VirtualNodes = "many_points",
         /// Range partitioning: each added node takes half of one of the widest ranges.
         RangePartitioned = "range",
-    }
-}
-
-impl Default for KeyDistribution {
-    fn default() -> Self {
-        Self {
-            key_count: 1_000,
-            hot_key_share: Share(0),
-            popularity: Popularity::Uniform,
-            write_share: Share(0),
-            replica_count: 1,
-            replicated_key_count: 1,
-        }
     }
 }

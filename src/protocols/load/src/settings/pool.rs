@@ -1,30 +1,9 @@
-//! The settings tables for zones, health checks and the control plane, and their validation against keys and spares.
+//! Validates zones, health checks and the control plane against keys and spares.
 
-use model::scenario::{SPAN_MAX, Scenario, ValidationError};
-use model::table;
+use model::scenario::{Scenario, ValidationError};
 use model::validation::{WithErrorPath as _, check_that, ensure};
 
-use crate::{ControlPlane, HealthCheck, KeyPlacement, LoadConfig, Zone};
-
-table!(Zone {
-    #[Required] name: Name;
-    fails_at: OptionalPeriod, "", "fails at", "When all its machines crash.";
-    outage_duration as "back_after": OptionalPeriod, "", "back after", "How long after that they restart.";
-});
-
-table!(HealthCheck {
-    #[Always] interval as "every": Period, "", "Checks every", "How often each machine is asked whether it is healthy.";
-    #[Always] timeout: Period, "", "Check times out after", "How long a check may take, with its wait in the queue.";
-    unhealthy_threshold as "failures": Number(1, 100), "", "Unhealthy after", "How many checks in a row have to fail.";
-    healthy_threshold as "passes": Number(1, 100), "", "Healthy again after", "How many checks in a row have to pass.";
-    max_removed_share as "may_remove": Share, "", "May remove", "How many of the machines it may take out of rotation, rounded down.";
-});
-
-table!(ControlPlane {
-    #[Required] node: Node;
-    zone: OptionalNumber(1, super::ZONES_MAX as u32), "", "Stands in zone", "The zone that it fails with, counted from 1.";
-    #[Always] spare_startup_time as "start": Duration(SPAN_MAX), "", "A machine starts in", "How long a spare takes until it can be called.";
-});
+use crate::{KeyPlacement, LoadConfig};
 
 pub(super) fn check(load: &LoadConfig, scenario: &Scenario) -> Result<(), ValidationError> {
     let (client, there) = (&load.workload, load.tiers[0].nodes.len());
