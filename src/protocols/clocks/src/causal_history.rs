@@ -7,9 +7,6 @@ use std::sync::Arc;
 
 use sim::{ProcessId, Time};
 
-use crate::store::WriteResolution;
-use crate::{Ctx, Stamp};
-
 /// For each process, its latest step that causally precedes a given step.
 ///
 /// A process's own entry follows its machine's clock, which keeps running through crashes and disk loss.
@@ -43,28 +40,5 @@ impl CausalHistory {
     /// Returns whether the step of `who` with this history happened before the step with the history `other`.
     pub fn happened_before(&self, who: ProcessId, other: &Self) -> bool {
         self != other && self.latest_step_of(who) <= other.latest_step_of(who)
-    }
-}
-
-/// The events of a process's latest step, for the monitor.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct StepRecord {
-    /// Identifies the step: the process's own entry in its causal history.
-    pub step_id: u64,
-    /// The sender and stamp of the message received, if any.
-    pub received_stamp: Option<(ProcessId, Stamp)>,
-    /// The stamps of the step's events, in order.
-    pub event_stamps: Vec<Stamp>,
-    /// The machine's wall-clock time, in µs.
-    pub wall_clock_us: i64,
-    /// The resolution of each write that arrived.
-    pub write_resolutions: Vec<WriteResolution>,
-}
-
-impl StepRecord {
-    /// Advances `past` by one step of `who`, and starts the record of that step.
-    pub fn begin_step(who: ProcessId, past: &mut CausalHistory, ctx: &Ctx<'_>) -> Self {
-        past.record_step(who, ctx.clock());
-        Self { step_id: past.latest_step_of(who), wall_clock_us: ctx.wall(), ..Self::default() }
     }
 }

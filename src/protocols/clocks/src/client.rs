@@ -8,11 +8,12 @@ use model::op::Op;
 use model::process::RoleHandler;
 use sim::{OpId, ProcessId};
 
-use crate::causal_history::{CausalHistory, StepRecord};
+use crate::causal_history::CausalHistory;
 use crate::config::ClocksConfig;
 use crate::message::{Message, MessageBody};
 use crate::note::Note;
 use crate::stamp::{Clock, Stamp};
+use crate::step_record::StepRecord;
 use crate::{Ctx, Member, Timer, vector_slot};
 
 #[derive(Clone, Debug)]

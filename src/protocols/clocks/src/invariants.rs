@@ -11,10 +11,10 @@ use model::collections::members::Members;
 use sim::{Monitor, ProcessId, Span, Time};
 
 use crate::Member;
-use crate::causal_history::StepRecord;
 use crate::config::{ClocksConfig, ConcurrentWritePolicy, StampKind};
 use crate::server::Replica;
 use crate::stamp::Stamp;
+use crate::step_record::StepRecord;
 use crate::store::{Version, WriteResolution};
 
 /// The monitor. It reports only the first violation of each invariant.

@@ -16,6 +16,7 @@ mod client;
 mod command;
 mod config;
 mod coordinator;
+mod current_state;
 mod database;
 mod disk;
 mod invariants;

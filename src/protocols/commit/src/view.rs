@@ -1,10 +1,7 @@
 //! The coordinators and the databases as the UI shows them.
 
 mod scene;
-mod sequence;
 mod why;
-
-use std::borrow::Cow;
 
 use model::op::Op;
 use model::protocol_view::{
@@ -16,9 +13,10 @@ use model::words::{Names, join_with_and};
 use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 
 use crate::command::Command;
+use crate::current_state::{current_monitor, ledger};
 use crate::disk::Ledger;
 use crate::words::describe_payment;
-use crate::{Account, Commit, Invariant, InvariantMonitor, LocalState, Member, Message, Method, Note, Payment};
+use crate::{Account, Commit, Invariant, LocalState, Member, Message, Method, Note, Payment};
 
 impl ProtocolView for Commit {
     model::capabilities!(figures);
@@ -169,22 +167,6 @@ impl FiguresAndScenes<Self> for Commit {
             current_count: oldest.unwrap_or(world.now()).0,
         }]
     }
-}
-
-/// Returns the monitor, corrected for what a database that is still down has lost from its disk.
-pub(crate) fn current_monitor<'a>(system: &Commit, world: &'a World<Commit>) -> Cow<'a, InvariantMonitor> {
-    let mut monitor = Cow::Borrowed(world.monitor());
-    for (side, id) in system.cluster.databases().into_iter().enumerate() {
-        if world.process(id).is_none() {
-            monitor.to_mut().recover(side, ledger(world, id));
-        }
-    }
-    monitor
-}
-
-/// Returns a database's accounts, whether it is up or down.
-fn ledger(world: &World<Commit>, id: ProcessId) -> &Ledger {
-    world.process(id).and_then(Member::database).map_or_else(|| &world.disk(id).ledger, |database| &database.ledger)
 }
 
 fn list_balances(ledger: &Ledger, side: usize) -> String {

@@ -1,14 +1,16 @@
 //! The broker: it appends orders, serves fetches, and stores the group's offsets. Reading removes nothing.
 
+pub(crate) mod group;
+
 use std::sync::Arc;
 
 use model::op::{Op, Outcome};
 use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId, Span};
 
+use self::group::Group;
 use crate::command::Command;
 use crate::config::CUSTOMERS;
-use crate::group::Group;
 use crate::note::RebalanceReason;
 use crate::{
     ConsumersConfig, Ctx, DiskState, DiskWrite, Member, Message, Note, Offsets, Record, Request, Response, Timer,

@@ -1,6 +1,5 @@
 //! The broker, the consumers and the warehouse as the UI shows them.
 
-mod progress;
 mod scene;
 mod why;
 
@@ -11,9 +10,8 @@ use model::view::{EventKind, Figure, MessageShape, NodeKind, Row, RowGroup, RowV
 use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
-pub(crate) use self::progress::{broker_disk, committed_offsets, lost_orders};
-pub(crate) use self::why::reassignment;
 use crate::command::Command;
+use crate::progress::{broker_disk, committed_offsets, lost_orders};
 use crate::words::describe_offsets;
 use crate::{Consumers, DiskState, Invariant, Member, Message, Note, Request, Response};
 

@@ -13,7 +13,8 @@ use model::process::RoleHandler;
 use sim::{ProcessId, Span};
 
 use self::CashierProgramStep as Step;
-use crate::command::{LOCK, child_key};
+use crate::command::LOCK;
+use crate::key::child_key;
 use crate::ledger::PAYOUT;
 use crate::store::{CallResult, ReadKind, StoreCall};
 use crate::{CoordinationConfig, Ctx, Member, Message, Note, ProcessIdLayout, Session, Timer};

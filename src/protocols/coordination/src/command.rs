@@ -1,4 +1,4 @@
-//! Decodes and encodes [`Op`]s. No other module knows the conventions for keys and values:
+//! Decodes and encodes [`Op`]s. Only this module and `key` know the conventions for keys and values:
 //!
 //! | key | write | read |
 //! |---|---|---|
@@ -16,6 +16,7 @@
 use model::op::{Op, OpKind, ReadMode};
 use sim::Span;
 
+use crate::key::is_parent;
 use crate::store::{ReadKind, StoreCall};
 
 pub(crate) const PRICE: &str = "price";
@@ -25,7 +26,7 @@ pub(crate) const BAKE: &str = "policy/bake";
 pub(crate) const LOCK: &str = "ephemeral/lock/";
 pub(crate) const EXAMPLE_KEYS: &[&str] = &[PRICE, "watch/x", "x@1", "x@", "ephemeral/x", "queue/", "watch/queue/"];
 
-/// The meaning of an operation, or `Plain` if it has none beyond its [`Call`]. A `None` argument is a malformed value.
+/// The meaning of an operation, or `Plain` if it has none beyond its [`StoreCall`]. A `None` argument is a malformed value.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Command<'a> {
     Plain,
@@ -121,21 +122,4 @@ pub(crate) fn price_for_shop(value: &str, nth: u8) -> Option<i64> {
         (_, Some(shops), fallback) if i64::from(nth) >= shops => fallback,
         (price, ..) => price,
     }
-}
-
-pub(crate) fn is_ephemeral(key: &str) -> bool {
-    key.starts_with("ephemeral/")
-}
-
-pub(crate) fn is_parent(key: &str) -> bool {
-    key.ends_with('/')
-}
-
-pub(crate) fn child_key(parent: &str, sequence_number: u32) -> String {
-    [parent, &sequence_number.to_string()].concat()
-}
-
-/// Returns the sequence number of `key`, if it is a child of `parent`.
-pub(crate) fn sequence_number(parent: &str, key: &str) -> Option<u32> {
-    key.strip_prefix(parent).filter(|_| is_parent(parent))?.parse().ok()
 }

@@ -8,9 +8,9 @@ use std::sync::Arc;
 use model::process::RoleHandler;
 use sim::ProcessId;
 
+use crate::disk::LedgerState;
 use crate::{CoordinationConfig, Ctx, DiskWrite, Member, Message, Note};
 
-pub(crate) const OPENING_BALANCE: i64 = 1_000;
 /// The amount that a cashier pays out per round.
 pub(crate) const PAYOUT: i64 = 10;
 
@@ -18,29 +18,6 @@ pub(crate) const PAYOUT: i64 = 10;
 pub struct Ledger {
     pub state: LedgerState,
     config: Arc<CoordinationConfig>,
-}
-
-/// The book's durable state.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct LedgerState {
-    pub balance: i64,
-    /// The total paid out of the till. A cashier pays out whenever the book accepts its write.
-    pub total_paid_out: i64,
-    /// The highest fencing token checked so far.
-    pub highest_fencing_token: u32,
-    /// The fencing token of each cashier's latest write, for deduplication.
-    pub last_write_token_by_cashier: Vec<(ProcessId, u32)>,
-}
-
-impl Default for LedgerState {
-    fn default() -> Self {
-        Self {
-            balance: OPENING_BALANCE,
-            total_paid_out: 0,
-            highest_fencing_token: 0,
-            last_write_token_by_cashier: Vec::new(),
-        }
-    }
 }
 
 impl Ledger {

@@ -32,6 +32,7 @@ mod command;
 mod config;
 mod disk;
 mod invariants;
+mod key;
 mod ledger;
 mod message;
 mod note;

@@ -10,7 +10,7 @@ use protocol_raft::{Command, Log};
 use serde::{Deserialize, Serialize};
 use sim::{Digest, ProcessId};
 
-use crate::command::{child_key, is_ephemeral, is_parent, sequence_number};
+use crate::key::{child_key, is_ephemeral, is_parent, sequence_number};
 
 type SequenceNumber = u32;
 type SessionId = u64;

@@ -17,10 +17,9 @@ use model::words::Names;
 use protocol_raft::Raft;
 use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 
-use crate::command::is_parent;
 use crate::command::{BAKE, CANARIES, decode};
-use crate::store::Proposal;
-use crate::store::StoreCall;
+use crate::key::is_parent;
+use crate::store::{Proposal, StoreCall};
 use crate::{Coordination, Invariant, Member, Message, Note, Role, Server, words};
 
 impl ProtocolView for Coordination {

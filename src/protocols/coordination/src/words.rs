@@ -10,7 +10,8 @@ use protocol_raft::{self as raft};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::cashier::CashierProgramStep as Step;
-use crate::command::{Command, StagedPrice, decode, is_parent};
+use crate::command::{Command, StagedPrice, decode};
+use crate::key::is_parent;
 use crate::store::{ReadKind, StoreCall};
 use crate::{Coordination, Invariant, Message, Note, Timer, Violation};
 

@@ -1,6 +1,6 @@
 //! The updates that a node has yet to pass on.
 
-use crate::membership::Update;
+use crate::update::Update;
 
 /// About as many updates as fit into memberlist's packets of 1,400 bytes.
 const UPDATES_PER_PACKET: usize = 24;

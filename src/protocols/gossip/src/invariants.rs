@@ -3,8 +3,9 @@
 use model::view::scene::Belief;
 use sim::{Monitor, ProcessId, Span, Time};
 
-use crate::membership::{Change, Status};
+use crate::node::membership::Change;
 use crate::stats::Stats;
+use crate::update::Status;
 use crate::{GossipConfig, Member};
 
 model::invariants! {

@@ -1,7 +1,7 @@
 //! Cluster membership by gossip: SWIM with suspicion and Lifeguard, as HashiCorp's memberlist runs it on a LAN.
 //!
-//! Each node probes one other per interval (`probe`), keeps a list of who is alive (`membership`), and passes changes on
-//! (`broadcast`). It differs from memberlist in four ways:
+//! Each node probes one other per interval (`node::probe`), keeps a list of who is alive (`node::membership`), and
+//! passes changes on (`broadcast`). It differs from memberlist in four ways:
 //! - Dead members stay in the list. memberlist forgets them after 30 s, and Serf keeps a list of its own to reconnect.
 //! - A push-pull is answered after merging it, so that one exchange tells both sides, as it does once they have forgotten.
 //! - A helper sends its nack after 80 % of the probe timeout, so that it arrives in time. memberlist waits for all of it.
@@ -15,14 +15,13 @@
 mod broadcast;
 mod config;
 mod invariants;
-mod membership;
 mod message;
 mod node;
 mod note;
-mod probe;
 mod settings;
 mod stats;
 mod system;
+mod update;
 mod view;
 mod words;
 

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use sim::ProcessId;
 
-use crate::membership::{Status, Update};
+use crate::update::{Status, Update};
 
 /// A message, with the updates that ride on it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,5 +1,8 @@
 //! A node: its state, its inputs, and the ways in which it spreads news.
 
+pub(crate) mod membership;
+mod probe;
+
 use std::sync::Arc;
 
 use model::collections::members::Members;
@@ -7,13 +10,14 @@ use model::process::RoleHandler;
 use model::view::scene::Belief;
 use sim::{ProcessId, Span, Time};
 
+use self::membership::{Change, Entry, Suspicion};
+use self::probe::{Probe, Relay};
 use crate::broadcast::BroadcastQueue;
 use crate::config::{
     BETWEEN_STALLS, GOSSIP_FANOUT, GOSSIP_INTERVAL, GOSSIP_TO_THE_DEAD, RECONNECT_INTERVAL, push_pull_interval,
     retransmit_limit,
 };
-use crate::membership::{Change, Entry, Status, Suspicion, Update};
-use crate::probe::{Probe, Relay};
+use crate::update::{Status, Update};
 use crate::{Body, Ctx, GossipConfig, Member, Note, Packet, Timer};
 
 /// The most packets that a stalled node holds in each direction: memberlist's `HandoffQueueDepth`.

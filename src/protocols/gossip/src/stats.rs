@@ -7,7 +7,7 @@ use model::view::scene::{Belief, GossipSample};
 use sim::{ProcessId, Time};
 
 use self::crash::Crash;
-use crate::membership::Change;
+use crate::node::membership::Change;
 use crate::{Member, Node};
 
 /// The number of whole seconds over which the rate of packets is measured.

@@ -7,7 +7,7 @@ use model::view::scene::Belief;
 use model::words::{Describe, Names, count_with_noun};
 use sim::{ProcessId, Span};
 
-use crate::membership::Status;
+use crate::update::Status;
 use crate::{Gossip, Invariant, Note, Timer, Violation};
 
 impl Describe for Gossip {

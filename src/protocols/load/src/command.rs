@@ -1,12 +1,11 @@
 //! A client's live settings, and their encoding as [`Op::Put`] in lab files and share links.
 
-use model::choice::{choice_name, parse_choice};
+use model::choice::parse_choice;
 use model::op::Op;
 use model::settings::LiveSetting;
-use model::settings::text::{format_percent_number, parse_percent};
+use model::settings::text::parse_percent;
 use sim::{Share, Span};
 
-use crate::client::Client;
 use crate::config::{BalancingPolicy, CallConfig, RATE_MAX};
 use crate::message::CheckKind;
 
@@ -70,27 +69,6 @@ impl Command {
             _ => return None,
         })
     }
-}
-
-/// Formats the current value of the client's setting `key`.
-pub(crate) fn current_value(client: &Client, key: &str) -> Option<String> {
-    let calls = &client.outgoing_calls.config;
-    let span = |span: Span| span.to_string().replace(' ', "");
-    Some(match key {
-        "rate" => client.requests_per_second.to_string(),
-        "policy" => choice_name(&BalancingPolicy::NAMED, calls.balancing_policy).to_owned(),
-        "retries" => calls.max_retries.to_string(),
-        "backoff" => span(calls.initial_backoff),
-        "jitter" => calls.jitter.to_string(),
-        "hedge_after" => calls.hedge_after.map_or_else(|| "never".to_owned(), span),
-        "budget" => calls.max_retry_tokens.map_or_else(|| "none".to_owned(), |tokens| tokens.to_string()),
-        "breaker" => calls.breaker_threshold.map_or_else(|| "none".to_owned(), |failures| failures.to_string()),
-        "policy/machines" => client.pool.configured_size.to_string(),
-        "policy/copies" => client.outgoing_calls.routing.key_map.as_ref()?.replica_count.to_string(),
-        "policy/checks" => choice_name(&CheckKind::NAMED, client.pool.check_kind).to_owned(),
-        "policy/may_remove" => format_percent_number(client.pool.health_check?.max_removed_share) + "%",
-        _ => return None,
-    })
 }
 
 #[cfg(test)]

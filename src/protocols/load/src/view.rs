@@ -6,6 +6,7 @@
 mod curve;
 mod keys;
 mod latency;
+mod live_settings;
 mod measured;
 mod queue;
 mod state;
@@ -29,8 +30,8 @@ use model::words::{Names, with_commas};
 use sim::{ProcessId, Protocol as _, Time, Timeline, World};
 
 use self::measured::Measured;
-use super::client::RequestStats;
-use super::{Invariant, InvariantMonitor, KeyPlacement, Load, Member, Message, Note, Timer, command};
+use crate::client::RequestStats;
+use crate::{Invariant, InvariantMonitor, KeyPlacement, Load, Member, Message, Note, Timer};
 
 /// At this many requests per second or more, messages are drawn as streams.
 const FLOOD_RATE: u32 = 200;
@@ -217,7 +218,7 @@ impl FiguresAndScenes<Self> for Load {
 
 impl LiveSettings<Self> for Load {
     fn current_value(&self, id: ProcessId, key: &str, running: ProcessLookup<'_, '_, Self>) -> Option<String> {
-        command::current_value(running(id)?.client()?, key)
+        live_settings::current_value(running(id)?.client()?, key)
     }
 }
 

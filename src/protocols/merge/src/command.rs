@@ -1,19 +1,11 @@
 //! Typed client commands. No other file knows how they are encoded in an [`Op`].
 
-use model::op::{Key, Op, OpKind, StoredValue};
+use model::op::{Op, OpKind};
 use sim::ProcessId;
 
 use crate::config::COUNT_MAX;
-use crate::state::GCounterId;
+use crate::state::{BUILT_IN_KEYS, GCounterId, LIST, PLACES, STOCK, Update, VISITORS};
 
-type Amount = u32;
-
-pub(crate) const VISITORS: &str = "visitors";
-pub(crate) const STOCK: &str = "stock";
-pub(crate) const PLACES: &str = "places";
-pub(crate) const LIST: &str = "list";
-/// The keys that are not registers.
-pub(crate) const BUILT_IN_KEYS: [&str; 4] = [LIST, VISITORS, PLACES, STOCK];
 pub(crate) const EXAMPLE_KEYS: &[&str] = &[LIST, "list/1", VISITORS, STOCK, PLACES, "places/B"];
 
 /// A write as the client phrased it. It can be described even if [`Update::decode`] rejects it.
@@ -28,17 +20,6 @@ pub(crate) enum Command<'a> {
     AddItem(&'a str),
     RemoveItem(&'a str),
     SetRegister(Option<&'a str>),
-}
-
-/// A valid change to one replica's state.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Update {
-    IncrementCounter(GCounterId, Amount),
-    AddListItem(String),
-    /// Removes every entry of the item that the replica has seen.
-    RemoveListItem(String),
-    /// Writes a register. `None` deletes it.
-    SetRegister(Key, Option<StoredValue>),
 }
 
 impl<'a> Command<'a> {

@@ -9,9 +9,8 @@ use std::sync::Arc;
 use model::collections::chunked::ChunkedVec;
 use sim::{Monitor, ProcessId, Time};
 
-use crate::command::Update;
 use crate::config::{CapacityCheck, MergeConfig};
-use crate::state::{CrdtState, GCounterId, Totals};
+use crate::state::{CrdtState, GCounterId, Totals, Update};
 use crate::{Member, REPLICAS_MAX};
 
 pub(crate) use ground_truth::GroundTruth;

@@ -31,12 +31,12 @@ use model::client::Client;
 use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
-use self::command::Update;
 use self::disk::{ReplicaDisk, ReplicaDiskWrite};
 use self::invariants::{Invariant, InvariantMonitor, Violation};
 use self::message::Message;
 use self::note::Note;
 use self::server::{HandledUpdate, Replica};
+use self::state::Update;
 pub use config::{BrokenMergeRules, CapacityCheck, ListMerge, MergeConfig};
 
 /// A process's interface to the simulator during one step.

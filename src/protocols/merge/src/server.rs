@@ -9,9 +9,8 @@ use model::process::RoleHandler;
 use protocol_clocks::{Clock, Stamp, StampKind};
 use sim::{Disk as _, OpId, ProcessId, Span, Time};
 
-use crate::command::Update;
 use crate::config::{CapacityCheck, MergeConfig};
-use crate::state::{CrdtState, GCounterId, Totals};
+use crate::state::{CrdtState, GCounterId, Totals, Update};
 use crate::{Ctx, Member, Message, Note, REPLICAS_MAX, ReplicaDisk, ReplicaDiskWrite, Timer};
 
 /// The delay before anti-entropy, after a restart or a merge that changed the state.

@@ -10,12 +10,21 @@
 //!
 //! Every merge is commutative, associative and idempotent.
 
+use model::op::{Key, StoredValue};
 use protocol_clocks::Stamp;
 use sim::ProcessId;
 
 use crate::REPLICAS_MAX;
-use crate::command::{BUILT_IN_KEYS, LIST, PLACES, STOCK, Update, VISITORS};
 use crate::config::{ListMerge, MergeConfig};
+
+type Amount = u32;
+
+pub(crate) const VISITORS: &str = "visitors";
+pub(crate) const STOCK: &str = "stock";
+pub(crate) const PLACES: &str = "places";
+pub(crate) const LIST: &str = "list";
+/// The keys that are not registers.
+pub(crate) const BUILT_IN_KEYS: [&str; 4] = [LIST, VISITORS, PLACES, STOCK];
 
 /// A number for each replica, by id.
 pub(crate) type Totals = [i64; REPLICAS_MAX];
@@ -33,6 +42,17 @@ pub struct CrdtState {
     list_written: Option<(Stamp, ProcessId)>,
     /// Sorted by key.
     pub registers: Vec<LwwRegister>,
+}
+
+/// A valid change to one replica's state.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Update {
+    IncrementCounter(GCounterId, Amount),
+    AddListItem(String),
+    /// Removes every entry of the item that the replica has seen.
+    RemoveListItem(String),
+    /// Writes a register. `None` deletes it.
+    SetRegister(Key, Option<StoredValue>),
 }
 
 /// Identifies a G-Counter: each replica increments only its own total.

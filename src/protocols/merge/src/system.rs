@@ -9,8 +9,8 @@ use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::Action;
 
-use crate::command::{self, LIST};
-use crate::{Merge, MergeConfig};
+use crate::state::LIST;
+use crate::{Merge, MergeConfig, command};
 
 impl System for Merge {
     type Config = MergeConfig;

@@ -7,8 +7,8 @@ use model::op::Op;
 use model::words::{Describe, Names, count_with_noun, format_span_rounded};
 use sim::{ProcessId, Protocol as _, Span};
 
-use crate::command::{Command, PLACES, VISITORS};
-use crate::state::GCounterId;
+use crate::command::Command;
+use crate::state::{GCounterId, PLACES, VISITORS};
 use crate::{Invariant, Merge, Message, Note, Timer, Update, Violation};
 
 impl Describe for Merge {

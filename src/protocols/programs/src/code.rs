@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use sim::ProcessId;
 
-use super::ProgramsConfig;
-use super::language::{FigureSpec, Line, Name, Parser, RowKind, RowSpec, Step};
-use super::table::TableStatement;
+use crate::ProgramsConfig;
+use crate::language::{FigureSpec, Line, Name, Parser, RowKind, RowSpec, Step, TableStatement};
 
 #[derive(Debug)]
 pub(super) struct Code {

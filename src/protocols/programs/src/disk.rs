@@ -2,10 +2,11 @@
 
 use sim::{Disk, ProcessId};
 
-use super::bit_set::{BitSet, NamedSets, entry};
-use super::config::{ROWS_MAX, SERVICES_MAX};
-use super::message::{CustomerOrder, ItemName, MessageId, OrderNumber, ProgramVersionIndex, RequestSeq, ServiceIndex};
-use super::table::{Table, TableStatement};
+use crate::bit_set::{BitSet, NamedSets, entry};
+use crate::config::{ROWS_MAX, SERVICES_MAX};
+use crate::language::TableStatement;
+use crate::message::{CustomerOrder, ItemName, MessageId, OrderNumber, ProgramVersionIndex, RequestSeq, ServiceIndex};
+use crate::table::Table;
 
 /// A process keeps a copy of this in memory, and applies every write to both the copy and the disk.
 #[derive(Clone, Debug, Default)]

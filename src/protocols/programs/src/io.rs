@@ -1,12 +1,14 @@
 //! The effects available to a process during a step. Every write is synced before any message reveals it.
 
+pub(crate) mod deadlines;
+
 use sim::{Context, Disk as _, ProcessId};
 
-use super::code::Code;
-use super::deadlines::Deadlines;
-use super::journal::ExecutedLine;
-use super::message::{Request, Response};
-use super::{DiskWrite, DurableState, Message, Note, ProgramsProcess};
+use self::deadlines::Deadlines;
+use crate::code::Code;
+use crate::journal::ExecutedLine;
+use crate::message::{Request, Response};
+use crate::{DiskWrite, DurableState, Message, Note, ProgramsProcess};
 
 pub(super) struct Io<'a, 'c> {
     pub(super) ctx: &'a mut Context<'c, ProgramsProcess>,

@@ -14,7 +14,6 @@ mod client;
 mod code;
 mod command;
 mod config;
-mod deadlines;
 mod disk;
 mod invariants;
 mod io;
@@ -64,7 +63,7 @@ pub struct ProgramsProcess {
     notes: Vec<Note>,
     /// The lines that it ran in its latest step, for the monitor's journal.
     executed: Vec<ExecutedLine>,
-    deadlines: deadlines::Deadlines,
+    deadlines: io::deadlines::Deadlines,
     code: Arc<Code>,
 }
 
@@ -76,7 +75,7 @@ enum Role {
 }
 
 model::named_enum! {
-    /// The timers. Each covers all deadlines of its kind (see `deadlines.rs`).
+    /// The timers. Each covers all deadlines of its kind (see `io::deadlines`).
     #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
     pub enum Timer {
         /// Service: a request runs its current line.

@@ -2,10 +2,9 @@
 
 use sim::ProcessId;
 
-use super::CallMode;
-use super::config::SERVICES_MAX;
-use super::language::Name;
-use super::table::TableStatement;
+use crate::CallMode;
+use crate::config::SERVICES_MAX;
+use crate::language::{Name, TableStatement};
 
 pub(crate) type ItemName = Name;
 pub(crate) type MessageId = u32;

@@ -4,9 +4,8 @@ use core::hash::{Hash, Hasher};
 
 use sim::{ProcessId, Span};
 
-use super::language::Name;
-use super::message::{Failure, ItemName, MessageId, OrderNumber, RequestSeq, Response, RowAccess, RowName, RowValue};
-use super::table::TableStatement;
+use crate::language::{Name, TableStatement};
+use crate::message::{Failure, ItemName, MessageId, OrderNumber, RequestSeq, Response, RowAccess, RowName, RowValue};
 
 type Caller = ProcessId;
 type LockHolder = ProcessId;

@@ -1,23 +1,8 @@
 //! The orders table. It tracks only which orders have a value in each column, which decides what a version can read.
 
-use super::bit_set::{BitSet, NamedSets, entry, find};
-use super::language::Name;
-use super::message::Failure;
-
-type ColumnName = Name;
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum TableStatement {
-    /// Inserts the request's order, with a value in each of these columns.
-    Insert(Vec<ColumnName>),
-    /// Reads a column of all orders, and fails if one has no value there.
-    Select(ColumnName),
-    AddColumn(Name),
-    DropColumn(Name),
-    RenameColumn(ColumnName, ColumnName),
-    /// Fills the second column wherever the first has a value.
-    CopyColumn(ColumnName, ColumnName),
-}
+use crate::bit_set::{BitSet, NamedSets, entry, find};
+use crate::language::{Name, TableStatement};
+use crate::message::Failure;
 
 /// The orders that have a value in each column. Order 0 represents all orders from before the run.
 #[derive(Clone, Debug, Default)]

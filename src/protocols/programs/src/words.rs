@@ -6,11 +6,10 @@ use model::op::Op;
 use model::words::{Describe, Names, count_with_noun, join_with_and};
 use sim::{ProcessId, Protocol as _, Span};
 
-use super::command::Command;
-use super::language::Name;
-use super::message::{Failure, Request, Response, RowAccess, Statement};
-use super::table::TableStatement;
-use super::{Invariant, Message, Note, Programs, Timer, Violation};
+use crate::command::Command;
+use crate::language::{Name, TableStatement};
+use crate::message::{Failure, Request, Response, RowAccess, Statement};
+use crate::{Invariant, Message, Note, Programs, Timer, Violation};
 
 impl Describe for Programs {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {

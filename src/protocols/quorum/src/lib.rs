@@ -16,6 +16,7 @@ mod invariants;
 mod merkle;
 mod message;
 mod note;
+mod request;
 mod ring;
 mod server;
 mod settings;
@@ -35,8 +36,9 @@ use self::disk::DiskState;
 use self::invariants::InvariantChecker;
 use self::message::Message;
 use self::note::{Note, VersionSource};
+use self::request::RequestKind;
 use self::ring::Ring;
-use self::server::{RequestKind, Server};
+use self::server::Server;
 use self::version::Versions;
 pub use config::{BrokenQuorumRules, QuorumConfig, Versioning};
 

@@ -7,8 +7,8 @@ use model::collections::members::Members;
 use model::op::{Admin, Op};
 use sim::{OpId, ProcessId};
 
-use super::server::RequestKind;
-use super::version::Versions;
+use crate::request::RequestKind;
+use crate::version::Versions;
 
 /// The way a version reached a server, with the sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -12,12 +12,13 @@ use model::op::{Admin, Op, Outcome, checked_decrement};
 use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
-use crate::causal_history::{CausalHistory, StepRecord};
+use crate::causal_history::CausalHistory;
 use crate::config::ClocksConfig;
 use crate::disk::{DiskWrite, ReplicaDisk};
 use crate::message::{Message, MessageBody};
 use crate::note::Note;
 use crate::stamp::{Clock, Stamp};
+use crate::step_record::StepRecord;
 use crate::store::{Version, WriteResolution, read, resolve};
 use crate::{Ctx, Member, Timer, vector_slot};
 use recovery::Recovery;

@@ -1,12 +1,14 @@
 //! The transfers as a scene: one in detail, or a table of several.
 
+mod sequence;
+
 use model::view::SummaryItem;
 use model::view::scene::{AccountState, CommitLayout, CommitView, Label, LocalOutcome, TransferRow};
 use model::words::Names;
 use sim::{ProcessId, Timeline, World};
 
-use super::{current_monitor, ledger, sequence};
 use crate::coordinator::first_decision;
+use crate::current_state::{current_monitor, ledger};
 use crate::invariants::Transfer;
 use crate::payment::ROWS;
 use crate::words::describe_payment;
@@ -71,13 +73,13 @@ fn row(system: &Commit, world: &World<Commit>, transfer: &Transfer) -> TransferR
     TransferRow { sides: [side(0), side(1)], coordinator, decision, harm: harm(system, transfer) }
 }
 
-pub(super) fn account_state(system: &Commit, world: &World<Commit>, account: Account) -> AccountState {
+fn account_state(system: &Commit, world: &World<Commit>, account: Account) -> AccountState {
     let balance = ledger(world, system.cluster.databases()[account.side()]).balances[account.row()];
     AccountState { name: account.owner(), balance }
 }
 
 /// Describes what has gone wrong with a transfer, if anything has.
-pub(super) fn harm(system: &Commit, transfer: &Transfer) -> Label {
+fn harm(system: &Commit, transfer: &Transfer) -> Label {
     let (amount, payer) = (transfer.payment.amount, transfer.payment.payer.owner());
     match (transfer.broken_invariant(system.cluster.config.method), transfer.imbalance()) {
         (None, _) => Vec::new(),

@@ -7,7 +7,7 @@ use model::words::Describe as _;
 use sim::{Event, Time, World};
 
 use super::describe_payment;
-use crate::view::current_monitor;
+use crate::current_state::current_monitor;
 use crate::{Authority, Commit, LocalState, Note, Violation};
 
 type Scene<'a> = NarrationContext<'a, Commit>;

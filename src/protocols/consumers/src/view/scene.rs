@@ -3,8 +3,8 @@
 use model::view::scene::{ConsumerView, PartitionView, RecordView, TopicView};
 use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
 
-use super::{broker_disk, committed_offsets, lost_orders};
-use crate::group::{Group, GroupState};
+use crate::broker::group::{Group, GroupState};
+use crate::progress::{broker_disk, committed_offsets, lost_orders};
 use crate::{Consumer, Consumers, Member, Note, Request, Timer};
 
 /// The time for which a consumer is said to have had a commit rejected.

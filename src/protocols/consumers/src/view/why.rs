@@ -2,10 +2,11 @@
 
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
-use sim::{EventId, EventKind as Kind, ProcessId};
+use sim::{EventKind as Kind, ProcessId};
 
 use crate::note::RebalanceReason;
-use crate::{Consumers, Message, Note, Response, Timer, Violation};
+use crate::progress::reassignment;
+use crate::{Consumers, Note, Timer, Violation};
 
 type Event = sim::Event<Consumers>;
 
@@ -72,19 +73,4 @@ impl ExplainCauses for Consumers {
             _ => return None,
         })
     }
-}
-
-/// Returns the latest assignment of a partition, if it went to another consumer than `reader`.
-pub(crate) fn reassignment<'a>(
-    past: &PastEvents<'a, Consumers>,
-    before: EventId,
-    partition: u8,
-    reader: ProcessId,
-) -> Option<&'a Event> {
-    past.events_before(before).find_map(|event| match &event.kind {
-        Kind::Sent {
-            to, message: Message::Response { response: Response::Assignment { offsets, .. }, .. }, ..
-        } => offsets.iter().any(|it| it.0 == partition).then_some((*to != reader).then_some(event)),
-        _ => None,
-    })?
 }

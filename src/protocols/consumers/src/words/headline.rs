@@ -7,7 +7,7 @@ use sim::{Event, EventKind, ProcessId, Time, World};
 
 use super::describe_reason;
 use crate::note::RebalanceReason;
-use crate::view::{broker_disk, committed_offsets, lost_orders, reassignment};
+use crate::progress::{broker_disk, committed_offsets, lost_orders, reassignment};
 use crate::{Consumers, Note, Violation};
 
 type Scene<'a> = NarrationContext<'a, Consumers>;

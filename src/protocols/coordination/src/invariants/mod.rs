@@ -11,7 +11,8 @@ use sim::{Monitor, ProcessId, Time};
 
 use crate::cashier::CashierProgramStep;
 use crate::command::LOCK;
-use crate::ledger::{LedgerState, OPENING_BALANCE, PAYOUT};
+use crate::disk::{LedgerState, OPENING_BALANCE};
+use crate::ledger::PAYOUT;
 use crate::store::Store;
 use crate::{Cashier, CoordinationConfig, Member, ProcessIdLayout, Server, Session};
 

@@ -11,7 +11,8 @@ use model::view::scene::{SceneKind, SceneView};
 use sim::{Action, EventKind, ProcessId, Span, Time};
 
 use crate::command::set_price;
-use crate::ledger::{OPENING_BALANCE, PAYOUT};
+use crate::disk::OPENING_BALANCE;
+use crate::ledger::PAYOUT;
 use crate::{Coordination, CoordinationConfig, Member, Note};
 
 type Run = Simulation<Coordination>;

@@ -7,7 +7,8 @@ use model::words::{Names, count_with_noun};
 use sim::{Event, EventKind, ProcessId, Span, Time, Timeline, World};
 
 use crate::cashier::CashierProgramStep as Step;
-use crate::ledger::{OPENING_BALANCE, PAYOUT};
+use crate::disk::OPENING_BALANCE;
+use crate::ledger::PAYOUT;
 use crate::{Coordination, Member, Message, Note};
 
 const SERVERS_MAX: u8 = 3;

@@ -4,7 +4,7 @@ use model::protocol_view::{STORE_KEYS_MAX, ServerState};
 use model::view::{Row, RowGroup, RowValue, StoreEntry};
 
 use crate::cashier::CashierProgramStep;
-use crate::ledger::LedgerState;
+use crate::disk::LedgerState;
 use crate::store::{Store, Znode};
 use crate::{Coordination, Member, Message, Role, Session, words};
 

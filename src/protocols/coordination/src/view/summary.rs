@@ -7,7 +7,8 @@ use sim::{ProcessId, Span, World};
 
 use crate::cashier::CashierProgramStep as Step;
 use crate::command::LOCK;
-use crate::ledger::{OPENING_BALANCE, PAYOUT};
+use crate::disk::OPENING_BALANCE;
+use crate::ledger::PAYOUT;
 use crate::rollout::Rollout;
 use crate::store::Store;
 use crate::{Cashier, Coordination, Member, PriceDelivery, Server, words};

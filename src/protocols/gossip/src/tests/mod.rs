@@ -13,7 +13,7 @@ use sim::{Action, ProcessId, Span};
 
 use crate::broadcast::BroadcastQueue;
 use crate::config::{push_pull_interval, retransmit_limit};
-use crate::membership::{Status, Update};
+use crate::update::{Status, Update};
 use crate::{Body, Gossip, GossipConfig, Packet, Timer};
 
 /// The first of ten nodes.

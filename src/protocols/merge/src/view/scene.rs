@@ -8,8 +8,7 @@ use model::words::Names;
 use sim::{Event, EventKind, ProcessId, Timeline, World};
 
 use super::state_of;
-use crate::command::{LIST, PLACES, VISITORS};
-use crate::state::{CrdtState, GCounterId};
+use crate::state::{CrdtState, GCounterId, LIST, PLACES, VISITORS};
 use crate::{CapacityCheck, Merge, Message, Note, REPLICAS_MAX};
 
 /// The number of recent events that are searched for the latest state that a replica got.

@@ -5,8 +5,7 @@ use model::view::{Row, RowGroup, RowValue, StoreEntry};
 use model::words::describe_outcome;
 use sim::ProcessId;
 
-use crate::command::{LIST, PLACES, STOCK, VISITORS};
-use crate::state::CrdtState;
+use crate::state::{CrdtState, LIST, PLACES, STOCK, VISITORS};
 use crate::{Merge, Message, words};
 
 pub(super) fn groups(system: &Merge, id: ProcessId, state: &CrdtState) -> Vec<RowGroup> {

@@ -5,8 +5,7 @@ use model::words::Names;
 use sim::{ProcessId, World};
 
 use super::state_of;
-use crate::command::{LIST, PLACES, STOCK, VISITORS};
-use crate::state::{CrdtState, GCounterId};
+use crate::state::{CrdtState, GCounterId, LIST, PLACES, STOCK, VISITORS};
 use crate::{CapacityCheck, Merge};
 
 pub(super) fn summary(system: &Merge, names: &Names, world: &World<Merge>) -> Summary {

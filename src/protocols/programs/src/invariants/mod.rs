@@ -8,15 +8,14 @@ use std::sync::Arc;
 
 use sim::{Monitor, ProcessId, Time};
 
-use super::bit_set::{BitSet, NamedSets, entry};
-use super::code::Code;
-use super::config::SERVICES_MAX;
-use super::journal::Journal;
-use super::language::{Counter, FigureSpec, Name, Operand, RowKind, Step};
-use super::message::Response;
-use super::note::RequestOrigin;
-use super::table::TableStatement;
-use super::{DurableState, Isolation, Message, Note, ProgramsProcess};
+use crate::bit_set::{BitSet, NamedSets, entry};
+use crate::code::Code;
+use crate::config::SERVICES_MAX;
+use crate::journal::Journal;
+use crate::language::{Counter, FigureSpec, Name, Operand, RowKind, Step, TableStatement};
+use crate::message::Response;
+use crate::note::RequestOrigin;
+use crate::{DurableState, Isolation, Message, Note, ProgramsProcess};
 
 model::invariants! {
     MetricEquationsHoldWhenIdle: "Conservation", "Whenever all work is finished, money and stock add up";

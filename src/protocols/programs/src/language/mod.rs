@@ -10,10 +10,9 @@ use std::sync::Arc;
 pub(crate) use expr::{Condition, Counter, Expr, Operand};
 pub(super) use parse::{ParseError, Parser};
 
-use super::table::TableStatement;
-
 /// The name of a row, a column, a field or an item.
 pub(crate) type Name = Arc<str>;
+type ColumnName = Name;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Line {
@@ -116,4 +115,18 @@ pub(crate) struct FigureSpec {
     pub label: Name,
     pub value: Expr,
     pub constraint: Option<Condition>,
+}
+
+/// A statement on the orders table.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum TableStatement {
+    /// Inserts the request's order, with a value in each of these columns.
+    Insert(Vec<ColumnName>),
+    /// Reads a column of all orders, and fails if one has no value there.
+    Select(ColumnName),
+    AddColumn(Name),
+    DropColumn(Name),
+    RenameColumn(ColumnName, ColumnName),
+    /// Fills the second column wherever the first has a value.
+    CopyColumn(ColumnName, ColumnName),
 }

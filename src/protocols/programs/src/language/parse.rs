@@ -2,9 +2,8 @@
 
 use model::choice::parse_choice;
 
-use super::{Condition, Counter, Expr, FigureSpec, Line, Operand, RowKind, RowSpec, Step};
+use super::{Condition, Counter, Expr, FigureSpec, Line, Operand, RowKind, RowSpec, Step, TableStatement};
 use crate::ProgramsConfig;
-use crate::table::TableStatement;
 
 /// The part of a text that failed to parse. [`crate::settings`] words the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,10 +11,9 @@ use sim::ProcessId;
 use super::conflicts::Footprint;
 use crate::disk::{OutgoingMessage, RowWrite, Rows, StoredRow};
 use crate::io::Io;
-use crate::language::RowKind;
+use crate::language::{RowKind, TableStatement};
 use crate::message::{Failure, Response, RowAccess, Statement, TransactionScope};
 use crate::note::{IsEmptySet, RowVersion};
-use crate::table::TableStatement;
 use crate::{DiskWrite, Isolation, Note, Timer};
 
 /// The limit on a store's pending messages, and on its open transactions.

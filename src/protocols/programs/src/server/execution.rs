@@ -8,10 +8,9 @@ use sim::{ProcessId, Span, Time};
 use crate::disk::DeploymentHistory;
 use crate::io::Io;
 use crate::journal::ExecutedLine;
-use crate::language::{Expr, Line, Name, Operand, RowKind, Step};
+use crate::language::{Expr, Line, Name, Operand, RowKind, Step, TableStatement};
 use crate::message::{CustomerOrder, Failure, Request, Response, RowAccess, Statement, TransactionScope};
 use crate::note::RequestOrigin;
-use crate::table::TableStatement;
 use crate::{CallMode, DiskWrite, Message, Note, ServiceConfig, Timer, bit_set};
 
 const WAIT_MAX_MS: u64 = 600_000;

@@ -13,9 +13,8 @@ use self::history::{History, NodeHistory};
 use super::sql;
 use crate::code::Code;
 use crate::journal::ExecutedLine;
-use crate::language::{Line, Step};
+use crate::language::{Line, Step, TableStatement};
 use crate::server::Service;
-use crate::table::TableStatement;
 use crate::{CallMode, Programs, ProgramsProcess, Role};
 
 /// The most rows in a fan or a fleet.

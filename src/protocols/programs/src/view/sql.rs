@@ -5,8 +5,7 @@ use model::view::scene::Label;
 use crate::Isolation;
 use crate::code::Code;
 use crate::journal::ExecutedLine;
-use crate::language::{Expr, Line, Operand, RowKind, RowSpec, Step};
-use crate::table::TableStatement;
+use crate::language::{Expr, Line, Operand, RowKind, RowSpec, Step, TableStatement};
 
 /// Builds a label from format strings, longest first.
 macro_rules! label {

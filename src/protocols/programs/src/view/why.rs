@@ -7,10 +7,9 @@ use model::past::PastEvents;
 use model::view::CauseLink;
 use sim::{EventId, EventKind as Kind, Loss, ProcessId, Span};
 
-use crate::language::Name;
+use crate::language::{Name, TableStatement};
 use crate::message::{Failure, Response, RowAccess};
 use crate::note::{RequestOrigin, RowVersion};
-use crate::table::TableStatement;
 use crate::{Invariant, Note, Programs, Timer};
 
 /// The time to search back for the cause of a timeout.

@@ -7,9 +7,8 @@ use model::op::Outcome;
 use model::words::{Describe as _, with_commas};
 use sim::{Event, EventKind, Time, World};
 
-use crate::language::{Counter, Operand};
+use crate::language::{Counter, Operand, TableStatement};
 use crate::message::{Failure, Response};
-use crate::table::TableStatement;
 use crate::{Invariant, Note, Programs, Violation};
 
 /// Every step is narrated up to this order number. After that, only failures are.

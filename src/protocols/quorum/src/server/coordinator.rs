@@ -11,10 +11,9 @@ use super::{RequestMilestone, Server};
 use crate::config::{BrokenQuorumRules, Versioning};
 use crate::message::{Attempt, Message};
 use crate::note::{Note, Responses, VersionSource};
+use crate::request::RequestKind;
 use crate::version::{Timestamp, Version, VersionClock, Versions};
 use crate::{Ctx, Timer};
-
-type ResponsesSoFar = Vec<(ProcessId, Arc<Versions>)>;
 
 /// A get or put in progress: the state machine that a coordinator keeps for each client request (§5).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -32,14 +31,6 @@ pub struct PendingRequest {
     retried: bool,
     /// Every server asked so far.
     asked: Members,
-}
-
-/// The two operations of the interface (§4.1).
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum RequestKind {
-    Put(Arc<Version>),
-    /// Holds each server's response, in order of arrival.
-    Get(ResponsesSoFar),
 }
 
 /// One of the N responses that a request waits for, from a replica or from a fallback in its place (§4.6).

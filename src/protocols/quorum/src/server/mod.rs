@@ -15,15 +15,14 @@ use model::op::{Admin, Key};
 use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
-use super::disk::{DiskState, DiskWrite};
-use super::message::Message;
-use super::note::Note;
-use super::ring::Ring;
-use super::version::{Version, Versions};
-use super::{Ctx, QuorumConfig, Timer};
-use crate::Member;
+use crate::disk::{DiskState, DiskWrite};
+use crate::message::Message;
+use crate::note::Note;
+use crate::ring::Ring;
+use crate::version::{Version, Versions};
+use crate::{Ctx, Member, QuorumConfig, Timer};
 
-pub(crate) use coordinator::{PendingRequest, RequestKind, ResponseSlot};
+pub(crate) use coordinator::{PendingRequest, ResponseSlot};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {

@@ -15,7 +15,7 @@ use crate::invariants::{Invariant, Violation};
 use crate::merkle::MerkleNode;
 use crate::note::Responses;
 use crate::note::VersionSource::{AntiEntropy, HintedHandoff, ReadRepair, Write};
-use crate::server::RequestKind;
+use crate::request::RequestKind;
 use crate::version::{Timestamp, Version, VersionClock};
 use crate::words;
 

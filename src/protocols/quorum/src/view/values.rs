@@ -6,7 +6,7 @@ use model::view::{QuorumResponse, StoredVersion};
 use sim::{OpId, ProcessId, World};
 
 use super::disk;
-use crate::server::RequestKind;
+use crate::request::RequestKind;
 use crate::version::{Version, VersionClock};
 use crate::{Member, Note, Quorum, words};
 

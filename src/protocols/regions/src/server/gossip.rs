@@ -4,9 +4,9 @@
 use std::sync::Arc;
 
 use model::collections::members::Members;
-use sim::{ProcessId, Time};
+use sim::ProcessId;
 
-use super::{PeerHeartbeat, Server, component};
+use super::{PeerHeartbeat, SendProgress, Server, component};
 use crate::entry::{Entry, EntryId, Vector, covers};
 use crate::message::Message;
 use crate::note::Note;
@@ -14,15 +14,6 @@ use crate::{Ctx, Timer};
 
 /// The most operations in one message.
 pub(crate) const BATCH_MAX: usize = 32;
-
-/// The entries sent to a peer. Delivery is checked periodically, and overdue entries are resent.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct SendProgress {
-    pub sent_vector: Vector,
-    /// The value of `sent_vector` at the last check.
-    pub sent_vector_at_last_check: Vector,
-    pub last_checked_at: Time,
-}
 
 impl Server {
     /// Sends a heartbeat to every peer.

@@ -27,8 +27,7 @@ use crate::note::Note;
 use crate::{Ctx, Member, Timer};
 use refill::component;
 
-pub(crate) use gossip::SendProgress;
-pub(crate) use state::{ForwardedOp, PeerHeartbeat, ReplyKind, SentReply, VolatileState, WaitingRequest};
+pub(crate) use state::{ForwardedOp, PeerHeartbeat, ReplyKind, SendProgress, SentReply, VolatileState, WaitingRequest};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {

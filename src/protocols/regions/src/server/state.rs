@@ -5,7 +5,6 @@ use model::collections::members::Members;
 use model::op::{Op, Outcome};
 use sim::{OpId, ProcessId, Time};
 
-use super::SendProgress;
 use crate::config::RegionsConfig;
 use crate::disk::DiskState;
 use crate::entry::{Entry, EntryId, Vector};
@@ -42,6 +41,15 @@ pub struct VolatileState {
     pub replicated_or_committed_index: u64,
     /// The last step's replies to clients, for the invariant checker.
     pub replies_this_step: Vec<SentReply>,
+}
+
+/// The entries sent to a peer. Delivery is checked periodically, and overdue entries are resent.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct SendProgress {
+    pub sent_vector: Vector,
+    /// The value of `sent_vector` at the last check.
+    pub sent_vector_at_last_check: Vector,
+    pub last_checked_at: Time,
 }
 
 /// A peer's latest heartbeat.

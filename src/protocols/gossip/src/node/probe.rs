@@ -4,9 +4,9 @@ use model::collections::members::Members;
 use model::view::scene::Belief;
 use sim::{ProcessId, Span, Time};
 
+use super::{Node, random_below};
 use crate::config::HEALTH_SCORE_MAX;
-use crate::membership::Update;
-use crate::node::{Node, random_below};
+use crate::update::Update;
 use crate::{Body, Ctx, Note, Packet, Timer};
 
 /// A node's probe of this interval.

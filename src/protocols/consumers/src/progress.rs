@@ -1,6 +1,7 @@
 //! The group's progress through the topic, as the disks have it now, and the orders that it will never reach.
 
-use sim::{ProcessId, World};
+use model::past::PastEvents;
+use sim::{Event, EventId, EventKind, ProcessId, World};
 
 use crate::invariants::orders_in_progress;
 use crate::{CommitMode, Consumers, DiskState, Member, Message, Response};
@@ -47,4 +48,21 @@ pub(crate) fn lost_orders(system: &Consumers, world: &World<Consumers>) -> Vec<u
     (1..=topic.order_ids.highest)
         .filter(|&order| !is_pending[order as usize] && world.monitor().fate(order).parcels == 0)
         .collect()
+}
+
+/// Returns the latest assignment of a partition, if it went to another consumer than `reader`.
+pub(crate) fn reassignment<'a>(
+    past: &PastEvents<'a, Consumers>,
+    before: EventId,
+    partition: u8,
+    reader: ProcessId,
+) -> Option<&'a Event<Consumers>> {
+    past.events_before(before).find_map(|event| match &event.kind {
+        EventKind::Sent {
+            to,
+            message: Message::Response { response: Response::Assignment { offsets, .. }, .. },
+            ..
+        } => offsets.iter().any(|it| it.0 == partition).then_some((*to != reader).then_some(event)),
+        _ => None,
+    })?
 }

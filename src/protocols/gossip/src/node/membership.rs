@@ -6,25 +6,10 @@ use model::collections::members::Members;
 use model::view::scene::Belief;
 use sim::{ProcessId, Span, Time};
 
-use crate::node::Node;
-use crate::probe::Probe;
+use super::Node;
+use super::probe::Probe;
+use crate::update::{Status, Update};
 use crate::{Ctx, Note, Timer};
-
-/// A belief about one incarnation of a node. The greater of two is the newer.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Status {
-    pub incarnation: u32,
-    pub belief: Belief,
-}
-
-/// News about a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Update {
-    pub node: ProcessId,
-    pub status: Status,
-    /// The node that first said so.
-    pub origin: ProcessId,
-}
 
 /// A line of the list.
 #[derive(Clone, Copy, Debug, Default)]

@@ -2,15 +2,15 @@
 
 use sim::{Span, Time};
 
-use super::Timer;
-use super::io::Io;
+use super::Io;
+use crate::Timer;
 
 /// Each deadline's time, timer and key, earliest first.
-pub(super) type Deadlines = Vec<(Time, Timer, u32)>;
+pub(crate) type Deadlines = Vec<(Time, Timer, u32)>;
 
 impl Io<'_, '_> {
     /// Sets a deadline that isn't set yet.
-    pub(super) fn set_deadline(&mut self, timer: Timer, key: u32, after: Span) {
+    pub(crate) fn set_deadline(&mut self, timer: Timer, key: u32, after: Span) {
         let due = self.ctx.clock() + after;
         let index = self.deadlines.partition_point(|(other, ..)| *other <= due);
         self.deadlines.insert(index, (due, timer, key));
@@ -19,7 +19,7 @@ impl Io<'_, '_> {
         }
     }
 
-    pub(super) fn cancel_deadline(&mut self, timer: Timer, key: u32) {
+    pub(crate) fn cancel_deadline(&mut self, timer: Timer, key: u32) {
         let Some(index) = self.deadlines.iter().position(|(_, kind, of)| (*kind, *of) == (timer, key)) else { return };
         let was_first = self.first(timer) == Some(index);
         self.deadlines.remove(index);
@@ -34,7 +34,7 @@ impl Io<'_, '_> {
     }
 
     /// Removes the earliest deadline of a timer that has fired, and returns its key.
-    pub(super) fn pop_deadline(&mut self, timer: Timer) -> Option<u32> {
+    pub(crate) fn pop_deadline(&mut self, timer: Timer) -> Option<u32> {
         let (.., key) = self.deadlines[self.first(timer)?];
         self.cancel_deadline(timer, key);
         Some(key)

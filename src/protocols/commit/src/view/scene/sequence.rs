@@ -7,9 +7,9 @@ use model::view::scene::{CommitArrow, CommitLane, CommitSequence, CommitSpan, Co
 use model::words::Names;
 use sim::{Event, EventId, EventKind as Kind, ProcessId, Span, Time, Timeline};
 
-use super::current_monitor;
-use super::scene::{account_state, harm};
+use super::{account_state, harm};
 use crate::config::RETRY_INTERVAL;
+use crate::current_state::current_monitor;
 use crate::invariants::Transfer;
 use crate::{Account, Authority, Commit, LocalState, Member, Message, Method, Note, Payment};
 
