@@ -26,7 +26,6 @@ pub struct Metrics {
 /// Client-side counts for one window. A request's outcome counts in the window in which it ends.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WindowCounts {
-    /// Requests that began.
     pub requests_started: u32,
     /// Requests that were answered in time: the goodput.
     pub answered_in_time: u32,
@@ -48,10 +47,8 @@ pub struct WindowCounts {
     pub latency_buckets: Vec<(u16, u32)>,
 }
 
-/// One node's metrics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeMetrics {
-    /// The node.
     pub id: ProcessId,
     /// Nodes that do the same job have the same group number.
     pub peer_group_id: u16,
@@ -66,7 +63,6 @@ pub struct NodeMetrics {
 pub struct NodeCounts {
     /// Calls that arrived.
     pub calls_received: u32,
-    /// The peak queue length.
     pub peak_queue_length: u32,
     /// The number of active requests, integrated over time, in µs.
     pub active_time_integral_us: u64,
@@ -133,7 +129,6 @@ impl LatencyHistogram {
         }
     }
 
-    /// Returns the number of samples.
     pub fn sample_count(&self) -> u64 {
         self.count
     }
@@ -185,7 +180,6 @@ pub struct Chart {
     pub to: Time,
     /// The series, from back to front.
     pub series: Vec<Series>,
-    /// Reference lines.
     pub reference_lines: Vec<ReferenceLine>,
 }
 
@@ -200,7 +194,7 @@ pub struct Series {
     pub node: Option<ProcessId>,
     /// Each value holds until the next point. There are gaps only where there was nothing to measure.
     pub points: Vec<(Time, i64)>,
-    /// What it measures, if it is one of the main metrics.
+    /// The quantity that it measures, if it is one of the main metrics.
     #[serde(skip)]
     pub metric: Option<Metric>,
 }
@@ -219,7 +213,6 @@ pub enum Metric {
 /// The drawing style of a series.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum SeriesKind {
-    /// A line.
     Line,
     /// The area between this and the series after it, which is a line.
     #[serde(rename = "Band")]
@@ -231,7 +224,6 @@ pub enum SeriesKind {
 /// A reference line, such as a deadline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ReferenceLine {
-    /// The label.
     pub label: String,
     /// The value at which it is drawn.
     pub value: i64,

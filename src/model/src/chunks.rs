@@ -55,7 +55,6 @@ pub trait AnyConfig: Clone {
         self.query_chunk().is_some_and(|chunk| (chunk.vocabulary.has_timer)(name))
     }
 
-    /// Returns the table of settings.
     fn settings(&mut self) -> Option<&mut dyn Settings> {
         Some((self.query_chunk()?.settings)(self.as_any_mut()))
     }

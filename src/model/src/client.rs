@@ -30,7 +30,6 @@ pub fn are_linked(clients: &[ClientConfig], nodes: u8, asked: u8, a: ProcessId, 
     }
 }
 
-/// Whether a client has a link to a server.
 pub fn has_link_to_server(client: &ClientConfig, server: ProcessId) -> bool {
     client.linked_servers.is_empty() || client.linked_servers.contains(&server)
 }
@@ -118,7 +117,6 @@ pub struct Client {
     pub acked_ops: u32,
     /// The number of operations that it gave up on.
     pub timed_out_ops: u32,
-    /// The number of refused operations.
     pub refused_ops: u32,
     /// The server that completed the latest operation.
     pub last_answered_by: ProcessId,
@@ -152,9 +150,7 @@ pub struct Client {
 /// An operation that is waiting for its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingOp {
-    /// The operation's id.
     pub id: OpId,
-    /// The operation.
     pub op: Op,
     /// The start time, on the client's monotonic clock.
     pub started_at: Time,

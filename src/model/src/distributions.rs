@@ -6,7 +6,6 @@
 
 /// 1.0 in fixed point, with 32 fractional bits.
 const ONE: u64 = 1 << 32;
-/// ln 2.
 const LN_2: u64 = 2_977_044_472;
 /// The number of intervals that [½, 1) is divided into.
 const PIECES: usize = 256;

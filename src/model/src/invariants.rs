@@ -27,7 +27,6 @@ macro_rules! invariants {
         pub enum Invariant {$(#[doc = $meaning] $(#[$doc])* $Name,)+}
 
         impl Invariant {
-            /// Every invariant.
             pub const ALL: [Self; [$($name),+].len()] = [$(Self::$Name),+];
         }
 
@@ -47,7 +46,6 @@ macro_rules! invariants {
         $crate::invariants!(@ |it| it.invariant(); $($(#[$doc])* $Name: $name, $meaning;)+);
 
         impl Violation {
-            /// Returns the invariant that is violated.
             pub fn invariant(&self) -> Invariant {
                 match self {$($(Self::$Variant { .. })|+ => Invariant::$Name,)+}
             }

@@ -3,9 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim::{EventId, OpId, ProcessId, Target, Time};
 
-/// A key of a store.
 pub type Key = String;
-/// The value of a key.
 pub type StoredValue = String;
 /// A position in a log, counted from 1.
 pub type LogIndex = u64;
@@ -17,34 +15,26 @@ pub type Epoch = u64;
 pub enum Op {
     /// Set `key` to `value`.
     Put {
-        /// The key.
         key: String,
         /// Its new value.
         value: String,
     },
     /// Read `key` in the scenario's read mode.
-    Get {
-        /// The key.
-        key: String,
-    },
+    Get { key: String },
     /// Read `key` in a given mode.
     Read {
-        /// The key.
         key: String,
-        /// The read mode.
         #[serde(rename = "how")]
         mode: ReadMode,
     },
     /// Append `value` to the value of `key`, or set it if there is none.
     Append {
-        /// The key.
         key: String,
         /// The text to append.
         value: String,
     },
     /// Set `key` to `value` if it has the value `expected` (compare-and-set).
     Cas {
-        /// The key.
         key: String,
         /// The value that it must have; `None` if it must be unset.
         expected: Option<String>,
@@ -52,15 +42,11 @@ pub enum Op {
         value: String,
     },
     /// Remove `key`.
-    Delete {
-        /// The key.
-        key: String,
-    },
+    Delete { key: String },
     /// An operator's command to a server.
     Admin(Admin),
     /// Subtract `count` from the number in `key`, unless the result would be negative.
     Take {
-        /// The key.
         key: String,
         /// The amount to subtract.
         count: u32,
@@ -254,17 +240,13 @@ pub enum OpKind {
 /// A client operation from invocation to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpRecord {
-    /// The operation's id.
     pub id: OpId,
-    /// The operation.
     pub op: Op,
-    /// The time of its invocation.
     pub invoked_at: Time,
     /// The invocation event. Event ids order things that happen at the same time.
     pub invoke_event: EventId,
     /// The time and outcome of its completion, if it has completed.
     pub completion: Option<(Time, Outcome)>,
-    /// The completion event.
     pub completion_event: Option<EventId>,
     /// The log entries that leaders created for it, as (index, epoch).
     pub log_indexes_and_epochs: Vec<(u64, u64)>,

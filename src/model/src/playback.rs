@@ -20,7 +20,6 @@ use crate::view::{
 /// A live run. It has a cursor (the time being viewed) and a frontier (the time simulated so far). Time travel only
 /// moves the cursor.
 pub trait SeekableRun: Any {
-    /// Returns the time at the cursor.
     fn cursor_time(&self) -> Time;
 
     /// Returns the time up to which this branch has been simulated.
@@ -81,7 +80,6 @@ pub trait SeekableRun: Any {
         events
     }
 
-    /// One event.
     fn event(&self, id: EventId) -> Option<EventView>;
 
     /// Returns the time of the first event after the cursor, simulating ahead to find it; `None` at the end.
@@ -121,7 +119,6 @@ pub trait RunQueries {
     /// Describes an action in the infinitive, and a request in the protocol's own words.
     fn describe_action(&self, action: &Action<Op>) -> String;
 
-    /// Returns the run's memory usage.
     #[cfg(not(split))]
     fn memory_usage(&self) -> MemoryUsage;
 

@@ -1,6 +1,5 @@
 //! The size of a quorum, which a protocol and its pictures share.
 
-/// The rule for the size of a quorum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum QuorumSizeRule {
     /// More than half.

@@ -35,7 +35,6 @@ impl SeededRng {
         if self.random_bool() { Some(make(self)) } else { None }
     }
 
-    /// Returns one of the choices.
     pub fn choose<T: Clone>(&mut self, choices: &[T]) -> T {
         let last = u64::try_from(choices.len() - 1).expect("there are few");
         choices[usize::try_from(self.in_range(0, last)).expect("there are few")].clone()

@@ -27,7 +27,6 @@ pub struct Scenario<C = ()> {
 }
 
 crate::named_enum! {
-    /// The algorithm for membership changes.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
     #[serde(rename_all = "snake_case")]
     pub enum MembershipAlgorithm {
@@ -39,7 +38,6 @@ crate::named_enum! {
     }
 }
 
-/// One client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientConfig {
     /// Its name, such as `c1`.
@@ -96,7 +94,6 @@ pub type LinkPredicate = Box<dyn Fn(ProcessId, ProcessId) -> bool>;
 
 /// The most servers a scenario may have.
 pub const NODES_MAX: usize = 100;
-/// The most clients.
 pub const CLIENTS_MAX: usize = 100;
 /// The most scheduled actions.
 pub const SCRIPT_ACTIONS_MAX: usize = 1_000;

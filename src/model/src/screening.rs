@@ -9,10 +9,10 @@ use crate::protocol_view::BackgroundFaults as _;
 use crate::scenario::Scenario;
 use crate::words::Names;
 
-/// How much is simulated between two looks for a violation.
+/// The amount to simulate between two checks for a violation.
 const STRIDE: Span = Span::from_millis(250);
 
-/// What to look for.
+/// The conditions to look for.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ScreeningQuery<'a> {
     /// The name of the only invariant that counts, if not all do.
@@ -28,7 +28,7 @@ pub struct Screening {
     pub violation: Option<(&'static str, Time, String)>,
     /// The limit that stopped the run, if one did.
     pub halted_by: Option<Limit>,
-    /// How far it was simulated.
+    /// The extent to which it was simulated.
     pub simulated: Time,
     /// The number of events.
     pub events: u32,

@@ -80,7 +80,7 @@ pub struct Descriptor {
     pub epoch_word: &'static str,
     /// See [`crate::View::has_leaders`].
     pub has_leaders: bool,
-    /// What its servers keep copies of. Labs draw that in a row for each server, beside the network.
+    /// Labs draw this data in a row for each server, beside the network.
     pub replicated_data: ReplicatedData,
     /// See [`crate::View::elects_by_vote`].
     pub elects_by_vote: bool,
@@ -90,7 +90,7 @@ pub struct Descriptor {
     pub has_frequent_crashes: bool,
 }
 
-/// What a protocol's servers keep copies of.
+/// The data that a protocol's servers keep copies of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplicatedData {
     /// Nothing that is drawn in rows.

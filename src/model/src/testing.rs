@@ -171,7 +171,6 @@ pub struct Harness<P: Protocol> {
     pub process: P::Process,
 }
 
-/// The effects of one step of a process.
 pub struct StepEffects<P: Process>(Vec<EffectOf<P>>);
 
 impl<P: Protocol> Harness<P> {
@@ -189,7 +188,6 @@ impl<P: Protocol> Harness<P> {
         self.step(Process::start)
     }
 
-    /// Empties its disk.
     pub fn wipe_disk(&mut self) -> &mut Self {
         self.disk.wipe();
         self
@@ -206,7 +204,6 @@ impl<P: Protocol> Harness<P> {
         self.step(|process, ctx| process.on_message(ProcessId(from), message, ctx))
     }
 
-    /// Fires a timer.
     pub fn fire_timer(&mut self, timer: sim::TimerOf<P>) -> StepEffects<P::Process> {
         self.step(|process, ctx| process.on_timer(timer, ctx))
     }
@@ -233,12 +230,10 @@ impl<P: Process> StepEffects<P> {
         sent(&self.0).into_iter().map(|(to, message)| (to.0, message.clone())).collect()
     }
 
-    /// Returns the notes.
     pub fn notes(&self) -> Vec<P::Note> {
         notes(&self.0).into_iter().cloned().collect()
     }
 
-    /// Returns whether the step set this timer.
     pub fn sets_timer(&self, wanted: P::Timer) -> bool {
         self.0.iter().any(|effect| matches!(effect, Effect::SetTimer { timer, .. } if *timer == wanted))
     }

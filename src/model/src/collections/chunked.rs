@@ -27,7 +27,6 @@ impl<T: Clone> ChunkedVec<T> {
         self.skip as usize
     }
 
-    /// Returns the number of items.
     pub fn len(&self) -> usize {
         self.chunks.last().map_or(0, |last| (self.chunks.len() - 1) * WIDTH + last.len() - self.skip())
     }

@@ -26,7 +26,6 @@ impl Members {
         if id.0 < Self::ID_LIMIT { 1 << id.0 } else { 0 }
     }
 
-    /// Whether a server is in it.
     pub const fn contains(self, id: ProcessId) -> bool {
         self.0 & Self::bit(id) != 0
     }
@@ -60,7 +59,6 @@ impl Members {
         u8::try_from(self.0.count_ones()).unwrap_or(Self::ID_LIMIT)
     }
 
-    /// Returns whether the set is empty.
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }

@@ -59,7 +59,6 @@ impl Causes {
         Self { events: vec![(because, event)], has_deeper_causes: false }
     }
 
-    /// Returns no causes.
     pub const fn none() -> Self {
         Self { events: Vec::new(), has_deeper_causes: false }
     }

@@ -12,7 +12,6 @@ use crate::words::Names;
 
 /// The run so far, for narrating and explaining its events.
 pub struct NarrationContext<'a, P: ProtocolView> {
-    /// The names of all processes.
     pub names: &'a Names,
     /// The protocol, with its settings.
     pub protocol: &'a P,
@@ -22,7 +21,6 @@ pub struct NarrationContext<'a, P: ProtocolView> {
 }
 
 impl<'a, P: ProtocolView> NarrationContext<'a, P> {
-    /// A process's name.
     pub fn name(&self, id: ProcessId) -> &str {
         self.names.of(id)
     }

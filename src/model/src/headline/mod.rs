@@ -157,9 +157,7 @@ pub trait Narrate: ExplainCauses {
 
 /// A client operation that has ended.
 pub struct CompletedOp<'a> {
-    /// The operation.
     pub op: &'a OpRecord,
-    /// Its outcome.
     pub outcome: &'a Outcome,
     /// Whether the client's previous operation failed.
     pub previous_op_failed: bool,

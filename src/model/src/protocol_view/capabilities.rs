@@ -125,7 +125,6 @@ pub trait ReplicatedValues<P: Protocol> {
         &[]
     }
 
-    /// Returns a server's versions of a key.
     fn stored_versions(&self, _state: ServerState<'_, P>, _key: &str) -> Vec<StoredVersion> {
         Vec::new()
     }
@@ -206,7 +205,6 @@ pub trait EventTimestamps<P: Protocol> {
 
 /// Requests are too many to show one by one, so they are counted and measured.
 pub trait AggregatedTraffic<P: Protocol> {
-    /// Returns the inspector's rows for a client.
     fn client_inspector_groups(&self, _process: &P::Process) -> Vec<RowGroup> {
         Vec::new()
     }

@@ -25,7 +25,6 @@ impl<P: Protocol> Clone for ServerState<'_, P> {
 /// A server's state, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ServerDisplay {
-    /// Its role.
     pub role: Role,
     /// The protocol's name for that role.
     pub role_name: &'static str,
@@ -33,9 +32,7 @@ pub struct ServerDisplay {
     pub role_detail: Option<RoleDetail>,
     /// Whether it keeps a log, up or down.
     pub keeps_log: bool,
-    /// Its epoch.
     pub epoch: u64,
-    /// Its log.
     pub log: LogView,
     /// Its state in groups.
     pub inspector_groups: Vec<RowGroup>,
@@ -90,7 +87,6 @@ pub enum TimerDisplay {
     Hidden,
 }
 
-/// A message, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageDisplay {
     /// The shape that it is drawn in.
@@ -101,7 +97,6 @@ pub struct MessageDisplay {
     pub epoch: u64,
     /// A short label for the client operation that it carries, or empty.
     pub label: String,
-    /// Its fields.
     pub fields: Vec<Row>,
 }
 
@@ -116,9 +111,7 @@ pub enum TimelineChange {
     Appended {
         /// The operation.
         id: OpId,
-        /// The entry's index.
         index: u64,
-        /// The entry's epoch.
         epoch: u64,
     },
 }

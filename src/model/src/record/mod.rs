@@ -23,7 +23,7 @@ use crate::system::ReplicatedData;
 use crate::view::{CommandMark, CutSpan, LogCell, OpEnd, OpSpan, Role, RoleSpan, Status};
 use crate::words;
 
-/// How many of the latest operations are searched for the write that a read has missed.
+/// The number of recent operations to search for the write that a read has missed.
 const STALE_READ_DEPTH: usize = 32;
 
 /// The record of one branch.

@@ -51,9 +51,7 @@ pub enum Dial {
     Number {
         /// The current value; `None` for never.
         value: Option<u64>,
-        /// The minimum.
         min: u64,
-        /// The maximum.
         max: u64,
     },
     /// A percentage. `set` takes `2%` and `0.05%`.
@@ -163,7 +161,6 @@ fn range(text: &str) -> Result<(Span, Span), &'static str> {
 /// A setting that a client changes during a run by writing to a key. Readers choose its value from a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LiveSetting {
-    /// The key.
     pub key: &'static str,
     /// Its name for readers.
     pub label: &'static str,

@@ -9,7 +9,6 @@ use crate::scenario::{CheckResult, Scenario};
 pub struct NodeCountDial {
     /// Its key, such as `gossip.nodes`.
     pub key: &'static str,
-    /// Its label.
     pub label: &'static str,
     /// The heading that it appears under.
     pub heading: &'static str,

@@ -18,7 +18,6 @@ pub trait Table {
     fn setting_infos(&self) -> &'static [SettingInfo];
     /// Returns a reference to each setting, in the same order.
     fn fields(&mut self) -> Vec<FieldRef<'_>>;
-    /// Returns the table with default values.
     fn defaults(&self) -> Box<dyn Table>;
 }
 
@@ -27,7 +26,6 @@ pub fn entries(table: &mut dyn Table) -> impl Iterator<Item = (&'static SettingI
     table.setting_infos().iter().zip(table.fields())
 }
 
-/// A setting's metadata.
 #[derive(Debug)]
 pub struct SettingInfo {
     /// Its key in TOML.
@@ -116,7 +114,6 @@ pub enum ListKind {
 pub struct Choice<'a> {
     /// The words.
     pub option_names: Vec<&'static str>,
-    /// The index of the chosen one.
     pub selected_index: usize,
     /// Chooses another.
     pub select: Box<dyn FnOnce(usize) + 'a>,
@@ -133,7 +130,6 @@ impl<'a> FieldRef<'a> {
 
 /// A value that a file holds as a table of strings, or as one string, whose key is then empty.
 pub trait CustomValue {
-    /// Returns its keys and their values.
     fn to_key_values(&self) -> Vec<(&'static str, String)>;
     /// Parses key-value pairs that are sorted by key. Returns `None` if they are invalid.
     #[cfg(not(split))]
@@ -151,12 +147,10 @@ pub trait CustomValue {
 
 /// Tables of one type.
 pub trait TableList {
-    /// The tables.
     fn items(&mut self) -> Vec<&mut dyn Table>;
     /// Adds one with default values.
     #[cfg(not(split))]
     fn add(&mut self) -> &mut dyn Table;
-    /// Removes one.
     #[cfg(not(split))]
     fn remove(&mut self, nth: usize);
 }

@@ -18,9 +18,9 @@ const KEY_INDEXES_MAX: usize = 8;
 const REMOVED_SHOWN_FOR: u64 = 24;
 /// The most removals that are searched for each server, so that a crash loop doesn't slow the picture.
 const REMOVALS_MAX: usize = 8;
-/// How long a decision is reported.
+/// The time for which a decision is reported.
 const DECISION_SHOWN_FOR: Span = Span::from_millis(500);
-/// How many of the latest operations are searched for a missing write, and of the latest decisions for a vote.
+/// The number of recent operations to search for a missing write, and of recent decisions for a vote.
 const SEARCH_DEPTH: usize = 32;
 
 /// An acknowledged write that the newest leader lacks.

@@ -14,7 +14,7 @@ use crate::words;
 const KEYS_MAX: usize = 3;
 /// The most operations whose quorums are listed.
 const QUORUM_OPS_MAX: usize = 3;
-/// How many of a key's latest writes are searched for a lost one.
+/// The number of a key's latest writes to search for a lost one.
 const LOST_WRITE_DEPTH: usize = 4;
 
 impl<P: Narrate> Simulation<P> {

@@ -20,7 +20,6 @@ pub struct KvStateMachine {
 pub struct Session {
     /// The client's sequence number for it.
     pub seq: u32,
-    /// Its outcome.
     pub outcome: Outcome,
 }
 
@@ -109,7 +108,6 @@ impl KvStateMachine {
         }
     }
 
-    /// Returns the value of a key.
     pub fn value(&self, key: &str) -> Option<&str> {
         self.values.get(key).map(String::as_str)
     }

@@ -17,7 +17,6 @@ use crate::settings::{Settings, latency_bounds};
 pub struct ScriptVocabulary {
     /// The roles that an action can target.
     pub roles: &'static [&'static str],
-    /// The kinds of messages.
     pub message_kinds: &'static [&'static str],
     /// The timers that are worth firing early.
     pub early_fireable_timers: &'static [&'static str],
@@ -168,7 +167,6 @@ fn check_network(checker: &ActionChecker<'_>, network: &Network) -> Result<(), V
     Ok(())
 }
 
-/// Checks that a change is not empty.
 fn check_not_empty(change: &Change) -> CheckResult {
     check_that(
         *change != Change::default(),

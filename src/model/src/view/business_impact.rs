@@ -38,7 +38,6 @@ pub struct BusinessImpact {
 /// Completed requests, counted by outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct OutcomeCounts {
-    /// Requests that succeeded.
     pub succeeded: u32,
     /// Requests that were refused or failed, and so had no effect.
     pub refused_or_failed: u32,

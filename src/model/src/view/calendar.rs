@@ -22,7 +22,6 @@ const YEAR: u64 = 365;
 /// The years that a run stands for, from the first of January on.
 #[derive(Clone, Copy, Debug)]
 pub struct Calendar {
-    /// The number of years.
     pub years: u32,
     /// The end of the run.
     pub end: Time,

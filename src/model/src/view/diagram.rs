@@ -21,15 +21,10 @@ pub const ARROWS_MAX: usize = 2_000;
 /// A message from its sending to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    /// Its id.
     pub id: MsgId,
-    /// Its sender.
     pub from: ProcessId,
-    /// Its receiver.
     pub to: ProcessId,
-    /// Its `Sent` event.
     pub sent_event: EventId,
-    /// The time it was sent.
     pub sent_at: Time,
     /// Its arrival or loss.
     pub delivery: ArrowEnd,
@@ -52,7 +47,6 @@ pub struct Arrow {
 pub enum ArrowEnd {
     /// It was delivered, or is queued at its receiver.
     Arrived(EventId, Time),
-    /// It was lost.
     Lost(EventId, Time),
     /// It is still in flight at the frontier, and due at this time.
     InFlight(Time),
@@ -61,13 +55,10 @@ pub enum ArrowEnd {
 /// An event on a process's lane. Sends and arrivals are the ends of arrows instead.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LocalEvent {
-    /// The event.
     pub event: EventId,
-    /// Its time.
     pub at: Time,
     /// The process whose lane it is on.
     pub process: ProcessId,
-    /// Its kind.
     pub kind: EventKind,
     /// The process's epoch after it, if it began a new one.
     pub new_epoch: Option<u64>,

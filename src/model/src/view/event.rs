@@ -16,10 +16,8 @@ pub struct InvariantView {
     pub violation: Option<Violation>,
 }
 
-/// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Violation {
-    /// Its time.
     pub at: Time,
     /// The event that reports it; [`crate::playback::RunQueries::why`] explains it.
     pub event: EventId,
@@ -51,7 +49,6 @@ pub enum EventKind {
     /// An invariant was violated.
     #[serde(rename = "Breach")]
     Violation,
-    /// An action was refused.
     #[serde(rename = "Refused")]
     ActionRefused,
     /// The run hit a limit.
@@ -80,13 +77,10 @@ impl EventKind {
 /// One event, in words.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct EventView {
-    /// Its id.
     pub id: EventId,
-    /// Its time.
     pub at: Time,
     /// The process at which it happened, if any.
     pub process: Option<ProcessId>,
-    /// Its kind.
     pub kind: EventKind,
     /// A short sentence without a full stop: `D becomes leader of term 3`.
     pub text: String,
@@ -97,7 +91,6 @@ pub struct EventView {
 /// One step in the answer to "Why?".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CauseStep {
-    /// The event.
     pub event: EventView,
     /// The link to the next step's event, or the end of the chain. `None` if nothing more is known.
     pub link_to_cause: Option<CauseLink>,
@@ -135,7 +128,6 @@ pub enum CauseLink {
     MessageDuplicated,
     /// The message had waited at its receiver.
     QueuedAtReceiver,
-    /// A process was paused.
     ProcessPaused,
     /// A process was slow.
     SlowProcess,
@@ -172,11 +164,8 @@ pub enum CauseLink {
 /// A message on the critical path to an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Hop {
-    /// Its sender.
     pub from: ProcessId,
-    /// Its receiver.
     pub to: ProcessId,
-    /// The time it was sent.
     pub sent_at: Time,
     /// The time it was handled.
     pub delivered_at: Time,

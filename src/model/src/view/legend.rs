@@ -4,19 +4,14 @@
 /// A mark whose meaning depends on the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeMark {
-    /// A thin ring.
     ThinRing,
-    /// A dashed ring.
     DashedRing,
-    /// A heavy ring.
     HeavyRing,
     /// An arc that grows shorter around a ring.
     CountdownArc,
     /// Ticks that vanish around a ring.
     CountdownTicks,
-    /// A solid cell of a log.
     SolidLogCell,
-    /// A hollow cell of a log.
     HollowLogCell,
     /// A piece of a ring around a node.
     RingSegment,

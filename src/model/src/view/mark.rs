@@ -9,11 +9,10 @@ use super::EventView;
 pub struct TimelineMark {
     /// The event, which names the process.
     pub event: EventView,
-    /// What happened.
     pub kind: MarkKind,
 }
 
-/// What a [`TimelineMark`] stands for.
+/// The meaning of a [`TimelineMark`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     /// A process crashed.

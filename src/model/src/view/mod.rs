@@ -51,7 +51,6 @@ pub use values::{LostWrite, QuorumOp, QuorumResponse, ReplicaValues, StoredVersi
 /// Everything there is to see at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct View {
-    /// The moment.
     pub at: Time,
     /// The years that the run stands for, if it does.
     #[serde(skip)]

@@ -71,13 +71,9 @@ pub enum MessageShape {
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageView {
-    /// Its id.
     pub id: MsgId,
-    /// Its sender.
     pub from: ProcessId,
-    /// Its receiver.
     pub to: ProcessId,
-    /// The time it was sent.
     #[serde(rename = "sent")]
     pub sent_at: Time,
     /// The time it will arrive, barring faults.
@@ -94,18 +90,14 @@ pub struct MessageView {
     /// The timestamp of its sending; empty if the protocol has none.
     #[serde(rename = "stamp")]
     pub send_stamp: String,
-    /// Its fields.
     pub fields: Vec<Row>,
 }
 
 /// All messages of one kind that go one way, as one stream.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct StreamView {
-    /// The sender.
     pub from: ProcessId,
-    /// The receiver.
     pub to: ProcessId,
-    /// The shape of each message.
     pub shape: MessageShape,
     /// The protocol's word for them, such as `call`.
     pub kind: &'static str,
@@ -119,7 +111,6 @@ pub struct StreamView {
 /// The window over which a stream's rate is measured.
 pub const STREAM_RATE_WINDOW: Span = Span::from_millis(250);
 
-/// A message that was lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LostMessageView {
     /// The message as it was. Its `arrives_at` is when it would have arrived.
@@ -135,7 +126,6 @@ pub struct CutView {
     pub event: EventId,
     /// The time of the cut.
     pub since: Time,
-    /// Its author.
     #[serde(rename = "by")]
     pub author: By,
     /// The sides. A cut of one link has its two ends as sides.

@@ -59,7 +59,7 @@ pub enum RoleDetail {
     Generic,
 }
 
-/// What a machine is for. It never changes during a run.
+/// A machine's purpose. It never changes during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum NodeKind {
     /// It runs code: a service, or a member of a cluster that runs a protocol.
@@ -73,7 +73,6 @@ pub enum NodeKind {
 /// A server.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct NodeView {
-    /// Its id.
     pub id: ProcessId,
     /// Its name, such as `A`.
     pub name: String,
@@ -107,7 +106,6 @@ pub struct NodeView {
     /// The timer for its routine work (a heartbeat), if one is set. Other timers are not in the view.
     #[serde(rename = "beat")]
     pub heartbeat_timer: Option<TimerView>,
-    /// Its log.
     #[serde(rename = "strip")]
     pub log: LogView,
     /// Its state in groups, as the protocol's own description arranges it.
@@ -128,14 +126,12 @@ pub struct NodeView {
     #[serde(skip_serializing_if = "String::is_empty")]
     #[serde(rename = "remark")]
     pub caption: String,
-    /// What it is for.
     pub kind: NodeKind,
 }
 
 /// A key of a state machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct StoreEntry {
-    /// The key.
     pub key: String,
     /// Its applied value, if it has one, followed by any timestamp in parentheses.
     pub value: Option<String>,
@@ -169,7 +165,6 @@ pub struct MachineView {
     /// The time it takes per input, in units of [`sim::world::WORK`]; 0 for none.
     #[serde(rename = "slow")]
     pub slowdown_factor: u16,
-    /// Whether its fsync lies.
     #[serde(rename = "lies")]
     pub fsync_lies: bool,
     /// Its clock drift, in parts per million.
@@ -204,7 +199,6 @@ impl MachineView {
 /// The requests that are at a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ServerRequests {
-    /// The server.
     pub server: ProcessId,
     /// The requests being processed.
     pub active: RequestCounts,
@@ -228,10 +222,8 @@ pub struct RequestCounts {
 pub struct TimerView {
     /// The protocol's word for it, as [`sim::Action::Expire`] takes it.
     pub name: &'static str,
-    /// The time it was set.
     #[serde(rename = "set")]
     pub set_at: Time,
-    /// The time it fires.
     #[serde(rename = "due")]
     pub fires_at: Time,
     /// The longest span that it could have been set for: a full ring.
@@ -304,7 +296,6 @@ pub struct LogCell {
 /// A value that is given to a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Assignment {
-    /// The key.
     pub key: String,
     /// Its new value.
     pub value: String,
@@ -325,7 +316,6 @@ pub struct RowGroup {
     pub title: &'static str,
     /// A remark beside it, such as `survives a crash`.
     pub remark: &'static str,
-    /// The rows.
     pub rows: Vec<Row>,
 }
 
@@ -334,11 +324,9 @@ pub struct RowGroup {
 pub struct Row {
     /// Its name in the protocol's own description, such as `currentTerm`.
     pub key: &'static str,
-    /// Its value.
     pub value: RowValue,
 }
 
-/// The value of a [`Row`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum RowValue {
     /// Words or a number.
@@ -353,10 +341,8 @@ pub enum RowValue {
     PerNode(Vec<(ProcessId, u64)>),
 }
 
-/// A client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ClientView {
-    /// Its id.
     pub id: ProcessId,
     /// Its name, such as `c1`.
     pub name: String,

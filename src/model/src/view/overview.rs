@@ -9,9 +9,7 @@ use crate::op::Admin;
 /// A process's whole run so far, for the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LaneView {
-    /// The process.
     pub process: ProcessId,
-    /// Its name.
     pub name: String,
     /// Bands without gaps, first to last.
     pub role_spans: Vec<RoleSpan>,
@@ -24,15 +22,12 @@ pub struct LaneView {
 /// A span in which a process kept the same status, role and epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleSpan {
-    /// The start.
     pub from: Time,
     /// The end; for the last band, the frontier.
     pub to: Time,
     /// Whether it ran.
     pub status: Status,
-    /// Its role.
     pub role: Role,
-    /// Its epoch.
     pub epoch: u64,
 }
 
@@ -45,9 +40,7 @@ pub struct CutSpan {
     pub from: Time,
     /// The time it was fully healed; `None` while any of its links is still cut.
     pub to: Option<Time>,
-    /// Its author.
     pub author: By,
-    /// The sides.
     pub sides: Vec<Vec<ProcessId>>,
 }
 
@@ -58,7 +51,6 @@ pub struct BranchView {
     pub name: Option<String>,
     /// The branch that it forked from; itself if it is the original run.
     pub parent: usize,
-    /// The time of the fork.
     pub forked_at: Time,
     /// The time of its last simulated event.
     pub last_event_at: Time,
@@ -71,7 +63,6 @@ pub struct RunOverview {
     pub simulated_until: Time,
     /// One lane per server, by id.
     pub server_lanes: Vec<LaneView>,
-    /// The cuts.
     pub cuts: Vec<CutSpan>,
     /// External actions and violations, in order of time.
     pub marks: Vec<TimelineMark>,
@@ -92,7 +83,6 @@ pub struct RunOverview {
 pub struct ClientLane {
     /// The client.
     pub process: ProcessId,
-    /// Its name.
     pub name: String,
     /// Its operations, in order of invocation.
     pub ops: ChunkedVec<OpSpan>,
@@ -112,7 +102,6 @@ pub struct OpSpan {
     pub label: String,
     /// The time of its invocation.
     pub from: Time,
-    /// The invocation event.
     pub invoke_event: EventId,
     /// Its completion, if it has completed.
     pub completion: Option<OpEnd>,
@@ -120,12 +109,9 @@ pub struct OpSpan {
     pub is_read: bool,
 }
 
-/// The end of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpEnd {
-    /// Its time.
     pub at: Time,
-    /// The event.
     pub event: EventId,
     /// Its result.
     pub verdict: Verdict,
@@ -140,7 +126,6 @@ pub struct OpEnd {
 /// A span in which the sides of the partition and their availability stayed the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AvailabilitySpan {
-    /// The start.
     pub from: Time,
     /// The end; for the last span, the frontier.
     pub to: Time,
@@ -165,9 +150,7 @@ pub struct PartitionAvailability {
 pub struct CommandMark {
     /// The event that gave it.
     pub event: EventId,
-    /// Its time.
     pub at: Time,
-    /// The command.
     pub command: Admin,
     /// Whether it was refused or reached no server, and so changed nothing.
     pub is_refused: bool,

@@ -24,7 +24,7 @@ pub struct ReplicationView {
     pub grants_unsynced_votes: bool,
 }
 
-/// What a server's [`super::NodeView`] leaves out about its log and its vote.
+/// The details of a server's log and vote that its [`super::NodeView`] leaves out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ReplicaView {
     /// Its part in the current epoch's election.
@@ -53,7 +53,7 @@ pub struct ReplicaView {
     pub latency_to_leader: Option<Span>,
     /// Its latest decision, while that still explains the picture.
     pub decision: Option<Decision>,
-    /// How far its last entry has spread, if it leads and a client has written.
+    /// The spread of its last entry, if it leads and a client has written.
     pub commit_progress: Option<CommitProgress>,
     /// The indexes of its acknowledged writes that the newest leader lacks.
     pub acked_indexes_that_leader_lacks: Vec<u64>,
@@ -84,9 +84,8 @@ pub enum Decision {
     VotedTwice(ProcessId, ProcessId),
     /// It refused a vote, or entries.
     Refused {
-        /// Who asked.
+        /// The server that asked.
         sender: ProcessId,
-        /// Why.
         reason: Refusal,
     },
     /// It refused an operator's command.
@@ -129,9 +128,7 @@ pub enum Refusal {
 /// The copies of a leader's last entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct CommitProgress {
-    /// The entry's index.
     pub index: u64,
-    /// The entry's epoch.
     pub epoch: u64,
     /// The servers that have it, whether or not the leader knows that yet.
     pub copies: Members,
@@ -194,7 +191,6 @@ pub struct MembershipView {
 /// An entry that is no longer in a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RemovedEntry {
-    /// The entry.
     pub entry: LogCell,
     /// Whether a leader had it removed. Otherwise it was lost in a crash, or with its disk.
     pub is_overwritten: bool,

@@ -8,9 +8,8 @@ use sim::{ProcessId, Time};
 pub struct Sequence {
     /// The names of the nodes, and then of the clients.
     pub names: Vec<String>,
-    /// The number of nodes.
     pub node_count: u8,
-    /// What happened, in order.
+    /// In chronological order.
     pub steps: Vec<Step>,
     /// The same in a few sentences, each with the index of its step.
     pub story: Vec<(u32, String)>,
@@ -32,9 +31,7 @@ pub struct Warning {
 /// A row of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// Its time.
     pub at: Time,
-    /// What is drawn.
     pub kind: StepKind,
     /// A few words for the drawing.
     pub label: String,
@@ -48,7 +45,6 @@ pub struct Step {
     pub state: Option<StateChange>,
 }
 
-/// The kinds of [`Step`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StepKind {
     /// A message goes from the first process to the second.
@@ -65,10 +61,9 @@ pub enum StepKind {
     Omission,
 }
 
-/// What a step did to a node.
+/// A step's effect on a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StateChange {
-    /// The node.
     pub node: ProcessId,
     /// Its fields, with their values before and after.
     pub fields: Vec<Field>,
@@ -79,7 +74,6 @@ pub struct StateChange {
 /// A field of `this` or of `this.disk`. A value is `None` while it is unset.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Field {
-    /// Its name.
     pub name: String,
     /// Whether it survives a crash.
     pub is_on_disk: bool,

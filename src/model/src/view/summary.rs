@@ -20,7 +20,6 @@ pub struct Figure {
     /// The words that readers see, if they aren't its name.
     #[serde(skip)]
     pub label: Option<&'static str>,
-    /// The number.
     pub value: i64,
     /// Whether it shows that something has gone wrong.
     #[serde(rename = "wrong")]
@@ -32,9 +31,7 @@ pub struct Figure {
 pub enum Unit {
     /// It counts what its words say.
     Count,
-    /// Euros.
     Euros,
-    /// Percent.
     Percent,
 }
 
@@ -71,16 +68,13 @@ pub struct SummaryItem {
     pub fault_label: &'static str,
     /// Its program, or the details of its state.
     pub lines: Vec<SummaryLine>,
-    /// Its emphasis.
     pub emphasis: Emphasis,
 }
 
 /// A line of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SummaryLine {
-    /// The text.
     pub text: String,
-    /// Its emphasis.
     pub emphasis: Emphasis,
 }
 
@@ -105,7 +99,6 @@ pub struct LivenessGoal {
     pub description: &'static str,
     /// The count to reach.
     pub target_count: u64,
-    /// The current count.
     pub current_count: u64,
 }
 
@@ -153,7 +146,6 @@ impl SummaryItem {
 }
 
 impl SummaryLine {
-    /// Creates a line.
     pub fn new(text: &str, tone: Emphasis) -> Self {
         Self { text: text.to_owned(), emphasis: tone }
     }

@@ -5,7 +5,6 @@ use sim::{ProcessId, Span};
 /// The values of a few keys on all servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ValuesView {
-    /// The keys.
     pub keys: Vec<String>,
     /// The servers, by id.
     pub replicas: Vec<ReplicaValues>,
@@ -22,11 +21,10 @@ pub struct ValuesView {
 /// A write that lost to an earlier or a concurrent one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct LostWrite {
-    /// Its client.
     pub client: ProcessId,
     /// Its key, as an index into [`ValuesView::keys`].
     pub key_index: usize,
-    /// What it wrote.
+    /// The written value.
     pub version: StoredVersion,
 }
 
@@ -50,7 +48,6 @@ pub struct ReplicaValues {
 /// A version of a key on one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StoredVersion {
-    /// The value.
     pub value: String,
     /// The timestamp that orders it among other versions; empty if there is none.
     pub timestamp: String,
@@ -63,18 +60,15 @@ pub struct StoredVersion {
 /// A client's part in a [`StoredVersion`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Writer {
-    /// The client.
     pub client: ProcessId,
-    /// How much it has added to a counter or taken from it. `None` for a register.
+    /// The amount that it has added to a counter or taken from it. `None` for a register.
     pub amount: Option<u64>,
 }
 
 /// A read or a write, with the servers whose responses counted for it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumOp {
-    /// Its client.
     pub client: ProcessId,
-    /// Whether it is a write.
     pub is_write: bool,
     /// W or R: the number of responses that it needs.
     pub quorum_size: u8,
@@ -92,7 +86,6 @@ impl QuorumOp {
 /// One server's response to a [`QuorumOp`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumResponse {
-    /// The server.
     pub server: ProcessId,
     /// The version that it acknowledged, or those that it returned to a read.
     pub versions: Vec<StoredVersion>,

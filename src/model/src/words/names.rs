@@ -23,7 +23,6 @@ impl Names {
         Self(names)
     }
 
-    /// A process's name.
     pub fn of(&self, id: ProcessId) -> &str {
         self.0.get(id.index()).map_or("?", String::as_str)
     }

@@ -64,7 +64,6 @@ pub fn describe_admin(names: &Names, admin: &Admin) -> String {
     }
 }
 
-/// Describes a read mode.
 fn describe_read_mode(how: ReadMode) -> &'static str {
     match how {
         ReadMode::Log => "through the log",
@@ -126,7 +125,6 @@ pub(super) fn completed(names: &Names, me: &str, op: Option<&Op>, outcome: &Outc
     }
 }
 
-/// Describes the outcome of a [task](super::Describe::describe_task).
 pub(super) fn describe_task_outcome(outcome: &Outcome) -> String {
     match outcome {
         Outcome::Written => "succeeds".to_owned(),

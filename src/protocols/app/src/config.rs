@@ -66,7 +66,6 @@ model::settings_table! {
     ]
 }
 
-/// The maximum number of dependencies.
 pub const DEPENDENCIES_MAX: usize = 8;
 /// The maximum number of retries by a browser or a service.
 pub const RETRIES_MAX: u32 = 20;
@@ -106,10 +105,8 @@ model::named_enum! {
     /// The kind of process that calls the dependency.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
     pub enum DependencyCaller {
-        /// Each service.
         #[default]
         Service = "service",
-        /// Each browser.
         Browser = "browser",
     }
 }

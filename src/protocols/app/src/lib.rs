@@ -42,9 +42,7 @@ pub(crate) type Ctx<'a> = Context<'a, Member>;
 pub struct App {
     /// The number of nodes: at least one service, plus the database and the dependencies.
     pub node_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<AppConfig>,
 }
 
@@ -61,14 +59,10 @@ pub enum Member {
     Browser(Box<Browser>),
 }
 
-/// The role of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum NodeRole {
-    /// A service.
     Service,
-    /// The database.
     Database,
-    /// A dependency.
     Dependency,
 }
 
@@ -96,7 +90,6 @@ impl App {
         ProcessId(self.node_count.saturating_sub(dependencies).saturating_sub(1))
     }
 
-    /// The role of a node.
     pub fn role_of(&self, id: ProcessId) -> NodeRole {
         match id.cmp(&self.database_id()) {
             core::cmp::Ordering::Less => NodeRole::Service,

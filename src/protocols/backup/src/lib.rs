@@ -47,9 +47,7 @@ const FIRST_EPOCH: u64 = 1;
 pub struct Backup {
     /// The number of nodes: at least one server, plus the monitor.
     pub node_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<PrimaryBackupConfig>,
 }
 

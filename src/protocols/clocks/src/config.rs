@@ -56,7 +56,6 @@ model::named_enum! {
 }
 
 model::named_enum! {
-    /// The handling of concurrent writes.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
     pub enum ConcurrentWritePolicy {
         /// Reads return all of them, until a write that has seen them replaces them.

@@ -105,7 +105,6 @@ impl ReplicaDisk {
 }
 
 impl SeqSet {
-    /// Returns the end of the contiguous prefix.
     pub fn contiguous_prefix_end(&self) -> u32 {
         self.through
     }

@@ -44,21 +44,16 @@ pub use stamp::{Clock, Stamp};
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
 
-/// The maximum number of replicas.
 pub const REPLICAS_MAX: usize = 9;
 
 /// The protocol. Process ids go to replicas first, then clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clocks {
-    /// The number of replicas.
     pub replica_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<ClocksConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// Holds the registers.
@@ -142,7 +137,6 @@ impl Protocol for Clocks {
 model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note);
 
 impl Member {
-    /// Returns the process's clock.
     pub fn clock(&self) -> &Clock {
         match self {
             Self::Replica(replica) => &replica.clock,

@@ -58,7 +58,7 @@ model::named_enum! {
 }
 
 model::named_enum! {
-    /// What a database does when it has been in doubt for too long.
+    /// A database's reaction to being in doubt for too long.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub enum InDoubtPolicy {
         /// It keeps asking the coordinator.

@@ -34,7 +34,6 @@ pub enum LocalState {
     Aborted,
 }
 
-/// An atomic write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum DiskWrite {
     Raft(raft::DiskWrite),

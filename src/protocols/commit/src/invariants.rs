@@ -23,7 +23,7 @@ pub struct Violation {
     pub states: [Option<LocalState>; 2],
 }
 
-/// What has really become of a transfer.
+/// The true state of a transfer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Transfer {
     pub payment: Payment,

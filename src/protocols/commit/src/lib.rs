@@ -105,7 +105,6 @@ impl Cluster {
     }
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// Decides transfers.

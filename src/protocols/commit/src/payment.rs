@@ -9,7 +9,6 @@ pub(crate) const OPENING_BALANCE: i64 = 100;
 /// The accounts' owners. The first of each pair is in the first database.
 const OWNERS: [&str; 2 * ROWS] = ["Ana", "Ben", "Cleo", "Dan", "Eva", "Finn", "Gus", "Hana"];
 
-/// An account.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Account(u8);
 

@@ -23,7 +23,6 @@ const TOPIC: &str = "Topic";
 pub(crate) const GROUP: &str = "Consumer group";
 
 model::settings_table! {
-    /// The settings.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct ConsumersConfig {
         pub partitions: u32 = 4 => {

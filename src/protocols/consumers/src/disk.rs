@@ -60,7 +60,6 @@ impl OrderIds {
     }
 }
 
-/// An atomic write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum DiskWrite {
     GrowTopic(u8),

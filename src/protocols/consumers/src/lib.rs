@@ -81,7 +81,6 @@ impl Layout {
     }
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// Reads partitions, and has their orders shipped.

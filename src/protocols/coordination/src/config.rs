@@ -73,7 +73,6 @@ model::settings_table! {
             heading: PRICE, label: "Poll every",
             help: "How often a shop that polls reads the price.",
         }
-        /// The initial price.
         pub initial_price: u32 = 10 => {
             key: "price", kind: Number(1, 1_000),
         }
@@ -174,11 +173,8 @@ impl CoordinationConfig {
 /// The assignment of process ids, in order: servers, cashiers, the book, shops, clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProcessIdLayout {
-    /// The number of servers.
     pub server_count: u8,
-    /// The number of cashiers.
     pub cashier_count: u8,
-    /// The number of shops.
     pub shop_count: u8,
     /// The number of shops, counted from the first, whose price isn't in a file.
     pub dynamic_price_shop_count: u8,
@@ -209,7 +205,6 @@ impl ProcessIdLayout {
         ProcessId(self.server_count + self.cashier_count)
     }
 
-    /// Returns the id of the `nth` shop.
     pub fn shop_id(self, nth: u8) -> ProcessId {
         ProcessId(self.ledger_id().0 + u8::from(self.cashier_count > 0) + nth)
     }
@@ -224,7 +219,6 @@ impl ProcessIdLayout {
         self.shop_id(self.shop_count)
     }
 
-    /// Returns the role of a process.
     pub fn role_of(self, id: ProcessId) -> Role {
         match id.0 {
             id if id < self.server_count => Role::Server,

@@ -38,7 +38,6 @@ impl Default for LedgerState {
     }
 }
 
-/// An atomic disk write.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum DiskWrite {
     Raft(raft::DiskWrite),

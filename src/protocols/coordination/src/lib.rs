@@ -73,15 +73,12 @@ pub(crate) type Ctx<'a> = Context<'a, Member>;
 pub struct Coordination {
     /// The role of each process id.
     pub layout: ProcessIdLayout,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<CoordinationConfig>,
     /// The Raft cluster that replicates the log.
     raft: Raft,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// A server of the service.

@@ -23,16 +23,25 @@ pub enum Message {
     /// A client's call, forwarded by a follower to the leader.
     ForwardToLeader(Arc<Proposal>),
     /// A follower's report to the leader that it has heard from a session.
-    SessionKeepAlive { session: u64, wall_clock_us: i64 },
+    SessionKeepAlive {
+        session: u64,
+        wall_clock_us: i64,
+    },
     /// A cashier's request to read the balance, or to write it if `balance` is set.
-    LedgerRequest { fencing_token: u32, balance: Option<i64> },
+    LedgerRequest {
+        fencing_token: u32,
+        balance: Option<i64>,
+    },
     /// The book's response, which echoes the request's token. `balance` is `None` if the token is stale.
-    LedgerResponse { fencing_token: u32, is_write: bool, balance: Option<i64> },
+    LedgerResponse {
+        fencing_token: u32,
+        is_write: bool,
+        balance: Option<i64>,
+    },
     /// A new price for a shop, from a script or a release.
     NewPrice(Price),
     /// A customer's request for a shop's page.
     ShopPageRequest(OpId),
-    /// The shop's page, with the price.
     ShopPageResponse(OpId, Price),
     /// A shop's report that it sold a lamp for nothing.
     ZeroPriceSale,

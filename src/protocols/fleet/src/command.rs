@@ -21,7 +21,6 @@ impl<'a> Command<'a> {
     }
 }
 
-/// Returns the key that moves a machine.
 pub(crate) fn move_key(machine: &str) -> String {
     [POLICY_KEY_PREFIX, machine].concat()
 }

@@ -182,15 +182,11 @@ model::settings_table! {
 /// The role of each node in a valid scenario, and the mapping from simulated time to years.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FleetLayout {
-    /// The settings.
     pub config: FleetConfig,
-    /// The nodes' names.
     pub node_names: Vec<String>,
     /// The number of machines in use.
     pub machine_count: usize,
-    /// The rooms.
     pub room_ids: Vec<ProcessId>,
-    /// The end of the run.
     pub run_end: Time,
 }
 
@@ -204,7 +200,6 @@ impl FleetLayout {
         Self { config, node_names, machine_count: machines_in_use, room_ids: rooms, run_end }
     }
 
-    /// Returns the number of nodes.
     pub fn node_count(&self) -> u8 {
         u8::try_from(self.node_names.len()).expect("a valid scenario has few nodes")
     }

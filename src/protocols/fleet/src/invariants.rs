@@ -9,7 +9,6 @@ use sim::{Monitor, ProcessId, Span, Time};
 
 use crate::{FleetLayout, Member, RequiredMachines};
 
-/// A machine's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineStatus {
     Running,
@@ -49,7 +48,6 @@ pub struct InvariantMonitor {
     pub machine_rooms: Vec<Option<ProcessId>>,
     /// Each machine's status changes. A machine starts out running.
     pub status_history: Vec<ChunkedVec<(Time, MachineStatus)>>,
-    /// The number of running machines.
     pub running_count: usize,
     /// With [`RequiredMachines::One`]: the active machine, and when a spare takes over if it is not running.
     pub serving: usize,

@@ -37,7 +37,6 @@ pub struct Fleet {
     pub operator_count: u8,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// A machine that hosts the service.

@@ -19,7 +19,6 @@ pub enum Note {
     OpRefused { op: Op },
 }
 
-/// A machine's disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MachineDisk {
     pub never_started: bool,

@@ -23,7 +23,6 @@ const RETRANSMIT_MULT: u8 = 4;
 pub(crate) const HEADING: &str = "Failure detection";
 
 model::settings_table! {
-    /// The settings.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct GossipConfig {
         pub probe_interval: Span = Span::from_secs(1) => {

@@ -50,7 +50,6 @@ pub struct Gossip {
     has_scripted_crash: bool,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// A member of the cluster.

@@ -28,7 +28,7 @@ const HELD_PACKETS_MAX: usize = 1_024;
 pub struct Node {
     pub(crate) id: ProcessId,
     pub(crate) config: Arc<GossipConfig>,
-    /// What it believes of each node, by id. It seldom changes, so checkpoints share it.
+    /// Its belief about each node, by id. It seldom changes, so checkpoints share it.
     pub(crate) list: Arc<[Entry]>,
     pub(crate) suspicions: Vec<Suspicion>,
     pub(crate) probe: Option<Probe>,

@@ -143,7 +143,6 @@ model::named_enum! {
         /// A Poisson process: independent arrivals with exponentially distributed gaps.
         #[default]
         Poisson = "poisson",
-        /// Evenly spaced.
         EvenlySpaced = "even",
     }
 }
@@ -156,7 +155,6 @@ model::settings_table! {
         pub name: String = String::new() => {
             kind: Name, in_file: Required,
         }
-        /// The nodes in this tier.
         pub nodes: Vec<ProcessId> = Vec::new() => {
             kind: Nodes, in_file: Required,
         }
@@ -225,7 +223,6 @@ model::settings_table! {
     /// A node that is slower than the others of its tier.
     #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct SlowNode {
-        /// The node.
         pub node: ProcessId = ProcessId(0) => {
             kind: Node, in_file: Required,
         }

@@ -72,13 +72,10 @@ fn happens_with(share: Share, ctx: &mut Ctx<'_>) -> bool {
 pub struct Load {
     /// The number of nodes. Each belongs to one tier, except the control plane.
     pub node_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<LoadConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Member {
     /// Serves requests and calls the next tier.

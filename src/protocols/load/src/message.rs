@@ -33,7 +33,7 @@ impl CallId {
 }
 
 model::named_enum! {
-    /// How a server treats a health check.
+    /// A server's way of handling a health check.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
     pub enum CheckKind {
         /// It waits in the queue, and is as much work as any request.
@@ -81,7 +81,6 @@ pub enum ScalingMessage {
     SpareReady(ProcessId),
 }
 
-/// The result of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CallResult {
     Succeeded,

@@ -42,7 +42,6 @@ pub use config::{BrokenMergeRules, CapacityCheck, ListMerge, MergeConfig};
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, Member>;
 
-/// The maximum number of replicas.
 pub const REPLICAS_MAX: usize = 9;
 
 /// The protocol. Process ids go to replicas first, then clients.
@@ -50,15 +49,12 @@ pub const REPLICAS_MAX: usize = 9;
 pub struct Merge {
     /// The replicas' names, which clients use to transfer places.
     pub replica_names: Arc<Vec<String>>,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<MergeConfig>,
     /// The key that the scene and the figures are about.
     subject: String,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// Holds the values.
@@ -85,7 +81,6 @@ model::named_enum! {
 }
 
 impl Merge {
-    /// Returns the number of replicas.
     pub fn replica_count(&self) -> u8 {
         u8::try_from(self.replica_names.len()).expect("a valid scenario has few replicas")
     }

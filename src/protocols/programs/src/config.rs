@@ -17,15 +17,12 @@ model::settings_table! {
     /// The protocol's settings. At least one service is required.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct ProgramsConfig {
-        /// The node that is the database.
         pub database_node: Option<ProcessId> = None => {
             key: "database", kind: OptionalNode,
         }
-        /// The node that is the queue.
         pub queue_node: Option<ProcessId> = None => {
             key: "queue", kind: OptionalNode,
         }
-        /// The node that is the cache.
         pub cache_node: Option<ProcessId> = None => {
             key: "cache", kind: OptionalNode,
         }
@@ -103,18 +100,15 @@ model::settings_table! {
 }
 
 model::settings_table! {
-    /// A service's settings.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct ServiceConfig {
         /// The name that programs use for it.
         pub name: String = String::new() => {
             kind: Name, in_file: Required,
         }
-        /// Its instances.
         pub instance_nodes: Vec<ProcessId> = Vec::new() => {
             key: "nodes", kind: Nodes, in_file: Required,
         }
-        /// The versions of its program.
         pub program_versions: Vec<ProgramVersion> = Vec::new() => {
             key: "version", kind: List(ListKind::UpTo(VERSIONS_MAX as usize)),
         }
@@ -159,7 +153,6 @@ model::settings_table! {
         pub random_order_arrivals: bool = false => {
             key: "random_arrivals", kind: Switch,
         }
-        /// The style of its card.
         pub card_style: CardStyle = CardStyle::ProgramListing => {
             key: "card", kind: choice(&CardStyle::NAMED),
         }
@@ -173,14 +166,12 @@ model::settings_table! {
 }
 
 model::settings_table! {
-    /// One version of a program.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct ProgramVersion {
         /// The name shown in the picture.
         pub name: String = "program".to_owned() => {
             kind: Name,
         }
-        /// Its lines.
         pub source_lines: Vec<String> = Vec::new() => {
             key: "steps", kind: Lines(LINES_MAX), in_file: Required,
         }
@@ -285,12 +276,10 @@ impl ProgramsConfig {
         (0..).zip(&self.services).find(|(_, service)| service.instance_nodes.contains(&node)).map(|(nth, _)| nth)
     }
 
-    /// Returns the index of the service with this name.
     pub fn service_index_by_name(&self, name: &str) -> Option<u8> {
         (0..).zip(&self.services).find(|(_, service)| service.name == name).map(|(nth, _)| nth)
     }
 
-    /// Returns the service at this index.
     pub fn service_by_index(&self, nth: u8) -> &ServiceConfig {
         &self.services[usize::from(nth)]
     }

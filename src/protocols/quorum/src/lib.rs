@@ -48,13 +48,10 @@ pub(crate) type Ctx<'a> = Context<'a, Member>;
 /// A cluster and its clients. Servers have the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// The number of servers.
     pub server_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
     /// The display names of all processes.
     pub process_names: Names,
-    /// The settings.
     pub config: Arc<QuorumConfig>,
 }
 
@@ -63,7 +60,6 @@ pub struct Quorum {
 pub enum Member {
     /// A replica and coordinator.
     Server(Box<Server>),
-    /// A client.
     Client(Box<Client>),
 }
 

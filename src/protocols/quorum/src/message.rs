@@ -13,7 +13,6 @@ use super::version::{Version, Versions};
 /// arrive twice, and responses to the first attempt must not count towards the second.
 pub(crate) type Attempt = Time;
 
-/// Keys with their versions.
 pub(crate) type KeyVersions = Arc<[(String, Arc<Versions>)]>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -19,7 +19,7 @@ pub enum VersionSource {
     AntiEntropy(ProcessId),
 }
 
-/// What a request's responders stored or returned. The messages already say so, so it adds nothing to a trace's hash.
+/// The versions that a request's responders stored or returned. The messages already hold them, so they aren't hashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Responses(pub RequestKind);
 

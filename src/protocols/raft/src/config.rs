@@ -70,7 +70,6 @@ model::settings_table! {
         pub max_clock_drift_ppm: u32 = 10_000 => {
             key: "drift_bound", kind: Drift,
         }
-        /// The method for membership changes.
         pub membership_change_method: MembershipAlgorithm = MembershipAlgorithm::Joint => {
             key: "changes", kind: choice(&MembershipAlgorithm::NAMED),
         }
@@ -120,7 +119,6 @@ model::settings_table! {
     /// The initial contents of a server's disk.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct InitialDisk {
-        /// The server.
         pub server: ProcessId = ProcessId(0) => {
             key: "node", kind: Node, in_file: Required,
         }

@@ -26,12 +26,7 @@ pub struct PersistentState {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum DiskWrite {
     /// A term and its vote, written together so that a new term is never paired with an old vote.
-    TermAndVote {
-        /// The term.
-        term: u64,
-        /// The vote.
-        voted_for: Option<ProcessId>,
-    },
+    TermAndVote { term: u64, voted_for: Option<ProcessId> },
     /// An entry at the end of the log.
     Append(Entry),
     /// Removes the entries from an index on.

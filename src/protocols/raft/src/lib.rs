@@ -43,9 +43,7 @@ pub type Ctx<'a> = Context<'a, Member>;
 /// A Raft cluster with its clients: servers have the first ids, clients those after them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Raft {
-    /// The number of servers.
     pub server_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
     /// The servers' settings.
     pub config: Arc<RaftConfig>,
@@ -54,7 +52,6 @@ pub struct Raft {
 /// A process of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Member {
-    /// A Raft server.
     Server(Box<Server>),
     /// A client of the key-value store.
     Client(Box<Client>),

@@ -48,11 +48,9 @@ pub struct Entry {
 pub enum Command {
     /// Each leader begins its term with a no-op, so that it can commit earlier entries (§8).
     NoOp,
-    /// A client's operation.
     ClientOp {
         /// The operation's id, used to detect duplicates (§8).
         id: OpId,
-        /// The operation.
         op: Op,
     },
     /// A new cluster configuration (§6).
@@ -71,7 +69,6 @@ pub struct LogPosition {
 }
 
 impl Entry {
-    /// An entry.
     pub fn new(term: u64, command: Command) -> Self {
         let digest = Digest::of(&(term, &command));
         Self { term, command: Arc::new(command), digest }
@@ -114,7 +111,6 @@ impl Log {
         self.end.0.index
     }
 
-    /// The position of the last entry.
     pub fn last_position(&self) -> LogPosition {
         self.end.0
     }
@@ -124,7 +120,6 @@ impl Log {
         self.end.1
     }
 
-    /// The entry at an index.
     pub fn get(&self, index: u64) -> Option<&Entry> {
         self.links.get(self.offset(index)?).map(|link| &link.entry)
     }

@@ -70,7 +70,6 @@ pub struct ConfigurationHistory {
 /// A configuration with the index of its entry; 0 for the cluster's first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ConfigurationEntry {
-    /// The entry's index.
     pub index: u64,
     /// The configuration.
     pub membership: Membership,

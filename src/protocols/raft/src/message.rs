@@ -10,7 +10,6 @@ use sim::{OpId, ProcessId};
 use crate::log::{Entry, LogPosition};
 use crate::snapshot::SnapshotChunk;
 
-/// A Raft message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A pre-candidate asks whether it could win (thesis §9.6). This changes no server's term.
@@ -20,7 +19,6 @@ pub enum Message {
         /// Its last log entry.
         last_log: LogPosition,
     },
-    /// The response to `RequestPreVote`.
     PreVoteResponse {
         /// The term that was asked for.
         proposed_term: u64,
@@ -51,7 +49,6 @@ pub enum Message {
         term: u64,
         /// The entry that must precede the new ones (`prevLogIndex`, `prevLogTerm`).
         prev_log: LogPosition,
-        /// The entries.
         entries: Arc<[Entry]>,
         /// The leader's commit index (`leaderCommit`).
         leader_commit: u64,
@@ -62,7 +59,6 @@ pub enum Message {
     InstallSnapshot {
         /// The leader's term.
         term: u64,
-        /// The chunk.
         chunk: Arc<SnapshotChunk>,
         /// The leader's latest round of heartbeats.
         heartbeat_round: u64,
@@ -89,12 +85,7 @@ pub enum Message {
         op: Arc<Op>,
     },
     /// The operation has been committed and applied.
-    ClientReply {
-        /// The operation's id.
-        id: OpId,
-        /// The result.
-        outcome: Outcome,
-    },
+    ClientReply { id: OpId, outcome: Outcome },
     /// The server is not the leader, or is temporarily rejecting operations (§8).
     NotLeader {
         /// The rejected operation. If it was appended earlier, it may still take effect.
@@ -129,7 +120,6 @@ pub enum AppendResult {
     SnapshotProgress {
         /// The last index that the snapshot covers.
         last_included_index: u64,
-        /// The number of items received.
         items_received: u32,
     },
 }
@@ -154,7 +144,6 @@ impl Message {
         }
     }
 
-    /// Whether it is `AppendEntries`.
     pub fn is_append_entries(&self) -> bool {
         matches!(self, Self::AppendEntries { .. })
     }

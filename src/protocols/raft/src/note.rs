@@ -35,105 +35,70 @@ pub enum Note {
     },
     /// It granted a pre-vote (thesis §9.6).
     GrantsPreVote {
-        /// The candidate.
         candidate: ProcessId,
         /// The term of the election.
         term: u64,
     },
     /// It refused a pre-vote.
     RefusesPreVote {
-        /// The candidate.
         candidate: ProcessId,
         /// The term of the election.
         term: u64,
-        /// The reason.
         why: VoteRefusalReason,
     },
     /// A majority voted for it (§5.2).
     BecomesLeader {
-        /// The term.
         term: u64,
         /// The servers that voted for it, including itself if it is a voter.
         votes: Members,
-        /// The number of voters.
         voter_count: u8,
     },
     /// A leader has not heard from a quorum for an election timeout, and steps down (CheckQuorum, thesis §6.2).
     LosesQuorum {
-        /// The term.
         term: u64,
         /// The servers it has heard from, including itself if it is a voter.
         heard_from: Members,
-        /// The number of voters.
         voter_count: u8,
     },
     /// A removed leader steps down, because the configuration without it is committed (§6).
-    StepsDownAfterRemoval {
-        /// The term.
-        term: u64,
-    },
+    StepsDownAfterRemoval { term: u64 },
     /// A leader or candidate learnt of a higher term, or a candidate of its term's leader (§5.1, §5.2).
     StepsDown {
         /// The term in which it now follows.
         term: u64,
         /// Its previous term.
         from_term: u64,
-        /// Whether it was the leader.
         was_leader: bool,
         /// The server it learnt this from.
         learned_from: ProcessId,
     },
     /// A follower learnt of a higher term (§5.1).
     AdoptsHigherTerm {
-        /// The term.
         term: u64,
         /// The server it learnt this from.
         learned_from: ProcessId,
     },
     /// A follower heard for the first time from the leader of its term.
-    FollowsLeader {
-        /// The leader.
-        leader: ProcessId,
-        /// The term.
-        term: u64,
-    },
+    FollowsLeader { leader: ProcessId, term: u64 },
     /// It granted its vote (§5.2, §5.4.1).
     GrantsVote {
-        /// The candidate.
         candidate: ProcessId,
         /// The term of the election.
         term: u64,
     },
     /// It refused its vote.
     RefusesVote {
-        /// The candidate.
         candidate: ProcessId,
         /// The term of the election.
         term: u64,
-        /// The reason.
         why: VoteRefusalReason,
     },
     /// A leader appended a client's operation to its log (§5.3).
-    AppendsOperation {
-        /// The entry's index.
-        index: u64,
-        /// Its term.
-        term: u64,
-        /// The operation's id.
-        id: OpId,
-        /// The operation.
-        op: Arc<Op>,
-    },
+    AppendsOperation { index: u64, term: u64, id: OpId, op: Arc<Op> },
     /// A leader began its term with a no-op (§8).
-    AppendsNoOp {
-        /// The entry's index.
-        index: u64,
-        /// The term.
-        term: u64,
-    },
+    AppendsNoOp { index: u64, term: u64 },
     /// A follower stored entries from the leader (§5.3).
     StoresEntries {
-        /// The leader.
         leader: ProcessId,
         /// The first index that is new.
         first_index: u64,
@@ -142,7 +107,6 @@ pub enum Note {
     },
     /// A follower removed entries that conflict with the leader's (§5.3).
     TruncatesLog {
-        /// The leader.
         leader: ProcessId,
         /// The first index removed.
         first_index: u64,
@@ -153,7 +117,6 @@ pub enum Note {
     },
     /// A follower rejected entries because its log lacks the entry that precedes them (§5.3).
     RejectsAppend {
-        /// The leader.
         leader: ProcessId,
         /// The preceding entry, according to the leader.
         prev_log: LogPosition,
@@ -168,12 +131,10 @@ pub enum Note {
         last_index: u64,
         /// The number of servers known to store the last entry; `None` on a follower.
         copies: Option<u8>,
-        /// The number of voters.
         voter_count: u8,
     },
     /// A leader detects that a follower has lost entries: its disk was wiped, or its fsync lied.
     DetectsFollowerLogLoss {
-        /// The follower.
         follower: ProcessId,
         /// The first index that may be missing.
         first_index: u64,
@@ -194,21 +155,18 @@ pub enum Note {
     },
     /// A follower has received a whole snapshot and replaces its state with it (§7).
     InstallsSnapshot {
-        /// The leader.
         leader: ProcessId,
         /// The last entry that it covers.
         last_included: LogPosition,
     },
     /// A configuration was appended to its log: it takes effect immediately (§6).
     AdoptsMembership {
-        /// The entry's index.
         index: u64,
         /// The configuration.
         membership: Membership,
     },
     /// A configuration was committed (§6).
     CommitsMembership {
-        /// The entry's index.
         index: u64,
         /// The configuration.
         membership: Membership,
@@ -239,17 +197,12 @@ pub enum Note {
     RefusesAdminRequest {
         /// The request.
         command: Admin,
-        /// The reason.
         why: AdminRefusalReason,
     },
     /// A leader defers a read until it has committed an entry of its own term (thesis §6.4).
-    DefersReadUntilCommit {
-        /// The operation's id.
-        id: OpId,
-    },
+    DefersReadUntilCommit { id: OpId },
     /// A leader has to find out whether it still leads before it serves a read (thesis §6.4).
     ChecksLeadershipForRead {
-        /// The operation's id.
         id: OpId,
         /// The round of heartbeats whose answers decide it.
         heartbeat_round: u64,
@@ -258,18 +211,13 @@ pub enum Note {
     },
     /// A read was answered from the state machine, without a log entry.
     ServesRead {
-        /// The operation's id.
         id: OpId,
-        /// The read mode.
         mode: ReadMode,
         /// The last applied index.
         applied_index: u64,
     },
     /// A duplicate of an applied operation is answered but not applied again (§8).
-    AnswersDuplicateOp {
-        /// The operation's id.
-        id: OpId,
-    },
+    AnswersDuplicateOp { id: OpId },
     /// A non-leader redirected a client (§8).
     RedirectsClient {
         /// The client's operation.
@@ -281,12 +229,10 @@ pub enum Note {
     RejectsOperation {
         /// The client's operation.
         id: OpId,
-        /// The reason.
         why: OpRejectReason,
     },
     /// A client switches servers after a redirect or a timeout.
     ClientSwitchesServer {
-        /// The operation's id.
         id: OpId,
         /// The new server.
         server: ProcessId,
@@ -300,7 +246,6 @@ pub enum Note {
     },
     /// As [`Self::LosesQuorum`], during joint consensus.
     LosesJointQuorum {
-        /// The term.
         term: u64,
         /// The voters it has heard from.
         heard_from: Members,
@@ -309,7 +254,6 @@ pub enum Note {
     },
 }
 
-/// The reason for refusing a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VoteRefusalReason {
     /// The candidate's term is behind the voter's, `voter_term` (§5.1).
@@ -327,18 +271,22 @@ pub enum VoteRefusalReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AdminRefusalReason {
     /// Only a leader can do it.
-    NotLeader { leader: Option<ProcessId> },
-    /// The request would change nothing.
+    NotLeader {
+        leader: Option<ProcessId>,
+    },
     WouldChangeNothing,
     /// The change at `index` is under way, and there can be only one at a time (§6, thesis §4.1).
-    MembershipChangePending { index: u64 },
+    MembershipChangePending {
+        index: u64,
+    },
     /// The leader has not yet committed an entry of its own term (correction of 2015 to thesis §4.1).
     NoCommitInCurrentTerm,
     /// A leadership transfer is in progress.
-    TransferringLeadership { to: ProcessId },
+    TransferringLeadership {
+        to: ProcessId,
+    },
     /// The server does not vote, so it can't lead.
     TargetNotVoter,
-    /// There is no such server.
     NoSuchServer,
     /// The change would leave no voters.
     WouldRemoveLastVoter,
@@ -352,7 +300,8 @@ pub enum AdminRefusalReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OpRejectReason {
     /// A leadership transfer is in progress (thesis §3.10).
-    TransferringLeadership { to: ProcessId },
-    /// Too many entries are uncommitted.
+    TransferringLeadership {
+        to: ProcessId,
+    },
     TooManyUncommitted,
 }

@@ -171,12 +171,9 @@ model::settings_table! {
     }
 }
 
-/// A region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Region {
-    /// The western one.
     West,
-    /// The eastern one.
     East,
 }
 

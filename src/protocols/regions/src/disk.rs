@@ -98,7 +98,6 @@ impl Log {
         self.entries.get(usize::try_from(index.checked_sub(1)?).ok()?)
     }
 
-    /// Returns an entry's log index.
     pub fn index_of_entry(&self, dot: EntryId) -> Option<u64> {
         let nth = usize::try_from(dot.seq.checked_sub(1)?).ok()?;
         self.streams.get(usize::from(dot.stream_id))?.get(nth).copied()

@@ -30,7 +30,6 @@ pub struct Entry {
 pub enum Effect {
     /// Adds to a counter; the amount may be negative.
     AddToCounter(i64),
-    /// Sets a register.
     SetRegister {
         value: Option<String>,
         /// The writes that this one has seen and replaces.

@@ -45,20 +45,15 @@ pub(crate) type Ctx<'a> = Context<'a, Member>;
 /// The nodes of both regions and their clients. Nodes have the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Regions {
-    /// The number of nodes.
     pub node_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<RegionsConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Member {
     /// A node with a replica of the shop.
     Server(Box<Server>),
-    /// A client.
     Client(Box<Client>),
 }
 

@@ -210,7 +210,6 @@ struct Register {
     ordered: Option<EntryId>,
 }
 
-/// A write to a register.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RegisterWrite {
     pub entry_id: EntryId,

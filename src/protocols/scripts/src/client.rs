@@ -13,7 +13,6 @@ use crate::service::{ABORTED, Request};
 use crate::value::missing_items;
 use crate::{Cluster, Ctx, Member, Message, Note, Service, Timer, Value};
 
-/// The state of a client.
 #[derive(Clone, Debug)]
 pub struct Client {
     position: u8,

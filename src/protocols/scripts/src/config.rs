@@ -5,10 +5,9 @@ use serde::{Deserialize, Serialize};
 use crate::Service;
 
 model::settings_table! {
-    /// The settings.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct ScriptsConfig {
-        /// What clients ask, and which answers are right.
+        /// Determines the clients' requests, and which answers are right.
         pub service: Service = Service::default() => {
             kind: choice(&Service::NAMED), in_file: Always,
         }

@@ -23,7 +23,7 @@ pub enum Violation {
     Error { node: ProcessId, error: ScriptError },
 }
 
-/// What is wrong with an item in a list of orders.
+/// The defect of an item in a list of orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ListMistake {
     /// The item is the whole answer, which is no array.
@@ -53,7 +53,7 @@ struct Linearization {
     answers: [Option<Value>; CLIENTS],
 }
 
-/// What the monitor knows of a client.
+/// The monitor's record of a client.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     started: u32,

@@ -45,7 +45,7 @@ pub struct Scripts {
     clients: Vec<ClientConfig>,
 }
 
-/// What every process knows of the run.
+/// The facts about the run that every process knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cluster {
     node_count: u8,
@@ -53,7 +53,6 @@ pub(crate) struct Cluster {
     config: Arc<ScriptsConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
 pub enum Member {
     /// Runs the script.
@@ -62,7 +61,6 @@ pub enum Member {
     Client(Box<Client>),
 }
 
-/// What travels over links.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A client's `req`.
@@ -73,7 +71,7 @@ pub enum Message {
     Peer(Value),
 }
 
-/// What processes tell the trace.
+/// An event that a process adds to the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A node has run a handler.

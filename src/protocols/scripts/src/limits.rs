@@ -2,9 +2,7 @@
 
 /// The length of the source, in bytes.
 pub const SOURCE_BYTES: usize = 12_000;
-/// The number of nodes.
 pub const NODES: usize = 7;
-/// The number of clients.
 pub const CLIENTS: usize = 4;
 
 /// The steps of one handler. A step is about one operator or call; a statement costs more while its data is large.

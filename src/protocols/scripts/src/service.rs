@@ -18,7 +18,7 @@ const ITEMS: [&str; 6] = ["lamp", "vase", "rug", "sofa", "desk", "mug"];
 pub(crate) const ANSWER_WITHIN: Span = Span::from_secs(20);
 
 model::named_enum! {
-    /// What the nodes offer together.
+    /// The service that the nodes provide together.
     #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub enum Service {
         /// A linearizable value. In a hunt, only the first client writes.
@@ -35,7 +35,7 @@ model::named_enum! {
     }
 }
 
-/// What a client asks.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     Write(Value),

@@ -14,7 +14,7 @@ use sim::{Network, Quality, Span, Time};
 
 use crate::{ProtocolConfig, Scenario};
 
-/// What a length of time is drawn around if it is usually zero or never.
+/// The typical random duration for a setting whose default is zero or never.
 const A_WHILE: Span = Span::from_millis(300);
 
 /// The scenario with this number of the protocol with this [name](ProtocolConfig::name).

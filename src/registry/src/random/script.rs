@@ -7,7 +7,7 @@ use sim::{Action, By, ClockChange, MsgId, Pick, ProcessId, Span, Target, Time};
 
 use crate::Scenario;
 
-/// How many actions a script has.
+/// The number of actions in a script.
 const ACTIONS: u64 = 20;
 
 pub(super) fn script(scenario: &Scenario, dice: &mut SeededRng, nodes: u8) -> Vec<Scheduled> {

@@ -1,4 +1,4 @@
-//! How the entries of a log came there, over a whole run.
+//! The origins of a log's entries, over a whole run.
 
 use registry::{Run, Scenario};
 use sim::{Action, ProcessId};

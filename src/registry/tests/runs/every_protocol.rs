@@ -1,4 +1,4 @@
-//! What holds for every protocol in the registry, tried on its random scenarios.
+//! Properties of every protocol in the registry, tested on its random scenarios.
 
 use model::view::{EventKind, MessageShape};
 use registry::{ProtocolConfig, random};

@@ -18,9 +18,9 @@ use crate::common::{leaders, ms, target, targets};
 const TICK: Span = Span::from_millis(10);
 /// When links fail: the cluster has long had its leader then.
 const CUT: Time = ms(1_000);
-/// How long each topology is watched from then on: 3,000 ticks.
+/// The time for which each topology is watched from then on: 3,000 ticks.
 const WATCHED: Span = Span::from_secs(30);
-/// How many runs are averaged.
+/// The number of runs to average.
 const SEEDS: u64 = 10;
 
 /// PreVote and CheckQuorum, each off or on.
@@ -36,7 +36,7 @@ const CHECK_QUORUM: Mode = Mode { pre_vote: false, check_quorum: true };
 const BOTH: Mode = Mode { pre_vote: true, check_quorum: true };
 const MODES: [Mode; 4] = [PLAIN, PRE_VOTE, CHECK_QUORUM, BOTH];
 
-/// What became of a cluster while it was watched.
+/// The behaviour of a cluster while it was watched.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Health {
     /// In how many spans of five ticks, of a thousand, something was committed: a write takes four.
@@ -45,7 +45,7 @@ struct Health {
     elections: u64,
     /// The longest time without a commit, in ticks.
     gap: u64,
-    /// How far the highest term rose.
+    /// The increase of the highest term.
     terms: u64,
 }
 

@@ -1,4 +1,4 @@
-//! What a run says of itself: in words, in pictures and in answer to "why?", over whole runs with every fault.
+//! A run's sentences, pictures and answers to "why?", over whole runs with every fault.
 
 use model::Op;
 use model::op::{OpRecord, ReadMode};
@@ -17,7 +17,7 @@ fn run_of(seed: u64, until_ms: u64, script: Vec<sim::Scheduled<Op>>) -> Run {
     run
 }
 
-/// Who leads at a moment of a run of this seed without faults.
+/// Returns the leader at a moment of a run of this seed without faults.
 fn leads(seed: u64, at_ms: u64) -> ProcessId {
     let mut run = start(&five(seed));
     run.seek(ms(at_ms));
@@ -49,7 +49,7 @@ fn leads_back(chain: &[CauseStep], order: &[&str]) {
     assert_eq!(from + 1, chain.len(), "it goes on after `{}`:\n{}", last, told(chain));
 }
 
-/// What follows the election timer that began the first candidacy after a moment.
+/// Returns the chain of causes from the election timer that began the first candidacy after a moment.
 fn why_an_election(run: &Run, from_ms: u64) -> Vec<CauseStep> {
     why(run, from_ms, "becomes candidate")
 }

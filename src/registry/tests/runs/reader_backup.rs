@@ -1,4 +1,4 @@
-//! What primary–backup replication looks like to a reader: why somebody was promoted, who could be served, and how the
+//! Primary–backup replication as a reader sees it: why a server was promoted, who could be served, and how the
 //! nodes stand, over whole runs.
 
 use model::Op;

@@ -1,4 +1,4 @@
-//! What Raft's later parts look like to a reader: pre-votes, quorum checks, transfers, snapshots, memberships and
+//! Raft's extensions as a reader sees them: pre-votes, quorum checks, transfers, snapshots, memberships and
 //! reads, over whole runs.
 
 use model::op::{Admin, ReadMode};

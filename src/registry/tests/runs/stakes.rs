@@ -1,4 +1,4 @@
-//! What is at stake, told from a run alone: a small run for each protocol, looked at forward and then back in time.
+//! The stakes, computed from a run alone: a small run for each protocol, looked at forward and then back in time.
 
 use model::op::OpKind;
 use model::view::{BusinessImpact, ImpactQuery, LedgerRow, Verdict};

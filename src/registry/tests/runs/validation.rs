@@ -1,4 +1,4 @@
-//! What a careless or hostile author could write, and what they are told.
+//! Invalid scenarios from a careless or hostile author, and their error messages.
 
 use model::op::{Admin, Op, OpKind, ReadMode};
 use model::scenario::{

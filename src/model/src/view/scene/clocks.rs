@@ -47,7 +47,6 @@ pub struct ClockSetting {
 /// A value in the colour of its write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WrittenValue {
-    /// The value.
     pub text: String,
     /// The number of its colour, from 1.
     pub hue: u8,
@@ -56,11 +55,9 @@ pub struct WrittenValue {
 /// A write that a replica has accepted.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StampedWrite {
-    /// The replica.
     pub replica: ProcessId,
     /// The true time.
     pub at: Time,
-    /// Its value.
     pub value: WrittenValue,
     /// Its timestamp, as a person would say it.
     pub stamp: String,
@@ -91,9 +88,7 @@ pub enum StampEvidence {
 /// A duration that is compared with another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NamedDuration {
-    /// Its name.
     pub name: Label,
-    /// Its length.
     pub length: Span,
     /// Whether it exceeds its margin.
     pub is_excessive: bool,
@@ -102,11 +97,9 @@ pub struct NamedDuration {
 /// A process's count when it sent or received a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MessageCount {
-    /// The message.
     pub message: MsgId,
     /// Whether the count is the receiver's.
     pub is_arrival: bool,
-    /// The count.
     pub count: u64,
     /// Whether the event is on a causal chain from the previous write to the latest.
     pub is_on_chain: bool,
@@ -115,7 +108,6 @@ pub struct MessageCount {
 /// A write's vector and its causal past.
 #[derive(Clone, Debug, PartialEq)]
 pub struct WriteVector {
-    /// The write's value.
     pub value: WrittenValue,
     /// The vector's entries, by process id.
     pub entries: Vec<u32>,

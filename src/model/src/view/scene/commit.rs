@@ -7,7 +7,6 @@ use super::{Label, Tone};
 /// A coordinator and two databases.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CommitView {
-    /// The coordinators.
     pub coordinators: Vec<ProcessId>,
     /// Whether they are replicas of one.
     pub is_replicated: bool,
@@ -15,7 +14,7 @@ pub struct CommitView {
     pub databases: [ProcessId; 2],
     /// Whether the databases talk to each other.
     pub has_peer_link: bool,
-    /// What is shown below them.
+    /// The diagram or table below them.
     pub layout: CommitLayout,
 }
 
@@ -44,9 +43,8 @@ pub enum CommitLane {
 pub struct CommitSequence {
     /// Its two accounts.
     pub accounts: [AccountState; 2],
-    /// The number of rows.
     pub row_count: usize,
-    /// What the processes did.
+    /// The processes' steps.
     pub steps: Vec<CommitStep>,
     /// The messages that have arrived or were lost.
     pub arrows: Vec<CommitArrow>,
@@ -58,7 +56,6 @@ pub struct CommitSequence {
     pub verdict: (Label, bool),
 }
 
-/// An account.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AccountState {
     /// Its owner.
@@ -72,7 +69,6 @@ pub struct AccountState {
 pub struct CommitStep {
     /// Its column.
     pub lane: CommitLane,
-    /// Its row.
     pub row: usize,
     /// Its words.
     pub text: Label,
@@ -89,7 +85,6 @@ pub struct CommitArrow {
     pub to: (CommitLane, usize),
     /// Its label.
     pub text: &'static str,
-    /// Whether it was lost.
     pub is_lost: bool,
     /// Whether it carries the decision to commit or abort.
     pub is_decision: bool,
@@ -111,11 +106,10 @@ pub struct CommitSpan {
 pub struct TransferRow {
     /// Its account in each database, with what has become of the transfer there.
     pub sides: [(AccountState, LocalOutcome); 2],
-    /// Its coordinator.
     pub coordinator: ProcessId,
     /// The decision in that coordinator's log: whether to commit.
     pub decision: Option<bool>,
-    /// What has gone wrong with it; empty if nothing has.
+    /// A description of the damage; empty if there is none.
     pub harm: Label,
 }
 
@@ -127,8 +121,6 @@ pub enum LocalOutcome {
     Unknown,
     /// It is prepared, and holds its lock.
     InDoubt,
-    /// It is committed.
     Committed,
-    /// It is rolled back.
     RolledBack,
 }

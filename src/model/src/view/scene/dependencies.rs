@@ -10,7 +10,6 @@ use super::trace::TraceView;
 pub struct DependenciesView {
     /// The rows, with the dependencies first, and the outages and cuts of the other processes.
     pub trace: TraceView,
-    /// The dependencies.
     pub dependencies: Vec<DependencyHistory>,
     /// The completed writes, the reads of clients that only read, and reads that went unanswered.
     pub requests: Vec<CompletedRequest>,
@@ -38,7 +37,6 @@ pub struct DependencyHistory {
 /// A period in which one cached answer was valid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CachedAnswer {
-    /// The start.
     pub from: Time,
     /// The end, or the cursor.
     pub to: Time,
@@ -51,13 +49,10 @@ pub struct CachedAnswer {
 /// A period in which a dependency had one fault, with one effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct DependencyFaultSpan {
-    /// The start.
     pub from: Time,
     /// The end, or the cursor.
     pub to: Time,
-    /// The fault.
     pub fault: DependencyFault,
-    /// Its effect.
     pub effect: FaultEffect,
 }
 
@@ -66,7 +61,6 @@ pub struct DependencyFaultSpan {
 pub enum DependencyFault {
     /// It has crashed.
     Down,
-    /// It is paused.
     Paused,
     /// A link to a caller is cut.
     CutOff,
@@ -88,7 +82,6 @@ pub enum FaultEffect {
 /// A client's request that has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CompletedRequest {
-    /// The client.
     pub client: ProcessId,
     /// The time it began.
     pub from: Time,
@@ -107,7 +100,6 @@ pub struct FailurePeriod {
     pub from: Time,
     /// The start of the next request that fared differently, or the cursor.
     pub to: Time,
-    /// The cause.
     pub cause: FailureCause,
 }
 
@@ -125,9 +117,7 @@ pub enum FailureCause {
 /// A service's wait for an answer that it needs to start, once a lookup has timed out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StalledStart {
-    /// The service.
     pub service: ProcessId,
-    /// The dependency.
     pub dependency: ProcessId,
     /// The time the service started.
     pub from: Time,

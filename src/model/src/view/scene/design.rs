@@ -9,7 +9,7 @@ pub struct Designs {
     pub assumptions: Vec<u64>,
     /// The price of an hour of downtime, if the results are bills. It changes no run, so it isn't an assumption.
     pub downtime_price: Option<u32>,
-    /// What the results measure, such as `requests that failed`.
+    /// The quantity that the results measure, such as `requests that failed`.
     pub measure: String,
     /// The words after a result that stands alone, such as ` down a year`; may be empty.
     pub result_suffix: &'static str,

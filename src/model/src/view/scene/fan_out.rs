@@ -90,7 +90,6 @@ impl CallTreeView {
 /// The client or a tier.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CallLayer {
-    /// Its process.
     pub process: ProcessId,
     /// Whether it returns an error for every call.
     pub is_failing: bool,

@@ -9,7 +9,7 @@ pub struct GossipView {
     pub nodes: Vec<GossipNode>,
     /// Of the nodes that are down, the one that crashed last.
     pub crashed: Option<ProcessId>,
-    /// How long it took until all healthy nodes knew of that crash, once they do.
+    /// The time until all healthy nodes knew of that crash, once they do.
     pub time_to_spread: Option<Span>,
     /// The healthy nodes whose own probes of it failed before they knew of its crash.
     pub witnesses: Vec<ProcessId>,
@@ -17,9 +17,9 @@ pub struct GossipView {
     pub clusters: Vec<Vec<ProcessId>>,
     /// The node that stalls again and again, and for how long.
     pub busy: Option<(ProcessId, Span)>,
-    /// How long a suspicion lasts while only one node has it.
+    /// The length of a suspicion while only one node has it.
     pub lone_timeout: Span,
-    /// How long it lasts once enough others have confirmed it.
+    /// Its length once enough others have confirmed it.
     pub confirmed_timeout: Span,
     /// The packets that a node sent per second before the latest crash, or else lately.
     pub usual_packet_rate: u32,
@@ -47,10 +47,9 @@ impl GossipSample {
     pub const INTERVAL: Span = Span::from_millis(250);
 }
 
-/// One node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GossipNode {
-    /// What it believes of each node, by id. Empty while it is down.
+    /// Its belief about each node, by id. Empty while it is down.
     pub beliefs: Vec<Belief>,
     /// Whether it is stalled now.
     pub is_stalled: bool,
@@ -60,7 +59,7 @@ pub struct GossipNode {
     pub probe: Option<ProbeView>,
 }
 
-/// What one node believes of another.
+/// One node's belief about another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Belief {
     /// It is a member.

@@ -19,7 +19,7 @@ pub struct KeysView {
     pub hot_writes: u32,
     /// The first machine of the tier behind, if there is one.
     pub database: Option<MachineLoad>,
-    /// How long the machines wait for it.
+    /// The time that the machines wait for it.
     pub database_timeout: Span,
     /// The calls a second that it got, in equal steps of time up to now.
     pub database_history: Vec<u32>,
@@ -58,7 +58,6 @@ pub struct KeyHome {
 /// A machine's traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MachineLoad {
-    /// The machine.
     pub id: ProcessId,
     /// The calls a second that were sent to it lately.
     pub calls: u32,
@@ -78,7 +77,6 @@ impl MachineLoad {
 }
 
 impl KeyHome {
-    /// Returns the number of its keys.
     pub fn keys(&self) -> u32 {
         self.keys_by_origin.iter().sum()
     }

@@ -19,7 +19,7 @@ pub struct LanesView {
     pub anomaly: Option<Anomaly>,
     /// The latest refusal that has prevented an anomaly; empty if there is none.
     pub safeguard: Label,
-    /// What the store guarantees or checks.
+    /// A description of the store's guarantee or check.
     pub guarantee: Label,
     /// The interval between the steps that bound a window.
     pub window: Option<RaceWindow>,
@@ -28,13 +28,11 @@ pub struct LanesView {
 /// An outcome that the programs couldn't have produced one after the other.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// Its kind.
     pub kind: AnomalyKind,
     /// Its description: `lost update: B never saw A's write`.
     pub text: Label,
 }
 
-/// The kind of an [`Anomaly`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnomalyKind {
     /// One program overwrote a write that it never saw.
@@ -63,7 +61,6 @@ pub struct RaceWindow {
 /// A row or a lock, over time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Track {
-    /// Its name.
     pub name: Label,
     /// The store that holds it, or the servers of a replicated one.
     pub owners: Vec<ProcessId>,
@@ -76,7 +73,6 @@ pub struct Track {
 /// A value. It keeps its writer's colour wherever it is copied to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ValueCell {
-    /// The value.
     pub text: String,
     /// The lane that wrote it; `None` for an initial value.
     pub writer: Option<usize>,
@@ -173,9 +169,7 @@ pub enum Activity {
 /// The attempts of many requests that one service runs against one database.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AttemptsView {
-    /// The service.
     pub service: ProcessId,
-    /// The database.
     pub database: ProcessId,
     /// The isolation level, such as `repeatable read`.
     pub isolation: &'static str,

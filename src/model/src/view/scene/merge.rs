@@ -20,7 +20,7 @@ pub struct CounterView {
 pub struct CounterReplica {
     /// The people who really came here. One who was counted at two replicas belongs to the first.
     pub really_came: u32,
-    /// What it has counted for each replica. Its count for itself is the true one.
+    /// Its count for each replica. Its count for itself is the true one.
     pub by_author: Vec<u32>,
     /// The places that are left of its own share, if the limit is shared out.
     pub free: Option<u32>,
@@ -32,7 +32,7 @@ pub struct CounterReplica {
     pub lost_ack_from: Option<ProcessId>,
 }
 
-/// What a message says about a counter.
+/// The counter data in a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CounterUpdate {
     /// Add this much.
@@ -44,9 +44,7 @@ pub enum CounterUpdate {
 /// A state from another replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Received<T> {
-    /// Its sender.
     pub from: ProcessId,
-    /// What it holds.
     pub content: T,
     /// Whether it is still on its way.
     pub is_in_flight: bool,
@@ -68,20 +66,17 @@ pub struct ListView {
 /// One replica's copy of a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListReplica {
-    /// Its cells.
     pub cells: Vec<ListCell>,
     /// The latest list that was sent to it, unless it has changed its own since.
     pub received: Option<Received<Vec<ListCell>>>,
 }
 
-/// What a copy holds of an item.
+/// An item's state in one copy of the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListCell {
-    /// The item.
     pub item: String,
     /// The replica that added it.
     pub author: ProcessId,
-    /// Its state.
     pub state: ItemState,
 }
 

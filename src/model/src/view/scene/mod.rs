@@ -50,9 +50,9 @@ pub type Label = Vec<String>;
 /// The kind of scene that a lab asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SceneKind {
-    /// Where the data is: services, queues, tables and watchers.
+    /// The places that hold data: services, queues, tables and watchers.
     Map,
-    /// Who read and wrote what, and in which order.
+    /// Each actor's reads and writes, in order.
     Lanes,
     /// Changes that queue for a release, and what that costs.
     Pipeline,
@@ -92,7 +92,7 @@ pub struct Move {
     pub onto: ProcessId,
     /// The client that is asked to do it.
     pub client: ProcessId,
-    /// What the client is asked for.
+    /// The request to the client.
     pub op: Op,
     /// The label of a button that does the same.
     pub label: String,

@@ -15,9 +15,7 @@ pub const POOL_DEPENDENCIES_MAX: usize = 3;
 pub struct PoolView {
     /// The clients.
     pub customers: Vec<Customer>,
-    /// The service.
     pub service: ProcessId,
-    /// The database.
     pub database: ProcessId,
     /// The number of orders in the database.
     pub stored_orders: u64,
@@ -36,13 +34,11 @@ pub struct PoolView {
 /// A client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Customer {
-    /// Its process.
     pub process: ProcessId,
     /// Whether all the requests that it generates are reads.
     pub only_reads: bool,
     /// Its last completed request, if that is recent.
     pub last_request: Option<CompletedRequest>,
-    /// Whether the service refused that request.
     pub was_refused_by_service: bool,
 }
 
@@ -64,7 +60,6 @@ pub struct DependencyState {
 /// A request in the service.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PooledRequest {
-    /// Its client.
     pub client: ProcessId,
     /// Whether it only reads.
     pub is_read: bool,

@@ -72,7 +72,6 @@ pub struct TierView {
 /// A server with its queue.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ServerView {
-    /// The server.
     pub id: ProcessId,
     /// The waiting requests, starting with the next to be served. Includes those that a pause holds up.
     pub queue: Vec<Request>,

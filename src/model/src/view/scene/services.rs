@@ -15,7 +15,6 @@ pub struct ServicesView {
     pub deployer: Option<Instance>,
     /// The steps that the script has taken, and those that it has yet to take.
     pub deploy_steps: Vec<DeployStep>,
-    /// The database.
     pub database: Option<DatabaseView>,
     /// The outbox and the queue's topics, in the order in which an order passes them.
     pub queues: Vec<QueueView>,
@@ -37,7 +36,6 @@ pub enum MapLayout {
 /// One process of a service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Instance {
-    /// The process.
     pub id: ProcessId,
     /// The index and name of each version that it has run, oldest first; empty if the run deploys none.
     pub versions: Vec<(u8, String)>,
@@ -51,7 +49,6 @@ pub struct Instance {
     pub call: Option<CallKind>,
     /// Whether its program can decline a request.
     pub can_decline: bool,
-    /// Whether its program uses the database.
     pub uses_database: bool,
     /// The columns that its program uses, each with whether it reads it.
     pub columns: Vec<(String, bool)>,
@@ -89,7 +86,6 @@ pub enum CallKind {
     Unused,
 }
 
-/// A line of a program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramLine {
     /// Its statement.
@@ -138,7 +134,6 @@ pub struct OutageImpact {
 pub struct RequestResult {
     /// The order's number.
     pub order: u32,
-    /// The time.
     pub at: Time,
     /// The index of the version that ran it.
     pub version: u8,
@@ -162,7 +157,6 @@ pub struct Effect {
 /// The database's contents.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DatabaseView {
-    /// The process.
     pub id: ProcessId,
     /// The rows that programs use by name.
     pub rows: Vec<RowView>,
@@ -176,10 +170,8 @@ pub struct DatabaseView {
     pub outages: Vec<Outage>,
 }
 
-/// A row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowView {
-    /// Its name.
     pub name: String,
     /// Its committed value.
     pub value: i64,
@@ -192,13 +184,11 @@ pub struct RowView {
 /// A column of the orders table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ColumnView {
-    /// Its name.
     pub name: String,
     /// Its states, each from its time on. It is absent before the first.
     pub states: Vec<(Time, ColumnState)>,
 }
 
-/// The state of a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ColumnState {
     /// It doesn't exist.
@@ -225,7 +215,6 @@ pub struct QueuedMessage {
     pub order: u32,
     /// The index of the version that wrote it.
     pub version: u8,
-    /// Its fields.
     pub fields: Vec<String>,
     /// The time at which it was stored.
     pub stored_at: Time,

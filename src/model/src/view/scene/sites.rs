@@ -9,7 +9,6 @@ use super::{Designs, MachineLoad, Move};
 pub struct SitesView {
     /// The machines in use.
     pub machines: Vec<SiteMachine>,
-    /// The rooms.
     pub rooms: Vec<SharedCause>,
     /// Whatever all machines depend on, such as a release.
     pub shared_by_all: Vec<SharedCause>,
@@ -32,7 +31,6 @@ pub struct SitesView {
 /// A machine and its past.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SiteMachine {
-    /// Its id.
     pub id: ProcessId,
     /// Its room, if there are rooms.
     pub room: Option<ProcessId>,
@@ -45,7 +43,6 @@ pub struct SiteMachine {
 /// Something whose outage takes several machines down.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedCause {
-    /// Its id.
     pub id: ProcessId,
     /// The times at which its outages began.
     pub failed_at: Vec<Time>,
@@ -54,7 +51,6 @@ pub struct SharedCause {
 /// Machines in zones, behind a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZonesView {
-    /// The zones.
     pub zones: Vec<ZoneView>,
     /// The requests that arrive each second.
     pub demand: u32,
@@ -70,10 +66,8 @@ pub struct ZonesView {
     pub designs: Designs,
 }
 
-/// A zone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZoneView {
-    /// Its name.
     pub name: String,
     /// Its machines that are in use or starting.
     pub machines: Vec<ZoneMachine>,
@@ -94,7 +88,7 @@ pub struct ZoneMachine {
     pub is_replacement: bool,
 }
 
-/// How the load balancer treats a machine.
+/// A machine's status in the load balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Membership {
     /// It gets requests.

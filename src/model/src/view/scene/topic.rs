@@ -21,7 +21,6 @@ pub struct TopicView {
     pub is_rebalancing: bool,
 }
 
-/// One partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionView {
     /// Its records, by offset.
@@ -36,7 +35,6 @@ pub struct PartitionView {
     pub polled: u32,
 }
 
-/// One record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordView {
     /// The number of parcels that were shipped for it.
@@ -49,12 +47,10 @@ pub struct RecordView {
     pub is_overtaken: bool,
 }
 
-/// One consumer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConsumerView {
-    /// What it is doing, if that isn't ordinary work.
+    /// Its current activity, if that isn't ordinary work.
     pub status: Label,
-    /// Whether that is a failure.
     pub is_failing: bool,
     /// The part of the poll deadline that its batch has used, in percent, while it works on one.
     pub deadline_percent: Option<u8>,

@@ -22,11 +22,9 @@ pub struct TraceView {
     pub hop: Span,
     /// The rows, from the top.
     pub rows: Vec<TraceRow>,
-    /// The messages.
     pub messages: Vec<TraceMessage>,
     /// The events, oldest first.
     pub events: Vec<TraceEvent>,
-    /// The spans.
     pub spans: Vec<TraceSpan>,
     /// The times for which links were cut.
     pub cuts: Vec<TraceCut>,
@@ -35,7 +33,6 @@ pub struct TraceView {
 /// A server's or a client's row.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TraceRow {
-    /// The process.
     pub process: ProcessId,
     /// A server's job, such as `database`. May be empty.
     pub caption: &'static str,
@@ -48,24 +45,18 @@ pub struct TraceRow {
 pub struct RowOutcome {
     /// The words before the figure.
     pub title: String,
-    /// The figure.
     pub figure: String,
-    /// Whether it shows harm.
     pub is_harm: bool,
 }
 
 /// A message, or a duplicate of one.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TraceMessage {
-    /// Its id.
     pub id: MsgId,
     /// The event that sent it, which duplicates share.
     pub sent: EventId,
-    /// Its sender.
     pub from: ProcessId,
-    /// Its receiver.
     pub to: ProcessId,
-    /// The time it was sent.
     pub sent_at: Time,
     /// The time it reaches its receiver, unless it is lost.
     pub arrives_at: Time,
@@ -124,9 +115,7 @@ pub enum MessageFate {
 pub struct TraceEvent {
     /// The row's process.
     pub process: ProcessId,
-    /// Its time.
     pub at: Time,
-    /// Its kind.
     pub kind: TraceEventKind,
     /// The words by its mark. May be empty.
     pub words: Label,
@@ -134,11 +123,9 @@ pub struct TraceEvent {
     pub key: String,
     /// The number of its colour, from 1; 0 for grey.
     pub hue: u8,
-    /// Whether it did harm.
     pub is_harm: bool,
 }
 
-/// The kind of a [`TraceEvent`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum TraceEventKind {
     /// Any other step.
@@ -170,17 +157,14 @@ pub struct TraceSpan {
     pub from: Time,
     /// Its end; `None` while it lasts.
     pub to: Option<Time>,
-    /// Its kind.
     pub kind: TraceSpanKind,
     /// Its words. An outage needs none.
     pub words: Label,
     /// The number of its colour, from 1; 0 for grey.
     pub hue: u8,
-    /// Whether it shows harm.
     pub is_harm: bool,
 }
 
-/// The kind of a [`TraceSpan`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TraceSpanKind {
     /// It waited for a response.
@@ -190,7 +174,6 @@ pub enum TraceSpanKind {
     Value,
     /// It was down.
     Down,
-    /// It was paused.
     Paused,
 }
 

@@ -13,7 +13,6 @@ pub struct WatchersView {
     pub is_pushed: bool,
     /// The values that the service has stored or the operator has pushed, each from its time on.
     pub values: Vec<(Time, i64)>,
-    /// The watchers.
     pub watchers: Vec<Watcher>,
     /// The pages that customers have loaded, oldest first.
     pub pages: Vec<PageView>,
@@ -28,7 +27,6 @@ pub struct WatchersView {
 pub struct RolloutPlan {
     /// The number of watchers in the first stage. They are the first ones.
     pub first_stage: usize,
-    /// The length of each stage.
     pub stage_length: Span,
     /// The time from the first harm to the rollback, if there is an alarm.
     pub alarm: Option<Span>,
@@ -37,7 +35,6 @@ pub struct RolloutPlan {
 /// A server with a copy of the value.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Watcher {
-    /// The process.
     pub id: ProcessId,
     /// The values that it has shown, each from its time on.
     pub values: Vec<(Time, i64)>,
@@ -48,7 +45,6 @@ pub struct Watcher {
 /// A page that a watcher has served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PageView {
-    /// The watcher.
     pub watcher: ProcessId,
     /// The value on the page.
     pub value: i64,

@@ -16,7 +16,6 @@ use crate::note::Note;
 use crate::server::Replica;
 use crate::{Ctx, Timer};
 
-/// The progress of recovery.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Recovery {
     /// The peers that have replied in this round.

@@ -10,7 +10,6 @@ model::settings_table! {
     /// Nodes that fail together.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct Zone {
-        /// The zone's name.
         pub name: String = String::new() => {
             kind: Name, in_file: Required,
         }

@@ -10,7 +10,6 @@ use sim::{ProcessId, Span, Time};
 use super::flows::{FlowMeters, span_of};
 use crate::note::CallFailure;
 
-/// The meters of a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Meters {
     pub flows: FlowMeters,
@@ -23,7 +22,6 @@ pub(crate) struct Meters {
     nodes: Vec<Meter>,
 }
 
-/// One node's meter.
 #[derive(Clone, Debug)]
 struct Meter {
     /// Its tier.

@@ -29,7 +29,6 @@ struct Harness {
     now: Time,
 }
 
-/// The effects of one step.
 type StepEffects = Vec<sim::process::EffectOf<Member>>;
 
 impl Harness {

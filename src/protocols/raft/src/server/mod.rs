@@ -40,7 +40,6 @@ pub(crate) use state::{
 /// The delay between a write and its fsync with `ack_before_fsync`.
 pub(crate) const FLUSH_AFTER: Span = Span::from_millis(10);
 
-/// A server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// "Persistent state on all servers": what is, or is about to be, on its disk.
@@ -233,12 +232,10 @@ impl Server {
 
 /// Helpers shared by the handlers.
 impl Server {
-    /// Its id.
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
-    /// Whether it leads.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }

@@ -29,7 +29,7 @@ const DATA_PER_STEP: u32 = 16;
 
 type Fallible<T = ()> = Result<T, Box<EvalAltResult>>;
 
-/// What the running handler has done so far.
+/// The running handler's effects so far.
 #[derive(Default)]
 struct Host {
     place: Place,

@@ -1,6 +1,6 @@
 //! Advice for a line that is written as in another language. It replaces the message of an error on that line.
 
-/// What a line has, and what to write instead.
+/// Patterns to look for in a line, each with advice on what to write instead.
 const HABITS: &[(&[&str], &str)] = &[
     (&["function ", "def ", "func "], "a function is written `fn name(a, b) { … }`"),
     (&["===", "!=="], "compare with `==` and `!=`"),

@@ -81,7 +81,7 @@ pub struct ScriptError {
     pub line: u32,
     /// The character in that line, from 1; 0 if it isn't known.
     pub column: u32,
-    /// What is wrong, without a full stop.
+    /// A description of the error, without a full stop.
     pub message: String,
     /// Whether it is a limit that a right script can reach too, if a run is long or busy enough.
     pub(crate) is_about_capacity: bool,

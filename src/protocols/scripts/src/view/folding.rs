@@ -26,7 +26,7 @@ pub(super) struct Draft<H> {
     pub(super) importance: Importance,
 }
 
-/// How much the story needs a step.
+/// A step's importance to the story.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Importance {
     None,

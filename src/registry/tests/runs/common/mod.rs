@@ -1,4 +1,4 @@
-//! What the tests of whole runs share: five servers, A to E, and a client that writes.
+//! The fixture for tests of whole runs: five servers, A to E, and a client that writes.
 
 use model::scenario::ClientConfig;
 use model::testing;

@@ -106,7 +106,7 @@ impl Waits<'_> {
         self.recent.app.config.max_database_retries > 0
     }
 
-    /// Where both layers retry, names the timers of a client's first operation even if they didn't run out.
+    /// If both layers retry, names the timers of a client's first operation even if they didn't run out.
     fn unused_timer_words(&self, wait: Wait) -> Label {
         let config = &self.recent.app.config;
         let has_timed_out = self.view.events.iter().any(|event| event.kind == TraceEventKind::Timeout);

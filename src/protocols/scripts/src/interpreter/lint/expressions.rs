@@ -6,7 +6,7 @@ use rhai::{AST, ASTNode, Expr, Stmt};
 use super::copies::MUTATORS;
 use super::{call_of, chain, similar, warning};
 
-/// What `type_of` returns for the values that a script can store.
+/// The results of `type_of` for the values that a script can store.
 const TYPES: [&str; 7] = ["()", "bool", "i64", "char", "string", "array", "map"];
 /// The methods that change an array, and return nothing.
 const IN_PLACE: [&str; 4] = ["sort", "reverse", "dedup", "push"];
